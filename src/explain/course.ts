@@ -1,17 +1,17 @@
-/** The pages of "Build your own Kubernetes". The first one is its chapter's own page. */
+/** The pages of the course "Build your own Kubernetes". The first one is also the chapter's page. */
 
 export const COURSE = '8-small';
 
 export interface CoursePage {
   readonly path: string;
   readonly title: string;
-  /** The name of its text in content/course, and of its ledger. */
+  /** The base name of the page's files in content/course and content/ledger. */
   readonly name?: string;
-  /** The file that the reader writes there, below content/cells. */
+  /** The path of the page's exercise, relative to content/cells. */
   readonly exercise?: string;
 }
 
-/** The page where the reader's parts run together. It's one card, whose work is saved under `key`. */
+/** The page that runs all the components that the reader wrote. It has one card, which saves under `key`. */
 export const YOUR_CLUSTER = {
   path: `${COURSE}/your-cluster/`,
   title: 'Your cluster',
@@ -19,7 +19,7 @@ export const YOUR_CLUSTER = {
   firstFile: 'small/admission.ts',
 } as const;
 
-/** A solved challenge is saved as a goal that belongs to no step. */
+/** Returns the storage key of a challenge on "Your cluster". It's saved like a goal, but without a step. */
 export const challengeKey = (id: string): string => `goals/your-cluster/${id}`;
 
 export const coursePages: readonly CoursePage[] = [
@@ -42,9 +42,12 @@ export const coursePages: readonly CoursePage[] = [
 
 export const courseExercises: readonly string[] = coursePages.flatMap(({ exercise }) => exercise ?? []);
 
-/** It's optional: it doesn't count as progress, and its answer stays out of "Your cluster" and the download. */
+/**
+ * An optional exercise. It doesn't count as progress, and its answer isn't used in "Your cluster" or the
+ * download.
+ */
 export const LOOP_EXERCISE = 'small/loop.ts';
 
-/** The texts of a chapter that follow its own page, and aren't steps. */
+/** Returns the pages of text, other than steps, that follow a chapter's page. Only the course has any. */
 export const laterPagesOf = (chapter: string): readonly (CoursePage & { readonly name: string })[] =>
   chapter === COURSE ? coursePages.flatMap(({ name, ...page }) => (name ? { name, ...page } : [])) : [];

@@ -1,12 +1,12 @@
-/** A call that emits an event, and the function that makes it. Lines count from 1. */
+/** The location in the engine's source of a call that emits a trace event. Lines count from 1. */
 export interface EmitCall {
   /** The path under src/engine. Events have it as their `source`. */
   readonly file: string;
   readonly kind: string;
-  /** Which of the file's calls for this kind it is, from 0. */
+  /** The call's index among the file's calls that emit this kind of event. */
   readonly call: number;
   readonly line: number;
-  /** As the file has it: `schedulePod`, `#exit`. */
+  /** The name of the enclosing function, such as `schedulePod` or `#exit`. */
   readonly functionName: string;
   readonly functionLine: number;
   readonly functionEndLine: number;

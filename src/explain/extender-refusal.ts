@@ -1,16 +1,19 @@
-/** Which plugins `one-pod extender` can't serve. The command and the workbench both ask here, so they agree. */
+/**
+ * Checks whether `one-pod extender` can serve a file's scheduler plugins. Shared by that command and the
+ * workbench, so that they agree.
+ */
 import type { PluginUses } from '../engine/workbench/comparison/plugin-uses.ts';
 
 const SERVED_POINTS = ['PreFilter', 'Filter', 'PreScore', 'Score'];
 
-/** Whether kube-scheduler takes it. A weight of 0 means 1. */
+/** Whether kube-scheduler accepts a value as a plugin's weight. It treats 0 as 1. */
 export const isWeight = (value: unknown): value is number =>
   Number.isSafeInteger(value) && Number(value) >= 0;
 
 export const wrongWeight = (file: string, weight: string): string =>
   `The weight in ${file} is ${weight}. It has to be a positive whole number: export const weight = 3.`;
 
-/** Says what's wrong and what to do. It's undefined if the extender can serve these plugins. */
+/** Explains why the extender can't serve the plugins, and how to fix that. Returns undefined if it can. */
 export function extenderRefusal(plugins: PluginUses, file: string): string | undefined {
   const mistakes = plugins.flatMap(({ name, points }) => {
     const others = points.filter((point) => !SERVED_POINTS.includes(point));

@@ -1,12 +1,14 @@
-/** The names under which goals and chapter questions are saved, in the same list as solved exercises and mysteries. */
+/**
+ * The storage keys of solved goals and chapter questions. They share one list with exercises and mysteries.
+ */
 import { isMysteryKey } from './mystery-keys.ts';
 
-/** Such as `goals/score/1`. A step's goals count from 1. */
+/** Returns a goal's key, such as `goals/score/1`. A step's goals count from 1. */
 export const goalKey = (step: string, goal: number): string => `goals/${step}/${goal}`;
 
 export const QUESTIONS_PER_CHAPTER = 3;
 
-/** Such as `questions/4-node/no-container`. */
+/** Returns a question's key, such as `questions/4-node/no-container`. */
 export const questionKey = (chapter: string, id: string): string => `questions/${chapter}/${id}`;
 
 type SolvedKind = 'exercise' | 'mystery' | 'goal' | 'question';

@@ -1,4 +1,7 @@
-/** The list of the book's steps. Counts and limits come from here. Part one is the engine's: the headline run. */
+/**
+ * The list of the book's steps, from which all step counts are derived. Part one comes from the engine, and
+ * covers the headline run.
+ */
 import { type Phase, type StepInfo, steps } from '../engine/trace/steps.ts';
 
 /** Where in the cluster a step happens. */
@@ -6,12 +9,15 @@ export type StepPlace = 'laptop' | 'server' | 'etcd' | 'pipes' | 'scheduler' | '
 
 export interface StepTitle {
   readonly number: number;
-  /** Its anchor on pages that have all steps: `step-14-score`. */
+  /** The step's HTML anchor on pages that show all steps, such as `step-14-score`. */
   readonly id: string;
   readonly title: string;
-  /** The end of its chapter's file name. */
+  /** The step's chapter, as named at the end of the chapter's file name. */
   readonly phase: Phase | 'life';
-  /** Part two is about what happens after nginx has started, so no event in a trace has its numbers. */
+  /**
+   * The part of the book. Part two covers what happens after nginx starts, and no trace event has its step
+   * numbers.
+   */
   readonly part: 1 | 2;
   readonly place: StepPlace;
 }

@@ -1,4 +1,7 @@
-/** Explains the usual mistakes in a webhook or a policy: what went wrong, and what to write instead. Code is in backticks. */
+/**
+ * Explains the usual mistakes in a webhook or a policy: what went wrong, and what to write instead. The
+ * messages mark code with backticks.
+ */
 import type { EventData, TraceEvent } from '#engine';
 import { type Admission, admissionsOf } from '../questions/admission.ts';
 import { isRefusal } from '../questions/rule-verdicts.ts';
@@ -9,7 +12,7 @@ export const adviceFor = (admission: Admission): string[] =>
     (advise) => advise(admission) ?? [],
   );
 
-/** The one piece of advice that a program's card shows. */
+/** Returns the first piece of advice that applies to a run, for display on the program's card. */
 export const adviceForRun = (run: Run): string | undefined =>
   clusterUseWarning(run.events) ??
   admissionsOf(run)
@@ -29,13 +32,17 @@ function patchAdvice({ events, kind }: Admission): string | undefined {
   if (!unapplied) return undefined;
   if (unapplied.needsQuotes)
     return `A value in \`${unapplied.operation.path}\` has to be a string. Put it in quotes.`;
-  return whyUnapplied(unapplied, kind);
+  return describePatchFailure(unapplied, kind);
 }
 
-/** The keys of these maps often have a slash, and their values have no fields. */
+/**
+ * Matches a JSON Patch path with an unescaped slash in a map key, such as
+ * `/metadata/labels/example.com/team`. These maps only hold strings, so the slash can't lead to a nested
+ * field.
+ */
 const KEY_WITH_SLASH = /^(.*?\/(?:labels|annotations|nodeSelector|matchLabels|limits|requests))\/(.+\/.+)$/;
 
-function whyUnapplied(
+function describePatchFailure(
   { operation, object }: NonNullable<EventData['admission.failed']['unapplied']>,
   kind: string,
 ): string | undefined {
@@ -44,8 +51,8 @@ function whyUnapplied(
   if (!String(path).startsWith('/'))
     return 'A patch’s path has a slash before each field, as in `/metadata/labels/team`.';
   const [, map, key] = KEY_WITH_SLASH.exec(path) ?? [];
-  const meant = key ? `${map}/${key.replaceAll('/', '~1')}` : path;
-  const steps = meant.split('/').slice(1);
+  const escapedPath = key ? `${map}/${key.replaceAll('/', '~1')}` : path;
+  const steps = escapedPath.split('/').slice(1);
   let inner = object;
   const missing = steps.findIndex((step) => {
     inner = Object(inner)[step.replaceAll('~1', '/').replaceAll('~0', '~')];
@@ -55,7 +62,7 @@ function whyUnapplied(
   const empty = /^(?:-|\d+)$/.test(steps[missing + 1] ?? '') ? '[]' : '{}';
   const sentences = [
     key &&
-      `A slash in a path separates fields, so the one in the key \`${key}\` has to be written as \`~1\`: \`${meant}\`.`,
+      `A slash in a path separates fields, so the one in the key \`${key}\` has to be written as \`~1\`: \`${escapedPath}\`.`,
     missing >= 0 && op !== 'add' && `${lacks}, so there’s nothing to ${op}. Check for it first.`,
     missing >= 0 &&
       missing < steps.length - 1 &&

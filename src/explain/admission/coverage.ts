@@ -1,17 +1,17 @@
-/** Which of the requests that the reader's rules match were tried, and which weren't. */
+/** Compares the kinds of request that the reader's admission rules match with those that a trial sent. */
 import type { EventData } from '#engine';
 import type { Admission } from '../questions/admission.ts';
 
-type Started = EventData['trial.started'];
+type TrialStarted = EventData['trial.started'];
 
 export interface Coverage {
   readonly tried: readonly string[];
   readonly untried: readonly string[];
-  /** The rules that also get what the cluster's own parts send all the time. A trial never sends that. */
-  readonly busy: readonly Pick<Started['rules'][number], 'name' | 'busyWith'>[];
+  /** The rules that also match the cluster's constant background requests, which a trial never sends. */
+  readonly busy: readonly Pick<TrialStarted['rules'][number], 'name' | 'busyWith'>[];
 }
 
-export function coverageOf(admissions: readonly Admission[], { request, rules }: Started): Coverage {
+export function coverageOf(admissions: readonly Admission[], { request, rules }: TrialStarted): Coverage {
   const tested = admissions
     .flatMap((each) => [each, ...each.dependents])
     .filter(({ result }) => result !== 'not tested');
@@ -20,18 +20,19 @@ export function coverageOf(admissions: readonly Admission[], { request, rules }:
       ({ operation, verdicts }) =>
         operation === wanted && verdicts.some(({ by, result }) => by === name && result !== 'not matched'),
     );
-  // A second copy of a Deployment is an update, but it doesn't try a rule about updates of Pods.
+  // An operation other than the trial's main one only counts if every rule for it has run. For example, a
+  // second copy of a Deployment is an update, but it doesn't test a rule about Pod updates.
   const wasTried = (wanted: string): boolean =>
     wanted === request
       ? tested.length > 0
       : rules.every(
           ({ name, requests }) => !requests.some((each) => each === wanted) || hasRun(name, wanted),
         );
-  const named = [...new Set([request, ...rules.flatMap(({ requests }) => requests)])];
+  const operations = [...new Set([request, ...rules.flatMap(({ requests }) => requests)])];
   return {
-    tried: named.filter(wasTried),
+    tried: operations.filter(wasTried),
     untried: [
-      ...named.filter((each) => !wasTried(each)),
+      ...operations.filter((each) => !wasTried(each)),
       ...new Set(rules.flatMap(({ otherRequests }) => otherRequests)),
     ],
     busy: rules.flatMap(({ name, busyWith }) => (busyWith ? { name, busyWith } : [])),

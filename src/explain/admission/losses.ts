@@ -9,11 +9,11 @@ import { hasPods } from './startup/changed-pods.ts';
 export interface Loss {
   /** `Service`, or the kind of the Pod's controller. */
   readonly kind: string;
-  /** A Service's name. */
+  /** The Service's name. Unset for a controller. */
   readonly name?: string;
-  /** The keys of the changed labels that it goes by. */
+  /** The keys of the changed labels that the Service or controller depends on. */
   readonly labels: readonly string[];
-  /** The controller still selects the Pod, but can't tell that the Pod is up to date. */
+  /** Set if the controller still selects the Pod, but now considers it outdated. */
   readonly isOutdated?: true;
 }
 
@@ -22,28 +22,31 @@ interface Relabeling {
   readonly after: Labels;
 }
 
-/** The Services in the reader's file. Of several versions, the last one counts. */
+/** Returns the accepted Services in the reader's file, keeping only the last version of each. */
 export function servicesIn(admissions: readonly Admission[]): Admission[] {
   const services = admissions.filter(({ kind, isAccepted }) => kind === 'Service' && isAccepted);
   return [...new Map(services.map((each) => [`${each.namespace}/${each.name}`, each])).values()];
 }
 
-/** Undefined if the Pod was rejected, or if its labels stayed the same. */
+/**
+ * Finds the controller and Services that lose a request's Pod. Returns undefined if the Pod was rejected, or
+ * if its labels didn't change.
+ */
 export function lossesOf(admission: Admission, services: readonly Admission[]): Loss[] | undefined {
   const pods = [admission, ...admission.dependents].filter(({ kind }) => kind === 'Pod');
   const chain = [admission, ...admission.dependents.filter(({ kind }) => kind !== 'Pod'), ...pods];
-  const whole = relabelingIn(chain);
-  if (!whole) return undefined;
-  const own = admission.kind === 'Pod' ? undefined : relabelingIn(pods);
+  const overallRelabeling = relabelingIn(chain);
+  if (!overallRelabeling) return undefined;
+  const podRelabeling = admission.kind === 'Pod' ? undefined : relabelingIn(pods);
   const lostServices = services
     .filter(({ namespace }) => namespace === admission.namespace)
     .flatMap(({ name, sent, object }): Loss[] => {
       // A rule may change the Service's selector along with the labels.
       const [old, now] = [sent, object].map((each) => ({ matchLabels: Object(each).spec?.selector }));
-      const labels = old?.matchLabels ? lostLabels(whole, old, now) : [];
+      const labels = old?.matchLabels ? lostLabels(overallRelabeling, old, now) : [];
       return labels.length > 0 ? [{ kind: 'Service', name, labels }] : [];
     });
-  return [...(own ? lostController(admission, own) : []), ...lostServices];
+  return [...(podRelabeling ? lostController(admission, podRelabeling) : []), ...lostServices];
 }
 
 function relabelingIn(chain: readonly Admission[]): Relabeling | undefined {
@@ -56,21 +59,27 @@ function relabelingIn(chain: readonly Admission[]): Relabeling | undefined {
   return deepEqual(before, after) ? undefined : { before, after };
 }
 
-/** The keys that keep a selector from matching any longer. Empty if it still matches, or never did. */
+/**
+ * Returns the keys of the changed labels that stop a selector from matching. Empty if the selector still
+ * matches, or never did.
+ */
 function lostLabels({ before, after }: Relabeling, old: LabelSelector, now = old): string[] {
   if (!labelSelector(old).matches(before) || labelSelector(now).matches(after)) return [];
   const keys = [...Object.keys(old.matchLabels ?? {}), ...(old.matchExpressions ?? []).map(({ key }) => key)];
   return [...new Set(keys)].filter((key) => before[key] !== after[key]);
 }
 
-/** For a workload: the kind that owns its Pods, and the label that Kubernetes adds to that owner's selector. */
+/**
+ * Maps a workload's kind to the kind that owns its Pods, and the label that Kubernetes adds to that owner's
+ * selector.
+ */
 const owners: Readonly<Record<string, readonly [kind: string, label: string]>> = {
   Deployment: ['ReplicaSet', 'pod-template-hash'],
   CronJob: ['Job', 'batch.kubernetes.io/controller-uid'],
   Job: ['Job', 'batch.kubernetes.io/controller-uid'],
 };
 
-/** A controller takes a Pod for up to date if it has one of these labels. */
+/** The labels from which each controller decides whether a Pod is up to date. One match is enough. */
 const revisionLabels: Readonly<Record<string, readonly string[]>> = {
   StatefulSet: ['controller-revision-hash'],
   DaemonSet: ['controller-revision-hash', 'pod-template-generation'],

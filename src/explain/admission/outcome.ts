@@ -1,9 +1,9 @@
-/** What admission did with the reader's requests, summed up. The headline and the table are both made from it. */
+/** Groups the requests of an admission trial by result, for the workbench's headline and table. */
 import type { EventData } from '#engine';
 import { type Admission, deciding } from '../questions/admission.ts';
 import { isObjection, type Result } from '../questions/rule-verdicts.ts';
 
-/** The results that need the most attention come first. */
+/** The display order of the results, most serious first. */
 const ORDER: readonly Result[] = [
   'denied',
   'failed',
@@ -19,33 +19,44 @@ const ORDER: readonly Result[] = [
 
 export interface Group {
   readonly result: Result;
-  /** Its requests, in the order in which they were sent. */
+  /** The titles of the requests with this result, in the order in which they were sent. */
   readonly titles: readonly string[];
-  /** The different sets of guesses that its results rest on. Each guess is worded to follow "unless". */
+  /**
+   * The distinct sets of guesses that these results depend on. Each guess is a clause that can follow
+   * "unless".
+   */
   readonly cases: readonly (readonly string[])[];
 }
 
 export interface Tally {
-  /** Each request is in the group of its result. If a rule changed it, and it got through, it's also in `changed`. */
+  /**
+   * The requests, grouped by result. An accepted request that a rule changed is also in the group `changed`.
+   */
   readonly groups: readonly Group[];
-  /** All requests, each once, in the order of the groups. */
+  /** The titles of all requests, without duplicates, in the order of the groups. */
   readonly titles: readonly string[];
-  /** The reader has one rule, and nothing else objected to a request or changed it. */
+  /** Whether the reader has exactly one rule, and nothing else objected to a request or changed it. */
   readonly isOneRule: boolean;
   readonly canMutate: boolean;
   /** What to call the reader's rules. */
   readonly ruleNoun: 'hook' | 'policy' | 'rules';
-  /** What to call the requests. Creations and updates are each an object in the reader's file. */
+  /** What to call the requests: 'object' if all of them create or update an object from the reader's file. */
   readonly noun: 'object' | 'request';
 }
 
-/** A result is certain if one rule gave it without a guess. */
-function unlessOf({ result, verdicts }: Admission): string[] {
+/**
+ * Returns the "unless" clauses of the guesses behind a result. Empty if any rule gave that result without a
+ * guess.
+ */
+function unlessClausesOf({ result, verdicts }: Admission): string[] {
   const all = verdicts.filter((each) => each.result === result).map(({ guesses = [] }) => guesses);
   return all.every(({ length }) => length > 0) ? (all[0] ?? []).map(({ unless }) => unless) : [];
 }
 
-/** The request as it counts. A warning outranks a change, but mustn't hide it, so such a request counts twice. */
+/**
+ * Returns one entry for each group that a request belongs in. A request that was both changed and warned
+ * about gets two, so that the warning doesn't hide the change.
+ */
 function resultsOf(admission: Admission): Admission[] {
   const decided = deciding(admission);
   const changed =
@@ -57,7 +68,7 @@ function resultsOf(admission: Admission): Admission[] {
   return changed ? [decided, { ...changed, result: 'changed' }] : [decided];
 }
 
-/** @param requests by their titles */
+/** Groups requests by result. The keys of `requests` are their titles. */
 export function outcomeOf(
   requests: ReadonlyMap<string, Admission>,
   rules: EventData['trial.started']['rules'],
@@ -66,10 +77,12 @@ export function outcomeOf(
     resultsOf(admission).map((decided) => ({ title, decided })),
   );
   const groups = ORDER.flatMap((result): Group[] => {
-    const own = rows.filter(({ decided }) => decided.result === result);
-    const cases = new Map(own.map(({ decided }) => unlessOf(decided)).map((unless) => [`${unless}`, unless]));
-    return own.length > 0
-      ? [{ result, titles: own.map(({ title }) => title), cases: [...cases.values()] }]
+    const groupRows = rows.filter(({ decided }) => decided.result === result);
+    const cases = new Map(
+      groupRows.map(({ decided }) => unlessClausesOf(decided)).map((unless) => [`${unless}`, unless]),
+    );
+    return groupRows.length > 0
+      ? [{ result, titles: groupRows.map(({ title }) => title), cases: [...cases.values()] }]
       : [];
   });
   const hasActed = ({ result }: { result: Result }): boolean =>

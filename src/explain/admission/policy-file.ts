@@ -1,4 +1,4 @@
-/** The policies of a run as one file for a real cluster, with their bindings and params. */
+/** Exports a run's admission policies, bindings and params as one YAML file for a real cluster. */
 import type { KubeObject } from '#engine';
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import { labelSelector } from '../../engine/api/selectors.ts';
@@ -11,7 +11,7 @@ type Rule = PolicyBinding & { readonly spec: PolicySpec };
 
 export interface PolicyFile {
   readonly text: string;
-  /** What the run assumed, and the file leaves out. */
+  /** A sentence that lists the objects that the run assumed but the file omits. Empty if there are none. */
   readonly warning: string;
 }
 
@@ -19,21 +19,21 @@ const isRule = (object: KubeObject): object is Rule => /AdmissionPolicy(?:Bindin
 
 const keyOf = ({ kind, metadata }: KubeObject): string => `${kind} ${metadata.name}`;
 
-/** The key of a binding's policy, or a policy's own. */
+/** Returns the key of the policy that a binding refers to. Given a policy, returns that policy's key. */
 const policyKeyOf = ({ kind, metadata, spec }: Rule): string =>
   `${kind.replace('Binding', '')} ${spec.policyName ?? metadata.name}`;
 
-/** What a reader can download. If one of their files couldn't be used, that's nothing. */
+/** Returns the rules from a run that the reader can download, or `{}` if one of their files was unusable. */
 export function rulesThatRan(run: Run): { policy?: PolicyFile | undefined; hasWebhook?: boolean } {
   if (ofKind(run.events, 'trial.failed').length > 0) return {};
-  // A hook that waits for another request was in place all the same.
+  // A registered hook counts even if no request matched it.
   const hasWebhook = ofKind(run.events, 'hook.called', 'trial.started').some(
     ({ kind, data }) => kind === 'hook.called' || data.rules.some(({ isHook }) => isHook),
   );
   return { policy: policyFileOf(run), hasWebhook };
 }
 
-/** Undefined if the run created no policy. */
+/** Builds the YAML file of a run's policies. Returns undefined if the run created none. */
 export function policyFileOf(run: Run): PolicyFile | undefined {
   const stored = writeRequestsOf(run)
     .filter(isOwn)
@@ -54,14 +54,16 @@ export function policyFileOf(run: Run): PolicyFile | undefined {
   const versions = new Map(
     noted.flatMap(({ pasted }) => (pasted ? [[`${pasted.kind} ${pasted.name}`, pasted.apiVersion]] : [])),
   );
-  const kept = stored.flatMap(({ object, purpose }): KubeObject[] => {
+  const included = stored.flatMap(({ object, purpose }): KubeObject[] => {
     if (!isRule(object)) return purpose === 'policy' || isParam(object, rules) ? [object] : [];
-    // The reader's cluster may not serve v1 yet. A binding that we added goes with its policy.
+    // Restore the pasted `apiVersion`, because the reader's cluster may not serve v1 yet. A binding that we
+    // added gets its policy's version.
     const apiVersion = versions.get(purpose === 'assumed' ? policyKeyOf(object) : keyOf(object));
     return rules.includes(object) ? [{ ...object, apiVersion: apiVersion ?? object.apiVersion }] : [];
   });
-  // With these in it, deleting the file's objects would delete a real namespace or definition, and all that's in it.
-  const lacking = stored
+  // Assumed Namespaces and CRDs are omitted, or `kubectl delete -f` would delete the real ones with all their
+  // contents.
+  const omitted = stored
     .filter(
       ({ object, purpose }) =>
         purpose === 'assumed' && /^(?:Namespace|CustomResourceDefinition)$/.test(object.kind),
@@ -71,14 +73,14 @@ export function policyFileOf(run: Run): PolicyFile | undefined {
         `the ${metadata.labels ? 'labels of the ' : ''}${kind} ${metadata.name}`,
     );
   const warning =
-    lacking.length > 0
-      ? `The file leaves out what we assumed about your cluster: ${[...new Set(lacking)].join(', ')}.`
+    omitted.length > 0
+      ? `The file leaves out what we assumed about your cluster: ${[...new Set(omitted)].join(', ')}.`
       : '';
   const notes = noted.flatMap(({ message, isWarning, pasted }) => (isWarning || pasted ? [] : message));
   const comments = [...notes, warning]
     .filter(Boolean)
     .map((note) => `# ${note.replace(/[\s\p{Cc}]+/gu, ' ')}\n`);
-  return { text: comments.join('') + kept.map((object) => toYaml(object)).join('---\n'), warning };
+  return { text: comments.join('') + included.map((object) => toYaml(object)).join('---\n'), warning };
 }
 
 const isParam = ({ kind, metadata }: KubeObject, rules: readonly Rule[]): boolean =>

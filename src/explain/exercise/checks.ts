@@ -1,29 +1,29 @@
 /**
- * Checks of an exercise: functions over the trace of the reader's run. They look at what happened, never at the text,
- * and say in words that teach what was missing.
+ * The types and the loader for the checks that grade exercises. A check inspects the trace of the reader's
+ * run, never their source code, and explains what was missing.
  */
 import type { TraceEvent } from '#engine';
 import type { Output } from '../../runtime/protocol.ts';
 
 export interface CheckResult {
   readonly passed: boolean;
-  /** It hasn't passed, but only because an earlier failure ended the run. */
+  /** Whether the check couldn't be tried, because an earlier failure ended the run. */
   readonly isUntried?: boolean;
-  /** One sentence: what is so, or what is missing and where to look. */
+  /** One sentence that says what worked, or what's missing and where to look. */
   readonly words: string;
   /**
-   * The words after "Solved:", on the one result that proves them. They're shown only if every result has passed, so
-   * they have to be computed from the events, or be true of every solution.
+   * The text after "Solved:", set on the one result that proves it. It's shown once every result has passed,
+   * so it must be computed from the events, or be true of every solution.
    */
   readonly outcome?: string;
 }
 
-/** `outputs` is for programs without a Cluster, and so without a trace. */
+/** Grades a run. A program without a Cluster has no trace, so its check reads `outputs`. */
 export type Check = (events: readonly TraceEvent[], outputs?: readonly Output[]) => readonly CheckResult[];
 
 const files = import.meta.glob<{ readonly check: Check }>('/content/cells/*/*/check.ts');
 
-/** The check of an exercise, by its file below content/cells. */
+/** Loads an exercise's check. `file` is relative to content/cells. */
 export async function checksOf(file: string): Promise<Check> {
   const load = files[`/content/cells/${file}`];
   if (!load) throw new Error(`There is no check ${file} below content/cells.`);

@@ -2,7 +2,10 @@
 import type { TraceEvent } from '#engine';
 import type { CheckResult } from './checks.ts';
 
-/** Says so if the last `kubectl apply -f` failed. The exercise's other checks would only mislead then. */
+/**
+ * Returns a failed result if the last `kubectl apply -f` failed, or else undefined. After such a failure, the
+ * exercise's other checks would be misleading.
+ */
 export function rejectedFile(events: readonly TraceEvent[]): readonly CheckResult[] | undefined {
   const last = events.findLast(
     (event): event is TraceEvent<'command.finished'> =>

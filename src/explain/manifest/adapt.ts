@@ -1,4 +1,7 @@
-/** Changes what's valid in a reader's pipeline and cluster, but not on ours: placeholders, images and IP addresses. */
+/**
+ * Adapts a reader's manifest to the simulated cluster, by replacing what only works in their own pipeline or
+ * cluster: placeholders, images and IP addresses.
+ */
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import type { Container, Service, ServiceSpec } from '../../engine/api/generated/core-v1.ts';
 import { fullImageName, imageReference, parseReference } from '../../engine/api/image-reference.ts';
@@ -14,19 +17,19 @@ import { type Manifest, unseparated } from './read.ts';
 import { isLocalImage, isMistyped } from './stand-in-programs.ts';
 import { templatesOf, wellFormed } from './templates.ts';
 
-/** Its `text` and its lines are still the reader's, and its `objects` have the changes. */
+/** A manifest with adapted `objects`. `text` and the line numbers still refer to the original. */
 export interface AdaptedManifest extends Manifest {
-  /** The file that kubectl gets. */
+  /** The YAML to pass to `kubectl apply`. */
   readonly applied: string;
   readonly guesses: readonly Guess[];
   readonly assumptions: readonly Assumption[];
 }
 
 interface AdaptOptions {
-  /** The ids of the assumptions that the reader has taken away. */
+  /** The ids of the assumptions that the reader has turned off. */
   readonly without?: readonly string[] | undefined;
   readonly namespace?: string | undefined;
-  /** Lets the pull of a misspelled public image fail, such as `nginx:latets`. */
+  /** Whether to leave a misspelled public image such as `nginx:latets` unchanged, so that its pull fails. */
   readonly keepsTypos?: boolean;
 }
 
@@ -35,7 +38,7 @@ export function adapted(manifest: Manifest, options: AdaptOptions = {}): Adapted
   const filled = withoutPlaceholders(manifest.objects, options.namespace);
   const hasPlaceholders = filled.guesses.length > 0 || manifest.parts.some(({ isRespelled }) => isRespelled);
   const isFilled =
-    hasPlaceholders && assume('placeholders', guessWords(filled.guesses), filled.guesses[0]?.place);
+    hasPlaceholders && assume('placeholders', describeGuesses(filled.guesses), filled.guesses[0]?.place);
   const objects = (isFilled ? filled : manifest).objects.map((each) => deepCopy<KubeObject>(each));
   const guesses = isFilled ? filled.guesses : [];
   const changes = [
@@ -48,7 +51,7 @@ export function adapted(manifest: Manifest, options: AdaptOptions = {}): Adapted
   return { ...manifest, objects, applied, guesses, assumptions };
 }
 
-function guessWords(guesses: readonly Guess[]): string {
+function describeGuesses(guesses: readonly Guess[]): string {
   const variables = [...new Set(guesses.flatMap((each) => each.variables))];
   const replicas = guesses.find(({ place }) => place.path.at(-1) === 'replicas');
   const which = variables.length > 0 ? named('placeholder', variables) : 'the placeholders';
@@ -67,14 +70,20 @@ function isInOurRegistry(image: string): boolean {
   );
 }
 
-/** We only know the tags of public images. A tag in capitals is a placeholder. */
+/**
+ * Whether an image is a misspelling of a public one, whose tags we know. Capitals indicate a placeholder
+ * instead.
+ */
 const isPublicTypo = (image: string): boolean =>
   imageReference.test(image) &&
   !/[A-Z]/.test(image) &&
   isMistyped(image) &&
   /^docker\.io\/library\/|samples\/|bootcamp/.test(fullImageName(image));
 
-/** Returns whether it has changed an object. The API server rejects an empty name, so that stays. */
+/**
+ * Replaces images that the simulated registry lacks with stand-ins, in place. Leaves empty names for the API
+ * server to reject. Returns whether it replaced any image that didn't come from a placeholder.
+ */
 function replaceImages(
   objects: KubeObject[],
   guesses: readonly Guess[],
@@ -83,13 +92,13 @@ function replaceImages(
 ): boolean {
   const unknown = templatesOf(objects)
     .flatMap(({ containers }) => containers)
-    .flatMap(({ container, place: own }) => {
+    .flatMap(({ container, place: containerPlace }) => {
       const { image = '' } = container;
-      const place = { ...own, path: [...own.path, 'image'] };
+      const place = { ...containerPlace, path: [...containerPlace.path, 'image'] };
       const isGuess = guessesIn(guesses, [place]).length > 0;
       if (!image || image !== image.trim() || isInOurRegistry(image)) return [];
       if (!isGuess && (isLocalImage(container) || (keepsTypos && isPublicTypo(image)))) return [];
-      return { image, place, isGuess, container: valueAt(objects, own) as Container };
+      return { image, place, isGuess, container: valueAt(objects, containerPlace) as Container };
     });
   const written = unknown.filter(({ isGuess }) => !isGuess);
   const names = [...new Set(written.map(({ image }) => image))];
@@ -120,7 +129,10 @@ function familyOf(address: string): string | undefined {
   }
 }
 
-/** A combination that no cluster accepts stays as it is, so that the API server rejects it. */
+/**
+ * Whether a Service's IP addresses, families and policy are consistent. If not, they're left for the API
+ * server to reject.
+ */
 function hasValidAddresses(spec: ServiceSpec): boolean {
   const ofAddresses = addressesOf(spec).map((each) => familyOf(String(each)));
   const { ipFamilies = ofAddresses, ipFamilyPolicy = 'SingleStack' } = spec;
@@ -137,7 +149,10 @@ function hasValidAddresses(spec: ServiceSpec): boolean {
   );
 }
 
-/** Returns whether it has changed an object. Our cluster has one range of IPv4 addresses. */
+/**
+ * Removes fixed cluster IPs and IPv6 settings from Services, in place, because the simulated cluster has a
+ * single IPv4 range. Returns whether anything changed.
+ */
 function dropAddresses(objects: KubeObject[], assume: Assume): boolean {
   const services = wellFormed<Service>(objects, 'Service').filter(
     ([{ spec = {} }]) => (needsIpv6(spec) || addressesOf(spec).length > 0) && hasValidAddresses(spec),

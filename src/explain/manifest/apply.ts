@@ -1,4 +1,4 @@
-/** Applies a manifest that has to be valid. If it isn't, this finds the object with the mistake. */
+/** Applies a manifest with kubectl. If that fails, finds the object with the mistake. */
 import type { Cluster } from '#engine';
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
@@ -30,7 +30,10 @@ export interface Applied {
   readonly tooLarge: readonly number[];
 }
 
-/** Throws BadInput if kubectl rejects an object for another reason than those in `Applied`. */
+/**
+ * Applies a manifest. Throws BadInput if kubectl rejects an object, except in the cases that `ApplyResult`
+ * lists.
+ */
 export async function applyValid(
   cluster: Cluster,
   manifest: AdaptedManifest,
@@ -42,17 +45,19 @@ export async function applyValid(
     return exitCode === 0 ? [] : errorsIn(stderr);
   };
   const errors = await apply(manifest.applied);
-  // kubectl's messages don't always name their object. And without its Namespace, every object fails.
+  // Retry the objects one by one, because kubectl's errors don't always name their object. Namespaces go
+  // first, because a missing one makes all its objects fail.
   const suspects = errors.every(isAboutCustomKind) ? [] : [...manifest.objects.entries()];
   suspects.sort(([, a], [, b]) => Number(b.kind === 'Namespace') - Number(a.kind === 'Namespace'));
   const tooLarge: number[] = [];
   for (const [document, object] of suspects) {
-    let own = await apply(toYaml(object));
-    if (own.some(isAboutSize)) {
+    let objectErrors = await apply(toYaml(object));
+    if (objectErrors.some(isAboutSize)) {
       tooLarge.push(document);
-      own = await apply(toYaml(object), ' --server-side');
+      objectErrors = await apply(toYaml(object), ' --server-side');
     }
-    if (!own.every(isAboutCustomKind)) throw rejection(manifest, object, document, own.join('\n'));
+    if (!objectErrors.every(isAboutCustomKind))
+      throw buildRejectionError(manifest, object, document, objectErrors.join('\n'));
   }
   const unknown = errors.flatMap((error) => unknownKindIn(error) ?? []);
   const skipped = manifest.objects.filter((object) =>
@@ -61,7 +66,7 @@ export async function applyValid(
   return { skipped, tooLarge };
 }
 
-function rejection(
+function buildRejectionError(
   manifest: AdaptedManifest,
   object: KubeObject,
   document: number,
@@ -69,7 +74,7 @@ function rejection(
 ): BadInput {
   const { kind = 'document', metadata } = object;
   const isWhole = object.apiVersion && object.kind && metadata.name;
-  const found = causeOfRejection(
+  const cause = causeOfRejection(
     message,
     unknownKindIn(message)
       ? clueOfUnknownKind(object)
@@ -77,15 +82,15 @@ function rejection(
         ? clueOfRejection(message)
         : clue('invalid document'),
   );
-  const place = { document, path: pathOf(found.fields[0] ?? 'kind') };
+  const place = { document, path: pathOf(cause.fields[0] ?? 'kind') };
   const [guess] = guessesIn(manifest.guesses, [place]);
   const sentences = [
     `kubectl can't apply the ${kind} ${metadata.name ? code(metadata.name) : 'without a name'}.`,
     guess
       ? `That may be due to our value for ${named('placeholder', guess.variables)}. Fill in your own.`
-      : found.kind === 'rejected'
+      : cause.kind === 'rejected'
         ? 'Fix that first.'
-        : withBestFix(found),
+        : withBestFix(cause),
   ];
   return new BadInput(sentences.join(' '), message.slice(0, 2_000), lineOf(manifest, place));
 }

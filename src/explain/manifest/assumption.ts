@@ -1,6 +1,6 @@
 import type { Place } from './lines.ts';
 
-/** Links name the assumptions that a reader has taken away, so these ids have to stay. */
+/** The ids of all assumptions. Don't rename them: shared links list the ones that a reader turned off. */
 export const assumptionIds = [
   'placeholders',
   'registry',
@@ -29,19 +29,25 @@ export const assumptionIds = [
 
 export type AssumptionId = (typeof assumptionIds)[number];
 
-/** Something that the reader's own cluster probably has, and that ours gets for their manifest. */
+/**
+ * Something that the reader's cluster probably has, such as a Secret, and that we add to the simulated
+ * cluster so that their manifest works.
+ */
 export interface Assumption {
   readonly id: AssumptionId;
   /** A sentence, with `code` in backticks. */
   readonly text: string;
-  /** The first field that needs it. */
+  /** The first field in the manifest that depends on the assumption. */
   readonly place?: Place | undefined;
 }
 
-/** Notes an assumption. Returns false if the reader has taken it away. */
+/** Records an assumption. Returns false if the reader has turned it off. */
 export type Assume = (id: AssumptionId, text: string, place?: Place) => boolean;
 
-/** An empty list, and the function that adds to it. */
+/**
+ * Returns an empty list of assumptions, and a function that adds to it. `without` has the ids that are turned
+ * off.
+ */
 export function assuming(without: readonly string[] = []): [Assumption[], Assume] {
   const assumptions: Assumption[] = [];
   const assume: Assume = (id, text, place) => {

@@ -1,13 +1,13 @@
-/** The largest manifest, in characters. It leaves room for a Helm chart with all its definitions. */
+/** The maximum size of a manifest, in characters. It's enough for a rendered Helm chart with all its CRDs. */
 export const MANIFEST_CHARS_MAX = 10_000_000;
 const DOCUMENTS_MAX = 1_000;
 export const REPLICAS_MAX = 200;
 
 /** Why input can't be used. */
 export interface Problem {
-  /** For the reader, with `code` in backticks. */
+  /** The explanation for the reader, with `code` in backticks. */
   readonly message: string;
-  /** What kubectl or the parser said. */
+  /** The original error message from kubectl or the parser. */
   readonly quote?: string | undefined;
 }
 

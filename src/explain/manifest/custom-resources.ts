@@ -1,4 +1,7 @@
-/** What a manifest's custom resources mention. We run no operators, so we can't tell what those would do about it. */
+/**
+ * Finds custom resources in a manifest that may create or scale Pods. These are heuristics, because the
+ * simulation runs no operators.
+ */
 import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
 import { isCustom } from './kinds.ts';
 import { namespaceOf, type Template } from './templates.ts';
@@ -8,7 +11,7 @@ type Labels = Readonly<Record<string, string>>;
 export const customResourcesIn = (objects: readonly KubeObject[], namespace: string): KubeObject[] =>
   objects.filter((object) => isCustom(object) && namespaceOf(object) === namespace);
 
-/** Whether a map at any depth passes the test, which also gets the name of the map's field. */
+/** Whether `value` contains an object, at any depth, that passes `test`. `field` is that object's key. */
 function hasMap(value: unknown, test: (field: string, map: Record<string, unknown>) => boolean): boolean {
   if (typeof value !== 'object' || value === null) return false;
   return Object.entries(value).some(
@@ -16,7 +19,10 @@ function hasMap(value: unknown, test: (field: string, map: Record<string, unknow
   );
 }
 
-/** A custom resource whose `spec` gives out labels that a Service or a budget selects, as an Argo Rollout does. */
+/**
+ * Finds a custom resource, such as an Argo Rollout, whose `spec` has Pod labels that match `selector`.
+ * `owner` is the Service or PodDisruptionBudget with that selector.
+ */
 export const customPodOwner = (
   owner: KubeObject,
   selector: Labels,
@@ -31,7 +37,7 @@ export const customPodOwner = (
     ),
   );
 
-/** A custom resource that names a workload and mentions scaling, as KEDA's ScaledObject does. */
+/** Finds a custom resource that names a workload and mentions scaling, such as KEDA's ScaledObject. */
 export const customScaler = (
   { workload, namespace }: Template,
   objects: readonly KubeObject[],

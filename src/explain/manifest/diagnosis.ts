@@ -1,4 +1,7 @@
-/** Asks `why` about a Pod on our own cluster, and finds the cause's lines in the manifest. */
+/**
+ * Diagnoses a Pod on the simulated cluster with the analysis behind `one-pod why`, and locates the cause in
+ * the manifest.
+ */
 
 import type { Pod } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
@@ -22,34 +25,45 @@ export function exportOf(stored: readonly KubeObject[]): ClusterExport {
 
 export async function causeOfPod(cluster: ClusterExport, { metadata, spec }: Pod): Promise<Cause> {
   const { name = '', namespace = '' } = metadata;
-  const { suggestions, rows, ...found } = await new Analysis(cluster).explain({ name, namespace });
-  return spec.resourceClaims?.length ? withClue({ ...found, text: '' }, clue('no device')) : found;
+  const { suggestions, rows, ...diagnosis } = await new Analysis(cluster).explain({ name, namespace });
+  return spec.resourceClaims?.length ? withClue({ ...diagnosis, text: '' }, clue('no device')) : diagnosis;
 }
 
-export function causeOfRejection(quote: string, found = clueOfRejection(quote)): Cause {
+export function causeOfRejection(quote: string, rejectionClue = clueOfRejection(quote)): Cause {
   const title =
-    found.kind === 'quota' ? 'The quota has no room for another Pod' : 'Rejected by the API server';
-  return cause({ step: isFromAdmission(quote) ? 9 : 8, title, quote, clues: [found] });
+    rejectionClue.kind === 'quota' ? 'The quota has no room for another Pod' : 'Rejected by the API server';
+  return cause({ step: isFromAdmission(quote) ? 9 : 8, title, quote, clues: [rejectionClue] });
 }
 
-/** Adds the manifest's lines to a stuck Pod's cause. If a broken reference is behind it, uses that one's text. */
+/**
+ * Adds the manifest's relevant fields (`places`) to the cause of a stuck Pod. If one of `mismatches` explains
+ * the cause, also uses that mismatch's text and fixes.
+ */
 export function inManifest<T extends Cause>(
-  found: T,
+  podCause: T,
   objects: readonly KubeObject[],
   document: number,
   mismatches: readonly Mismatch[],
 ): T {
-  const { kind, clues, quote } = found;
-  const behind = mismatches.find(({ blocks, workload, kind: own, step }) => {
-    const isOwn = workload === document;
-    if (!blocks) return isOwn && own === 'probe failed' && found.step === step;
-    if (clues.some(({ name }) => name === blocks)) return isOwn || kind === 'claim';
-    if (step === 13) return isOwn && (kind === own || kind === 'no node matches');
-    return isOwn && (clues[0]?.value === blocks || quote?.includes(`"${blocks}"`));
+  const { kind, clues, quote } = podCause;
+  const mismatch = mismatches.find(({ blocks, workload, kind: mismatchKind, step }) => {
+    const isSameWorkload = workload === document;
+    if (!blocks) return isSameWorkload && mismatchKind === 'probe failed' && podCause.step === step;
+    if (clues.some(({ name }) => name === blocks)) return isSameWorkload || kind === 'claim';
+    if (step === 13) return isSameWorkload && (kind === mismatchKind || kind === 'no node matches');
+    return isSameWorkload && (clues[0]?.value === blocks || quote?.includes(`"${blocks}"`));
   });
-  if (behind)
-    return { ...found, blame: behind.blame, text: behind.text, fixes: behind.fixes, places: behind.places };
-  return found.places.length > 0 ? found : { ...found, places: placesOf(found, objects, document) };
+  if (mismatch)
+    return {
+      ...podCause,
+      blame: mismatch.blame,
+      text: mismatch.text,
+      fixes: mismatch.fixes,
+      places: mismatch.places,
+    };
+  return podCause.places.length > 0
+    ? podCause
+    : { ...podCause, places: placesOf(podCause, objects, document) };
 }
 
 function placesOf(

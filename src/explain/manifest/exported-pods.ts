@@ -1,4 +1,7 @@
-/** Pods that were exported from a real cluster. Their status says more than a new run can. */
+/**
+ * Handles Pods in a manifest that were exported from a real cluster. Their status reveals more than a
+ * simulated run can.
+ */
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import type { Pod } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
@@ -12,7 +15,7 @@ import { namespaceOf } from './templates.ts';
 const isExported = (object: KubeObject): object is Pod =>
   object.kind === 'Pod' && Boolean((object as Partial<Pod>).status?.phase) && 'spec' in object;
 
-/** The answer of `why` for each of them, by document. */
+/** Diagnoses each exported Pod as `one-pod why` would. The map's keys are document indexes. */
 export async function exportedAnswers(objects: readonly KubeObject[]): Promise<Map<number, Answer>> {
   const answers = new Map<number, Answer>();
   if (!objects.some(isExported)) return answers;
@@ -25,7 +28,7 @@ export async function exportedAnswers(objects: readonly KubeObject[]): Promise<M
       })),
     );
   } catch (error) {
-    // The API server is going to name the same mistake.
+    // Ignore invalid input here, because the API server reports the same mistake later.
     if (error instanceof InputError) return answers;
     throw error;
   }
@@ -39,7 +42,10 @@ export async function exportedAnswers(objects: readonly KubeObject[]): Promise<M
   return answers;
 }
 
-/** The manifest's text, in which such Pods are new again: without their node, their owner, and what admission added. */
+/**
+ * Returns the manifest's YAML with exported Pods reset, so that they can be created again. Removes their
+ * status, node and owner, and the fields that admission added.
+ */
 export function withNewPods({ applied, objects }: AdaptedManifest): string {
   if (!objects.some(isExported)) return applied;
   const renewed = objects.map((object) => {
@@ -52,7 +58,7 @@ export function withNewPods({ applied, objects }: AdaptedManifest): string {
     const { nodeName, priority, preemptionPolicy, overhead, ephemeralContainers, ...spec } = {
       ...object.spec,
     };
-    // A DaemonSet ties its Pod to a node by name.
+    // Drop the affinity with which a DaemonSet pins its Pod to a node's name.
     if (JSON.stringify(spec.affinity ?? {}).includes('"matchFields"')) spec.affinity = {};
     return JSON.parse(
       JSON.stringify({

@@ -1,10 +1,12 @@
-/** The text of dropped or chosen files, as one manifest. */
 import { fileText } from '../../engine/api/encoding/file-text.ts';
 import { BadInput, checkSize } from './bad-input.ts';
 
-/** Rejects with BadInput if they're too large, or aren't text. */
+/**
+ * Reads the files that the user dropped or picked, and joins them into one manifest. Rejects with BadInput if
+ * they're too large, or aren't text.
+ */
 export async function textOfFiles(files: readonly Blob[]): Promise<string> {
-  // In UTF-16, a character takes two bytes.
+  // Halve the size for this early check, because a character takes two bytes in UTF-16.
   checkSize(files.reduce((sum, { size }) => sum + size, 0) / 2);
   const texts = await Promise.all(
     files.map(async (file) => fileText(new Uint8Array(await file.arrayBuffer()))),

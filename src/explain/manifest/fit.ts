@@ -1,11 +1,13 @@
 /**
- * Fits a cluster to a pasted manifest. A reader's own cluster has what their manifest needs, so ours gets that too:
+ * Configures a simulated cluster to provide what a pasted manifest needs, as the reader's cluster presumably
+ * does:
  *
- * - node-labels.ts and node-size.ts fit the nodes, but never their number.
- * - stand-in-objects.ts makes up the objects that the manifest refers to. references.ts holds back likely mistakes.
- * - stand-in-programs.ts says how the engine stands in for images, files and servers.
+ * - node-labels.ts and node-size.ts adjust the nodes, but never their number.
+ * - stand-in-objects.ts generates the objects that the manifest refers to, except for references that
+ * references.ts considers likely mistakes.
+ * - stand-in-programs.ts configures the engine's stand-ins for images, files and servers.
  *
- * Each of these is an assumption, which the reader can take away.
+ * Each adjustment is recorded as an assumption, which the reader can turn off.
  */
 import type { Cluster, ClusterOptions } from '#engine';
 import type { PersistentVolume } from '../../engine/api/generated/core-v1.ts';
@@ -20,23 +22,28 @@ import { localImages, standInsFor } from './stand-in-programs.ts';
 import { templatesOf, wellFormed } from './templates.ts';
 
 export interface FitOptions {
-  /** The number of equal workers. By default, there are the three different ones of the book's cluster. */
+  /** The number of identical worker nodes. Defaults to the three different workers of the book's cluster. */
   readonly workers?: number;
-  /** By default, workers are in three zones if the manifest mentions zones, and otherwise in none. */
+  /**
+   * The number of zones for the workers. Defaults to three if the manifest mentions zones, or else to none.
+   */
   readonly zones?: number;
-  /** For the StorageClasses that we add. By default, a volume is a folder on one node, as in kind. */
+  /**
+   * The provisioner of generated StorageClasses. Defaults to local-path, whose volumes are folders on one
+   * node.
+   */
   readonly provisioner?: string;
-  /** The ids of the assumptions that the reader has taken away. */
+  /** The ids of the assumptions that the reader has turned off. */
   readonly without?: readonly string[] | undefined;
 }
 
-/** Plain JSON. */
+/** The cluster setup that a manifest needs. It's serializable as JSON. */
 export interface Fit {
-  /** For `new Cluster`. */
+  /** The options to pass to `new Cluster`. */
   readonly options: Pick<ClusterOptions, 'nodes' | 'standIns'>;
-  /** What has to exist before the manifest is applied. */
+  /** The objects to create before the manifest is applied. */
   readonly objects: readonly StandIn[];
-  /** Including those that the reader has taken away. */
+  /** All assumptions, including those that the reader has turned off. */
   readonly assumptions: readonly Assumption[];
 }
 
@@ -67,24 +74,33 @@ export function fitCluster(objects: readonly KubeObject[], options: FitOptions =
       !meantBy(each, objects, references),
   );
   const namespaces = namespacesFor(objects, assume);
-  const madeUp = [...classesFor(objects, templates, provisioner, assume), ...objectsFor(missing, assume)];
-  // An object can't be created before its namespace, even if that's the manifest's first document.
-  const early = madeUp.flatMap(({ metadata }) => namespaceIn(objects, metadata.namespace) ?? []);
+  const standInObjects = [
+    ...classesFor(objects, templates, provisioner, assume),
+    ...objectsFor(missing, assume),
+  ];
+  // Stand-in objects are created before the manifest is applied, so any of its Namespaces that they're in
+  // must be created early too.
+  const earlyNamespaces = standInObjects.flatMap(
+    ({ metadata }) => namespaceIn(objects, metadata.namespace) ?? [],
+  );
   const assumed = missing.filter(({ kind }) => !without.includes(kind));
   const standIns = standInsFor(objects, templates, assumed, assume);
   const images = localImages(templates, assume);
   return {
     options: { nodes: nodes.map((node) => ({ ...node, images })), standIns },
-    objects: [...new Set([...namespaces, ...early, ...madeUp])],
+    objects: [...new Set([...namespaces, ...earlyNamespaces, ...standInObjects])],
     assumptions,
   };
 }
 
-/** Creates a fit's objects. If one has an invalid name, kubectl says so later, about the manifest's own document. */
+/**
+ * Creates the objects that a manifest needs. Ignores errors such as an invalid name, because kubectl reports
+ * those later for the manifest itself.
+ */
 export async function prepare(cluster: Cluster, { objects }: Fit): Promise<void> {
   if (objects.length === 0) return;
   const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects });
   await cluster.kubectl('apply -f assumed.json', { files: { 'assumed.json': list } });
-  // A controller has to give each namespace its ServiceAccount first.
+  // Wait for the controller to create each namespace's default ServiceAccount.
   await cluster.sleep('1s');
 }

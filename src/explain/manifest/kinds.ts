@@ -1,4 +1,7 @@
-/** Tells a custom resource, which the reader's cluster may know, from a kind that no cluster of this version serves. */
+/**
+ * Distinguishes custom resources, which the reader's cluster may know, from kinds that no cluster of this
+ * version serves.
+ */
 import type { KubeObject } from '../../engine/api/object.ts';
 import { resourceTypes } from '../../engine/kubectl/resource/resources.ts';
 import { type Clue, clue } from '../why/causes/clue.ts';
@@ -16,7 +19,10 @@ export function builtInType(kind: string): (TypeMeta & { readonly namespaced: bo
   return type && { ...type, apiVersion: type.group ? `${type.group}/${type.version}` : type.version };
 }
 
-/** Knative's Service is a custom resource, but an Ingress in `network.k8s.io` is a typo. */
+/**
+ * Whether a type is a custom resource. Knative's Service is one, but an Ingress in `network.k8s.io` is a
+ * typo.
+ */
 export function isCustom({ apiVersion, kind }: TypeMeta): boolean {
   const [group] = groupVersionOf(apiVersion);
   const isTypo = group.endsWith('.k8s.io') && builtInType(String(kind));

@@ -1,12 +1,12 @@
-/** Some apps label their own Pods while they run, such as a database that marks its primary. */
+/** Detects labels that an app may add to its own Pods at run time, as when a database marks its primary. */
 import type { KubeObject } from '../../engine/api/object.ts';
 import type { Role, RoleBinding } from '../../engine/api/types/rbac-v1.ts';
 import { isNear } from './near-names.ts';
 import { namespaceOf, type Template, wellFormed } from './templates.ts';
 
 /**
- * The labels in `owner`'s selector that a workload's Pods could still add themselves. There are none unless the
- * rest of the selector matches, and the manifest lets those Pods change Pods.
+ * Returns the labels in `owner`'s selector that a workload's Pods lack, but could add at run time. Empty
+ * unless the rest of the selector matches, and the manifest's RBAC rules let those Pods update Pods.
  */
 export function lateLabels(
   owner: KubeObject,
@@ -19,7 +19,7 @@ export function lateLabels(
   const isPlausible =
     template.namespace === namespaceOf(owner) &&
     late.length < Object.keys(selector).length &&
-    late.every(([key]) => !keys.some((own) => own === key || isNear(own, key)));
+    late.every(([key]) => !keys.some((podKey) => podKey === key || isNear(podKey, key)));
   return isPlausible && mayChangePods(template, objects) ? late : [];
 }
 
@@ -31,10 +31,10 @@ function mayChangePods({ spec, namespace }: Template, objects: readonly KubeObje
   const bindings = wellFormed<RoleBinding>(objects, ({ kind }) => /^(?:Cluster)?RoleBinding$/.test(kind));
   return bindings.some(([binding]) => {
     const { subjects = [], roleRef } = binding;
-    const isOwn = subjects.some(
+    const bindsAccount = subjects.some(
       (each) => each.name === account && (each.namespace ?? namespaceOf(binding)) === namespace,
     );
-    if (!isOwn || !roleRef) return false;
+    if (!bindsAccount || !roleRef) return false;
     const [role] =
       wellFormed<Role>(objects, String(roleRef.kind)).find(([each]) => each.metadata.name === roleRef.name) ??
       [];

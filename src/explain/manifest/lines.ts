@@ -1,22 +1,24 @@
-/** Finds a field's line in the pasted text. */
+/** Locates fields in a pasted manifest. */
 import { isMap, isNode, isScalar, isSeq, parseDocument } from 'yaml';
 import type { Manifest, Part, Path } from './read.ts';
 
-/** A field of one of a manifest's objects. `document` is an index in `objects`. */
+/** The location of a field in a manifest. `document` is an index into `Manifest.objects`. */
 export interface Place {
   readonly document: number;
   readonly path: Path;
 }
 
-const trees = new WeakMap<Part, unknown>();
+const parseCache = new WeakMap<Part, unknown>();
 
-/** Counted from 1. If the field isn't there, it's the line of the nearest field around it. */
+/**
+ * Returns a field's line number, counted from 1. For a missing field, returns that of its nearest ancestor.
+ */
 export function lineOf({ origins }: Manifest, { document, path }: Place): number | undefined {
   const origin = origins[document];
   if (!origin) return undefined;
   const { part } = origin;
-  if (!trees.has(part)) trees.set(part, parseDocument(part.text, { uniqueKeys: false }).contents);
-  let node = trees.get(part);
+  if (!parseCache.has(part)) parseCache.set(part, parseDocument(part.text, { uniqueKeys: false }).contents);
+  let node = parseCache.get(part);
   let mark = node;
   for (const step of [...origin.path, ...path]) {
     const pair = isMap(node)
@@ -33,6 +35,6 @@ export function lineOf({ origins }: Manifest, { document, path }: Place): number
 export const valueAt = (objects: readonly unknown[], { document, path }: Place): unknown =>
   path.reduce((inner: unknown, key) => Object(inner)[key], objects[document]);
 
-/** `spec.ports[0].name` as a path. */
+/** Parses a field such as `spec.ports[0].name` into `['spec', 'ports', 0, 'name']`. */
 export const pathOf = (field: string): Path =>
   (field.match(/[^.[\]]+/g) ?? []).map((step) => (/^\d+$/.test(step) ? Number(step) : step));

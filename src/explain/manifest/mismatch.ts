@@ -4,19 +4,22 @@ import { code } from '../words.ts';
 import type { Place } from './lines.ts';
 
 interface Effect {
-  /** The document of the workload that it affects. */
+  /** The document index of the affected workload. */
   readonly workload?: number | undefined;
   /** The missing name or key, if it keeps the workload's Pods from starting. */
   readonly blocks?: string | undefined;
-  /** Requests can't reach that workload, whatever its app does. */
+  /** Whether the mismatch keeps requests from reaching the workload, whatever its app does. */
   readonly isDeadEnd?: boolean;
-  /** With this `--namespace`, the reference would match. */
+  /** A value for `--namespace` that would make the reference match. */
   readonly matchesIn?: string | undefined;
 }
 
-/** A reference that leads nowhere. Its first place is the reference itself. */
+/**
+ * A broken reference in a manifest, such as a misspelled Secret name. `places[0]` is the reference itself.
+ */
 export type Mismatch = Cause & Effect & { readonly places: readonly [Place, ...Place[]] };
 
+/** For each kind of mismatch, the step of the book that explains it, and its title. */
 const kinds = {
   'no object': [16, "A name doesn't match"],
   'no key': [20, "A key doesn't match"],
@@ -40,7 +43,10 @@ export function mismatch(
   return cause({ kind, step, title, text, fixes: [fix], places: [place] as const, ...rest });
 }
 
-/** The `--namespace` that would put all objects together, if they only name one. */
+/**
+ * Returns the namespace that the objects name, if there's exactly one. Passing it as `--namespace` would put
+ * all of them together.
+ */
 export function commonNamespace(objects: readonly KubeObject[]): string | undefined {
   const [name, ...others] = new Set(objects.flatMap(({ metadata }) => metadata.namespace || []));
   return others.length > 0 ? undefined : name;

@@ -1,4 +1,4 @@
-/** References in a manifest that don't match. The API server accepts all of these without a word. */
+/** Finds broken references in a manifest, all of which the API server accepts without a warning. */
 import type { KubeObject } from '../../engine/api/object.ts';
 import { code, named } from '../words.ts';
 import type { Place } from './lines.ts';
@@ -11,22 +11,27 @@ import { ofIngresses, ofSelectors, ofServices } from './service-mismatches.ts';
 import { meantNamespace } from './stand-in-objects.ts';
 import { namespaceOf, type Template, templatesOf, wellFormed } from './templates.ts';
 
-/** A mismatch between values that we've made up says nothing about the real ones. */
+/**
+ * Finds a manifest's mismatches. Drops or downgrades those that involve a value that we guessed for a
+ * placeholder, unless they keep Pods from starting.
+ */
 export function mismatchesOf(objects: readonly KubeObject[], guesses: readonly Guess[] = []): Mismatch[] {
   const templates = templatesOf(objects);
   const references = templates.flatMap(referencesOf);
   const all = [
-    ...ofNamespaces(objects),
+    ...findNamespaceMismatches(objects),
     ...templates.flatMap((template) => [
-      ...referencesOf(template).flatMap((each) => ofReference(each, template, objects, references)),
-      ...ofLabels(template),
-      ...ofContainers(template),
+      ...referencesOf(template).flatMap((each) =>
+        findReferenceMismatches(each, template, objects, references),
+      ),
+      ...findNodeLabelMismatches(template),
+      ...findContainerMismatches(template),
     ]),
-    ...ofClasses(objects, templates),
+    ...findStorageClassMismatches(objects, templates),
     ...ofServices(objects, templates),
     ...ofIngresses(objects, templates),
     ...ofSelectors(objects, templates),
-    ...ofAutoscalers(objects, templates),
+    ...findAutoscalerMismatches(objects, templates),
   ];
   return all
     .filter(({ text }, index) => all.findIndex((each) => each.text === text) === index)
@@ -34,7 +39,7 @@ export function mismatchesOf(objects: readonly KubeObject[], guesses: readonly G
       const guessed = guessesIn(guesses, each.places);
       if (guessed.length === 0 || each.blocks) return each;
       if (each.kind === 'not selected') return { ...each, isDeadEnd: false };
-      // Made-up numbers can't make a port's name wrong.
+      // A wrong port name is still a real mistake if only numbers were guessed.
       return each.kind === 'no port name' && guessed.every(({ value }) => typeof value === 'number')
         ? each
         : [];
@@ -44,69 +49,70 @@ export function mismatchesOf(objects: readonly KubeObject[], guesses: readonly G
 const subjectOf = ({ kind, metadata }: KubeObject): string =>
   `The ${kind} ${code(metadata.name ?? metadata.generateName)}`;
 
-const change = (from: string, to: unknown): string => `Change ${code(from)} to ${code(String(to))}.`;
+const describeChange = (from: string, to: unknown): string => `Change ${code(from)} to ${code(String(to))}.`;
 
-function ofReference(
+function findReferenceMismatches(
   reference: Reference,
   { workload, document }: Template,
   objects: readonly KubeObject[],
   all: readonly Reference[],
 ): Mismatch[] {
   const { kind, name, namespace, place, isOptional } = reference;
-  const wrong = (text: string, fix: string, key?: string): Mismatch[] => [
+  const report = (text: string, fix: string, key?: string): Mismatch[] => [
     mismatch(key ? 'no key' : 'no object', text, fix, place, {
       workload: document,
       blocks: isOptional ? undefined : (key ?? name),
     }),
   ];
   const asks = `${subjectOf(workload)} asks for the ${kind} ${code(name)}`;
-  const found = objects.find((object) => refersTo(reference, object));
-  if (found) {
-    const { data, stringData, binaryData } = found as KubeObject & Record<string, object | undefined>;
+  const target = objects.find((object) => refersTo(reference, object));
+  if (target) {
+    const { data, stringData, binaryData } = target as KubeObject & Record<string, object | undefined>;
     const keys = Object.keys({ ...data, ...stringData, ...binaryData });
-    // Kubernetes fills in a token's Secret.
-    const isFilled = 'type' in found && found.type === 'kubernetes.io/service-account-token';
+    // Kubernetes adds the keys of a service account token's Secret itself.
+    const isFilled = 'type' in target && target.type === 'kubernetes.io/service-account-token';
     return reference.keys.flatMap((key) => {
       const meant = keys.find((each) => isNear(key, each.replaceAll('_', '-')) || isNear(key, each));
       if (keys.includes(key) || isFilled || (isOptional && !meant)) return [];
       const text = `${subjectOf(workload)} reads the key ${code(key)} of the ${kind} ${code(name)}, which has ${keys.length > 0 ? named('key', keys) : 'no keys'}.`;
       // A controller or a Job often fills in an empty Secret.
       if (keys.length === 0)
-        return wrong(text, `That's fine if something else adds ${code(key)}.`, key).map(
+        return report(text, `That's fine if something else adds ${code(key)}.`, key).map(
           (each): Mismatch => ({ ...each, blame: 'missing' }),
         );
-      return wrong(text, meant ? change(key, meant) : `Add ${code(key)} to the ${kind}.`, key);
+      return report(text, meant ? describeChange(key, meant) : `Add ${code(key)} to the ${kind}.`, key);
     });
   }
   const meant = meantBy(reference, objects, all);
   if (!meant) return [];
   const other = meant.metadata.name;
-  if (other !== name) return wrong(`${asks}, but the manifest has ${code(other)}.`, change(name, other));
+  if (other !== name)
+    return report(`${asks}, but the manifest has ${code(other)}.`, describeChange(name, other));
   if (meant.kind !== kind)
-    return wrong(
+    return report(
       `${asks}, but the manifest has a ${meant.kind} with that name.`,
       `Refer to it as a ${meant.kind}, or make it a ${kind}.`,
     );
   const text = `${asks} in the namespace ${code(namespace)}, but that one goes to ${code(namespaceOf(meant))}.`;
   const matchesIn = commonNamespace(objects);
-  return wrong(text, `Give both the same \`namespace\`${namespaceAdvice(matchesIn)}.`).map((each) => ({
+  return report(text, `Give both the same \`namespace\`${namespaceAdvice(matchesIn)}.`).map((each) => ({
     ...each,
     matchesIn,
   }));
 }
 
-const ofNamespaces = (objects: readonly KubeObject[]): Mismatch[] =>
+const findNamespaceMismatches = (objects: readonly KubeObject[]): Mismatch[] =>
   objects.flatMap((object, document) => {
     const name = namespaceOf(object);
     const meant = meantNamespace(name, objects);
     const text = `${subjectOf(object)} is in the namespace ${code(name)}, but the manifest creates ${code(meant)}.`;
     const place = { document, path: ['metadata', 'namespace'] };
     return meant
-      ? mismatch('no object', text, change(name, meant), place, { workload: document, blocks: name })
+      ? mismatch('no object', text, describeChange(name, meant), place, { workload: document, blocks: name })
       : [];
   });
 
-const ofLabels = (template: Template): Mismatch[] =>
+const findNodeLabelMismatches = (template: Template): Mismatch[] =>
   termsOf(template)
     .flat()
     .flatMap(({ key = '', values: [value] = [] }) => {
@@ -114,11 +120,11 @@ const ofLabels = (template: Template): Mismatch[] =>
       if (!meant) return [];
       const text = `${subjectOf(template.workload)} asks for nodes with ${code(value ? `${key}=${value}` : key)}, but nodes spell that differently.`;
       const place = template.at(template.spec.nodeSelector ? 'nodeSelector' : 'affinity');
-      const fix = change(meantKey ? key : String(value), meant);
+      const fix = describeChange(meantKey ? key : String(value), meant);
       return mismatch('labels', text, fix, place, { workload: template.document, blocks: key });
     });
 
-function ofContainers({ containers, document: workload }: Template): Mismatch[] {
+function findContainerMismatches({ containers, document: workload }: Template): Mismatch[] {
   return containers.flatMap(({ container, place }) => {
     const at = (...path: string[]): Place => ({ ...place, path: [...place.path, ...path] });
     const names = (container.ports ?? []).flatMap(({ name }) => name ?? []);
@@ -127,7 +133,7 @@ function ofContainers({ containers, document: workload }: Template): Mismatch[] 
       if (typeof port !== 'string' || names.includes(port) || /^\d+$/.test(port)) return [];
       const text = `The ${code(probe)} of ${code(container.name)} asks for the port ${code(port)}, but the container has none with that name.`;
       const meant = names.find((name) => isNear(name, port)) ?? names[0];
-      const fix = meant ? change(port, meant) : "Use the port's number.";
+      const fix = meant ? describeChange(port, meant) : "Use the port's number.";
       return mismatch('probe failed', text, fix, at(probe), { workload });
     });
     const cpu = String(container.resources?.requests?.['cpu'] ?? container.resources?.limits?.['cpu']);
@@ -138,7 +144,10 @@ function ofContainers({ containers, document: workload }: Template): Mismatch[] 
   });
 }
 
-function ofClasses(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
+function findStorageClassMismatches(
+  objects: readonly KubeObject[],
+  templates: readonly Template[],
+): Mismatch[] {
   type Claim = { readonly spec?: { readonly storageClassName?: string } };
   const classes = wellFormed(objects, 'StorageClass').map(([{ metadata }]) => String(metadata.name));
   const claims = [
@@ -163,12 +172,15 @@ function ofClasses(objects: readonly KubeObject[], templates: readonly Template[
     const text = `${subjectOf(owner)} asks for the StorageClass ${code(name)}, but the manifest has ${code(meant || '')}.`;
     const place = { document, path: [...path, 'spec', 'storageClassName'] };
     return meant
-      ? mismatch('no object', text, change(name, meant), place, { workload: document, blocks: name })
+      ? mismatch('no object', text, describeChange(name, meant), place, { workload: document, blocks: name })
       : [];
   });
 }
 
-function ofAutoscalers(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
+function findAutoscalerMismatches(
+  objects: readonly KubeObject[],
+  templates: readonly Template[],
+): Mismatch[] {
   type Autoscaler = KubeObject & { spec?: { scaleTargetRef?: { kind?: string; name?: string } } };
   return wellFormed<Autoscaler>(objects, 'HorizontalPodAutoscaler').flatMap(([scaler, document]) => {
     const { kind = '', name = '' } = scaler.spec?.scaleTargetRef ?? {};

@@ -1,4 +1,7 @@
-/** How many letters you have to add, remove, change or swap to get from one name to another, ignoring case. */
+/**
+ * Returns the case-insensitive edit distance between two names, where swapping adjacent letters is one edit.
+ * Returns Infinity if their lengths differ by more than 4, or `first` is too long for a Kubernetes name.
+ */
 export function distance(first: string, second: string): number {
   const [a, b] = [first.toLowerCase(), second.toLowerCase()];
   if (Math.abs(a.length - b.length) > 4 || a.length > 253) return Number.POSITIVE_INFINITY;
@@ -18,6 +21,6 @@ export function distance(first: string, second: string): number {
   return at(a.length, b.length);
 }
 
-/** Whether one name looks like a slip for the other. */
+/** Whether one name looks like a typo of the other. */
 export const isNear = (a: string, b: string): boolean =>
   a !== b && distance(a, b) <= (Math.min(a.length, b.length) < 8 ? 1 : 2);

@@ -7,7 +7,7 @@ import { isNear } from './near-names.ts';
 import type { Template } from './templates.ts';
 
 type Labels = Readonly<Record<string, string>>;
-/** A node has to meet all of these. */
+/** A node selector term: a list of requirements that a node must all meet. */
 type Term = readonly NodeSelectorRequirement[];
 
 const ZONE = 'topology.kubernetes.io/zone';
@@ -32,7 +32,10 @@ const labelsOf = ({ name, labels }: NodeOptions): Labels => ({
   ...labels,
 });
 
-/** The well-known label, or value of one, that this is probably a slip for. */
+/**
+ * Corrects a likely typo in a well-known node label. Returns the intended key, or the intended value if the
+ * key is right, or undefined if there's no typo.
+ */
 export function meantLabel(key: string, value?: string): string | undefined {
   const values = Object.hasOwn(wellKnown, key) ? wellKnown[key] : undefined;
   if (!values) return Object.keys(wellKnown).find((known) => isNear(key, known));
@@ -41,7 +44,7 @@ export function meantLabel(key: string, value?: string): string | undefined {
     : values.find((known) => isNear(value, known));
 }
 
-/** A Pod can run on a node that meets one of these. */
+/** Combines a Pod's `nodeSelector` and required node affinity into terms. A node must match at least one. */
 export function termsOf({ spec }: Pick<Template, 'spec'>): Term[] {
   const selected = Object.entries(spec.nodeSelector ?? {}).map(
     ([key, value]): NodeSelectorRequirement => ({ key, operator: 'In', values: [String(value)] }),
@@ -66,7 +69,7 @@ function meets(labels: Labels, { key, operator, values = [] }: NodeSelectorRequi
 export const suits = (node: NodeOptions, terms: readonly Term[]): boolean =>
   terms.some((term) => term.every((requirement) => meets(labelsOf(node), requirement)));
 
-/** The keys that Pods have to be spread over, or kept together by. */
+/** Returns the topology keys of a Pod's spread constraints and required Pod affinity and anti-affinity. */
 function topologyKeysOf({ spec: { affinity, topologySpreadConstraints = [] } }: Template): string[] {
   const terms = [affinity?.podAffinity, affinity?.podAntiAffinity].flatMap(
     (rules) => rules?.requiredDuringSchedulingIgnoredDuringExecution ?? [],
@@ -79,7 +82,10 @@ const withLabels = (node: NodeOptions, labels: Labels): NodeOptions => ({
   labels: { ...node.labels, ...labels },
 });
 
-/** Without a number of `zones`, nodes are only in zones if the manifest mentions them. */
+/**
+ * Adds zone and region labels to the workers. If `zones` is undefined, only does so if the manifest mentions
+ * zones or regions.
+ */
 export function inZones(
   nodes: readonly NodeOptions[],
   templates: readonly Template[],
@@ -111,7 +117,10 @@ export interface Demand {
   readonly place: ReturnType<Template['at']>;
 }
 
-/** Each demand first gets one node, so that pools can differ. Then it gets every other node that it can share. */
+/**
+ * Adds the labels that the demands and topology keys require to the nodes. Each demand first gets one node,
+ * so that conflicting demands can all be met, and then every other compatible node.
+ */
 export function labeled(
   nodes: readonly NodeOptions[],
   templates: readonly Template[],
@@ -162,7 +171,10 @@ export function labeled(
     : nodes;
 }
 
-/** The labels that would make the node meet the first term that has no likely mistake. */
+/**
+ * Returns the labels to add so that a node meets one of the terms. Skips terms that have a likely typo or
+ * need another zone.
+ */
 function missingLabels(node: NodeOptions, terms: readonly Term[]): Labels | undefined {
   const unmet = terms
     .map((term) => term.filter((requirement) => !meets(labelsOf(node), requirement)))

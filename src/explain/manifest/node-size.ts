@@ -1,4 +1,4 @@
-/** Makes nodes big enough for a manifest's Pods, and gives them the devices that those ask for. */
+/** Enlarges nodes to fit a manifest's Pods, and adds the devices that the Pods request, such as GPUs. */
 import type { NodeOptions } from '#engine';
 import { isQuantity, quantityMillis } from '../../engine/api/quantities.ts';
 import { code, count, series } from '../words.ts';
@@ -8,13 +8,18 @@ import type { Template } from './templates.ts';
 
 const GI = 2 ** 30;
 
-/** Few clusters have a node for a Pod that asks for more, so such a request may be a mistake. */
+/**
+ * The largest requests for which nodes are enlarged. Few clusters could fit more, so that's likely a mistake.
+ */
 const REQUEST_MAX: Readonly<Record<string, number>> = { cpu: 48, memory: 384 * GI };
 
 const amountOf = (quantity: unknown): number =>
   isQuantity(String(quantity)) ? quantityMillis(String(quantity)) / 1000 : 0;
 
-/** A request is its limit by default. Init containers run one at a time, unless they're sidecars. */
+/**
+ * Returns a Pod's effective request for a resource. A request defaults to its limit, and init containers run
+ * one at a time unless they're sidecars.
+ */
 function requestOf({ spec, containers }: Template, resource: string): number {
   const of = ({ resources }: Pick<Template['spec'], 'resources'>): number =>
     amountOf(resources?.requests?.[resource] ?? resources?.limits?.[resource]);
@@ -44,7 +49,7 @@ export function bigEnough(
     ),
   );
   const needs = [...new Set(asking.map(({ resource }) => resource))].flatMap((resource) => {
-    const amount = needed(nodes, templates, resource);
+    const amount = computeRequiredCapacity(nodes, templates, resource);
     const isBytes = /^(?:memory|ephemeral-storage|hugepages-.*)$/.test(resource);
     if (!amount || !(isBytes || resource === 'cpu' || resource.includes('/'))) return [];
     let rounded = 1;
@@ -58,25 +63,30 @@ export function bigEnough(
   });
   let fitted = nodes;
   for (const id of ['size', 'devices'] as const) {
-    const own = needs.filter(({ resource }) => resource.includes('/') === (id === 'devices'));
-    const text = `Each worker has ${id === 'size' ? 'at least ' : ''}${series(own.map(({ words }) => words))}.`;
-    if (own.length === 0 || !assume(id, text, own[0]?.place)) continue;
-    for (const { resource, quantity } of own) fitted = fitted.map((node) => raised(node, resource, quantity));
+    const groupNeeds = needs.filter(({ resource }) => resource.includes('/') === (id === 'devices'));
+    const text = `Each worker has ${id === 'size' ? 'at least ' : ''}${series(groupNeeds.map(({ words }) => words))}.`;
+    if (groupNeeds.length === 0 || !assume(id, text, groupNeeds[0]?.place)) continue;
+    for (const { resource, quantity } of groupNeeds)
+      fitted = fitted.map((node) => raiseCapacity(node, resource, quantity));
   }
   return fitted;
 }
 
-function raised(node: NodeOptions, resource: string, quantity: string): NodeOptions {
+function raiseCapacity(node: NodeOptions, resource: string, quantity: string): NodeOptions {
   if (!isWorker(node) || capacityOf(node, resource) >= amountOf(quantity)) return node;
   if (resource === 'cpu' || resource === 'memory') return { ...node, [resource]: quantity };
   return { ...node, resources: { ...node.resources, [resource]: quantity } };
 }
 
 /**
- * How much of a resource a worker needs, or 0 if they all have enough. It deals the Pods out to the nodes that suit
- * them. The scheduler may pack them less well, and a rollout adds Pods, so each node gets room for one more.
+ * Returns how much of a resource each worker needs, or 0 if all have enough. Spreads the Pods evenly over
+ * their matching nodes, and adds room for one more, to allow for rollouts and imperfect packing.
  */
-function needed(nodes: readonly NodeOptions[], templates: readonly Template[], resource: string): number {
+function computeRequiredCapacity(
+  nodes: readonly NodeOptions[],
+  templates: readonly Template[],
+  resource: string,
+): number {
   const loads = nodes.filter(isWorker).map((node) => ({ node, used: 0 }));
   const pods = templates
     .map((template) => ({ template, request: requestOf(template, resource) }))

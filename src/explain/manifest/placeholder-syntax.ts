@@ -1,4 +1,6 @@
-/** Recognizes the placeholders that a pipeline fills in before it runs kubectl, and the templates that it renders. */
+/**
+ * Recognizes placeholders, such as `$TAG` or `{{ tag }}`, that a pipeline fills in before it runs kubectl.
+ */
 
 const styles = [
   /\$?\{\{[^{}\n]{1,200}\}\}/, // {{ tag }}, and GitHub's with a dollar sign
@@ -13,30 +15,39 @@ const styles = [
 
 export const PLACEHOLDER = new RegExp(styles.map(({ source }) => source).join('|'), 'g');
 
-/** A word in capitals could also be a wrong name, such as a port called `HTTP`. These words suggest a `sed` script. */
+/**
+ * Matches placeholders without delimiters, such as an `APP_NAME` that `sed` replaces. Only typical words
+ * count, because other capitals may be a real mistake, such as a port called `HTTP`.
+ */
 export const BARE_PLACEHOLDER =
   /\b(?:[A-Z\d]+_)*(?:NAME|NAMESPACE|ENV|ENVIRONMENT|BRANCH|HOST|HOSTNAME|DOMAIN|URL|IP|VERSION|TAG|SHA|ID|NUMBER|YOUR|PLACEHOLDER|REPLACE(?:ME)?|CHANGE(?:ME)?)(?:_[A-Z\d]+)*\b/g;
 
-/** `TAG` for `__TAG__`. */
+/** Returns a placeholder's variable name, such as `TAG` for `__TAG__`. */
 export const variableOf = (placeholder: string): string =>
   /[A-Za-z](?:[\w. -]*[A-Za-z\d])?/.exec(placeholder)?.[0] ?? 'value';
 
-/** What follows `:-` or `:=` in a shell's variable. */
+/** Returns the default value of a shell variable, such as `v1` for `${TAG:-v1}` or `${TAG:=v1}`. */
 export const defaultOf = (placeholder: string): string | undefined =>
   /^\$\{\w+:[-=](.+)\}$/.exec(placeholder)?.[1];
 
-const readable = (placeholder: string): string => `__${variableOf(placeholder).replaceAll(' ', '_')}__`;
+const toYamlSafe = (placeholder: string): string => `__${variableOf(placeholder).replaceAll(' ', '_')}__`;
 
-/** At the start of a value, YAML would take `#{TAG}#` for a comment, and `{TAG}` for a map. */
+/**
+ * Rewrites placeholders to `__TAG__` if YAML misreads them. At the start of a value, `#{TAG}#` would be a
+ * comment, and `{TAG}` a map.
+ */
 export const withoutMisreadPlaceholders = (text: string): string =>
   text.replace(
     /^( *(?:(?:- )?[\w./-]+:|-) +)(#\{[\w.-]+\}#?|##?[A-Z_]+##?|\{[A-Z][A-Z\d_]+\})/gm,
-    (_, key: string, placeholder: string) => key + readable(placeholder),
+    (_, key: string, placeholder: string) => key + toYamlSafe(placeholder),
   );
 
-/** Writes placeholders that aren't valid YAML, such as `%TAG%`, as `__TAG__`. A template's `{{` can hold logic, so it stays. */
+/**
+ * Rewrites placeholders that may be invalid YAML, such as `%TAG%`, as `__TAG__`. Leaves `{{ … }}` alone,
+ * because it can hold template logic.
+ */
 export const withoutInvalidPlaceholders = (text: string): string =>
   text.replace(PLACEHOLDER, (each, offset: number) => {
     const isList = each.startsWith('[') && !/[\w/:-]/.test(text[offset + each.length] ?? '');
-    return each.startsWith('{{') || isList ? each : readable(each);
+    return each.startsWith('{{') || isList ? each : toYamlSafe(each);
   });

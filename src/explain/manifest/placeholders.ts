@@ -1,4 +1,4 @@
-/** Gives each placeholder a value that suits its field's type. */
+/** Replaces each placeholder in a manifest, such as `$TAG`, with a value that suits its field's type. */
 import '../../engine/api/go-types/other-tables.ts';
 import { type GoType, goType, kindType } from '../../engine/api/go-types/go-types.ts';
 import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
@@ -7,21 +7,27 @@ import { builtInType, groupVersionOf } from './kinds.ts';
 import { type Place, valueAt } from './lines.ts';
 import { BARE_PLACEHOLDER, defaultOf, PLACEHOLDER, variableOf } from './placeholder-syntax.ts';
 
-/** A field whose real value we don't know. */
+/** A field that had placeholders, and the value that we guessed for it. */
 export interface Guess {
   readonly variables: readonly string[];
   readonly place: Place;
-  /** Undefined if we left the field out. */
+  /** The guessed value, or undefined if the field was removed. */
   readonly value: unknown;
 }
 
-/** Any text is valid in these fields, and `$HOME` may be meant for the container. */
+/**
+ * Matches the paths of free-text fields. They're left alone, because a `$HOME` there may be for the
+ * container.
+ */
 const FREE_TEXT =
   /(?:^|\.)(?:command|args|annotations|data|stringData)\.|\.(?:env|httpHeaders)\.\d+\.value$|(?:Expr|[eE]xpression|message|description)$|\.openAPIV3Schema\./;
 const NAME = /(?<!\.env\.\d+)\.(?:name|\w+Name|namespace|host|hosts\.\d+|\w*IP|ip|cidr|schedule)$/;
 const PORT = /^(?:port|containerPort|targetPort|hostPort|number)$/;
 
-/** By a field's name or its Go type, for fields that a made-up name wouldn't suit. Undefined leaves the field out. */
+/**
+ * The values for fields in which a generated name would be invalid, keyed by field name or Go type. Undefined
+ * removes the field.
+ */
 const usualValues: ReadonlyMap<string, unknown> = new Map(
   Object.entries({
     replicas: 2,
@@ -52,33 +58,41 @@ const usualValues: ReadonlyMap<string, unknown> = new Map(
   }),
 );
 
-/** `my-app-name` for `$APP_NAME`. One variable always gets the same name, so references still match. */
-const madeUpName = (placeholder: string): string =>
+/**
+ * Generates a name for a placeholder, such as `my-app-name` for `$APP_NAME`. A variable always gets the same
+ * name, so references still match.
+ */
+const generateName = (placeholder: string): string =>
   defaultOf(placeholder) ??
   `my-${variableOf(placeholder).toLowerCase().slice(-20)}`.replace(/[^a-z\d]+/g, '-');
 
-/** @param namespace the one from `--namespace` */
+/**
+ * Returns the objects with their placeholders filled in, and the guesses made. `namespace` is the value of
+ * `--namespace`.
+ */
 export function withoutPlaceholders(
   written: readonly KubeObject[],
   namespace?: string,
 ): { objects: KubeObject[]; guesses: Guess[] } {
   const guesses: Guess[] = [];
   const ports: string[] = [];
-  const home = namespace ?? likelyNamespace(written);
+  const targetNamespace = namespace ?? likelyNamespace(written);
   // A placeholder that stands for the namespace has the same value in names and labels.
   const nameFor = (placeholder: string): string =>
-    home && home !== 'default' && written.some(({ metadata }) => metadata.namespace === placeholder)
-      ? (defaultOf(placeholder) ?? home)
-      : madeUpName(placeholder);
+    targetNamespace &&
+    targetNamespace !== 'default' &&
+    written.some(({ metadata }) => metadata.namespace === placeholder)
+      ? (defaultOf(placeholder) ?? targetNamespace)
+      : generateName(placeholder);
 
   function valueFor(text: string, type: GoType, place: Place, isRequired: boolean): unknown {
     const [path, key] = [
       place.path.join('.'),
       String(place.path.findLast((each) => typeof each === 'string')),
     ];
-    const given = defaultOf(text);
-    if (given && type.kind !== 'bool')
-      return type.kind !== 'string' && /^\d+$/.test(given) ? Number(given) : given;
+    const defaultValue = defaultOf(text);
+    if (defaultValue && type.kind !== 'bool')
+      return type.kind !== 'string' && /^\d+$/.test(defaultValue) ? Number(defaultValue) : defaultValue;
     if (type.kind === 'bytes') return btoa('{}');
     if (type.kind === 'list' || type.kind === 'map' || type.kind === 'struct') return undefined;
     if (type.kind === 'Quantity') return quantityFor(written, place);
@@ -95,7 +109,7 @@ export function withoutPlaceholders(
     if (type.kind === 'IntOrString' || (type.kind === 'int' && isRequired)) return 1;
     if (type.name !== 'string') return undefined;
     if (key === 'apiVersion') return builtInType(String(sibling('kind')))?.apiVersion ?? text;
-    if (path === 'metadata.namespace' && home) return home;
+    if (path === 'metadata.namespace' && targetNamespace) return targetNamespace;
     const filled = text.replace(PLACEHOLDER, nameFor);
     if (/(?:mountPath|(?:hostPath|nfs|local|httpGet|paths\.\d+)\.path)$/.test(path))
       return filled.replace(/^\/?/, '/');
@@ -104,17 +118,17 @@ export function withoutPlaceholders(
     return NAME.test(path) ? filled.replace(BARE_PLACEHOLDER, nameFor) : filled;
   }
 
-  function filled(value: unknown, type: GoType | undefined, place: Place, isRequired = false): unknown {
+  function fill(value: unknown, type: GoType | undefined, place: Place, isRequired = false): unknown {
     const at = (step: string | number): Place => ({ ...place, path: [...place.path, step] });
     if (Array.isArray(value) && type?.kind === 'list')
       return value
-        .map((item, index) => filled(item, type.item, at(index)))
+        .map((item, index) => fill(item, type.item, at(index)))
         .filter((item) => item !== undefined);
     if (isJsonObject(value) && (type?.kind === 'struct' || type?.kind === 'map')) {
       const entries = Object.entries(value).map(([key, inner]) => {
-        if (type.kind === 'map') return [filledKey(key, at(key)), filled(inner, type.value, at(key))];
+        if (type.kind === 'map') return [fillKey(key, at(key)), fill(inner, type.value, at(key))];
         const field = type.fields.get(key);
-        return [key, filled(inner, field?.type, at(key), field?.always)];
+        return [key, fill(inner, field?.type, at(key), field?.always)];
       });
       return Object.fromEntries(entries.filter(([, inner]) => inner !== undefined));
     }
@@ -126,20 +140,20 @@ export function withoutPlaceholders(
     return guess.value;
   }
 
-  const filledKey = (key: string, place: Place): string =>
+  const fillKey = (key: string, place: Place): string =>
     key.replace(PLACEHOLDER, (each) => {
       guesses.push({ variables: [variableOf(each)], place, value: nameFor(each) });
       return nameFor(each);
     });
 
   const objects = written.map((object, document) => {
-    const apiVersion = filled(object.apiVersion, goType('string'), { document, path: ['apiVersion'] });
+    const apiVersion = fill(object.apiVersion, goType('string'), { document, path: ['apiVersion'] });
     const [group, version] = groupVersionOf(apiVersion);
     const type = kindType(group, String(object.kind), version);
-    if (type) return filled(object, type, { document, path: [] });
+    if (type) return fill(object, type, { document, path: [] });
     return {
       ...object,
-      metadata: filled(object.metadata, goType('meta.ObjectMeta'), { document, path: ['metadata'] }),
+      metadata: fill(object.metadata, goType('meta.ObjectMeta'), { document, path: ['metadata'] }),
     };
   });
   return { objects: objects as KubeObject[], guesses };
@@ -160,20 +174,24 @@ function placeholdersIn(text: string, type: GoType, path: string): string[] | nu
   return NAME.test(path) ? text.match(BARE_PLACEHOLDER) : null;
 }
 
-/** If only some objects have a placeholder for their namespace, it probably stands for that of the others. */
+/** Guesses the namespace that a placeholder stands for: the one that all the other objects are in. */
 function likelyNamespace(objects: readonly KubeObject[]): string | undefined {
   const names = new Set(
     objects
       .filter(({ kind }) => builtInType(String(kind))?.namespaced)
       .map(({ metadata }) => String(metadata.namespace || 'default')),
   );
-  // Next to a named namespace and a placeholder, objects without one probably rely on `--namespace`.
+  // If there's a named namespace, a placeholder and `default`, ignore `default`: objects without a namespace
+  // probably rely on `--namespace`.
   if (names.size === 3) names.delete('default');
   const known = [...names].filter((name) => /^[a-z\d-]+$/.test(name));
   return names.size === 2 ? known[0] : undefined;
 }
 
-/** A request can't be above its limit, so one of them copies the other. A quota or a LimitRange loses that entry. */
+/**
+ * Guesses a resource quantity. A request copies its limit, or vice versa, so that it can't exceed the limit.
+ * Returns undefined in a ResourceQuota or LimitRange, which removes the entry.
+ */
 function quantityFor(objects: readonly KubeObject[], { document, path }: Place): unknown {
   const [side, resource = ''] = path.slice(-2);
   if (/^(?:ResourceQuota|LimitRange)$/.test(String(objects[document]?.kind))) return undefined;
@@ -186,7 +204,7 @@ function quantityFor(objects: readonly KubeObject[], { document, path }: Place):
   return resource === 'cpu' ? '100m' : String(resource).includes('/') ? 1 : '256Mi';
 }
 
-/** The guesses for these fields, and for what's nested in them. */
+/** Returns the guesses for the fields at `places`, including nested fields. */
 export const guessesIn = (guesses: readonly Guess[], places: readonly Place[]): Guess[] =>
   guesses.filter(({ place }) =>
     places.some(

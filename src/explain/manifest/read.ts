@@ -11,25 +11,27 @@ import {
 import { BadInput, checkCount, checkSize } from './bad-input.ts';
 import { withoutInvalidPlaceholders, withoutMisreadPlaceholders } from './placeholder-syntax.ts';
 
-/** Keys and indexes, such as `['spec', 'ports', 0]`. */
+/** The path to a field, as keys and indexes, such as `['spec', 'ports', 0]`. */
 export type Path = readonly (string | number)[];
 
 export interface Part extends PastedDocument {
-  /** Its placeholders had to be respelled to get `value`, so kubectl couldn't read `text`. */
+  /** Whether placeholders had to be rewritten before the document parsed. If so, kubectl can't use `text`. */
   readonly isRespelled: boolean;
 }
 
 export interface Manifest {
-  /** It has the lines of the pasted text, but those around a code fence are empty. */
+  /**
+   * The pasted text, with anything outside a Markdown code fence blanked, so that line numbers still match.
+   */
   readonly text: string;
   readonly parts: readonly Part[];
-  /** With Lists unpacked, and without empty documents. Nothing has validated them. */
+  /** The parsed objects, not yet validated. Lists are unpacked, and empty documents are dropped. */
   readonly objects: readonly KubeObject[];
-  /** For each object, its part, and its path there if it's in a List. */
+  /** For each object, the document that it came from, and its path there if it's in a List. */
   readonly origins: readonly { readonly part: Part; readonly path: Path }[];
 }
 
-/** Throws BadInput if the text has no objects. */
+/** Parses pasted text as a manifest. Throws BadInput if the text is too large, or isn't a manifest. */
 export function readManifest(pasted: string): Manifest {
   const { text, parts } = partsOf(pasted);
   const items = parts.flatMap((part) => itemsOf(part.value).map((item) => ({ ...item, part })));
@@ -56,7 +58,10 @@ export function readManifest(pasted: string): Manifest {
 /** Whether a document is an object with a `kind`, or an array that has one. */
 export const hasKind = (value: unknown): boolean => [value].flat().some((item) => Object(item).kind);
 
-/** Counts the objects that can be found without parsing YAML, which takes seconds for thousands of them. */
+/**
+ * Returns a quick lower bound on the number of objects. It avoids parsing YAML, which takes seconds for
+ * thousands of objects.
+ */
 export function leastObjectsIn(text: string): number {
   const json = jsonIfValid(text);
   if (json !== undefined) return itemsOf(json).length;
@@ -69,14 +74,14 @@ export function partsOf(pasted: string): Pick<Manifest, 'text' | 'parts'> {
   checkCount(leastObjectsIn(pasted));
   const respelled = new Set<string>();
   const parse = (text: string): unknown => {
-    const { value, isRespelled } = readWithPlaceholders(withWholeEmoji(text));
+    const { value, isRespelled } = readWithPlaceholders(unescapeSurrogatePairs(text));
     if (isRespelled) respelled.add(text);
     return value;
   };
   try {
     const parts = readPasted(pasted, parse).map((part) => ({
       ...part,
-      text: withWholeEmoji(part.text),
+      text: unescapeSurrogatePairs(part.text),
       isRespelled: respelled.has(part.text),
     }));
     return { text: parts.map(({ separator, text }) => separator + text).join(''), parts };
@@ -85,12 +90,15 @@ export function partsOf(pasted: string): Pick<Manifest, 'text' | 'parts'> {
   }
 }
 
-/** The parts that follow another one without a `---`. */
+/** Returns the documents that follow another one without a `---`. */
 export const unseparated = ({ parts }: Manifest): Part[] =>
   parts.slice(1).filter(({ separator }) => !separator);
 
-/** JSON escapes an emoji as two halves, which YAML refuses. The emoji itself means the same in both. */
-function withWholeEmoji(part: string): string {
+/**
+ * Replaces escaped surrogate pairs in a JSON document with the characters themselves, such as emoji, because
+ * the YAML parser rejects those escapes.
+ */
+function unescapeSurrogatePairs(part: string): string {
   if (!/^\s*\{\s*"/.test(part) || jsonIfValid(part) === undefined) return part;
   return part.replace(/\\\\|(\\ud[89ab]\w\w\\ud[c-f]\w\w)/gi, (whole, pair) =>
     pair ? JSON.parse(`"${pair}"`) : whole,

@@ -1,4 +1,6 @@
-/** The objects that a manifest's Pods need by name, and whether a missing one looks like a mistake. */
+/**
+ * Finds the objects that a manifest's Pods refer to by name, and the likely target of a mistaken reference.
+ */
 import type { KubeObject } from '../../engine/api/object.ts';
 import type { Place } from './lines.ts';
 import { distance, isNear } from './near-names.ts';
@@ -8,15 +10,15 @@ import { namespaceOf, type Template } from './templates.ts';
 export interface Reference {
   readonly kind: string;
   readonly name: string;
-  /** Missing for a kind without namespaces. */
+  /** The object's namespace. Unset for a cluster-scoped kind. */
   readonly namespace?: string;
-  /** The keys of a Secret or a ConfigMap that are read. */
+  /** The keys that the Pod reads from a Secret or a ConfigMap. */
   readonly keys: readonly string[];
-  /** Other files in its volume that a `subPath` or a command names. */
+  /** The files in the object's volume that a `subPath` or a command mentions. */
   readonly files?: readonly string[];
-  /** Whether the Pod starts without it. */
+  /** Whether the Pod can start without the object. */
   readonly isOptional: boolean;
-  /** The containers that read all of it, as files or as variables. */
+  /** The containers that read the whole object, as mounted files or as environment variables. */
   readonly readers: readonly { readonly name: string; readonly as: 'files' | 'variables' }[];
   readonly place: Place;
 }
@@ -33,11 +35,11 @@ const sourceKinds = { secret: 'Secret', configMap: 'ConfigMap' } as const;
 
 export function referencesOf(template: Template): Reference[] {
   const { spec, namespace, containers, at } = template;
-  const found: Reference[] = [];
+  const references: Reference[] = [];
   const add = (kind: string, name: unknown, place: Place, rest: Partial<Reference> = {}): void => {
     const scope = kind.endsWith('Class') ? {} : { namespace };
     if (name && typeof name === 'string')
-      found.push({ kind, name, ...scope, keys: [], isOptional: false, readers: [], place, ...rest });
+      references.push({ kind, name, ...scope, keys: [], isOptional: false, readers: [], place, ...rest });
   };
   const account = spec.serviceAccountName ? 'serviceAccountName' : 'serviceAccount';
   if (spec[account] !== 'default') add('ServiceAccount', spec[account], at(account));
@@ -92,7 +94,7 @@ export function referencesOf(template: Template): Reference[] {
         read(source[field], [...path, 'projected', 'sources', inner, field], readers, files);
     }
   }
-  return found;
+  return references;
 }
 
 /** The containers that mount a volume, and the files in it that a `subPath` or a command names. */
@@ -124,8 +126,9 @@ export const refersTo = (
   object.kind === kind && object.metadata.name === name && (!namespace || namespaceOf(object) === namespace);
 
 /**
- * The object that a reference was probably meant for: one with nearly that name, or with that name in another
- * namespace or of the other kind. An object that's already in use is less likely to be meant.
+ * Finds the object that a broken reference was probably meant for: one with a similar name, or with the same
+ * name but another namespace or kind (Secret or ConfigMap). An object that's already referenced needs a
+ * closer match.
  */
 export function meantBy(
   reference: Reference,
@@ -143,7 +146,7 @@ export function meantBy(
     if (!isHere) return false;
     if (users.length === 0)
       return isNear(name, other) || (distance(name, other) <= 3 && sharesStart(name, other));
-    // `db-1` and `db-2` are two things, and so are `tls-a` and `tls-b`.
+    // Names such as `db-1` and `db-2`, or `tls-a` and `tls-b`, are distinct objects and not typos.
     const stem = (each: string): string => each.replace(/\d+|-\w$/g, '');
     const isSibling =
       stem(name) === stem(other) ||
@@ -152,6 +155,9 @@ export function meantBy(
   });
 }
 
-/** `app-config` and `app-configmap`, but not `app` and `app-db`. */
+/**
+ * Whether one name is the other plus some letters: `app-config` and `app-configmap`, but not `app` and
+ * `app-db`.
+ */
 const sharesStart = (a: string, b: string): boolean =>
   a.length > b.length ? sharesStart(b, a) : b.startsWith(a) && /^[a-z]+$/.test(b.slice(a.length));

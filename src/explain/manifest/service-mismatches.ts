@@ -1,4 +1,6 @@
-/** The mismatches on a request's way, from an Ingress through a Service to a container's port. */
+/**
+ * Finds broken references between Ingresses, Services and container ports, and selectors that match no Pod.
+ */
 import { declaredPorts } from '../../engine/api/declared-ports.ts';
 import type { Container, Service } from '../../engine/api/generated/core-v1.ts';
 import type { Ingress } from '../../engine/api/generated/networking-v1.ts';
@@ -15,15 +17,17 @@ import { templatePath } from './workloads.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
-/** Controllers add these to a template's labels. */
+/** Matches the label keys that controllers add to Pods, and that a Pod template therefore lacks. */
 export const ADDED_LABELS =
   /^(?:statefulset\.kubernetes\.io\/pod-name|apps\.kubernetes\.io\/pod-index|(?:batch\.kubernetes\.io\/)?job-name|(?:rollouts-)?pod-template-hash|controller-revision-hash)$/;
 
-const unmet = (selector: Labels, { labels }: Template): [string, string][] =>
+const unmetLabels = (selector: Labels, { labels }: Template): [string, string][] =>
   Object.entries(selector).filter(([key, value]) => labels[key] !== value && !ADDED_LABELS.test(key));
 
 export const selectedBy = (owner: KubeObject, selector: Labels, templates: readonly Template[]): Template[] =>
-  templates.filter((each) => each.namespace === namespaceOf(owner) && unmet(selector, each).length === 0);
+  templates.filter(
+    (each) => each.namespace === namespaceOf(owner) && unmetLabels(selector, each).length === 0,
+  );
 
 export const labelText = (labels: readonly (readonly [string, unknown])[]): string =>
   code(labels.map((label) => label.join('=')).join());
@@ -33,7 +37,10 @@ const isClose = (wrong: readonly [string, string][], { labels }: Template): bool
     Object.entries(labels).some((label) => isNear(label.join('='), `${key}=${value}`)),
   );
 
-/** The workload that a selector is probably meant for: one with nearly those labels, with its owner's name, or the only one. */
+/**
+ * Finds the workload that a selector is probably meant for: one with similar labels, one with the same name
+ * as `owner`, or the only one.
+ */
 export function meantWorkload(
   owner: KubeObject,
   selector: Labels,
@@ -42,14 +49,17 @@ export function meantWorkload(
 ): Template | undefined {
   if (customPodOwner(owner, selector, objects)) return undefined;
   return (
-    templates.find((each) => isClose(unmet(selector, each), each)) ??
+    templates.find((each) => isClose(unmetLabels(selector, each), each)) ??
     templates.find(({ workload }) => workload.metadata.name === owner.metadata.name) ??
     (templates.length === 1 ? templates[0] : undefined)
   );
 }
 
-/** A second Service may be for Pods from another file, and so may one for another release, such as `color: blue`. */
-function isOnlyFor(
+/**
+ * Whether a Service that selects nothing must be meant for the workload `meant`. It may instead be for Pods
+ * from another file, if the workload already has a Service, or if it selects a release such as `color: blue`.
+ */
+function mustBeMeantFor(
   service: KubeObject,
   wrong: readonly [string, string][],
   meant: Template,
@@ -72,7 +82,7 @@ function isOnlyFor(
   );
 }
 
-function selectsNothing(
+function createSelectorMismatch(
   owner: KubeObject,
   selector: Labels,
   place: Place,
@@ -89,7 +99,7 @@ function selectsNothing(
     : 'those Pods come from somewhere else';
   if (late || !meant)
     return mismatch('not selected', text, `That's fine if ${excuse}.`, place, { blame: 'missing' });
-  const wrong = unmet(selector, meant);
+  const wrong = unmetLabels(selector, meant);
   const has = Object.entries(meant.labels).filter(([key]) => wrong.some(([other]) => key === other));
   const labels = has.length === wrong.length ? has : Object.entries(meant.labels);
   const action = labels.length > 0 ? `select ${labelText(labels)}` : `give its Pods ${labelText(wrong)}`;
@@ -102,7 +112,7 @@ function selectsNothing(
   ] as const;
   const effect =
     owner.kind === 'Service'
-      ? { isDeadEnd: isOnlyFor(owner, wrong, meant, objects) }
+      ? { isDeadEnd: mustBeMeantFor(owner, wrong, meant, objects) }
       : ({ step: 28 } as const);
   return mismatch('not selected', text, fix, place, { workload: document, places, matchesIn, ...effect });
 }
@@ -136,11 +146,17 @@ export function ofServices(objects: readonly KubeObject[], templates: readonly T
     if (Object.keys(selector).length === 0 || type === 'ExternalName') return [];
     const selected = selectedBy(service, selector, templates);
     if (selected.length === 0)
-      return selectsNothing(service, selector, { document, path: ['spec', 'selector'] }, templates, objects);
+      return createSelectorMismatch(
+        service,
+        selector,
+        { document, path: ['spec', 'selector'] },
+        templates,
+        objects,
+      );
     // A headless Service forwards nothing. Its clients connect to the Pods, on any port.
     if (clusterIP === 'None') return [];
     const containers = selected.flatMap((template) => template.containers.map(({ container }) => container));
-    const own = containers.flatMap((container) => container.ports ?? []);
+    const containerPorts = containers.flatMap((container) => container.ports ?? []);
     const numbers = containers.flatMap((each) => [...declaredPorts(each), defaultPortOf(each)]);
     const declarations = selected
       .flatMap((each) => each.containers)
@@ -148,11 +164,15 @@ export function ofServices(objects: readonly KubeObject[], templates: readonly T
     return ports.flatMap(({ port, targetPort }, index): Mismatch[] => {
       const target = targetPort || port;
       const isName = typeof target === 'string';
-      // A program can listen on a port that it doesn't declare, so a number only stands out next to other ones.
-      if (isName ? own.some(({ name }) => name === target) : own.length === 0 || numbers.includes(target))
+      // A program can listen on an undeclared port, so only report a port number if other ports are declared.
+      if (
+        isName
+          ? containerPorts.some(({ name }) => name === target)
+          : containerPorts.length === 0 || numbers.includes(target)
+      )
         return [];
       const choices = [
-        ...new Set(own.map(({ name, containerPort }) => code((isName && name) || containerPort))),
+        ...new Set(containerPorts.map(({ name, containerPort }) => code((isName && name) || containerPort))),
       ];
       const text = `The Service ${code(service.metadata.name)} sends requests to the port ${code(target)}, which no container of its Pods declares.`;
       const change = `Set \`targetPort\` to ${series(choices, 'or') || "the port's number"}`;
@@ -181,7 +201,13 @@ export function ofSelectors(objects: readonly KubeObject[], templates: readonly 
   return wellFormed<Budget>(objects, 'PodDisruptionBudget').flatMap(([budget, document]) => {
     const selector = budget.spec?.selector?.matchLabels;
     if (!selector || templates.length === 0 || selectedBy(budget, selector, templates).length > 0) return [];
-    return selectsNothing(budget, selector, { document, path: ['spec', 'selector'] }, templates, objects);
+    return createSelectorMismatch(
+      budget,
+      selector,
+      { document, path: ['spec', 'selector'] },
+      templates,
+      objects,
+    );
   });
 }
 
@@ -199,7 +225,7 @@ export function ofIngresses(objects: readonly KubeObject[], templates: readonly 
     return [...backends, { backend: ingress.spec?.defaultBackend, path: ['spec', 'defaultBackend'] }].flatMap(
       ({ backend, path }) => {
         const { name, port } = backend?.service ?? {};
-        // Amazon's controller reads such a backend from an annotation.
+        // The AWS Load Balancer Controller reads a `use-annotation` backend from an annotation.
         if (!name || all.length === 0 || port?.name === 'use-annotation') return [];
         const service = services.find(({ metadata }) => metadata.name === name);
         const sends = `The Ingress ${code(ingress.metadata.name)} sends requests to`;

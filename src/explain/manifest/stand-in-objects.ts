@@ -1,4 +1,7 @@
-/** The objects that a manifest takes for granted: namespaces, classes, accounts, configuration and claims. */
+/**
+ * Generates stand-ins for objects that a manifest uses but doesn't define, such as Namespaces, StorageClasses
+ * and Secrets.
+ */
 import { isDefaultClass } from '../../engine/api/default-class.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
@@ -14,16 +17,19 @@ export type StandIn = KubeObject & Record<string, unknown>;
 const BUILT_IN_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
 const DEFAULT_CLASS = 'standard';
 const SHARED_CLASS = 'stand-in';
-/** Its volumes are folders that any number of nodes can mount. */
-const SHARED_FOLDERS = 'nfs.csi.k8s.io';
+/** A provisioner whose volumes any number of nodes can mount. */
+const SHARED_PROVISIONER = 'nfs.csi.k8s.io';
 
-/** "The Secrets `a` and `b` exist" */
-const exist = (kind: string, names: readonly string[]): string =>
+/** Returns a clause such as "The Secrets `a` and `b` exist". */
+const describeExistence = (kind: string, names: readonly string[]): string =>
   names.length === 1
     ? `The ${kind} ${code(names[0])} exists`
     : `The ${kind}${kind.endsWith('s') ? 'es' : 's'} ${series(names.map(code))} exist`;
 
-/** The namespaces that the manifest uses before it creates them. One that's nearly a created one is a likely mistake. */
+/**
+ * Builds the Namespaces that the manifest uses without creating them first. Skips a name that looks like a
+ * typo of a Namespace in the manifest.
+ */
 export function namespacesFor(objects: readonly KubeObject[], assume: Assume): StandIn[] {
   const defined = [...BUILT_IN_NAMESPACES];
   const missing = new Map<string, number>();
@@ -39,7 +45,12 @@ export function namespacesFor(objects: readonly KubeObject[], assume: Assume): S
   const [document] = missing.values();
   const names = [...missing.keys()];
   if (document === undefined) return [];
-  if (!assume('Namespace', `${exist('namespace', names)}.`, { document, path: ['metadata', 'namespace'] }))
+  if (
+    !assume('Namespace', `${describeExistence('namespace', names)}.`, {
+      document,
+      path: ['metadata', 'namespace'],
+    })
+  )
     return [];
   return names.map(
     (name) => namespaceIn(objects, name) ?? { apiVersion: 'v1', kind: 'Namespace', metadata: { name } },
@@ -57,13 +68,16 @@ export function meantNamespace(name: string, objects: readonly KubeObject[]): st
     .find((each) => isNear(name, each) && stem(name) !== stem(each));
 }
 
-/** Older claims name their class in an annotation, which wins over the field. */
+/** Returns a claim's spec, with `storageClassName` overridden by the legacy annotation if that's set. */
 function specWithClass({ metadata, spec }: Partial<PersistentVolumeClaim>): PersistentVolumeClaim['spec'] {
   const storageClassName = metadata?.annotations?.['volume.beta.kubernetes.io/storage-class'];
   return typeof storageClassName === 'string' ? { ...spec, storageClassName } : spec;
 }
 
-/** The classes that claims name, and a default one. A claim that a volume in the manifest is meant for needs none. */
+/**
+ * Builds the missing StorageClasses that claims need, including a default class. Skips claims that match a
+ * PersistentVolume in the manifest.
+ */
 export function classesFor(
   objects: readonly KubeObject[],
   templates: readonly Template[],
@@ -103,7 +117,7 @@ export function classesFor(
   const needsDefault = claims.some(({ spec }) => spec?.storageClassName === undefined);
   const isDefault =
     names.length === 1 ? ', and is the default' : `, and ${code(DEFAULT_CLASS)} is the default`;
-  const text = `${exist('StorageClass', names)}${needsDefault ? isDefault : ''}.`;
+  const text = `${describeExistence('StorageClass', names)}${needsDefault ? isDefault : ''}.`;
   if (
     !claims[0] ||
     !assume('StorageClass', text, { document: claims[0].document, path: ['spec', 'volumeClaimTemplates'] })
@@ -116,15 +130,18 @@ export function classesFor(
     );
     return storageClass(
       name,
-      isShared ? SHARED_FOLDERS : (provisionerNamedIn(name) ?? provisioner),
+      isShared ? SHARED_PROVISIONER : (provisionerNamedIn(name) ?? provisioner),
       needsDefault && name === DEFAULT_CLASS,
     );
   });
 }
 
-/** A class called `nfs-client` or `local-path` has no disks to attach. */
+/**
+ * Guesses the provisioner from a class name such as `nfs-client` or `local-path`, which implies that there's
+ * no disk to attach.
+ */
 function provisionerNamedIn(name: string): string | undefined {
-  if (/nfs|efs|cephfs|file|smb|gluster|\bnas\b/.test(name)) return SHARED_FOLDERS;
+  if (/nfs|efs|cephfs|file|smb|gluster|\bnas\b/.test(name)) return SHARED_PROVISIONER;
   return /local|host-?path|lvm|manual/.test(name) ? 'rancher.io/local-path' : undefined;
 }
 
@@ -142,7 +159,7 @@ const storageClass = (name: string, provisioner: string, isDefault = false): Sta
 const dataOf = (keys: readonly string[]): Record<string, string> =>
   Object.fromEntries(keys.map((key) => [key, 'stand-in']));
 
-/** What each kind needs besides its name. */
+/** For each kind, a function that builds a stand-in's fields other than its metadata. */
 const bodies: Readonly<Partial<Record<AssumptionId, (keys: readonly string[]) => object>>> = {
   PriorityClass: () => ({ apiVersion: 'scheduling.k8s.io/v1', value: 0 }),
   RuntimeClass: () => ({ apiVersion: 'node.k8s.io/v1', handler: 'runc' }),
@@ -158,22 +175,26 @@ const bodies: Readonly<Partial<Record<AssumptionId, (keys: readonly string[]) =>
   }),
 };
 
-/** An object for each of the references that lead nowhere, with all the keys that Pods read from it. */
+/** Builds a stand-in for each missing object, with all the keys that Pods read from it. */
 export function objectsFor(missing: readonly Reference[], assume: Assume): StandIn[] {
   return Object.entries(bodies).flatMap(([kind, body]) => {
-    const own = missing.filter((each) => each.kind === kind);
-    const names = [...new Set(own.map(({ name }) => name))];
-    const keys = own.some((each) => each.keys.length > 0) ? ', with the keys that your Pods read' : '';
-    if (!own[0] || !assume(kind as AssumptionId, `${exist(kind, names)}${keys}.`, own[0].place)) return [];
+    const references = missing.filter((each) => each.kind === kind);
+    const names = [...new Set(references.map(({ name }) => name))];
+    const keys = references.some((each) => each.keys.length > 0) ? ', with the keys that your Pods read' : '';
+    if (
+      !references[0] ||
+      !assume(kind as AssumptionId, `${describeExistence(kind, names)}${keys}.`, references[0].place)
+    )
+      return [];
     const objects = new Map<string, StandIn>();
-    for (const { name, namespace } of own) {
-      const keys = own.flatMap((each) =>
+    for (const { name, namespace } of references) {
+      const keys = references.flatMap((each) =>
         each.name === name && each.namespace === namespace ? [...each.keys, ...(each.files ?? [])] : [],
       );
       const metadata = { name, ...(namespace && { namespace }) };
       objects.set(`${namespace}/${name}`, { apiVersion: 'v1', kind, metadata, ...body(keys) });
     }
-    const classes = kind === 'PersistentVolumeClaim' ? [storageClass(SHARED_CLASS, SHARED_FOLDERS)] : [];
+    const classes = kind === 'PersistentVolumeClaim' ? [storageClass(SHARED_CLASS, SHARED_PROVISIONER)] : [];
     return [...classes, ...objects.values()];
   });
 }

@@ -1,4 +1,7 @@
-/** What we assume about a manifest's images, and about the files and servers that its containers use. */
+/**
+ * Decides which of a manifest's images, volumes and webhooks the engine replaces with stand-ins, and records
+ * each decision as an assumption.
+ */
 import type { ClusterOptions } from '#engine';
 import type { Container, PersistentVolume } from '../../engine/api/generated/core-v1.ts';
 import { imageReference, parseReference } from '../../engine/api/image-reference.ts';
@@ -18,8 +21,11 @@ import { portsByContainer, undeclaredPorts } from './undeclared-ports.ts';
 
 type Need = { readonly value: string; readonly place: Place };
 
-/** Returns the values, unless there are none or the reader has taken the assumption away. */
-function granted(
+/**
+ * Records one assumption for all `needs`, and returns their distinct values. Returns `[]` if there are none,
+ * or if the reader has turned the assumption off.
+ */
+function assumeNeeds(
   assume: Assume,
   id: AssumptionId,
   needs: readonly Need[],
@@ -34,8 +40,8 @@ const containersOf = (templates: readonly Template[]) =>
     template.containers.map((each) => ({ ...each, template, value: each.container.image ?? '' })),
   );
 
-/** Without its registry, tag and digest. */
-const shortNames = (images: readonly string[]): string =>
+/** Formats a list of image names without their registry, path, tag and digest. */
+const formatImageNames = (images: readonly string[]): string =>
   series([
     ...new Set(
       images.map((image) =>
@@ -49,7 +55,7 @@ const shortNames = (images: readonly string[]): string =>
     ),
   ]);
 
-/** `assumed` has the references to the objects that we make up. */
+/** Builds the cluster's `standIns` option. `assumed` has the references to objects that we generate. */
 export function standInsFor(
   objects: readonly KubeObject[],
   templates: readonly Template[],
@@ -58,31 +64,33 @@ export function standInsFor(
 ): NonNullable<ClusterOptions['standIns']> {
   const containers = containersOf(templates);
   const unknown = containers.filter(({ value }) => isStandIn(value));
-  const healthy = granted(
+  const healthy = assumeNeeds(
     assume,
     'healthy',
     unknown,
     (images) =>
-      `We can't run ${shortNames(images)}, so a stand-in acts like a healthy app. It passes its probes, listens on the declared ports, and finishes as an init container or in a Job.`,
+      `We can't run ${formatImageNames(images)}, so a stand-in acts like a healthy app. It passes its probes, listens on the declared ports, and finishes as an init container or in a Job.`,
   );
   const mustNotBeRoot = unknown.filter(({ template, container }) => {
     const { runAsNonRoot, runAsUser } = { ...template.spec.securityContext, ...container.securityContext };
     return runAsNonRoot && runAsUser === undefined;
   });
-  const nonRoot = granted(
+  const nonRoot = assumeNeeds(
     assume,
     'non-root',
     mustNotBeRoot,
-    (images) => `The user in ${shortNames(images)} has a number other than 0, as \`runAsNonRoot\` requires.`,
+    (images) =>
+      `The user in ${formatImageNames(images)} has a number other than 0, as \`runAsNonRoot\` requires.`,
   );
   const services = wellFormed(objects, 'Service').map(([{ metadata }]) => String(metadata.name));
   const cannotRun = containers
     .filter(
       ({ container, isInit, template }) =>
-        (isInit && needsOutside(container, services)) || lacksConfiguration(container, template, assumed),
+        (isInit && hasExternalDependency(container, services)) ||
+        lacksConfiguration(container, template, assumed),
     )
     .map(({ container: { name, image }, place }) => ({ value: `${name}=${image}`, place }));
-  const replaced = granted(
+  const replaced = assumeNeeds(
     assume,
     'replaced',
     cannotRun,
@@ -91,14 +99,14 @@ export function standInsFor(
   );
   const volumes = volumesOf(objects, templates);
   const foreign = volumes.filter(({ source }) => needsDriver(source));
-  const drivers = granted(
+  const drivers = assumeNeeds(
     assume,
     'volumes',
     foreign,
     (names) => `The nodes can mount ${named('volume', names)}. An empty folder stands in.`,
   );
   const hostPaths = hostPathsOf(volumes);
-  const paths = granted(
+  const paths = assumeNeeds(
     assume,
     'paths',
     hostPaths,
@@ -110,7 +118,7 @@ export function standInsFor(
     ([{ webhooks = [] }, document]) =>
       webhooks.map(({ name }, index) => ({ value: name, place: { document, path: ['webhooks', index] } })),
   );
-  const webhooks = granted(
+  const webhooks = assumeNeeds(
     assume,
     'webhooks',
     hooks,
@@ -119,7 +127,7 @@ export function standInsFor(
   const undeclared = undeclaredPorts(objects, templates).filter(({ container }) =>
     isStandIn(container.image ?? ''),
   );
-  const ports = granted(
+  const ports = assumeNeeds(
     assume,
     'ports',
     undeclared.map(({ port, place }) => ({ value: String(port), place })),
@@ -127,7 +135,7 @@ export function standInsFor(
   );
   return {
     ...(ports.length > 0 && { ports: portsByContainer(undeclared) }),
-    // An image that the engine knows may still have a program that it doesn't.
+    // Enable this even if all images are known, because a known image may run a program that isn't simulated.
     ...((healthy.length > 0 || unknown.length === 0) && { healthy: true }),
     ...(nonRoot.length > 0 && { nonRoot }),
     ...(replaced.length > 0 && { replaced }),
@@ -140,7 +148,7 @@ export function standInsFor(
 }
 
 /** Whether an init container sets up the kernel, or waits for a server that isn't in the manifest. */
-function needsOutside(
+function hasExternalDependency(
   { image = '', command = [], args = [], env = [] }: Container,
   services: readonly string[],
 ): boolean {
@@ -190,7 +198,7 @@ function volumesOf(objects: readonly KubeObject[], templates: readonly Template[
   ];
 }
 
-/** A path that's nearly one of these is a likely mistake. */
+/** Common host paths. A path that's one edit away from one of these is treated as a typo. */
 const usualPaths = [
   '/var/log',
   '/var/lib/kubelet',
@@ -200,7 +208,10 @@ const usualPaths = [
   '/etc/kubernetes',
 ];
 
-/** The kubelet checks a path if the volume has a `type`. Some files are usually mounted without one. */
+/**
+ * Returns the host paths that must exist on the nodes: those with a `type`, which the kubelet checks, and a
+ * few files that are usually mounted without one.
+ */
 function hostPathsOf(volumes: ReturnType<typeof volumesOf>): (Need & { readonly type: string })[] {
   return volumes.flatMap(({ source, place }) => {
     const local = 'local' in source && source.local && { ...source.local, type: 'Directory' };
@@ -214,7 +225,10 @@ function hostPathsOf(volumes: ReturnType<typeof volumesOf>): (Need & { readonly 
   });
 }
 
-/** Whether the image has other tags, or its name is nearly that of a well-known one. */
+/**
+ * Whether a missing image looks like a typo: it exists with the tag `latest`, or its name resembles a known
+ * image's.
+ */
 export function isMistyped(image: string): boolean {
   const reference = { ...parseReference(image), tag: 'latest' };
   const [, folder = '', name = ''] = /^(.*\/)?(.*)$/.exec(reference.repository) ?? [];
@@ -224,7 +238,10 @@ export function isMistyped(image: string): boolean {
   );
 }
 
-/** Whether no registry has the image, and a kubelet won't pull it if it's on its node, as after `kind load`. */
+/**
+ * Whether an image must have been preloaded on the node, as with `kind load`: the pull policy is `Never`, or
+ * it's `IfNotPresent` and no registry has the image. Likely typos don't count.
+ */
 export function isLocalImage({ image = '', imagePullPolicy }: Container): boolean {
   if (!imageReference.test(image) || image.includes('@')) return false;
   const reference = parseReference(image);
@@ -234,5 +251,10 @@ export function isLocalImage({ image = '', imagePullPolicy }: Container): boolea
 
 export function localImages(templates: readonly Template[], assume: Assume): string[] {
   const local = containersOf(templates).filter(({ container }) => isLocalImage(container));
-  return granted(assume, 'images', local, (images) => `The nodes already have ${named('image', images)}.`);
+  return assumeNeeds(
+    assume,
+    'images',
+    local,
+    (images) => `The nodes already have ${named('image', images)}.`,
+  );
 }

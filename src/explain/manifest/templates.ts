@@ -1,4 +1,4 @@
-/** The Pods that a manifest asks for, before any cluster has seen it. */
+/** Extracts the Pod templates from a manifest's objects, which haven't been validated yet. */
 import type { Container, PodSpec } from '../../engine/api/generated/core-v1.ts';
 import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
 import type { Place } from './lines.ts';
@@ -11,15 +11,15 @@ export interface Template {
   readonly namespace: string;
   readonly labels: Readonly<Record<string, string>>;
   readonly spec: PodSpec;
-  /** For a DaemonSet, that's on each node. */
+  /** The number of Pods. For a DaemonSet, the number per node. */
   readonly replicas: number;
-  /** Init containers first. */
+  /** All containers, with the init containers first. */
   readonly containers: readonly {
     readonly container: Container;
     readonly isInit: boolean;
     readonly place: Place;
   }[];
-  /** The place of a field in the Pod's `spec`. */
+  /** Returns the location in the manifest of a field in the Pod's `spec`. */
   at(...path: Path): Place;
 }
 
@@ -44,8 +44,8 @@ export function templatesOf(objects: readonly KubeObject[]): Template[] {
 }
 
 /**
- * The objects of a kind without their null fields, each with its index. It leaves out those that have the wrong type
- * where we look, which the API server is going to reject.
+ * Returns the objects that match `wanted`, without null fields, each with its index. Skips objects in which a
+ * field that we read has the wrong type, because the API server will reject those.
  */
 export function wellFormed<T = KubeObject>(
   objects: readonly KubeObject[],
@@ -59,16 +59,16 @@ export function wellFormed<T = KubeObject>(
   });
 }
 
-const fieldsLike = (names: string): Set<string> => new Set(names.split(' '));
-const listsOfObjects = fieldsLike(
+const fieldSet = (names: string): Set<string> => new Set(names.split(' '));
+const listsOfObjects = fieldSet(
   'containers initContainers volumes volumeMounts env envFrom ports items sources imagePullSecrets topologySpreadConstraints nodeSelectorTerms matchExpressions volumeClaimTemplates rules paths webhooks subjects',
 );
-const listsOfText = fieldsLike('command args values accessModes');
-const texts = fieldsLike(
+const listsOfText = fieldSet('command args values accessModes');
+const texts = fieldSet(
   'name image mountPath subPath path secretName claimName key topologyKey storageClassName',
 );
-/** The keys of these maps are the reader's own. */
-const maps = fieldsLike(
+/** The fields that hold maps with user-defined keys, whose contents aren't type-checked. */
+const maps = fieldSet(
   'labels annotations data stringData matchLabels selector nodeSelector volumeAttributes',
 );
 

@@ -1,4 +1,7 @@
-/** A program can listen on a port that isn't in its container's `ports`, so stand-ins get their Services' ports, too. */
+/**
+ * Finds ports that a Service targets but no container declares. A real program may listen on them anyway, so
+ * the engine's stand-in programs must too.
+ */
 import { declaredPorts } from '../../engine/api/declared-ports.ts';
 import type { Container, Service } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
@@ -24,8 +27,8 @@ export const undeclaredPorts = (
     );
     return selected.flatMap(({ spec }) => {
       const container = spec.containers.find((each) => each.ports?.length);
-      return ports.flatMap(({ port: own, targetPort }, index) => {
-        const [port, place] = [targetPort || own, { document, path: ['spec', 'ports', index] }];
+      return ports.flatMap(({ port: servicePort, targetPort }, index) => {
+        const [port, place] = [targetPort || servicePort, { document, path: ['spec', 'ports', index] }];
         return container && typeof port === 'number' && !declared.includes(port)
           ? { container, port, place }
           : [];
@@ -33,7 +36,7 @@ export const undeclaredPorts = (
     });
   });
 
-/** For the engine's `standIns.ports`. */
+/** Groups ports by `name=image`, the format of the engine's option `standIns.ports`. */
 export function portsByContainer(undeclared: readonly UndeclaredPort[]): Record<string, number[]> {
   const ports: Record<string, number[]> = {};
   for (const { container, port } of undeclared)

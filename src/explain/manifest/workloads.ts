@@ -1,8 +1,8 @@
-/** The kinds that lead to Pods. */
+/** Helpers for workloads: the kinds of object that create Pods, such as Deployments and Jobs. */
 import type { PersistentVolumeClaim, Pod } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 
-/** For each owner, its controller's service account and the kind that the controller creates. */
+/** Maps each workload kind to its controller's service account, and the kind that the controller creates. */
 export const ownerKinds: Readonly<Record<string, { readonly controller: string; readonly makes: string }>> = {
   Deployment: { controller: 'deployment-controller', makes: 'ReplicaSet' },
   ReplicaSet: { controller: 'replicaset-controller', makes: 'Pod' },
@@ -13,11 +13,14 @@ export const ownerKinds: Readonly<Record<string, { readonly controller: string; 
   Job: { controller: 'job-controller', makes: 'Pod' },
 };
 
-/** Other API groups reuse the names of kinds. Volcano has a Job, for example. */
+/**
+ * Whether an object is a Pod or a built-in workload. Checks the API group too, because custom resources reuse
+ * names, such as Volcano's Job.
+ */
 export const makesPods = ({ kind, apiVersion }: KubeObject): boolean =>
   (kind === 'Pod' || Object.hasOwn(ownerKinds, kind)) && !String(apiVersion).includes('.');
 
-/** Helm's test Pods and hooks aren't what a chart is about. */
+/** Whether an object is a Helm hook or test, as opposed to a chart's main content. */
 export const isHelmHook = ({ metadata }: KubeObject): boolean =>
   Boolean(metadata.annotations?.['helm.sh/hook']);
 
@@ -41,7 +44,7 @@ export interface Workload extends KubeObject {
   };
 }
 
-/** A Pod, or the template of the Pods that a stored workload makes. */
+/** Returns a workload's Pod template. Given a Pod, returns the Pod. */
 export function templateOf(object: Workload): PodTemplate | undefined {
   if (object.kind === 'Pod') return object as KubeObject as Pod;
   return object.spec?.template ?? object.spec?.jobTemplate?.spec?.template;
@@ -54,7 +57,7 @@ export function wantedBy({ kind, spec, status }: Workload): number | undefined {
   return spec?.replicas;
 }
 
-/** Where `templateOf` finds it. */
+/** Returns the path of the Pod template within a workload. */
 export function templatePath({ kind }: KubeObject): readonly string[] {
   if (kind === 'Pod') return [];
   return kind === 'CronJob' ? ['spec', 'jobTemplate', 'spec', 'template'] : ['spec', 'template'];

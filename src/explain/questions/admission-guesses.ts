@@ -1,13 +1,18 @@
-/** Decides what a guess does to a request's result. A guess is a value that the reader didn't supply. */
+/**
+ * Adjusts admission verdicts that depend on a guess: a value that a rule read, but the reader didn't supply.
+ */
 import type { EventData } from '#engine';
 import { byWeight, isAside, isNotable, isObjection, isRefusal, type RuleVerdict } from './rule-verdicts.ts';
 
 type Guess = EventData['admission.guessed'];
 
-/** A pass or an error that rests on a guess becomes `depends`. A denial, a warning or a change stays, and names its guess. */
+/**
+ * Applies guesses to a request's verdicts. A pass or an error that relies on a guess becomes `depends`. A
+ * denial, a warning or a change keeps its result, and lists its guesses.
+ */
 export function withGuesses(verdicts: readonly RuleVerdict[], guesses: readonly Guess[]): RuleVerdict[] {
   if (verdicts[0]?.result === 'not tested') return [...verdicts];
-  const named = verdicts.map((verdict) => ({ ...verdict, guesses: guessesBehind(verdict, guesses) }));
+  const annotated = verdicts.map((verdict) => ({ ...verdict, guesses: guessesBehind(verdict, guesses) }));
   const isReplaced = ({ by, result }: RuleVerdict): boolean =>
     guesses.some(
       ({ rule, outcome }) =>
@@ -16,10 +21,10 @@ export function withGuesses(verdicts: readonly RuleVerdict[], guesses: readonly 
           ? result === 'failed' || result === 'ignored'
           : outcome === 'passed' && !isNotable({ result })),
     );
-  const kept = named.filter((verdict) => !isReplaced(verdict));
-  const refusals = kept.filter(isRefusal);
+  const remaining = annotated.filter((verdict) => !isReplaced(verdict));
+  const refusals = remaining.filter(isRefusal);
   // If one refusal is certain, it doesn't matter what the other rules would say.
-  if (refusals.some(({ guesses }) => guesses.length === 0)) return named;
+  if (refusals.some(({ guesses }) => guesses.length === 0)) return annotated;
   const isNamed = ({ about }: Guess): boolean =>
     refusals.some(({ guesses }) => guesses.some((each) => each.about === about));
   const open = guesses
@@ -29,10 +34,13 @@ export function withGuesses(verdicts: readonly RuleVerdict[], guesses: readonly 
       const { reads = [] } = verdicts.find((each) => each.by === rule && isReplaced(each)) ?? {};
       return { result: 'depends', by: rule, about, message: advice, reads };
     });
-  return open.length > 0 ? byWeight([...kept, ...open]) : named;
+  return open.length > 0 ? byWeight([...remaining, ...open]) : annotated;
 }
 
-/** The guesses of the rule that gave the verdict. An objection also rests on those of the mutations before it. */
+/**
+ * Returns the guesses that a verdict relies on: those of its rule and, for an objection, those of the
+ * mutating rules.
+ */
 function guessesBehind(verdict: RuleVerdict, guesses: readonly Guess[]): Guess[] {
   if (!isNotable(verdict) || isAside(verdict)) return [];
   return guesses

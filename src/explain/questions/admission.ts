@@ -1,4 +1,7 @@
-/** What admission did with each of the reader's requests, for any kind of object, and with what controllers then sent. */
+/**
+ * Reads from a run what admission did with each of the reader's requests, and with the requests that
+ * controllers sent as a result.
+ */
 import type { EventData, KubeObject, TraceEvent } from '#engine';
 import { namesFile } from '../../runtime/card-text.ts';
 import { withGuesses } from './admission-guesses.ts';
@@ -20,33 +23,39 @@ import { causesOf, ofKind, type Run } from './run.ts';
 
 type Tried = EventData['manifest.tried'];
 
+/** One request's path through admission, and its result. */
 export interface Admission {
   readonly operation: Tried['operation'];
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
   readonly sent: Partial<KubeObject> | undefined;
-  /** As the last check saw it. */
+  /** The object as the last admission step saw it, after defaulting and mutation. */
   readonly object: Partial<KubeObject> | undefined;
   readonly isAccepted: boolean;
-  /** That of its first verdict. */
+  /** The result of the first verdict, which is the most severe. */
   readonly result: Result;
-  /** The most severe comes first. A built-in plugin only has one if it objects. */
+  /** Each rule's verdict, most severe first. A built-in plugin only appears if it objects. */
   readonly verdicts: readonly RuleVerdict[];
   readonly events: readonly TraceEvent[];
-  /** It's from a file of objects, and not from a command. */
+  /** Whether the request came from a file of objects, as opposed to a command. */
   readonly isFromFile: boolean;
-  /** The values that a hook got, and that the reader didn't supply. */
+  /** The values that we filled in for a hook, because the reader didn't supply them. */
   readonly filled?: readonly EventData['admission.filled'][];
-  /** What controllers then sent for it: the most severe request for each kind that's worth showing. */
+  /**
+   * The resulting requests by controllers, such as a Deployment's Pods. Only has the most severe one of each
+   * notable kind.
+   */
   dependents: readonly Admission[];
-  /** The most severe of those. */
+  /** The most severe of `dependents`. */
   dependent?: Admission | undefined;
-  /** The values that we filled in for any dependent, even one that isn't shown. */
+  /** The values that we filled in for any controller's request, even one that isn't in `dependents`. */
   filledForDependents?: readonly string[];
 }
 
-/** The request that a row counts with: its own, or a controller's. */
+/**
+ * Returns the request that decides the overall result: this one, or its `dependent` if that's more severe.
+ */
 export const deciding = (admission: Admission): Admission =>
   admission.dependent && weightOf(admission.dependent) > weightOf(admission)
     ? admission.dependent
@@ -58,7 +67,7 @@ export const mutationsOf = ({ events, verdicts }: Admission): EventData['admissi
     .map(({ data }) => data)
     .filter((data) => verdicts.some(({ by, result }) => result === 'changed' && by === authorOf(data)));
 
-/** Whether the program sent a file of objects. Older saved programs did that with kubectl. */
+/** Whether the program sent a file of objects, directly or, as older saved programs do, with kubectl. */
 export const hasSentObjects = ({ events }: Run): boolean =>
   events.some(
     ({ kind, data }) =>
@@ -66,7 +75,7 @@ export const hasSentObjects = ({ events }: Run): boolean =>
   );
 
 export interface Write extends Request {
-  /** How `applyPolicies` or `sendEach` marked the request. */
+  /** The event that `applyPolicies` or `sendEach` emitted for this request, if one of them sent it. */
   readonly mark: TraceEvent<'manifest.sent'> | undefined;
 }
 
@@ -80,10 +89,14 @@ export const writeRequestsOf = (run: Run): Write[] =>
     });
 
 /**
- * Requests that only set up the rules are left out.
- * @param isAtHome whether an object is meant for the simulated cluster, so that its result never depends on a guess
+ * Returns the admission of each of the reader's requests, except those that only set up the rules.
+ * @param isForSimulatedCluster whether an object was written for the simulated cluster, so that its result
+ * never depends on a guess
  */
-export function admissionsOf(run: Run, isAtHome: (sent: unknown) => boolean = () => false): Admission[] {
+export function admissionsOf(
+  run: Run,
+  isForSimulatedCluster: (sent: unknown) => boolean = () => false,
+): Admission[] {
   const writes = writeRequestsOf(run);
   const tried = ofKind(run.events, 'manifest.tried');
   const triedBy = new Map(tried.map((event) => [event.data.sent, event]));
@@ -95,7 +108,9 @@ export function admissionsOf(run: Run, isAtHome: (sent: unknown) => boolean = ()
   const firstRule = writes.findIndex(isForRules);
   /** The reader's requests, by the id of the event that ends or starts each. */
   const rows = new Map<number, Admission>(
-    tried.flatMap(({ id, data }) => (data.sent === undefined && !data.workload ? [[id, unsent(data)]] : [])),
+    tried.flatMap(({ id, data }) =>
+      data.sent === undefined && !data.workload ? [[id, createUnsentAdmission(data)]] : [],
+    ),
   );
   const origins = new Origins(run);
   const judge = (write: Write, trial: Tried | undefined, origin?: Admission): Admission => {
@@ -103,18 +118,21 @@ export function admissionsOf(run: Run, isAtHome: (sent: unknown) => boolean = ()
     const guesses = ofKind(write.events, 'admission.guessed').map(({ data }) => data);
     const filled = ofKind(write.events, 'admission.filled').map(({ data }) => data);
     if (guesses.length + filled.length === 0) return admission;
-    if (isAtHome((origin ?? admission).sent)) return { ...admission, filled };
+    if (isForSimulatedCluster((origin ?? admission).sent)) return { ...admission, filled };
     return withVerdicts({ ...admission, filled }, withGuesses(admission.verdicts, guesses));
   };
-  /** Controllers' requests without a row so far. An object that others need is stored before its own turn. */
+  /**
+   * Controller requests whose origin isn't known yet, retried below. This happens when the trial stores an
+   * object ahead of its turn, because other objects need it.
+   */
   const early: Write[] = [];
   const follow = (write: Write, origin: Admission): void => {
     const isCreation = write.received.data.method === 'POST';
-    if (!isCreation && !write.events.some(mayObject)) return void origins.add(write, origin);
+    if (!isCreation && !write.events.some(hasObjection)) return void origins.add(write, origin);
     const admission = judge(write, undefined, origin);
     origins.add(write, origin, admission);
     const [verdict] = admission.verdicts;
-    // A controller tries again after a conflict.
+    // Ignore a conflict, because the controller retries.
     if (statusOf(write) === 409 && !admission.isAccepted) return;
     if (isCreation || (verdict && verdict.by !== API_SERVER && isObjection(verdict)))
       addDependent(origin, admission);
@@ -146,15 +164,18 @@ export function admissionsOf(run: Run, isAtHome: (sent: unknown) => boolean = ()
   }
   for (const { data } of tried) {
     const origin = data.sent === undefined && rows.get(data.workload ?? 0);
-    if (origin) addDependent(origin, unsent(data));
+    if (origin) addDependent(origin, createUnsentAdmission(data));
   }
   return [...rows].sort(([a], [b]) => a - b).map(([, admission]) => admission);
 }
 
-/** Finds the reader's request behind a controller's: by the object's owner, or else by the trace's causes. */
+/**
+ * Maps a controller's request to the reader's request that led to it, using the object's owner or else the
+ * trace's chain of causes.
+ */
 class Origins {
   readonly #run: Run;
-  /** By keys such as `Deployment default/shop`. */
+  /** The reader's request behind each object, by keys such as `Deployment default/shop`. */
   readonly #byObject = new Map<string, Admission>();
   readonly #byRequest = new Map<unknown, Admission>();
 
@@ -184,7 +205,7 @@ class Origins {
     for (const { kind, data } of causesOf(this.#run, received)) {
       if (kind === 'request.received' && this.#byRequest.has(data.request))
         return this.#byRequest.get(data.request);
-      // What was only stored for the trial has no row, unless it's one of the file's namespaces.
+      // Objects that were stored to set up the trial have no origin, except for the file's Namespaces.
       if (kind === 'manifest.sent')
         return data.object.kind === 'Namespace'
           ? this.#byObject.get(`Namespace /${data.object.metadata.name}`)
@@ -198,9 +219,9 @@ const statusOf = ({ events }: Write): number | undefined => ofKind(events, 'resp
 
 const namespaceIn = (path: string): string => /\/namespaces\/([^/?]+)\//.exec(path)?.[1] ?? '';
 
-const mayObject = (event: TraceEvent): boolean => verdictsIn(event).some(isObjection);
+const hasObjection = (event: TraceEvent): boolean => verdictsIn(event).some(isObjection);
 
-/** Among equals, Pods say the most, and Events the least. */
+/** Breaks ties between equally severe requests: Pods rank highest, and Events lowest. */
 const rankOf = ({ kind }: Admission): number => Number(kind === 'Pod') - Number(kind === 'Event');
 
 function addDependent(origin: Admission, admission: Admission): void {
@@ -235,7 +256,7 @@ const decodedIn = (events: readonly TraceEvent[]): Partial<KubeObject> | undefin
   ofKind(events, 'object.decoded')[0]?.data.object as Partial<KubeObject> | undefined;
 
 /** What validation found wrong with the object, if anything. */
-const mistakesIn = (events: readonly TraceEvent[]): string | undefined =>
+const validationErrorsIn = (events: readonly TraceEvent[]): string | undefined =>
   ofKind(events, 'object.validated')[0]
     ?.data.causes.map(({ field, message }) => `${field}: ${message}`)
     .join(', ') || undefined;
@@ -243,7 +264,7 @@ const mistakesIn = (events: readonly TraceEvent[]): string | undefined =>
 const nameIn = (object: Partial<KubeObject> | undefined): string =>
   object?.metadata?.name ?? `${object?.metadata?.generateName ?? ''}…`;
 
-const unsent = ({ object, namespace, operation, refusal }: Tried): Admission => ({
+const createUnsentAdmission = ({ object, namespace, operation, refusal }: Tried): Admission => ({
   operation,
   kind: object.kind,
   namespace,
@@ -258,7 +279,10 @@ const unsent = ({ object, namespace, operation, refusal }: Tried): Admission => 
   dependents: [],
 });
 
-/** @param hasValidating the reader has a validating rule, which only sees a valid object */
+/**
+ * Reads the admission of one write request.
+ * @param hasValidating whether the reader has a validating rule, which never sees an invalid object
+ */
 export function admissionOf(write: Write, tried?: Tried, hasValidating = false): Admission {
   const { received, events, mark } = write;
   const { method, path, resource, name } = received.data;
@@ -269,7 +293,8 @@ export function admissionOf(write: Write, tried?: Tried, hasValidating = false):
   const object: Admission['object'] =
     Object(last?.kind === 'hook.called' ? last.data.review : last?.data).object ?? sent;
   const { status = 500, reason, message, warnings = [] } = ofKind(events, 'response.sent')[0]?.data ?? {};
-  // An exported Pod may have the name that its StatefulSet wants. That only shows after admission.
+  // An exported Pod may already have the name that its StatefulSet wants. Count the controller's request as
+  // accepted, because the conflict comes after admission.
   const isTaken = reason === 'AlreadyExists' && !isOwn(write);
   const isAccepted = tried ? tried.refusal === undefined : status < 400 || isTaken;
   const all = events.flatMap(verdictsIn).filter(({ by }) => by !== OTHER_WEBHOOK);
@@ -284,7 +309,7 @@ export function admissionOf(write: Write, tried?: Tried, hasValidating = false):
       result: status < 500 ? 'denied' : 'failed',
       by: API_SERVER,
       message,
-      reason: mistakesIn(events),
+      reason: validationErrorsIn(events),
     });
   const verdicts = ordered(all, events, hasValidating);
   return {

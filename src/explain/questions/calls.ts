@@ -1,22 +1,25 @@
-/** The calls of a reader's functions, each with what went in and what came out. */
+/**
+ * Lists the calls to the reader's plugins, webhooks, policies and controllers in a run, with each one's input
+ * and result.
+ */
 import type { KubeObject, TraceEvent } from '#engine';
 import { toYaml } from '../object-text.ts';
 import { nameOf, ofKind, type Run } from './run.ts';
 
 export interface Call {
-  /** Its position among the run's calls. */
+  /** The call's index among the run's calls. */
   readonly id: number;
   readonly kind: 'score' | 'filter' | 'webhook' | 'policy' | 'reconcile';
   /** The name of the plugin, webhook, policy or controller. */
   readonly callee: string;
   /** The name of the Pod or other object that the call is about. */
   readonly object: string;
-  /** A node for a scheduler plugin, and otherwise the object. */
+  /** The node's name for a scheduler plugin, or else the same as `object`. */
   readonly input: string;
-  /** A word or a number, such as `100`, `patch` or `rejected`. */
+  /** The result in one word or number, such as `100`, `patch` or `rejected`. */
   readonly result: string;
   readonly isRefusal?: boolean;
-  /** The patch, the reason or the writes in full. */
+  /** The full result: the patch, the reason for a refusal, or a controller's writes. */
   readonly detail?: string;
   /** The id of the event that shows the call. */
   readonly event: number;
@@ -25,26 +28,32 @@ export interface Call {
 type UnnumberedCall = Omit<Call, 'id'>;
 type CallResult = Pick<Call, 'result' | 'isRefusal' | 'detail'>;
 
-/** A plugin is called for each node of each Pod, so a big run is cut off here. */
+/**
+ * The maximum number of calls to list. A plugin is called for every node and Pod, so there can be very many.
+ */
 export const CALLS_MAX = 200;
 
-/** In older saved programs of step 7, this webhook runs after the reader's. It isn't theirs, so its calls aren't listed. */
+/**
+ * The name of a second webhook in older saved programs of step 7. It isn't the reader's, so its calls aren't
+ * listed.
+ */
 export const OTHER_WEBHOOK = 'other.example.com';
 
 export function callsOf(run: Run): Call[] {
-  return [...pluginCalls(run), ...admissionCalls(run), ...reconciles(run)]
+  return [...pluginCalls(run), ...admissionCalls(run), ...reconcileCalls(run)]
     .sort((a, b) => a.event - b.event)
     .slice(0, CALLS_MAX)
     .map((call, id) => ({ id, ...call }));
 }
 
 function pluginCalls({ events }: Run): UnnumberedCall[] {
-  let own: readonly string[] = [];
+  let customPlugins: readonly string[] = [];
   return ofKind(events, 'cycle.started', 'nodes.filtered', 'nodes.scored').flatMap(
     (event): UnnumberedCall[] => {
-      if (event.kind === 'nodes.filtered') return own.flatMap((plugin) => filterCalls(event, plugin));
-      if (event.kind === 'nodes.scored') return own.flatMap((plugin) => scoreCalls(event, plugin));
-      own = event.data.custom ?? [];
+      if (event.kind === 'nodes.filtered')
+        return customPlugins.flatMap((plugin) => filterCalls(event, plugin));
+      if (event.kind === 'nodes.scored') return customPlugins.flatMap((plugin) => scoreCalls(event, plugin));
+      customPlugins = event.data.custom ?? [];
       return [];
     },
   );
@@ -62,7 +71,7 @@ function scoreCalls({ id, data }: TraceEvent<'nodes.scored'>, callee: string): U
     .sort(byInput);
 }
 
-/** A node that an earlier plugin has refused never gets to this one. */
+/** Lists a Filter plugin's calls. It isn't called for nodes that an earlier plugin refused. */
 function filterCalls({ id, data }: TraceEvent<'nodes.filtered'>, callee: string): UnnumberedCall[] {
   const position = data.plugins.indexOf(callee);
   if (position < 0 || data.skipped.includes(callee)) return [];
@@ -82,7 +91,10 @@ const refusal = (result: string, detail: string | undefined): CallResult => ({
   ...(detail && { detail }),
 });
 
-/** A webhook's call has an event of its own, and its answer may have one. A policy only has the answer. */
+/**
+ * Lists the calls to webhooks and policies. A webhook has a `hook.called` event, which a result event may
+ * follow. A policy only has the result event.
+ */
 function admissionCalls({ events }: Run): UnnumberedCall[] {
   const calls: UnnumberedCall[] = [];
   const names = new Map<number, string>();
@@ -113,7 +125,8 @@ function admissionCalls({ events }: Run): UnnumberedCall[] {
     if (called) Object.assign(called, resultIn(event));
     else calls.push({ ...call, kind: 'policy', ...resultIn(event) });
   }
-  // Before a file of objects, the book's nginx could pass for one of the reader's.
+  // Drop calls about the book's nginx Pod from before the trial, which could be mistaken for the reader's
+  // objects.
   const start = ofKind(events, 'trial.started').find(({ data }) => data.wanted === 'objects')?.id ?? 0;
   return calls.filter(({ object, event }) => object !== 'nginx' || event > start);
 }
@@ -141,8 +154,8 @@ const verbs: Readonly<Record<string, string>> = {
   DELETE: 'delete',
 };
 
-/** What a reconcile "returns" is what it writes. */
-function reconciles({ events }: Run): UnnumberedCall[] {
+/** Lists the calls to a controller's `reconcile`, with the writes that it sent as the result. */
+function reconcileCalls({ events }: Run): UnnumberedCall[] {
   const calls: UnnumberedCall[] = [];
   const writes = new Map<string, { verb: string; path: string }[]>();
   for (const event of ofKind(

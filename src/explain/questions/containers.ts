@@ -1,16 +1,16 @@
-/** What containerd did for a Pod. */
+/** Reads from a run what containerd did for a Pod. */
 import type { OciSpec, TraceEvent } from '#engine';
 import type { PodSandboxConfig } from '../../engine/api/types/cri-v1.ts';
 import { aboutPod, nameOf, ofKind, type Run } from './run.ts';
 
-/** `node-1` for an event of `containerd/node-1`. */
+/** Returns the node of an event's actor, such as `node-1` for `containerd/node-1`. */
 export const nodeOf = ({ actor }: TraceEvent): string => nameOf(actor);
 
 export interface CriCall {
   readonly called: TraceEvent<'cri.called'>;
-  /** What the call led to, up to its answer. */
+  /** The events that the call caused before it returned. */
   readonly events: readonly TraceEvent[];
-  /** Undefined if the run ended first. */
+  /** The call's response, or undefined if the run ended first. */
   readonly answer: TraceEvent<'cri.answered'>['data'] | undefined;
 }
 
@@ -30,10 +30,10 @@ export function criCallsFor(run: Run, pod: string, method: 'RunPodSandbox' | 'Pu
       const metadata = sandboxOf(data);
       return `${metadata?.namespace}/${metadata?.name}` === pod;
     })
-    .map((called) => follow(run, called));
+    .map((called) => readCriCall(run, called));
 }
 
-function follow(run: Run, called: TraceEvent<'cri.called'>): CriCall {
+function readCriCall(run: Run, called: TraceEvent<'cri.called'>): CriCall {
   const causes = new Set<number | undefined>([called.id]);
   const events: TraceEvent[] = [];
   for (const event of run.events.slice(called.id)) {
@@ -46,11 +46,14 @@ function follow(run: Run, called: TraceEvent<'cri.called'>): CriCall {
   return { called, events, answer: undefined };
 }
 
-/** One event for each container that containerd created for the Pod, including restarts. pause isn't one of them. */
+/** Returns one event for each container created for a Pod, including restarts but not the pause container. */
 export const containersOf = (run: Run, pod: string): TraceEvent<'container.state'>[] =>
   ofKind(aboutPod(run, pod), 'container.state').filter(({ data }) => data.state === 'created');
 
-/** The state of a container or of pause before an event, or at the end of the run. */
+/**
+ * Returns a container's last state before the event with the id `before`, or at the end of the run. Also
+ * works for the pause container.
+ */
 export const containerStateOf = (
   run: Run,
   id: string,
@@ -58,7 +61,7 @@ export const containerStateOf = (
 ): TraceEvent<'container.state'>['data'] | undefined =>
   ofKind(run.events, 'container.state').findLast((event) => event.data.id === id && event.id < before)?.data;
 
-/** A container's config.json, once runc has been called with it. */
+/** Returns a container's OCI spec (config.json), or undefined if it was never passed to runc. */
 export const specOf = (run: Run, id: string): OciSpec | undefined =>
   ofKind(run.events, 'runc.called').find(({ data }) => data.container === id && data.spec)?.data.spec as
     | OciSpec
@@ -71,12 +74,12 @@ interface CniResult {
 
 export interface Cable {
   readonly podEnd: string;
-  /** The node's interfaces that lead to it: its other end, and a bridge if there is one. */
+  /** The interfaces on the node's side: the other end of the veth pair, and a bridge if there is one. */
   readonly nodeEnds: readonly string[];
   readonly address: string;
 }
 
-/** The cable that the CNI plugins made during a call of RunPodSandbox. */
+/** Returns the veth pair that the CNI plugins created during a RunPodSandbox call. */
 export function cableOf({ events }: CriCall): Cable | undefined {
   for (const { data } of ofKind(events, 'cni.answered')) {
     const { interfaces = [], ips = [] } = (data.stdout ?? {}) as CniResult;

@@ -1,4 +1,7 @@
-/** Follows a trace, and knows where each Pod is, whether requests go to it, and what holds it up. */
+/**
+ * Replays a trace to track the "fleet": the nodes and Pods, where each Pod is, whether it gets requests, and
+ * what blocks it.
+ */
 import type { KubeObject, Pod, TraceEvent } from '#engine';
 import type { Event, Node } from '../../engine/api/generated/core-v1.ts';
 import { deepEqual, objectKey } from '../../engine/api/object.ts';
@@ -15,19 +18,19 @@ export interface Refusal {
 
 export interface FleetPod {
   readonly uid: string;
-  /** `namespace/name`. */
+  /** The Pod's `namespace/name`. */
   readonly key: string;
-  /** The `workloadKey` of its topmost owner, or its own. */
+  /** The `workloadKey` of the Pod's topmost owner, or of the Pod itself if it has none. */
   readonly workload: string;
-  /** Counts its workload's templates, from 1. */
+  /** Which revision of the workload's Pod template this Pod has, counted from 1. */
   readonly version: number;
   readonly node: string | undefined;
   readonly state: PodState;
   /** Why its containers don't run, such as `CrashLoopBackOff` or `FailedAttachVolume`. */
   readonly trouble: string | undefined;
-  /** While no node fits, by node. */
+  /** Why the scheduler ruled out each node, by node name. Only set while the Pod is unschedulable. */
   readonly refusals: Readonly<Record<string, Refusal>> | undefined;
-  /** Its eviction was refused. */
+  /** Whether the Pod is still on a cordoned node because its eviction was refused. */
   readonly isHeld: boolean;
   /** What happens to the requests that a Service sends it, if there are any. */
   readonly requests: 'answered' | 'failed' | undefined;
@@ -38,20 +41,26 @@ export interface FleetNode {
   readonly zone: string | undefined;
   readonly isCordoned: boolean;
   readonly isReady: boolean;
-  /** It's off, or cut off. The control plane may not know yet. */
+  /** Whether the node is powered off or disconnected. The control plane may not know yet. */
   readonly isDown: boolean;
   readonly lacksKubelet: boolean;
-  /** Only for the whole cluster: what the scheduler made of it for the latest Pod. It's `changed` if that's out of date. */
+  /**
+   * How the node fared in the latest scheduling attempt, or `changed` if it was refused and has been edited
+   * since. Undefined in the fleet of a single workload.
+   */
   readonly lastTime: Refusal | 'unseen' | 'fitted' | 'outscored' | 'tied' | 'picked' | 'changed' | undefined;
 }
 
-/** Plain JSON. */
+/** A snapshot of the nodes and Pods. It's serializable as JSON. */
 export interface Fleet {
   readonly nodes: readonly FleetNode[];
   readonly pods: readonly FleetPod[];
   /** Why the API server rejects the next Pod. */
   readonly rejection: string | undefined;
-  /** Only in a rehearsal: other workloads have ready Pods behind the same Service, as they do for a canary. */
+  /**
+   * Whether other workloads have ready Pods behind the same Service, as with a canary. Only set when
+   * rehearsing a manifest.
+   */
   readonly hasReadyPeers?: boolean;
 }
 
@@ -67,29 +76,29 @@ export const workloadKey = ({ kind, metadata }: Pick<KubeObject, 'kind' | 'metad
 
 const VOLUME_WARNINGS = ['FailedAttachVolume', 'FailedMount'];
 
-const isReaders = (pod: string): boolean => !pod.startsWith('kube-system/');
+const isUserPod = (pod: string): boolean => !pod.startsWith('kube-system/');
 
 export class FleetWatch {
-  /** By kind, and then by key in etcd. */
+  /** The stored objects, by kind and then by etcd key. */
   readonly #stored = new Map<string, Map<string, KubeObject>>();
   readonly #byUid = new Map<string | undefined, KubeObject>();
   readonly #faults = new Set<unknown>();
   readonly #rules = new Map<string, readonly ServiceRule[]>();
   readonly #namedNodes: readonly string[];
-  /** By a Pod's key. */
+  /** The ports that each Pod listens on, by Pod key. */
   readonly #ports = new Map<string, Set<number>>();
   readonly #refusals = new Map<string, Record<string, Refusal>>();
-  /** By node. */
-  #lastTime = new Map<string, FleetNode['lastTime']>();
+  /** How each node fared in the latest scheduling attempt, by node name. */
+  #lastSchedulingResults = new Map<string, FleetNode['lastTime']>();
   readonly #held = new Set<string>();
   readonly #evictions = new Map<unknown, string>();
-  /** By a Pod's uid. */
+  /** The reason of each Pod's volume warning, by Pod UID. */
   readonly #warnings = new Map<string | undefined, string | undefined>();
-  /** By workload. */
+  /** The template hashes of each workload, in order of appearance. */
   readonly #templates = new Map<string, unknown[]>();
   readonly #rejections = new Map<string, string | undefined>();
 
-  /** @param namedNodes nodes whose objects it won't get */
+  /** @param namedNodes the names of nodes to include even though their Node objects aren't available */
   constructor(namedNodes: readonly string[] = []) {
     this.#namedNodes = namedNodes;
   }
@@ -98,19 +107,22 @@ export class FleetWatch {
     return [...(this.#stored.get(kind)?.values() ?? [])] as T[];
   }
 
-  /** The rules of the nodes that are up. */
+  /** kube-proxy's Service rules from all nodes that are up. */
   get rules(): ServiceRule[] {
     return [...this.#rules].flatMap(([node, rules]) => (this.#isOff(node) ? [] : rules));
   }
 
-  /** Only the stand-ins of a rehearsal have all their ports in the trace. Those on a node's own network have none. */
+  /**
+   * Whether a Pod listens on a port. Only reliable for a rehearsal's stand-in programs, whose ports are all
+   * in the trace. Pods with `hostNetwork` have no traced ports, and are assumed to listen.
+   */
   listens(pod: Pod, port: number): boolean {
     const ports = this.#ports.get(objectKey(pod));
     if (this.#isOff(pod.spec.nodeName)) return false;
     return Boolean(pod.spec.hostNetwork || ports?.has(port) || ports?.has(ANY_PORT));
   }
 
-  /** Returns whether the fleet may have changed. */
+  /** Processes the next event. Returns whether the fleet may have changed. */
   take({ kind, data }: TraceEvent): boolean {
     if (kind === 'etcd.put') return this.store(data.key, data.value);
     if (kind === 'etcd.deleted') return [...this.#stored.values()].some((keys) => keys.delete(data.key));
@@ -125,15 +137,16 @@ export class FleetWatch {
         ({ node, plugin, reasons }) => [node, { plugin, reason: reasons[0] ?? '' }] as const,
       );
       this.#refusals.set(data.pod, Object.fromEntries(refusals));
-      if (isReaders(data.pod)) {
-        this.#lastTime = new Map(refusals);
-        for (const node of data.feasible) this.#lastTime.set(node, 'fitted');
+      if (isUserPod(data.pod)) {
+        this.#lastSchedulingResults = new Map(refusals);
+        for (const node of data.feasible) this.#lastSchedulingResults.set(node, 'fitted');
       }
-    } else if (kind === 'nodes.scored' && isReaders(data.pod)) {
+    } else if (kind === 'nodes.scored' && isUserPod(data.pod)) {
       const best = Math.max(...data.totals);
       for (const [index, node] of data.nodes.entries())
-        this.#lastTime.set(node, data.totals[index] === best ? 'tied' : 'outscored');
-    } else if (kind === 'node.selected' && isReaders(data.pod)) this.#lastTime.set(data.node, 'picked');
+        this.#lastSchedulingResults.set(node, data.totals[index] === best ? 'tied' : 'outscored');
+    } else if (kind === 'node.selected' && isUserPod(data.pod))
+      this.#lastSchedulingResults.set(data.node, 'picked');
     else if (kind === 'request.sent' && data.path.includes('/eviction'))
       this.#evictions.set(
         data.request,
@@ -173,7 +186,7 @@ export class FleetWatch {
     return workloadKey({ kind, metadata: { ...object.metadata, name: String(name) } });
   }
 
-  /** By default, it has every Pod outside kube-system. */
+  /** Returns the current fleet, with the Pods of `workload` or else all Pods outside kube-system. */
   fleet(workload?: string): Fleet {
     const routes = this.rules.flatMap(({ protocol, endpoints }) => (protocol === 'TCP' ? endpoints : []));
     const stored = this.list<Node>('Node');
@@ -186,8 +199,8 @@ export class FleetWatch {
       )
       .map((pod): FleetPod => {
         const [key, state, owner] = [objectKey(pod), stateOf(pod), this.workloadOf(pod)];
-        const own = routes.filter((route) => route.pod === key && route.address === pod.status?.podIP);
-        const answers = own.some(({ port }) => this.listens(pod, port));
+        const podRoutes = routes.filter((route) => route.pod === key && route.address === pod.status?.podIP);
+        const answers = podRoutes.some(({ port }) => this.listens(pod, port));
         return {
           uid: pod.metadata.uid ?? key,
           key,
@@ -203,7 +216,7 @@ export class FleetWatch {
                 : undefined,
           refusals: state === 'unschedulable' ? this.#refusals.get(key) : undefined,
           isHeld: state !== 'stopping' && this.#held.has(key) && cordoned.includes(pod.spec.nodeName),
-          requests: own.length === 0 ? undefined : answers ? 'answered' : 'failed',
+          requests: podRoutes.length === 0 ? undefined : answers ? 'answered' : 'failed',
         };
       });
     const workers = stored.filter(
@@ -224,7 +237,7 @@ export class FleetWatch {
           isCordoned: cordoned.includes(name),
           isReady: !node || isReady(node),
           isDown: this.#isOff(name),
-          lastTime: workload ? undefined : (this.#lastTime.get(name) ?? 'unseen'),
+          lastTime: workload ? undefined : (this.#lastSchedulingResults.get(name) ?? 'unseen'),
           lacksKubelet: this.#faults.has(`kubelet/${name}`),
         };
       });
@@ -235,10 +248,11 @@ export class FleetWatch {
     };
   }
 
-  /** A reason such as "Cordoned" is out of date once the node's taints, labels or cordon have changed. */
+  /** Marks a node's refusal, such as "Cordoned", as outdated if the node's labels or spec have changed. */
   #forgetRefusal(before: Node, { metadata: { name = '', labels }, spec }: Node): void {
     if (deepEqual([before.metadata.labels, before.spec], [labels, spec])) return;
-    if (typeof this.#lastTime.get(name) === 'object') this.#lastTime.set(name, 'changed');
+    if (typeof this.#lastSchedulingResults.get(name) === 'object')
+      this.#lastSchedulingResults.set(name, 'changed');
   }
 
   #isOff(node: string | undefined): boolean {
@@ -265,9 +279,9 @@ function nodesNamedIn(events: Run['events']): string[] {
   return [...new Set(names)].filter((name) => name !== 'control-plane');
 }
 
-/** The fleet after each of these numbers of events, which have to ascend. */
+/** Returns the fleet at each position in the trace. A position is a count of events, and they must ascend. */
 export function fleetsAt({ events, untraced }: Run, positions: readonly number[]): Fleet[] {
-  // A program that was stopped early hasn't sent the objects that its cluster began with.
+  // A run that was stopped early lacks the cluster's initial objects, so take the node names from its events.
   const watch = new FleetWatch(untraced.length === 0 ? nodesNamedIn(events) : []);
   let [done, loaded] = [0, 0];
   return positions.map((position) => {

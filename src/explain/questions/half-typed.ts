@@ -1,8 +1,11 @@
-/** Tells code that the reader hasn't finished typing from a finished rule that the cluster objects to. */
+/** Distinguishes code that the reader is still typing from finished code that the cluster rejects. */
 import type { TraceEvent } from '#engine';
 import type { Output } from '../../runtime/protocol.ts';
 
-/** A `RangeError`, as for a score of 2000, is a finished rule. So is a webhook that only fails for some Pods. */
+/**
+ * Whether a run's errors suggest that the reader is still typing. A `RangeError`, as for a score of 2000,
+ * doesn't count, and neither does a webhook that only fails for some Pods.
+ */
 export const isHalfTyped = (outputs: readonly Output[], events: readonly TraceEvent[]): boolean =>
   hasBrokenYaml(events) ||
   (outputs.some((output) => output.kind === 'error' && output.error.name !== 'RangeError') &&
@@ -17,15 +20,24 @@ export const hasErrors = (run: {
   hasBrokenYaml(run.events) ||
   hasUnreadableFile(run.events);
 
-/** Next to a file of policies or objects that can't be read, the last run's verdict would look like a pass. */
+/**
+ * Whether a trial couldn't read a file of policies or objects. If so, don't keep showing the previous run's
+ * verdict, which would look like a pass.
+ */
 export const hasUnreadableFile = (events: readonly TraceEvent[]): boolean =>
   events.some(({ kind, data }) => kind === 'trial.failed' && !data.wasRead);
 
-/** The file isn't YAML, has no known kind, or has a word where fields or a list belong, as in `resources: req`. */
+/**
+ * Matches kubectl's errors for a file that isn't YAML, has an unknown kind, or has a string where an object
+ * or a list belongs, as in `resources: req`.
+ */
 const BROKEN =
   /error (?:parsing|validating|loading config file) \S+\.yaml|no matches for kind|cannot unmarshal string into .* of type (?:\[\]|map|v\d(?!\.Time))/;
 
-/** An unknown field or an invalid value doesn't count: that manifest is finished, and the API server rejects it. */
+/**
+ * Whether kubectl failed to parse a YAML file. An unknown field or an invalid value doesn't count, because
+ * such a manifest is complete.
+ */
 export const hasBrokenYaml = (events: readonly TraceEvent[]): boolean =>
   events.some(
     ({ kind, data }) =>

@@ -1,38 +1,45 @@
-/** An object as a document: its lines of YAML, and who wrote each one. */
+/** Prints an object as lines of YAML, and tracks who wrote each line, like `git blame`. */
 
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import { diffLines } from '../../engine/display/display.ts';
 import type { Author, PodVersion } from './versions.ts';
 
 export interface PodLine {
-  /** Such as `spec.containers.nginx.image`. A list's item goes by its name, type or key, or else by its index. */
+  /**
+   * The field's path, such as `spec.containers.nginx.image`. List items are identified by their name, type or
+   * key, or else by their index.
+   */
   readonly path: string;
-  /** With its indentation. */
+  /** The line's text, including its indentation. */
   readonly text: string;
   readonly author: Author;
-  /** Which of the versions wrote it, counted from 0. */
+  /** The index of the version that last changed the line. */
   readonly version: number;
 }
 
 /** A line of one of the versions, and the range of versions that have it. */
 export interface LineInTime extends PodLine {
-  /** Later than `version` if the line only got or lost its item's dash. */
+  /**
+   * The first version with this exact text. Later than `version` if the line only gained or lost a list dash.
+   */
   readonly from: number;
   readonly until?: number;
 }
 
 type Draft = Omit<PodVersion, 'event'>;
 
-/** The lines of the last version. A line belongs to the last author who changed it. */
-export const linesOf = (versions: readonly Draft[]): PodLine[] => versions.reduce(revised, []);
+/** Returns the lines of the last version, each attributed to the last author who changed it. */
+export const linesOf = (versions: readonly Draft[]): PodLine[] => versions.reduce(applyVersion, []);
 
-/** Every line that the object ever had, up to `max` for each version. A line that was removed keeps its place. */
+/**
+ * Returns every line that the object ever had, up to `max` per version. Removed lines keep their position.
+ */
 export function everyLineOf(versions: readonly Draft[], max: number): LineInTime[] {
   const identity = ({ path, text }: PodLine): string => `${path} ${text}`;
   let [all, lines]: [LineInTime[], PodLine[]] = [[], []];
   for (const [index, version] of versions.entries()) {
     const before = lines;
-    lines = revised(before, version, index);
+    lines = applyVersion(before, version, index);
     const cut = lines[max];
     if (cut) lines = [...lines.slice(0, max), { ...cut, path: '…', text: '…' }];
     const [old, added] = [all.values(), new Map(lines.map((line) => [identity(line), line]))];
@@ -51,7 +58,7 @@ export function everyLineOf(versions: readonly Draft[], max: number): LineInTime
   return all;
 }
 
-function revised(lines: readonly PodLine[], { object, author }: Draft, version: number): PodLine[] {
+function applyVersion(lines: readonly PodLine[], { object, author }: Draft, version: number): PodLine[] {
   const before = new Map(lines.map((line) => [line.path, line]));
   return flatten(object, '', '').map(({ path, text }) => {
     const old = before.get(path);
@@ -61,7 +68,10 @@ function revised(lines: readonly PodLine[], { object, author }: Draft, version: 
   });
 }
 
-/** A line stays the same when it stops being the first of its item. */
+/**
+ * Strips the indentation and list dash, so that a line counts as unchanged if it only gains or loses the
+ * dash.
+ */
 const contentOf = (text: string): string => text.replace(/^[ -]*/, '');
 
 type Line = Pick<PodLine, 'path' | 'text'>;
@@ -70,11 +80,11 @@ const hasParts = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && Object.keys(value).length > 0;
 
 function flatten(value: unknown, path: string, indent: string): Line[] {
-  if (!hasParts(value)) return printed(value, path, indent);
+  if (!hasParts(value)) return printLeaf(value, path, indent);
   if (Array.isArray(value)) {
     const taken = new Set<unknown>();
     return value.flatMap((item, index) => {
-      // Two mounts of a volume have the same name.
+      // Fall back to the index for a duplicate key, such as two mounts of one volume.
       const key = taken.has(keyOf(item)) ? index : (keyOf(item) ?? index);
       taken.add(key);
       return flatten(item, `${path}.${key}`, `${indent}  `).map((line, at) =>
@@ -85,15 +95,15 @@ function flatten(value: unknown, path: string, indent: string): Line[] {
   return Object.entries(value).flatMap(([key, field]) => {
     // kubectl leaves managedFields out, too.
     if (field === undefined || key === 'managedFields') return [];
-    const own = path ? `${path}.${key}` : key;
-    if (!hasParts(field)) return printed({ [key]: field }, own, indent);
-    const inner = flatten(field, own, Array.isArray(field) ? indent : `${indent}  `);
-    return [{ path: own, text: `${indent}${key}:` }, ...inner];
+    const fieldPath = path ? `${path}.${key}` : key;
+    if (!hasParts(field)) return printLeaf({ [key]: field }, fieldPath, indent);
+    const inner = flatten(field, fieldPath, Array.isArray(field) ? indent : `${indent}  `);
+    return [{ path: fieldPath, text: `${indent}${key}:` }, ...inner];
   });
 }
 
-/** As kubectl prints it. A long string takes several lines. */
-const printed = (value: unknown, path: string, indent: string): Line[] =>
+/** Prints a leaf value as kubectl does. A long string takes several lines. */
+const printLeaf = (value: unknown, path: string, indent: string): Line[] =>
   toYaml(value)
     .trimEnd()
     .split('\n')

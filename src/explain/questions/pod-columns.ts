@@ -1,4 +1,4 @@
-/** What `kubectl get pods` prints for a stored Pod. */
+/** Computes the READY and STATUS columns that `kubectl get pods` prints for a Pod. */
 import type { Micros, Pod } from '#engine';
 import { podTable } from '../../engine/apiserver/resources/pods/pod-table.ts';
 

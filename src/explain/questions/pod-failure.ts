@@ -1,4 +1,4 @@
-/** Whether a run shows that one of its Pods has failed, and why. */
+/** Finds out whether one of a run's Pods failed, and why. */
 
 import type { Pod, TraceEvent } from '#engine';
 import type { Event } from '../../engine/api/generated/core-v1.ts';
@@ -6,7 +6,7 @@ import type { NodeRefusal } from '../../engine/scheduler/trace-events.ts';
 import { conditionOf, containerStatusesOf, stuckReason } from './pod-state.ts';
 import { aboutPod, ofKind, PODS, type Run } from './run.ts';
 
-/** `reason` and `message` are Kubernetes' own, such as `ErrImagePull`. */
+/** A way in which a Pod failed. `reason` and `message` come from Kubernetes, such as `ErrImagePull`. */
 export type PodFailure =
   | { readonly kind: 'rejected'; readonly status: number; readonly message: string }
   | ({ readonly pod: string; readonly reason?: string | undefined; readonly message?: string | undefined } & (
@@ -25,15 +25,16 @@ export type PodFailure =
           readonly kind: 'exited';
           readonly container: string;
           readonly exitCode: number;
-          readonly restarts: boolean /** kubectl already shows the exit. */;
+          readonly restarts: boolean;
+          /** Whether the exit is already in the Pod's status, where kubectl shows it. */
           readonly isReported: boolean;
         }
     ));
 
-/** A Pod that nothing has happened to for this long isn't on its way. */
+/** How long a Pod can go unhandled before it counts as ignored, in microseconds. */
 const IGNORED_US = 2_000_000;
 
-/** The first failure among the run's Pods. A Pod that was deleted counts as it was before that. */
+/** Returns the first failure among a run's Pods. A deleted Pod is judged by its state before the deletion. */
 export function podFailureOf(run: Pick<Run, 'events'>): PodFailure | undefined {
   const lastWrites = new Map<string, TraceEvent<'etcd.put'>>();
   const deletedAt = new Map<string, number>();
@@ -60,12 +61,12 @@ function failureOf(
   const pod = write.data.value as Pod;
   const { phase, reason, message } = pod.status ?? {};
   const { nodeName: node, schedulerName: scheduler } = pod.spec;
-  const own = aboutPod({ events, untraced: [] }, key);
+  const podEvents = aboutPod({ events, untraced: [] }, key);
   const scheduled = conditionOf(pod, 'PodScheduled');
-  // A scheduler that isn't allowed to write leaves no condition.
-  const attempt = ofKind(own, 'cycle.failed').at(-1)?.data;
+  // Check the trace too, because a scheduler without write permission can't set the condition.
+  const attempt = ofKind(podEvents, 'cycle.failed').at(-1)?.data;
   if (!node && (scheduled?.status === 'False' || attempt)) {
-    const filtered = ofKind(own, 'nodes.filtered').at(-1)?.data;
+    const filtered = ofKind(podEvents, 'nodes.filtered').at(-1)?.data;
     const refusals = filtered?.feasible.length === 0 ? filtered.refused : [];
     return {
       kind: 'no node',
@@ -76,23 +77,30 @@ function failureOf(
     };
   }
   if (phase === 'Failed' && reason) return { kind: 'ended', pod: key, reason, message };
-  const failure = waitIn(key, pod) ?? exitIn(key, pod, apartFromFaults(own, events));
+  const failure =
+    findWaitingFailure(key, pod) ?? findExitFailure(key, pod, apartFromFaults(podEvents, events));
   if (failure || phase !== 'Pending') return failure;
   const warning = lastWarning(pod, events);
   if (warning) return { kind: 'stuck', pod: key, reason: warning.reason, message: warning.message };
-  const isTaken = node ? pod.status.startTime : ofKind(own, 'cycle.started')[0];
+  const isTaken = node ? pod.status.startTime : ofKind(podEvents, 'cycle.started')[0];
   const isIgnored = !isTaken && (events.at(-1)?.at ?? 0) - write.at >= IGNORED_US;
   return isIgnored ? { kind: 'ignored', pod: key, node, scheduler } : undefined;
 }
 
-/** A machine that's switched off takes its containers along, which isn't the Pod's failure. */
-function apartFromFaults(own: readonly TraceEvent[], events: readonly TraceEvent[]): readonly TraceEvent[] {
+/**
+ * Drops the events at the instant of an injected fault. Containers that die with their node aren't the Pod's
+ * failure.
+ */
+function apartFromFaults(
+  podEvents: readonly TraceEvent[],
+  events: readonly TraceEvent[],
+): readonly TraceEvent[] {
   const faults = new Set(ofKind(events, 'fault.began').map(({ at }) => at));
-  return own.filter(({ at }) => !faults.has(at));
+  return podEvents.filter(({ at }) => !faults.has(at));
 }
 
-/** A container that can't be created. */
-function waitIn(key: string, pod: Pod): PodFailure | undefined {
+/** Returns a failure if one of the Pod's containers can't be created. */
+function findWaitingFailure(key: string, pod: Pod): PodFailure | undefined {
   const reason = stuckReason(pod);
   const status = containerStatusesOf(pod).find(({ state }) => reason && state?.waiting?.reason === reason);
   if (!status || reason === 'CrashLoopBackOff') return undefined;
@@ -102,14 +110,14 @@ function waitIn(key: string, pod: Pod): PodFailure | undefined {
     : { kind: 'stuck', ...known };
 }
 
-/** A container that has failed, that has finished although it should keep running, or that's restarted again and again. */
-function exitIn(key: string, pod: Pod, own: readonly TraceEvent[]): PodFailure | undefined {
+/** Returns a failure if a container failed, exited although it should keep running, or keeps restarting. */
+function findExitFailure(key: string, pod: Pod, podEvents: readonly TraceEvent[]): PodFailure | undefined {
   const { containers, restartPolicy } = pod.spec;
   for (const { name, state, lastState, restartCount } of containerStatusesOf(pod)) {
     const isBack = state?.running !== undefined && restartCount < 2;
     const stored = state?.terminated ?? (isBack ? undefined : lastState?.terminated);
-    // A program may end before the kubelet has reported an exit.
-    const latest = ofKind(own, 'container.state').findLast(({ data }) => data.container === name)?.data;
+    // Check the trace too, because the run may end before the kubelet reports the exit.
+    const latest = ofKind(podEvents, 'container.state').findLast(({ data }) => data.container === name)?.data;
     const exitCode = stored?.exitCode ?? latest?.exitCode;
     const shouldRun = restartPolicy === 'Always' && containers.some((each) => each.name === name);
     if (exitCode === undefined || (exitCode === 0 && !shouldRun)) continue;
@@ -128,7 +136,10 @@ function exitIn(key: string, pod: Pod, own: readonly TraceEvent[]): PodFailure |
   return undefined;
 }
 
-/** Why a volume or a sandbox is missing is only in the Pod's events. */
+/**
+ * Returns the Pod's last Warning Event, other than FailedScheduling. Only Events say why a volume or a
+ * sandbox failed.
+ */
 const lastWarning = ({ metadata }: Pod, events: readonly TraceEvent[]): Event | undefined =>
   ofKind(events, 'etcd.put')
     .map(({ data }) => data.value as Event)
@@ -139,7 +150,10 @@ const lastWarning = ({ metadata }: Pod, events: readonly TraceEvent[]): Event | 
         event.reason !== 'FailedScheduling',
     );
 
-/** The last attempt to create a Pod, if it was refused. If the name is taken, that Pod exists. */
+/**
+ * Returns a failure if the last request to create a Pod was rejected. A 409 doesn't count, because it means
+ * that the Pod exists.
+ */
 function rejectionIn(events: readonly TraceEvent[]): PodFailure | undefined {
   const create = ofKind(events, 'request.received').findLast(
     ({ data }) => data.method === 'POST' && /\/pods(?:\?|$)/.test(data.path),

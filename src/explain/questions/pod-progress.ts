@@ -1,4 +1,4 @@
-/** Follows a trace, and knows how far each Pod has come. */
+/** Replays a trace to find the stage that each Pod has reached. */
 
 import type { Pod, TraceEvent } from '#engine';
 import { sandboxOf } from './containers.ts';
@@ -6,17 +6,20 @@ import { stuckReason } from './pod-state.ts';
 import { PODS } from './run.ts';
 
 export interface PodProgress {
-  /** `namespace/name`. */
+  /** The Pod's `namespace/name`. */
   readonly key: string;
   node?: string | undefined;
   stage: 'stored' | 'bound' | 'created' | 'running' | 'ended';
-  /** It was deleted, and its containers may still be running. */
+  /** Whether the Pod is being deleted. Its containers may still be running. */
   stopping?: boolean;
   /** Why a container can't start, such as `CrashLoopBackOff`. */
   stuck?: string | undefined;
-  /** A pull failed, and the Pod has no container yet. */
+  /** Whether an image pull failed before the Pod had any container. */
   lacksImage?: boolean;
-  /** By container name, in the order of creation. It's undefined until the container exits. */
+  /**
+   * The exit code of each container by name, in order of creation. A value is undefined until the container
+   * exits.
+   */
   readonly exitCodes: Map<string, number | undefined>;
 }
 

@@ -1,4 +1,4 @@
-/** How a Pod is doing, according to its stored status. */
+/** Derives a Pod's state from its stored status. */
 
 import type { KubeObject, Pod } from '#engine';
 import type {
@@ -19,8 +19,8 @@ export type PodState =
   | 'stopping'
   | 'finished';
 
-/** The waiting reasons of a container that's on its way. Every other one means that something went wrong. */
-const onItsWay = ['ContainerCreating', 'PodInitializing'];
+/** The waiting reasons of a container that's starting normally. Any other reason is an error. */
+const startingReasons = ['ContainerCreating', 'PodInitializing'];
 
 export const isPod = (object: KubeObject | undefined): object is Pod =>
   object?.kind === 'Pod' && object.apiVersion === 'v1';
@@ -30,29 +30,31 @@ export const conditionOf = (object: unknown, type: string): PodCondition | undef
 
 export const isReady = (object: unknown): boolean => conditionOf(object, 'Ready')?.status === 'True';
 
-/** The init containers come first. */
+/** Returns the statuses of all containers, with the init containers first. */
 export const containerStatusesOf = (pod: Partial<Pod> | undefined): ContainerStatus[] => [
   ...(pod?.status?.initContainerStatuses ?? []),
   ...(pod?.status?.containerStatuses ?? []),
 ];
 
-/** The first container's reason and message, of those that are waiting. */
+/** Returns the reason and message of the first container that's waiting. */
 export const waitingOf = (pod: Partial<Pod> | undefined): ContainerStateWaiting | undefined =>
   containerStatusesOf(pod).find(({ state }) => state?.waiting)?.state?.waiting;
 
-const firstBad = (reasons: readonly (string | undefined)[]): string | undefined =>
-  reasons.find((reason) => reason !== undefined && !onItsWay.includes(reason));
+const firstErrorReason = (reasons: readonly (string | undefined)[]): string | undefined =>
+  reasons.find((reason) => reason !== undefined && !startingReasons.includes(reason));
 
 /** Why a container can't start, or why the kubelet rejected or evicted the Pod. */
 export function stuckReason(pod: Partial<Pod> | undefined): string | undefined {
   if (pod?.status?.phase === 'Failed') return pod.status.reason;
-  return firstBad(containerStatusesOf(pod).map(({ state }) => state?.waiting?.reason));
+  return firstErrorReason(containerStatusesOf(pod).map(({ state }) => state?.waiting?.reason));
 }
 
-/** Like `stuckReason`, but a container that has exited with an error counts, too. */
+/**
+ * Returns why a Pod is failing. Unlike `stuckReason`, this includes a container that exited with an error.
+ */
 export function troubleOf(pod: Pod): string | undefined {
   if (pod.status?.phase === 'Failed') return pod.status.reason ?? 'Failed';
-  return firstBad(
+  return firstErrorReason(
     containerStatusesOf(pod).map(
       ({ state }) =>
         state?.waiting?.reason ?? (state?.terminated?.exitCode ? state.terminated.reason : undefined),

@@ -1,12 +1,15 @@
-/** The requests to the API server, and each one's way through its gates. */
+/**
+ * Reads a run's requests to the API server, and how far each got through the checks ("gates") from
+ * authentication to policy.
+ */
 import type { KubeObject, TraceEvent } from '#engine';
 import { causesOf, ofKind, ofRequest, PODS, type Run } from './run.ts';
 
 export interface Request {
   readonly received: TraceEvent<'request.received'>;
-  /** The API server's events about it. */
+  /** The API server's events for this request. */
   readonly events: TraceEvent[];
-  /** Such as `kubectl`, `program` or `kubelet/node-1`. */
+  /** The sender, such as `kubectl`, `program` or `kubelet/node-1`. */
   readonly client: string;
 }
 
@@ -23,7 +26,7 @@ export function requestsOf(run: Run): Request[] {
   return [...requests.values()];
 }
 
-/** The reader sent it, and not one of the cluster's components. */
+/** Whether the reader sent a request, as opposed to one of the cluster's components. */
 export const isOwn = ({ client }: Request): boolean => client === 'kubectl' || client === 'program';
 
 export const gateNames = ['authentication', 'authorization', 'mutation', 'validation', 'policy'] as const;
@@ -37,7 +40,7 @@ export interface Gate {
   readonly end: TraceEvent | undefined;
 }
 
-/** A request's way through the API server's checks, from its events. */
+/** Returns the outcome at each gate, given one request's events. */
 export function gatesOf(events: readonly TraceEvent[]): Gate[] {
   const [answer] = ofKind(events, 'response.sent');
   const [validated] = ofKind(events, 'object.validated');
@@ -63,7 +66,7 @@ function rejectingGate(events: readonly TraceEvent[]): GateName {
   if (ofKind(events, 'request.authorized')[0]?.data.allowed === false) return 'authorization';
   const [validated] = ofKind(events, 'object.validated');
   if (validated) return validated.data.causes.length > 0 ? 'validation' : 'policy';
-  // A document that can't be decoded, such as one with an unknown field, has a mistake.
+  // A body that can't be decoded, such as one with an unknown field, counts as failing validation.
   return ofKind(events, 'response.sent')[0]?.data.reason === 'BadRequest' ? 'validation' : 'mutation';
 }
 

@@ -4,7 +4,10 @@ import { isBuiltInPlugin } from '../../engine/apiserver/admission/order.ts';
 
 type Evaluation = EventData['policy.evaluated'];
 
-/** The most severe comes first. `ignored` is a failure that didn't reject the request. `depends` rests on a guess. */
+/**
+ * The possible results, most severe first. `ignored` is a failure that didn't reject the request. `depends`
+ * means that the result relies on a value that we guessed.
+ */
 export const RESULTS = [
   'denied',
   'failed',
@@ -24,11 +27,11 @@ export interface RuleVerdict extends Pick<Evaluation, 'expression' | 'reads' | '
   readonly by: string;
   /** The denial, warning or error. For `depends`, it says what to paste or type to settle the guess. */
   readonly message?: string | undefined;
-  /** The message without the names and the expression, if it has any. */
+  /** The message's core, without the rule's name and expression. */
   readonly reason?: string | undefined;
   /** For `depends`, what was guessed. */
   readonly about?: string;
-  /** For any other result, the guesses that it rests on. */
+  /** The guesses that the verdict relies on, for results other than `depends`. */
   readonly guesses?: readonly EventData['admission.guessed'][];
 }
 
@@ -45,10 +48,13 @@ export const isObjection = (verdict: Pick<RuleVerdict, 'result'>): boolean =>
 export const resultOf = ([first]: readonly RuleVerdict[]): Result =>
   first && !isAside(first) ? first.result : 'not matched';
 
-/** The API server's own warnings, such as one about a deprecated API, are shown. They don't change the result. */
+/**
+ * Whether a verdict is a warning from the API server itself, as for a deprecated API. These are shown, but
+ * don't affect the result.
+ */
 export const isAside = ({ by, result }: RuleVerdict): boolean => by === API_SERVER && result === 'warned';
 
-/** If two verdicts have the same result, the reader's policy or webhook comes before a built-in plugin. */
+/** Sorts verdicts with the most severe first. In a tie, the reader's rules come before built-in plugins. */
 export const byWeight = (verdicts: readonly RuleVerdict[]): RuleVerdict[] =>
   verdicts.toSorted(
     (a, b) =>
@@ -57,7 +63,7 @@ export const byWeight = (verdicts: readonly RuleVerdict[]): RuleVerdict[] =>
       Number(isRules(b)) - Number(isRules(a)),
   );
 
-/** Whether one of the reader's rules said this, and not a part of Kubernetes. */
+/** Whether a verdict comes from one of the reader's rules, as opposed to Kubernetes itself. */
 export const isRules = ({ by }: Pick<RuleVerdict, 'by'>): boolean =>
   by !== API_SERVER && !isBuiltInPlugin(by);
 
@@ -80,10 +86,10 @@ export function ordered(
   const verdicts = withoutRepeats(all);
   const refusal = verdicts.find(isRefusal);
   if (refusal?.by !== API_SERVER) return byWeight(verdicts);
-  const own = verdicts.filter(isRules);
-  const calledAll = own.length > 0 && (!hasValidating || reachedValidatingRules(events));
+  const readerVerdicts = verdicts.filter(isRules);
+  const calledAll = readerVerdicts.length > 0 && (!hasValidating || reachedValidatingRules(events));
   // The reader's own mutation may have made the object invalid.
-  const isTested = calledAll || own.some(({ result }) => result === 'changed');
+  const isTested = calledAll || readerVerdicts.some(({ result }) => result === 'changed');
   return isTested ? byWeight(verdicts) : [{ ...refusal, result: 'not tested' }];
 }
 
@@ -128,7 +134,7 @@ export function verdictsIn({ kind, data }: TraceEvent): RuleVerdict[] {
   }
 }
 
-/** The name of a plugin, a webhook or a policy. */
+/** Returns the name of the webhook or policy behind an event, or else that of the admission plugin. */
 export const authorOf = ({ plugin, hook }: { plugin: string; hook?: string | undefined }): string =>
   hook ?? plugin;
 
@@ -136,7 +142,7 @@ export const authorOf = ({ plugin, hook }: { plugin: string; hook?: string | und
 export const isNotable = ({ result }: Pick<RuleVerdict, 'result'>): boolean =>
   result !== 'allowed' && result !== 'not matched';
 
-/** A reinvoked webhook, or a policy with two bindings, can give the same verdict twice. */
+/** Removes duplicate verdicts, such as those from a reinvoked webhook or a policy with two bindings. */
 function withoutRepeats(verdicts: readonly RuleVerdict[]): RuleVerdict[] {
   const sorted = verdicts.toSorted((a, b) => weightOf(b) - weightOf(a));
   return sorted.filter(

@@ -1,6 +1,6 @@
 /**
- * A run, and how to find its events. The files in this folder answer the questions that the close-ups, the world, the
- * story and the summary of a change have in common. Each is a pure function of the run. A Pod's key is `default/nginx`.
+ * Helpers for finding events in a run. The files in this folder are pure functions of a run, which compute
+ * facts that several pictures share. They identify a Pod by a key such as `default/nginx`.
  */
 
 import type { EventKind, TraceEvent } from '#engine';
@@ -13,7 +13,7 @@ export const ofKind = <Kind extends EventKind>(
   ...kinds: readonly Kind[]
 ): TraceEvent<Kind>[] => events.filter(({ kind }) => kinds.includes(kind as Kind)) as TraceEvent<Kind>[];
 
-/** The events whose `pod` is this one. The scheduler and the kubelet name the Pod in most of theirs. */
+/** Returns the events whose `pod` field is this Pod. Most scheduler and kubelet events have that field. */
 export const aboutPod = ({ events }: Run, pod: string): TraceEvent[] =>
   events.filter(({ data }) => 'pod' in data && data.pod === pod);
 
@@ -32,8 +32,8 @@ export function* causesOf({ events }: Run, event: TraceEvent): Generator<TraceEv
   }
 }
 
-/** `nginx` for `default/nginx`. */
+/** Returns the name in a key, such as `nginx` for `default/nginx`. */
 export const nameOf = (key: string): string => key.slice(key.indexOf('/') + 1);
 
-/** A Pod's key in etcd is this and its own key. */
+/** The prefix of Pods' keys in etcd, as in `/registry/pods/default/nginx`. */
 export const PODS = '/registry/pods/';

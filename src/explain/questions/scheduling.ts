@@ -8,14 +8,14 @@ export interface Cycle {
   /** The Pod's events up to its next attempt, including those of the binding. */
   readonly events: readonly TraceEvent[];
   readonly filtered: TraceEvent<'nodes.filtered'> | undefined;
-  /** Nodes are only scored if more than one is left. */
+  /** The scoring event. Undefined unless more than one node passed the filters. */
   readonly scored: TraceEvent<'nodes.scored'> | undefined;
   readonly selected: TraceEvent<'node.selected'> | undefined;
-  /** An attempt can also fail after a node was selected. */
+  /** The failure event. It can be set along with `selected`, if the attempt failed later. */
   readonly failed: TraceEvent<'cycle.failed'> | undefined;
 }
 
-/** In the order in which they started. An attempt that the end of the run cut short is left out. */
+/** Returns a run's scheduling attempts in starting order, except any that the end of the run cut short. */
 export function cyclesOf(run: Pick<Run, 'events'>): Cycle[] {
   const cycles: Pick<Cycle, 'pod' | 'started' | 'events'>[] = [];
   const current = new Map<unknown, TraceEvent[]>();

@@ -6,7 +6,9 @@ import { etcdAt } from '../../engine/history/history.ts';
 import { createRequestOf, requestBehind } from './requests.ts';
 import { ofKind, ofRequest, PODS, type Run } from './run.ts';
 
-/** `reader` is a webhook, a policy or a plugin that isn't built in. */
+/**
+ * The kind of author that changed an object. `reader` is a webhook, a policy or a plugin that isn't built in.
+ */
 export type Role = 'kubectl' | 'defaults' | 'server' | 'reader' | 'controller' | 'scheduler' | 'kubelet';
 
 export interface Author {
@@ -50,7 +52,10 @@ export const admittedVersions = (request: readonly TraceEvent[]): PodVersion[] =
     event: event.id,
   }));
 
-/** The first write is the API server's, because it adds fields such as the UID. */
+/**
+ * Returns the version that a write to etcd stored. The first write is attributed to the API server, because
+ * it adds fields such as the UID.
+ */
 export function storedVersion(run: Run, write: TraceEvent<'etcd.put'>): PodVersion {
   const author: Author =
     write.data.version === 1

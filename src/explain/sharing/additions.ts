@@ -1,21 +1,27 @@
-/** What a reader has added to a file: objects, and lines of YAML. They count in a program and in comments too. */
+/**
+ * Counts the Kubernetes objects and lines of YAML that a reader has added to a file, including those inside a
+ * program or a comment.
+ */
 import { isYaml } from '../../runtime/card-text.ts';
 import { type Line, outlineOf } from './outline.ts';
 
 export interface Additions {
   readonly objects: number;
-  /** Empty lines don't count. */
+  /** The number of added lines, not counting empty ones. */
   readonly lines: number;
   readonly yamlLines: number;
 }
 
-/** @param known the book's own files. The closest one is taken as the file that the reader started from. */
+/**
+ * Counts what the reader added to a file. `known` has the texts of the book's own files, of which the most
+ * similar is taken as the starting point.
+ */
 export function additionsTo(name: string, text: string, known: readonly string[]): Additions {
-  const [own, books] = [rowsOf(text), ['', ...known].map((book) => ({ book, rows: rowsOf(book) }))];
+  const [fileRows, books] = [rowsOf(text), ['', ...known].map((book) => ({ book, rows: rowsOf(book) }))];
   const { book, added } = books
-    .map((each) => ({ book: each.book, added: without(own, each.rows) }))
+    .map((each) => ({ book: each.book, added: subtract(fileRows, each.rows) }))
     .reduce((best, each) => (each.added.length < best.added.length ? each : best));
-  // A starter puts lines from two of the book's files together.
+  // Nothing is new if every line is from the book. A starter program may combine two of the book's files.
   const bookRows = new Set(books.flatMap(({ rows }) => rows));
   if (added.every((row) => bookRows.has(row))) return { objects: 0, lines: 0, yamlLines: 0 };
 
@@ -26,13 +32,13 @@ export function additionsTo(name: string, text: string, known: readonly string[]
   const [ids, bookIds] = [objects.map(({ id }) => id), bookObjects.map(({ id }) => id)];
   const isOnlyRenamed =
     added.length === 1 && ids.length === bookIds.length && !objects.some(({ line }) => isNew(line));
-  // A whole object can be on one line, under a name that the book uses too.
+  // Also count objects whose `kind` line changed, because a one-line object may reuse a name from the book.
   const rewritten = isYaml(name) ? objects.filter(({ line }) => isNew(line)).length : 0;
   const inProgram = lines.filter((line) => isNew(line) && looksLikeYaml(line)).length;
   return {
-    objects: isOnlyRenamed ? 0 : Math.max(without(ids, bookIds).length, rewritten),
+    objects: isOnlyRenamed ? 0 : Math.max(subtract(ids, bookIds).length, rewritten),
     lines: added.length,
-    // One such line is usually the end of an object in TypeScript.
+    // In a program, ignore a single YAML-like line, which is usually an object literal's last property.
     yamlLines: isYaml(name) ? added.length : inProgram > 1 ? inProgram : 0,
   };
 }
@@ -43,8 +49,8 @@ const rowsOf = (text: string): string[] =>
     .map((row) => row.trim())
     .filter(Boolean);
 
-/** Each of `others` takes away one equal item. */
-function without(items: readonly string[], others: readonly string[]): string[] {
+/** Subtracts `others` from `items`. Each element of `others` removes at most one equal item. */
+function subtract(items: readonly string[], others: readonly string[]): string[] {
   const left = new Map<string, number>();
   for (const other of others) left.set(other, (left.get(other) ?? 0) + 1);
   return items.filter((item) => {
@@ -54,7 +60,7 @@ function without(items: readonly string[], others: readonly string[]): string[] 
   });
 }
 
-/** In a program, a line with a key ends in a comma or a bracket. */
+/** Whether a line in a program looks like YAML. A TypeScript property would end in a comma or a bracket. */
 const looksLikeYaml = ({ key, isItem, code, parent }: Line): boolean =>
   ((key !== undefined || isItem) && !/[,;{([]$/.test(code)) || /^[|>][+-]?$/.test(parent?.value ?? '');
 
@@ -62,22 +68,25 @@ const KIND = /\bkind["']? *: *["']?([A-Z]\w*)/g;
 const ENVELOPE = /\b(?:apiVersion|metadata)["']? *:/;
 const NAME = /\b(?:name|generateName)["']? *: *["']?([\w.:-]+)/;
 
-interface Found {
-  /** Its kind and its name. */
+interface DetectedObject {
+  /** The object's `Kind/name`. */
   readonly id: string;
-  /** The line with its kind. */
+  /** The line with the object's `kind`. */
   readonly line: Line;
 }
 
-/** An object has a `kind` next to an `apiVersion` or `metadata`. A List isn't one, and neither is a copy in an annotation. */
-function objectsIn(lines: readonly Line[]): Found[] {
+/**
+ * Finds Kubernetes objects by looking for a `kind` next to `apiVersion` or `metadata`. Skips Lists,
+ * references and copies in annotations.
+ */
+function objectsIn(lines: readonly Line[]): DetectedObject[] {
   const names = new Map<Line['fields'], string | undefined>();
   for (const { key, code, fields, parent } of lines) {
     if (key === 'metadata') names.set(fields, NAME.exec(code)?.[1]);
     else if (parent?.key === 'metadata' && /^(?:name|generateName)$/.test(key ?? ''))
       names.set(parent.fields, NAME.exec(code)?.[1]);
   }
-  const objects = lines.flatMap((line): Found[] => {
+  const objects = lines.flatMap((line): DetectedObject[] => {
     const { code, fields } = line;
     if (!code.includes('kind')) return [];
     const isInline = ENVELOPE.test(code);
@@ -88,7 +97,10 @@ function objectsIn(lines: readonly Line[]): Found[] {
   return objects.filter(({ id, line }) => !id.includes('List/') && !isPartOfObject(line));
 }
 
-/** A reference, such as an owner, has no metadata. */
+/**
+ * Whether a `kind` line is part of another object: its last-applied annotation, or a reference such as an
+ * owner.
+ */
 function isPartOfObject({ code, fields, parent }: Line): boolean {
   const key = parent?.key ?? '';
   if (key.endsWith('last-applied-configuration')) return true;

@@ -5,18 +5,20 @@
 import { cleanLine } from '../../engine/workbench/export/pasted-text.ts';
 
 interface Position {
-  /** Counted from 1. */
+  /** The line number, counted from 1. */
   readonly number: number;
-  /** The text's line. It has several Lines if a string in it has escaped line breaks. */
+  /**
+   * The whole physical line. It yields several `OutlineLine`s if it has a string with escaped line breaks.
+   */
   readonly whole: string;
-  /** Where this Line ends in `whole`. */
+  /** The offset in `whole` at which this `OutlineLine` ends. */
   readonly end: number;
 }
 
 export interface Line extends Position {
-  /** Without its indentation, and without the marks of a comment, a diff or a list's item. */
+  /** The line's text, without its indentation and any leading comment, diff or list marker. */
   readonly code: string;
-  /** The key that the line starts with, and what follows it. Without a key, all of the line is its value. */
+  /** The key that the line starts with, if any. `value` is the rest of the line. */
   readonly key: string | undefined;
   readonly value: string;
   /** Whether it starts an item of a list. */
@@ -26,32 +28,40 @@ export interface Line extends Position {
   readonly fields: Map<string, string>;
 }
 
-interface Open {
+interface OpenBlock {
   readonly line: Line;
   readonly column: number;
-  /** Whether it's also the parent of lines that aren't indented further, as in text that lost its indentation. */
+  /**
+   * Whether this line is also the parent of later lines in the same column, as in text that lost its
+   * indentation.
+   */
   holdsItsColumn?: boolean;
 }
 
 const COMMENT = /^(\s*)(?:#+|\/\/+|\/?\*+(?= )|\+)/;
-/** A statement of Helm or Jinja can stand in any column. */
+/** Matches a Helm or Jinja statement, whose indentation means nothing. */
 const STATEMENT = /^\s*\{[{%]/;
-/** Where a line starts inside a string: at an escaped line break, or at the first key of a string that has one. */
+/**
+ * Matches where a line starts inside a string: at an escaped line break, or at the first key of a multi-line
+ * string.
+ */
 const IN_STRING = /(?=\\n)|(?<=["'`])(?=\w+:(?: \w+)?\\n)/;
 const KEY = /^["']?([\w./-]+)["']? *:(?:\s+|$|(?=["[{]))/;
 
 export function outlineOf(text: string): Line[] {
   const lines: Line[] = [];
-  const open: Open[] = [];
-  /** What's open inside a string or a run of comments. They don't end the blocks around them. */
-  let aside: Open[] | undefined;
-  // UTF-16 that was misread has zeros.
-  for (const [index, own] of text
+  const open: OpenBlock[] = [];
+  /**
+   * A temporary copy of `open` for lines in strings and comments, so that they don't close the outer blocks.
+   */
+  let aside: OpenBlock[] | undefined;
+  // Remove the NUL characters that appear when UTF-16 is decoded as UTF-8.
+  for (const [index, rawLine] of text
     .replaceAll('\0', '')
     .split(/\r*\n|\r/)
     .entries()) {
     // A string can hold a whole file, with its quotes and line breaks escaped.
-    const whole = cleanLine(own)
+    const whole = cleanLine(rawLine)
       .replace(/\\{1,8}(?=["'])/g, '')
       .replace(/(?:\\{1,8}r)?\\{1,8}n/g, '\\n')
       .trimEnd();
@@ -62,29 +72,29 @@ export function outlineOf(text: string): Line[] {
       const plain = part.replace(/^\\n/, '').replace(COMMENT, '$1');
       if (!/\S/.test(plain)) continue;
       aside = isInString || plain !== part || STATEMENT.test(part) ? (aside ?? [...open]) : undefined;
-      lines.push(place(plain, { number: index + 1, whole, end }, aside ?? open));
+      lines.push(nestLine(plain, { number: index + 1, whole, end }, aside ?? open));
     }
   }
   return lines;
 }
 
-function place(text: string, position: Position, open: Open[]): Line {
+function nestLine(text: string, position: Position, open: OpenBlock[]): Line {
   const [start = '', dashes] = /^\s*((?:-(?:\s+|$))+)?/.exec(text) ?? [];
   const code = text.slice(start.length).trimEnd();
   const [head = '', key] = KEY.exec(code) ?? [];
   const indent = text.search(/\S/);
-  // A list may have its dashes right below its key.
+  // Count a dash as half an indent, because a list's items may be in the same column as its key.
   const column = dashes ? indent + 0.5 : indent;
   const last = open.at(-1);
   if (last?.column === column && /^[[{]?$/.test(last.line.value)) last.holdsItsColumn = true;
-  const ends = ({ column: own, holdsItsColumn }: Open): boolean =>
-    own > column || (own === column && (!holdsItsColumn || /^(?:[\]}]|---)/.test(code)));
+  const ends = ({ column: blockColumn, holdsItsColumn }: OpenBlock): boolean =>
+    blockColumn > column || (blockColumn === column && (!holdsItsColumn || /^(?:[\]}]|---)/.test(code)));
   let before: Line | undefined;
   for (let top = last; top && ends(top); top = open.at(-1)) before = open.pop()?.line;
   const fields = before && !dashes && code !== '---' ? before.fields : new Map<string, string>();
   const [value, parent] = [code.slice(head.length), open.at(-1)?.line];
   const line = { ...position, code, key, value, isItem: dashes !== undefined, parent, fields };
-  // Without a `---` between two objects, a key comes twice. Then neither value is certain.
+  // A key repeats if two objects lack a `---` between them. Neither value is reliable then, so store ''.
   if (key) fields.set(key, fields.has(key) ? '' : value);
   open.push({ line, column: dashes ? start.length : column });
   return line;

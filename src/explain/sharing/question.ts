@@ -1,4 +1,4 @@
-/** Decides whether to ask a reader before their files leave the browser, and about which of them. */
+/** Decides which files a reader has to confirm before sharing them, because they may hold private data. */
 import type { Files } from '../../runtime/card-text.ts';
 import { type Additions, additionsTo } from './additions.ts';
 import { linesIn, type PasswordLine, passwordLines } from './password-lines.ts';
@@ -8,11 +8,14 @@ export type Way = 'link' | 'embed' | 'handout' | 'submission';
 export interface Parcel {
   readonly way: Way;
   readonly files: Files;
-  /** The book's own files. Nothing in them is asked about. */
+  /** The texts of the book's own files, whose lines never need confirmation. */
   readonly known: readonly string[];
-  /** The files that the reader may leave out, and the book's text that then takes their place. */
+  /** The files that the reader may omit, each with the book's text that would replace it. */
   readonly standIns?: Files;
-  /** The files were written again without Secrets' values, so their lines have other numbers than the reader's. */
+  /**
+   * Whether the files were rewritten without Secrets' values, so that their line numbers differ from the
+   * reader's.
+   */
   readonly isCleaned?: boolean;
 }
 
@@ -21,10 +24,13 @@ export interface AskedFile extends Additions {
   readonly passwords: readonly PasswordLine[];
 }
 
-/** A reader who has typed this many lines still knows what's in them. */
+/** How many added lines of YAML can be shared without confirmation. A reader still knows what's in so few. */
 const YAML_LINES_MAX = 5;
 
-/** Empty if there's nothing to ask. An embed only holds settings, and a submission only goes to the instructor. */
+/**
+ * Returns the files that need confirmation. Embeds and submissions are only checked for passwords, because an
+ * embed only holds settings, and a submission only goes to the instructor.
+ */
 export function filesToAskAbout({ way, files, known }: Parcel): AskedFile[] {
   const bookLines = linesIn(known);
   const all = Object.entries(files)

@@ -1,11 +1,17 @@
-/** The command lines that a story can start with. */
+/** Validates the kubectl command that a story starts with. */
 import type { KubeObject } from '../../engine/api/object.ts';
 import { BadInput } from '../manifest/bad-input.ts';
 
-/** The end of `kubectl create … --dry-run=client -o yaml | kubectl apply -f -`. */
+/**
+ * Matches the pipe and the second command in `kubectl create … --dry-run=client -o yaml | kubectl apply -f
+ * -`.
+ */
 const PIPED = /\s*\|\s*(?:kubectl|k)\s+((?:[^\s|]+\s+)*?(?:-f|--filename)[= ]?\s*-(?:\s+[^|]*)?)$/;
 
-/** With `kubectl`, and on one line. Throws BadInput if it isn't `run` or `create`. */
+/**
+ * Normalizes a typed command to one line that starts with `kubectl`. Throws BadInput if it isn't `run` or
+ * `create`, or if it reads a file.
+ */
 export function checkedCommand(typed: string): string {
   const whole = typed
     .replace(/\\\r?\n/g, ' ')
@@ -22,7 +28,10 @@ export function checkedCommand(typed: string): string {
   return `kubectl ${line}${second ? ` | kubectl ${second}` : ''}`;
 }
 
-/** Before a command has run, all that we know about its objects is their namespace. */
+/**
+ * Returns a stub object with the command's `--namespace`, or `[]` if it has none. That's all that's known
+ * about the command's objects before it runs.
+ */
 export function namespaceNamedIn(command: string): KubeObject[] {
   const flags = command.replace(/ -- .*?(?=\| kubectl |$)/, ' ');
   const namespace = /\s(?:-n|--namespace)[= ]+([\w-]+)/.exec(flags)?.[1];

@@ -6,6 +6,6 @@ export interface StoryInput {
   readonly manifest?: string;
   /** The index of the document to follow. The default is the first one that makes Pods. */
   readonly follow?: number;
-  /** The ids of the assumptions that the reader has taken away. */
+  /** The ids of the assumptions that the reader has turned off. See manifest/assumption.ts. */
   readonly without?: readonly string[];
 }

@@ -10,7 +10,7 @@ export interface ChangedPod {
   readonly after: Pod;
 }
 
-/** One of the reader's objects that a Pod may refer to, without its values. */
+/** An object in the reader's file that a Pod may refer to, such as a Secret. Its values are omitted. */
 export interface Provided {
   readonly kind: string;
   readonly namespace: string;
@@ -24,7 +24,10 @@ export const containersOf = ({ spec }: Pod): Container[] => [
   ...spec.containers,
 ];
 
-/** A workload's replicas count as one Pod. Undefined if the Pod was rejected, or if its `spec` stayed the same. */
+/**
+ * Returns a request's Pod before and after mutation, using the first replica of a workload. Returns undefined
+ * if the Pod was rejected, or if its `spec` didn't change.
+ */
 export function changedPodOf(admission: Admission): ChangedPod | undefined {
   const pod = admission.dependents.find(({ kind, operation }) => kind === 'Pod' && operation === 'create');
   const chain = [admission, ...admission.dependents.filter(({ kind }) => kind !== 'Pod'), pod ?? []].flat();
@@ -33,31 +36,34 @@ export function changedPodOf(admission: Admission): ChangedPod | undefined {
     .flatMap(mutationsOf)
     .filter(({ before, object }) => hasPods(before) && hasPods(object));
   if (mutations.length === 0) return undefined;
-  const before = podIn(mutations[0]?.before, admission);
-  const after = podIn(mutations.at(-1)?.object, admission);
+  const before = buildStandalonePod(mutations[0]?.before, admission);
+  const after = buildStandalonePod(mutations.at(-1)?.object, admission);
   return deepEqual(before.spec, after.spec) ? undefined : { before, after };
 }
 
 export const hasPods = (object: unknown): boolean =>
   makesPods(Object(object)) && Array.isArray(templateOf(Object(object))?.spec?.containers);
 
-/** The object's Pod, without its owner, and without what the built-in plugins are going to add again. */
-function podIn(object: unknown, { namespace, sent }: Admission): Pod {
+/**
+ * Builds a standalone Pod from a Pod or a workload. Omits the fields and the token volume that built-in
+ * admission plugins will add again.
+ */
+function buildStandalonePod(object: unknown, { namespace, sent }: Admission): Pod {
   const { priority, preemptionPolicy, overhead, ...spec } = structuredClone(
     (templateOf(object as Workload) as Pod).spec,
   );
   const pod = { apiVersion: 'v1', kind: 'Pod', metadata: { name: 'pod', namespace }, spec } as Pod;
-  const isOwn = ({ name }: { name: string }): boolean => !String(name).startsWith('kube-api-access-');
+  const isUserVolume = ({ name }: { name: string }): boolean => !String(name).startsWith('kube-api-access-');
   // A StatefulSet's template mounts its claims, but only its Pods have the volumes.
   const claims =
     (sent as Workload | undefined)?.spec?.volumeClaimTemplates?.map(({ metadata }) => `${metadata?.name}`) ??
     [];
   spec.volumes = [
-    ...(spec.volumes ?? []).filter((volume) => isOwn(volume) && !claims.includes(volume.name)),
+    ...(spec.volumes ?? []).filter((volume) => isUserVolume(volume) && !claims.includes(volume.name)),
     ...claims.map((name) => ({ name, persistentVolumeClaim: { claimName: name } })),
   ];
   for (const container of containersOf(pod))
-    container.volumeMounts = container.volumeMounts?.filter(isOwn) ?? [];
+    container.volumeMounts = container.volumeMounts?.filter(isUserVolume) ?? [];
   return pod;
 }
 

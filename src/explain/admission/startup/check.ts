@@ -18,8 +18,11 @@ import type { Wait } from './waits.ts';
 import { type Watch, watchPod } from './watch-pod.ts';
 
 /**
- * Why we can't tell. A `broken` Pod fails without the change, too. With `cluster`, it fails in a way that may only
- * happen on ours. A `slow` Pod needs a longer watch than we allow. With `memory`, the real program may need more.
+ * Why the check is inconclusive. In addition to the reasons in known.ts:
+ * - `broken`: the Pod also fails without the change.
+ * - `cluster`: the failure may only happen on the simulated cluster.
+ * - `slow`: the Pod would have to be watched for longer than the limit.
+ * - `memory`: the real program may need more memory than the simulated one.
  */
 export type Doubt = Unknown | 'broken' | 'cluster' | 'slow' | 'memory';
 
@@ -27,7 +30,7 @@ export type Startup =
   | ({ readonly kind: 'fails' } & StartFailure)
   | { readonly kind: 'needs'; readonly needs: readonly string[] }
   | { readonly kind: 'unknown'; readonly why: Doubt }
-  /** We watched the Pod for this long, and saw no new problem. */
+  /** No new problem appeared while the Pod was watched for `minutes`. */
   | { readonly kind: 'quiet'; readonly minutes: number };
 
 export interface StartupQuestion {
@@ -35,7 +38,7 @@ export interface StartupQuestion {
   readonly provided: readonly Provided[];
 }
 
-/** Reads a `StartupQuestion` as JSON, and displays a `Startup` for each of its Pods. */
+/** Reads a `StartupQuestion` from a JSON file, and displays a `StartupResult` for each of its Pods. */
 export async function showStartups(file: string): Promise<void> {
   const { pods, provided }: StartupQuestion = JSON.parse(readFile(file));
   for (const pod of pods) display({ startup: await checkStartup(pod, provided) });
@@ -46,43 +49,49 @@ export async function checkStartup(change: ChangedPod, provided: readonly Provid
   const verdict: Startup =
     unknown && !mayFailWithAnyProgram(change.after)
       ? { kind: 'unknown', why: unknown }
-      : await compare(change);
+      : await compareStartups(change);
   if (verdict.kind === 'fails') return verdict;
   const needs = newNeedsOf(change, provided);
   if (needs.length > 0) return { kind: 'needs', needs };
   return unknown ? { kind: 'unknown', why: unknown } : verdict;
 }
 
-/** runc needs more memory than this to create a container, whatever its image is. */
-const isTiny = (limit = ''): boolean => limit !== '' && quantityValue(limit) < 2 ** 20;
+/** Whether a memory limit is below 1Mi, which is too little for runc to create any container. */
+const isTinyLimit = (limit = ''): boolean => limit !== '' && quantityValue(limit) < 2 ** 20;
 
 const mayBeRefused = (container: Container, { spec }: Pod): boolean =>
   hasKnownImage(container) && { ...spec.securityContext, ...container.securityContext }.runAsNonRoot === true;
 
 const mayFailWithAnyProgram = (pod: Pod): boolean =>
-  isTiny(lowestLimitIn(pod)) || containersOf(pod).some((container) => mayBeRefused(container, pod));
+  isTinyLimit(lowestLimitIn(pod)) || containersOf(pod).some((container) => mayBeRefused(container, pod));
 
-async function compare(change: ChangedPod): Promise<Startup> {
+async function compareStartups(change: ChangedPod): Promise<Startup> {
   const { before, after } = change;
   const now = await watchPod(after);
   const gaps = now.notes.filter(doubtInNote);
   const old = now.failures.length + gaps.length > 0 ? await watchPod(before) : now;
-  // A Pod whose containers never all exit isn't meant to finish.
+  // Not finishing is only a failure if the original Pod ran to completion.
   const failures = now.failures.filter(({ symptom }) => symptom !== 'unfinished' || old.hasSucceeded);
-  const fresh = failures.filter((failure) => !isIn(old, failure));
-  const certain = fresh.find((failure) => !doubtAbout(failure, after));
+  const newFailures = failures.filter((failure) => !hasFailure(old, failure));
+  const certain = newFailures.find((failure) => !doubtAbout(failure, after));
   if (certain) return { kind: 'fails', ...certain };
   const why =
-    (fresh[0] && doubtAbout(fresh[0], after)) ??
+    (newFailures[0] && doubtAbout(newFailures[0], after)) ??
     (failures.length > 0 ? 'broken' : undefined) ??
-    (now.late.some((wait) => !isOldEnd(wait, change)) ? 'slow' : undefined) ??
+    (now.late.some((wait) => !isUnchangedEnd(wait, change)) ? 'slow' : undefined) ??
     doubtInNote(gaps.find((note) => !old.notes.includes(note))) ??
-    (hasNewBlindProbe(change) ? 'image' : undefined);
+    (hasNewUntestableProbe(change) ? 'image' : undefined);
   return why ? { kind: 'unknown', why } : { kind: 'quiet', minutes: now.minutes };
 }
 
-/** A Pod that never gets as far as its containers hides all of their failures. */
-const isIn = ({ failures }: Watch, { container, symptom, reason, exitCode, probe }: StartFailure): boolean =>
+/**
+ * Whether a watched Pod had the given failure. Also true if that Pod never reached its main containers,
+ * because their failures would have stayed hidden.
+ */
+const hasFailure = (
+  { failures }: Watch,
+  { container, symptom, reason, exitCode, probe }: StartFailure,
+): boolean =>
   failures.some(
     (each) =>
       !each.container ||
@@ -93,11 +102,11 @@ const isIn = ({ failures }: Watch, { container, symptom, reason, exitCode, probe
       ),
   );
 
-/** Undefined if the Pod would fail like this on any cluster. */
+/** Returns the reason to distrust a failure, or undefined if the Pod would fail this way on any cluster. */
 function doubtAbout(failure: StartFailure, pod: Pod): Doubt | undefined {
   const { symptom, reason, message, exitCode, probe, limit } = failure;
   const container = containerIn(pod, failure.container);
-  if (isTiny(limit)) return undefined;
+  if (isTinyLimit(limit)) return undefined;
   if (container && /runAsNonRoot|non-root policy/.test(message) && mayBeRefused(container, pod))
     return undefined;
   const unknown = unknownIn(pod);
@@ -114,14 +123,19 @@ function doubtInNote(note = ''): Doubt | undefined {
   return note.includes('simulate the program') ? 'command' : undefined;
 }
 
-/** The Pod's own `sleep 3600` ends late with or without the change. */
-function isOldEnd({ container: name, isEnd }: Wait, { before, after }: ChangedPod): boolean {
+/**
+ * Whether a wait is for an exit or a deadline that the original Pod had too, such as the end of `sleep 3600`.
+ */
+function isUnchangedEnd({ container: name, isEnd }: Wait, { before, after }: ChangedPod): boolean {
   const causeIn = (pod: Pod): unknown =>
     name ? [containerIn(pod, name)?.command, containerIn(pod, name)?.args] : pod.spec.activeDeadlineSeconds;
   return isEnd === true && deepEqual(causeIn(before), causeIn(after));
 }
 
-function hasNewBlindProbe({ before, after }: ChangedPod): boolean {
+/**
+ * Whether the change affects a probe that can't be tested, because the simulated program passes any probe.
+ */
+function hasNewUntestableProbe({ before, after }: ChangedPod): boolean {
   const probesOf = (container: Container | undefined): unknown[] => [
     container?.startupProbe,
     container?.livenessProbe,

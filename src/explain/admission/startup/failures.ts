@@ -1,18 +1,18 @@
-/** What's wrong with a watched Pod. */
+/** Finds the failures in a snapshot of a Pod, for the startup check in check.ts. */
 import type { Container, Pod } from '#engine';
 import { quantityValue } from '../../../engine/api/quantities.ts';
 import { containersOf } from './changed-pods.ts';
 import type { Look, ProbeResult, Seen } from './look.ts';
 import type { Wait } from './waits.ts';
 
-/** What the reader would see of a Pod that gets further than "won't run". */
+/** How a failure shows in a Pod that does start. A failure without a symptom is reported as "won't run". */
 export type Symptom = 'restarts' | 'unready' | 'init' | 'unfinished' | 'stopped';
 
 export interface StartFailure {
   readonly symptom?: Symptom | undefined;
-  /** Missing if the failure is about the whole Pod. */
+  /** The failing container's name. Unset if the failure concerns the whole Pod. */
   readonly container?: string | undefined;
-  /** Such as `CreateContainerConfigError` or `CrashLoopBackOff`. */
+  /** A reason code, such as `CreateContainerConfigError` or `CrashLoopBackOff`. */
   readonly reason: string;
   /** The kubelet's message, the probe's output, or the error in the container's log. */
   readonly message: string;
@@ -25,23 +25,23 @@ export interface StartFailure {
 
 const OUT_OF_MEMORY = /container init was OOM-killed[^:"]*/;
 
-/** The failures that more waiting wouldn't change. */
-export async function failuresIn(look: Look): Promise<StartFailure[]> {
-  const { pod, containers, sandboxError } = look;
+/** Finds the failures that waiting longer wouldn't resolve, such as a crash loop. */
+export async function failuresIn(snapshot: Look): Promise<StartFailure[]> {
+  const { pod, containers, sandboxError } = snapshot;
   const { reason, message = '' } = pod.status;
   if (reason) return [{ symptom: 'stopped', reason, message }];
   const [noSandbox] = OUT_OF_MEMORY.exec(sandboxError) ?? [];
   if (noSandbox) return [{ reason: 'FailedCreatePodSandBox', message: noSandbox, limit: lowestLimitIn(pod) }];
   const failures: StartFailure[] = [];
-  for (const seen of containers) {
-    const failure = await failureOf(seen, look);
-    if (failure) failures.push({ ...failure, container: seen.container.name });
+  for (const containerSnapshot of containers) {
+    const failure = await failureOf(containerSnapshot, snapshot);
+    if (failure) failures.push({ ...failure, container: containerSnapshot.container.name });
   }
   return failures;
 }
 
-async function failureOf(seen: Seen, { pod, logOf }: Look): Promise<StartFailure | undefined> {
-  const { container, status, isInit, killer } = seen;
+async function failureOf(containerSnapshot: Seen, { pod, logOf }: Look): Promise<StartFailure | undefined> {
+  const { container, status, isInit, killer } = containerSnapshot;
   const ended = status.state?.terminated ?? status.lastState?.terminated;
   if (!ended) {
     const { reason, message = '' } = status.state?.waiting ?? {};
@@ -63,7 +63,7 @@ async function failureOf(seen: Seen, { pod, logOf }: Look): Promise<StartFailure
     return policy === 'Always' && !isInit
       ? { symptom: 'restarts', exitCode, reason: 'CrashLoopBackOff', message: '' }
       : undefined;
-  const lines = (await logOf(seen)).trim().split('\n');
+  const lines = (await logOf(containerSnapshot)).trim().split('\n');
   return {
     exitCode,
     reason: policy === 'Never' ? 'Error' : 'CrashLoopBackOff',
@@ -72,7 +72,10 @@ async function failureOf(seen: Seen, { pod, logOf }: Look): Promise<StartFailure
   };
 }
 
-/** What's wrong with a Pod that has no failures, and nothing left to wait for but `waits`. */
+/**
+ * Finds where a Pod is stuck, such as in an init container that never exits. Call it if `findFailures` found
+ * nothing. `waits` are the waits that are still pending.
+ */
 export function stallsIn({ pod, containers }: Look, waits: readonly Wait[]): StartFailure[] {
   const { phase } = pod.status;
   if (phase === 'Succeeded') return [];
@@ -80,16 +83,18 @@ export function stallsIn({ pod, containers }: Look, waits: readonly Wait[]): Sta
   const isStarting = waits.some(({ isEnd }) => !isEnd);
   const stalls = containers.flatMap(({ container, status, isInit, probes }): StartFailure[] => {
     const { name } = container;
-    const own = waits.filter((wait) => wait.container === name);
+    const containerWaits = waits.filter((wait) => wait.container === name);
     if (!status.state?.running) return [];
     if (isInit)
-      return own.length > 0 ? [] : [{ symptom: 'init', container: name, reason: 'Init', message: '' }];
+      return containerWaits.length > 0
+        ? []
+        : [{ symptom: 'init', container: name, reason: 'Init', message: '' }];
     const failing = [probes.startup, probes.readiness].find((each) => each && each.result !== 'success');
     // A sidecar's probe may be waiting for a container that hasn't started.
     const mayPass = phase === 'Pending' && isStarting && failing?.probe === 'readiness';
     if (failing && !status.ready && !mayPass)
       return [{ ...probeFailure(failing, 'unready'), container: name }];
-    return hasOneEnded && own.length === 0 && pod.spec.containers.includes(container)
+    return hasOneEnded && containerWaits.length === 0 && pod.spec.containers.includes(container)
       ? [{ symptom: 'unfinished', container: name, reason: 'NotReady', message: '' }]
       : [];
   });
@@ -101,14 +106,16 @@ const probeFailure = ({ probe, output }: ProbeResult, symptom: Symptom): StartFa
   symptom,
   probe,
   reason: 'Unhealthy',
-  // The runtime's error starts with ids that differ for each Pod.
+  // Strip the start of the runtime's error, because its ids differ for each Pod.
   message: output.replace(/^.*(?=exec: ")/s, '').trim(),
 });
 
 const limitOf = ({ resources }: Pick<Container, 'resources'>): string | undefined =>
   resources?.limits?.['memory'];
 
-/** The lowest memory limit of the Pod and its containers. A limit of 0 is none. */
+/**
+ * Returns the lowest memory limit of the Pod and its containers, or '' if there's none. 0 means unlimited.
+ */
 export const lowestLimitIn = (pod: Pod): string =>
   [pod.spec, ...containersOf(pod)]
     .flatMap((each) => limitOf(each) ?? [])

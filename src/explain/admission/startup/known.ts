@@ -1,4 +1,4 @@
-/** Which containers the simulation knows well enough to trust their failures. */
+/** Decides which containers are simulated accurately enough that their failures can be trusted. */
 import type { Container, Pod } from '#engine';
 import type { Probe } from '../../../engine/api/generated/core-v1.ts';
 import { imageReference, parseReference } from '../../../engine/api/image-reference.ts';
@@ -7,18 +7,24 @@ import { hasStandInProgram } from '../../../engine/containerd/images/image-progr
 import { isInCatalog } from '../../../engine/containerd/images/registry.ts';
 import { containersOf } from './changed-pods.ts';
 
-/** What we don't know about a Pod. */
+/**
+ * The part of a Pod that can't be simulated accurately. `data` is what it reads from volumes or other
+ * objects.
+ */
 export type Unknown = 'image' | 'command' | 'data';
 
-/** Another registry's `library/nginx` may be a rebuild, and a digest may be anything. */
+/**
+ * Whether a container uses a Docker Hub image from the engine's catalog. Other registries and digests don't
+ * count, because their contents may differ.
+ */
 export function hasKnownImage({ image = '' }: Container): boolean {
   if (!imageReference.test(image) || image.includes('@')) return false;
   const reference = parseReference(image);
   return reference.registry === 'docker.io' && isInCatalog(reference) && exists(reference);
 }
 
-/** A command as one line, without a shell around it. */
-const lineOf = (command: readonly string[]): string =>
+/** Joins a command into one line, and strips a leading `sh -c`, `/bin/` or `/usr/bin/`. */
+const normalizeCommand = (command: readonly string[]): string =>
   command
     .join(' ')
     .trim()
@@ -27,9 +33,11 @@ const lineOf = (command: readonly string[]): string =>
 
 const SECONDS: Readonly<Record<string, number>> = { m: 60, h: 3_600, d: 86_400 };
 
-/** For how many seconds a command waits. Undefined if it does anything else. */
+/**
+ * Returns the seconds for which a command such as `sleep 5m` waits, or undefined if it does anything else.
+ */
 export function sleepOf(command: readonly string[]): number | undefined {
-  const line = lineOf(command);
+  const line = normalizeCommand(command);
   if (line === 'sleep infinity' || line === 'tail -f /dev/null') return Number.POSITIVE_INFINITY;
   const [, amount, unit = ''] = /^sleep (\d+(?:\.\d+)?)([smhd]?)$/.exec(line) ?? [];
   return amount ? Number(amount) * (SECONDS[unit] ?? 1) : undefined;
@@ -42,24 +50,33 @@ const isIdle = (command: readonly string[]): boolean =>
 const PLAIN_CHECK =
   /^(?:false|exit \d+|(?:cat|ls|stat|test -[defrs]) \/tmp\/[\w./-]+|(?:curl|wget|nc) (?:-\S+ )*(?:http:\/\/)?(?:localhost|127\.0\.0\.1)\b[\w:/ .-]*(?:\|\| exit \d+)?)$/;
 
-/** Undefined if the failure of a probe or a `postStart` hook only depends on the Pod. */
+/**
+ * Returns the reason to distrust the failure of a probe or a `postStart` hook, or undefined if it would fail
+ * on any cluster.
+ */
 export function unknownInCheck(
   { exec, httpGet, tcpSocket }: Probe,
   output: string,
   { spec }: Pod,
 ): Unknown | 'cluster' | undefined {
-  // The node may have a server on that port.
+  // With `host` or `hostNetwork`, a server outside the Pod might answer on a real cluster.
   if (!exec) return (httpGet ?? tcpSocket)?.host || spec.hostNetwork ? 'cluster' : undefined;
   const { command = [] } = exec;
   const lacksProgram = /^exec: ".*(?:not found|no such file)/.test(output);
-  return lacksProgram || isIdle(command) || PLAIN_CHECK.test(lineOf(command)) ? undefined : 'command';
+  return lacksProgram || isIdle(command) || PLAIN_CHECK.test(normalizeCommand(command))
+    ? undefined
+    : 'command';
 }
 
-/** The stand-in for such an image's program answers on every port, so it passes any probe. */
+/**
+ * Whether the engine runs a stand-in for the image's program. Stand-ins answer on every port, so probes pass.
+ */
 export const passesAnyProbe = ({ image = '' }: Container): boolean =>
   hasStandInProgram(parseReference(image));
 
-/** Undefined if nothing that we'd have to make up goes into the Pod's programs. */
+/**
+ * Returns the first part of a Pod that the simulation would have to make up, or undefined if there's none.
+ */
 export function unknownIn(pod: Pod): Unknown | undefined {
   const containers = containersOf(pod);
   if (!containers.every(hasKnownImage)) return 'image';

@@ -1,4 +1,4 @@
-/** What there is to see of a watched Pod at one moment. */
+/** Takes a snapshot of a Pod's status, probe results and logs, for the startup check in check.ts. */
 import type { Cluster, Container, EventData, Pod } from '#engine';
 import type { ContainerStatus } from '../../../engine/api/generated/core-v1.ts';
 import { containersOf } from './changed-pods.ts';
@@ -8,7 +8,7 @@ export type ProbeResult = EventData['probe.finished'];
 export interface Seen {
   readonly container: Container;
   readonly status: ContainerStatus;
-  /** It has to exit before the next container starts. A sidecar doesn't. */
+  /** Whether this is an init container that has to exit before the next one starts. False for a sidecar. */
   readonly isInit: boolean;
   /** The last result of each probe that has run. */
   readonly probes: Partial<Record<ProbeResult['probe'], ProbeResult>>;
@@ -18,12 +18,12 @@ export interface Seen {
 
 export interface Look {
   readonly pod: Pod;
-  /** Empty if the Pod never got to a kubelet. */
+  /** The containers that have a status. Empty if the Pod never reached a kubelet. */
   readonly containers: readonly Seen[];
   /** The error of the kubelet's last attempt to create the Pod's sandbox. */
   readonly sandboxError: string;
-  /** The log of the container's last run that has ended. */
-  logOf(seen: Seen): Promise<string>;
+  /** Returns the log of the container's last completed run. */
+  logOf(container: Seen): Promise<string>;
 }
 
 export function lookAt(cluster: Cluster, { metadata: { namespace, name } }: Pod): Look {
@@ -39,10 +39,10 @@ export function lookAt(cluster: Cluster, { metadata: { namespace, name } }: Pod)
       const status = [...initContainerStatuses, ...containerStatuses].find(
         (each) => each.name === container.name,
       );
-      const own = results.filter((each) => each.container === container.name);
-      const probes = Object.fromEntries(own.map((each) => [each.probe, each]));
+      const containerResults = results.filter((each) => each.container === container.name);
+      const probes = Object.fromEntries(containerResults.map((each) => [each.probe, each]));
       const isInit = !pod.spec.containers.includes(container) && container.restartPolicy !== 'Always';
-      const killer = killerIn(own, container);
+      const killer = findFatalProbe(containerResults, container);
       return status ? { container, status, isInit, probes, killer } : [];
     }),
     sandboxError: sandbox?.data.error ?? '',
@@ -53,8 +53,11 @@ export function lookAt(cluster: Cluster, { metadata: { namespace, name } }: Pod)
   };
 }
 
-/** The kubelet stops a container once its startup or liveness probe has failed often enough in a row. */
-function killerIn(results: readonly ProbeResult[], container: Container): ProbeResult | undefined {
+/**
+ * Finds the result with which a startup or liveness probe reached its `failureThreshold`, which makes the
+ * kubelet stop the container.
+ */
+function findFatalProbe(results: readonly ProbeResult[], container: Container): ProbeResult | undefined {
   const inARow = { startup: 0, liveness: 0 };
   return results.find(({ probe, result }) => {
     if (probe === 'readiness') return false;

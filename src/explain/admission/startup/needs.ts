@@ -1,4 +1,7 @@
-/** What a Pod needs because of a change. Each need is worded to follow "now needs", with code in backquotes. */
+/**
+ * Lists what a mutated Pod needs from the cluster that the original didn't. Each need is a phrase that can
+ * follow "now needs", such as "the Secret `tls`".
+ */
 import { type Pod, podRequests } from '#engine';
 import type { NodeSelectorRequirement } from '../../../engine/api/generated/core-v1.ts';
 import { imageReference, parseReference } from '../../../engine/api/image-reference.ts';
@@ -11,46 +14,48 @@ import { type ChangedPod, containersOf, type Provided } from './changed-pods.ts'
 import { hasKnownImage } from './known.ts';
 
 const GI = 2 ** 30;
-/** A request is large if it's more than a whole node in the book has. */
+/** The size of a node in the book's cluster. Only resource requests above this size are reported. */
 const NODE = { milliCpu: 4_000, memory: 16 * GI };
 
 export function newNeedsOf(change: ChangedPod, provided: readonly Provided[]): string[] {
   const needsOf = (pod: Pod): string[] => [
-    ...objects(pod, provided),
-    ...labels(pod),
-    ...equipment(pod),
-    ...users(pod),
+    ...objectNeeds(pod, provided),
+    ...nodeLabelNeeds(pod),
+    ...infrastructureNeeds(pod),
+    ...nonRootNeeds(pod),
   ];
   const old = needsOf(change.before);
   const added = needsOf(change.after).filter((need) => !old.includes(need));
-  return [...new Set([...images(change), ...added, ...room(change)])];
+  return [...new Set([...imageNeeds(change), ...added, ...capacityNeeds(change)])];
 }
 
-function objects(pod: Pod, provided: readonly Provided[]): string[] {
+function objectNeeds(pod: Pod, provided: readonly Provided[]): string[] {
   return templatesOf([pod])
     .flatMap(referencesOf)
     .filter(({ isOptional }) => !isOptional)
     .flatMap(({ kind, name, namespace = '', keys }) => {
       const object = `the ${kind} ${code(name)}`;
-      const own = provided.findLast(
+      const existing = provided.findLast(
         (each) => each.kind === kind && each.name === name && each.namespace === namespace,
       );
-      if (!own && keys.length === 0) return object;
+      if (!existing && keys.length === 0) return object;
       return keys
-        .filter((key) => !own?.keys.includes(key))
+        .filter((key) => !existing?.keys.includes(key))
         .map((key) => `${object} with the key ${code(key)}`);
     });
 }
 
-function labels(pod: Pod): string[] {
+function nodeLabelNeeds(pod: Pod): string[] {
   const terms = termsOf(pod).map((term) =>
-    term.filter(({ key, values }) => key !== 'kubernetes.io/os' || `${values}` !== 'linux').map(labelWords),
+    term
+      .filter(({ key, values }) => key !== 'kubernetes.io/os' || `${values}` !== 'linux')
+      .map(describeLabelRequirement),
   );
   const choices = terms.length > 1 ? [terms.map((term) => term.join(' and ')).join(', or ')] : terms.flat();
-  return terms.some((term) => term.length === 0) ? [] : choices.map((words) => `a node ${words}`);
+  return terms.some((term) => term.length === 0) ? [] : choices.map((text) => `a node ${text}`);
 }
 
-function labelWords({ key, operator, values = [] }: NodeSelectorRequirement): string {
+function describeLabelRequirement({ key, operator, values = [] }: NodeSelectorRequirement): string {
   if (operator === 'Gt' || operator === 'Lt')
     return `whose label ${code(key)} is ${operator === 'Gt' ? 'above' : 'below'} ${values[0]}`;
   const label =
@@ -61,7 +66,7 @@ function labelWords({ key, operator, values = [] }: NodeSelectorRequirement): st
   return `${operator === 'In' || operator === 'Exists' ? 'with' : 'without'} the label ${label}`;
 }
 
-function equipment(pod: Pod): string[] {
+function infrastructureNeeds(pod: Pod): string[] {
   const {
     nodeName,
     schedulerName = 'default-scheduler',
@@ -91,7 +96,7 @@ function equipment(pod: Pod): string[] {
   ].flat();
 }
 
-function users(pod: Pod): string[] {
+function nonRootNeeds(pod: Pod): string[] {
   return containersOf(pod).flatMap((container) => {
     const { runAsNonRoot, runAsUser } = { ...pod.spec.securityContext, ...container.securityContext };
     const isUpToImage = runAsNonRoot && runAsUser === undefined && !hasKnownImage(container);
@@ -99,8 +104,11 @@ function users(pod: Pod): string[] {
   });
 }
 
-/** Images that move to another registry share one need. */
-function images({ before, after }: ChangedPod): string[] {
+/**
+ * Lists the new images that the engine doesn't know. Images that moved to another registry are summarized as
+ * "images from" that registry.
+ */
+function imageNeeds({ before, after }: ChangedPod): string[] {
   const registryOf = (image = ''): string =>
     imageReference.test(image) ? parseReference(image).registry : '';
   const old = containersOf(before);
@@ -114,7 +122,7 @@ function images({ before, after }: ChangedPod): string[] {
     });
 }
 
-function room({ before, after }: ChangedPod): string[] {
+function capacityNeeds({ before, after }: ChangedPod): string[] {
   const old = podRequests(before);
   const { milliCpu, memory } = podRequests(after);
   return [

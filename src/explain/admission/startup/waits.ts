@@ -1,23 +1,26 @@
-/** What a watched Pod is still waiting for, such as the end of a `sleep` or a probe's first run. */
+/**
+ * Works out what a Pod is still waiting for, such as the end of a `sleep` or a probe's first run. The startup
+ * check uses this to decide how long to watch the Pod.
+ */
 import type { Probe } from '../../../engine/api/generated/core-v1.ts';
 import { sleepOf } from './known.ts';
 import type { Look, ProbeResult, Seen } from './look.ts';
 
 export interface Wait {
-  /** Missing if the whole Pod waits. */
+  /** The waiting container's name. Unset if the wait applies to the whole Pod. */
   readonly container?: string;
-  /** In seconds since the Pod was created. */
+  /** When the wait ends, in seconds since the Pod was created. */
   readonly until: number;
-  /** The wait is for the end of something that has started well. */
+  /** Whether the wait is for a container's exit or the Pod's deadline, as opposed to a part of startup. */
   readonly isEnd?: boolean;
 }
 
-/** Enough to pull an image, and to see whether its container stays up. */
+/** The time allowed for pulling an image and seeing whether its container stays up. */
 const START_SECONDS = 30;
-/** Enough for the kubelet to notice a change, and to report it. */
+/** The time allowed for the kubelet to notice a change and report it. */
 const REPORT_SECONDS = 5;
 
-/** Some of the waits may be over. */
+/** Lists a Pod's waits, including any that are already over. */
 export function waitsIn({ pod: { metadata, spec, status }, containers }: Look): Wait[] {
   if (status.phase === 'Succeeded' || status.phase === 'Failed') return [];
   const ageAt = (time: string | null | undefined): number =>
@@ -39,46 +42,48 @@ export function waitsIn({ pod: { metadata, spec, status }, containers }: Look): 
   return [
     { until: hooks.reduce((sum, seconds) => sum + seconds, lastChange) + START_SECONDS },
     ...(deadline ? [{ until: deadline + grace + REPORT_SECONDS, isEnd: true }] : []),
-    ...containers.flatMap((seen) => {
-      const startedAt = seen.status.state?.running?.startedAt;
-      return (startedAt ? waitsOf(seen, grace) : []).map((wait) => ({
+    ...containers.flatMap((snapshot) => {
+      const startedAt = snapshot.status.state?.running?.startedAt;
+      return (startedAt ? containerWaits(snapshot, grace) : []).map((wait) => ({
         ...wait,
-        container: seen.container.name,
+        container: snapshot.container.name,
         until: ageAt(startedAt) + wait.until + REPORT_SECONDS,
       }));
     }),
   ];
 }
 
-/** The times count from the container's start. */
-function waitsOf({ container, status, isInit, probes }: Seen, grace: number): Wait[] {
+/** Lists the waits of a running container, with `until` relative to the container's start. */
+function containerWaits({ container, status, isInit, probes }: Seen, grace: number): Wait[] {
   const { command = [], args = [], startupProbe, livenessProbe, readinessProbe } = container;
   const sleep = sleepOf([...command, ...args]) ?? Number.POSITIVE_INFINITY;
-  const killing = (probe: Probe | undefined, last: ProbeResult | undefined): number[] => {
+  const killTimes = (probe: Probe | undefined, last: ProbeResult | undefined): number[] => {
     if (!probe || (last && last.result !== 'failure')) return [];
-    if (!last) return [timeFor(probe, 1)];
-    const failed = timeFor(probe, probe.failureThreshold ?? 3);
+    if (!last) return [maxSecondsFor(probe, 1)];
+    const failed = maxSecondsFor(probe, probe.failureThreshold ?? 3);
     return [failed, failed + (probe.terminationGracePeriodSeconds ?? grace)];
   };
   // The other probes only begin once the startup probe has passed.
   const times = status.started
-    ? killing(livenessProbe, probes.liveness)
-    : killing(startupProbe, probes.startup);
+    ? killTimes(livenessProbe, probes.liveness)
+    : killTimes(startupProbe, probes.startup);
   if (
     status.started &&
     !status.ready &&
     readinessProbe &&
     (probes.readiness?.result ?? 'success') === 'success'
   )
-    times.push(timeFor(readinessProbe, readinessProbe.successThreshold ?? 1));
+    times.push(maxSecondsFor(readinessProbe, readinessProbe.successThreshold ?? 1));
   // A probe that begins late has its first run at most one period after the startup probe's last.
-  const delay = status.started && startupProbe ? timeFor(startupProbe, 1) : 0;
+  const delay = status.started && startupProbe ? maxSecondsFor(startupProbe, 1) : 0;
   return [
     ...times.map((until) => ({ until: until + delay })),
     ...(Number.isFinite(sleep) ? [{ until: sleep, isEnd: !isInit }] : []),
   ];
 }
 
-/** The latest time at which a probe has run this often. */
-const timeFor = ({ initialDelaySeconds = 0, periodSeconds = 10, timeoutSeconds = 1 }: Probe, runs: number) =>
-  initialDelaySeconds + runs * Math.max(periodSeconds, timeoutSeconds) + timeoutSeconds;
+/** Returns the most seconds that a probe can take to complete `runs` runs. */
+const maxSecondsFor = (
+  { initialDelaySeconds = 0, periodSeconds = 10, timeoutSeconds = 1 }: Probe,
+  runs: number,
+) => initialDelaySeconds + runs * Math.max(periodSeconds, timeoutSeconds) + timeoutSeconds;

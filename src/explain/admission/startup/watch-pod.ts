@@ -11,38 +11,38 @@ import { type Wait, waitsIn } from './waits.ts';
 export interface Watch {
   readonly failures: readonly StartFailure[];
   readonly minutes: number;
-  /** What only happens after the longest watch. */
+  /** The waits that were still pending when the watch ended. */
   readonly late: readonly Wait[];
   readonly hasSucceeded: boolean;
-  /** What the cluster said that it doesn't simulate. */
+  /** The engine's notes about features that it doesn't simulate. */
   readonly notes: readonly string[];
 }
 
 const MINUTES = { least: 2, most: 10 };
 
-export async function watchPod(given: Pod): Promise<Watch> {
-  const pod = portable(given);
+export async function watchPod(original: Pod): Promise<Watch> {
+  const pod = makePortable(original);
   const fit = fitCluster([pod], { workers: 1 });
   const notes: string[] = [];
   try {
-    const cluster = await inStage(notes, async () => {
-      const made = new Cluster(fit.options);
-      await prepare(made, fit);
-      await made.create(pod);
-      return made;
+    const cluster = await runStage(notes, async () => {
+      const newCluster = new Cluster(fit.options);
+      await prepare(newCluster, fit);
+      await newCluster.create(pod);
+      return newCluster;
     });
     for (let minutes = 1; ; minutes++) {
-      await inStage(notes, () => cluster.sleep('1m'));
+      await runStage(notes, () => cluster.sleep('1m'));
       if (minutes < MINUTES.least) continue;
-      const look = lookAt(cluster, pod);
-      const failures = await failuresIn(look);
-      const waits = waitsIn(look).filter(({ until }) => until > minutes * 60);
+      const snapshot = lookAt(cluster, pod);
+      const failures = await failuresIn(snapshot);
+      const waits = waitsIn(snapshot).filter(({ until }) => until > minutes * 60);
       if (failures.length === 0 && waits.some(({ until }) => until <= MINUTES.most * 60)) continue;
       return {
-        failures: failures.length > 0 ? failures : stallsIn(look, waits),
+        failures: failures.length > 0 ? failures : stallsIn(snapshot, waits),
         minutes,
         late: waits,
-        hasSucceeded: look.pod.status.phase === 'Succeeded',
+        hasSucceeded: snapshot.pod.status.phase === 'Succeeded',
         notes,
       };
     }
@@ -52,11 +52,14 @@ export async function watchPod(given: Pod): Promise<Watch> {
   }
 }
 
-/** The page can cancel the check before each stage, and keep the worker. So only a stage may change the `host`. */
-async function inStage<T>(notes: string[], run: () => Promise<T>): Promise<T> {
+/**
+ * Runs one stage of the watch, and collects the engine's notes in `notes`. Restores `host` afterward, because
+ * the page can cancel the check between stages and reuse the worker.
+ */
+async function runStage<T>(notes: string[], run: () => Promise<T>): Promise<T> {
   await host.checkpoint?.();
   const { clusterCreated, note } = host;
-  // Otherwise, the runtime would send this cluster's whole trace to the page.
+  // Stop the runtime from sending this cluster's whole trace to the page.
   host.clusterCreated = () => {};
   host.note = (text) => void notes.push(text);
   try {
@@ -66,11 +69,14 @@ async function inStage<T>(notes: string[], run: () => Promise<T>): Promise<T> {
   }
 }
 
-/** The same Pod for any node, with a stand-in for each image that we don't know. */
-function portable(given: Pod): Pod {
-  const { nodeName, nodeSelector, schedulerName, schedulingGates, ...spec } = deepCopy<Pod>(given).spec;
+/**
+ * Copies a Pod without its node selection, scheduler name and gates, and replaces unknown images with a
+ * stand-in.
+ */
+function makePortable(original: Pod): Pod {
+  const { nodeName, nodeSelector, schedulerName, schedulingGates, ...spec } = deepCopy<Pod>(original).spec;
   delete spec.affinity?.nodeAffinity;
-  const pod = { ...given, spec };
+  const pod = { ...original, spec };
   for (const container of containersOf(pod))
     if (!hasKnownImage(container)) container.image = 'example.com/stand-in';
   return pod;

@@ -1,4 +1,7 @@
-/** What happens once the story has been read: a visit to the running Pod, or the reader's `kill` or `cut`. */
+/**
+ * Continues a run after the story's end: kills a container or disconnects a node if the reader asked for
+ * that, or else fetches the title of the Pod's web page.
+ */
 import type { Node, Pod } from '../../../engine/api/generated/core-v1.ts';
 import { columnsOf } from '../../questions/pod-columns.ts';
 import { conditionOf, containerStatusesOf, isReady } from '../../questions/pod-state.ts';
@@ -10,29 +13,29 @@ import type { Aftermath } from './intervention.ts';
 import type { Meddler } from './meddler.ts';
 
 export async function afterwards(
-  meddler: Meddler,
+  runner: Meddler,
   outcome: Outcome,
   { pods }: Story,
 ): Promise<Pick<Story, 'aftermath' | 'page'>> {
   const [pod] = outcome.family.pods;
-  const [[container], [node]] = [meddler.targets('kill'), meddler.targets('cut')];
+  const [[container], [node]] = [runner.targets('kill'), runner.targets('cut')];
   if (!pod) return {};
-  if (node) return { aftermath: await cut(meddler, outcome, pod, node) };
-  if (container) return definedOnly({ aftermath: await kill(meddler, outcome, pod, container) });
-  // A stand-in's page would say nothing about the reader's app.
+  if (node) return { aftermath: await disconnectNode(runner, outcome, pod, node) };
+  if (container) return definedOnly({ aftermath: await killContainer(runner, outcome, pod, container) });
+  // Skip the page if a stand-in program serves it, because it isn't the reader's app.
   if (pods[0]?.containers.some(({ isStandIn, role }) => isStandIn && role === 'main')) return {};
-  return definedOnly({ page: await titleOfPage(outcome, pod.last) });
+  return definedOnly({ page: await fetchPageTitle(outcome, pod.last) });
 }
 
-async function titleOfPage({ cluster }: Outcome, pod: Pod): Promise<string | undefined> {
+async function fetchPageTitle({ cluster }: Outcome, pod: Pod): Promise<string | undefined> {
   if (!isReady(pod)) return undefined;
   const { name, namespace } = pod.metadata;
   const { stdout } = await cluster.kubectl(`exec ${name} -n ${namespace} -- curl -s -m 2 localhost`);
   return /<title>([^<]+)/.exec(stdout)?.[1];
 }
 
-async function kill(
-  meddler: Meddler,
+async function killContainer(
+  runner: Meddler,
   { cluster, run }: Outcome,
   pod: Stored<Pod>,
   container: string,
@@ -43,10 +46,10 @@ async function kill(
   const node = pod.last.spec.nodeName ?? '';
   const { stdout } = await cluster.ssh(node, `crictl inspect ${containerID.split('/').at(-1)}`);
   const pid = Number(JSON.parse(stdout).info.pid);
-  waitUntilNow(meddler);
+  recordWaitUntilNow(runner);
   const at = run.since(cluster.now);
-  await meddler.call('ssh', node, `kill -9 ${pid}`);
-  await meddler.call('sleep', '30s');
+  await runner.call('ssh', node, `kill -9 ${pid}`);
+  await runner.call('sleep', '30s');
   const restarted = pod.versions.find(({ object }) => {
     const status = statusIn(object);
     return status?.state?.running && status.restartCount > restartCount;
@@ -60,16 +63,16 @@ async function kill(
   });
 }
 
-async function cut(
-  meddler: Meddler,
+async function disconnectNode(
+  runner: Meddler,
   { cluster, run, family }: Outcome,
   pod: Stored<Pod>,
   node: string,
 ): Promise<Aftermath> {
-  waitUntilNow(meddler);
+  recordWaitUntilNow(runner);
   const at = run.since(cluster.now);
-  await meddler.call('setFaults', [{ node }]);
-  await meddler.call('sleep', '7m');
+  await runner.call('setFaults', [{ node }]);
+  await runner.call('sleep', '7m');
   const owner = family.owners.at(-1)?.last;
   const replacement = owner && run.childrenOf<Pod>(owner, 'Pod').find(({ first }) => first.at > at);
   return definedOnly({
@@ -84,7 +87,7 @@ async function cut(
   });
 }
 
-/** The program has to let as much time pass as the story did. */
-function waitUntilNow({ cluster, lines }: Meddler): void {
+/** Adds a line to the generated program that waits until the current simulated time. */
+function recordWaitUntilNow({ cluster, lines }: Meddler): void {
   lines.push(`await cluster.until({ time: '${Math.ceil(cluster.now / 1e6)}s' });`);
 }

@@ -1,10 +1,15 @@
-/** What a reader can do to the cluster by touching the story's picture. The page and links have these as text. */
+/**
+ * Interventions are what a reader can do to the cluster by clicking the story's picture. They're strings such
+ * as `stop kube-scheduler`, which also appear in links.
+ */
 
 /**
- * - `stop COMPONENT`: before kubectl runs. The registry stops when the first image is asked for.
- * - `pause COMPONENT`: the same, and it starts again a few seconds after kubectl.
- * - `as USER`, `cordon NODE`, `assign NODE`: who sends the document, and where its Pod may go.
- * - `kill CONTAINER`, `cut NODE`: once the Pod runs.
+ * The kinds of intervention:
+ * - `stop COMPONENT` stops it before kubectl runs. The registry stops just before the Pod's image is pulled.
+ * - `pause COMPONENT` stops it too, but restarts it a few seconds after kubectl.
+ * - `as USER` sends the document as that user.
+ * - `cordon NODE` keeps the Pod off a node, and `assign NODE` puts it there.
+ * - `kill CONTAINER` and `cut NODE` kill a container or disconnect a node once the Pod runs.
  */
 export const actions = ['stop', 'pause', 'as', 'cordon', 'assign', 'kill', 'cut'] as const;
 
@@ -16,7 +21,10 @@ export const SCHEDULER = 'kube-scheduler';
 export const CONTROLLERS = 'kube-controller-manager';
 export const API_SERVER = 'kube-apiserver';
 
-/** A target is only a name, so it's safe in a command line. */
+/**
+ * Whether a value is a valid intervention. The target must be a plain name, so that it's safe in a command
+ * line.
+ */
 export const isIntervention = (text: unknown): text is Intervention =>
   typeof text === 'string' && new RegExp(`^(?:${actions.join('|')}) [a-z0-9][a-z0-9/.-]*$`).test(text);
 
@@ -25,7 +33,10 @@ export const targetsOf = (interventions: readonly Intervention[] | undefined, ac
     each.startsWith(`${action} `) ? each.slice(action.length + 1) : [],
   );
 
-/** These only send the Pod another way, so the story goes on with them. The others end with their scene. */
+/**
+ * Whether an intervention stays in effect after its scene. `cordon` and `assign` do, because they only change
+ * the Pod's node.
+ */
 export const isLasting = (intervention: Intervention): boolean => /^(?:cordon|assign) /.test(intervention);
 
 /** A Pod that was running before the scheduler stopped, and the requests that we sent it afterward. */
@@ -35,15 +46,16 @@ export interface OlderPod {
   readonly requests: readonly { readonly at: number; readonly isAnswered: boolean }[];
 }
 
-/** What came of `kill` or `cut`. Times are microseconds after Enter. */
+/** The result of `kill` or `cut`. Times are in microseconds since the command started. */
 export interface Aftermath {
   readonly at: number;
   /** When the container ran again, or when the node was marked NotReady. */
   readonly noticedAt?: number;
-  /** When the Pod's deletion began, and the node of the Pod that replaced it. */
+  /** When the Pod's deletion began. */
   readonly evictedAt?: number;
+  /** The node of the replacement Pod. */
   readonly replacedOn?: string;
-  /** The stored Pod at the end. */
+  /** The Pod's final STATUS in `kubectl get pods`. */
   readonly status: string;
   readonly restarts: number;
   readonly ip?: string;

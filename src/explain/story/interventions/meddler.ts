@@ -1,4 +1,7 @@
-/** Carries out a reader's interventions around the story's command, and writes each call down as a line of a program. */
+/**
+ * Carries out a reader's interventions, such as stopping a component, around the story's command. Records
+ * each call as a line of TypeScript, from which an editable program is generated.
+ */
 import { Cluster } from '#engine';
 import type { KubeObject } from '../../../engine/api/object.ts';
 import { readManifest } from '../../manifest/read.ts';
@@ -53,9 +56,9 @@ export class Meddler {
       if (component !== 'registry') await this.call('stop', component);
   }
 
-  /** The order as the interventions have changed it. */
-  async changed(order: Order, isPasted: boolean): Promise<Order> {
-    let { command, file } = order;
+  /** Rewrites the command and its file for the interventions, such as `as` and `assign`. */
+  async changed(invocation: Order, isPasted: boolean): Promise<Order> {
+    let { command, file } = invocation;
     const [[user], [nodeName]] = [this.targets('as'), this.targets('assign')];
     if (nodeName && !isPasted && /^kubectl run (?!.*(?:--overrides|\|))/.test(command))
       command = withFlag(command, `--overrides '${JSON.stringify({ spec: { nodeName } })}'`);
@@ -66,12 +69,15 @@ export class Meddler {
       file = objects.map(toYaml).join('\n---\n');
       if (!isPasted) command = `kubectl create -f ${FILE}`;
     }
-    // `apply` reads before it writes, so it would give up without sending the document.
+    // Use `create`, because `apply` reads first, and would fail without ever sending the document.
     if (isPasted && (user || this.isApiDown)) command = `kubectl create -f ${FILE}`;
     return { command: user ? withFlag(command, `--as ${user}`) : command, file };
   }
 
-  /** @param pullsAt when the kubelet will ask for the image, if the registry has to stop then */
+  /**
+   * Runs the story's kubectl command.
+   * @param pullsAt when the kubelet will pull the image, if the registry has to stop then
+   */
   enter({ command, file }: Order, pullsAt: number | undefined): ReturnType<Cluster['kubectl']> {
     if (pullsAt !== undefined) this.#stopRegistryAfter(`${Math.floor(pullsAt / 1000)}ms`);
     const files = command.includes(FILE) ? ', { files }' : '';
@@ -80,7 +86,7 @@ export class Meddler {
     return this.cluster.kubectl(command, { files: { [FILE]: file }, interruptAfter: '2m' });
   }
 
-  /** Starts the paused components again. With `hasWaited`, the pause is already over. */
+  /** Restarts the paused components. Waits for `PAUSE` first, unless `hasWaited` is set. */
   async resume(hasWaited: boolean): Promise<void> {
     for (const component of this.targets('pause')) {
       if (!hasWaited) await this.call('sleep', PAUSE);
@@ -88,7 +94,10 @@ export class Meddler {
     }
   }
 
-  /** Any earlier, and the node couldn't get the sandbox's own image. */
+  /**
+   * Stops the registry after a delay. Stopping it at the start would already fail the pull of the sandbox's
+   * image.
+   */
   #stopRegistryAfter(span: `${number}ms`): void {
     this.lines.push('// Just before the kubelet asks for the image.');
     this.lines.push(`cluster.sleep('${span}').then(() => cluster.stop('registry'));`);
@@ -96,19 +105,25 @@ export class Meddler {
   }
 }
 
-/** What a typed command would send. The story's own cluster may be in no state to say. */
+/**
+ * Returns the objects that a command would create. Does a dry run on a new cluster, because the story's may
+ * be down.
+ */
 export async function objectsOfCommand(command: string): Promise<KubeObject[]> {
   const { stdout, exitCode } = await new Cluster().kubectl(withFlag(command, '--dry-run=client -o json'));
   return exitCode === 0 ? [JSON.parse(stdout)] : [];
 }
 
-/** What follows `--` belongs to the container. */
+/**
+ * Adds a flag to the last kubectl command in a line. It goes before any `--`, where the container's arguments
+ * begin.
+ */
 const withFlag = (command: string, flag: string): string =>
   command.includes(' | kubectl ')
     ? `${command} ${flag}`
     : command.replace(/ -- |$/, (end) => ` ${flag}${end}`);
 
-/** A value as a person would write it in TypeScript. */
+/** Formats a value as a readable TypeScript literal. */
 export function literal(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(literal).join(', ')}]`;
   if (typeof value === 'object' && value !== null) {

@@ -5,26 +5,29 @@ import { type OlderPod, SCHEDULER } from './intervention.ts';
 import type { Meddler } from './meddler.ts';
 
 const NAME = 'older';
-/** In its own namespace, the reader's quotas, Services and NetworkPolicies don't apply to it. */
+/** A separate namespace, so that the reader's quotas, Services and NetworkPolicies don't affect the Pod. */
 const NAMESPACE = 'older-app';
 const NODE = 'node-2';
 const CLIENT_NODE = 'node-3';
 const REQUESTS = 3;
 
-/** Returns the Pod's address. There's none if the scheduler isn't missed, or if the reader's webhook rejects the Pod. */
-export async function startOlderPod(meddler: Meddler, run: RunIndex): Promise<string | undefined> {
-  const stopped = [...meddler.targets('stop'), ...meddler.targets('pause')];
-  if (!stopped.includes(SCHEDULER) || meddler.targets('assign').length > 0) return undefined;
+/**
+ * Starts the Pod, and returns its IP address. Returns undefined if the scheduler isn't stopped, if `assign`
+ * bypasses it, or if the reader's webhook rejects the Pod.
+ */
+export async function startOlderPod(runner: Meddler, run: RunIndex): Promise<string | undefined> {
+  const stopped = [...runner.targets('stop'), ...runner.targets('pause')];
+  if (!stopped.includes(SCHEDULER) || runner.targets('assign').length > 0) return undefined;
   const overrides = JSON.stringify({ spec: { nodeName: NODE } });
-  meddler.lines.push('// This Pod runs before the scheduler stops.');
-  await meddler.call('kubectl', `create namespace ${NAMESPACE}`);
-  await meddler.call('kubectl', `run ${NAME} -n ${NAMESPACE} --image nginx --overrides '${overrides}'`);
-  await meddler.call('sleep', '5s');
-  meddler.lines.push('');
+  runner.lines.push('// This Pod runs before the scheduler stops.');
+  await runner.call('kubectl', `create namespace ${NAMESPACE}`);
+  await runner.call('kubectl', `run ${NAME} -n ${NAMESPACE} --image nginx --overrides '${overrides}'`);
+  await runner.call('sleep', '5s');
+  runner.lines.push('');
   return run.find<Pod>('Pod', NAME, NAMESPACE)?.last.status?.podIP;
 }
 
-/** Sends one request each second. */
+/** Sends the Pod a few requests, one per second, and records which were answered. */
 export async function callOlderPod(
   { cluster, lines }: Meddler,
   run: RunIndex,

@@ -1,4 +1,4 @@
-/** A run with interventions as a program that readers can edit. */
+/** Generates an editable program that reproduces a story's run, including the reader's interventions. */
 import type { ClusterOptions } from '#engine';
 import type { KubeObject } from '../../../engine/api/object.ts';
 import { fitCluster } from '../../manifest/fit.ts';
@@ -7,13 +7,14 @@ import { PLUGIN_WEIGHT, type Story } from '../story.ts';
 import { FILE, literal, type Meddler, type Order } from './meddler.ts';
 
 export interface Setting {
-  /** The options that are plain data, and the objects that the cluster gets before the command. */
+  /** The cluster options that are plain data. */
   readonly options: ClusterOptions;
+  /** The objects to create before the command runs. */
   readonly objects: readonly KubeObject[];
-  /** The page puts webhook.ts and plugin.ts next to the program. */
+  /** Whether the program imports webhook.ts. The page supplies that file, and plugin.ts for `hasPlugin`. */
   readonly hasWebhook: boolean;
   readonly hasPlugin: boolean;
-  /** plugin.ts exports a weight. */
+  /** Whether plugin.ts exports a weight. */
   readonly hasWeight: boolean;
 }
 
@@ -27,7 +28,7 @@ export function programOf(
     ...(objects.length > 0 && { 'assumed.yaml': objects.map(toYaml).join('\n---\n') }),
     ...(command.includes(FILE) && { [FILE]: file }),
   });
-  // A newcomer shouldn't have to read options that make no difference.
+  // Omit options that make no difference, to keep the program easy to read.
   const { nodes, standIns, ...rest } = options;
   const hasOwnNodes = literal(nodes) !== literal(fitCluster([], {}).options.nodes);
   const hasStandIns = command.includes(FILE) || pod?.containers.some(({ isStandIn }) => isStandIn);

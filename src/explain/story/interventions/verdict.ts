@@ -1,4 +1,6 @@
-/** The verdict for a story that stops because of an intervention. The judge would look for a mistake in the input. */
+/**
+ * Explains a story that stops because of an intervention. The usual diagnosis would blame the reader's input.
+ */
 
 import { cause } from '../../why/causes/cause.ts';
 import type { Outcome } from '../outcome.ts';
@@ -7,32 +9,41 @@ import type { StoryVerdict } from '../verdict.ts';
 import { CONTROLLERS, SCHEDULER } from './intervention.ts';
 import type { Meddler } from './meddler.ts';
 
-/** `judge` gives the usual verdict. It isn't asked if the API server can't answer its questions. */
+/**
+ * Returns the story's verdict, adjusted for the interventions. `judge` computes the usual verdict, and isn't
+ * called if the API server is down.
+ */
 export async function verdictAfter(
-  meddler: Meddler,
+  runner: Meddler,
   { followed, family }: Outcome,
   { printed, olderPod }: Pick<Story, 'printed' | 'olderPod'>,
   judge: () => Promise<StoryVerdict | undefined>,
 ): Promise<StoryVerdict | undefined> {
-  const own = cause({ step: 12, title: 'Stopped on purpose', blame: 'missing', isIntended: true });
-  if (meddler.isApiDown) {
+  const intendedStop = cause({ step: 12, title: 'Stopped on purpose', blame: 'missing', isIntended: true });
+  if (runner.isApiDown) {
     const message = printed.text.split('\n').at(-1) ?? '';
     const label = /refused/.test(message) ? 'Connection refused' : 'Timeout';
-    return { ...own, obstacle: followed.sent ? 'storage' : 'input', label, quote: message, at: printed.at };
+    return {
+      ...intendedStop,
+      obstacle: followed.sent ? 'storage' : 'input',
+      label,
+      quote: message,
+      at: printed.at,
+    };
   }
   const verdict = await judge();
   if (!verdict) return undefined;
-  const stopped = meddler.targets('stop');
+  const stopped = runner.targets('stop');
   const [pod] = family.pods;
   const at = Math.max(printed.at, pod?.first.at ?? 0, olderPod?.requests.at(-1)?.at ?? 0);
-  const waits = { ...own, at };
+  const waits = { ...intendedStop, at };
   if (stopped.includes(CONTROLLERS) && family.owners.length > 0 && !pod)
     return { ...waits, obstacle: 'no watcher', label: 'No Pod' };
   if (stopped.includes(SCHEDULER) && pod && !pod.last.spec.nodeName)
     return { ...waits, obstacle: family.owners.length > 0 ? 'no node' : 'no watcher', label: 'Pending' };
   const isIntended: Partial<Record<StoryVerdict['obstacle'], boolean>> = {
-    rejection: meddler.targets('as').length > 0,
-    'no node': meddler.targets('cordon').length > 0,
+    rejection: runner.targets('as').length > 0,
+    'no node': runner.targets('cordon').length > 0,
     sandbox: stopped.some((name) => name === 'registry' || name === `containerd/${pod?.last.spec.nodeName}`),
     pull: stopped.includes('registry'),
   };

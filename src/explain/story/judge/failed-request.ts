@@ -1,4 +1,4 @@
-/** The verdict if the Pod is ready, but a request to its Service fails. */
+/** Explains why a request to the story's Service fails although the Pod is ready. */
 import { declaredPorts } from '../../../engine/api/declared-ports.ts';
 import type { Container, Pod, Service } from '../../../engine/api/generated/core-v1.ts';
 import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
