@@ -8,18 +8,18 @@ export type LoadAsset = (name: string) => Promise<string>;
 export const FIRST_RUN = 'first-run.json';
 
 /**
- * The file that holds everything a sandbox may load later, text by name. Each of them is a file of its own, too. It's JSON
- * after `onePodParts=`, so that a page that was opened from a file can load it as a script.
+ * The bundle of the engine's lazily loaded parts, as texts by file name. Each part is also served separately.
+ * The format is `onePodParts=` plus JSON, so that a page on a `file:` URL can load it as a script.
  */
 export const ON_DEMAND = 'on-demand.js';
 
-/** A text in `FIRST_RUN`: JSON with the names of the parts that each step's program loads. */
+/** The entry in `FIRST_RUN` that lists, as JSON, which parts each step's program loads. */
 export const PARTS_BY_PROGRAM = 'parts.json';
 
-/** The part that tells the title page's story. */
+/** The part that computes the title page's story. */
 export const STORY = 'story.js';
 
-/** The part that rehearses a manifest's bad day. */
+/** The part for the rehearsal page, which tests how a manifest copes with failures. */
 export const REHEARSAL = 'rehearsal.js';
 
 /** The part that checks whether a Pod still runs after a mutating rule has changed it. */
@@ -29,36 +29,36 @@ export const STARTUP = 'startup.js';
 export const SEPARATE_PARTS: readonly string[] = [STORY, REHEARSAL, STARTUP];
 
 /**
- * A reader's own program asks for its parts one after the other. After this many, the page also asks for the
- * file with all parts, and takes each part from whichever arrives first. The steps' programs need fewer.
+ * How many parts are fetched one by one before `ON_DEMAND` is requested too. After that, the faster response
+ * wins. The steps' programs stay below this limit.
  */
 const SINGLE_PARTS_MAX = 32;
 
 export const partsIn = (text: string): Record<string, string> => JSON.parse(text.slice(text.indexOf('{')));
 
 /**
- * Reads the files from a folder of the site, e.g. `fetchAssets(new URL('../runtime/', import.meta.url))`. A file that
- * is asked for early (on hover, on focus) is not fetched twice; a failed fetch is tried again when asked again.
+ * Creates a loader for the files in `folder`. Results are cached, but failures aren't, so the next call tries
+ * again.
  */
 export function fetchAssets(folder: URL): LoadAsset {
-  const loads = new Map<string, Promise<unknown>>();
-  const once = <T>(name: string, load: () => Promise<T>): Promise<T> => {
-    const known = loads.get(name) as Promise<T> | undefined;
+  const cache = new Map<string, Promise<unknown>>();
+  const cached = <T>(name: string, load: () => Promise<T>): Promise<T> => {
+    const known = cache.get(name) as Promise<T> | undefined;
     if (known) return known;
     const loading = load().catch((error: unknown) => {
-      loads.delete(name);
+      cache.delete(name);
       throw error;
     });
-    loads.set(name, loading);
+    cache.set(name, loading);
     return loading;
   };
   const fetchText = (name: string) => fetchTextOf(withVersion(new URL(name, folder)));
   const firstRun = () =>
-    once(FIRST_RUN, async () => JSON.parse(await fetchText(FIRST_RUN)) as Record<string, string>);
+    cached(FIRST_RUN, async () => JSON.parse(await fetchText(FIRST_RUN)) as Record<string, string>);
 
   let onDemand: Record<string, string> = {};
   const load: LoadAsset = (name) =>
-    once(name, async () => {
+    cached(name, async () => {
       if (name !== ON_DEMAND) return (await firstRun())[name] ?? onDemand[name] ?? fetchPart(name);
       const text = await fetchText(name);
       onDemand = partsIn(text);
@@ -69,7 +69,10 @@ export function fetchAssets(folder: URL): LoadAsset {
     return onDemand[name];
   };
   let singleParts = 0;
-  /** A book that's saved for offline only has the file with all parts. The server may be gone, or have a newer book. */
+  /**
+   * Fetches one part. With a service worker, tries `ON_DEMAND` first: the offline cache has no single parts,
+   * and the server may be gone or have a newer release.
+   */
   const fetchPart = async (name: string): Promise<string> => {
     const saved = navigator.serviceWorker?.controller && (await fromAllParts(name));
     if (saved) return saved;

@@ -1,4 +1,7 @@
-/** Built files of the engine, ready to be loaded from blobs. */
+/**
+ * Finds and rewrites the imports between the engine's built chunks, so that they can be loaded from blob
+ * URLs.
+ */
 
 /**
  * Rewrites a built file's imports. A static import becomes `url(name)`, and a dynamic one calls the global function

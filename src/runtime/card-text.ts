@@ -12,17 +12,20 @@ export interface CardFiles {
 }
 
 const MARKER = /\n\/\/# file=([\w-][\w.-]*\.(?:yaml|ts))(?:\n|$)/;
-/** A line of the reader's that looks like a marker is stored with one more slash. */
+/** Escapes each line that looks like a file marker, by adding one more slash. */
 const escaped = (text: string): string => text.replace(/^\/{2,}# file=/gm, '/$&');
 const unescaped = (text = ''): string => text.replace(/^\/(\/{2,}# file=)/gm, '$1');
 
-/** After each key, many parts of the page ask about the same few texts. */
+/**
+ * A cache of the last eight results, because many parts of the page split the same texts after each
+ * keystroke.
+ */
 let recent: (readonly [text: string, files: CardFiles])[] = [];
 
-/** Only the files. To know what they're for, use `parseCard`. */
+/** Splits a card's text into its files. To get each file's role too, use `parseCard`. */
 export function splitFiles(text: string): CardFiles {
-  const known = recent.find(([each]) => each === text);
-  if (known) return known[1];
+  const cached = recent.find(([each]) => each === text);
+  if (cached) return cached[1];
   const [first, ...parts] = text.split(MARKER);
   const others = parts.flatMap((name, at) => (at % 2 ? [] : [[name, unescaped(parts[at + 1])]]));
   const files = { first: unescaped(first), others: Object.fromEntries(others) };
@@ -65,7 +68,10 @@ export function codeIn(text: string): string {
   return [first, ...Object.entries(others).flatMap(([name, code]) => (isYaml(name) ? [] : code))].join('\n');
 }
 
-/** What runs for a card whose first file is its program. Its other TypeScript files are in the same folder. */
+/**
+ * Builds a runnable program from a card's text. The first file is the entry, and other TypeScript files go
+ * next to it.
+ */
 export function programOfText(text: string, entry = 'program.ts'): Program {
   const { first, others } = splitFiles(text);
   const folder = entry.slice(0, entry.lastIndexOf('/') + 1);

@@ -22,7 +22,7 @@ interface Outgoing extends Writable {
   flushHeaders?(): void;
 }
 
-/** As kube-apiserver's --request-timeout. */
+/** The default of kube-apiserver's `--request-timeout`. */
 const REQUEST_TIMEOUT_MS = 60_000;
 
 /** A client that's this far behind is disconnected. A watcher then starts again from the last event it has seen. */
@@ -40,20 +40,20 @@ export async function answer(incoming: Incoming, outgoing: Outgoing, backend: Ba
   const sent = backend.clients.send(
     { ...messageOf(request, body), ...(certificate && { certificate }) },
     (part) => {
-      clearTimeout(late);
+      clearTimeout(timeout);
       if (backend.saved && request.method !== 'GET')
         backend
           .saved()
-          .then(() => reply.take(part))
+          .then(() => reply.send(part))
           .catch(() => outgoing.destroy());
-      else reply.take(part);
+      else reply.send(part);
     },
   );
-  const late = setTimeout(() => {
+  const timeout = setTimeout(() => {
     reply.respond(failure(504, 'Timeout', 'Timeout: request did not complete within the allotted timeout'));
   }, REQUEST_TIMEOUT_MS);
   outgoing.on('close', () => {
-    clearTimeout(late);
+    clearTimeout(timeout);
     sent.gone();
   });
 }
@@ -63,7 +63,7 @@ class Reply {
   readonly #request: ApiRequest;
   readonly #outgoing: Outgoing;
   readonly #stallMs: number;
-  /** Events of the same moment go out in one write. */
+  /** The queue of data to send. Events from the same tick are batched into one write. */
   readonly #unsent: Uint8Array[] = [];
   #unsentBytes = 0;
   #isWriting = false;
@@ -76,7 +76,7 @@ class Reply {
     });
   }
 
-  take(part: OutsideAnswer): void {
+  send(part: OutsideAnswer): void {
     if (this.isOver) return;
     switch (part.type) {
       case 'response':
@@ -93,7 +93,7 @@ class Reply {
     }
   }
 
-  /** If a stream has begun, it's too late for a response, and the stream just ends. */
+  /** Sends a complete response. If a stream has already begun, ends the stream instead. */
   respond({ status, headers, body }: ApiResponse): void {
     if (this.#outgoing.headersSent) {
       this.#outgoing.end(Buffer.concat(this.#unsent.splice(0)));
@@ -139,11 +139,14 @@ class Reply {
   }
 }
 
-/** Go sends headers in UTF-8, and Node sends one byte for each character. A warning can quote any field's name. */
+/**
+ * Encodes a header value as UTF-8, as Go does, since Node sends one byte per character. Warning headers can
+ * contain any text.
+ */
 const headerValue = (text: string): string =>
   /^[ -~]*$/.test(text) ? text : Buffer.from(text.replace(/\p{Cc}/gu, ' ')).toString('latin1');
 
-/** Source: endpoints/handlers/negotiation/negotiate.go, `isPrettyPrint`. */
+/** Whether to indent the JSON. Source: endpoints/handlers/negotiation/negotiate.go, `isPrettyPrint`. */
 const wantsPretty = ({ query, headers }: ApiRequest): boolean =>
   query?.['pretty']
     ? /^(?:1|t|true)$/i.test(query['pretty'])
@@ -154,16 +157,16 @@ export function bodyOf(body: unknown, pretty = false): string | Uint8Array {
   return body === undefined ? '' : goJson(body, pretty);
 }
 
-/** Watchers share events, so each event is printed once. */
-const lines = new WeakMap<object, Buffer>();
+/** Caches each event's JSON line, because many watchers get the same event. */
+const lineCache = new WeakMap<object, Buffer>();
 
 function lineOf(event: object): Buffer {
-  let line = lines.get(event);
-  if (!line) lines.set(event, (line = Buffer.from(goJson(event, false))));
+  let line = lineCache.get(event);
+  if (!line) lineCache.set(event, (line = Buffer.from(goJson(event, false))));
   return line;
 }
 
-/** As encoding/json writes it, with the characters escaped that could end a script. */
+/** Serializes a value as Go's encoding/json does, which escapes characters such as `<`, `>` and `&`. */
 const goJson = (value: unknown, pretty: boolean): string =>
   `${withinInt64(JSON.stringify(value, null, pretty ? 2 : undefined)).replace(/[<>&\u2028\u2029]/g, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`)}\n`;
 

@@ -1,7 +1,7 @@
 /**
- * Who calls. The server listens on loopback in plain text, as `kubectl proxy` does: whoever reaches it without
- * credentials of its own is the administrator of the kubeconfig. A bearer token is left to the API server's own
- * authenticators. A server that speaks TLS gives the subject of the client's certificate here instead.
+ * Identifies the caller of a request. Like `kubectl proxy`, the plain HTTP server only listens on loopback,
+ * and treats a caller without credentials as the administrator. Bearer tokens are left to the API server. A
+ * TLS server supplies the subject of the client's certificate instead.
  * Source: k8s.io/kubectl/pkg/proxy/proxy_server.go, `FilterServer`.
  */
 import type { Incoming } from './request.ts';
@@ -16,7 +16,7 @@ export interface ClientCertificate {
 
 export type Caller =
   | { readonly allowed: true; readonly certificate?: ClientCertificate }
-  /** `why` is for the Status that refuses it. */
+  /** A rejected caller. `why` goes into the message of the 403 response. */
   | { readonly allowed: false; readonly why: string };
 
 export type IdentifyCaller = (request: Incoming) => Caller;
@@ -26,12 +26,12 @@ const administrator: ClientCertificate = {
   organizations: ['system:masters'],
 };
 
-/** The same machine, by the names that `kubectl proxy --accept-hosts` takes. */
+/** Matches the loopback host names, like the default of `kubectl proxy --accept-hosts`. */
 const loopback = /^(?:localhost|127\.0\.0\.1|\[::1\])(?::\d+)?$/;
 
 /**
- * Refuses what a web page of another origin makes a reader's browser send: by a Host that is not this machine's (a name
- * of the page's own that has been pointed at it), or with an Origin that is not.
+ * Treats a local caller without credentials as the administrator. Rejects a Host or Origin that isn't
+ * loopback, to block DNS rebinding and cross-site requests.
  */
 export const loopbackAdministrator: IdentifyCaller = ({ headers }) => {
   const { host = '', origin, authorization } = headers;

@@ -2,7 +2,8 @@
 import { fileDecoder } from '../../engine/api/encoding/file-text.ts';
 
 /**
- * As kubectl does it: only a byte order mark means UTF-16, and the mark stays. Everything else uses `fileText`.
+ * Decodes bytes as kubectl does: as UTF-16 if they start with its byte order mark, or else as UTF-8. The mark
+ * is preserved. Code that needn't match kubectl should use `fileText`.
  * Source: k8s.io/cli-runtime/pkg/resource/visitor.go, `FileVisitor`.
  */
 export function decodedText(bytes: Uint8Array): string {

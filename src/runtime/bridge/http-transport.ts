@@ -1,6 +1,6 @@
 /**
- * The engine's way to an API server that is somewhere else: the same requests and watches that its components send,
- * over HTTP. It belongs to a simulation that follows a wall clock, whose processes wait for the answers.
+ * Sends the engine's requests and watches to an external API server over HTTP. The simulation must run on a
+ * wall clock, because its processes wait for real responses.
  */
 import { Agent, IncomingMessage, request } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -42,21 +42,26 @@ export class HttpTransport implements Transport {
     if (request.headers?.['upgrade'] === 'websocket') return this.#upgrade(request);
     const incoming = await this.#send(request);
     if (incoming.statusCode !== 200 || request.query?.['follow'] !== 'true') return this.#read(incoming);
-    return { ...responseOf(incoming, ''), body: this.#followed(incoming) };
+    return { ...responseOf(incoming, ''), body: this.#followLog(incoming) };
   }
 
   #read(incoming: IncomingMessage): Promise<ApiResponse> {
-    return this.#settled('the rest of the answer', async () => responseOf(incoming, await textOf(incoming)));
+    return this.#awaitExternal('the rest of the answer', async () =>
+      responseOf(incoming, await textOf(incoming)),
+    );
   }
 
-  #followed(incoming: IncomingMessage): OutputStream {
+  #followLog(incoming: IncomingMessage): OutputStream {
     const output = new Channel<OutputPiece>(this.#sim, 'a log');
     incoming.setEncoding('utf8').on('data', (text: string) => output.send({ stream: 'stdout', text }));
     incoming.on('error', () => output.close()).once('close', () => output.close());
     return { output, close: () => incoming.destroy() };
   }
 
-  /** The body is a ProcessStream, or a PortForwarder that opens another WebSocket for each connection. */
+  /**
+   * Opens a WebSocket for exec, attach or port-forward. The response's body is a ProcessStream, or a
+   * PortForwarder that opens another WebSocket for each connection.
+   */
   async #upgrade(request: ApiRequest): Promise<ApiResponse> {
     const headers = Object.fromEntries(
       Object.entries(request.headers ?? {}).filter(([name]) => !name.startsWith('sec-websocket-')),
@@ -65,7 +70,7 @@ export class HttpTransport implements Transport {
       openWebSocket(new URL(this.#targetOf(sent), this.#server), headers, this.#agent).catch((error: Error) =>
         Promise.reject(unreachable(withHint(error), this.#server)),
       );
-    const socket = await this.#settled(`an upgrade of ${request.path}`, () => open(request));
+    const socket = await this.#awaitExternal(`an upgrade of ${request.path}`, () => open(request));
     if (socket instanceof IncomingMessage) return this.#read(socket);
     if (!request.path.endsWith('/portforward'))
       return { status: 101, headers: {}, body: remoteProcess(this.#sim, socket) };
@@ -83,7 +88,7 @@ export class HttpTransport implements Transport {
   async watch<T extends KubeObject>(request: ApiRequest): Promise<Watch<T>> {
     const incoming = await this.#send(request);
     if (incoming.statusCode !== 200)
-      throw statusError(JSON.parse(await this.#settled('the refusal', () => textOf(incoming))));
+      throw statusError(JSON.parse(await this.#awaitExternal('the refusal', () => textOf(incoming))));
     const events = new Channel<WatchEvent<T>>(this.#sim, `watch ${request.path}`);
     void forwardLines(incoming, (line) => events.send(JSON.parse(line) as WatchEvent<T>)).finally(() =>
       events.close(),
@@ -91,7 +96,7 @@ export class HttpTransport implements Transport {
     return { events, stop: () => incoming.destroy() };
   }
 
-  /** Lets go of the connections that are kept for the next request. */
+  /** Closes all connections, including idle keep-alive ones. */
   close(): void {
     this.#agent.destroy();
   }
@@ -109,7 +114,7 @@ export class HttpTransport implements Transport {
       ...plain,
       ...(text !== undefined && { 'content-length': String(Buffer.byteLength(text)) }),
     };
-    return this.#settled(`the answer to ${method} ${path}`, () => {
+    return this.#awaitExternal(`the answer to ${method} ${path}`, () => {
       const options = {
         agent: this.#agent,
         method,
@@ -125,7 +130,7 @@ export class HttpTransport implements Transport {
   }
 
   /** Lets a process wait for something that happens outside the simulation. */
-  async #settled<T>(waitsFor: string, start: () => Promise<T>): Promise<T> {
+  async #awaitExternal<T>(waitsFor: string, start: () => Promise<T>): Promise<T> {
     const outcome = await this.#sim.block<{ value: T } | { error: unknown }>(waitsFor, (wake) => {
       start().then(
         (value) => wake({ value }),
@@ -137,7 +142,10 @@ export class HttpTransport implements Transport {
   }
 }
 
-/** As kubectl says it. Source: k8s.io/kubectl/pkg/cmd/util/helpers.go, `StandardErrorMessage`. */
+/**
+ * Converts a connection error to kubectl's message. Source: k8s.io/kubectl/pkg/cmd/util/helpers.go,
+ * `StandardErrorMessage`.
+ */
 function unreachable(error: Error & { code?: string }, server: URL): CommandError {
   if (error.code === 'ECONNREFUSED') return refused(server.origin);
   return new CommandError(`Unable to connect to the server: ${error.message}`);
@@ -160,14 +168,14 @@ async function textOf(incoming: IncomingMessage): Promise<string> {
   return text;
 }
 
-/** Ends, without an error, when the other side or this one has closed the connection. */
-async function forwardLines(incoming: IncomingMessage, take: (line: string) => void): Promise<void> {
+/** Calls `onLine` for each line of a response. Resolves when either side closes the connection. */
+async function forwardLines(incoming: IncomingMessage, onLine: (line: string) => void): Promise<void> {
   let rest = '';
   try {
     for await (const part of incoming.setEncoding('utf8')) {
       const lines = (rest + part).split('\n');
       rest = lines.pop() ?? '';
-      for (const line of lines) take(line);
+      for (const line of lines) onLine(line);
     }
   } catch (error) {
     if (!incoming.destroyed) throw error;

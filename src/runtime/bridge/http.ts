@@ -9,30 +9,35 @@ import { type IdentifyCaller, loopbackAdministrator } from './caller.ts';
 import { upgrade } from './streams/upgrade.ts';
 import { wallClock } from './wall-clock.ts';
 
-/** Where a kubectl without a kubeconfig looks. Source: k8s.io/client-go/tools/clientcmd, `getDefaultServer`. */
+/**
+ * The port that kubectl uses if it has no kubeconfig. Source: k8s.io/client-go/tools/clientcmd,
+ * `getDefaultServer`.
+ */
 export const DEFAULT_PORT = 8080;
 
 export interface ListenOptions {
   /** Default 8080; 0 takes a free one. */
   readonly port?: number;
-  /** An address of loopback. Default 127.0.0.1. */
+  /** A loopback address. The default is 127.0.0.1. */
   readonly host?: '127.0.0.1' | '::1' | 'localhost';
-  /** Default: whoever shows no credentials is the administrator. */
+  /** Identifies each caller. By default, a caller without credentials is the administrator. */
   readonly identify?: IdentifyCaller;
 }
 
 export interface ListeningServer {
-  /** `http://127.0.0.1:8080` */
+  /** The server's address, such as `http://127.0.0.1:8080`. */
   readonly url: string;
-  /** What came in so far. A cluster that was made in the same way and is given it (`replay`) does the same again. */
+  /**
+   * All outside input so far. Passing it as `replay` to an identically created cluster reproduces the run.
+   */
   readonly injections: readonly Injection[];
   /** Ends all watches, the run, and the server. */
   close(): Promise<void>;
 }
 
 /**
- * Serves a cluster from this moment of its time on, by the wall clock. Rejects when the port is taken, with Node's own
- * error (`EADDRINUSE`), and then leaves the cluster as it is.
+ * Serves a cluster, whose clock follows real time from now on. If the port is taken, rejects with Node's
+ * `EADDRINUSE` and leaves the cluster unchanged.
  */
 export async function listen(
   cluster: Cluster,
@@ -62,9 +67,9 @@ export async function listen(
     server.listen(port, host, listening);
   }).then(() => cluster.serve({ wallClock }));
   const serving = await clients;
-  const { port: taken } = server.address() as AddressInfo;
+  const { port: boundPort } = server.address() as AddressInfo;
   return {
-    url: `http://${host.includes(':') ? `[${host}]` : host}:${taken}`,
+    url: `http://${host.includes(':') ? `[${host}]` : host}:${boundPort}`,
     get injections() {
       return serving.injections;
     },

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /**
- * `kubectl` as a command: the engine's own, whose connection is HTTP. Without `--server` it goes where the environment's
- * KUBERNETES_MASTER says, else to http://localhost:8080, as the real one does that has no kubeconfig.
+ * Runs the engine's kubectl as a Node.js command that connects over HTTP. Like a real kubectl without a
+ * kubeconfig, it uses `--server`, then KUBERNETES_MASTER, then http://localhost:8080.
  * Source: k8s.io/client-go/tools/clientcmd/client_config.go, `getDefaultServer`.
  */
 import { randomInt } from 'node:crypto';
@@ -32,8 +32,11 @@ import { wallClock } from './wall-clock.ts';
 
 const DEFAULT_SERVER = 'http://localhost:8080';
 
-/** The flags as the command itself reads them. A line that's wrong has none, and the command says why. */
-async function commandOf(words: readonly string[]): Promise<Command> {
+/**
+ * Parses the command and its flags. An invalid line yields no flags, and kubectl reports the error when it
+ * runs.
+ */
+async function parseCommand(words: readonly string[]): Promise<Command> {
   try {
     return await invocationOf(words, {}, { load: (importModule) => importModule() });
   } catch (error) {
@@ -42,12 +45,14 @@ async function commandOf(words: readonly string[]): Promise<Command> {
   return { command: 'kubectl', flags: new Flags(globalFlags) };
 }
 
-/** The variables that name an editor for `kubectl edit`: a command of the engine's own shell. */
+/**
+ * Returns the environment variables that name the editor for `kubectl edit`. It runs in the engine's shell.
+ */
 const editors = (): Record<string, string> =>
   Object.fromEntries(['KUBE_EDITOR', 'EDITOR'].map((name) => [name, process.env[name] ?? '']));
 
-/** The HTTP transport speaks JSON and WebSockets, but no SPDY. The server takes JSON wherever it takes protobuf. */
-function inJson({ bodyBytes, headers: all = {}, ...request }: ApiRequest): ApiRequest {
+/** Adapts a request to the HTTP transport: replaces protobuf with JSON, and drops any upgrade to SPDY. */
+function toJsonRequest({ bodyBytes, headers: all = {}, ...request }: ApiRequest): ApiRequest {
   const { upgrade, connection: _connection, ...headers }: Record<string, string> = all;
   if (upgrade === 'websocket') headers.upgrade = upgrade;
   if (headers.accept === accept.protobuf) headers.accept = accept.json;
@@ -55,8 +60,11 @@ function inJson({ bodyBytes, headers: all = {}, ...request }: ApiRequest): ApiRe
   return { ...request, headers };
 }
 
-/** Passes on what a person types. With a TTY, the container gets each key, also Ctrl-C. Returns what stops that. */
-function typeInto(stream: ProcessStream, tty: boolean): () => void {
+/**
+ * Forwards stdin to the container. With a TTY, it gets every key, even Ctrl-C. Returns a function that stops
+ * this.
+ */
+function forwardStdin(stream: ProcessStream, tty: boolean): () => void {
   const { stdin } = process;
   if (tty) stdin.setRawMode(true);
   stdin.setEncoding('utf8').on('data', stream.write).once('end', stream.endInput);
@@ -66,14 +74,15 @@ function typeInto(stream: ProcessStream, tty: boolean): () => void {
   };
 }
 
-/** Prints, and answers with the exit code. */
+/** Runs kubectl, prints its output, and returns its exit code. */
 async function main(words: readonly string[]): Promise<number> {
-  // The clock counts from the start of this process: what kubectl's own start takes has passed by then.
+  // Start the clock at the start of this process, so that kubectl's simulated startup time has already
+  // passed.
   const sim = new Simulation({
     seed: randomInt(2 ** 31),
     clock: wallClock(micros(0), 0),
   });
-  const command = await commandOf(words);
+  const command = await parseCommand(words);
   const server = command.flags.get('server') || (process.env.KUBERNETES_MASTER ?? DEFAULT_SERVER);
   const kubeconfig: Kubeconfig = {
     path: '',
@@ -94,7 +103,7 @@ async function main(words: readonly string[]): Promise<number> {
     shown.stdout += stdout.length;
     shown.stderr += stderr.length;
   };
-  // Ctrl-C ends the process, as it ends any.
+  // `pace` never interrupts the command, because Ctrl-C ends the whole process.
   const terminal: Terminal = {
     types: true,
     async pace({ stdout, stderr }) {
@@ -125,12 +134,12 @@ async function main(words: readonly string[]): Promise<number> {
           const http = (transport ??= new HttpTransport(sim, parseServer(server).origin));
           return {
             async roundTrip(request) {
-              const response = await http.roundTrip(inJson(request));
+              const response = await http.roundTrip(toJsonRequest(request));
               if (response.status === 101 && request.query?.['stdin'] && isTyped)
-                stopTyping = typeInto(response.body as ProcessStream, request.query['tty'] === 'true');
+                stopTyping = forwardStdin(response.body as ProcessStream, request.query['tty'] === 'true');
               return response;
             },
-            watch: (request) => http.watch(inJson(request)),
+            watch: (request) => http.watch(toJsonRequest(request)),
           };
         },
       };
@@ -145,7 +154,7 @@ async function main(words: readonly string[]): Promise<number> {
     show(stdout.slice(shown.stdout), stderr.slice(shown.stderr), screen === undefined);
     return exitCode;
   } catch (error) {
-    // A file that can't be written, or a port that's taken.
+    // Report system errors, such as an unwritable file or a taken port, without a stack trace.
     if (!(error instanceof Error && 'syscall' in error)) throw error;
     process.stderr.write(`error: ${error.message}\n`);
     return process.exit(1);
@@ -158,5 +167,5 @@ async function main(words: readonly string[]): Promise<number> {
 const [, script = '', ...args] = process.argv;
 const name = basename(script);
 process.exitCode = await (toolNames.includes(name) ? runTool(name, args) : main(args));
-// A tool can end before its input does.
+// Flush and exit explicitly, because a tool can finish while its stdin is still open.
 if (toolNames.includes(name)) process.stdout.write('', () => process.exit());

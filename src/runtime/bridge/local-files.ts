@@ -1,4 +1,4 @@
-/** The engine's kubectl takes its files as text and returns those that it has written. This puts them on a real disk. */
+/** Reads and writes real files for the engine's kubectl, which only handles files as strings. */
 import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
@@ -8,11 +8,11 @@ import { decodedText } from './decoded-text.ts';
 
 export type Command = Pick<Invocation, 'command' | 'flags'>;
 
-const copies = ({ command }: Command): boolean => command === 'kubectl cp';
+const isCopyCommand = ({ command }: Command): boolean => command === 'kubectl cp';
 
 function filenames(command: Command): string[] {
   const { flags } = command;
-  if (copies(command)) return flags.args.slice(0, 1);
+  if (isCopyCommand(command)) return flags.args.slice(0, 1);
   return [
     ...['filename', 'kustomize', 'from-env-file', 'patch-file'].flatMap((name) =>
       flags.all(name).flatMap((value) => value.split(',')),
@@ -21,10 +21,10 @@ function filenames(command: Command): string[] {
   ];
 }
 
-/** What a command reads. A file that doesn't exist is left out, and kubectl says so. */
+/** Reads the files and the stdin that a command needs. Missing files are left out, for kubectl to report. */
 export async function inputOf(command: Command): Promise<CommandOptions> {
   const names = filenames(command);
-  const recursive = copies(command) || command.flags.on('recursive');
+  const recursive = isCopyCommand(command) || command.flags.on('recursive');
   const readsPipe = names.includes('-') || (command.flags.on('stdin') && !process.stdin.isTTY);
   return {
     ...(readsPipe && { stdin: decodedText(await buffer(process.stdin)) }),
@@ -47,7 +47,7 @@ export function filesNamed(names: readonly string[], recursive: boolean): Record
 /** Writes what `kubectl cp` has downloaded, and what `kubectl edit` couldn't send. */
 export function writeOutput(command: Command, files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(files)) {
-    if (!copies(command) && !name.startsWith('/tmp/')) continue;
+    if (!isCopyCommand(command) && !name.startsWith('/tmp/')) continue;
     mkdirSync(dirname(name), { recursive: true });
     writeFileSync(name, text);
   }

@@ -9,26 +9,32 @@ import type { Simulation } from '../../engine/sim/simulation.ts';
 import { loopbackAdministrator } from './caller.ts';
 import { readBody, requestOf } from './request.ts';
 
-/** Rejects with Node's error if a port is taken. `lost` is called when a connection to the Pod fails. */
-export async function openLocalPorts(sim: Simulation, lost: (why: string) => void): Promise<void> {
+/**
+ * Listens on each port that kubectl opened in the simulation, and rejects if one is taken. Calls `onLost`
+ * when a connection to the Pod fails.
+ */
+export async function openLocalPorts(sim: Simulation, onLost: (why: string) => void): Promise<void> {
   for (const [port, accept] of localPorts(sim)) {
     const connect = async (socket: Socket): Promise<void> => {
       socket.on('error', () => socket.destroy());
       const other = await accept();
       if (other instanceof Duplex) {
         process.stdout.write(`Handling connection for ${port}\n`);
-        other.on('error', ({ message }) => lost(message));
+        other.on('error', ({ message }) => onLost(message));
         socket.once('close', () => other.destroy());
         socket.pipe(other).pipe(socket);
       } else if (other) httpServer(sim, other).emit('connection', socket);
-      else lost('');
+      else onLost('');
     };
-    const server = createServer((socket) => connect(socket).catch(({ message }) => lost(message)));
+    const server = createServer((socket) => connect(socket).catch(({ message }) => onLost(message)));
     await once(server.listen(port, '127.0.0.1'), 'listening');
   }
 }
 
-/** The proxy's requests have the administrator's rights, so it has the same guard as the Lab's API server. */
+/**
+ * Creates the server for `kubectl proxy`. Its requests run as the administrator, so it checks Host and
+ * Origin.
+ */
 const httpServer = (sim: Simulation, { http }: LocalServer) =>
   createHttpServer(async (incoming, outgoing) => {
     if (!loopbackAdministrator(incoming).allowed) return void outgoing.writeHead(403).end('Forbidden\n');

@@ -7,7 +7,10 @@ import { decodedText } from './decoded-text.ts';
 
 export type Incoming = IncomingMessage | Http2ServerRequest;
 
-/** One more than the API server's limit (decoding/decode.ts), so that it rejects the body in its own words. */
+/**
+ * One byte over the API server's limit (decoding/decode.ts), so that the API server itself rejects a larger
+ * body.
+ */
 const BODY_BYTES_READ_MAX = 3 * 1024 * 1024 + 1;
 
 export function messageOf(request: ApiRequest, body?: Buffer): OutsideRequest {
@@ -16,7 +19,8 @@ export function messageOf(request: ApiRequest, body?: Buffer): OutsideRequest {
   if (!body?.length) return { request, client };
   if (type.startsWith('application/vnd.kubernetes.protobuf'))
     return { request, client, base64Body: body.toString('base64') };
-  // YAML may be in UTF-16, JSON may not. A body that was cut off must stay too large.
+  // Only YAML may be UTF-16. Don't convert a truncated body, because that could shrink it below the size
+  // limit.
   const mayBeUtf16 = type.includes('yaml') && body.length < BODY_BYTES_READ_MAX;
   return { request: { ...request, bodyText: mayBeUtf16 ? decodedText(body) : body.toString() }, client };
 }
@@ -31,8 +35,12 @@ export function requestOf({ method, url = '/', rawHeaders }: Incoming): ApiReque
   return {
     method: method as ApiRequest['method'],
     path,
-    ...single('query', 'repeatedQuery', byName(PROXIED.test(path) ? query : query.map(withPlainBoolean))),
-    ...single('headers', 'repeatedHeaders', byName(headers)),
+    ...splitRepeated(
+      'query',
+      'repeatedQuery',
+      groupByName(PROXIED.test(path) ? query : query.map(withPlainBoolean)),
+    ),
+    ...splitRepeated('headers', 'repeatedHeaders', groupByName(headers)),
   };
 }
 
@@ -40,13 +48,13 @@ const BOOLEANS =
   /^(?:watch|allowWatchBookmarks|sendInitialEvents|force|follow|previous|timestamps|std(?:in|out|err)|tty)$/;
 const PROXIED = /\/(?:pods|services|nodes)\/[^/]+\/proxy/;
 
-/** Python's client writes `True`. For the API, all values are true except `0` and `false`. */
+/** Normalizes a boolean query parameter, such as Python's `True`. Anything but `0` and `false` means true. */
 const withPlainBoolean = ([name, value]: [string, string]): [string, string] => [
   name,
   BOOLEANS.test(name) ? String(!/^(?:0|false)$/i.test(value)) : value,
 ];
 
-function byName(pairs: Iterable<[string, string]>): [string, string[]][] {
+function groupByName(pairs: Iterable<[string, string]>): [string, string[]][] {
   const all = new Map<string, string[]>();
   for (const [name, value] of pairs) {
     const values = all.get(name) ?? [];
@@ -56,20 +64,23 @@ function byName(pairs: Iterable<[string, string]>): [string, string[]][] {
   return [...all];
 }
 
-/** First values under one name, and all values of what is there more than once under the other. */
-function single<First extends string, All extends string>(
+/**
+ * Splits multi-valued entries into two records. The one named `first` has each entry's first value, and the
+ * one named `all` has every value of the repeated entries.
+ */
+function splitRepeated<First extends string, All extends string>(
   first: First,
   all: All,
   entries: readonly (readonly [string, readonly string[]])[],
 ): Partial<Record<First, Record<string, string>> & Record<All, Record<string, readonly string[]>>> {
   const repeated = entries.filter(([, values]) => values.length > 1);
-  const found: Record<string, unknown> = {
+  const records: Record<string, unknown> = {
     ...(entries.length > 0 && {
       [first]: Object.fromEntries(entries.map(([name, [value = '']]) => [name, value])),
     }),
     ...(repeated.length > 0 && { [all]: Object.fromEntries(repeated) }),
   };
-  return found as ReturnType<typeof single<First, All>>;
+  return records as ReturnType<typeof splitRepeated<First, All>>;
 }
 
 /** The body, or its beginning if it's too large. Undefined if the client went away before its end. */
@@ -78,15 +89,15 @@ export function readBody(incoming: Readable): Promise<Buffer | undefined> {
     const parts: Buffer[] = [];
     let bytes = 0;
     const done = (): void => {
-      incoming.off('data', keep).off('end', done).resume();
+      incoming.off('data', onData).off('end', done).resume();
       resolve(Buffer.concat(parts.splice(0)).subarray(0, BODY_BYTES_READ_MAX));
     };
-    const keep = (part: Buffer): void => {
+    const onData = (part: Buffer): void => {
       parts.push(part);
       bytes += part.length;
       if (bytes >= BODY_BYTES_READ_MAX) done();
     };
-    incoming.on('data', keep).on('end', done);
+    incoming.on('data', onData).on('end', done);
     for (const event of ['aborted', 'error', 'close']) incoming.on(event, () => resolve(undefined));
   });
 }

@@ -19,7 +19,7 @@ import { type LinkedProgram, linkProgram, sourceOf } from '../webcontainer/linke
 import { DEFAULT_PORT, listen } from './http.ts';
 import { REPORTS_STATUS, type ServerStatus, statusLine } from './server-status.ts';
 
-/** Put in by the build. */
+/** The names that the engine exports. The build defines this constant. */
 declare const ENGINE_NAMES: EngineNames;
 
 const folder = process.cwd();
@@ -61,42 +61,42 @@ function port(): number {
 
 async function run(): Promise<Cluster | undefined> {
   let last: Cluster | undefined;
-  host.clusterCreated = (made) => {
-    last = made;
+  host.clusterCreated = (created) => {
+    last = created;
   };
   host.files = filesNextTo(resolve(entry));
   useProgramDate(host);
-  host.readerError = (name, error) => console.error(`${name} threw: ${words(error)}`);
+  host.readerError = (name, error) => console.error(`${name} threw: ${describeError(error)}`);
   let linked: LinkedProgram | undefined;
-  const words = (error: unknown): string =>
-    inWords(
+  const describeError = (error: unknown): string =>
+    formatError(
       originalPosition(
         cellErrorFrom(error, (url) => sourceOf(folder, url)),
         linked?.modules ?? [],
       ),
     );
   try {
-    linked = linkProgram(folder, { files: sources(), entry }, ENGINE_NAMES);
+    linked = linkProgram(folder, { files: readSources(), entry }, ENGINE_NAMES);
     await import(linked.entryUrl);
   } catch (error) {
-    fail(words(error));
+    fail(describeError(error));
   }
   return last;
 }
 
 /** The reader's source files by path, without packages and built files. */
-function sources(within = ''): Record<string, string> {
-  const found: Record<string, string> = {};
+function readSources(within = ''): Record<string, string> {
+  const files: Record<string, string> = {};
   for (const entry of readdirSync(within || '.', { withFileTypes: true })) {
     const path = within ? `${within}/${entry.name}` : entry.name;
     if (entry.isDirectory()) {
-      if (!/^(?:node_modules|engine|\..*)$/.test(entry.name)) Object.assign(found, sources(path));
-    } else if (/\.[jt]s$/.test(entry.name)) found[path] = fileText(readFileSync(path));
+      if (!/^(?:node_modules|engine|\..*)$/.test(entry.name)) Object.assign(files, readSources(path));
+    } else if (/\.[jt]s$/.test(entry.name)) files[path] = fileText(readFileSync(path));
   }
-  return found;
+  return files;
 }
 
-function inWords({ file, line, column, name, message, hint }: CellError): string {
+function formatError({ file, line, column, name, message, hint }: CellError): string {
   const place =
     file === undefined ? '' : `${[file, line, column].filter((part) => part !== undefined).join(':')}: `;
   return `${place}${name}: ${message}${hint ? `\n${hint}` : ''}`;

@@ -2,7 +2,9 @@
 
 export type ServerStatus = { type: 'listening'; url: string } | { type: 'port-taken' };
 
-/** The page sets this environment variable. In a reader's own shell, the lines aren't printed. */
+/**
+ * The environment variable that turns status lines on. Only the page sets it, so readers don't see the lines.
+ */
 export const REPORTS_STATUS = 'ONE_POD_REPORTS_STATUS';
 
 const MARK = '@one-pod-status ';

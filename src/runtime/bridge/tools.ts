@@ -14,19 +14,19 @@ import { filesNamed } from './local-files.ts';
 import { toolNames } from './tool-names.ts';
 import { wallClock } from './wall-clock.ts';
 
-/** Resolves with the exit code. The program only sees the files that its arguments name. */
+/** Runs a tool, and resolves to its exit code. The tool only sees the files that its arguments name. */
 export async function runTool(name: string, args: readonly string[]): Promise<number> {
   const sim = new Simulation({ seed: 1, clock: wallClock(micros(0), 0) });
-  const descends = name === 'grep' && args.some((word) => /^-[a-zA-Z]*[rR]/.test(word));
-  // A pattern such as `.` or `/` can also be a folder's name, so only the operands after it count.
+  const isRecursive = name === 'grep' && args.some((word) => /^-[a-zA-Z]*[rR]/.test(word));
+  // Skip grep's first operand. It's the pattern, but `.` or `/` would be mistaken for a folder.
   const operands = args.filter((word) => !word.startsWith('-')).slice(name === 'grep' ? 1 : 0);
-  const named = operands.filter((word) => existsSync(word) && (descends || statSync(word).isFile()));
-  if (descends && operands.length === 0) named.push('.');
+  const named = operands.filter((word) => existsSync(word) && (isRecursive || statSync(word).isFile()));
+  if (isRecursive && operands.length === 0) named.push('.');
   const root = machineWith(
     toolNames,
     filesNamed(
       named.map((word) => resolve(word)),
-      descends,
+      isRecursive,
     ),
   );
   makeDirectories(root, process.cwd());
@@ -50,7 +50,7 @@ export async function runTool(name: string, args: readonly string[]): Promise<nu
     output: { write: (text) => void process.stdout.write(text) },
     errors,
   });
-  // The next program has had enough, as `head` does.
+  // Exit as on SIGPIPE when the next program in the pipeline, such as `head`, stops reading.
   process.stdout.on('error', () => process.exit(141));
   const exitCode = await sim.call(name, () => tool.run(() => execute(tool)));
   for (const [file, text] of Object.entries(filesAtHome(root)))

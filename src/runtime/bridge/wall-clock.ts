@@ -1,15 +1,15 @@
-/** The wall clock of a run that is served: microseconds of Node's monotonic clock, counted on from the run's own. */
+/** A real-time clock for a served cluster. It counts microseconds on Node's monotonic clock. */
 import type { Micros, RealClock } from '#engine';
 
-/** Node's timers are whole milliseconds; what is due sooner is polled for. */
+/** Waits up to this long use polling, because Node's timers only have millisecond precision. */
 const POLLED_MICROS = 1_500;
 
-/** A clock that reads `start` at `origin`, a time of `performance.now()`; now, if it is left out. */
+/** Creates a clock that reads `start` when `performance.now()` is `origin`. */
 export function wallClock(start: Micros, origin: number = performance.now()): RealClock {
   return clockThatReads(() => Math.floor(start + (performance.now() - origin) * 1_000) as Micros);
 }
 
-/** `now` must never go backward. */
+/** Creates a clock from the time source `now`, which must never go backward. */
 export function clockThatReads(now: () => Micros): RealClock {
   let interrupt = (): void => {};
   return {
@@ -25,14 +25,14 @@ export function clockThatReads(now: () => Micros): RealClock {
           interrupt = () => {};
           resolve();
         };
-        const look = (): void => {
+        const check = (): void => {
           const left = at === undefined ? Number.POSITIVE_INFINITY : at - now();
           if (left <= 0) done();
-          else if (left <= POLLED_MICROS) poll = setImmediate(look);
-          else timer = setTimeout(look, Math.min((left - POLLED_MICROS) / 1_000, 2 ** 31 - 1));
+          else if (left <= POLLED_MICROS) poll = setImmediate(check);
+          else timer = setTimeout(check, Math.min((left - POLLED_MICROS) / 1_000, 2 ** 31 - 1));
         };
         interrupt = done;
-        look();
+        check();
       }),
   };
 }

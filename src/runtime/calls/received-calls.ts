@@ -1,9 +1,9 @@
-/** Checks the shape of a realm's answer about calls, because a program can post anything. */
+/** Validates a worker's answer about recorded plugin and hook calls, because a program can post anything. */
 import { isJsonObject } from '../../engine/api/object.ts';
 import { type CallAnswer, CHECKPOINTS_MAX } from '../protocol.ts';
 import { has, isError, maybe } from '../run/received-message.ts';
 
-/** An invalid answer counts as an empty one. */
+/** Returns the valid parts of an answer, and drops the rest. */
 export function receivedCalls(value: unknown): CallAnswer {
   const { list, details } = Object(value);
   return { ...(isList(list) && { list }), ...(isDetails(details) && { details }) };

@@ -40,17 +40,17 @@ export function recordedPlugin(plugin: IsolatedPlugin, recorder: CallRecorder): 
   const callee = plugin.name;
   const copies = new ArgumentCopies();
   const methods = Object.entries(parameters).map(([method, names]) => {
-    const own: unknown = plugin[method as Method];
-    if (typeof own !== 'function') return [method, own];
+    const original: unknown = plugin[method as Method];
+    if (typeof original !== 'function') return [method, original];
     const podAt = names.indexOf('pod');
-    if (podAt < 0) return [method, own.bind(plugin)];
+    if (podAt < 0) return [method, original.bind(plugin)];
     const recorded = (...values: unknown[]): unknown => {
       const object = (values[podAt] as ReadonlyPod).metadata.name ?? '';
       const input = names === ONE_NODE ? (values[1] as NodeInfo).name : object;
       return recorder.record(
         { callee, method, object, input },
         () => copies.byName(names, values, plugin.changedArguments?.(values)),
-        () => own.apply(plugin, values),
+        () => original.apply(plugin, values),
       );
     };
     return [method, recorded];
@@ -59,33 +59,38 @@ export function recordedPlugin(plugin: IsolatedPlugin, recorder: CallRecorder): 
 }
 
 class ArgumentCopies {
-  /** Most calls get a node that hasn't changed since the last Pod, so they share its copy. */
+  /** Caches the copies of nodes, because most nodes don't change between one Pod's calls and the next's. */
   readonly #nodes = new WeakMap<NodeInfo, NodeInfo>();
-  /** Many nodes have the same amounts, and a Pod's calls have the same state. */
+  /** Caches of resource amounts and of the last cycle state, which are equal for many calls. */
   readonly #amounts = new Map<number, Resource>();
   #state: CycleState | undefined;
 
-  /** @param changed the plugin's own copies of the values, if it has changed any. It may change them again. */
+  /**
+   * Copies a call's arguments into an object, keyed by parameter name.
+   * @param changed the plugin's modified versions of the arguments, if any. They're copied too, as it may
+   * change them again.
+   */
   byName(names: readonly string[], values: readonly unknown[], changed?: readonly unknown[]): object {
     const copy: Record<string, unknown> = {};
     for (const [at, name] of names.entries()) {
-      if (name === 'state') copy[name] = this.#ofState(values[at] as CycleState, changed?.[at] as CycleState);
+      if (name === 'state')
+        copy[name] = this.#copyState(values[at] as CycleState, changed?.[at] as CycleState);
       else if (name === 'pod') copy[name] = changed ? deepCopy(changed[at]) : values[at];
-      else copy[name] = this.#of((changed ?? values)[at], changed !== undefined);
+      else copy[name] = this.#copy((changed ?? values)[at], changed !== undefined);
     }
     return copy;
   }
 
-  #of(value: unknown, isChanged: boolean): unknown {
-    if (Array.isArray(value)) return value.map((each) => this.#of(each, isChanged));
+  #copy(value: unknown, isChanged: boolean): unknown {
+    if (Array.isArray(value)) return value.map((each) => this.#copy(each, isChanged));
     if (typeof value !== 'object' || !value) return value;
     // The engine is another bundle, so `instanceof` wouldn't know its classes.
-    if ('nonZeroRequested' in value) return this.#ofNode(value as NodeInfo, isChanged);
-    // `normalizeScore` changes its entries.
+    if ('nonZeroRequested' in value) return this.#copyNode(value as NodeInfo, isChanged);
+    // Copy score entries, because `normalizeScore` changes them in place.
     return 'score' in value ? { ...value } : value;
   }
 
-  #ofState(state: CycleState, changed: CycleState | undefined): object {
+  #copyState(state: CycleState, changed: CycleState | undefined): object {
     const last = this.#state;
     const podRequests = changed
       ? Object.assign(new Map(changed.podRequests), changed.podRequests)
@@ -100,26 +105,26 @@ class ArgumentCopies {
     ));
   }
 
-  #ofAmount(amount: Resource): Resource {
+  #copyAmount(amount: Resource): Resource {
     const key = amount.milliCpu + amount.memory;
-    const known = this.#amounts.get(key);
-    const copy = known && isSameAmount(known, amount) ? known : amount.clone();
+    const cached = this.#amounts.get(key);
+    const copy = cached && isSameAmount(cached, amount) ? cached : amount.clone();
     this.#amounts.set(key, copy);
     return copy;
   }
 
-  #ofNode(node: NodeInfo, isChanged: boolean): NodeInfo {
-    const known = this.#nodes.get(node);
-    if (known) return known;
+  #copyNode(node: NodeInfo, isChanged: boolean): NodeInfo {
+    const cached = this.#nodes.get(node);
+    if (cached) return cached;
     const copy = node.clone();
-    copy.allocatable = this.#ofAmount(node.allocatable);
-    copy.requested = this.#ofAmount(node.requested);
-    copy.nonZeroRequested = this.#ofAmount(node.nonZeroRequested);
+    copy.allocatable = this.#copyAmount(node.allocatable);
+    copy.requested = this.#copyAmount(node.requested);
+    copy.nonZeroRequested = this.#copyAmount(node.nonZeroRequested);
     copy.labels = node.labels;
     copy.taints = [...node.taints];
-    // Plugins don't have this field in their types.
+    // Hide `position` from the reader, since it isn't part of the plugin API.
     Object.defineProperty(copy, 'position', { enumerable: false });
-    // A node in the scheduler's snapshot never changes.
+    // Only cache a node from the scheduler's snapshot (`position >= 0`), because those never change.
     if (!isChanged && node.position >= 0) this.#nodes.set(node, copy);
     return copy;
   }
@@ -135,7 +140,10 @@ const isSameAmount = (a: Resource, b: Resource): boolean =>
 
 const emptyMethod = (): void => {};
 
-/** The handle's names without its contents, which would keep each day's whole scheduler in memory. */
+/**
+ * Returns a stub with the handle's member names. The real handle would keep each busy day's scheduler in
+ * memory.
+ */
 const outlineOf = (handle: Handle): object => ({
   ...Object.fromEntries(Object.keys(handle).map((name) => [name, emptyMethod])),
   client: Object.create(Object.getPrototypeOf(handle.client)),

@@ -1,6 +1,6 @@
 /**
- * Keeps the calls of a program's plugins and hooks next to the program, until the page asks for one. The calls belong
- * to the last cluster, or to a day of the last comparison.
+ * Records the calls of a program's plugins and hooks, and holds them in the worker until the page asks for
+ * one. It only has the calls of the last cluster, or of each busy day in the last comparison of schedulers.
  */
 import type { AnyPlugin } from '../../engine/plugin-api/scheduling/framework.ts';
 import type { CallLabel, CallRecorder } from '../../engine/sim/call-recorder.ts';
@@ -11,26 +11,29 @@ import { type ValueTable, valueTableOf } from './value-table.ts';
 export const callLimits = {
   perCluster: 2_000,
   perDay: 600,
-  /** For the later days of a cluster that's too large for that. */
+  /** The limit for each later day if the first day exceeded `perDay`. */
   perLargeDay: 300,
-  /** Calls that fail are kept after those limits, too. */
+  /** How many failed calls are still recorded after the limit on calls is reached. */
   failures: 20,
   logCharsPerCall: 50_000,
-  /** For a cluster, or for one day. */
+  /** The total characters of log messages per cluster, or per day. */
   logChars: 800_000,
   returnedFields: 1_000,
   argumentFields: 20_000,
 } as const;
 
-/** A short message takes about this much memory, whatever its length. */
+/** The fewest characters that a log message counts as, to account for its overhead in memory. */
 const LOG_CHARS_MIN = 50;
 
 interface Call {
   readonly label: CallLabel;
   readonly position: number;
-  /** These two are undefined if the call isn't kept. */
+  /**
+   * The call's index in its list, and (in `args`) a copy of its arguments. Both are unset if the call was
+   * omitted.
+   */
   index?: number;
-  given?: object;
+  args?: object;
   returned?: ValueTable;
   result?: string;
   error?: CellError;
@@ -47,7 +50,7 @@ interface CallList {
   logChars: number;
 }
 
-interface Surroundings {
+interface RecorderEnvironment {
   /** The length of the trace. */
   position(): number;
   /** The simulated process that's running. */
@@ -55,8 +58,8 @@ interface Surroundings {
 }
 
 export class Recorder implements CallRecorder {
-  readonly #surroundings: Surroundings;
-  /** By day. A cluster's calls are at 0. */
+  readonly #environment: RecorderEnvironment;
+  /** The recorded calls, indexed by day. Calls outside a comparison are at index 0. */
   #lists: CallList[] = [];
   #list: CallList | undefined;
   #running: Call | undefined;
@@ -66,11 +69,11 @@ export class Recorder implements CallRecorder {
   /** Copies the last call's arguments, in case it turns out to have failed. */
   #copyLast: (() => object) | undefined;
 
-  constructor(surroundings: Surroundings) {
-    this.#surroundings = surroundings;
+  constructor(environment: RecorderEnvironment) {
+    this.#environment = environment;
   }
 
-  /** Day 0 stands for a new cluster. */
+  /** Starts recording a day. Pass 0 for a new cluster, or nothing to pause recording. */
   setDay(day?: number): void {
     this.#list = this.#last = this.#copyLast = undefined;
     this.#waiting.clear();
@@ -88,15 +91,15 @@ export class Recorder implements CallRecorder {
   record<T>(label: CallLabel, copyArguments: () => object, run: () => T): T {
     const list = this.#list;
     if (!list) return run();
-    const call: Call = { label, position: this.#surroundings.position(), logChars: 0, omittedLogs: 0 };
+    const call: Call = { label, position: this.#environment.position(), logChars: 0, omittedLogs: 0 };
     list.omitted++;
-    if (list.calls.length < list.limit) keep(list, call, copyArguments);
+    if (list.calls.length < list.limit) addCall(list, call, copyArguments);
     const outer = this.#running;
     this.#running = call;
     try {
       const value = run();
       if (value instanceof Promise) this.#await(call, value, copyArguments);
-      else noteReturned(call, value);
+      else recordResult(call, value);
       return value;
     } finally {
       this.#running = outer;
@@ -106,7 +109,7 @@ export class Recorder implements CallRecorder {
   }
 
   #await(call: Call, promise: Promise<unknown>, copyArguments: () => object): void {
-    const process = this.#surroundings.process();
+    const process = this.#environment.process();
     const end = (): void => {
       this.#waiting.delete(process);
       this.#last = call;
@@ -115,14 +118,14 @@ export class Recorder implements CallRecorder {
     this.#waiting.set(process, call);
     promise.then((value) => {
       end();
-      noteReturned(call, value);
+      recordResult(call, value);
     }, end);
   }
 
   blame(callee: string, input: string): void {
     const isMeant = ({ label }: Call): boolean => label.callee === callee && label.input === input;
     if (this.#last && isMeant(this.#last)) return;
-    // If calls are missing, the last one that was kept may be about another Pod.
+    // Don't search the list if calls were omitted, because its last match may be about another Pod.
     this.#last = this.#list?.omitted ? undefined : this.#list?.calls.findLast(isMeant);
   }
 
@@ -131,8 +134,8 @@ export class Recorder implements CallRecorder {
     const call = this.#last;
     if (!list || call?.label.callee !== callee) return;
     call.error ??= error;
-    if (!call.given && this.#copyLast && list.calls.length < list.limit + callLimits.failures)
-      keep(list, call, this.#copyLast);
+    if (!call.args && this.#copyLast && list.calls.length < list.limit + callLimits.failures)
+      addCall(list, call, this.#copyLast);
   }
 
   /**
@@ -141,10 +144,10 @@ export class Recorder implements CallRecorder {
    */
   log(format: () => string): LoggingCall | undefined {
     const list = this.#list;
-    const call = this.#running ?? this.#waiting.get(this.#surroundings.process());
+    const call = this.#running ?? this.#waiting.get(this.#environment.process());
     if (!list || !call) return undefined;
     const logging = { ...call.label, day: list.day, index: call.index };
-    if (!call.given || list.logChars >= callLimits.logChars || call.logChars >= callLimits.logCharsPerCall) {
+    if (!call.args || list.logChars >= callLimits.logChars || call.logChars >= callLimits.logCharsPerCall) {
       call.omittedLogs++;
       return logging;
     }
@@ -173,24 +176,25 @@ export class Recorder implements CallRecorder {
     const call = calls[index];
     if (!call) return {};
     const { returned, error, logs = [], omittedLogs } = call;
-    const given = valueTableOf(call.given, callLimits.argumentFields, { readsGetters: true });
+    const given = valueTableOf(call.args, callLimits.argumentFields, { readsGetters: true });
     return { details: { given, returned, error, logs, omittedLogs } };
   }
 }
 
-function keep(list: CallList, call: Call, copyArguments: () => object): void {
+function addCall(list: CallList, call: Call, copyArguments: () => object): void {
   try {
-    call.given = copyArguments();
+    call.args = copyArguments();
     call.index = list.calls.push(call) - 1;
     list.omitted--;
   } catch {
-    // A plugin has damaged its arguments, or made up its own for `handle.runFilters`. The call counts as not kept.
+    // Copying fails if a plugin corrupted its arguments, or made up its own for `handle.runFilters`. Omit the
+    // call.
   }
 }
 
-/** The program may change the value later, so it's described at once. */
-function noteReturned(call: Call, value: unknown): void {
-  if (!call.given) return;
+/** Records a snapshot of the return value right away, because the program may change the value later. */
+function recordResult(call: Call, value: unknown): void {
+  if (!call.args) return;
   call.returned = valueTableOf(value, callLimits.returnedFields);
   call.result = resultOf(call.label.method, value);
 }

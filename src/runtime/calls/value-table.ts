@@ -7,7 +7,7 @@ export type TableValue = string | number;
 export interface TableObject {
   readonly kind: 'Object' | 'Array' | 'Map' | 'Set';
   readonly fields: readonly (readonly [name: string, value: TableValue])[];
-  /** How many more fields it has. */
+  /** How many fields were left out because of the size limit. */
   readonly omitted: number;
 }
 
@@ -19,7 +19,7 @@ export interface ValueTable {
 const TEXT_CHARS_MAX = 2_000;
 const NO_OBJECTS: readonly TableObject[] = Object.freeze([]);
 
-/** Lists outer objects first, so that the limit only cuts off the deepest fields. */
+/** Converts a value to a table. It goes breadth-first, so `fieldsMax` only cuts off the deepest fields. */
 export function valueTableOf(value: unknown, fieldsMax: number, { readsGetters = false } = {}): ValueTable {
   if (!hasFields(value)) return { root: textOf(value), objects: NO_OBJECTS };
   const indexes = new Map<object, number>([[value, 0]]);

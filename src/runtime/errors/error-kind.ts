@@ -8,12 +8,19 @@ export const errorWords: Readonly<Record<ErrorKind, string>> = {
 };
 
 /** The errors that mean that a runtime or the page has failed. */
-const ofThePage = ['NodeExited', 'NotLoaded', 'OutputCut', 'BrowserError', 'Stopped', 'WebContainerError'];
+const pageErrorNames = [
+  'NodeExited',
+  'NotLoaded',
+  'OutputCut',
+  'BrowserError',
+  'Stopped',
+  'WebContainerError',
+];
 /** The engine's error classes. */
-const ofTheEngine = ['DeadlineError', 'ProcessError', 'StatusError'];
+const engineErrorNames = ['DeadlineError', 'ProcessError', 'StatusError'];
 
 export function errorKind({ kind, name }: CellError): ErrorKind {
   if (kind) return kind;
-  if (ofThePage.includes(name)) return 'page';
-  return ofTheEngine.includes(name) ? 'engine' : 'cell';
+  if (pageErrorNames.includes(name)) return 'page';
+  return engineErrorNames.includes(name) ? 'engine' : 'cell';
 }

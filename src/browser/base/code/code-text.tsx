@@ -1,4 +1,4 @@
-/** Code that only wraps at good places. Its text stays the same, so it can still be copied. */
+/** Draws code with `<wbr>` elements where it may wrap. No characters are added, so it can still be copied. */
 import type { ComponentChild, VNode } from 'preact';
 import { breaksIn, hyphenated } from './line-breaks.ts';
 
@@ -8,7 +8,7 @@ export interface Token {
   readonly class?: string | undefined;
 }
 
-/** What goes inside one `<span class="line">`: plain text, or colored tokens. */
+/** Draws the contents of one `<span class="line">`, from plain text or colored tokens. */
 export function CodeText({ line }: { readonly line: string | readonly Token[] }): VNode {
   const tokens = typeof line === 'string' ? [{ text: line }] : line;
   const breaks = new Set(breaksIn(tokens.map(({ text }) => text).join('')));
@@ -25,7 +25,7 @@ export function CodeText({ line }: { readonly line: string | readonly Token[] })
     return [...parts, text.slice(start)];
   };
   const draw = (token: Token): ComponentChild => {
-    // With a group in the pattern, every second piece is a flag or a node's name.
+    // The capturing group makes `split` return each match, such as `--dry-run` or `node-1`, at an odd index.
     const parts = token.text
       .split(new RegExp(`(${hyphenated.source})`, hyphenated.flags))
       .map((piece, index) =>

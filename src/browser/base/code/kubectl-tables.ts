@@ -22,7 +22,7 @@ export function blocksIn(text: string): TextBlock[] {
   };
   for (let at = 0; at < lines.length; at++) {
     const line = lines[at] ?? '';
-    const table = tableAt(lines, at);
+    const table = parseTableAt(lines, at);
     if (table) {
       endPlain();
       blocks.push(table);
@@ -33,14 +33,16 @@ export function blocksIn(text: string): TextBlock[] {
   return blocks;
 }
 
-/** The table whose titles are in the line at this index, if it has any rows. */
-function tableAt(lines: readonly string[], index: number): KubectlTable | undefined {
+/**
+ * Parses the table whose header is `lines[index]`. Returns undefined if that's no header, or no rows follow.
+ */
+function parseTableAt(lines: readonly string[], index: number): KubectlTable | undefined {
   const header = lines[index] ?? '';
   if (!titleLine.test(header)) return undefined;
   const starts = [...header.matchAll(/(?:^| {2,})(?=\S)/g)].map((gap) => gap.index + gap[0].length);
   const rows: (readonly string[])[] = [];
   for (let at = index + 1; at < lines.length; at++) {
-    const cells = cellsOf(lines[at] ?? '', starts);
+    const cells = splitRow(lines[at] ?? '', starts);
     if (!cells) break;
     rows.push(cells);
   }
@@ -51,7 +53,7 @@ function tableAt(lines: readonly string[], index: number): KubectlTable | undefi
  * Splits a row where the titles start. With `--watch`, a longer value can push the later cells to the right, so a row
  * that doesn't line up is split at its gaps instead.
  */
-function cellsOf(line: string, starts: readonly number[]): readonly string[] | undefined {
+function splitRow(line: string, starts: readonly number[]): readonly string[] | undefined {
   if (!/\S {2,}\S/.test(line)) return undefined;
   const aligned = starts.slice(1).every((start) => line.length < start || line[start - 1] === ' ');
   const cells = aligned

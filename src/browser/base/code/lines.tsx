@@ -1,4 +1,4 @@
-/** Lines for a `<pre>`. A long line that wraps continues below its own start. */
+/** Draws lines in a `<pre>` with a hanging indent, so that a wrapped line stays indented. */
 import { type ComponentChildren, Fragment, type VNode } from 'preact';
 import { indentClass } from './indentation.ts';
 

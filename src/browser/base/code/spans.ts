@@ -5,7 +5,7 @@ export interface Span {
   readonly to: number;
 }
 
-/** The text between two offsets, line by line, without indentation. */
+/** Splits a range of the text into one span per line, leaving out indentation and blank lines. */
 export function spansOf(text: string, [start, end]: readonly [number, number]): Span[] {
   const before = text.slice(0, start).split('\n');
   return text

@@ -1,4 +1,4 @@
-/** Text with code in backquotes. It may come from anyone, so it never becomes markup. */
+/** Draws text in which backticks mark code. The text is untrusted, so it's never parsed as HTML. */
 import type { ComponentChildren } from 'preact';
 import { CodeText } from './code-text.tsx';
 

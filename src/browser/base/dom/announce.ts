@@ -4,36 +4,39 @@
  */
 import { useEffect, useRef } from 'preact/hooks';
 
-/** A screen reader only notices changes in a region that it already knows. */
+/**
+ * The delay before a new live region is filled. A screen reader only notices changes in regions that it
+ * knows.
+ */
 const NOTICE_MS = 100;
-const KEPT_MS = 7_000;
-const SETTLED_MS = 300;
+const REMOVE_AFTER_MS = 7_000;
+const DEBOUNCE_MS = 300;
 
-export function announce(words: string): void {
+export function announce(message: string): void {
   const region = Object.assign(document.createElement('p'), { className: 'visually-hidden' });
   region.setAttribute('aria-live', 'polite');
   region.style.position = 'fixed';
-  // A modal dialog hides the rest of the page.
+  // The region goes inside an open modal dialog, because screen readers ignore everything outside it.
   (document.querySelector('dialog:modal') ?? document.body).append(region);
-  setTimeout(() => region.append(words), NOTICE_MS);
-  setTimeout(() => region.remove(), KEPT_MS);
+  setTimeout(() => region.append(message), NOTICE_MS);
+  setTimeout(() => region.remove(), REMOVE_AFTER_MS);
 }
 
 /**
  * Announces a result once it has stopped changing.
- * @param read false while there's nothing to announce
- * @param run the same words are only announced again for another run
+ * @param read returns the message. Pass false while there's nothing to announce.
+ * @param run identifies the run. An unchanged message is only repeated when this changes.
  */
 export function useAnnouncement(read: (() => string | undefined) | false, run?: number): void {
   const last = useRef('');
   useEffect(() => {
     if (!read) return;
     const timer = setTimeout(() => {
-      const words = read()?.trim();
-      if (!words || last.current === `${run} ${words}`) return;
-      last.current = `${run} ${words}`;
-      announce(words);
-    }, SETTLED_MS);
+      const message = read()?.trim();
+      if (!message || last.current === `${run} ${message}`) return;
+      last.current = `${run} ${message}`;
+      announce(message);
+    }, DEBOUNCE_MS);
     return () => clearTimeout(timer);
   });
 }

@@ -4,7 +4,7 @@ export function closeWhenLeft(menu: HTMLDetailsElement): void {
     document.addEventListener(type, ({ target }) => {
       if (!menu.contains(target as Node)) menu.open = false;
     });
-  // A link to a part of this page doesn't load a new one.
+  // Close after a click on a `#fragment` link, since no page load will do that.
   menu.addEventListener('click', ({ target }) => {
     if ((target as HTMLAnchorElement).hash) menu.open = false;
   });

@@ -1,6 +1,6 @@
 /**
- * False if the text couldn't be copied, as on plain http. Safari only copies during a click, so call this before any
- * `await`, and pass a promise if the text isn't ready.
+ * Copies text to the clipboard, and returns false if that fails, as on plain HTTP. Safari only copies during
+ * a click, so call this before any `await`, and pass a promise if the text isn't ready.
  */
 export async function copyText(text: string | Promise<string>): Promise<boolean> {
   const blob = Promise.resolve(text).then((ready) => new Blob([ready], { type: 'text/plain' }));

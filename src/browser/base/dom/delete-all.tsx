@@ -3,7 +3,7 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 
 interface DeleteAllProps {
-  /** The buttons before it. */
+  /** The buttons to show before "Delete all". */
   readonly children: ComponentChildren;
   readonly warning: string;
   readonly onDelete: () => void;

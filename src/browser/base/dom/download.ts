@@ -1,4 +1,4 @@
-/** Hands the reader a file with today's date in its name, such as `one-pod-work-2026-10-01.json`. */
+/** Downloads a file with today's date in its name, such as `one-pod-work-2026-10-01.json`. */
 export const download = (content: Blob, name: string, extension: string): void =>
   downloadAs(content, `${name}-${new Date().toISOString().slice(0, 10)}.${extension}`);
 

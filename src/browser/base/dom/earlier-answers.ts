@@ -1,15 +1,18 @@
-/** What the reader has answered about a file that was to leave the browser. Only a hash of each file is kept. */
+/**
+ * Remembers whether the reader agreed to share a file, to avoid asking twice. Only a hash of the file is
+ * stored.
+ */
 import { browserStorage } from './browser-storage.ts';
 import { shortHash } from './short-hash.ts';
 
 export type FileChoice = 'include' | 'leave out';
 
 const KEY = 'one-pod.sharing';
-const KEPT_MAX = 100;
+const ANSWERS_MAX = 100;
 
 const hashOf = (subject: string): string => `${subject.length}.${shortHash(subject)}`;
 
-function answers(): Map<string, FileChoice> {
+function loadAnswers(): Map<string, FileChoice> {
   try {
     return new Map(JSON.parse(localStorage.getItem(KEY) ?? '[]'));
   } catch {
@@ -17,13 +20,16 @@ function answers(): Map<string, FileChoice> {
   }
 }
 
-export const earlierAnswer = (subject: string): FileChoice | undefined => answers().get(hashOf(subject));
+export const earlierAnswer = (subject: string): FileChoice | undefined => loadAnswers().get(hashOf(subject));
 
 export function keepAnswer(subject: string, answer: FileChoice): void {
   try {
-    localStorage.setItem(KEY, JSON.stringify([...answers().set(hashOf(subject), answer)].slice(-KEPT_MAX)));
+    localStorage.setItem(
+      KEY,
+      JSON.stringify([...loadAnswers().set(hashOf(subject), answer)].slice(-ANSWERS_MAX)),
+    );
   } catch {
-    // An older answer must not outlast this one, so the reader is asked again.
+    // Saving failed. Delete all answers, so that the reader is asked again and an outdated answer isn't used.
     browserStorage()?.removeItem(KEY);
   }
 }

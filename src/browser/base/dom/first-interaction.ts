@@ -1,5 +1,5 @@
 /** Says when to start loading what a page will need later, so that the first run starts at once and works offline. */
-const signs = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'touchmove'] as const;
+const interactionEvents = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'touchmove'] as const;
 
 declare global {
   interface Document {
@@ -13,11 +13,11 @@ export function firstInteraction(): Promise<void> {
   document.firstInteraction ??= new Promise<void>((resolve) => {
     const seen = new AbortController();
     const { signal } = seen;
-    for (const sign of signs) {
+    for (const eventType of interactionEvents) {
       addEventListener(
-        sign,
+        eventType,
         (event) => {
-          // Browsers also send this for a pointer that's resting where the page appears.
+          // Browsers also fire `pointermove` when a page appears under a resting pointer. Ignore that.
           const { type, movementX, movementY } = event as PointerEvent;
           if (type === 'pointermove' && !(movementX || movementY)) return;
           seen.abort();

@@ -3,12 +3,14 @@
  * `--keyboard-block` and `--visible-block`, and `--visible-top`, where the visible part of the window begins.
  */
 
-/** A browser's own toolbars are lower than this, in px. */
+/** The smallest loss of height, in px, that counts as a keyboard. A browser's toolbars take less. */
 const KEYBOARD_MIN = 120;
 /** Room for one more line around the cursor, in px. */
 const MARGIN = 24;
 
-/** Calling it again does nothing. */
+/**
+ * Starts tracking the on-screen keyboard, and keeps the editor's cursor above it. Safe to call repeatedly.
+ */
 export function followKeyboard(): void {
   if (!matchMedia('(any-pointer: coarse)').matches) return;
   visualViewport?.addEventListener('scroll', measureKeyboard);
@@ -17,7 +19,10 @@ export function followKeyboard(): void {
   uncoverCursor();
 }
 
-/** The bottom edge of what's visible, or undefined if the keyboard is closed. */
+/**
+ * Updates the attribute and CSS variables on `<html>`. Returns the bottom edge of the visible area, or
+ * undefined if the keyboard is closed.
+ */
 function measureKeyboard(): number | undefined {
   const root = document.documentElement;
   const { height = root.clientHeight, offsetTop = 0, scale = 1 } = visualViewport ?? {};

@@ -1,3 +1,6 @@
-/** From a file, Firefox gives each page its own storage, so a page can't read what the reader did on another. */
+/**
+ * Whether each page has a separate localStorage, as in Firefox on `file:` URLs. Pages then can't share saved
+ * work.
+ */
 export const hasStoragePerPage = (): boolean =>
   location.protocol === 'file:' && navigator.userAgent.includes('Firefox/');

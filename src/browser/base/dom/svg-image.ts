@@ -2,11 +2,13 @@
 import { download } from './download.ts';
 
 /**
+ * Draws an SVG on a canvas, with the page's fonts.
  * @param svg the text of an SVG file, whose root has no size
  * @param box where it goes on the canvas, in px
  */
 export async function drawSvg(canvas: HTMLCanvasElement, svg: string, box: DOMRect): Promise<void> {
-  // An image can't use the page's fonts, so it gets a copy. Their rules contain the files.
+  // An image can't use the page's fonts, so copy in the `@font-face` rules, which hold the fonts as data
+  // URLs.
   const fonts = [...document.styleSheets]
     .flatMap((sheet) => [...sheet.cssRules])
     .filter((rule) => rule instanceof CSSFontFaceRule);

@@ -7,43 +7,49 @@
  * and the translator starts over.
  */
 
-/** The build marks the first four in the HTML, too (src/build/book/untranslated.ts). */
+/**
+ * The elements not to translate. The build also marks the first four in the HTML
+ * (src/build/book/untranslated.ts).
+ */
 const UNTRANSLATED =
   'pre, code, kbd, samp, svg text, .output table, .screen .entry, .inspector, .monaco-editor, .xterm';
 
-/** By their parent: the text nodes that were translated, and what they said. */
+/** Maps a parent node to its translated text nodes, each with its original text. */
 const translated = new WeakMap<Node, Map<Text, string>>();
 
 const observer = new MutationObserver((records) => {
   const byTranslator = new Set(records.filter(isTranslation).map(({ target }) => target));
-  // Backward, so that each node's neighbor is already back in its place.
+  // Go backward, so that a text node's next sibling has been reinserted before the node itself is.
   for (const record of [...records].reverse()) {
-    if (byTranslator.has(record.target)) keepTexts(record);
+    if (byTranslator.has(record.target)) reinsertEmptyTexts(record);
     else if (record.target instanceof Text)
       translated.get(record.target.parentNode as Node)?.delete(record.target);
-    for (const added of record.addedNodes) if (added instanceof Element) mark(added);
+    for (const added of record.addedNodes) if (added instanceof Element) markUntranslated(added);
   }
   for (const { target } of records) {
     const parent = target instanceof Text ? target.parentNode : target;
-    if (parent && !byTranslator.has(parent) && translated.has(parent)) restore(parent, records);
+    if (parent && !byTranslator.has(parent) && translated.has(parent)) undoTranslation(parent, records);
   }
-  // The changes above are our own.
+  // Discard the records of the mutations that this callback just made.
   observer.takeRecords();
 });
 
 const isFont = ({ nodeName }: Node): boolean => nodeName === 'FONT';
 
-/** A browser also adds `<font>` elements to an editor, to keep the color of text that the reader types over. */
+/**
+ * Whether a mutation comes from a translator. Editable elements don't count, because browsers also add
+ * `<font>` there to keep the color of text that the reader types over.
+ */
 function isTranslation({ target, addedNodes }: MutationRecord): boolean {
   return [...addedNodes].some(isFont) && !(target as HTMLElement).isContentEditable;
 }
 
-function mark(root: Element): void {
-  const found = root.matches(UNTRANSLATED) ? [root] : root.querySelectorAll(UNTRANSLATED);
-  for (const element of found) element.setAttribute('translate', 'no');
+function markUntranslated(root: Element): void {
+  const elements = root.matches(UNTRANSLATED) ? [root] : root.querySelectorAll(UNTRANSLATED);
+  for (const element of elements) element.setAttribute('translate', 'no');
 }
 
-function keepTexts({ target: parent, removedNodes, nextSibling }: MutationRecord): void {
+function reinsertEmptyTexts({ target: parent, removedNodes, nextSibling }: MutationRecord): void {
   const texts = translated.get(parent) ?? new Map<Text, string>();
   translated.set(parent, texts);
   for (const text of removedNodes) {
@@ -55,7 +61,7 @@ function keepTexts({ target: parent, removedNodes, nextSibling }: MutationRecord
   }
 }
 
-function restore(parent: Node, records: readonly MutationRecord[]): void {
+function undoTranslation(parent: Node, records: readonly MutationRecord[]): void {
   const texts = translated.get(parent) ?? new Map<Text, string>();
   translated.delete(parent);
   const changes = records.filter(({ target }) => target === parent);
@@ -69,5 +75,5 @@ function restore(parent: Node, records: readonly MutationRecord[]): void {
   for (const [text, data] of texts) text.data = data;
 }
 
-mark(document.body);
+markUntranslated(document.body);
 observer.observe(document.body, { childList: true, subtree: true });

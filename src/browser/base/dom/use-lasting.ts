@@ -1,9 +1,11 @@
-/** For signs of waiting. In a quick run they'd only flicker, and drawing them would hold up the result. */
+/**
+ * Delays loading indicators. In a quick run they'd only flicker, and drawing them would hold up the result.
+ */
 import { useEffect, useState } from 'preact/hooks';
 
 const QUICK_MS = 150;
 
-/** True once the condition has held for longer than a quick run takes, or than `ms`. */
+/** Returns true once `condition` has been true for `ms` milliseconds without a break. */
 export function useLasting(condition: boolean, ms = QUICK_MS): boolean {
   const [hasLasted, setHasLasted] = useState(false);
   useEffect(() => {

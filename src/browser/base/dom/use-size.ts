@@ -2,7 +2,7 @@
 import type { RefObject } from 'preact';
 import { useLayoutEffect, useState } from 'preact/hooks';
 
-/** Undefined until the element has a size. */
+/** Tracks the size of an element's content box. Returns undefined until the element has a size. */
 export function useSize(
   element: RefObject<HTMLElement | null>,
 ): { width: number; height: number } | undefined {

@@ -1,20 +1,24 @@
-/** The question before a reader's files leave the browser: which files, how many lines, and who can read them. */
+/**
+ * The dialog that asks before a reader's files are shared. It lists the files, and says who can read them.
+ */
 import { render, type VNode } from 'preact';
 import type { AskedFile, Parcel, Way } from '../../../explain/sharing/question.ts';
 import { counted } from '../words/count-words.ts';
 import './way-out-dialog.css';
 
-const WORDS: Readonly<Record<Way, readonly [question: string, readers: string, button: string]>> = {
+const LABELS: Readonly<Record<Way, readonly [question: string, readers: string, button: string]>> = {
   link: ['Put your changes in a link?', 'Anyone with the link can read them.', 'Copy link'],
   embed: ['Put your settings in an embed?', 'Anyone who sees the embed can read them.', 'Copy'],
   handout: ['Hand out your changes?', 'Anyone who can open the class’s link can read them.', 'Hand out'],
   submission: ['Send your changes?', 'Your instructor can read them, and show them to the room.', 'Send'],
 };
 
-/** More lines would take the page a while to draw. */
+/** The most lines with possible passwords to list per file. More would be slow to draw. */
 const LISTED_MAX = 200;
 
-/** Resolves to the names of the files to leave out, or to undefined if the reader cancels. */
+/**
+ * Shows the dialog. Resolves to the names of the files to leave out, or to undefined if the reader cancels.
+ */
 export function ask(
   parcel: Parcel,
   files: readonly AskedFile[],
@@ -23,9 +27,10 @@ export function ask(
   const dialog = document.body.appendChild(document.createElement('dialog'));
   dialog.className = 'way-out';
   dialog.setAttribute('aria-labelledby', 'way-out');
-  const [question, readers, button] = WORDS[parcel.way];
+  const [question, readers, button] = LABELS[parcel.way];
   return new Promise((resolve) => {
-    // Safari only copies during a click, so the answer can't wait for the event `close`.
+    // Resolve in the click handler, not in the `close` event: Safari only writes to the clipboard during a
+    // click.
     const agree = (): void => {
       dialog.close();
       resolve(Array.from(dialog.querySelectorAll<HTMLInputElement>(':checked'), ({ value }) => value));
@@ -43,7 +48,12 @@ export function ask(
         </p>
         <section tabIndex={0} aria-label="Files">
           {files.map((file) => (
-            <AboutFile key={file.name} parcel={parcel} file={file} isLeftOut={leftOut.includes(file.name)} />
+            <FileSummary
+              key={file.name}
+              parcel={parcel}
+              file={file}
+              isLeftOut={leftOut.includes(file.name)}
+            />
           ))}
         </section>
         <footer>
@@ -67,7 +77,7 @@ interface Props {
   readonly isLeftOut: boolean;
 }
 
-function AboutFile({ parcel: { standIns = {}, isCleaned }, file, isLeftOut }: Props): VNode {
+function FileSummary({ parcel: { standIns = {}, isCleaned }, file, isLeftOut }: Props): VNode {
   const { name, lines, objects, passwords } = file;
   return (
     <div>

@@ -7,14 +7,14 @@ import { ON_DEMAND, SEPARATE_PARTS } from '../../../runtime/assets.ts';
 
 /** The address of the book's folder. The build defines it at the start of the bundle. */
 declare const BOOK: string;
-/** What on-demand.js defines. */
+/** The source of the runtime's lazily loaded scripts, by file name. on-demand.js defines this global. */
 declare const onePodParts: Readonly<Record<string, string>>;
 let partsLoaded: Promise<void> | undefined;
 
-/** What a file's script calls with its content; `isBinary` says that it is base64. */
+/** The callback that a wrapper script calls with its file's content, which is base64 if `isBinary` is set. */
 type Deliver = (path: string, content: string, isBinary: boolean) => void;
 
-const contents = new Map<string, Promise<Uint8Array<ArrayBuffer> | string>>();
+const fileCache = new Map<string, Promise<Uint8Array<ArrayBuffer> | string>>();
 const arrived = new Map<string, Uint8Array<ArrayBuffer> | string>();
 
 const deliver: Deliver = (path, content, isBinary) => {
@@ -25,12 +25,12 @@ Object.assign(window, { onePodFile: deliver });
 /** Stands in for `fetch`. A file that is not there is answered with 404, as a server does. */
 export async function fetchFile(address: URL | string): Promise<Response> {
   const path = pathOf(address);
-  const known = contents.get(path) ?? load(path);
-  contents.set(path, known);
+  const loading = fileCache.get(path) ?? load(path);
+  fileCache.set(path, loading);
   try {
-    return new Response(await known);
+    return new Response(await loading);
   } catch {
-    contents.delete(path);
+    fileCache.delete(path);
     return new Response(null, { status: 404 });
   }
 }
@@ -48,15 +48,15 @@ const pathOf = (address: URL | string): string =>
 async function load(path: string): Promise<Uint8Array<ArrayBuffer> | string> {
   const name = /^runtime\/(.*\.js)$/.exec(path)?.[1];
   const part = name && !SEPARATE_PARTS.includes(name) && name;
-  if (!part) await run(`from-file/files/${path}.js`);
-  else await (partsLoaded ??= run(`runtime/${ON_DEMAND}`));
+  if (!part) await injectScript(`from-file/files/${path}.js`);
+  else await (partsLoaded ??= injectScript(`runtime/${ON_DEMAND}`));
   const content = part ? onePodParts[part] : arrived.get(path);
   arrived.delete(path);
   if (content === undefined) throw new Error(`The book has no ${path}.`);
   return content;
 }
 
-async function run(path: string): Promise<void> {
+async function injectScript(path: string): Promise<void> {
   const script = document.createElement('script');
   script.src = BOOK + path;
   await new Promise((resolve, reject) => {

@@ -6,25 +6,25 @@ export interface VerbAndResource {
   readonly resource: string;
 }
 
-/** Longer reasons are left to kubectl's output and to the event's details. */
+/** The most characters of a reason to quote. The full text is in kubectl's output and the event's details. */
 const REASON_MAX = 70;
 
-/** @param message the one of the Status object, as kubectl prints it */
+/** Describes an error response. `message` comes from the Status object, as kubectl prints it. */
 export function answerWords(status: number, message: string, { verb, resource }: VerbAndResource): string {
   const kind = kindOf(resource);
   const forbidden = /User "([^"]+)" cannot (\S+) resource "([^"]+)"[^:]*(?:: (.*))?/s.exec(message);
   if (forbidden) {
     const [, user = '', what = verb, of = resource, reason] = forbidden;
-    return `${userWords(user)} allowed to ${what} ${kindsOf(of)}${because(reason)}`;
+    return `${negatedSubject(user)} allowed to ${what} ${kindsOf(of)}${formatReason(reason)}`;
   }
   const denied =
     /^admission webhook "([^"]+)" denied the request(?:: (.*))?/s.exec(message) ??
     /'([^']+)' with binding '[^']+' denied request(?:: (.*))?/s.exec(message);
-  if (denied) return `${denied[1]} rejects the ${kind}${because(denied[2])}`;
+  if (denied) return `${denied[1]} rejects the ${kind}${formatReason(denied[2])}`;
   const failed = /failed calling webhook "([^"]+)"/.exec(message);
   if (failed) return `The API server rejects the ${kind}, because ${failed[1]} failed`;
   const unreadable = /strict decoding error: (.*)/s.exec(message);
-  if (unreadable) return `The API server can't read the ${kind}${because(unreadable[1])}`;
+  if (unreadable) return `The API server can't read the ${kind}${formatReason(unreadable[1])}`;
   const owned = /conflict with "([^"]+)"[^:]*: (\S+)/.exec(message);
   if (owned) return `${owned[2]} belongs to ${owned[1]}, so the change is rejected`;
   const missing = /^([a-z]+)\S* "([^"]+)" not found/.exec(message);
@@ -35,26 +35,26 @@ export function answerWords(status: number, message: string, { verb, resource }:
     case 401:
       return "The API server doesn't know who you are";
     case 403:
-      return `The API server rejects the ${kind}${because(/is forbidden: (.*)/s.exec(message)?.[1])}`;
+      return `The API server rejects the ${kind}${formatReason(/is forbidden: (.*)/s.exec(message)?.[1])}`;
     case 409:
       return `The ${kind} has changed in the meantime, so this change is rejected`;
     case 422:
-      return `The ${kind} is invalid${because(/is invalid: \[?(.*)/s.exec(message)?.[1])}`;
+      return `The ${kind} is invalid${formatReason(/is invalid: \[?(.*)/s.exec(message)?.[1])}`;
     default:
-      return `The API server answers ${status}${because(message.replace(/^\d+: /, ''))}`;
+      return `The API server answers ${status}${formatReason(message.replace(/^\d+: /, ''))}`;
   }
 }
 
-const userWords = (user: string): string =>
+const negatedSubject = (user: string): string =>
   user === 'kubernetes-admin' ? "You aren't" : `${user.slice(user.lastIndexOf(':') + 1)} isn't`;
 
-/** The beginning of a reason, up to a colon or a comma, as long as it can be read at a glance. */
-function because(reason = ''): string {
+/** Returns ": " plus as many leading clauses of the reason as fit in `REASON_MAX`, or `''` if none fits. */
+function formatReason(reason = ''): string {
   const [line = ''] = reason.trim().split(/\n|, requested: /);
-  let words = '';
+  let text = '';
   for (const part of line.split(/(?<=: |, )/)) {
-    if (words.length + part.length > REASON_MAX) break;
-    words += part;
+    if (text.length + part.length > REASON_MAX) break;
+    text += part;
   }
-  return words ? `: ${words.replace(/[:,.\s]+$/, '')}` : '';
+  return text ? `: ${text.replace(/[:,.\s]+$/, '')}` : '';
 }

@@ -1,4 +1,4 @@
-/** Every trace event as one sentence, for the map's details. */
+/** Describes each kind of trace event in one sentence, for the details panel of the cluster map. */
 
 import type { Fault, TraceEvent } from '#engine';
 import { nameOf } from '../../../explain/questions/run.ts';
@@ -6,8 +6,8 @@ import { objectIn } from './kind-words.ts';
 import { raftEventWords } from './raft-words.ts';
 
 /**
- * Whether a recording of the real Kubernetes has the same. Errors that come from the reader's code, or from a command
- * that only this kubectl refuses, never are recorded, though other events of their kind are.
+ * Whether a recording of a real Kubernetes backs up this event. That's never true of errors from the reader's
+ * code, or from a command that only the simulated kubectl rejects.
  */
 export function isConfirmed(event: TraceEvent): boolean {
   if (event.basis !== 'recorded') return false;
@@ -31,8 +31,8 @@ const podChanges = {
   REMOVE: 'is gone',
 } as const;
 
-/** A sentence with the apostrophes of print, as in the book's text. */
-export const printed = (words: string): string => words.replace(/(?<=\w)'(?=\w)/g, '’');
+/** Replaces straight apostrophes with curly ones, to match the book's text. */
+export const printed = (text: string): string => text.replace(/(?<=\w)'(?=\w)/g, '’');
 
 export function describe(event: TraceEvent): string {
   const { actor, kind, data } = event;
@@ -158,7 +158,7 @@ export function describe(event: TraceEvent): string {
     case 'nodes.postfiltered':
       return `PostFilter: ${data.plugin} says ${data.message}`;
     case 'nodes.scored':
-      return `Score: ${ranked(data.nodes, data.totals)
+      return `Score: ${rankNodes(data.nodes, data.totals)
         .slice(0, 3)
         .map(({ node, total }) => `${node} has ${total} points`)
         .join(', ')}`;
@@ -268,9 +268,9 @@ export function describe(event: TraceEvent): string {
     case 'container.state':
       return `The container ${data.container} ${{ created: 'is created', running: 'is running', exited: `exits with code ${data.exitCode ?? 0}` }[data.state]}`;
     case 'fault.began':
-      return `From now on, ${faultWords(data)}`;
+      return `From now on, ${describeFault(data)}`;
     case 'fault.ended':
-      return `Fixed: ${faultWords(data)}`;
+      return `Fixed: ${describeFault(data)}`;
     case 'comparison.started':
       return 'Two schedulers get the same nodes and Pods';
     case 'comparison.day':
@@ -282,14 +282,14 @@ export function describe(event: TraceEvent): string {
   }
 }
 
-function faultWords(fault: Fault): string {
+function describeFault(fault: Fault): string {
   if ('node' in fault) return `${fault.node} has no connection`;
   if ('component' in fault) return `${fault.component} is stopped`;
   if ('image' in fault) return `the image ${fault.image} is damaged`;
   return `${'registry' in fault ? fault.registry : fault.hook} doesn't answer`;
 }
 
-const ranked = (nodes: readonly string[], totals: readonly number[]): { node: string; total: number }[] =>
+const rankNodes = (nodes: readonly string[], totals: readonly number[]): { node: string; total: number }[] =>
   nodes.map((node, index) => ({ node, total: totals[index] ?? 0 })).sort((a, b) => b.total - a.total);
 
 const quote = (text: string): string => `“${text.trim().split('\n')[0] ?? ''}”`;

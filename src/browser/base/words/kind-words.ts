@@ -41,7 +41,9 @@ export function kindOf(resource: string): string {
   return subresource === undefined ? kind : `${kind}'s ${subresource}`;
 }
 
-/** What follows "You're allowed to create": "Pods", "Policies", "a Pod's binding". */
+/**
+ * Returns the plural of a resource's kind, such as "Pods". A subresource stays singular: "a Pod's binding".
+ */
 export function kindsOf(resource: string): string {
   if (resource.includes('/')) return `a ${kindOf(resource)}`;
   const kind = kinds[resource];
@@ -49,7 +51,7 @@ export function kindsOf(resource: string): string {
   return /[^aeiou]y$/.test(kind) ? kind.replace(/y$/, 'ies') : `${kind}${/(s|x)$/.test(kind) ? 'es' : 's'}`;
 }
 
-/** An object in etcd, such as `/registry/pods/default/nginx`, is "Pod nginx". */
+/** Names the object at an etcd key: `/registry/pods/default/nginx` becomes "Pod nginx". */
 export function objectIn(key: string): string {
   if (!key.includes('/')) return `the key ${key}`;
   const parts = key.replace(/^\/registry\//, '').split('/');

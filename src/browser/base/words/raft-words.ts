@@ -15,7 +15,7 @@ export function raftEventWords({ actor, kind, data }: RaftEvent): string {
     case 'etcd.answered':
       return data.error ? `The request fails: ${data.error}` : 'etcd answers the request';
     case 'etcd.fault':
-      return etcdFaultWords(data);
+      return describeEtcdFault(data);
     case 'raft.state':
       return `${actor} (${data.role}, term ${data.term}) has ${data.lastIndex} entries: ${data.synced} on disk, ${data.committed} committed, ${data.applied} applied`;
     case 'raft.sent':
@@ -23,7 +23,7 @@ export function raftEventWords({ actor, kind, data }: RaftEvent): string {
   }
 }
 
-function etcdFaultWords({ fault, members, cuts, slowDisks, flaky }: EventData['etcd.fault']): string {
+function describeEtcdFault({ fault, members, cuts, slowDisks, flaky }: EventData['etcd.fault']): string {
   const [one = '', other] = members;
   const latency = slowDisks[one];
   switch (fault) {

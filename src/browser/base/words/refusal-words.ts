@@ -4,7 +4,7 @@ import type { TraceEvent } from '#engine';
 import type { NodeRefusal } from '../../../engine/scheduler/trace-events.ts';
 import { insufficientResources } from '../../../explain/why/messages/refusals.ts';
 
-/** The words that follow "node-1" and "3 nodes". */
+/** A reason in the singular and the plural, such as "is full" and "are full". */
 type Forms = readonly [one: string, several: string];
 
 function formsOf({ plugin, reasons: [reason = ''] }: NodeRefusal): Forms {
@@ -22,7 +22,10 @@ function formsOf({ plugin, reasons: [reason = ''] }: NodeRefusal): Forms {
   return [`was ruled out by ${plugin}`, `were ruled out by ${plugin}`];
 }
 
-/** "3 nodes don't have enough memory, control-plane has a taint": the most frequent reason first. */
+/**
+ * Lists why nodes were ruled out, with the most frequent reason first: "3 nodes don't have enough memory,
+ * control-plane has a taint".
+ */
 export function refusalsInWords(refusals: readonly NodeRefusal[]): string {
   const groups = new Map<string, { readonly forms: Forms; readonly nodes: string[] }>();
   for (const refusal of refusals) {
@@ -39,7 +42,9 @@ export function refusalsInWords(refusals: readonly NodeRefusal[]): string {
     .join(', ');
 }
 
-/** Why a Pod gets no node though Filter left some: a plugin failed, or turned it down later. */
+/**
+ * Describes why a Pod wasn't scheduled although nodes passed Filter: a plugin failed, or rejected it later.
+ */
 export function failureWords({ reason, error, plugins }: TraceEvent<'cycle.failed'>['data']): string {
   const plugin = error?.plugin ?? plugins[0] ?? 'the scheduler';
   return `${plugin} ${reason === 'SchedulerError' ? 'failed' : 'rejects it'}`;

@@ -26,7 +26,7 @@ export type { Part, Ran };
 
 export interface ChangeSummary {
   readonly parts: readonly Part[];
-  /** How many events have happened when the difference shows, with the change and without it. */
+  /** Where the difference appears in the trace of the `after` and the `before` run, as a number of events. */
   readonly after?: number;
   readonly before?: number;
   readonly failedCommand?: readonly Part[];
@@ -38,19 +38,22 @@ interface Compared {
   readonly before: RunFacts;
   readonly after: RunFacts;
   readonly lines: readonly MarkedLine[];
-  /** How a sentence about `before` begins. Either run can be the reader's, so no difference may assume it. */
+  /** The first word of a sentence about `before`, as in "Without it, …". Either run can be the reader's. */
   readonly otherSide: Side;
 }
 
-type Difference = (compared: Compared) => ChangeSummary | undefined;
+type DifferenceFinder = (compared: Compared) => ChangeSummary | undefined;
 
-/** The sentence for the reader's run, and the one for the book's. */
-export function compareRuns(book: Ran, own: Ran, showsMarks = false): SentencePair {
-  const { parts, failedCommand = [] } = summarizeChange(book, own, 'With', showsMarks);
-  return { sentence: parts, without: summarizeChange(own, book, 'Without').parts, failedCommand };
+/** Compares the reader's run with the book's, and returns a sentence to show for each of the two. */
+export function compareRuns(book: Ran, edited: Ran, showsMarks = false): SentencePair {
+  const { parts, failedCommand = [] } = summarizeChange(book, edited, 'With', showsMarks);
+  return { sentence: parts, without: summarizeChange(edited, book, 'Without').parts, failedCommand };
 }
 
-/** @param showsMarks the card marks the output's changed lines, so the sentence needn't quote them */
+/**
+ * Describes the most important way in which `after` differs from `before`.
+ * @param showsMarks whether the card highlights changed output lines, so that the sentence needn't quote them
+ */
 export function summarizeChange(
   before: Ran,
   after: Ran,
@@ -66,44 +69,47 @@ export function summarizeChange(
   const failed = newFailure(facts.before.failedCommands, facts.after.failedCommands, output);
   const failedCommand = failed ? [' ', ...failed] : [];
   const start = `${showsMarks && same ? `${same} ` : ''}${side} your change, `;
-  for (const difference of differences) {
-    const found = difference(compared);
-    if (!found) continue;
-    if (failed && difference === differentOutput) return { parts: [start, ...failed], failedCommand };
-    if (showsMarks && !same && difference === differentOutput) return { parts: markedWords(lines) };
-    const added = difference === differentAnswers ? [] : failedCommand;
-    return { ...found, parts: [start, ...found.parts, '.', ...added], failedCommand };
+  for (const compare of comparisons) {
+    const summary = compare(compared);
+    if (!summary) continue;
+    if (failed && compare === compareOutput) return { parts: [start, ...failed], failedCommand };
+    if (showsMarks && !same && compare === compareOutput) return { parts: markedWords(lines) };
+    const added = compare === compareResponses ? [] : failedCommand;
+    return { ...summary, parts: [start, ...summary.parts, '.', ...added], failedCommand };
   }
   return { parts: [same] };
 }
 
-/** A request that's refused in only one of the runs, or for another reason. */
-const differentAnswers: Difference = ({ before, after, otherSide }) => {
+/** Finds a request that's refused in only one of the runs, or in both for different reasons. */
+const compareResponses: DifferenceFinder = ({ before, after, otherSide }) => {
   const others = [...before.requests];
   for (const request of after.requests) {
     const at = others.findIndex(({ identity }) => identity === request.identity);
     const [other] = at === -1 ? [] : others.splice(at, 1);
-    // kubectl often looks for an object before it creates it, so a new 404 isn't news.
+    // kubectl often looks for an object before it creates it, so ignore a new 404.
     if (other?.refused === request.refused || (!other && request.status === 404)) continue;
-    const places = { after: request.position, ...(other && { before: other.position }) };
-    if (request.refused) return { parts: [{ mark: lowerFirst(request.refused) }], ...places };
+    const positions = { after: request.position, ...(other && { before: other.position }) };
+    if (request.refused) return { parts: [{ mark: lowerFirst(request.refused) }], ...positions };
     const otherwise = `. ${otherSide} it, ${lowerFirst(other?.refused ?? '')}`;
-    return { parts: ['the request is ', { mark: 'accepted' }, otherwise], ...places };
+    return { parts: ['the request is ', { mark: 'accepted' }, otherwise], ...positions };
   }
   return undefined;
 };
 
 /** Lowercases a sentence's first word, unless it's a name. */
-const lowerFirst = (words: string): string =>
-  words.replace(/^(The|There's|You|Your)\b/, (word) => word.toLowerCase());
+const lowerFirst = (text: string): string =>
+  text.replace(/^(The|There's|You|Your)\b/, (word) => word.toLowerCase());
 
 const podCounts = (count: number, was: number): Part[] => [
   { mark: counted(count, 'Pod') },
   was > 0 ? ` instead of ${was}` : '',
 ];
 
-/** Pods with generated names can only be told apart by their order, so their number comes first. */
-const differentFamilies: Difference = ({ before, after }) => {
+/**
+ * Compares the number of Pods in each family, meaning Pods with the same generated prefix, such as `web-…`.
+ * Such Pods are matched across runs by their order, so this check must precede those for single Pods.
+ */
+const compareFamilySizes: DifferenceFinder = ({ before, after }) => {
   const sizeOf = ({ pods }: RunFacts, family: string): number =>
     [...pods.values()].filter((pod) => pod.family === family && !pod.stopping).length;
   for (const { family } of [...after.pods.values(), ...before.pods.values()]) {
@@ -121,16 +127,16 @@ const differentFamilies: Difference = ({ before, after }) => {
   return undefined;
 };
 
-/** A container that's killed, stuck or added matters more than where the Pods go. */
-const differentContainers: Difference = ({ before, after }) => {
+/** Finds a container that's OOM-killed, stuck or added in only one of the runs. */
+const compareContainers: DifferenceFinder = ({ before, after }) => {
   for (const pod of after.pods.values()) {
-    const parts = containerWords(pod, before.pods.get(pod.key));
+    const parts = describeContainerChange(pod, before.pods.get(pod.key));
     if (parts) return { parts: [`${pod.name} `, ...parts] };
   }
   return undefined;
 };
 
-function containerWords(pod: PodFacts, other: PodFacts | undefined): readonly Part[] | undefined {
+function describeContainerChange(pod: PodFacts, other: PodFacts | undefined): readonly Part[] | undefined {
   if (pod.isOomKilled && !other?.isOomKilled) return ['runs out of memory and is ', { mark: 'killed' }];
   if (!other) return undefined;
   if (other.isOomKilled && !pod.isOomKilled && pod.stage === 'running')
@@ -142,7 +148,7 @@ function containerWords(pod: PodFacts, other: PodFacts | undefined): readonly Pa
   return undefined;
 }
 
-const differentNodes: Difference = ({ before, after }) => {
+const compareNodes: DifferenceFinder = ({ before, after }) => {
   const isDecided = (pod: PodFacts): boolean => pod.node !== undefined || pod.unplaced !== undefined;
   const moved = [...after.pods.values()].flatMap((pod): Moved[] => {
     const other = before.pods.get(pod.key);
@@ -157,22 +163,22 @@ const differentNodes: Difference = ({ before, after }) => {
   };
 };
 
-const differentPods: Difference = ({ before, after }) => {
+const comparePodNames: DifferenceFinder = ({ before, after }) => {
   const added = [...after.pods.values()].filter(({ key, family }) => !family && !before.pods.has(key));
   const gone = [...before.pods.values()].filter(({ key, family }) => !family && !after.pods.has(key));
   const [one, other] = [added[0], gone[0]];
-  const places = { ...(one && { after: one.decidedAt }), ...(other && { before: other.decidedAt }) };
+  const positions = { ...(one && { after: one.decidedAt }), ...(other && { before: other.decidedAt }) };
   // If only the namespace differs, the names alone would be the same.
   const namesOf = (pods: readonly PodFacts[]): string[] =>
     pods.map(({ key, name }) => (one?.name === other?.name ? key : name));
-  const parts = podsWords(namesOf(added), namesOf(gone), before.pods.size);
-  return parts && { parts, ...places };
+  const parts = describePodChanges(namesOf(added), namesOf(gone), before.pods.size);
+  return parts && { parts, ...positions };
 };
 
-const someOf = (pods: readonly string[]): string =>
+const formatPodNames = (pods: readonly string[]): string =>
   listed(pods.length > 3 ? [...pods.slice(0, 2), countOf(pods.length - 2, 'other Pod')] : pods);
 
-function podsWords(
+function describePodChanges(
   added: readonly string[],
   gone: readonly string[],
   before: number,
@@ -181,7 +187,7 @@ function podsWords(
   if (one !== undefined && added.length === 1 && gone.length === 1)
     return ['the Pod is ', { mark: one }, ` instead of ${other}`];
   if (one !== undefined && other !== undefined)
-    return ['the cluster has ', { mark: someOf(added) }, ` instead of ${someOf(gone)}`];
+    return ['the cluster has ', { mark: formatPodNames(added) }, ` instead of ${formatPodNames(gone)}`];
   if (one !== undefined) {
     if (added.length > 1) return ['there are ', { mark: countOf(added.length, 'more Pod') }];
     return before === 0 ? [`${one} is `, { mark: 'created' }] : ["there's another Pod: ", { mark: one }];
@@ -190,12 +196,12 @@ function podsWords(
   return other === undefined ? undefined : ["there's ", { mark: `no Pod ${other}` }];
 }
 
-/** A Pod that ends up in another state. */
-const differentEnds: Difference = ({ before, after }) => {
+/** Finds a Pod whose final state differs between the runs. */
+const compareFinalStates: DifferenceFinder = ({ before, after }) => {
   for (const pod of after.pods.values()) {
     const other = before.pods.get(pod.key);
     if (!other) continue;
-    const [end, was] = [endOf(pod), endOf(other)];
+    const [end, was] = [describeFinalState(pod), describeFinalState(other)];
     if (end.now === was.now) continue;
     const verb = end.now === end.instead ? 'is ' : '';
     return { parts: [`${pod.name} ${verb}`, { mark: end.now }, ` instead of ${was.instead}`] };
@@ -203,31 +209,41 @@ const differentEnds: Difference = ({ before, after }) => {
   return undefined;
 };
 
-/** The words after "nginx is" or "nginx", and those after "instead of". */
-interface End {
+/**
+ * A Pod's final state in two grammatical forms: "nginx finishes" (`now`) and "instead of finishing"
+ * (`instead`).
+ */
+interface FinalState {
   readonly now: string;
   readonly instead: string;
 }
 
-function endOf({ stage, stopping, stuck, lacksImage, exitCodes, restarts }: PodFacts): End {
-  const goesOn = (words: string): End => ({ now: words, instead: words });
+function describeFinalState({
+  stage,
+  stopping,
+  stuck,
+  lacksImage,
+  exitCodes,
+  restarts,
+}: PodFacts): FinalState {
+  const ongoing = (text: string): FinalState => ({ now: text, instead: text });
   const again = restarts > 0 ? ' again and again' : '';
   const exitCode = [...exitCodes.values()].find((code) => code !== undefined);
-  if (stopping) return goesOn('stopping');
-  if (stuck && exitCode === undefined) return goesOn(`stuck in ${stuck}`);
-  if (lacksImage) return goesOn('waiting for its image');
+  if (stopping) return ongoing('stopping');
+  if (stuck && exitCode === undefined) return ongoing(`stuck in ${stuck}`);
+  if (lacksImage) return ongoing('waiting for its image');
   if (exitCode)
     return {
       now: `exits with code ${exitCode}${again}`,
       instead: `exiting with code ${exitCode}${again}`,
     };
   if (exitCode === 0) return { now: `finishes${again}`, instead: `finishing${again}` };
-  if (stage === 'running') return goesOn('running');
-  return goesOn(stage === 'stored' ? 'waiting for a node' : 'starting');
+  if (stage === 'running') return ongoing('running');
+  return ongoing(stage === 'stored' ? 'waiting for a node' : 'starting');
 }
 
-/** A Pod that's running in both runs may still have been restarted, or not be ready. */
-const differentHealth: Difference = ({ before, after }) => {
+/** Finds a running Pod whose restart count or readiness differs between the runs. */
+const compareHealth: DifferenceFinder = ({ before, after }) => {
   for (const { key, name, stage, restarts, isReady } of after.pods.values()) {
     const other = before.pods.get(key);
     if (!other || stage !== 'running') continue;
@@ -244,8 +260,8 @@ const differentHealth: Difference = ({ before, after }) => {
   return undefined;
 };
 
-/** Another image brings its own command line. */
-const differentPrograms: Difference = ({ before, after }) => {
+/** Finds a container whose command line differs because its image has a different entrypoint or command. */
+const compareCommandLines: DifferenceFinder = ({ before, after }) => {
   for (const [key, { container, image, args = [] }] of after.containers) {
     const other = before.containers.get(key);
     const isSame =
@@ -257,8 +273,10 @@ const differentPrograms: Difference = ({ before, after }) => {
   return undefined;
 };
 
-/** A stored field often just repeats the edit, so a changed line of output comes first. A figure has no line to quote. */
-const differentObjects: Difference = ({ before, after, lines }) => {
+/** Finds an object in etcd that was added, deleted or changed. */
+const compareObjects: DifferenceFinder = ({ before, after, lines }) => {
+  // A stored field often just repeats the edit, so prefer a changed output line. A figure has no line to
+  // quote.
   const changed = lines.find(({ change }) => change);
   if (changed && !changed.figure) return undefined;
   const shorten = (text: string): string => before.shorten(after.shorten(text));
@@ -273,12 +291,12 @@ const differentObjects: Difference = ({ before, after, lines }) => {
       return { parts: [`${objectIn(key)} is `, { mark: 'deleted' }], after: position };
     const [first, ...more] = [...fieldChanges(other.value, value)].sort((a, b) => weightOf(b) - weightOf(a));
     if (!first) continue;
-    const wordsOf = (change: FieldChange): Part[] =>
+    const describeField = (change: FieldChange): Part[] =>
       fieldWords(change, objectIn(key).replace(/^Pod /, '')).map(shortened);
     const rest =
-      more.length > 1 ? [`${countOf(more.length, 'more field')} are different`] : more.flatMap(wordsOf);
+      more.length > 1 ? [`${countOf(more.length, 'more field')} are different`] : more.flatMap(describeField);
     return {
-      parts: [...wordsOf(first), ...(rest.length > 0 ? [', and ', ...rest] : [])],
+      parts: [...describeField(first), ...(rest.length > 0 ? [', and ', ...rest] : [])],
       after: position,
       before: other.position,
     };
@@ -287,33 +305,36 @@ const differentObjects: Difference = ({ before, after, lines }) => {
   return gone && { parts: ["etcd doesn't store ", { mark: objectIn(gone[0]) }], before: gone[1].position };
 };
 
-/** Different scores, with the same winner. */
-const differentScores: Difference = ({ before, after }) => {
+/** Finds a Pod that goes to the same node in both runs, but with different node scores. */
+const compareScores: DifferenceFinder = ({ before, after }) => {
   for (const { key, name, node: winner, points, decidedAt } of after.pods.values()) {
     const other = before.pods.get(key);
     if (!other || !winner) continue;
     const changed = [...points].filter(([node, total]) => other.points.get(node) !== total);
     if (changed.length === 0 && points.size === other.points.size) continue;
     const still = `, and ${name} still goes to ${winner}`;
-    const places = { after: decidedAt, before: other.decidedAt };
+    const positions = { after: decidedAt, before: other.decidedAt };
     if (points.size > 1 && new Set(points.values()).size === 1)
       return {
         parts: [`all ${countOf(points.size, 'node')} have `, { mark: 'the same total' }, still],
-        ...places,
+        ...positions,
       };
     const [node, total] = changed.find(([each]) => each === winner) ?? changed[0] ?? [];
     if (node === undefined || total === undefined) continue;
     const was = other.points.get(node);
     const instead = was === undefined ? '' : ` instead of ${was}`;
-    return { parts: [`${node} gets `, { mark: countOf(total, 'point') }, instead + still], ...places };
+    return { parts: [`${node} gets `, { mark: countOf(total, 'point') }, instead + still], ...positions };
   }
   return undefined;
 };
 
-/** Smaller differences are noise. A larger request, for example, slightly delays everything after it. */
+/**
+ * The smallest difference in start time that's reported. Even a larger request slightly delays everything
+ * after it.
+ */
 const NOTICEABLE_US = 50_000;
 
-const differentTimes: Difference = ({ before, after }) => {
+const compareStartTimes: DifferenceFinder = ({ before, after }) => {
   for (const { key, name, runningAt } of after.pods.values()) {
     const other = before.pods.get(key)?.runningAt;
     if (runningAt === undefined || other === undefined || Math.abs(runningAt - other) < NOTICEABLE_US)
@@ -329,10 +350,13 @@ const differentTimes: Difference = ({ before, after }) => {
   return undefined;
 };
 
-/** A run that's this much longer or shorter prints other ages, so its length comes first. */
+/**
+ * The smallest difference in run length that's reported. It goes before the output, since it explains changed
+ * ages.
+ */
 const LONGER_US = 2_000_000;
 
-const differentOutput: Difference = ({ before, after, lines }) => {
+const compareOutput: DifferenceFinder = ({ before, after, lines }) => {
   const parts = outputWords(lines);
   if (Math.abs(after.end - before.end) < LONGER_US) return parts && { parts };
   const [length, was] = [after, before].map(({ end }) => `${Math.round(end / 1_000_000)} s`);
@@ -346,25 +370,25 @@ const differentOutput: Difference = ({ before, after, lines }) => {
   };
 };
 
-const differentGroups: Difference = ({ before, after }) => {
+const compareUserGroups: DifferenceFinder = ({ before, after }) => {
   const [groups = [], were = []] = [after, before].map(({ requests }) => requests.at(-1)?.groups);
   if (groups.length === 0 || were.length === 0 || `${groups}` === `${were}`) return undefined;
   return { parts: ['the API server finds you in ', { mark: listed(groups) }] };
 };
 
-/** In order of importance. */
-const differences: readonly Difference[] = [
-  differentAnswers,
-  differentFamilies,
-  differentContainers,
-  differentNodes,
-  differentPods,
-  differentEnds,
-  differentHealth,
-  differentPrograms,
-  differentObjects,
-  differentScores,
-  differentTimes,
-  differentOutput,
-  differentGroups,
+/** All comparisons, most important first. The first one that finds a difference provides the sentence. */
+const comparisons: readonly DifferenceFinder[] = [
+  compareResponses,
+  compareFamilySizes,
+  compareContainers,
+  compareNodes,
+  comparePodNames,
+  compareFinalStates,
+  compareHealth,
+  compareCommandLines,
+  compareObjects,
+  compareScores,
+  compareStartTimes,
+  compareOutput,
+  compareUserGroups,
 ];

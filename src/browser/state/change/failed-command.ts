@@ -4,16 +4,18 @@ import { ofKind } from '../../../explain/questions/run.ts';
 import { clipped, type Part } from './sentence.ts';
 
 export interface FailedCommand {
-  /** Such as `kubectl wait`. */
+  /** The command without its arguments, such as `kubectl wait`. */
   readonly name: string;
   readonly error: string;
 }
 
-/** Warnings, and log lines that begin with their level and the date. */
+/** Matches the lines of stderr to skip: warnings, empty lines, and log lines such as `E0102 …`. */
 const NOT_AN_ERROR = /^(?:Warning:|[EWI]\d{4} |$)/;
 
-/** Each program between runc and kubectl puts its own words in front, which would leave no room for the cause. */
-const WAY_TO_RUNC = /^.*unable to start container process: (?:exec: )?/;
+/**
+ * Matches the prefixes that each layer between runc and kubectl adds to an error. They'd crowd out the cause.
+ */
+const RUNC_ERROR_PREFIX = /^.*unable to start container process: (?:exec: )?/;
 
 export const failedCommandsIn = (events: readonly TraceEvent[]): FailedCommand[] =>
   ofKind(events, 'command.finished').flatMap(({ data: { line, exitCode, stderr } }) => {
@@ -21,7 +23,10 @@ export const failedCommandsIn = (events: readonly TraceEvent[]): FailedCommand[]
     return error ? { name: /^kubectl [a-z]\S*/.exec(line)?.[0] ?? 'kubectl', error: error.trim() } : [];
   });
 
-/** @param printed the output of `after`. A program that doesn't show an error has expected it. */
+/**
+ * Describes the first command that fails in `after` but not in `before`.
+ * @param printed the output of `after`. An error that the program doesn't print counts as expected.
+ */
 export function newFailure(
   before: readonly FailedCommand[],
   after: readonly FailedCommand[],
@@ -31,6 +36,8 @@ export function newFailure(
     ({ name, error }) => printed.includes(error) && !before.some((other) => other.name === name),
   );
   if (!failed) return undefined;
-  const reason = failed.error.replace(/^error(?: from server(?: \(\w+\))?)?: /i, '').replace(WAY_TO_RUNC, '');
+  const reason = failed.error
+    .replace(/^error(?: from server(?: \(\w+\))?)?: /i, '')
+    .replace(RUNC_ERROR_PREFIX, '');
   return [{ mark: `${failed.name} fails` }, `: ${clipped(reason)}`];
 }

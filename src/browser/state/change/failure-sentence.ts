@@ -6,15 +6,15 @@ import { refusalsInWords } from '../../base/words/refusal-words.ts';
 import { podWords } from './generated-names.ts';
 import { clipped, type Part } from './sentence.ts';
 
-/** @param shorten takes the endings off generated names */
+/** Describes a Pod's failure. `shorten` abbreviates generated names, such as `web-9bbr2` to `web-…`. */
 export function failureSentence(failure: PodFailure, shorten: (text: string) => string): readonly Part[] {
   if (failure.kind === 'rejected') {
-    const words = answerWords(failure.status, failure.message, { verb: 'create', resource: 'pods' });
-    return [{ mark: shorten(words) }, '.'];
+    const text = answerWords(failure.status, failure.message, { verb: 'create', resource: 'pods' });
+    return [{ mark: shorten(text) }, '.'];
   }
   const name = podWords(shorten(nameOf(failure.pod))).replace(/^a Pod /, 'A Pod ');
-  const because = (words = failure.message ?? failure.reason): string =>
-    words ? `: ${clipped(shorten(words))}` : '.';
+  const because = (text = failure.message ?? failure.reason): string =>
+    text ? `: ${clipped(shorten(text))}` : '.';
   switch (failure.kind) {
     case 'no node':
       return [`${name} gets `, { mark: 'no node' }, because(refusalsInWords(failure.refusals) || undefined)];
@@ -50,7 +50,7 @@ export function failureSentence(failure: PodFailure, shorten: (text: string) => 
   }
 }
 
-/** An error has its cause at the end, after each layer that passed it on. Some add the Pod's UID in parentheses. */
+/** Extracts the root cause of a wrapped error: its last two clauses, without any `(pod: …)` suffix. */
 const causeIn = (message: string): string =>
   message
     .replace(/ \(pod: .*/s, '')

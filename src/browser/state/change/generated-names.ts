@@ -1,4 +1,7 @@
-/** Names with a random or hashed ending, such as `web-7887448d46-9bbr2`. They differ between runs, and say nothing about a change. */
+/**
+ * Shortens generated names, such as `web-7887448d46-9bbr2`, so that their suffixes don't count as differences
+ * between runs.
+ */
 import type { KubeObject, Pod, TraceEvent } from '#engine';
 import { ofKind } from '../../../explain/questions/run.ts';
 

@@ -1,4 +1,4 @@
-/** Says which Pods go to other nodes than in the other run. */
+/** Describes the Pods that two runs schedule on different nodes. */
 import { counted, countOf } from '../../base/words/count-words.ts';
 import type { PodFacts } from './run-facts.ts';
 import type { Part } from './sentence.ts';
@@ -8,7 +8,7 @@ export interface Moved {
   readonly other: PodFacts;
 }
 
-/** "one", "one and two", "one, two, and three". */
+/** Joins names into a list: "a", "a and b", or "a, b, and c". */
 export function listed(names: readonly string[]): string {
   if (names.length < 3) return names.join(' and ');
   return `${names.slice(0, -1).join(', ')}, and ${names.at(-1)}`;
@@ -20,8 +20,8 @@ export function movedWords(moved: readonly Moved[], pods: readonly PodFacts[]): 
   const [only] = nodes;
   if (pods.length > 2 && nodes.size === 1 && only)
     return [`all ${countOf(pods.length, 'Pod')} go to `, { mark: only }];
-  if (first && moved.length === 1) return placeWords(first);
-  if (moved.some(({ pod }) => pod.family)) return spreadWords(moved, pods);
+  if (first && moved.length === 1) return describeSingleMove(first);
+  if (moved.some(({ pod }) => pod.family)) return describeMoveCount(moved, pods);
   const names = moved.map(({ pod }) => pod.name);
   const targets = new Set(moved.map(({ pod: { node } }) => node));
   const [target] = targets;
@@ -34,10 +34,10 @@ export function movedWords(moved: readonly Moved[], pods: readonly PodFacts[]): 
       `${index === 0 ? '' : ', and '}${name} ${node ? 'goes to' : 'gets'} `,
       { mark: node ?? 'no node' },
     ]);
-  return spreadWords(moved, pods);
+  return describeMoveCount(moved, pods);
 }
 
-function spreadWords(moved: readonly Moved[], pods: readonly PodFacts[]): readonly Part[] {
+function describeMoveCount(moved: readonly Moved[], pods: readonly PodFacts[]): readonly Part[] {
   const unplaced = moved.filter(({ pod }) => !pod.node).length;
   const some = (count: number): string => `${count} of ${counted(pods.length, 'Pod')}`;
   return unplaced > 0
@@ -45,7 +45,7 @@ function spreadWords(moved: readonly Moved[], pods: readonly PodFacts[]): readon
     : [`${some(moved.length)} go to `, { mark: 'other nodes' }];
 }
 
-function placeWords({ pod, other }: Moved): readonly Part[] {
+function describeSingleMove({ pod, other }: Moved): readonly Part[] {
   const name = pod.name;
   if (!pod.node) return [`${name} gets `, { mark: 'no node' }, pod.unplaced ? `: ${pod.unplaced}` : ''];
   if (!other.node) return [`${name} gets a node: `, { mark: pod.node }];

@@ -1,20 +1,23 @@
-/** The fields in which two stored objects differ, without those that differ in every run, and the words for one. */
+/**
+ * Finds and describes the fields that differ between two stored objects, ignoring those that vary in every
+ * run.
+ */
 import type { Part } from './sentence.ts';
 
 export interface FieldChange {
-  /** Such as `metadata.labels.team`. */
+  /** The field's path, such as `metadata.labels.team`. */
   readonly path: string;
   readonly before?: unknown;
   readonly after?: unknown;
 }
 
-/** Set by the cluster: names, times, and everything that components report. */
-const shifting =
+/** Matches the fields to ignore because the cluster sets them, such as the UID, timestamps and status. */
+const ignoredFields =
   /^(status|metadata\.(uid|resourceVersion|creationTimestamp|deletionTimestamp|deletionGracePeriodSeconds|generation|managedFields|selfLink|annotations\.kubectl\.kubernetes\.io)|spec\.nodeName)\b/;
 
 export function fieldChanges(before: unknown, after: unknown, path = ''): readonly FieldChange[] {
-  if (before === after || shifting.test(path)) return [];
-  // An added object is reported once, like a removed one, unless it has just one value, or labels.
+  if (before === after || ignoredFields.test(path)) return [];
+  // Report an added object as one change, unless it has a single value or is part of `metadata`.
   if (before === undefined && isObjectOrArray(after)) {
     const inside = fieldChanges(Array.isArray(after) ? [] : {}, after, path);
     return inside.length > 1 && !path.startsWith('metadata') ? [{ path, after }] : inside;
@@ -39,7 +42,7 @@ const withoutIds = (value: unknown): string =>
 const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;
 
-/** We prefer to mention labels, then the spec, and a field that's set before one that's missing. */
+/** Ranks a change by interest: labels first, then `spec` and `data`. A set field beats a removed one. */
 export const weightOf = ({ path, after }: FieldChange): number =>
   (/^metadata\.labels/.test(path) ? 4 : /^(spec|data)\b/.test(path) ? 2 : 0) + (after === undefined ? 0 : 1);
 
@@ -53,10 +56,10 @@ export function fieldWords({ path, before, after }: FieldChange, object: string)
   }
   const field = path.replace(/^spec\.(containers\[0\]\.)?/, '');
   if (after === undefined) return [`${object} has no `, { mark: field }];
-  const value = valueWords(after);
+  const value = formatValue(after);
   if (value === undefined)
     return [`${object} has ${before === undefined ? 'the field' : 'another'} `, { mark: field }];
-  const was = valueWords(before);
+  const was = formatValue(before);
   return [
     `${/^\w+$/.test(field) ? 'the ' : ''}${field} of ${object} is `,
     { mark: value },
@@ -66,8 +69,8 @@ export function fieldWords({ path, before, after }: FieldChange, object: string)
 
 const VALUE_MAX = 50;
 
-/** As in YAML's short form. Undefined if it doesn't fit into a sentence. */
-function valueWords(value: unknown): string | undefined {
+/** Formats a value in YAML's flow style. Returns undefined if it's too long for a sentence. */
+function formatValue(value: unknown): string | undefined {
   if (value === undefined) return undefined;
   const text = isObjectOrArray(value)
     ? JSON.stringify(value, undefined, 1)

@@ -1,4 +1,4 @@
-/** The lines in which two outputs differ, and the words for them. */
+/** Diffs the output of two runs line by line, and describes the result. */
 import { commonSubsequence } from '../../../engine/trace/common-subsequence.ts';
 import { countOf } from '../../base/words/count-words.ts';
 import type { OutputLine } from './output-lines.ts';
@@ -9,22 +9,28 @@ export interface MarkedLine extends OutputLine {
   readonly change?: 'added' | 'gone' | undefined;
 }
 
-/** The rest of a longer line is in the output. */
+/** The most characters of a line that a sentence quotes. */
 const QUOTED_MAX = 70;
 
-/** All lines of `after`, and those of `before` that are gone. A new line comes before the one that it replaces. */
+/**
+ * Diffs two outputs. Returns all lines of `after`, plus the removed lines of `before`. An added line precedes
+ * the one that it replaces.
+ */
 export function markLines(before: readonly OutputLine[], after: readonly OutputLine[]): MarkedLine[] {
   const oldNames = new Set(before.map(generatedNameIn));
-  const keptNames = new Set(after.map(generatedNameIn).filter((name) => name && oldNames.has(name)));
-  // If both outputs have a generated name, its lines only match each other.
+  const sharedNames = new Set(after.map(generatedNameIn).filter((name) => name && oldNames.has(name)));
+  // If the same generated name is in both outputs, a line with that name only matches lines with that name.
   const identityOf = (line: OutputLine): string => {
     const name = generatedNameIn(line);
-    return keptNames.has(name) ? `${line.key} ${name}` : line.key;
+    return sharedNames.has(name) ? `${line.key} ${name}` : line.key;
   };
   const oldKeys = before.map(identityOf);
   const timed = oldKeys.filter((key) => /\d\s?ms\b/.test(key));
-  const steady = (key: string): string => timed.find((other) => saysTheSame(key, other)) ?? key;
-  const shared = commonSubsequence(oldKeys.map(steady), after.map(identityOf).map(steady));
+  const withoutTimingNoise = (key: string): string => timed.find((other) => saysTheSame(key, other)) ?? key;
+  const shared = commonSubsequence(
+    oldKeys.map(withoutTimingNoise),
+    after.map(identityOf).map(withoutTimingNoise),
+  );
   const lines: MarkedLine[] = [];
   let [old, now] = [0, 0];
   for (const [inBefore, inAfter] of [...shared, [before.length, after.length] as const]) {
@@ -38,10 +44,10 @@ export function markLines(before: readonly OutputLine[], after: readonly OutputL
   return withoutShuffledRows(lines, identityOf);
 }
 
-/** In YAML, a list item's dash is on its first field. If a new field comes first, the old one hasn't changed. */
+/** Whether a YAML line only gained or lost its list item's dash, because another field now comes first. */
 function onlyDashMoved(
   { key }: OutputLine,
-  own: readonly OutputLine[],
+  sameSide: readonly OutputLine[],
   others: readonly OutputLine[],
 ): boolean {
   const undashed = (text: string): string => text.replace(/^( *)- (?=\S+:)/, '$1  ');
@@ -50,7 +56,7 @@ function onlyDashMoved(
     lines.filter((line) => line.key.startsWith(dash)).length;
   return (
     others.some((other) => other.key !== key && undashed(other.key) === undashed(key)) &&
-    countItems(own) === countItems(others)
+    countItems(sameSide) === countItems(others)
   );
 }
 
@@ -69,7 +75,7 @@ function generatedNameIn({ key, cells }: OutputLine): string | undefined {
   );
 }
 
-/** kubectl sorts by name, so the order of rows with generated names means nothing. */
+/** Unmarks rows with generated names that only moved. kubectl sorts by name, so their order is random. */
 function withoutShuffledRows(
   lines: readonly MarkedLine[],
   identityOf: (line: OutputLine) => string,
@@ -90,7 +96,7 @@ function withoutShuffledRows(
     .map((line) => (moved.has(line) ? { ...line, change: undefined } : line));
 }
 
-/** For two outputs without a marked line. */
+/** Returns the sentence for two outputs in which `diffLines` found no changes. */
 export function sameOutputWords(before: readonly OutputLine[], after: readonly OutputLine[]): string {
   const [old, now] = [before, after].map((lines) => `${lines.map(({ cells }) => cells)}`.replace(/ +/g, ' '));
   return old === now
@@ -98,7 +104,7 @@ export function sameOutputWords(before: readonly OutputLine[], after: readonly O
     : 'The output is the same, apart from times or generated names.';
 }
 
-/** The sentence above marked lines. */
+/** Says how many lines changed. The sentence is shown above the highlighted diff. */
 export function markedWords(lines: readonly MarkedLine[]): readonly Part[] {
   const [added = 0, gone = 0] = ['added', 'gone'].map(
     (kind) => lines.filter(({ change }) => change === kind).length,
@@ -120,7 +126,7 @@ export function markedWords(lines: readonly MarkedLine[]): readonly Part[] {
 export const quoted = (line: string): string =>
   line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line;
 
-/** The words after "With your change,", which quote the first marked line. */
+/** Describes the diff by quoting its first changed line. The result follows "With your change,". */
 export function outputWords(lines: readonly MarkedLine[]): readonly Part[] | undefined {
   const [added = [], gone = []] = ['added', 'gone'].map((kind) =>
     lines.filter(({ change }) => change === kind),

@@ -12,20 +12,25 @@ export interface Ran {
 }
 
 export interface OutputLine {
-  /** A line outside a table has one cell. */
+  /** The cells of a table row. Any other line has a single cell. */
   readonly cells: readonly string[];
-  /** Its text without ages and generated names. */
+  /** The text to compare: the line with its ages, IDs and generated names masked. */
   readonly key: string;
-  /** It has a table's titles. */
+  /** Whether the line is a table's header. */
   readonly isHead?: boolean;
-  /** The output that it belongs to, if that's drawn as a figure, such as the bars of scores. */
+  /**
+   * The output that the line belongs to, if that output is drawn as a figure, such as a bar chart of scores.
+   */
   readonly figure?: Output;
 }
 
 const AGE_TITLE = /^(?:AGE|CREATED|LAST SEEN)$/;
-/** In a row without titles, in RESTARTS, and as a timestamp. */
+/**
+ * Matches times outside an AGE column: `5s` in a table without a header, `(5s ago)` in RESTARTS, and
+ * timestamps.
+ */
 const AGE = /(?<=\S {3,})(?:\d+[dhms]){1,2}(?= {3}|$)|\(\w+ ago\)|\d{4}-\d\d-\d\dT[\d:.]+Z/g;
-/** A UID, a container's ID, a veth's name, and the number of a Linux namespace. */
+/** Matches IDs that vary between runs: UIDs, container IDs, veth names and Linux namespace numbers. */
 const ID =
   /\b(?:[\da-f]{8}-[\da-f-]{27}|(?=\d*[a-f])[\da-f]{13}(?:[\da-f]{51})?|veth[\da-f]{8}|40265\d{5})\b/g;
 

@@ -10,11 +10,14 @@ import { failureWords, refusalsInWords } from '../../base/words/refusal-words.ts
 import { type FailedCommand, failedCommandsIn } from './failed-command.ts';
 import { podWords, shortenerOf } from './generated-names.ts';
 
-/** A Pod with a generated name has a `key` such as `default/web-… 2`, so that it has a counterpart in another run. */
+/**
+ * The facts about one Pod. If its name is generated, `key` is numbered, as in `default/web-… 2`, so that it
+ * can be matched with a Pod of another run.
+ */
 export interface PodFacts extends Readonly<PodProgress> {
-  /** The Pod's name, as the card's sentence gives it. */
+  /** The name to use in a sentence, such as "nginx" or "a Pod of web". */
   readonly name: string;
-  /** The start of its name, if the rest is generated. */
+  /** The prefix of a generated name, such as `web` for `web-7887448d46-9bbr2`. */
   readonly family?: string | undefined;
   /** How many events had happened when the scheduler decided, or when the Pod was stored. */
   readonly decidedAt: number;
@@ -25,16 +28,15 @@ export interface PodFacts extends Readonly<PodProgress> {
   readonly runningAt?: number;
   /** How often its containers were restarted. */
   readonly restarts: number;
-  /** The kernel killed one of its containers for using too much memory. */
+  /** Whether the kernel killed one of its containers for using too much memory. */
   readonly isOomKilled: boolean;
   readonly isReady: boolean;
-  /** The containers in its spec. */
   readonly containerNames: readonly string[];
 }
 
 /** A request from kubectl or from the reader's program. */
 export interface RequestFacts {
-  /** The same request has the same identity in another run. */
+  /** A key for matching the request across runs: its sender, verb, resource and name. */
   readonly identity: string;
   readonly position: number;
   readonly status: number;
@@ -52,7 +54,9 @@ export interface StoredObject {
 
 export interface RunFacts {
   readonly pods: ReadonlyMap<string, PodFacts>;
-  /** How many Pods each family has had. */
+  /**
+   * How many Pods were created for each prefix of generated names, including Pods that were deleted later.
+   */
   readonly created: ReadonlyMap<string, number>;
   readonly requests: readonly RequestFacts[];
   readonly failedCommands: readonly FailedCommand[];
@@ -60,9 +64,12 @@ export interface RunFacts {
   readonly containers: ReadonlyMap<string, TraceEvent<'container.state'>['data']>;
   /** The cluster's time at the last event. */
   readonly end: number;
-  /** The last version of each object, by its key in etcd, without the cluster's bookkeeping and generated names. */
+  /**
+   * The last version of each object, by etcd key. Leaves out `bookkeeping` keys and objects with generated
+   * names.
+   */
   readonly objects: ReadonlyMap<string, StoredObject>;
-  /** Takes the endings off the run's generated names. */
+  /** Abbreviates the run's generated names in a text, such as `web-9bbr2` to `web-…`. */
   readonly shorten: (text: string) => string;
 }
 
@@ -82,14 +89,14 @@ interface OpenRequest {
 export function factsOf(events: readonly TraceEvent[]): RunFacts {
   const shorten = shortenerOf(events);
   const running = new Map<string, number>();
-  const asked = new Map<number, OpenRequest>();
+  const openRequests = new Map<number, OpenRequest>();
   const requests: RequestFacts[] = [];
   for (const [index, event] of events.entries()) {
     const position = index + 1;
     switch (event.kind) {
       case 'request.sent':
         if (event.actor === 'kubectl' || event.actor === 'program')
-          asked.set(event.data.request, {
+          openRequests.set(event.data.request, {
             actor: event.actor,
             method: event.data.method,
             verb: '',
@@ -98,17 +105,17 @@ export function factsOf(events: readonly TraceEvent[]): RunFacts {
           });
         break;
       case 'request.received':
-        Object.assign(asked.get(event.data.request) ?? {}, {
+        Object.assign(openRequests.get(event.data.request) ?? {}, {
           verb: event.data.verb,
           resource: event.data.resource,
           name: event.data.name ?? '',
         });
         break;
       case 'request.authenticated':
-        Object.assign(asked.get(event.data.request) ?? {}, { groups: event.data.groups });
+        Object.assign(openRequests.get(event.data.request) ?? {}, { groups: event.data.groups });
         break;
       case 'response.sent': {
-        const request = asked.get(event.data.request);
+        const request = openRequests.get(event.data.request);
         if (!request) break;
         const { status, message = '' } = event.data;
         const { actor, verb, resource, name, groups = [] } = request;
@@ -175,7 +182,10 @@ function objectsIn(events: readonly TraceEvent[]): Map<string, StoredObject> {
   return objects;
 }
 
-/** The Pods of a family are numbered in the order of their nodes. Those that are being deleted have no counterpart. */
+/**
+ * Indexes Pods by keys that are stable across runs. Pods with generated names are numbered in the order of
+ * their nodes, or left out if they're being deleted.
+ */
 function withStableKeys(pods: readonly PodFacts[], shorten: (text: string) => string): Map<string, PodFacts> {
   const generated = pods
     .filter(({ family, stopping }) => family && !stopping)

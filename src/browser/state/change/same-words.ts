@@ -1,9 +1,12 @@
-/** Any edit moves a run's times a little. A longer request, for example, takes longer to send. */
+/**
+ * The relative difference between two durations that's ignored, because any edit shifts a run's timing a
+ * little.
+ */
 const NOISE = 0.05;
 
-/** Whether two texts are equal, apart from such small differences in milliseconds. */
+/** Whether two texts are equal, apart from small differences in durations, such as "77 ms" and "78 ms". */
 export function saysTheSame(text: string, other: string): boolean {
-  // Every second piece is a time.
+  // After the split, the pieces at odd indexes are the numbers of milliseconds.
   const [pieces = [], others = []] = [text, other].map((each) => each.split(/\b(\d+(?:\.\d+)?)\s?ms\b/));
   const isClose = (a: number, b: number): boolean => Math.abs(a - b) <= Math.max(1, NOISE * b);
   return (

@@ -1,27 +1,27 @@
 /** The bold sentence above a run's output. */
 
-/** A part of the sentence. The marked one is what's new. */
+/** A piece of the sentence: plain text, or a `mark` that highlights what changed. */
 export type Part = string | { readonly mark: string };
 
-/** What's said about the reader's edit. */
+/** The sentences that describe the effect of the reader's edit. */
 export interface SentencePair {
   readonly sentence: readonly Part[];
-  /** What's said if they press "Without it". */
+  /** The sentence to show when the reader presses "Without it". */
   readonly without?: readonly Part[];
-  /** From the comparison: a second sentence about a command that only fails with the change. */
+  /** An extra sentence about a command that only fails with the edit. `compareRuns` sets it. */
   readonly failedCommand?: readonly Part[];
-  /** From the picture: its sentence leaves it to the comparison to name such a command. */
+  /** Whether `failedCommand` from `compareRuns` may be appended. Only a sentence from a picture sets this. */
   readonly isOpen?: boolean;
 }
 
-/** Splits a sentence that has its news between `**` and `**`. */
+/** Splits a sentence into parts. Text between `**` and `**` becomes a highlighted part. */
 export const partsOf = (sentence: string): readonly Part[] =>
   sentence.split('**').map((text, index) => (index % 2 === 0 ? text : { mark: text }));
 
-/** The whole of a longer message is in the output. */
+/** The most characters of a message that a sentence quotes. */
 const MESSAGE_MAX = 160;
 
-/** A message's first line, as the end of a sentence. */
+/** Returns a message's first line, truncated and punctuated so that it can end a sentence. */
 export function clipped(message: string): string {
   const line = message.trim().split('\n')[0] ?? '';
   if (line.length > MESSAGE_MAX) return `${line.slice(0, MESSAGE_MAX).replace(/\s+\S*$/, '')} …`;

@@ -32,13 +32,16 @@ export function changeSentence(
   suggested: string,
   ran: { readonly code: string; readonly output: string },
 ): readonly Part[] | undefined {
-  if (tokensOf(ran.code) !== tokensOf(suggested)) return undefined;
+  if (normalizeCode(ran.code) !== normalizeCode(suggested)) return undefined;
   const isProven = evidence.every((each) => isPrinted(each, ran.output) !== each.startsWith('-'));
   return isProven ? ['With your change, ', ...partsOf(words)] : undefined;
 }
 
-/** A program without its layout and its choice of quotes, so that a change counts if the reader types it, too. */
-const tokensOf = (code: string): string =>
+/**
+ * Normalizes a program's whitespace, line comments and quotes, so that a change also matches if it's typed by
+ * hand.
+ */
+const normalizeCode = (code: string): string =>
   (code.match(/\/\/.*|'[^'\n]*'|"[^"\n]*"|`[^`]*`|[\w$]+|\S/g) ?? [])
     .filter((token) => !token.startsWith('//'))
     .map((token) => token.replace(/^"(.*)"$/, "'$1'"))

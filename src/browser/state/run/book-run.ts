@@ -1,4 +1,4 @@
-/** A program as the book has it, run next to the reader's version so that the two can be compared. */
+/** Runs the book's unedited version of a program, so that the reader's version can be compared with it. */
 import type { TraceEvent, UntracedWrite } from '#engine';
 import {
   BOOK_RUN_TIMEOUT_MS,
@@ -13,17 +13,17 @@ export interface BookRun {
   readonly outputs: readonly Output[];
   readonly events: readonly TraceEvent[];
   readonly untraced: readonly UntracedWrite[];
-  /** Answers commands that only read. */
+  /** The handle to the program, which stays alive to answer read-only commands. */
   readonly realm: RunningProgram;
 }
 
-/** Keeps the last one, because a reader tries several changes on the same program. */
+/** Caches the last run of an unedited program, because a reader tries several changes on the same program. */
 export class BookRuns {
   #last:
     | { readonly key: string; readonly realm: RunningProgram; readonly run: Promise<BookRun | undefined> }
     | undefined;
 
-  /** Undefined if the run didn't answer. */
+  /** Runs the program, or returns the cached run. Resolves to undefined if no trace came back. */
   of(original: Program, runtime: CellRuntime): Promise<BookRun | undefined> {
     const key = JSON.stringify([runtime.kind, original]);
     if (this.#last?.key === key) return this.#last.run;
@@ -37,7 +37,7 @@ export class BookRuns {
     });
     const run = realm.ask({ from: 0, to: Number.MAX_SAFE_INTEGER, untraced: true }).then((trace) => {
       if (trace) return { events: trace.events, untraced: trace.untraced ?? [], outputs, realm };
-      // The next comparison tries again.
+      // Don't cache a failure, so that the next comparison tries again.
       if (this.#last?.realm === realm) this.#last = undefined;
       return undefined;
     });

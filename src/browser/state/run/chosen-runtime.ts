@@ -9,7 +9,7 @@ import { browserStorage } from '../../base/dom/browser-storage.ts';
 
 export type RuntimeChoice = CellRuntime['kind'] | 'automatic';
 
-/** In localStorage: the reader's choice, and when a WebContainer last failed. */
+/** The localStorage keys for the reader's choice, and for the time of the last WebContainer failure. */
 export const RUNTIME_KEY = 'one-pod.runtime';
 export const FAILURE_KEY = 'one-pod.container-failed';
 const DAY_MS = 86_400_000;
@@ -27,7 +27,10 @@ export function chosenRuntime(): RuntimeChoice {
   return !hasFailedLately() && (saved || mayStartUnasked()) ? choice : 'sandbox';
 }
 
-/** Phones, tablets and the workshop pack only contact StackBlitz if the reader chooses that. */
+/**
+ * Whether a WebContainer, which contacts StackBlitz, may start without the reader choosing it. It may not
+ * when offline, on phones and tablets, or in the workshop pack.
+ */
 const mayStartUnasked = (): boolean =>
   navigator.onLine &&
   !/Mobi|Android/.test(navigator.userAgent) &&

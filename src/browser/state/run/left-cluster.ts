@@ -1,4 +1,7 @@
-/** The terminal's cluster survives a reload: the tab keeps its program and commands, and the next command repeats them. */
+/**
+ * Lets the terminal's cluster survive a reload. Its program and commands are saved in sessionStorage, and
+ * replayed before the next command.
+ */
 import type { Program } from '../../../runtime/protocol.ts';
 import type { Stretch } from '../../../runtime/replay/typed-commands.ts';
 import type { RunningCell, RunRequest } from './run.ts';
@@ -7,7 +10,7 @@ export interface LeftCluster extends Pick<RunRequest, 'title' | 'isClusterTitle'
   readonly program: Program;
   readonly cell?: Pick<RunningCell, 'key' | 'code'> | undefined;
   readonly timeoutMs?: number | undefined;
-  /** Which of the program's clusters it is. */
+  /** How many clusters the program created. The terminal uses the last one. */
   readonly clusters: number;
   readonly programEvents: number;
   readonly stretches: readonly Stretch[];
@@ -20,10 +23,13 @@ export interface ClusterShelf {
   write(cluster: LeftCluster | undefined): void;
 }
 
-/** A longer history takes too long to repeat. */
+/** The largest JSON text that's saved. A longer history would take too long to replay. */
 const CHARS_MAX = 200_000;
 
-/** Each page has a cluster of its own, so a command always talks to the step that the reader is on. */
+/**
+ * Creates the storage for the page at `path`. Each page has its own, so commands always go to that page's
+ * cluster.
+ */
 export function sessionShelf(path: string): ClusterShelf {
   const key = `one-pod.cluster:${path}`;
   return {

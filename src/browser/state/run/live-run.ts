@@ -1,4 +1,7 @@
-/** One run and the realm that it lives in. It turns the realm's messages into a `PageRun`, and remembers each command. */
+/**
+ * Starts one run, collects its messages into a `PageRun`, and records the terminal commands sent to it. The
+ * run's "realm" is the worker or process in which the program and its cluster live.
+ */
 
 import { type Signal, signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
@@ -19,23 +22,27 @@ import { runLimitMs } from './run-limit.ts';
 
 export type Command = Parameters<RunningProgram['command']>[0];
 
-/** What a run repeats after its program. */
+/** The earlier history, such as terminal commands, that a new run replays. */
 export interface Replay {
   readonly fork?: Fork | undefined;
   readonly stretches?: readonly Stretch[];
-  /** Which of the program's clusters the stretches belong to. */
+  /** Which of the program's clusters the commands are replayed on, counting from 1. */
   readonly clusters?: number;
-  /** How many events the program had by itself, before those commands. */
+  /** How many events the program produced before any terminal command. */
   readonly programEvents?: number;
 }
 
-/** A shorter wait isn't worth a command, and a longer one takes too long to simulate. */
-const PASSING_MS_MIN = 50;
-const PASSING_MS_MAX = 600_000;
+/**
+ * The limits for `catchUp`. A shorter wait isn't worth a command, and a longer one is too slow to simulate.
+ */
+const CATCH_UP_MS_MIN = 50;
+const CATCH_UP_MS_MAX = 600_000;
 /** A fork loads three programs: the book's twice, and the reader's. */
 const PROGRAMS_IN_FORK = 3;
 const MORE_EVENTS = 20_000;
-/** An error in a half-typed word waits this long, so that the next key's run can replace it before it shows. */
+/**
+ * How long to delay an error while the reader types, so that the next keystroke's run can replace it unseen.
+ */
 const TYPING_ERROR_MS = 200;
 /** A program with checkpoints is redrawn at most this often. */
 const PROGRESS_MS = 250;
@@ -49,11 +56,13 @@ export class LiveRun {
   /** When the cluster's clock last caught up with the reader's, as `Date.now()`. */
   caughtUpAt: number | undefined;
   isKilled = false;
-  /** Messages collect here, so that views don't redraw for each batch. */
+  /** Changes that aren't in `state` yet. They're buffered so that views don't redraw for each message. */
   #unpublished: Partial<PageRun> = {};
   readonly #outputs: Output[] = [];
   #events: TraceEvent[] = [];
-  /** How many events `loadMore` has added. The realm still counts them as kept. */
+  /**
+   * How many events `loadMore` has fetched. The worker's count of unsent events (`kept`) still includes them.
+   */
   #loadedEvents = 0;
   #isLoading = false;
   #progressShownAt = Number.NEGATIVE_INFINITY;
@@ -67,7 +76,7 @@ export class LiveRun {
     const commands = stretches.flatMap((stretch) => stretch.commands).length;
     this.realm = runtime.run(request.program, {
       timeoutMs: ((fork ? PROGRAMS_IN_FORK : 1) + commands) * (request.timeoutMs ?? runLimitMs()),
-      // The page's own runs have no Stop button.
+      // Runs that the page starts by itself have no Stop button, so they get no extra time.
       patienceMs: request.trigger === 'page' ? 0 : PATIENCE_MS,
       onProgress: request.onProgress,
       reusesWorker: request.trigger === 'typing' || request.trigger === 'control',
@@ -83,11 +92,11 @@ export class LiveRun {
 
   #receive(message: RunMessage): void {
     if (message.type === 'output') this.#outputs.push(message.output);
-    if (message.type === 'swapped') this.#note({ swapped: message.names });
+    if (message.type === 'swapped') this.#buffer({ swapped: message.names });
     if (message.type === 'trace') {
       const { reset, events, kept = 0, clusters = 1, untraced } = message;
       this.#events = reset ? events : this.#events.concat(events);
-      this.#note({
+      this.#buffer({
         kept: Math.max(0, kept - this.#loadedEvents),
         ...(reset && { clusters }),
         ...(untraced && { untraced }),
@@ -100,7 +109,7 @@ export class LiveRun {
     if (message.type.startsWith('command-') && this.state.peek().status !== 'pending') this.#publish({});
   }
 
-  #note(change: Partial<PageRun>): void {
+  #buffer(change: Partial<PageRun>): void {
     Object.assign(this.#unpublished, change);
   }
 
@@ -114,7 +123,7 @@ export class LiveRun {
   async #end(exitCode: number, ranIn: CellRuntime['kind']): Promise<PageRun> {
     if (this.#unpublished.clusters && !this.#unpublished.untraced) {
       const answer = await this.realm.ask({ from: 0, to: 0, untraced: true });
-      this.#note({ untraced: answer?.untraced ?? [] });
+      this.#buffer({ untraced: answer?.untraced ?? [] });
     }
     const outputs = [...this.#outputs];
     if (this.state.peek().trigger === 'typing' && outputs.some(({ kind }) => kind === 'error'))
@@ -135,7 +144,7 @@ export class LiveRun {
     return result;
   }
 
-  /** Adds the next events of a long run. */
+  /** Fetches the next batch of events. A long run only sends its first events automatically. */
   async loadMore(): Promise<void> {
     if (this.#isLoading) return;
     this.#isLoading = true;
@@ -151,21 +160,22 @@ export class LiveRun {
   /** Lets as much time pass in the cluster as has passed for the reader since the last command. */
   async catchUp(): Promise<void> {
     if (this.caughtUpAt === undefined) return;
-    const millis = Math.min(Date.now() - this.caughtUpAt, PASSING_MS_MAX);
-    if (millis < PASSING_MS_MIN) return;
+    const millis = Math.min(Date.now() - this.caughtUpAt, CATCH_UP_MS_MAX);
+    if (millis < CATCH_UP_MS_MIN) return;
     this.caughtUpAt = Date.now();
     await this.command({ kind: 'sleep', span: `${millis}ms` });
   }
 
-  /** The stretches that repeat this run up to an event. */
+  /** Returns the segments of command history that replay this run up to the event at `position`. */
   stretchesUpTo(position: number): Stretch[] {
     const { stretches, typed } = this.state.peek();
-    // A moment before an earlier fork belongs to the commands that were there then.
+    // If `position` is before an earlier fork, use the commands from before that fork, and drop later
+    // segments.
     const later = stretches.findIndex((stretch) => stretch.position >= position);
     const before = later === -1 ? stretches : stretches.slice(0, later);
-    // A run that took over from the book's repeats that run's commands by itself.
-    const own = typed.slice(stretches.length === 0 ? this.replay.fork?.commands.length : 0);
-    return [...before, { commands: stretches[later]?.commands ?? own, position }];
+    // Skip the commands inherited from the book's run, because `replay.fork` already replays them.
+    const newCommands = typed.slice(stretches.length === 0 ? this.replay.fork?.commands.length : 0);
+    return [...before, { commands: stretches[later]?.commands ?? newCommands, position }];
   }
 
   kill(): void {

@@ -23,7 +23,7 @@ import { type Command, LiveRun, type Replay } from './live-run.ts';
 import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
 import type { Runtimes } from './runtimes.ts';
 
-/** "With your change" or "Without it". */
+/** Which run the page shows: the reader's ("With your change") or the book's ("Without it"). */
 export type Side = 'yours' | 'without';
 
 const NEW_CLUSTER = "import { Cluster } from '#engine';\n\nconst cluster = new Cluster();\n";
@@ -32,7 +32,9 @@ const NEW_CLUSTER = "import { Cluster } from '#engine';\n\nconst cluster = new C
 export interface ClusterSource {
   /** The run that `open` starts. */
   firstRun(): RunRequest | Promise<RunRequest>;
-  /** Whether `open` should replace this run with `firstRun`, because the picture has moved on. */
+  /**
+   * Whether `open` should replace this run with `firstRun`, because the picture now shows a different run.
+   */
   isLeftBehind?(run: PageRun): boolean;
 }
 
@@ -48,7 +50,7 @@ const EMPTY_CLUSTER: ClusterSource = {
 
 export class PageStore {
   readonly runtimes: Runtimes;
-  readonly #shelf: ClusterShelf | undefined;
+  readonly #storage: ClusterShelf | undefined;
   readonly #bookRuns = new BookRuns();
   readonly #latest = signal<LiveRun | undefined>(undefined);
   readonly #shown = signal<LiveRun | undefined>(undefined);
@@ -65,27 +67,27 @@ export class PageStore {
   readonly isPending: ReadonlySignal<boolean> = computed(() => this.latest.value?.status === 'pending');
   /** The same program without the reader's change, once `compare` has run it. */
   readonly without: ReadonlySignal<BookRun | undefined> = this.#without;
-  /** What the last command answered. */
+  /** The result of the last terminal command. */
   readonly answer: ReadonlySignal<CommandResult | undefined> = this.#answer;
   readonly side = signal<Side>('yours');
-  /** Undefined at the end of the run, where commands change the cluster. */
+  /** The earlier moment that the reader has moved to, or undefined at the end of the run. */
   readonly moment = signal<Moment | undefined>(undefined);
-  /** The full map covers the step's picture. */
+  /** Whether the map of the whole cluster is open, covering the step's picture. */
   readonly isMapOpen = signal(false);
-  /** The cluster from before a reload couldn't be brought back. The terminal says so, and resets this. */
+  /** Whether restoring the cluster after a reload failed. The terminal reports that, and resets this flag. */
   readonly hasLostCluster = signal(false);
 
   /** The YAML files of the card that ran last, or of the step's card. The terminal offers them. */
   readonly cardFiles = signal<Readonly<Record<string, string>>>({});
 
-  /** @param shelf keeps the terminal's cluster over a reload */
-  constructor(runtimes: Runtimes, shelf?: ClusterShelf) {
+  /** @param storage saves the terminal's cluster across reloads */
+  constructor(runtimes: Runtimes, storage?: ClusterShelf) {
     this.runtimes = runtimes;
-    this.#shelf = shelf;
+    this.#storage = storage;
     runtimes.rememberTypes(NEW_CLUSTER, '');
   }
 
-  /** A page that has a cluster of its own calls this once. */
+  /** Sets where `open` gets the page's cluster. The default is an empty cluster. */
   startWith(source: ClusterSource): void {
     this.#source = source;
   }
@@ -93,16 +95,19 @@ export class PageStore {
   /** Runs a program in place of the last one. Resolves when it has ended, and never rejects. */
   start(request: RunRequest): Promise<PageRun> {
     const { from = 0, cell, runtime } = request;
-    // The old program's servers would hold on to the ports.
+    // End the old program first, because its servers would block the ports.
     if (runtime) this.end();
-    this.#shelf?.write(undefined);
+    this.#storage?.write(undefined);
     const commands = [...(this.run.peek()?.typed ?? [])];
     const fork =
       cell?.original && from > 0 ? { original: cell.original, position: from, commands } : undefined;
     return this.#launch(request, { fork });
   }
 
-  /** @param keepsMoment keeps the moment on the screen, because the page already shows this run */
+  /**
+   * Starts a run, and shows it once it has a cluster.
+   * @param keepsMoment leaves `moment` unchanged, for a run that repeats the one on the screen
+   */
   async #launch(request: RunRequest, replay: Replay, keepsMoment = false): Promise<PageRun> {
     const before = this.#shown.peek();
     if (this.#latest.peek() !== before || this.isPending.peek()) this.#latest.peek()?.kill();
@@ -128,12 +133,15 @@ export class PageStore {
     this.#latest.value = live;
     const run = await live.ended;
     unsubscribe();
-    // A half-typed rule isn't drawn, but its calls can be opened until the next run.
+    // Kill a run that isn't shown, unless it has a cluster and an error. The reader can then still inspect
+    // the calls of their half-typed plugin or hook.
     if (this.#shown.peek() !== live && (run.clusters === 0 || !firstError(run))) live.kill();
     return run;
   }
 
-  /** The realm of the run with this ID, unless other runs have replaced it. */
+  /**
+   * Returns the handle to the program of the run with this ID, or undefined if newer runs have replaced it.
+   */
   realmOf(id: number | undefined): RunningProgram | undefined {
     return [this.#latest.peek(), this.#shown.peek()].find((live) => live?.state.peek().id === id)?.realm;
   }
@@ -143,15 +151,15 @@ export class PageStore {
     (this.isPending.peek() ? this.#latest : this.#shown).peek()?.kill();
   }
 
-  /** Ends every realm, to free its ports or to change the runtime. The picture stays. */
+  /** Kills the running programs, to free their ports or to switch runtimes. The picture stays. */
   end(): void {
     this.#latest.peek()?.kill();
     this.#shown.peek()?.kill();
   }
 
-  /** The terminal had a cluster before the page was reloaded, and `open` would bring it back. */
+  /** Whether there's a saved cluster, such as from before a reload, that `open` could restore. */
   get hasLeftCluster(): boolean {
-    return this.#shelf?.read() !== undefined;
+    return this.#storage?.read() !== undefined;
   }
 
   /** Makes sure that there's a cluster: the current one, the one from before a reload, or the page's first run. */
@@ -159,7 +167,7 @@ export class PageStore {
     await this.#settled();
     const shown = this.#shown.peek();
     if (shown && !this.moment.peek() && this.#source.isLeftBehind?.(shown.state.peek()))
-      this.#shelf?.write(undefined);
+      this.#storage?.write(undefined);
     else if (shown?.isKilled === false) return;
     this.#opening ??= this.#openFirstRun().finally(() => {
       this.#opening = undefined;
@@ -173,9 +181,9 @@ export class PageStore {
   }
 
   async #openFirstRun(): Promise<void> {
-    const left = this.moment.peek() ? undefined : this.#shelf?.read();
-    if (left) {
-      const { stretches, clusters, programEvents, leftAt, ...request } = left;
+    const saved = this.moment.peek() ? undefined : this.#storage?.read();
+    if (saved) {
+      const { stretches, clusters, programEvents, leftAt, ...request } = saved;
       const { id, status } = await this.#launch(
         { ...request, trigger: 'terminal' },
         { stretches, clusters, programEvents },
@@ -184,7 +192,7 @@ export class PageStore {
       if (live?.state.peek().id !== id) return;
       live.caughtUpAt = leftAt;
       if (status === 'done') return;
-      this.#shelf?.write(undefined);
+      this.#storage?.write(undefined);
       this.hasLostCluster.value = true;
     }
     const started = this.#runsStarted;
@@ -212,7 +220,10 @@ export class PageStore {
     return !isAlive && !live.isKilled && !live.realm.isOutOfTime && this.fork({ position });
   }
 
-  /** Undefined if the command belongs at the end of the run. */
+  /**
+   * Runs a command at an earlier moment, or on the book's unedited run. Returns undefined if the caller
+   * should run it at the end of the current run instead, as after a fork.
+   */
   async #commandInPast(request: Command, pace?: Pace): Promise<CommandResult | undefined> {
     if (request.kind !== 'kubectl') return undefined;
     const moment = this.moment.peek();
@@ -246,7 +257,7 @@ export class PageStore {
     const { program, cell, clusters, programEvents, stretches, typed, events, runtime, timeoutMs } =
       live.state.peek();
     if (!runtime && this.#latest.peek() === live)
-      this.#shelf?.write({
+      this.#storage?.write({
         program,
         title,
         titleBeforeFork,
@@ -303,13 +314,13 @@ export class PageStore {
     if (!this.moment.peek() && !this.isPending.peek()) await this.#shown.peek()?.catchUp();
   }
 
-  /** The ways in which a command line could go on. */
+  /** Returns the tab completions for a command line. */
   async complete(line: string, files: readonly string[]): Promise<Completions | undefined> {
     await this.open();
     return this.#shown.peek()?.realm.complete(line, files);
   }
 
-  /** A long run only sends its first events. This gets the next ones. */
+  /** Fetches the next batch of events. A long run only sends its first events automatically. */
   async loadMore(): Promise<void> {
     await this.#shown.peek()?.loadMore();
   }
@@ -333,8 +344,8 @@ export class PageStore {
   }
 }
 
-const refusal = (words: string): CommandResult => ({
+const refusal = (message: string): CommandResult => ({
   stdout: '',
-  stderr: `${words}\n`,
+  stderr: `${message}\n`,
   exitCode: exitCodes.failed,
 });

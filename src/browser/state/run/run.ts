@@ -29,33 +29,33 @@ export interface RunningCell {
 export interface RunRequest {
   readonly program: Program;
   readonly trigger: Trigger;
-  /** Fits into a sentence: "your edited score.ts". */
+  /** The run's name for use within a sentence, such as "your edited score.ts". */
   readonly title: string;
-  /** The title names the cluster itself, as in "a new cluster", and not a program. */
+  /** Whether the title names a cluster, as in "a new cluster", rather than a program. */
   readonly isClusterTitle?: boolean | undefined;
-  /** The title before the terminal changed the run's past. */
+  /** The title before a fork, which happens when a command changes the cluster at an earlier moment. */
   readonly titleBeforeFork?: string | undefined;
   readonly cell?: RunningCell | undefined;
   /** The event of `cell.original`'s run after which this program takes over. */
   readonly from?: number | undefined;
   readonly timeoutMs?: number | undefined;
-  /** Gets the cluster's time while a long simulation makes progress. */
+  /** Called with the cluster's time while a long simulation makes progress. */
   readonly onProgress?: ((now: number) => void) | undefined;
-  /** For a program that can't run where the others do. Its cluster doesn't survive a reload. */
+  /** The runtime for a program that can't use the page's usual one. Its cluster doesn't survive a reload. */
   readonly runtime?: CellRuntime | undefined;
   /** A WebContainer for this run only. Repeats and comparisons use the sandbox. */
   readonly container?: CellRuntime | undefined;
 }
 
-/** `stopped` means by the reader, or by the next run. */
+/** A run is `stopped` if the reader pressed Stop, or if a newer run replaced it. */
 export type RunStatus = 'pending' | 'done' | 'failed' | 'stopped';
 
 export interface PageRun extends RunRequest {
-  /** Stays the same while commands add events to the run. */
+  /** Identifies the run. It stays the same while commands add events. */
   readonly id: number;
   readonly status: RunStatus;
   readonly exitCode?: number;
-  /** Known once the program has ended. */
+  /** The runtime that ran the program. It's set once the program has ended. */
   readonly ranIn?: CellRuntime['kind'];
   /** What the program printed and displayed, and its errors, in order. */
   readonly outputs: readonly Output[];
@@ -66,7 +66,7 @@ export interface PageRun extends RunRequest {
   readonly untraced: readonly UntracedWrite[];
   /** How many of the events had happened when the program ended. */
   readonly programEvents: number;
-  /** How many more events a long run has. `PageStore.loadMore` gets them. */
+  /** How many events of a long run haven't been fetched yet. `PageStore.loadMore` fetches them. */
   readonly kept: number;
   /** How many clusters the program created. */
   readonly clusters: number;

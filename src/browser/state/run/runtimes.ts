@@ -11,23 +11,26 @@ export class Runtimes {
   readonly load: LoadAsset;
   /** What the reader has chosen, or else the site's default. */
   readonly kind: Signal<RuntimeChoice>;
-  /** The reader has chosen WebContainers themselves, so their links ask for one. */
+  /** Whether the reader explicitly chose WebContainers. If so, the links that they share ask for one too. */
   readonly hasChosenNode = signal(false);
-  /** How far "Automatic" has got on this page. Once a WebContainer has proven itself, this is the runtime for Run. */
+  /**
+   * The state of the "Automatic" setting. Once a WebContainer has passed its check, this is the runtime that
+   * Run uses.
+   */
   readonly automatic = signal<'untried' | 'unavailable' | 'trying' | 'failed' | CellRuntime>('untried');
   /** The WebContainer, once a program has asked for it. */
   node: WebContainerRuntime | undefined;
-  /** Run has asked for it as the place for all programs. */
+  /** Whether pressing Run has requested the WebContainer as the runtime for all programs. */
   isNodeWanted = false;
-  /** It has booted for all programs. */
+  /** Whether the WebContainer has booted as the runtime for all programs. */
   isNodeReady = false;
-  /** Closes the shell that's open in it, whose servers would hold the next run's ports. */
+  /** Aborting this closes the WebContainer's open shell, whose servers would block the next run's ports. */
   shell: AbortController | undefined;
   #choice = new AbortController();
   #sandbox: CellRuntime | undefined;
   readonly #typesByText = new Map<string, string>();
 
-  /** @param sandbox takes the place of the browser's, in tests */
+  /** @param sandbox replaces the browser's sandbox in tests */
   constructor(load: LoadAsset, kind: RuntimeChoice = 'sandbox', sandbox?: CellRuntime) {
     this.load = load;
     this.kind = signal(kind);
@@ -46,13 +49,18 @@ export class Runtimes {
     this.#choice = new AbortController();
   }
 
-  /** The only runtime that can repeat a run up to an event. */
+  /**
+   * The sandbox, which is created on first use. It's the only runtime that can replay a run up to an event.
+   */
   get sandbox(): CellRuntime {
     this.#sandbox ??= createSandbox({ load: this.load, typesOf: (text) => this.#typesByText.get(text) });
     return this.#sandbox;
   }
 
-  /** With the places of its types from the build (`typesInText`), a text runs without the parser. */
+  /**
+   * Caches where a text's type annotations are, as computed by the build, so that it can run without the
+   * parser.
+   */
   rememberTypes(text: string, types: string | undefined): void {
     if (types !== undefined) this.#typesByText.set(text, types);
   }

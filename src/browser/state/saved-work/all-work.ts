@@ -14,19 +14,23 @@ import { addTerminalFile, isTerminalFile, terminalRevisions } from './terminal-f
 import type { Contents } from './work.ts';
 
 export async function exportWork(work: PageWork): Promise<Contents> {
-  await readMirrors(work);
+  await syncMirrors(work);
   const { revisions, ...progress } = await work.contents();
   return { revisions: [...revisions, ...terminalRevisions(revisions, work.tab)], ...progress };
 }
 
-/** Adds a work file's contents, whose code waits for Run. Returns notes for the reader about single files. */
+/**
+ * Imports a work file. Its code won't run until the reader presses Run. Returns messages about files that
+ * were renamed or couldn't be saved.
+ */
 export async function importWork(work: PageWork, contents: Contents): Promise<string[]> {
-  await readMirrors(work);
+  await syncMirrors(work);
   const stored = new Map(
     (await work.contents()).revisions.map((revision) => [keyOf(revision), revision.text]),
   );
   const revisions = mergeHistories([], contents.revisions).map((each) => {
-    // Under another tab's name, a revision can't overwrite one that has a different text here.
+    // If a stored revision has the same key but another text, change the imported one's `tab` so that both
+    // survive.
     const clashes = (stored.get(keyOf(each)) ?? each.text) !== each.text;
     return { ...each, ...marksOf(FROM_OUTSIDE), tab: clashes ? `${each.tab} ${each.at}` : each.tab };
   });
@@ -34,7 +38,7 @@ export async function importWork(work: PageWork, contents: Contents): Promise<st
   const notes: (string | undefined)[] = [];
   for (const [key, revision] of newest) {
     const text = savedTextOf(revision);
-    // On a page that has no History button, the reader's own text stays the current one.
+    // Pages without a card have no History button, so never replace a text that the reader already has there.
     if (text !== undefined && hasNoCard(key) && mirrorOf(key)?.read() === undefined)
       notes.push(await restoreText(work, key, text));
   }
@@ -42,7 +46,7 @@ export async function importWork(work: PageWork, contents: Contents): Promise<st
     ...contents,
     revisions: revisions.filter((each) => !isTerminalFile(each.cell) || each !== newest.get(each.cell)),
   });
-  await readMirrors(work);
+  await syncMirrors(work);
   return notes.filter((note) => note !== undefined);
 }
 
@@ -58,15 +62,21 @@ export async function deleteWork(work: PageWork): Promise<void> {
 /** Whether this text belongs to the terminal, the Lab, or the editor for mysteries. */
 export const hasNoCard = (key: string): boolean => isTerminalFile(key) || mirrorOf(key)?.isTrusted === false;
 
-/** Makes a text the current one. Unless the history knows better, it's someone else's. May return a note for the reader. */
+/**
+ * Makes `text` the current text for `key`. It counts as someone else's unless the history shows that the
+ * reader wrote it. Returns a message if it was renamed or couldn't be saved.
+ */
 export async function restoreText(work: PageWork, key: string, text: string): Promise<string | undefined> {
   if (isTerminalFile(key)) return addTerminalFile(key, text);
   (await readDraft(work, key)).write(text, 'restored', FROM_OUTSIDE);
   return mirrorOf(key)?.read() === text ? undefined : `Your browser couldn’t save “${key}”.`;
 }
 
-/** Reading a draft adds its mirror's text to its history. */
-async function readMirrors(work: PageWork): Promise<void> {
+/**
+ * Copies the texts in localStorage (mirrors.ts) into the database, which is a side effect of reading their
+ * drafts.
+ */
+async function syncMirrors(work: PageWork): Promise<void> {
   const stored = (await work.contents()).revisions.map(({ cell }) => cell).filter(mirrorOf);
   for (const key of new Set([...mirroredKeys(), ...stored])) await readDraft(work, key);
 }

@@ -1,14 +1,22 @@
-/** What the saved text of "Your cluster" can't tell: where its tabs came from. These notes never go into a link. */
+/**
+ * Metadata for the "Your cluster" card: where the text of each tab came from. It's never included in a link.
+ */
 import { YOUR_CLUSTER } from '../../../explain/course.ts';
 import type { Files } from '../../../runtime/card-text.ts';
 
-/** They're saved under this key, as JSON. */
+/** The key under which the notes are saved, as JSON. */
 export const CLUSTER_NOTES = `Notes: ${YOUR_CLUSTER.key}`;
 
 export interface ClusterNotes {
-  /** The answer that each tab got last. If the tab's text differs, the reader has edited it. */
+  /**
+   * The exercise answer that was last copied into each tab. If the tab's text differs, the reader has edited
+   * it.
+   */
   readonly taken: Files;
-  /** Only earlier releases write this: the reader's own text, while the saved one is a link's that they've edited and haven't run. */
+  /**
+   * A backup of the reader's text, from before they edited a link's text without running it. Only earlier
+   * releases write this.
+   */
   readonly beforeLink?: string | undefined;
 }
 

@@ -1,4 +1,4 @@
-/** Ends a transaction of the browser's database without further help from its page. */
+/** Commits IndexedDB transactions explicitly, so that they finish even if the page is frozen. */
 
 interface Transaction {
   readonly done: Promise<void>;

@@ -24,7 +24,7 @@ export interface DraftSource {
   readonly original: string;
   /** All the texts that the book offers here, such as a solution. By default, that's only `original`. */
   readonly bookTexts?: readonly string[];
-  /** `original` may have someone else's code. */
+  /** Whether `original` may contain someone else's code. */
   readonly isFromOutside?: boolean | undefined;
 }
 
@@ -38,8 +38,8 @@ export type DraftStorage = Pick<PageWork, 'history' | 'keep' | 'tab'> & Partial<
 
 type Change = Pick<Revision, 'text' | 'reason'> & Marks;
 
-/** These put one text in the place of another, and one press takes them back. */
-const replacing: readonly Reason[] = ['reset', 'solution', 'restored', 'link'];
+/** The kinds of change that replace the whole text, and that the Undo button can revert. */
+const undoableReasons: readonly Reason[] = ['reset', 'solution', 'restored', 'link'];
 
 const NOT_SAVED = 'Couldn’t save your changes in this browser.';
 
@@ -49,13 +49,13 @@ export class Draft {
   readonly #text = signal('');
   readonly #origin = signal(OWN);
   readonly #history = signal<readonly Revision[]>([]);
-  readonly #trouble = signal<string | undefined>(undefined);
+  readonly #saveError = signal<string | undefined>(undefined);
   readonly #conflict = signal<Conflict | undefined>(undefined);
   readonly #work = signal<DraftStorage | undefined>(undefined);
   /** The changes that were made before the database was open. */
-  readonly #early: Change[] = [];
+  readonly #pendingChanges: Change[] = [];
   readonly #mirror: Mirror | undefined;
-  /** What the mirror held when this draft last looked, and whether the browser refused the last text for it. */
+  /** The last text seen in the mirror (the copy in localStorage), and whether the last write to it failed. */
   #mirrored: { readonly text: string | undefined; readonly isRefused?: boolean } | undefined;
   #opening: Promise<void> | undefined;
 
@@ -63,8 +63,8 @@ export class Draft {
   readonly origin: ReadonlySignal<Origin> = this.#origin;
   /** The saved texts, oldest first. */
   readonly history: ReadonlySignal<readonly Revision[]> = this.#history;
-  /** Tells the reader why the browser doesn't save the text. */
-  readonly trouble: ReadonlySignal<string | undefined> = this.#trouble;
+  /** A message for the reader if the browser can't save the text. */
+  readonly trouble: ReadonlySignal<string | undefined> = this.#saveError;
   readonly conflict: ReadonlySignal<Conflict | undefined> = this.#conflict;
 
   constructor(source: DraftSource) {
@@ -73,7 +73,7 @@ export class Draft {
     this.#mirror = mirrorOf(source.key);
     this.#origins = new FileOrigins(isFromOutside ? [] : bookTexts, this.#mirror !== undefined);
     this.#text.value = this.savedText ?? original;
-    // Only the history can say where this text came from.
+    // Distrust a text from localStorage until the history has loaded and shows where it came from.
     if (this.#text.peek() !== original && !this.#mirror?.isTrusted) this.distrust();
     if (isFromOutside) this.#origin.value = afterRun(FROM_OUTSIDE);
     this.#origin.subscribe(() => this.#saveThatItRan());
@@ -105,12 +105,15 @@ export class Draft {
     return savedTextOf(this.#history.value.findLast(({ isFromOutside }) => !isFromOutside));
   }
 
-  /** The reason of the last change, if one press can take it back. */
+  /** The reason for the last change, if the Undo button can revert that change. */
   get undoable(): Reason | undefined {
-    return replacing.find((reason) => reason === this.#history.value.at(-1)?.reason);
+    return undoableReasons.find((reason) => reason === this.#history.value.at(-1)?.reason);
   }
 
-  /** What undoing brings back. After several starters in a row, it's the text from before the first. */
+  /**
+   * The text that Undo restores. After several solutions or starters in a row, it's the text from before the
+   * first.
+   */
   get replacedText(): string {
     const earlier = this.#history.value.slice(0, -1);
     const replaced = earlier.findLast(({ reason }) => reason !== 'solution' || this.undoable !== 'solution');
@@ -134,22 +137,23 @@ export class Draft {
     // A tab that was asleep may have missed an edit.
     document.addEventListener('visibilitychange', () => document.hidden || void this.read(work));
     await this.read(work);
-    // Earlier releases saved a card's last run, but not whether its text was waiting for one.
+    // Earlier releases didn't save `waitsForRun`. If the card's last saved run has this text, the reader
+    // already ran it.
     if (this.#origin.peek().waitsForRun && this.#history.peek().at(-1)?.waitsForRun === undefined) {
       const last = await work.lastRun(key);
       if (last?.code === this.#text.peek()) this.allowRuns();
     }
   }
 
-  /** Like `open`, for a draft that's only needed for a moment. It doesn't follow other tabs. */
+  /** Loads the saved history once. Unlike `open`, it doesn't follow other tabs' edits. */
   async read(work: DraftStorage): Promise<void> {
     const revisions = await work.history(this.#source.key);
     batch(() => {
       this.#work.value = work;
-      this.#trouble.value = work.trouble;
+      this.#saveError.value = work.trouble;
       this.#merge(revisions);
-      this.#merge(this.#keepMirrorEdit(work));
-      for (const change of this.#early.splice(0)) this.#save(change);
+      this.#merge(this.#importMirrorEdit(work));
+      for (const change of this.#pendingChanges.splice(0)) this.#save(change);
     });
   }
 
@@ -160,7 +164,8 @@ export class Draft {
   write(text: string, reason: Reason, from: Origin = OWN): void {
     const before = this.#origin.peek();
     if (before.kind === 'submission') return this.show(text, before);
-    // The first edit saves a link's text, next to what the reader had.
+    // A link's text is saved on its first edit. The reason `link` starts a new revision, which preserves the
+    // reader's text.
     const why = before.kind === 'link' && reason === 'typed' ? 'link' : reason;
     batch(() => {
       this.#showFiles(text, strictest(before, from));
@@ -179,7 +184,7 @@ export class Draft {
     this.#showFiles(this.savedText ?? this.#source.original, FROM_OUTSIDE);
   }
 
-  /** From now on, the text may run by itself, even if it began as someone else's. */
+  /** Lets the text run automatically from now on, even if it came from someone else. */
   allowRuns(): void {
     this.#origin.value = afterRun(this.#origin.peek());
   }
@@ -194,7 +199,7 @@ export class Draft {
     this.#origin.value = FROM_OUTSIDE;
   }
 
-  /** A text that this draft has never held counts as someone else's. */
+  /** Returns the origin of a text. One that this draft has never held counts as someone else's. */
   originOf(text: string): Origin {
     return text === this.#text.peek() ? this.#origin.peek() : this.#origins.of(text, FROM_OUTSIDE);
   }
@@ -204,7 +209,9 @@ export class Draft {
     this.#origins.remember(text, origin);
   }
 
-  /** Each file that the draft has held before gets its origin back. */
+  /**
+   * Shows a text. Files that the draft has held before regain their origin, and the rest get `ofNewFiles`.
+   */
   #showFiles(text: string, ofNewFiles: Origin): void {
     this.#origins.remember(this.#text.peek(), this.#origin.peek());
     this.#set(text, this.#origins.of(text, ofNewFiles));
@@ -220,21 +227,24 @@ export class Draft {
   #save(change: Change): void {
     const work = this.#work.peek();
     if (!work) {
-      this.#early.push(change);
-      // Any other change would replace a text that the history may not have yet.
+      this.#pendingChanges.push(change);
+      // Only mirror the reader's own typing. Other changes would overwrite a text that the history may not
+      // have yet.
       if (change.reason === 'typed' && !change.isFromOutside) this.#mirror?.write(change.text);
       return;
     }
-    this.#addToHistory(this.#keepMirrorEdit(work));
+    this.#addToHistory(this.#importMirrorEdit(work));
     const newest = this.#history.peek().at(-1);
-    this.#keep(revise(newest, { ...change, cell: this.#source.key, tab: work.tab }, Date.now()));
+    this.#saveRevision(revise(newest, { ...change, cell: this.#source.key, tab: work.tab }, Date.now()));
     if (!this.#mirror || (this.#mirror.isTrusted && change.isFromOutside)) return;
     const isRefused = !this.#mirror.write(savedTextOf(change));
     this.#mirrored = { text: this.#mirror.read(), isRefused };
   }
 
-  /** If an older copy of the book has changed the mirror, this saves that edit, and returns its revision. */
-  #keepMirrorEdit(work: DraftStorage): Revision[] {
+  /**
+   * Saves an edit that an older release made to the mirror in localStorage. Returns the new revision, if any.
+   */
+  #importMirrorEdit(work: DraftStorage): Revision[] {
     const seen = this.#mirrored;
     const text = this.#mirror?.read();
     if (!this.#mirror || (seen && seen.text === text)) return [];
@@ -242,7 +252,7 @@ export class Draft {
     const { isTrusted } = this.#mirror;
     if (text === (isTrusted ? this.ownText : this.savedText)) return [];
     const history = this.#history.peek();
-    // The revision that marks this text may be unreadable, or still on its way from another tab.
+    // The revision that records this text's origin may be unreadable, or still on its way from another tab.
     const mayLackMarks = work.trouble || (seen && history.at(-1)?.isFromOutside);
     const origin =
       isTrusted || text === undefined
@@ -250,7 +260,8 @@ export class Draft {
         : (mirroredOrigin(history, text) ?? (mayLackMarks ? FROM_OUTSIDE : OWN));
     const change: Change =
       text === undefined ? { text: this.#source.original, reason: 'reset' } : { text, reason: 'typed' };
-    // With this tab's name, the next key would change this revision instead of following it.
+    // Use a different tab ID, so that the next keystroke starts a new revision instead of overwriting this
+    // one.
     const tab = `${work.tab} mirror`;
     const revision = revise(
       history.at(-1),
@@ -266,14 +277,14 @@ export class Draft {
     const newest = this.#history.peek().at(-1);
     const hasRun = origin.kind === 'outside' && !origin.waitsForRun;
     if (hasRun && newest?.text === this.#text.peek() && newest.waitsForRun !== false)
-      this.#keep({ ...newest, ...marksOf(origin), at: newest.at + 1 });
+      this.#saveRevision({ ...newest, ...marksOf(origin), at: newest.at + 1 });
   }
 
-  #keep(revision: Revision): void {
+  #saveRevision(revision: Revision): void {
     const work = this.#work.peek();
     this.#history.value = mergeHistories(this.#history.peek(), [revision]);
     void work?.keep(revision).then(() => {
-      this.#trouble.value = work.trouble ?? (this.#mirrored?.isRefused ? NOT_SAVED : undefined);
+      this.#saveError.value = work.trouble ?? (this.#mirrored?.isRefused ? NOT_SAVED : undefined);
     });
   }
 
@@ -295,7 +306,7 @@ export class Draft {
     this.#addToHistory(revisions);
     const newest = this.#history.peek().at(-1);
     if (!newest || (before && compareRevisions(newest, before) <= 0)) return;
-    if (isForeign(this.#origin.peek()) || this.#early.length > 0) return;
+    if (isForeign(this.#origin.peek()) || this.#pendingChanges.length > 0) return;
     this.showSaved();
     if (before && before.tab === this.#work.peek()?.tab && before.text !== newest.text)
       this.#conflict.value = { ours: before, theirs: newest };

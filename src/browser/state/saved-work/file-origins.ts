@@ -1,6 +1,6 @@
 /**
- * Remembers the origin of each file that a card has held. A file can come back in many ways, such as Ctrl+Z after Reset,
- * and its origin comes back with it. A text may only do what all of its files may.
+ * Remembers the origin of each file that a card has held, so that a restored file, as after Reset and Ctrl+Z,
+ * regains its origin. A text only gets the permissions that all of its files have.
  */
 import { isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
@@ -11,19 +11,22 @@ import type { Marks, Revision } from './revision.ts';
 export const marksOf = ({ kind, waitsForRun }: Origin): Marks =>
   kind === 'own' ? { waitsForRun } : { isFromOutside: true, waitsForRun };
 
-/** The origin of each revision. If we can't tell whether someone else's text has run, it waits. */
+/** Returns the origin of each revision. Someone else's text waits for Run unless it's known to have run. */
 export const savedOrigins = (history: readonly Revision[], original?: string): Origin[] =>
   outsideTexts(history, original).map((isOutside, index) =>
     isOutside ? { kind: 'outside', waitsForRun: history[index]?.waitsForRun ?? true } : OWN,
   );
 
-/** The same for a text in a mirror. Older copies save such a text again without its marks, so its first revision counts. */
+/**
+ * Returns the origin of a text from localStorage (mirrors.ts). It uses the first revision with that text,
+ * because older releases save the text again without its origin.
+ */
 export function mirroredOrigin(history: readonly Revision[], text: string): Origin | undefined {
   const first = history.find((revision) => revision.text === text);
   return first && (first.isFromOutside ? FROM_OUTSIDE : OWN);
 }
 
-/** The origin of a saved text that has parts from all of these. */
+/** Combines several origins into the most restrictive one, for a text with parts from each. */
 export function strictest(...origins: readonly Origin[]): Origin {
   if (origins.every(({ kind }) => kind === 'own')) return OWN;
   return {
@@ -33,7 +36,7 @@ export function strictest(...origins: readonly Origin[]): Origin {
   };
 }
 
-/** A pasted cluster would take too long to hash after every key. */
+/** How much of a YAML file is hashed. A whole pasted cluster would be too slow to hash on every keystroke. */
 const YAML_CHARS_MAX = 10_000;
 
 function filesOf(text: string): [name: string, content: string][] {
@@ -42,20 +45,20 @@ function filesOf(text: string): [name: string, content: string][] {
 }
 
 export class FileOrigins {
-  readonly #books: readonly string[];
+  readonly #bookFiles: readonly string[];
   readonly #filesOf: typeof filesOf;
   readonly #byFile = new Map<string, Origin>();
 
   /**
-   * @param books the book's texts, whose files are always trusted
-   * @param isOneFile a line that looks like the start of another file is only a comment
+   * @param bookTexts the book's texts, whose files are always trusted
+   * @param isOneFile treats each text as a single file, even if a line looks like a file separator
    */
-  constructor(books: readonly string[], isOneFile: boolean) {
+  constructor(bookTexts: readonly string[], isOneFile: boolean) {
     this.#filesOf = isOneFile ? (text) => [['', text]] : filesOf;
-    this.#books = books.flatMap(this.#filesOf).map(([, content]) => content);
+    this.#bookFiles = bookTexts.flatMap(this.#filesOf).map(([, content]) => content);
   }
 
-  /** A file keeps what it was allowed before. */
+  /** Records the origin of each file in `text`. A known file never loses a permission. */
   remember(text: string, origin: Origin): void {
     for (const key of this.#keysOf(text)) {
       const known = this.#byFile.get(key) ?? origin;
@@ -67,14 +70,14 @@ export class FileOrigins {
     }
   }
 
-  /** @param ofNewFiles the origin of the files that the card has never held */
+  /** Returns the strictest origin among the text's files. Unknown files count as `ofNewFiles`. */
   of(text: string, ofNewFiles: Origin): Origin {
     return strictest(...this.#keysOf(text).map((key) => this.#byFile.get(key) ?? ofNewFiles));
   }
 
   #keysOf(text: string): string[] {
     return this.#filesOf(text)
-      .filter(([, content]) => !this.#books.includes(content))
+      .filter(([, content]) => !this.#bookFiles.includes(content))
       .map(
         ([name, content]) =>
           `${content.length} ${shortHash(isYaml(name) ? content.slice(0, YAML_CHARS_MAX) : content)}`,

@@ -1,9 +1,15 @@
-/** In earlier releases, a lesson and its workbench were one card. So their texts have each other's YAML files. */
+/**
+ * Recognizes leftover YAML files in work from earlier releases, in which a lesson and its workbench shared
+ * one card.
+ */
 
 /** The files that only a workbench reads. */
 export const WORKBENCH_FILES: readonly string[] = ['cluster.yaml', 'scheduler.yaml', 'objects.yaml'];
 
-/** The checksum of each of those files, pod.yaml and risky.yaml as the book had them, by the file's length. */
+/**
+ * Maps file length to checksum, for the book's earlier versions of `WORKBENCH_FILES`, pod.yaml and
+ * risky.yaml.
+ */
 const checksums: Readonly<Record<number, number>> = {
   105: 4183607908,
   199: 218214737,

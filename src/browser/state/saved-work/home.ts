@@ -1,12 +1,13 @@
 /**
- * Where a text opens. Saved work, links, handouts and submissions can have a lesson's key and Busy day on, and such a
- * text belongs on the workbench. It stays stored as it is, because older copies of the book can share the database.
+ * Decides which card opens a saved or shared text. A text from an earlier release can have a lesson's key but
+ * use Busy day, and then it opens on the workbench. Its stored key isn't changed, because older releases may
+ * share the database.
  */
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
 import type { Revision } from './revision.ts';
 
-/** The key of the card that opens this text. Without a text, that's the book's program. */
+/** Returns the key of the card that opens this text: `key` itself, or the key of the lesson's workbench. */
 export function homeOf(key: string, text = ''): string {
   const workbench = workbenchAfter(key);
   return workbench && hasBusyDayOn(splitFiles(text).first) ? workbenchKey(workbench) : key;
@@ -17,7 +18,7 @@ export const atHome = (revision: Revision): Revision => ({
   cell: homeOf(revision.cell, revision.text),
 });
 
-/** A program from a release whose lessons had both, switched from one Pod to the busy day. */
+/** Switches an earlier release's lesson program from its one-Pod mode to its Busy day mode. */
 export const onBusyDay = (text: string): string =>
   withFile(
     text,
@@ -27,12 +28,18 @@ export const onBusyDay = (text: string): string =>
       .replace(/^(const busyDay = )false/m, '$1true'),
   );
 
-/** A workbench's older programs all have this constant, and a starter or a reader may add any other. */
+/**
+ * Whether a workbench program is from an earlier release. Those all declare `busyDay`, whatever else was
+ * added.
+ */
 export const isOlderWorkbenchProgram = (constants: object): boolean => 'busyDay' in constants;
 
 const STRING_OR_COMMENT = /(['"`])(?:\\.|[^\\\n])*?\1|\/\/.*|\/\*[\s\S]*?\*\//g;
 
-/** The oldest programs have a constant. Later ones call `busyDay`, or send objects.yaml. */
+/**
+ * Whether a program runs Busy day. The oldest ones set a constant. Later ones call `busyDay`, or send
+ * objects.yaml.
+ */
 function hasBusyDayOn(program: string): boolean {
   const code = program.replace(STRING_OR_COMMENT, (whole, quote) => (quote ? whole : ''));
   const constant = /^const busyDay\s*=\s*(true|false)\b/m.exec(code);

@@ -1,6 +1,7 @@
 /**
- * Revisions on their way into the database. A browser drops a transaction when the page is closed, and with it the last
- * letters that were typed. `localStorage` takes them at once, and the next page that opens the database finishes the job.
+ * A write-ahead log for revisions. Closing a page aborts its IndexedDB transactions, which would lose the
+ * last keystrokes. So each revision first goes to `localStorage`, and the next page copies any leftovers to
+ * the database.
  */
 import { keyOf, type Revision } from './revision.ts';
 
@@ -10,15 +11,15 @@ export function addToJournal(revision: Revision): void {
   try {
     localStorage.setItem(PREFIX + keyOf(revision), JSON.stringify(revision));
   } catch {
-    // It's full or forbidden. The database may still take the revision.
+    // localStorage is full or blocked. The write to the database may still succeed.
   }
 }
 
-/** Keeps an entry that's newer than the saved revision. */
+/** Removes the entries for revisions that are now in the database, unless an entry is newer. */
 export function removeFromJournal(revisions: readonly Revision[]): void {
   const saved = new Map(revisions.map((revision) => [keyOf(revision), revision.at]));
-  for (const noted of readJournal())
-    if (noted.at <= (saved.get(keyOf(noted)) ?? -1)) localStorage.removeItem(PREFIX + keyOf(noted));
+  for (const entry of readJournal())
+    if (entry.at <= (saved.get(keyOf(entry)) ?? -1)) localStorage.removeItem(PREFIX + keyOf(entry));
 }
 
 export function readJournal(): Revision[] {
@@ -27,6 +28,6 @@ export function readJournal(): Revision[] {
       .filter((key) => key.startsWith(PREFIX))
       .flatMap((key) => JSON.parse(localStorage.getItem(key) ?? '[]'));
   } catch {
-    return []; // It's forbidden here.
+    return []; // localStorage is blocked.
   }
 }

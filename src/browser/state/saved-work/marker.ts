@@ -7,7 +7,9 @@ import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 const KEY = 'one-pod.kept';
 
 export interface Marker {
-  /** The cards that may have a saved text. A workbench may if its lesson does (home.ts). */
+  /**
+   * The keys of the cards that may have a saved text. A lesson's key implies its workbench's (see home.ts).
+   */
   readonly texts: readonly string[];
   /** The step of each solved exercise and reached goal. Mysteries and chapter questions have 0. */
   readonly solved: Readonly<Record<string, number>>;
@@ -15,7 +17,7 @@ export interface Marker {
   readonly read: readonly number[];
   /** The step that the reader last worked on, or went on to. */
   readonly latest?: number | undefined;
-  /** The steps whose warm-up is done. That only shows in the step's card, so the database doesn't have it. */
+  /** The steps whose warm-up is done. This isn't in the database, because only the step's card shows it. */
   readonly warmUps?: readonly number[] | undefined;
 }
 

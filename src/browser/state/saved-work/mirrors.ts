@@ -6,9 +6,9 @@ import { joinFiles, splitFiles } from '../../../runtime/card-text.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 
 export interface Mirror {
-  /** Older copies run this text without asking, so it must be the reader's own. */
+  /** Whether the mirror may only hold the reader's own code, because older releases run it without asking. */
   readonly isTrusted: boolean;
-  /** Undefined stands for the book's text. */
+  /** Returns the saved text, or undefined if the reader has the book's text. */
   read(): string | undefined;
   /** Returns whether the browser has saved the text. */
   write(text: string | undefined): boolean;
@@ -22,13 +22,15 @@ export const storyKey = (name: string): string => `story/${name}.ts`;
 export const labKey = (file: string): string => LAB_PREFIX + file;
 export const MYSTERY_KEY = 'Mystery: your own';
 
-/** A story's program is one file that ends with a line break. Its draft is a card's text (card-text.ts). */
+/**
+ * Converts a story's program, which is one file that ends with a newline, to a card's text (card-text.ts).
+ */
 export const textOfStoryFile = (file: string): string =>
   joinFiles({ first: file.replace(/\n$/, ''), others: {} });
 export const storyFileOf = (text: string): string => `${splitFiles(text).first}\n`;
 
 export function mirrorOf(key: string): Mirror | undefined {
-  if (key === MYSTERY_KEY) return item('one-pod.own-mystery');
+  if (key === MYSTERY_KEY) return itemMirror('one-pod.own-mystery');
   if (key.startsWith(LAB_PREFIX)) return labMirror(key.slice(LAB_PREFIX.length));
   const name = STORY_PROGRAMS.find((each) => storyKey(each) === key);
   return name === undefined ? undefined : storyMirror(name);
@@ -42,7 +44,7 @@ export const mirroredKeys = (): string[] => [
 ];
 
 function storyMirror(name: string): Mirror {
-  const { read, write } = item(`one-pod.story.${name}`);
+  const { read, write } = itemMirror(`one-pod.story.${name}`);
   return {
     isTrusted: true,
     read() {
@@ -57,19 +59,19 @@ const labMirror = (file: string): Mirror => ({
   isTrusted: false,
   read: () => labPrograms().get(file),
   write: (text) =>
-    item(LAB_ITEM).write(JSON.stringify({ ...Object.fromEntries(labPrograms()), [file]: text })),
+    itemMirror(LAB_ITEM).write(JSON.stringify({ ...Object.fromEntries(labPrograms()), [file]: text })),
 });
 
 function labPrograms(): Map<string, string> {
   try {
-    const entries = Object.entries<string>(JSON.parse(item(LAB_ITEM).read() ?? '{}'));
+    const entries = Object.entries<string>(JSON.parse(itemMirror(LAB_ITEM).read() ?? '{}'));
     return new Map(entries.filter(([, text]) => typeof text === 'string'));
   } catch {
     return new Map(); // The item isn't a JSON object.
   }
 }
 
-const item = (name: string): Mirror => ({
+const itemMirror = (name: string): Mirror => ({
   isTrusted: false,
   read: () => browserStorage()?.getItem(name) ?? undefined,
   write(text) {

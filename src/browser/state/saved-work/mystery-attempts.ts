@@ -1,12 +1,15 @@
-/** What a reader has done in each variant of a mystery. The cluster comes back by running the commands again. */
+/**
+ * Saves what a reader has done in each variant of a mystery. The cluster is restored by replaying the
+ * commands.
+ */
 import type { CommandResult } from '../../../runtime/protocol.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 
 export interface Attempt {
-  /** Undefined until the reader presses Start. */
+  /** The commands that the reader has run. Undefined until they press Start. */
   readonly commands?: readonly TypedCommand[];
-  /** What's in the terminal, and hasn't been run. */
+  /** The text at the terminal's prompt, which hasn't been run yet. */
   readonly line: string;
   /** The node that the reader has logged in to with ssh. */
   readonly login?: CommandResult['login'] | undefined;
@@ -16,25 +19,28 @@ export interface Attempt {
   readonly hints: number;
   /** How the solution came to be shown. Solving it after giving up makes it `solved`. */
   readonly ending?: 'solved' | 'gave up';
-  /** The commands were typed on a cluster with an empty kube-system. Names and times would differ on another one. */
+  /**
+   * Whether the commands ran on a cluster with an empty kube-system. A replay needs the same, or names and
+   * times differ.
+   */
   readonly withoutKubeSystem?: boolean | undefined;
 }
 
-interface Saved extends Attempt {
-  /** No cluster of version 1 had the option `kubeSystem`. */
+interface SavedAttempt extends Attempt {
+  /** The version of the format. Version 1 implies a cluster without the option `kubeSystem`. */
   readonly version: 1 | 2;
-  /** Milliseconds since 1970. */
+  /** When the attempt was saved, in milliseconds since 1970. */
   readonly at: number;
 }
 
 const PREFIX = 'one-pod.mystery.';
 const FILES = ' files ';
-/** The browser gives a site about 5 MB, so the oldest attempts make room for new ones. */
+/** How many attempts are stored before the oldest is deleted. localStorage only holds about 5 MB. */
 const ATTEMPTS_MAX = 100;
 
 export const newAttempt: Attempt = { line: '', round: 0, hints: 0 };
 
-/** @param key the mystery's progress key */
+/** Loads a saved attempt, or returns a new one. `key` is the mystery's progress key. */
 export const readAttempt = (key: string, seed: number): Attempt =>
   read(`${PREFIX}${key}/${seed}`) ?? newAttempt;
 
@@ -44,11 +50,11 @@ export const variantFor = <Variant extends { readonly kubeSystem: boolean }>(
   variant: Variant,
 ): Variant => (withoutKubeSystem ? { ...variant, kubeSystem: false } : variant);
 
-/** What the keys of the terminal's files start with. */
+/** Returns the prefix of the localStorage keys for an attempt's terminal files. */
 export const filesPrefix = (key: string, seed: number, { round }: Attempt): string =>
   `${PREFIX}${key}/${seed}${FILES}${round}/`;
 
-/** Each mystery's key and seed for which the terminal has saved a file. */
+/** Lists the variants, as `KEY/SEED`, for which the terminal has saved a file. */
 export function variantsWithFiles(): string[] {
   const names = savedNames().filter((name) => name.includes(FILES));
   return [...new Set(names.map((name) => name.slice(PREFIX.length, name.indexOf(FILES))))];
@@ -58,7 +64,7 @@ export function variantsWithFiles(): string[] {
 export const currentFilesPrefix = (variant: string): string =>
   `${PREFIX}${variant}${FILES}${read(PREFIX + variant)?.round ?? 0}/`;
 
-/** Returns whether the browser has saved it. */
+/** Saves an attempt, and returns whether that succeeded. */
 export function saveAttempt(key: string, seed: number, attempt: Attempt): boolean {
   const storage = browserStorage();
   const name = `${PREFIX}${key}/${seed}`;
@@ -66,7 +72,7 @@ export function saveAttempt(key: string, seed: number, attempt: Attempt): boolea
     if (storage?.getItem(name) === null)
       for (const [old] of newestFirst().slice(ATTEMPTS_MAX - 1))
         remove((each) => each === old || each.startsWith(old + FILES));
-    storage?.setItem(name, JSON.stringify({ ...attempt, version: 2, at: Date.now() } satisfies Saved));
+    storage?.setItem(name, JSON.stringify({ ...attempt, version: 2, at: Date.now() } satisfies SavedAttempt));
     return storage !== undefined;
   } catch {
     return false;
@@ -94,7 +100,7 @@ function remove(matches: (name: string) => boolean): void {
 const savedNames = (): string[] =>
   Object.keys(browserStorage() ?? {}).filter((name) => name.startsWith(PREFIX));
 
-const newestFirst = (): (readonly [name: string, attempt: Saved])[] =>
+const newestFirst = (): (readonly [name: string, attempt: SavedAttempt])[] =>
   savedNames()
     .filter((name) => !name.includes(FILES))
     .flatMap((name) => {
@@ -103,9 +109,9 @@ const newestFirst = (): (readonly [name: string, attempt: Saved])[] =>
     })
     .sort(([, a], [, b]) => b.at - a.at);
 
-function read(name: string): Saved | undefined {
+function read(name: string): SavedAttempt | undefined {
   try {
-    const saved = JSON.parse(browserStorage()?.getItem(name) ?? 'null') as Saved | null;
+    const saved = JSON.parse(browserStorage()?.getItem(name) ?? 'null') as SavedAttempt | null;
     if (saved?.version === 1) return { ...saved, withoutKubeSystem: Boolean(saved.commands?.length) };
     return saved?.version === 2 ? saved : undefined;
   } catch {

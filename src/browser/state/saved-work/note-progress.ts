@@ -1,6 +1,6 @@
 /**
- * Saves progress in the marker right away, because the reader may be about to leave the page. If the database doesn't
- * get it in time, `PageWork` copies it over later.
+ * Records the reader's progress. It goes to localStorage (marker.ts) at once, because the reader may be about
+ * to leave. If the database write doesn't finish, `PageWork` copies the progress over later.
  */
 import { readMarker } from './marker.ts';
 import type { PageWork } from './page-work.ts';
@@ -10,15 +10,17 @@ export function noteRead(step: number): void {
   const marker = readMarker();
   if (marker.read.includes(step)) return;
   updateMarker({ ...marker, read: [...marker.read, step] });
-  store((work) => work.store({ read: [{ step, at: Date.now() }] }));
+  writeToDatabase((work) => work.store({ read: [{ step, at: Date.now() }] }));
 }
 
-/** `cell` is the key of a goal, a question or a mystery. Only a goal has a `step` other than 0. */
+/**
+ * Marks the goal, question or mystery with the key `cell` as solved. Only a goal has a `step` other than 0.
+ */
 export function noteSolved(cell: string, step: number): void {
   const marker = readMarker();
   if (cell in marker.solved) return;
   updateMarker({ ...marker, solved: { ...marker.solved, [cell]: step } });
-  store((work) => work.store({ solved: [{ cell, step, at: Date.now() }] }));
+  writeToDatabase((work) => work.store({ solved: [{ cell, step, at: Date.now() }] }));
 }
 
 export function noteLatest(step: number): void {
@@ -31,8 +33,8 @@ export function noteWarmUp(step: number): void {
   if (!warmUps.includes(step)) updateMarker({ ...marker, warmUps: [...warmUps, step] });
 }
 
-function store(write: (work: PageWork) => Promise<void>): void {
-  // Leaving the page can cancel the download.
+function writeToDatabase(write: (work: PageWork) => Promise<void>): void {
+  // Ignore a failed import, since leaving the page can cancel it.
   void import('./page-work.ts').then(
     ({ pageWork }) => pageWork().then(write),
     () => {},

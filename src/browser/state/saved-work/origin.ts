@@ -7,9 +7,12 @@ export interface Origin {
    * - `submission`: a participant's text, on the projector. It's never saved, and only runs in the sandbox.
    */
   readonly kind: 'own' | 'outside' | 'link' | 'submission';
-  /** Nothing runs it until the reader presses Run. */
+  /** Whether the text is blocked from running until the reader presses Run. */
   readonly waitsForRun: boolean;
-  /** It may run in a WebContainer. For someone else's code, the reader has to agree, and that lasts until a reload. */
+  /**
+   * Whether the text may run in a WebContainer. Someone else's code needs the reader's consent, which lasts
+   * until a reload.
+   */
   readonly mayUseNetwork?: boolean;
 }
 
@@ -18,7 +21,10 @@ export const FROM_OUTSIDE: Origin = { kind: 'outside', waitsForRun: true };
 export const FROM_LINK: Origin = { kind: 'link', waitsForRun: true };
 export const SUBMITTED: Origin = { kind: 'submission', waitsForRun: true };
 
-/** Such a text isn't saved, and doesn't count as the reader's progress. */
+/**
+ * Whether the text is a link's or a submission's. Those aren't saved, and don't count as the reader's
+ * progress.
+ */
 export const isForeign = ({ kind }: Origin): boolean => kind === 'link' || kind === 'submission';
 
 export const afterRun = (origin: Origin): Origin =>

@@ -5,7 +5,7 @@
 const COOKIE = 'one-pod-port';
 const MONTH_SECONDS = 30 * 24 * 3600;
 
-/** A published book has no port in its address, and sets no cookie. */
+/** Saves the page's port in a cookie. Does nothing if the URL has no port, as on a published site. */
 export function rememberPort(): void {
   if (!location.port) return;
   // biome-ignore lint/suspicious/noDocumentCookie: there's no Cookie Store API over plain HTTP

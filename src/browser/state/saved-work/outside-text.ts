@@ -1,9 +1,13 @@
-/** Earlier releases didn't always save where a text came from, so its history has to tell. */
+/**
+ * Infers from a draft's history which texts are someone else's, because earlier releases didn't always save
+ * that.
+ */
 import type { Revision } from './revision.ts';
 
 /**
- * For each revision, whether the card had held text from outside since its last reset. A text that comes back, as after
- * an undo, counts again. Handouts and dropped files are `restored` texts that the history didn't have.
+ * Returns, for each revision, whether it may contain someone else's code. A revision without a saved origin
+ * does if such code has been in the card since the last reset, or comes back, as by an undo. A `restored`
+ * text that's new to the history is a handout or a dropped file, so it counts too.
  */
 export function outsideTexts(history: readonly Revision[], original?: string): boolean[] {
   const wasOutside = new Map([[original, false]]);

@@ -1,4 +1,7 @@
-/** Reads and writes the reader's work. Each write goes to the database, to the other tabs, and to the marker. */
+/**
+ * Reads and writes the reader's work, and keeps the database, other tabs and the summary in localStorage
+ * (marker.ts) in sync.
+ */
 
 import { readMarker } from './marker.ts';
 import { rememberPort } from './other-port.ts';
@@ -38,7 +41,8 @@ export class PageWork {
 
   async contents(): Promise<Contents> {
     const { solved, read } = await this.#work.contents();
-    // A page that was left in a hurry has only written the marker.
+    // Copy over any progress that's only in the marker, because a page closed before it wrote to the
+    // database.
     const [marker, at] = [readMarker(), Date.now()];
     await this.store({
       solved: Object.entries(marker.solved)
@@ -87,14 +91,14 @@ export class PageWork {
   async merge(more: Contents): Promise<void> {
     await this.#work.merge(more);
     void askToKeep();
-    await this.#replaced();
+    await this.#notifyReplaced();
   }
 
   async deleteAll(): Promise<void> {
     saveUsedSolutions([]);
     updateMarker({ texts: [], solved: {}, read: [] });
     await this.#work.deleteAll();
-    await this.#replaced();
+    await this.#notifyReplaced();
   }
 
   /** Listens to what other tabs write. Returns a function that stops listening. */
@@ -103,7 +107,7 @@ export class PageWork {
     return () => this.#listeners.delete(listener);
   }
 
-  async #replaced(): Promise<void> {
+  async #notifyReplaced(): Promise<void> {
     const { revisions, solved, read } = await this.contents();
     updateMarker({
       ...readMarker(),
@@ -121,13 +125,13 @@ declare global {
   }
 }
 
-/** The document holds it, and opens the database when it's first asked. */
+/** Returns the page's single `PageWork`. The first call opens the database. */
 export function pageWork(): Promise<PageWork> {
   document.work ??= Work.open().then((work) => new PageWork(work));
   return document.work;
 }
 
-/** There's no `crypto.randomUUID` over plain HTTP. */
+/** Returns 12 random hex digits. `crypto.randomUUID` isn't available over plain HTTP. */
 const randomId = (): string =>
   Array.from(crypto.getRandomValues(new Uint8Array(6)), (byte) => byte.toString(16).padStart(2, '0')).join(
     '',

@@ -1,6 +1,6 @@
 /**
- * The last text with which the reader passed an exercise of "Build your own", for its download. The exercise's history
- * can't tell, because typing on changes its newest revision. So these texts have a key of their own.
+ * Saves the last text that passed each exercise of "Build your own", for the course's download. It has a
+ * separate key, because further typing overwrites the exercise's newest revision.
  */
 
 import { Draft } from './draft.ts';

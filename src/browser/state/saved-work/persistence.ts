@@ -1,4 +1,7 @@
-/** Browsers may delete a site's data: Safari after seven days without a visit, and others when the disk gets full. */
+/**
+ * Requests persistent storage. Otherwise Safari deletes a site's data after seven days without a visit, and
+ * other browsers do when the disk is full.
+ */
 
 declare global {
   interface Document {

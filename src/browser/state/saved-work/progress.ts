@@ -1,13 +1,16 @@
-/** How far the reader is, as signals. They follow this page's changes and those of other tabs. */
+/** The reader's progress as signals, which follow changes in this page and in other tabs. */
 import { type Signal, signal } from '@preact/signals';
 import { type Marker, readMarker, writeMarker } from './marker.ts';
 
 const USED_SOLUTIONS = 'one-pod.used-solutions';
 
 export interface Progress {
-  /** `updateMarker` changes it. */
+  /** The summary of what's edited, solved and read. Change it with `updateMarker`. */
   readonly marker: Signal<Marker>;
-  /** The goals, exercises and mysteries whose solution the reader opened before solving them. Only a class learns about them. */
+  /**
+   * The goals, exercises and mysteries whose solution the reader opened before solving them. Only used for
+   * reporting to a class.
+   */
   readonly usedSolutions: Signal<readonly string[]>;
 }
 
@@ -17,14 +20,14 @@ declare global {
   }
 }
 
-/** The document holds the signals, as it holds the store. */
+/** Returns the page's progress signals, which are created on first use and cached on `document`. */
 export function pageProgress(): Progress {
   if (document.progress) return document.progress;
-  const progress = { marker: signal(readMarker()), usedSolutions: signal(savedSolutions() ?? []) };
+  const progress = { marker: signal(readMarker()), usedSolutions: signal(loadUsedSolutions() ?? []) };
   const reread = (): void => {
     const marker = readMarker();
     if (differ(marker, progress.marker.peek())) progress.marker.value = marker;
-    const used = savedSolutions();
+    const used = loadUsedSolutions();
     if (used && differ(used, progress.usedSolutions.peek())) progress.usedSolutions.value = used;
   };
   // The Back button can restore a page that missed some `storage` events.
@@ -40,8 +43,8 @@ export function updateMarker(marker: Marker): void {
 
 const differ = (one: unknown, other: unknown): boolean => JSON.stringify(one) !== JSON.stringify(other);
 
-/** Undefined if the browser forbids storage. */
-function savedSolutions(): readonly string[] | undefined {
+/** Loads the list of opened solutions. Returns undefined if storage is blocked. */
+function loadUsedSolutions(): readonly string[] | undefined {
   try {
     return JSON.parse(localStorage.getItem(USED_SOLUTIONS) ?? '[]') as string[];
   } catch {

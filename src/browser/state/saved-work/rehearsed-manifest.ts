@@ -1,7 +1,7 @@
-/** The manifest that the rehearsal opens with. It may have Secrets in it, so it only lasts as long as the tab. */
+/** Passes a manifest to the rehearsal page. It may contain Secrets, so it's only stored in sessionStorage. */
 const KEY = 'one-pod.rehearsal';
 
-/** Ends a link to the rehearsal if the reader's manifest can't come along. */
+/** The URL fragment that tells the rehearsal page that the reader's manifest couldn't be passed along. */
 export const WITHOUT_MANIFEST = '#without-your-manifest';
 
 export function keepForRehearsal(manifest: string | undefined): void {

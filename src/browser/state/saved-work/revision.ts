@@ -1,6 +1,6 @@
 /**
- * A revision: one text of a cell, with the time of its last change. What is typed in one tab without a long rest grows
- * in one revision; everything else begins a new one, so that a text which was replaced stands in the history.
+ * A revision is one saved version of a cell's text. Continuous typing in one tab updates the same revision.
+ * Any other change starts a new one, so that the replaced text stays in the history.
  */
 
 /** Why the text changed. `solution` is an exercise's solution or a starter. */
@@ -8,16 +8,16 @@ export type Reason = 'typed' | 'reset' | 'solution' | 'undone' | 'restored' | 'l
 
 /** What's saved of a text's origin (origin.ts). */
 export interface Marks {
-  /** The text came from a link, a handout or a file, or is an edit of such a text. */
+  /** Set if the text came from a link, a handout or a file, or is an edit of such a text. */
   readonly isFromOutside?: true;
-  /** The reader hasn't run it yet. Texts from earlier releases don't say. */
+  /** Whether the text is blocked until the reader presses Run. Missing in revisions from earlier releases. */
   readonly waitsForRun?: boolean;
 }
 
 export interface Revision extends Marks {
   /** The cell's file, below content/cells. */
   readonly cell: string;
-  /** Milliseconds since 1970: when this revision began, and when its text was changed last. */
+  /** When the revision was created (`began`) and last changed (`at`), in milliseconds since 1970. */
   readonly began: number;
   readonly at: number;
   /** The tab that wrote it; only that one may still change it. */
@@ -26,47 +26,49 @@ export interface Revision extends Marks {
   readonly text: string;
 }
 
-/** A revision that has been typed at for this long, or rested for this long, is finished. */
-const SPAN_MS = 60_000;
-const REST_MS = 30_000;
+/** Typing starts a new revision once the current one reaches this age, or has been idle for `IDLE_MS`. */
+const AGE_MAX_MS = 60_000;
+const IDLE_MS = 30_000;
 
-/** What typing goes on with. */
-const growing: readonly Reason[] = ['typed', 'link'];
+/** The kinds of revision that further typing updates in place. */
+const updatableReasons: readonly Reason[] = ['typed', 'link'];
 
-/** Order of time; the tab decides between two changes of the same millisecond, the same way everywhere. */
+/** Orders revisions by time. Ties are broken by tab ID, so that all tabs agree on the order. */
 export function compareRevisions(a: Revision, b: Revision): number {
   return a.at - b.at || a.began - b.began || (a.tab < b.tab ? -1 : a.tab > b.tab ? 1 : 0);
 }
 
-/** What tells revisions apart. */
+/** Returns a revision's unique key. */
 export const keyOf = ({ cell, began, tab }: Revision): string => `${cell}\n${began}\n${tab}`;
 
 /** The reader's text in a revision, or undefined if they have the book's. */
 export const savedTextOf = (revision: Pick<Revision, 'reason' | 'text'> | undefined): string | undefined =>
   revision?.reason === 'reset' ? undefined : revision?.text;
 
-/** The revision that `text` makes: the newest one with its text changed, or one that follows it. */
+/**
+ * Applies a change. Returns `newest` with the new text if the reader is still typing, or else a new revision.
+ */
 export function revise(
   newest: Revision | undefined,
   change: Pick<Revision, 'cell' | 'tab' | 'reason' | 'text'> & Marks,
   now: number,
 ): Revision {
-  const grows =
+  const updatesNewest =
     newest !== undefined &&
     newest.tab === change.tab &&
     newest.isFromOutside === change.isFromOutside &&
     newest.waitsForRun === change.waitsForRun &&
-    growing.includes(newest.reason) &&
+    updatableReasons.includes(newest.reason) &&
     change.reason === 'typed' &&
-    now - newest.began < SPAN_MS &&
-    now - newest.at < REST_MS;
-  // Neither a clock that was set back nor a second change in one millisecond makes an older text the newest.
+    now - newest.began < AGE_MAX_MS &&
+    now - newest.at < IDLE_MS;
+  // Keep timestamps increasing, even if the clock was set back or two changes share a millisecond.
   const at = newest === undefined ? now : Math.max(now, newest.at + 1);
-  if (grows) return { ...newest, at, text: change.text };
+  if (updatesNewest) return { ...newest, at, text: change.text };
   return { ...change, began: at, at };
 }
 
-/** Both histories in one, in the order of time; of a revision that is in both, the later state. */
+/** Merges two histories, oldest first. If a revision is in both, its later state wins. */
 export function mergeHistories(a: readonly Revision[], b: readonly Revision[]): Revision[] {
   const merged = new Map<string, Revision>();
   for (const revision of [...a, ...b]) {

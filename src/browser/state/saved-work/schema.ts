@@ -1,6 +1,6 @@
 /**
- * The database in which a reader's work is kept, version by version. A migration that has been published is never
- * changed: what a reader wrote with an old version of the site is brought to the newest one step by step.
+ * The IndexedDB schema for a reader's work, and its migrations. Never change a released migration, because
+ * old databases are upgraded by running the migrations in order.
  */
 import type { DBSchema, IDBPDatabase, IDBPTransaction, StoreNames } from 'idb';
 import type { Output } from '../../../runtime/protocol.ts';
@@ -9,23 +9,25 @@ import type { Revision } from './revision.ts';
 /** An exercise whose checks have all passed once. */
 export interface Solved {
   readonly cell: string;
-  /** Milliseconds since 1970. */
+  /** When it was solved, in milliseconds since 1970. */
   readonly at: number;
-  /** The step whose exercise or goal it is; 0 for one that belongs to none. */
+  /** The number of the step that has this exercise or goal, or 0 if it isn't part of a step. */
   readonly step: number;
 }
 
 /** A step that was read to its end. */
 export interface Read {
   readonly step: number;
-  /** Milliseconds since 1970. */
+  /** When it was read, in milliseconds since 1970. */
   readonly at: number;
 }
 
-/** What the reader's text printed when it ran last. It can be had again by running it, so it isn't in a saved file. */
+/**
+ * The result of a cell's last run. It's left out of exported work, because running the cell reproduces it.
+ */
 export interface KeptRun {
   readonly cell: string;
-  /** Milliseconds since 1970. */
+  /** When it ran, in milliseconds since 1970. */
   readonly at: number;
   /** The text that ran. */
   readonly code: string;
@@ -34,11 +36,13 @@ export interface KeptRun {
 }
 
 export interface WorkSchema extends DBSchema {
-  /** Every text of every cell; all of one cell lie beside each other. */
+  /**
+   * The revisions of all cells. The key starts with the cell, so one range query returns a cell's history.
+   */
   revisions: { key: [cell: string, began: number, tab: string]; value: Revision };
   solved: { key: string; value: Solved };
   read: { key: number; value: Read };
-  /** Only in databases of version 4. New results go to last-runs.ts. */
+  /** Each cell's last run. This store only exists in version 4, and new results go to last-runs.ts. */
   runs: { key: string; value: KeptRun };
 }
 

@@ -34,8 +34,8 @@ const textsIn = (variant: string | undefined): [key: string, text: string][] =>
   ]);
 
 /**
- * Saves a file without replacing another one, so `web.yaml` may become `web-2.yaml`. Returns what the reader should
- * know about that, if anything.
+ * Saves a file without replacing another one, so `web.yaml` may become `web-2.yaml`. Returns a message if the
+ * file was renamed or couldn't be saved.
  */
 export function addTerminalFile(key: string, text: string): string | undefined {
   const [, variant, wanted = ''] = KEY.exec(key) ?? [];

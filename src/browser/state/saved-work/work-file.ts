@@ -1,4 +1,4 @@
-/** All of a reader's work as one file, so that it can be taken elsewhere: JSON with a version. */
+/** Reads and writes the work file: a versioned JSON export of all of a reader's work. */
 
 import { fileText } from '../../../engine/api/encoding/file-text.ts';
 import { isJsonObject } from '../../../engine/api/object.ts';
@@ -7,11 +7,11 @@ import type { Read, Solved } from './schema.ts';
 import type { Contents } from './work.ts';
 
 const FORMAT = 'one-pod work';
-/** 2: the steps that were read. */
+/** The version of the format. Version 1 has no `read` list. */
 const VERSION = 2;
 
 export function writeWorkFile({ revisions: all, solved, read }: Contents): string {
-  // Opening the file marks every text in it.
+  // Leave out the origins, because an import treats every text as someone else's anyway.
   const revisions = all.map(({ isFromOutside, waitsForRun, ...revision }) => revision);
   return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read }, null, 1)}\n`;
 }
@@ -19,7 +19,7 @@ export function writeWorkFile({ revisions: all, solved, read }: Contents): strin
 export const openWorkFile = async (file: Blob): Promise<Contents> =>
   readWorkFile(fileText(new Uint8Array(await file.arrayBuffer())));
 
-/** What the file holds. Throws an Error in words for the reader when it is no such file, or a damaged one. */
+/** Parses and validates a work file. If it's invalid, throws an error with a message for the reader. */
 export function readWorkFile(text: string): Contents {
   const file = parse(text);
   if (!isJsonObject(file) || file['format'] !== FORMAT)
@@ -81,6 +81,9 @@ const isSolved = (value: unknown): value is Solved =>
 const isRead = (value: unknown): value is Read =>
   isJsonObject(value) && isTime(value['at']) && isTime(value['step']);
 
-/** A time after the latest that a Date can say would stay the newest for ever. */
+/**
+ * Whether a value is a valid timestamp. One beyond the range of `Date` would stay the newest revision
+ * forever.
+ */
 const isTime = (value: unknown): value is number =>
   typeof value === 'number' && Number.isInteger(value) && value >= 0 && value <= 8.64e15;

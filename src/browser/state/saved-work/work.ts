@@ -1,6 +1,6 @@
 /**
- * A reader's work: the history of each cell, what is solved and what was read. It is kept in the browser (IndexedDB). What the
- * browser refuses (a private window, a full disk) lives as long as the page, and `trouble` says so in words.
+ * Stores a reader's work in IndexedDB: each cell's history, solved exercises and read steps. If the browser
+ * can't save, as in a private window or on a full disk, the work stays in memory and `saveError` is set.
  */
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
 import { lessonKey, workbenchOf } from '../../../explain/workbenches.ts';
@@ -19,7 +19,7 @@ import {
   type WorkSchema,
 } from './schema.ts';
 
-/** All of it, as it is exported and imported. */
+/** All of a reader's work, as it's exported and imported. */
 export interface Contents {
   readonly revisions: readonly Revision[];
   readonly solved: readonly Solved[];
@@ -27,10 +27,10 @@ export interface Contents {
 }
 
 export class Work {
-  /** What stands between the reader's work and the disk, in words; undefined while all is well. */
+  /** A message for the reader about why their work isn't being saved, or undefined if saving works. */
   trouble: string | undefined;
   #database: IDBPDatabase<WorkSchema> | undefined;
-  /** What this page has written and the browser has not taken. */
+  /** Changes that haven't been written to the database yet. */
   readonly #unsaved = new Map<string, Revision>();
   readonly #unsavedSolved = new Map<string, Solved>();
   readonly #unsavedRead = new Map<number, Read>();
@@ -46,7 +46,10 @@ export class Work {
     return work;
   }
 
-  /** Without a version, it opens the database as a newer book has left it. Migrations only add, so that works. */
+  /**
+   * Opens the database. If a newer release has upgraded it, opens that version, which is safe because
+   * migrations only add.
+   */
   async #connect(version?: number): Promise<void> {
     try {
       this.#database = await openDB<WorkSchema>(DATABASE, version, {
@@ -54,31 +57,34 @@ export class Work {
         // Another tab wants to upgrade or delete the database, and waits until this one has closed it.
         blocking: (_current, wanted) => {
           this.close();
-          if (wanted === null) this.#lose();
+          if (wanted === null) this.#handleLostDatabase();
           else this.#reconnected = this.#connect();
         },
-        terminated: () => this.#lose(),
+        terminated: () => this.#handleLostDatabase(),
       });
     } catch (error) {
       if ((error as Error).name === 'VersionError') await this.#connect();
-      else this.trouble = refused(error);
+      else this.trouble = describeStorageError(error);
     }
   }
 
-  /** The texts that open in this cell (home.ts), the oldest first. */
+  /**
+   * Returns the revisions that open in this cell, oldest first. Some may be stored under another key (see
+   * home.ts).
+   */
   async history(cell: string): Promise<Revision[]> {
     const workbench = workbenchOf(cell);
     const keys = new Set([cell, workbench ? lessonKey(workbench) : cell]);
-    const stored = await Promise.all([...keys].map((key) => this.#storedAs(key)));
+    const stored = await Promise.all([...keys].map((key) => this.#loadRevisions(key)));
     return mergeHistories([], stored.flat().map(atHome)).filter((revision) => revision.cell === cell);
   }
 
   /** Whether the newest text that was saved in this cell now opens in another one. */
   async hasMoved(cell: string): Promise<boolean> {
-    return homeOf(cell, (await this.#storedAs(cell)).at(-1)?.text) !== cell;
+    return homeOf(cell, (await this.#loadRevisions(cell)).at(-1)?.text) !== cell;
   }
 
-  async #storedAs(cell: string): Promise<Revision[]> {
+  async #loadRevisions(cell: string): Promise<Revision[]> {
     const stored = await this.#load([], (database) =>
       committed(database.transaction('revisions'), ({ store }) =>
         store.getAll(IDBKeyRange.bound([cell], [cell, []])),
@@ -88,7 +94,7 @@ export class Work {
     return mergeHistories(stored, unsaved);
   }
 
-  /** Resolves when it is written. Never rejects: what the browser refuses is kept while the page lives. */
+  /** Saves a revision. Never rejects: if the write fails, the revision stays in memory. */
   keep(revision: Revision): Promise<void> {
     this.#unsaved.set(keyOf(revision), revision);
     addToJournal(revision);
@@ -105,7 +111,7 @@ export class Work {
     return this.#save();
   }
 
-  /** Keeps the last run of a program. Losing one is no trouble, so a browser that refuses it isn't mentioned. */
+  /** Saves a program's last run. Errors are ignored, because the run can be repeated. */
   async keepRun(run: KeptRun): Promise<void> {
     await saveRun(run);
   }
@@ -128,7 +134,7 @@ export class Work {
     });
   }
 
-  /** Adds what is not there yet. */
+  /** Merges `more` into the saved work. */
   async merge(more: Contents): Promise<void> {
     const { revisions, solved, read } = mergeContents(await this.contents(), more);
     for (const revision of revisions) this.#unsaved.set(keyOf(revision), revision);
@@ -147,7 +153,7 @@ export class Work {
     await Promise.all([deleteRuns(), this.#withOlderRuns((runs) => runs.clear())]);
   }
 
-  /** Only version 4 of the database has a store for runs. Without it, this resolves to undefined. */
+  /** Calls `use` with the legacy `runs` store, which only version 4 has. Otherwise resolves to undefined. */
   async #withOlderRuns<T>(
     use: (runs: IDBPObjectStore<WorkSchema, ['runs'], 'runs', 'readwrite'>) => Promise<T>,
   ): Promise<T | undefined> {
@@ -164,23 +170,25 @@ export class Work {
     this.#database = undefined;
   }
 
-  #lose(): void {
+  #handleLostDatabase(): void {
     this.close();
     this.trouble = 'The browser closed its storage, so your changes aren’t being saved. Reload this page.';
   }
 
-  async #load<T>(nothing: T, read: (database: IDBPDatabase<WorkSchema>) => Promise<T>): Promise<T> {
+  async #load<T>(fallback: T, read: (database: IDBPDatabase<WorkSchema>) => Promise<T>): Promise<T> {
     await this.#reconnected;
-    if (!this.#database) return nothing;
+    if (!this.#database) return fallback;
     try {
       return await read(this.#database);
     } catch (error) {
-      this.trouble = refused(error);
-      return nothing;
+      this.trouble = describeStorageError(error);
+      return fallback;
     }
   }
 
-  /** Writes what is unsaved. What comes while it is being written is written next, and no more often. */
+  /**
+   * Queues a write of all unsaved changes. Calls in the same tick share one write, and writes never overlap.
+   */
   #save(): Promise<void> {
     this.#saving ??= Promise.resolve().then(async () => {
       this.#saving = undefined;
@@ -208,7 +216,7 @@ export class Work {
     for (const [key, one] of read) if (this.#unsavedRead.get(key) === one) this.#unsavedRead.delete(key);
   }
 
-  /** Whether all of it was written. */
+  /** Runs `write` in one transaction over all three stores, and returns whether it succeeded. */
   async #write(
     write: (
       revisions: WritableStore<'revisions'>,
@@ -232,7 +240,7 @@ export class Work {
       this.trouble = undefined;
       return true;
     } catch (error) {
-      this.trouble = refused(error);
+      this.trouble = describeStorageError(error);
       return false;
     }
   }
@@ -253,7 +261,7 @@ export function mergeContents(a: Contents, b: Contents): Contents {
   };
 }
 
-/** Of what has the same key, the earliest. */
+/** Removes duplicates, keeping the earliest item for each key. */
 function firstOfEach<T extends { readonly at: number }>(all: readonly T[], keyOf: (one: T) => unknown): T[] {
   const first = new Map<unknown, T>();
   for (const one of all) {
@@ -263,7 +271,7 @@ function firstOfEach<T extends { readonly at: number }>(all: readonly T[], keyOf
   return [...first.values()];
 }
 
-function refused(error: unknown): string {
+function describeStorageError(error: unknown): string {
   const { name = '' } = error as { name?: string };
   const [why, what] =
     name === 'QuotaExceededError'

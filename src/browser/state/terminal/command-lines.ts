@@ -12,15 +12,18 @@ export type Typed =
       readonly kind: 'kubectl';
       /** kubectl's arguments, or the whole line if it's a script. */
       readonly line: string;
-      /** The line needs a shell. */
+      /** Set if the line needs a shell, such as for a pipe or a variable. */
       readonly isScript?: true;
-      /** The line has text after `<<EOF`. */
+      /** Set if the line has a here-document (`<<EOF`). */
       readonly hasDocument?: true;
     }
   | { readonly kind: 'sleep'; readonly span: string }
   | { readonly kind: 'edit'; readonly file: string; readonly hasViKeys: boolean }
   | { readonly kind: 'clear' | 'history' | 'help' }
-  /** `words` says what the terminal has instead. With `stops`, the lines that were pasted after it don't run. */
+  /**
+   * An unsupported command, with a message in `words`. If `stops` is set, the lines pasted after it don't
+   * run.
+   */
   | { readonly kind: 'refused'; readonly words: string; readonly stops?: true };
 
 type Simple = Command & { readonly kind: 'simple' };
@@ -29,18 +32,18 @@ export const whatThereIs =
   'You can use kubectl, curl and ssh here, and cat, ls, vi, watch, clear, history and sleep. You can pipe to grep, jq, head, sort, wc and other everyday commands.';
 
 /** Programs that readers type out of habit, and that this page doesn't have. */
-const elsewhere =
+const missingPrograms =
   'apt apt-cache apt-get apt-mark aws az brew calicoctl cilium complete containerd ctr dig dnf docker dpkg eksctl envsubst etcd etcdctl etcdutl gcloud git helm id k9s kind kubeadm kubectx kubelet kubens man nano nc nerdctl node npm nslookup openssl ping podman python python3 scp snap su sudo tmux tree vi vim wget whoami yq yum'.split(
     ' ',
   );
 
-const FORGETS = 'This terminal only keeps files and variables from one line to the next';
+const NO_SHELL_STATE = 'This terminal only keeps files and variables from one line to the next';
 
 const NO_CD =
   "There's no cd on this page, so the terminal stopped at that line. Put the folder in the paths instead.";
 
 const refusals: ReadonlyMap<string, string> = new Map([
-  ...elsewhere.map((name) => [name, `${whyNotHere(name)} ${whatThereIs}`] as const),
+  ...missingPrograms.map((name) => [name, `${whyNotHere(name)} ${whatThereIs}`] as const),
   ...nodePrograms.map((name) => [name, whyNotHere(name)] as const),
   [
     'kustomize',
@@ -54,7 +57,7 @@ const builtins =
     ' ',
   );
 
-/** YAML or JSON that was pasted without a command. */
+/** Whether the text is a YAML or JSON manifest that was pasted without a command. */
 export const isManifest = (text: string): boolean =>
   /^(\{\s*)?"?(apiVersion|kind|metadata)"?:/.test(text.replace(/^(\s*#|---).*/gm, '').trimStart());
 
@@ -71,7 +74,7 @@ function splitLines(text: string): string[] | undefined {
   for (let rest = text; rest.trim() !== ''; ) {
     const read = readCommandLine(rest.replace(/^\s*(\$[ \t]+)?/, ''), 'bash');
     if (!read) return undefined;
-    // A space after a backslash is part of a word.
+    // Trim trailing whitespace, except for a space that's escaped with a backslash.
     const line = read.text.replace(/(?<!\\)\s+$|\n$/, '');
     if (line !== '') lines.push(line);
     rest = read.rest;
@@ -79,19 +82,19 @@ function splitLines(text: string): string[] | undefined {
   return lines;
 }
 
-/** What one of those lines asks for. @param host the node that the reader has logged in to with ssh */
+/** Parses a command line. `host` is the node that the reader has logged in to with ssh, if any. */
 export function readTyped(line: string, host?: string): Typed {
   if (host !== undefined && !/^(clear$|history$|help$|ssh\s)/.test(line))
     return { kind: 'kubectl', line: `ssh -S login ${host} ${shellQuoted(line)};`, isScript: true };
   const command = readCommandLine(`${line}\n`, 'bash')?.command;
   const commands = simpleCommandsIn(command);
-  // The lines after it would use the wrong files.
+  // `cd` isn't supported. Stop here, because the following lines would use the wrong files.
   if (commands.some((each) => wordsOf(each)[0] === 'cd'))
     return { kind: 'refused', words: NO_CD, stops: true };
   return refusalOf(command, commands) ?? commandOf(line, command, commands);
 }
 
-/** The reverse, for a line that was typed on a node. */
+/** Extracts the node and the original command from a line that `parseTerminalCommand` wrapped in `ssh`. */
 export function lineOnNode(line: string): { host: string; command: string } | undefined {
   const [, host, quoted = ''] = /^ssh -S login (\S+) (.*?);?$/s.exec(line) ?? [];
   const [command] = shellWords(quoted) ?? [];
@@ -100,7 +103,7 @@ export function lineOnNode(line: string): { host: string; command: string } | un
 
 function refusalOf(command: Command | undefined, commands: readonly Simple[]): Typed | undefined {
   if (command?.kind === 'function')
-    return refused(`${FORGETS}. Define and call ${command.name} in one line.`);
+    return refused(`${NO_SHELL_STATE}. Define and call ${command.name} in one line.`);
   if (command?.kind === 'simple') {
     const [name = '', ...args] = wordsOf(command);
     if (/^(vim?|nano)$/.test(name))
@@ -109,7 +112,7 @@ function refusalOf(command: Command | undefined, commands: readonly Simple[]): T
         : { kind: 'edit', file: args[0]?.replace(/^\.\//, '') ?? 'pod.yaml', hasViKeys: name !== 'nano' };
     if (name === 'set' && /^[-+][euxo]+$/.test(args[0] ?? ''))
       return refused(
-        `${FORGETS}, so set ${args[0]} has no effect. Join commands with && to stop at an error.`,
+        `${NO_SHELL_STATE}, so set ${args[0]} has no effect. Join commands with && to stop at an error.`,
       );
     const [first, ...others] = command.redirects;
     if (name === 'cat' && args.length === 0 && first?.operator.startsWith('>') && others.length === 0) {
@@ -117,8 +120,8 @@ function refusalOf(command: Command | undefined, commands: readonly Simple[]): T
       return refused(`To write ${file}, type cat ${first.operator} ${file} <<EOF, then the text, then EOF.`);
     }
   }
-  const words = commands.map((each) => refusals.get(wordsOf(each)[0] ?? '')).find(Boolean);
-  return words === undefined ? undefined : refused(words);
+  const message = commands.map((each) => refusals.get(wordsOf(each)[0] ?? '')).find(Boolean);
+  return message === undefined ? undefined : refused(message);
 }
 
 function commandOf(line: string, command: Command | undefined, commands: readonly Simple[]): Typed {
@@ -129,7 +132,7 @@ function commandOf(line: string, command: Command | undefined, commands: readonl
   if (words && !line.endsWith(' ') && command?.kind === 'simple' && isForKubectlAlone(command))
     return { kind: 'kubectl', line: line.replace(/^(kubectl|k)((\s|\\\n)+|$)/, '') };
   const hasDocument = commands.some(({ redirects }) => redirects.some(({ operator }) => operator === '<<'));
-  // A semicolon tells the engine that the line isn't for kubectl alone.
+  // The added semicolon makes the engine run the line in its shell, instead of as kubectl's arguments.
   return {
     kind: 'kubectl',
     line: words ? `${line};` : line,
@@ -138,7 +141,10 @@ function commandOf(line: string, command: Command | undefined, commands: readonl
   };
 }
 
-/** The word `kubectl` can be left out, so an unknown first word is one of its commands, perhaps with a typo. */
+/**
+ * Whether kubectl can run the command without a shell. The word `kubectl` is optional, so an unknown first
+ * word counts as a subcommand, perhaps with a typo.
+ */
 function isForKubectlAlone(command: Simple): boolean {
   const expands = command.words
     .flat()
@@ -154,14 +160,14 @@ function isForKubectlAlone(command: Simple): boolean {
   );
 }
 
-/** Also those in loops, pipelines and `$(…)`. */
+/** Collects all simple commands in a syntax tree, including those in loops, pipelines and `$(…)`. */
 function simpleCommandsIn(node: unknown): Simple[] {
   if (typeof node !== 'object' || node === null) return [];
   const inner = Object.values(node).flatMap(simpleCommandsIn);
   return 'kind' in node && node.kind === 'simple' ? [node as Simple, ...inner] : inner;
 }
 
-/** Empty if only the shell knows the word's value. */
+/** Returns a word's literal text, or `''` if it needs expansion, as `$NAME` does. */
 const textOf = (word: Word): string =>
   word.every((part) => part.kind === 'text') ? word.map(({ text }) => text).join('') : '';
 

@@ -4,15 +4,15 @@
 export const END_OF_INPUT = '\x04';
 
 export class ContainerInput {
-  /** Typed or pasted before the program asked for them. */
+  /** The queue of lines that were entered before the program asked for them. */
   readonly #lines: string[] = [];
-  #take: ((line: string | undefined) => void) | undefined;
+  #resolveNext: ((line: string | undefined) => void) | undefined;
 
   add(text: string): void {
     for (const line of text === END_OF_INPUT ? [text] : text.split('\n').map((each) => `${each}\n`)) {
-      if (this.#take) this.#take(line);
+      if (this.#resolveNext) this.#resolveNext(line);
       else this.#lines.push(line);
-      this.#take = undefined;
+      this.#resolveNext = undefined;
     }
   }
 
@@ -20,12 +20,12 @@ export class ContainerInput {
   next(): Promise<string | undefined> {
     if (this.#lines.length > 0) return Promise.resolve(this.#lines.shift());
     return new Promise((resolve) => {
-      this.#take = resolve;
+      this.#resolveNext = resolve;
     });
   }
 
   stop(): void {
-    this.#take?.(undefined);
+    this.#resolveNext?.(undefined);
   }
 }
 

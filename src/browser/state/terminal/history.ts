@@ -6,10 +6,10 @@ export class History {
   #lines: string[];
   /** The index of the line that Up and Down have reached. One past the end is the line that's being written. */
   #at: number;
-  #written = '';
+  #unfinishedInput = '';
   readonly #storage: Pick<Storage, 'getItem' | 'setItem'> | undefined;
 
-  /** Without a storage, the lines last as long as this object. */
+  /** Loads the history from `storage`. If that's undefined, the history only lives in memory. */
   constructor(storage: Pick<Storage, 'getItem' | 'setItem'> | undefined) {
     this.#storage = storage;
     this.#lines = this.#read();
@@ -20,12 +20,14 @@ export class History {
     return this.#lines;
   }
 
-  /** Skips a line that repeats the last one. Lines that another tab has added stay. */
+  /**
+   * Appends a line, unless it repeats the last one. Rereads the storage first, to preserve other tabs' lines.
+   */
   add(line: string): void {
     const known = this.#storage ? this.#read() : this.#lines;
     this.#lines = (known.at(-1) === line ? known : [...known, line]).slice(-LINES_MAX);
     this.#at = this.#lines.length;
-    this.#written = '';
+    this.#unfinishedInput = '';
     try {
       this.#storage?.setItem(KEY, JSON.stringify(this.#lines));
     } catch {
@@ -33,13 +35,16 @@ export class History {
     }
   }
 
-  /** The previous or next line, or undefined at either end. After the newest comes what was being written. */
-  step(direction: -1 | 1, written: string): string | undefined {
-    if (this.#at === this.#lines.length) this.#written = written;
+  /**
+   * Moves to the previous or next line and returns it, or undefined at either end. Moving past the newest
+   * line restores the unfinished input.
+   */
+  step(direction: -1 | 1, input: string): string | undefined {
+    if (this.#at === this.#lines.length) this.#unfinishedInput = input;
     const next = this.#at + direction;
     if (next < 0 || next > this.#lines.length) return undefined;
     this.#at = next;
-    return this.#lines[next] ?? this.#written;
+    return this.#lines[next] ?? this.#unfinishedInput;
   }
 
   /** The newest line that contains the text, among those before the index `olderThan`. */
@@ -53,8 +58,8 @@ export class History {
 
   #read(): string[] {
     try {
-      const kept: unknown = JSON.parse(this.#storage?.getItem(KEY) ?? '[]');
-      return Array.isArray(kept) ? kept.filter((line) => typeof line === 'string').slice(-LINES_MAX) : [];
+      const stored: unknown = JSON.parse(this.#storage?.getItem(KEY) ?? '[]');
+      return Array.isArray(stored) ? stored.filter((line) => typeof line === 'string').slice(-LINES_MAX) : [];
     } catch {
       return []; // The storage is forbidden, or the value isn't JSON.
     }

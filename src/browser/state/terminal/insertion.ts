@@ -1,14 +1,14 @@
-/** What Tab does with the candidates for the last word, as bash does it. */
+/** Applies tab completion to a command line, as bash does. */
 import type { Completion, Completions } from '#engine';
 
 export interface Insertion {
   /** The new line, up to the caret. */
   readonly line: string;
-  /** Empty unless there are several candidates. */
+  /** The candidates to list. Empty unless there are several. */
   readonly choices: readonly Completion[];
 }
 
-/** @param line up to the caret */
+/** Completes the last word of `line`, the text before the caret, as far as all candidates agree. */
 export function insertion(line: string, { from, candidates }: Completions): Insertion {
   const [only] = candidates;
   if (!only) return { line, choices: [] };

@@ -1,4 +1,4 @@
-/** The line that's being typed, and what a shell's keys do to it. */
+/** The terminal's input line, with shell-style history, search, cutting and tab completion. */
 import { type Signal, signal } from '@preact/signals';
 import type { Completions } from '#engine';
 import type { History } from './history.ts';
@@ -10,16 +10,16 @@ export interface Draft {
   readonly caret?: number;
 }
 
-/** One of several completions, and the line that it makes. */
+/** A tab completion candidate, with the line that results from picking it. */
 export interface Choice extends Draft {
   readonly word: string;
   readonly note: string | undefined;
 }
 
-/** During a search, the line holds the text to look for. */
+/** The state of a history search (Ctrl+R). During a search, the input line holds the query. */
 export interface Search {
   readonly found: { readonly line: string; readonly at: number } | undefined;
-  /** Nothing has the text, or nothing older than `found`. */
+  /** Whether the search found no match, or none older than `found`. */
   readonly hasFailed: boolean;
 }
 
@@ -39,7 +39,7 @@ export class Line {
     return this.draft.value.text;
   }
 
-  /** The reader has changed the text. */
+  /** Handles a change that the reader made in the input field. */
   edited(text: string): void {
     this.draft.value = { text };
     this.choices.value = [];
@@ -52,14 +52,14 @@ export class Line {
     this.search.value = undefined;
   }
 
-  /** Enter: returns the command, and empties the line. */
+  /** Returns the command and clears the line (Enter). */
   take(): string {
     const text = this.search.value ? (this.search.value.found?.line ?? '') : this.text;
     this.write('');
     return text;
   }
 
-  /** Up and Down. Returns false at either end of the history. */
+  /** Shows the previous or next command (Up and Down). Returns false at either end of the history. */
   recall(direction: -1 | 1): boolean {
     const text = this.history.step(direction, this.text);
     if (text !== undefined) this.write(text);
@@ -83,12 +83,12 @@ export class Line {
     this.write(this.text.slice(caret), 0);
   }
 
-  /** Ctrl+Y brings it back. */
+  /** Inserts the text that was cut last at the caret (Ctrl+Y). */
   uncut(caret: number): void {
     this.write(this.text.slice(0, caret) + this.#cut + this.text.slice(caret), caret + this.#cut.length);
   }
 
-  /** Tab, once the completions for the text before the caret are there. */
+  /** Applies the completions for the text before the caret (Tab). */
   complete(caret: number, completions: Completions): void {
     const [before, after] = [this.text.slice(0, caret), this.text.slice(caret)];
     const { line, choices } = insertion(before, completions);

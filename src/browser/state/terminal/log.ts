@@ -1,4 +1,4 @@
-/** What the terminal shows above its line: commands with their output, and the page's own notes. */
+/** The terminal's scrollback: commands with their output, and notes from the page. */
 import { type Signal, signal } from '@preact/signals';
 
 const ENTRIES_MAX = 200;
@@ -7,7 +7,7 @@ export interface Printed {
   readonly text: string;
   /** Undefined while the command runs. */
   readonly exitCode?: number;
-  /** The text came piece by piece, so its end matters most. */
+  /** Whether the output arrived in pieces, as from `logs -f`. If so, its end matters more than its start. */
   readonly isStreamed?: boolean;
   /** The prompts that a program in a container has shown, such as `root@web:/#`. */
   readonly signs?: readonly string[];

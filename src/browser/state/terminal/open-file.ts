@@ -6,7 +6,7 @@ export interface FileOptions {
   readonly text: string;
   /** Whether the editor has vi's keys. */
   readonly hasViKeys: boolean;
-  /** Saves the text as it's typed. Without it, the text is only in the editor until that closes. */
+  /** Saves the text on every change. If it's omitted, the text only lives in the editor. */
   readonly keep?: (text: string) => void;
 }
 

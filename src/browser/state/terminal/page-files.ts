@@ -1,28 +1,33 @@
-/** The terminal's files: an example, those that commands write, and the reader's own, which the browser keeps. */
+/**
+ * The terminal's files: examples, files that commands wrote, and the reader's own, which are saved in
+ * localStorage.
+ */
 const PREFIX = 'one-pod.file.';
 
-const keptNames = (storage: Storage | undefined, prefix = PREFIX): string[] =>
+const savedNames = (storage: Storage | undefined, prefix = PREFIX): string[] =>
   Object.keys(storage ?? {})
     .filter((key) => key.startsWith(prefix))
     .map((key) => key.slice(prefix.length));
 
 export const keptFiles = (storage: Storage | undefined, prefix = PREFIX): Record<string, string> =>
-  Object.fromEntries(keptNames(storage, prefix).map((name) => [name, storage?.getItem(prefix + name) ?? '']));
+  Object.fromEntries(
+    savedNames(storage, prefix).map((name) => [name, storage?.getItem(prefix + name) ?? '']),
+  );
 
 export function deleteKeptFiles(storage: Storage | undefined): void {
-  for (const name of keptNames(storage)) storage?.removeItem(PREFIX + name);
+  for (const name of savedNames(storage)) storage?.removeItem(PREFIX + name);
 }
 
 export class PageFiles {
-  /** The files that the browser doesn't keep. */
+  /** The files that are only in memory. */
   readonly #texts = new Map<string, string>();
-  /** The cluster's machine has these, too, because a command wrote them. */
+  /** The names of files that a command wrote, so the cluster's simulated workstation already has them. */
   readonly #received = new Set<string>();
   readonly #examples = new Map([['pod.yaml', podManifest]]);
   readonly #storage: Storage | undefined;
   readonly #prefix: string;
 
-  /** @param prefix what their keys in the storage start with */
+  /** @param prefix the prefix of the files' keys in `storage` */
   constructor(storage: Storage | undefined, prefix = PREFIX) {
     this.#prefix = prefix;
     this.#storage = storage;
@@ -32,13 +37,13 @@ export class PageFiles {
     return [
       ...new Set([
         ...this.#texts.keys(),
-        ...keptNames(this.#storage, this.#prefix),
+        ...savedNames(this.#storage, this.#prefix),
         ...this.#examples.keys(),
       ]),
     ].sort();
   }
 
-  /** Without the settings in the home folder. */
+  /** The names of all files, except dotfiles in the home folder, such as `~/.kube/config`. */
   get names(): string[] {
     return this.#all.filter((name) => !name.startsWith('~/.'));
   }
@@ -47,7 +52,10 @@ export class PageFiles {
     return this.#texts.get(name) ?? this.#storage?.getItem(this.#prefix + name) ?? this.#examples.get(name);
   }
 
-  /** Returns whether the browser keeps it. It doesn't keep settings, so that a broken kubeconfig isn't there forever. */
+  /**
+   * Writes a file, and returns whether it was saved to storage. Dotfiles in the home folder never are, so
+   * that a broken kubeconfig doesn't outlast a reload.
+   */
   write(name: string, text: string): boolean {
     this.#received.delete(name);
     this.#texts.set(name, text);
@@ -84,7 +92,10 @@ export class PageFiles {
     return name;
   }
 
-  /** The files and folders that a line names. Kubeconfigs and scripts are used without being named. */
+  /**
+   * Returns the files that a command line may read: those that it names, plus kubeconfigs, certificates and
+   * scripts.
+   */
   neededBy(line: string): Record<string, string> {
     const words = line.split(/[\s=,:;|&<>()'"]+/).map((word) => word.replace(/^-f(?=.)|^\.\/|\/$/g, ''));
     // A pattern, a variable or a script can lead to any file.

@@ -11,7 +11,7 @@ import { ContainerInput, signAtEnd } from './container-input.ts';
 import type { CommandEntry } from './log.ts';
 import { lastFrame } from './watch-frames.ts';
 
-/** A command that ends sooner shows no progress, which would only flicker. */
+/** The delay before "Running…" appears, so that it doesn't flicker for quick commands. */
 const BUSY_AFTER_MS = 150;
 /** How long a second on the cluster's clock takes during `get -w` or `logs -f`, and during `watch`. */
 const STREAMED_SECOND_MS = 100;
@@ -30,28 +30,31 @@ export interface Surroundings {
 
 export class RunningCommand {
   readonly entry: CommandEntry;
-  /** What the command is doing, in words. Empty until it has taken a noticeable time. */
+  /** The status message, such as "Running…". It's empty until the command has taken a noticeable time. */
   readonly status: Signal<string> = signal('');
-  /** Once a program in a container has read a line, the next lines are for it, too. */
+  /**
+   * The input of a program in a container. It's set at the program's first read, and then gets all typed
+   * lines.
+   */
   readonly input: Signal<ContainerInput | undefined> = signal();
-  /** That program's prompt. */
+  /** The prompt of the program in the container, such as `root@web:/#`. */
   readonly sign: Signal<string> = signal('>');
   isInterrupted = false;
-  readonly #surroundings: Surroundings;
-  readonly #busy = setTimeout(() => (this.status.value ||= 'Running…'), BUSY_AFTER_MS);
-  #killing: ReturnType<typeof setTimeout> | undefined;
+  readonly #callbacks: Surroundings;
+  readonly #busyTimer = setTimeout(() => (this.status.value ||= 'Running…'), BUSY_AFTER_MS);
+  #killTimer: ReturnType<typeof setTimeout> | undefined;
   /** Ends the wait between two seconds of a stream. */
   #wake = (): void => {};
   #startedAt: number | undefined;
   #edited: string | undefined;
 
-  constructor(entry: CommandEntry, surroundings: Surroundings) {
+  constructor(entry: CommandEntry, callbacks: Surroundings) {
     this.entry = entry;
-    this.#surroundings = surroundings;
+    this.#callbacks = callbacks;
   }
 
   readonly pace = async (progress: CommandProgress): Promise<PaceAnswer> => {
-    clearTimeout(this.#busy);
+    clearTimeout(this.#busyTimer);
     const { printed } = this.entry;
     const added = progress.stderr + progress.stdout;
     if (added) printed.value = { ...printed.value, text: printed.value.text + added, isStreamed: true };
@@ -60,28 +63,28 @@ export class RunningCommand {
     return progress.reads ? this.#read() : this.#wait(progress);
   };
 
-  /** Ctrl+C, or the Stop button. */
+  /** Stops the command, when the reader presses Ctrl+C or Stop. */
   interrupt(): void {
     if (this.isInterrupted) return;
     this.isInterrupted = true;
     this.status.value = 'Stopping…';
     this.#wake();
     this.input.value?.stop();
-    // A command without any progress may still be on its way to the sandbox, and has a time limit of its own.
-    if (this.#startedAt !== undefined)
-      this.#killing = setTimeout(() => this.#surroundings.killRun(), STOP_MS);
+    // Only kill a command that has reported progress. Any other may not have reached the sandbox yet, and has
+    // its own timeout.
+    if (this.#startedAt !== undefined) this.#killTimer = setTimeout(() => this.#callbacks.killRun(), STOP_MS);
   }
 
   finish(result: CommandResult): void {
-    clearTimeout(this.#busy);
-    clearTimeout(this.#killing);
+    clearTimeout(this.#busyTimer);
+    clearTimeout(this.#killTimer);
     this.#wake();
     this.input.value?.stop();
     const text = (result.screen ?? result.stdout + result.stderr).trimEnd();
     const { printed } = this.entry;
     printed.value = this.isInterrupted
       ? { ...printed.value, text: `${text}\n^C`.trimStart(), exitCode: exitCodes.ok }
-      : { ...printed.value, text: text || silence(result), exitCode: result.exitCode };
+      : { ...printed.value, text: text || describeEmptyOutput(result), exitCode: result.exitCode };
   }
 
   async #wait({ now, streams }: CommandProgress): Promise<PaceAnswer> {
@@ -90,7 +93,7 @@ export class RunningCommand {
     if (!streams) return 'go on';
     const watched = now - this.#startedAt;
     if (watched >= STREAMED_SECONDS_MAX * 1_000_000) {
-      this.#surroundings.note(
+      this.#callbacks.note(
         `The watch stopped after ${timeWords(watched)} of the cluster's time. Run the command again to keep watching.`,
       );
       return 'interrupt';
@@ -108,7 +111,7 @@ export class RunningCommand {
     // kubectl opens the same file again if the API server has rejected the change.
     const isAgain = this.#edited === file.name;
     this.#edited = file.name;
-    const saved = await this.#surroundings.edit(file, isAgain);
+    const saved = await this.#callbacks.edit(file, isAgain);
     return saved === undefined ? 'interrupt' : { saved };
   }
 
@@ -127,13 +130,13 @@ export class RunningCommand {
   }
 }
 
-/** What stands in for an empty output. On a node, the new prompt is enough. */
-function silence({ exitCode, login }: CommandResult): string {
+/** Returns a placeholder for empty output. A successful command in an ssh session needs none. */
+function describeEmptyOutput({ exitCode, login }: CommandResult): string {
   if (exitCode !== exitCodes.ok) return `(no output, exit code ${exitCode})`;
   return login ? '' : '(no output)';
 }
 
-/** The cluster's clock stands still while the tab is in the background. */
+/** Resolves once the tab is visible. Waiting for this pauses the cluster's clock in a background tab. */
 async function whenVisible(): Promise<void> {
   while (globalThis.document?.hidden)
     await new Promise((resolve) => document.addEventListener('visibilitychange', resolve, { once: true }));

@@ -21,21 +21,24 @@ import { type Closed, type FileOptions, OpenFile } from './open-file.ts';
 import { PageFiles } from './page-files.ts';
 import { RunningCommand } from './running-command.ts';
 
-/** After a command, the cluster's clock keeps up with the reader's for a while, so that the picture shows its effect. */
+/**
+ * How long the cluster's clock follows real time after a command, so that the picture shows the command's
+ * effect.
+ */
 const FOLLOWED_MS = 5_000;
 const FOLLOWED_EVERY_MS = 250;
 
 const HELP = `${whatThereIs} "kubectl --help" lists the commands, and "kubectl run --help" explains one of them. Tab completes a word. The up and down arrows bring back earlier commands, and Ctrl+R searches them. Ctrl+U cuts the line, and Ctrl+Y brings it back. To apply a manifest, paste it here, or type vi and a file name.`;
 const INCOMPLETE =
   'Your command isn’t complete. Close the quotation mark or the loop, or end the text with the word after << on a line of its own.';
-const NOT_KEPT = "Your browser won't keep this file. Copy its text before you leave the page.";
+const NOT_SAVED = "Your browser won't keep this file. Copy its text before you leave the page.";
 
 export class Terminal {
   readonly store: PageStore;
   readonly files: PageFiles;
   followedMs: number = FOLLOWED_MS;
   readonly log: Log = new Log();
-  /** A sentence for the reader, until the next command. */
+  /** A message for the reader, which is shown until the next command. */
   readonly message: Signal<string> = signal('');
   readonly running: Signal<RunningCommand | undefined> = signal();
   readonly file: Signal<OpenFile | undefined> = signal();
@@ -49,11 +52,14 @@ export class Terminal {
   #lastFile = 'pod.yaml';
   #lastRunId: number | undefined;
   /** Resolves when everything that was typed so far is done. */
-  #turn: Promise<void> = Promise.resolve();
+  #queue: Promise<void> = Promise.resolve();
   #following: ReturnType<typeof setInterval> | undefined;
   #isClosed = false;
 
-  /** @param filesPrefix gives it files of its own, which are all kept. Each attempt at a mystery has one. */
+  /**
+   * @param filesPrefix a storage prefix for a separate set of files, as for an attempt at a mystery. With a
+   * prefix, files that commands write are saved too.
+   */
   constructor(store: PageStore, filesPrefix?: string) {
     this.store = store;
     this.files = new PageFiles(browserStorage(), filesPrefix);
@@ -67,12 +73,15 @@ export class Terminal {
     return this.isInContainer.value ? this.#containerLines : this.#commands;
   }
 
-  /** The prompt, which says where the next line goes. */
+  /** The current prompt: `$`, or that of the node or container that gets the next line. */
   get sign(): string {
     return (this.isInContainer.value ? this.running.value?.sign.value : this.login.value?.sign) ?? '$';
   }
 
-  /** Resolves when the commands have ended. */
+  /**
+   * Runs the typed or pasted text, and resolves when its commands have ended. A manifest opens in the editor
+   * instead.
+   */
   async submit(text: string): Promise<void> {
     const running = this.running.value;
     if (running?.input.value) {
@@ -89,16 +98,16 @@ export class Terminal {
     }
     this.line.history.add(text.trim());
     this.message.value = running ? `${running.entry.line} is still running. Your command comes next.` : '';
-    this.#turn = this.#turn.then(async () => {
-      for (const line of lines) if (this.#isClosed || !(await this.#do(line))) break;
+    this.#queue = this.#queue.then(async () => {
+      for (const line of lines) if (this.#isClosed || !(await this.#runLine(line))) break;
     });
-    await this.#turn;
+    await this.#queue;
   }
 
-  /** Completes the word before the caret. Resolves with false if there's no way to. */
+  /** Completes the word before the caret. Resolves to false if there are no candidates. */
   async complete(caret: number): Promise<boolean> {
     const { text } = this.line;
-    await this.#turn;
+    await this.#queue;
     const start = this.login.value ? `ssh ${this.login.value.host} ` : '';
     const completions = await this.store.complete(start + text.slice(0, caret), this.files.names);
     if (this.line.text !== text) return true;
@@ -112,13 +121,14 @@ export class Terminal {
   async edit(name: string = this.#lastFile, hasViKeys = false): Promise<void> {
     if (this.file.value) return;
     this.#lastFile = name;
-    // The cluster's workstation has the kubeconfig, and the files from a mystery's setup.
+    // Fetch a missing file from the simulated workstation, which has the kubeconfig and a mystery's setup
+    // files.
     if ((this.#hasOwnFiles || name.startsWith('~/')) && this.files.read(name) === undefined) {
       const { stdout, exitCode } = await this.store.command({ kind: 'kubectl', line: `cat ${name};` });
       if (exitCode === exitCodes.ok) this.files.received(name, stdout);
     }
     const keep = (text: string): void => {
-      this.message.value = this.files.write(name, text) ? '' : NOT_KEPT;
+      this.message.value = this.files.write(name, text) ? '' : NOT_SAVED;
     };
     const { verb } = await this.#open({ name, text: this.files.read(name) ?? '', hasViKeys, keep });
     if (verb) void this.submit(`${verb} -f ${name}`);
@@ -143,8 +153,8 @@ export class Terminal {
     if (this.running.value) this.running.value.isInterrupted = true;
   }
 
-  /** Returns whether the next line should run. */
-  async #do(line: string): Promise<boolean> {
+  /** Runs one command line, and returns whether the next line should run. */
+  async #runLine(line: string): Promise<boolean> {
     const typed = readTyped(line, this.login.value?.host);
     const answer = (text: string, exitCode: number = exitCodes.ok): void =>
       void this.log.command(this.sign, line, { text, exitCode });
@@ -186,23 +196,24 @@ export class Terminal {
         : { kind: 'kubectl', line: typed.line, files: this.files.neededBy(typed.line) },
       running.pace,
     );
-    // What the reader has typed into a file is their work, so the browser keeps it.
-    const keeps = this.#hasOwnFiles || (typed.kind === 'kubectl' && typed.hasDocument);
+    // Save files written with `<<EOF`, since the reader typed their content.
+    const shouldSave = this.#hasOwnFiles || (typed.kind === 'kubectl' && typed.hasDocument);
     for (const [name, text] of Object.entries(result.files ?? {}))
-      this.files[keeps ? 'write' : 'received'](name, text);
+      this.files[shouldSave ? 'write' : 'received'](name, text);
     for (const name of result.removed ?? []) this.files.remove(name);
     running.finish(result);
     this.running.value = undefined;
     this.login.value = result.login;
     this.message.value = '';
     this.#rescueEdit();
-    this.#nameCluster(running.entry);
-    this.#follow();
+    this.#noteClusterChange(running.entry);
+    this.#followRealTime();
     return !running.isInterrupted;
   }
 
   async #open(options: FileOptions): Promise<Closed> {
-    // A command may ask for the editor while it has one of the terminal's files, which are saved as they're typed.
+    // A command such as `kubectl edit` may need the editor while another file is open, so close that file
+    // first.
     this.file.value?.saveAndClose();
     const file = new OpenFile(options);
     this.message.value = '';
@@ -223,8 +234,8 @@ export class Terminal {
     file.discard();
   }
 
-  /** Says so if the command went to another cluster than the one before. */
-  #nameCluster(entry: Entry): void {
+  /** Adds a note above the command if it ran on a different cluster than the previous command. */
+  #noteClusterChange(entry: Entry): void {
     const { run, hasLostCluster } = this.store;
     const { id, title, isClusterTitle } = run.value ?? {};
     if (hasLostCluster.value)
@@ -235,7 +246,7 @@ export class Terminal {
     this.#lastRunId = id;
   }
 
-  #follow(): void {
+  #followRealTime(): void {
     clearInterval(this.#following);
     if (this.#isClosed) return;
     const until = Date.now() + this.followedMs;

@@ -25,7 +25,10 @@ export function openWebSocket(
   });
 }
 
-/** The program at the other end of an exec or attach. The protocol doesn't say when it waits for input. */
+/**
+ * Wraps the socket of an exec or attach as a ProcessStream. `reads` never fires, because the protocol doesn't
+ * say when the process waits for input.
+ */
 export function remoteProcess(sim: Simulation, socket: WebSocket): ProcessStream {
   const output = new Channel<OutputPiece>(sim, 'output of a process');
   const decoders = { stdout: new StringDecoder(), stderr: new StringDecoder() };
@@ -44,7 +47,8 @@ export function remoteProcess(sim: Simulation, socket: WebSocket): ProcessStream
   socket.on('message', (message: Buffer) => {
     const bytes = message.subarray(1);
     if (bytes.length === 0) return;
-    if (message[0] === channels.error) return void Object.assign(stream, endOf(JSON.parse(String(bytes))));
+    if (message[0] === channels.error)
+      return void Object.assign(stream, exitStatusOf(JSON.parse(String(bytes))));
     const name = message[0] === channels.stderr ? 'stderr' : 'stdout';
     output.send({ stream: name, text: decoders[name].write(bytes) });
   });
@@ -56,13 +60,21 @@ export function remoteProcess(sim: Simulation, socket: WebSocket): ProcessStream
   return stream;
 }
 
-function endOf({ status, reason, message, details }: ApiStatus): Pick<ProcessStream, 'exitCode' | 'error'> {
+function exitStatusOf({
+  status,
+  reason,
+  message,
+  details,
+}: ApiStatus): Pick<ProcessStream, 'exitCode' | 'error'> {
   if (status === 'Success') return { exitCode: 0, error: undefined };
   if (String(reason) !== 'NonZeroExitCode') return { exitCode: 1, error: message };
   return { exitCode: Number(details?.causes?.[0]?.message), error: undefined };
 }
 
-/** The bytes to and from a Pod's port. The first message on each channel only repeats the port. */
+/**
+ * Wraps the socket of a port-forward as a byte stream. Skips each channel's first message, which is just the
+ * port.
+ */
 export function remotePort(socket: WebSocket): Duplex {
   const [DATA, ERROR] = [0, 1];
   const unannounced = new Set([DATA, ERROR]);

@@ -1,6 +1,6 @@
 /**
- * What a terminal's driver does in a real container. With `-t`, kubectl sends each key, and programs get whole lines.
- * Source: termios(3), "Canonical and noncanonical mode".
+ * Line editing, as a TTY driver does it in a real container. With `-t`, kubectl sends each key, but programs
+ * read whole lines. Source: termios(3), "Canonical and noncanonical mode".
  */
 import { stripVTControlCharacters } from 'node:util';
 
@@ -13,7 +13,9 @@ export interface TerminalEnds {
   interrupt(): void;
 }
 
-/** Returns the function that takes the keys. */
+/**
+ * Returns a function that handles keystrokes. It echoes them to `show`, and passes finished lines to `enter`.
+ */
 export function lineEditor({ show, enter, interrupt }: TerminalEnds): (keys: string) => void {
   const line: string[] = [];
   const erase = (count: number): void => show('\b \b'.repeat(line.splice(-count).length));

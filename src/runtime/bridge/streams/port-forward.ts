@@ -1,6 +1,6 @@
 /**
- * The two protocols of port-forward. The engine's programs take whole HTTP requests or lines of text, so that's what a
- * connection's bytes are turned into. Source: k8s.io/cri-streaming/pkg/streaming/portforward.
+ * Serves port-forward over SPDY or a WebSocket. A connection's bytes are parsed into HTTP requests or lines
+ * of text, which is what simulated programs accept. Source: k8s.io/cri-streaming/pkg/streaming/portforward.
  */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createInterface } from 'node:readline';
@@ -14,9 +14,11 @@ import { acceptSpdy } from './spdy.ts';
 
 type Call = (call: PortCall) => Promise<PortReply>;
 
-/** kubectl's way: for each connection, it opens an error stream and then a data stream. */
+/**
+ * Serves port-forward for kubectl, which opens an error stream and then a data stream for each connection.
+ */
 export function forwardOverSpdy(socket: Duplex, session: Session): void {
-  const call = callsOn(session);
+  const call = createPortCaller(session);
   const errorStreams = new Map<string | undefined, Duplex>();
   acceptSpdy(socket, (stream, headers) => {
     const id = headers.get('requestid');
@@ -33,9 +35,12 @@ export function forwardOverSpdy(socket: Duplex, session: Session): void {
   });
 }
 
-/** The way of the JavaScript and Python clients: one connection for each port, with a data and an error channel. */
+/**
+ * Serves port-forward for the JavaScript and Python clients. Each port gets one connection, with a data and
+ * an error channel.
+ */
 export function forwardOverWebSocket(socket: WebSocket, session: Session): void {
-  const call = callsOn(session);
+  const call = createPortCaller(session);
   const send = (channel: number, bytes: Buffer): void => socket.send(messageOn(channel, bytes));
   const ports = session.query['ports']?.split(',', 127).map(Number) ?? [];
   const streams: Duplex[] = ports.map((port, index) => {
@@ -56,7 +61,7 @@ export function forwardOverWebSocket(socket: WebSocket, session: Session): void 
   socket.on('message', (message: Buffer) => streams[(message[0] ?? 0) / 2]?.push(message.subarray(1)));
 }
 
-function callsOn(session: Session): Call {
+function createPortCaller(session: Session): Call {
   const waiting = new Map<number, (reply: PortReply) => void>();
   let calls = 0;
   session.listen((output) => {
@@ -80,18 +85,18 @@ async function forward(
   const { error, speaksHttp } = await call({ port });
   if (speaksHttp) {
     const server = createServer((incoming, outgoing) =>
-      passOn(incoming, outgoing, port, call).catch(() => stream.destroy()),
+      forwardRequest(incoming, outgoing, port, call).catch(() => stream.destroy()),
     );
     // A client may close its side before the response is there.
     Object.assign(server, { httpAllowHalfOpen: true }).emit('connection', stream);
     return;
   }
   if (error) fail(error);
-  else await passLines(stream, port, call).catch(() => stream.destroy());
+  else await forwardLines(stream, port, call).catch(() => stream.destroy());
   stream.resume().end();
 }
 
-async function passOn(
+async function forwardRequest(
   incoming: IncomingMessage,
   outgoing: ServerResponse,
   port: number,
@@ -107,7 +112,7 @@ async function passOn(
   outgoing.writeHead(response.status).end(response.body);
 }
 
-async function passLines(stream: Duplex, port: number, call: Call): Promise<void> {
+async function forwardLines(stream: Duplex, port: number, call: Call): Promise<void> {
   for await (const line of createInterface({ input: stream }))
     stream.write((await call({ port, line })).text ?? '');
 }

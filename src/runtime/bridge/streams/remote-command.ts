@@ -24,7 +24,10 @@ export function commandOverWebSocket(socket: WebSocket, session: Session, isAtta
   });
 }
 
-/** The client opens one SPDY stream for each of the process's. */
+/**
+ * Serves exec or attach over SPDY. Starts once the client has opened all its streams, such as stdin and
+ * stdout.
+ */
 export function commandOverSpdy(socket: Duplex, session: Session, isAttach: boolean): void {
   const asked = ['stdin', 'stdout', ...(session.has('tty') ? [] : ['stderr'])].filter((name) =>
     session.has(name),
@@ -72,9 +75,9 @@ function connect(session: Session, client: Client, isAttach: boolean): (bytes: B
   });
   // The engine's shells have no job control, so interrupting a command ends the session.
   const interrupt = (): void => (awaitsInput ? enter('\n') : exit(130));
-  const take = tty ? lineEditor({ show, enter, interrupt }) : enter;
+  const handleInput = tty ? lineEditor({ show, enter, interrupt }) : enter;
   const decoder = new StringDecoder();
-  return (bytes) => take(decoder.write(bytes));
+  return (bytes) => handleInput(decoder.write(bytes));
 }
 
 function statusOf(exitCode: number, error: string | undefined): object {

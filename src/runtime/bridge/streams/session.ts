@@ -1,11 +1,11 @@
 /** An open exec, attach or port-forward, between the engine and the protocol that carries it. */
 import type { StreamInput, StreamOutput } from '../../../engine/wire/http/outside-streams.ts';
 
-/** Keeps the engine's output until the client is ready for it. */
+/** Buffers the engine's output until `listen` is called. */
 export class Session {
   readonly query: Readonly<Record<string, string>>;
   readonly write: (input: StreamInput) => void;
-  readonly #early: StreamOutput[] = [];
+  readonly #buffered: StreamOutput[] = [];
   #listener: ((output: StreamOutput) => void) | undefined;
 
   constructor(query: Session['query'], write: Session['write']) {
@@ -20,11 +20,11 @@ export class Session {
 
   deliver(output: StreamOutput): void {
     if (this.#listener) this.#listener(output);
-    else this.#early.push(output);
+    else this.#buffered.push(output);
   }
 
   listen(listener: (output: StreamOutput) => void): void {
     this.#listener = listener;
-    this.#early.splice(0).forEach(listener);
+    this.#buffered.splice(0).forEach(listener);
   }
 }

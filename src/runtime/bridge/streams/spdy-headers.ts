@@ -17,7 +17,7 @@ const PHRASES =
   'chunked,text/html,image/png,image/jpg,image/gif,application/xml,application/xhtml+xml,text/plain,text/javascript,' +
   'publicprivatemax-age=gzip,deflate,sdchcharset=utf-8charset=iso-8859-1,utf-,*,enq=0.';
 
-/** The protocol prescribes these bytes. */
+/** The zlib dictionary for headers, exactly as the SPDY specification defines it. */
 export const dictionary = Buffer.from(
   WORDS.split(',')
     .map((word) => `\0\0\0${String.fromCharCode(word.length)}${word}`)

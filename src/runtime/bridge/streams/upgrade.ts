@@ -22,7 +22,7 @@ interface Upgrade {
   readonly protocol: string;
 }
 
-/** For the server's `upgrade` event. */
+/** Handles an HTTP server's `upgrade` event. */
 export function upgrade(incoming: IncomingMessage, socket: Duplex, head: Buffer, backend: Backend): void {
   socket.on('error', () => socket.destroy()).unshift(head);
   const caller = backend.identify(incoming);
@@ -48,7 +48,7 @@ export function upgrade(incoming: IncomingMessage, socket: Duplex, head: Buffer,
   socket.once('close', sent.gone);
 }
 
-/** The protocol that both sides know, or why there's none. */
+/** Picks a subprotocol that both sides support, or returns an error message. */
 function negotiate({ headers }: IncomingMessage, path: string): Upgrade | string {
   const [, action] =
     /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(exec|attach|portforward)$/.exec(path) ?? [];
@@ -75,7 +75,7 @@ function toWebSocket(
     noServer: true,
     maxPayload: MESSAGE_BYTES_MAX,
   });
-  // ws would reject the slash in the tunnel's name.
+  // Set the subprotocol header by hand, because the `ws` library rejects the slash in `TUNNEL`.
   delete incoming.headers['sec-websocket-protocol'];
   server.on('headers', (headers) => headers.push(`Sec-WebSocket-Protocol: ${protocol}`));
   server.handleUpgrade(incoming, socket, Buffer.alloc(0), (webSocket) => {
