@@ -1,4 +1,7 @@
-/** The calls of the reader's function, below its code. The one that the picture is playing is lit, and selecting one opens it. */
+/**
+ * The "Calls" row below a card's code, which lists the calls to the reader's function. It highlights the call
+ * that the picture is playing, and clicking a call opens its details.
+ */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Call } from '../../../explain/questions/calls.ts';
@@ -8,8 +11,8 @@ import { isStepProgram, ruleFileOf } from './source.ts';
 
 const SHOWN_AT_FIRST = 6;
 
-/** Calls with the same input and the same answer are listed once. */
-function grouped(calls: readonly Call[]): Call[][] {
+/** Groups calls with the same input and result, so that they're listed once. */
+function groupIdenticalCalls(calls: readonly Call[]): Call[][] {
   const groups = new Map<string, Call[]>();
   for (const call of calls) {
     const key = JSON.stringify([call.callee, call.object, call.input, call.result, call.detail]);
@@ -18,8 +21,11 @@ function grouped(calls: readonly Call[]): Call[][] {
   return [...groups.values()];
 }
 
-/** A scheduler plugin is called for each Pod and node. The list starts with the drawn Pod, or else one whose nodes got different answers. */
-function firstShown(calls: readonly Call[], drawnPod: string | undefined): readonly Call[] {
+/**
+ * Picks the calls to list before the reader clicks "more". For a scheduler plugin, these are one Pod's calls:
+ * the Pod in the picture, or else one whose nodes got different results.
+ */
+function pickInitialCalls(calls: readonly Call[], drawnPod: string | undefined): readonly Call[] {
   const perNode = calls.filter(({ object, input }) => object !== input);
   const first =
     perNode.find(({ object }) => object === drawnPod) ??
@@ -29,11 +35,11 @@ function firstShown(calls: readonly Call[], drawnPod: string | undefined): reado
   return first ? calls.filter(({ object }) => object === first.object) : calls;
 }
 
-const isSameCall = ({ callee, object, input, kind, result }: Call, kept: KeptCall | undefined): boolean =>
-  callee === kept?.callee &&
-  object === kept.object &&
-  input === kept.input &&
-  (kind === kept.method || result.replace('error', 'failed') === kept.result);
+const isSameCall = ({ callee, object, input, kind, result }: Call, recorded: KeptCall | undefined): boolean =>
+  callee === recorded?.callee &&
+  object === recorded.object &&
+  input === recorded.input &&
+  (kind === recorded.method || result.replace('error', 'failed') === recorded.result);
 
 export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const [showsAll, setShowsAll] = useState(false);
@@ -42,22 +48,23 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const failedRun = calledRun.value?.calls && calledRun.value;
   const calls = failedRun?.calls ?? cell.playback.calls.value;
   if (calls.length === 0) return null;
-  const groups = grouped(calls);
+  const groups = groupIdenticalCalls(calls);
   const playing = failedRun || showsCall.value ? undefined : cell.playback.playingCall.value;
   const isLit = (group: readonly Call[]): boolean => group.some(({ id }) => id === playing);
-  const first = firstShown(calls, cell.playback.drawnPod.value);
-  const leaders = grouped(first)
+  const first = pickInitialCalls(calls, cell.playback.drawnPod.value);
+  const leaders = groupIdenticalCalls(first)
     .slice(0, SHOWN_AT_FIRST)
     .map(([call]) => call);
   const shown = groups.filter((group) => showsAll || leaders.includes(group[0]) || isLit(group));
-  // A step's picture already shows the patch or the reason.
+  // Expand the first patch or rejection reason by default, except on a step, whose picture already shows it.
   const openAtFirst = isStepProgram(cell.source) ? undefined : first.find(({ detail }) => detail);
   const open = opened === undefined ? openAtFirst : calls[opened];
   const differ = (field: 'callee' | 'object'): boolean =>
     calls.some((call) => call[field] !== calls[0]?.[field]);
   const namesCallee = differ('callee');
   const namesObject = differ('object');
-  // The story's cards have no run of their own. Policies and controllers only have what the trace says.
+  // The call panel needs recorded calls. There are none for policies and controllers, or for the story's
+  // cards, which have no run of their own.
   const canOpen = ({ kind }: Call): boolean =>
     kind !== 'policy' &&
     kind !== 'reconcile' &&
@@ -83,7 +90,7 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
         {shown.map((group) => {
           const call = group[0] as Call;
           const { id, callee, object, input, result, isRefusal, detail } = call;
-          const words = (
+          const label = (
             <>
               {namesCallee && `${callee}: `}
               {namesObject && object !== input && `${object}, `}
@@ -99,10 +106,10 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
                   aria-expanded={isOpen(call)}
                   onClick={(event) => void toggle(call, event.currentTarget)}
                 >
-                  {words}
+                  {label}
                 </button>
               ) : (
-                words
+                label
               )}
             </li>
           );

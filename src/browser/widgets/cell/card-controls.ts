@@ -1,4 +1,7 @@
-/** What a card needs to know about its picture's controls. It loads with the picture, and not with the page. */
+/**
+ * Tells a card which values in its code are edited by the picture's controls, such as sliders. This module is
+ * lazy-loaded with the picture.
+ */
 import {
   differsOnlyInSettings,
   type Places,
@@ -12,7 +15,7 @@ export class CardControls {
   readonly places: Places | undefined;
   readonly #marked: Places | undefined;
 
-  /** @param unmarked the settings that have no control on this page */
+  /** @param unmarked the settings not to highlight in the code, because they have no control on this page */
   constructor(places: Places | undefined, unmarked: readonly string[] = []) {
     this.places = places;
     this.#marked =
@@ -23,11 +26,15 @@ export class CardControls {
     return spansIn(text, file, this.#marked);
   }
 
+  /** Whether the controls alone could turn `original` into `text`. */
   couldMake(text: string, original: string): boolean {
     return differsOnlyInSettings(text, original, this.places);
   }
 
-  /** The old text, with those of the new one's settings that don't open another tab. */
+  /**
+   * Copies the `keepsTab` settings from `changed` into `old`, so that they don't count as a change that opens
+   * another tab.
+   */
   withQuietSettings(old: string, changed: string): string {
     const quiet = Object.fromEntries(
       Object.entries(this.places ?? {}).filter(([, { keepsTab }]) => keepsTab),

@@ -1,11 +1,11 @@
-/** Makes the link to a card's text. */
+/** Creates a shareable link to a card's code. */
 import { encodeLink, type Link } from '../permalink/link.ts';
 import { type Card, sendCard } from './send-card.ts';
 import { isStepProgram } from './source.ts';
 
 /**
- * Undefined if the reader canceled.
- * @param use gets the hash before it's ready, because Safari only copies during a click
+ * Builds the link and passes it to `use`. Returns the result of `use`, or undefined if the reader canceled.
+ * @param use gets the URL hash as a promise, because Safari only allows copying during the click itself
  */
 export function sendLink<Used>(
   card: Omit<Card, 'way'>,
@@ -18,7 +18,7 @@ export function sendLink<Used>(
       cell: source.key,
       ...(text !== source.original ? { code: text } : isStepProgram(source) && { defaults: 3 }),
       ...run,
-      // With other files, the run doesn't have this moment.
+      // Omit the playback position if files were left out, because the recipient's run will differ.
       ...(leftOut.length > 0 ? { leftOut } : place && { place }),
     };
     return use(encodeLink(link), link);

@@ -19,7 +19,7 @@ import { usePart } from './use-part.ts';
 interface Props {
   readonly cell: Cell;
   readonly colors: Colors;
-  /** The address of the reference's entry that the card's task links to. */
+  /** The URL of the API reference entry that the card's task links to. */
   readonly reference?: string | undefined;
 }
 
@@ -27,7 +27,10 @@ export const loadResultView = () => import('./result.tsx');
 const loadCalls = () => import('./calls.tsx');
 const loadTools = () => import('./tools.tsx');
 
-/** With `hasResult={false}`, `BesideCard` draws the result and the calls. */
+/**
+ * Draws a whole card. Pass `hasResult={false}` if `BesideCard` draws the result and the calls in a second
+ * column.
+ */
 export function Card({
   cell,
   colors,
@@ -74,7 +77,7 @@ function CardResult({ cell }: Pick<Props, 'cell'>): VNode | undefined {
   return result && results && <results.ResultView cell={cell} result={result} />;
 }
 
-/** The notices, the tabs and the open file. Its children follow the tabs. */
+/** Draws the notices, the file tabs and the open file. `children` go after the tabs. */
 export function CardText({ cell, colors, children }: RenderableProps<Props>): VNode {
   const [pane, { isVeiled }] = [cell.editors.pane.value, cell.source];
   const code = <PrintedCode key={cell.tabs.file} cell={cell} colors={colors} />;
@@ -94,13 +97,16 @@ export function CardText({ cell, colors, children }: RenderableProps<Props>): VN
         ) : (
           code
         )}
-        <Fold cell={cell} />
+        <FoldButton cell={cell} />
       </div>
     </>
   );
 }
 
-/** The row with Run, and what its buttons open. Its children follow Tools. */
+/**
+ * Draws the row of buttons (Run, Reset, Tools) and the panels that they open. `children` go after the Tools
+ * button.
+ */
 export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cell'>>): VNode {
   const hasTools = useSignal(false);
   const [status, { check }] = [cell.status.value, cell.source];
@@ -148,14 +154,15 @@ export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cel
   );
 }
 
-function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
+function FoldButton({ cell }: Pick<Props, 'cell'>): VNode | null {
   const { source, text } = cell;
   const { isUnfolded } = cell.tabs;
   const [first, last] = linesInView(source, text.value);
   const folded = cell.tabs.openText.value.split('\n').length - (last - first + 1);
   if (folded === 0 || cell.tabs.open.value) return null;
-  // `rest` describes the book's last lines, which unfold once the reader has changed them.
-  const hasOwnEnd =
+  // `source.rest` describes the folded lines at the end. Omit it if they're no longer folded, because the
+  // reader changed them.
+  const hasEditedEnd =
     folded === first - 1 && (source.lines?.[1] ?? 0) < splitFiles(source.original).first.split('\n').length;
   return (
     <button
@@ -165,12 +172,15 @@ function Fold({ cell }: Pick<Props, 'cell'>): VNode | null {
       onClick={() => cell.tabs.unfold(!isUnfolded.value)}
     >
       {isUnfolded.value ? `Hide ${folded} lines` : `${folded} more lines`}
-      {source.rest && !hasOwnEnd && `: ${source.rest}`}
+      {source.rest && !hasEditedEnd && `: ${source.rest}`}
     </button>
   );
 }
 
-/** A program runs without its types, so a misspelled field is no error there. This names it. */
+/**
+ * Shows the editor's type error after a run without errors. Types aren't checked at run time, so a misspelled
+ * field would otherwise go unnoticed.
+ */
 export function TypeProblem({ cell }: Pick<Props, 'cell'>): VNode | null {
   const problem = cell.editors.typeProblem.value;
   const isSettled = cell.runs.result.value?.code === cell.text.value && cell.errors.length === 0;

@@ -1,6 +1,6 @@
 /**
- * `<one-pod-cell>`: a program in the page. The build writes its code and output (components/Cell.astro). This element
- * creates its `Cell`, and replaces the still card with a live one.
+ * The `<one-pod-cell>` custom element. The build renders a program's code and output as static HTML
+ * (components/Cell.astro). This element creates the `Cell`, and replaces that HTML with an interactive card.
  */
 
 import { computed, effect } from '@preact/signals';
@@ -60,7 +60,7 @@ export class CellElement extends HTMLElement {
 
     const { texts, solved } = readMarker();
     if (source.key in solved) cell.runs.markSolved();
-    // Under More, the reader wouldn't find their own work.
+    // Reveal a card that has saved edits, so that they aren't hidden in the collapsed "More" section.
     if (texts.includes(source.key)) reveal(this);
     const restoring = texts.includes(source.key) && whileOpening(restore(cell));
     void Promise.allSettled([restoring, whileReading()]).then(() =>
@@ -80,16 +80,20 @@ export class CellElement extends HTMLElement {
     );
   }
 
-  /** The code stays where it is on the screen, because the reader may be typing in it. */
+  /**
+   * Hides or shows the suggested change. Scrolls to keep the code in place, because the reader may be typing
+   * in it.
+   */
   #hideSuggestion(isHidden: boolean, card: HTMLElement): void {
-    // A step's card always shows a task, so only the button goes.
+    // A step's card always shows its task, so only hide the button.
     const suggestion = this.querySelector<HTMLElement>(
       isStepProgram(this.cell.source) ? '.change button' : '.change',
     );
     if (!suggestion || suggestion.hidden === isHidden) return;
     if (suggestion.matches(':focus-within'))
       card.querySelector<HTMLElement>('.run')?.focus({ preventScroll: true });
-    // Measuring forces a layout, which a move of a control shouldn't wait for.
+    // Only measure while the card is in use. Measuring forces a layout, which would slow down the picture's
+    // sliders.
     const before = this.matches(':focus-within, :hover') && card.getBoundingClientRect();
     suggestion.hidden = isHidden;
     if (before) scrollBy(0, card.getBoundingClientRect().top - before.top);
@@ -102,9 +106,12 @@ export class CellElement extends HTMLElement {
   }
 }
 
-/** The cell of a card that the build has written. A page can get it before it defines the element, to give it a `view`. */
+/**
+ * Returns the element's `Cell`, creating it if needed. A page can call this before defining the custom
+ * element, to add a `view` extension.
+ */
 export function cellOf(element: CellElement): Cell {
-  element.cell ??= createCell(element, sourceIn(element));
+  element.cell ??= createCell(element, readCellSource(element));
   return element.cell;
 }
 
@@ -123,8 +130,11 @@ function programIn(element: HTMLElement): HTMLElement | undefined {
   return files.find(({ dataset }) => dataset['name'] === name) ?? files[0];
 }
 
-/** The texts are in the HTML already, so `data-source` leaves them out. */
-function sourceIn(element: HTMLElement): CellSource {
+/**
+ * Reads a card's source from its HTML: the metadata from `data-source`, and the files and solution from the
+ * rendered code.
+ */
+function readCellSource(element: HTMLElement): CellSource {
   const code = programIn(element);
   const textOf = (file?: Element): string => file?.querySelector('code')?.textContent ?? '';
   const rest = filesIn(element).filter((file) => file !== code);
@@ -137,7 +147,10 @@ function sourceIn(element: HTMLElement): CellSource {
   };
 }
 
-/** It starts from the book's text, so the reader's own can be brought back. */
+/**
+ * Applies the suggested change to the original program, and runs it. If this replaces the reader's edits,
+ * Undo restores them.
+ */
 async function makeSuggestedChange(cell: Cell): Promise<void> {
   const { source, text } = cell;
   await cell.change(suggestedText(source), text.peek() === source.original ? 'typed' : 'solution');
@@ -150,7 +163,10 @@ async function restore(cell: Cell): Promise<void> {
   if (last && !cell.runs.result.peek()) cell.runs.showResult({ code: last.code, outputs: last.outputs });
 }
 
-/** A command can solve an exercise, or undo that. */
+/**
+ * Checks the exercise again after each terminal command, because a command can solve it or break the
+ * solution.
+ */
 function checkAfterCommands(cell: Cell): void {
   cell.store.answer.subscribe(async (answer) => {
     const run = cell.store.run.peek();
@@ -159,7 +175,7 @@ function checkAfterCommands(cell: Cell): void {
   });
 }
 
-/** The page's programs, in order. */
+/** Returns the page's `<one-pod-cell>` elements, in document order. */
 export const cellsIn = (page: ParentNode): CellElement[] => [
   ...page.querySelectorAll<CellElement>('one-pod-cell'),
 ];

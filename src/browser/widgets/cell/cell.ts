@@ -1,6 +1,7 @@
 /**
- * One program on the page. A cell connects the parts of a card, which each have one job: an edit goes into `draft`, may
- * open another of the `tabs`, and starts one of the `runs`. `card.tsx` draws the cell, and pages add `extensions`.
+ * The model of one editable program. A cell connects the parts of a card: an edit is stored in `draft`, may
+ * switch `tabs`, and starts one of the `runs`. `card.tsx` draws the cell, and pages customize it with
+ * `extensions`.
  */
 
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
@@ -26,7 +27,7 @@ export type Runner = (cell: Cell, options: RunOptions) => Promise<void>;
 
 interface CellOptions {
   readonly step?: number;
-  /** For a text that the page already needs before it has a card. */
+  /** An existing draft to use, for a page that needs the text before the card is created. */
   readonly draft?: Draft;
 }
 
@@ -46,15 +47,16 @@ export class Cell {
   readonly notices = new Notices();
   readonly extensions = new Extensions();
 
-  /** The draft's text, which has all of the card's files (card-text.ts), and its origin. */
+  /** The current contents of all of the card's files, joined into one string (see card-text.ts). */
   readonly text: ReadonlySignal<string>;
+  /** Where the text came from, such as the reader or a link, and what it's allowed to do. */
   readonly origin: ReadonlySignal<Origin>;
   readonly status: ReadonlySignal<Status | undefined> = this.#status;
-  /** The values in the open file that are controls in the step's picture. */
+  /** The positions of the values in the open file that the picture's controls edit. */
   readonly settings: ReadonlySignal<readonly Span[]> = computed(
     () => this.extensions.get('controls')?.spansIn(this.text.value, this.tabs.open.value) ?? [],
   );
-  #keeping: Promise<PageWork | undefined> | undefined;
+  #savedWorkPromise: Promise<PageWork | undefined> | undefined;
 
   constructor(source: CellSource, store: PageStore, runner: Runner, { step = 0, draft }: CellOptions = {}) {
     this.source = source;
@@ -66,13 +68,14 @@ export class Cell {
     this.tabs = new Tabs(source, this.text);
     this.runs = new Runs(this.draft, this.extensions, (options) => runner(this, options));
     this.editors = new Editors(this);
-    // That notice's buttons would start the new text in a WebContainer.
+    // Close the Node.js notice for code that may not use the network. Its buttons would run that code in a
+    // WebContainer.
     this.origin.subscribe(({ mayUseNetwork }) => mayUseNetwork || this.notices.show('node', undefined));
     for (const [path, text] of Object.entries(programWith(source, source.original).files))
       store.runtimes.rememberTypes(text, source.types?.[path]);
   }
 
-  /** Where the picture's controls write their values. */
+  /** The locations in the code where the picture's controls write their values. */
   get places(): Places {
     return this.extensions.get('controls')?.places ?? {};
   }
@@ -81,10 +84,10 @@ export class Cell {
     return programWith(this.source, this.text.peek());
   }
 
-  /** The last run's errors in this file. An error goes away when the reader changes its line. */
+  /** The last run's errors in the open file. An error goes away when the reader changes its line. */
   get errors(): readonly Problem[] {
-    const ofPage = this.extensions.get('errors');
-    if (ofPage) return ofPage();
+    const customErrors = this.extensions.get('errors');
+    if (customErrors) return customErrors();
     const { outputs = [], problems = [], code = '', run } = this.runs.result.value ?? {};
     if (run === undefined) return [];
     const before = fileIn(code, this.tabs.open.value)?.split('\n');
@@ -102,20 +105,26 @@ export class Cell {
     return this.runs.start(options);
   }
 
-  /** Takes the open file's new text at once, even if the saved work hasn't loaded yet. */
+  /** Applies a typed edit to the open file immediately, even if the saved draft hasn't loaded yet. */
   type(content: string): void {
     const text = withFile(this.text.peek(), this.tabs.open.peek(), content);
     this.#edit(this.extensions.get('amendEdit')?.(text) ?? text, 'typed');
     void this.keep();
   }
 
-  /** Replaces the text, saves it, and runs it after a pause. `from` is where its new parts came from. */
+  /**
+   * Replaces the text, saves it, and schedules a debounced run. `from` is the origin of the added code, such
+   * as a link.
+   */
   async write(text: string, reason: Reason, from?: Origin): Promise<void> {
     if (!this.draft.isOpen) await this.keep();
     this.#edit(text, reason, from);
   }
 
-  /** Like `write`, for a change that the reader didn't type. If it leaves the open file alone, a changed file opens. */
+  /**
+   * Like `write`, for a change that the reader didn't type. If the open file is unaffected, switches to a
+   * file that changed.
+   */
   async change(text: string, reason: Reason, from?: Origin): Promise<void> {
     const before = this.text.peek();
     this.tabs.pickChanged(this.extensions.get('controls')?.withQuietSettings(before, text) ?? before, text);
@@ -129,16 +138,19 @@ export class Cell {
     this.runs.rerunAfterPause();
   }
 
-  /** Shows the reader's saved text, and saves their edits from then on. Undefined if that code couldn't be loaded. */
+  /**
+   * Loads the reader's saved draft, and autosaves their edits from then on. Returns the page's saved work, or
+   * undefined if loading failed.
+   */
   async keep(): Promise<PageWork | undefined> {
-    this.#keeping ??= this.load('your saved program', async () => {
+    this.#savedWorkPromise ??= this.load('your saved program', async () => {
       const { openDraft } = await import('./open-draft.ts');
       const work = await openDraft(this.draft, this.source, this.notices);
       await this.extensions.get('readWork')?.(work);
       return work;
     });
-    const work = await this.#keeping;
-    if (!work) this.#keeping = undefined;
+    const work = await this.#savedWorkPromise;
+    if (!work) this.#savedWorkPromise = undefined;
     return work;
   }
 
@@ -150,19 +162,22 @@ export class Cell {
     this.#status.value = status;
   }
 
-  /** Lets `show` give the draft someone else's text, or take that text away. Nothing about the old text stays on the card. */
+  /**
+   * Switches to or from someone else's code, and clears the old code's result, notices and editors.
+   * @param show puts the new text into the draft
+   */
   swapText(show: () => void): void {
     this.runs.clear();
     this.store.end();
     this.notices.closeAll();
     show();
     this.showStatus(undefined);
-    // With the same editor, Undo would bring the other text back.
+    // Discard the editors, so that Undo can't bring back the previous text.
     this.editors.close();
     this.playback.listCalls([]);
   }
 
-  /** Loads a part of the site. If that fails, the card says so, and the result is undefined. */
+  /** Lazy-loads a module. On failure, shows "Couldn't load <what>" on the card and returns undefined. */
   async load<Part>(what: string, load: () => Promise<Part>): Promise<Part | undefined> {
     try {
       return await load();

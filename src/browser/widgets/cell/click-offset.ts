@@ -1,6 +1,6 @@
 /**
- * Where a click or a selection in printed code is, as offsets in the program's text. The code has one `.line` for each
- * line of the text, including those that are folded away.
+ * Converts a click or a selection in a card's static code to offsets in the program's text. The HTML has one
+ * `.line` element for each line of the text, including folded lines.
  */
 
 export function offsetAt(code: Element, text: string, { target, clientX, clientY }: MouseEvent): number {
@@ -16,14 +16,20 @@ export function offsetAt(code: Element, text: string, { target, clientX, clientY
     : offsetOf(code, text, line, line.childNodes.length);
 }
 
-/** Undefined unless the selection starts in the code. It may end anywhere on the page. */
+/**
+ * Returns the selection's offsets, or undefined if it's empty or starts outside the code. It may end anywhere
+ * on the page.
+ */
 export function selectedOffsets(code: Element, text: string): [anchor: number, head: number] | undefined {
   const { anchorNode, anchorOffset = 0, focusNode, focusOffset = 0, isCollapsed } = getSelection() ?? {};
   if (isCollapsed || !anchorNode || !focusNode || !code.contains(anchorNode)) return undefined;
   return [offsetOf(code, text, anchorNode, anchorOffset), offsetOf(code, text, focusNode, focusOffset)];
 }
 
-/** Lines wrap with invisible elements, so the code's text is the program's. */
+/**
+ * Converts a DOM position to a text offset. This works because the markup for line wrapping adds no
+ * characters.
+ */
 function offsetOf(code: Element, text: string, node: Node, offset: number): number {
   const before = document.createRange();
   before.setStart(code, 0);
@@ -31,7 +37,10 @@ function offsetOf(code: Element, text: string, node: Node, offset: number): numb
   return Math.min(text.length, before.toString().length);
 }
 
-/** Firefox only has the first of these two functions, and Safari only the second. */
+/**
+ * Returns the DOM position at a point. Firefox only has `caretPositionFromPoint`, and Safari only
+ * `caretRangeFromPoint`.
+ */
 function caretAt(x: number, y: number): [Node, number] | undefined {
   const position = document.caretPositionFromPoint?.(x, y);
   if (position) return [position.offsetNode, position.offset];

@@ -1,4 +1,7 @@
-/** A program's text while no editor is open. The book's lines have their colors, and the reader's are marked. */
+/**
+ * Draws a program as static, syntax-highlighted code while no editor is open. Lines that the reader changed
+ * are marked.
+ */
 import { Fragment, type VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { CodeText, type Token } from '../../base/code/code-text.tsx';
@@ -6,10 +9,10 @@ import { lineClasses } from '../../base/code/indentation.ts';
 import type { LineRange, Span } from '../editor/editor.ts';
 import { smallestEdit } from '../editor/smallest-edit.ts';
 
-/** The tokens of each known line, by its text. */
+/** Maps the text of a line to its syntax highlighting tokens. */
 export type Colors = ReadonlyMap<string, readonly Token[]>;
 
-/** Reads the colors back from the code that the build has drawn. */
+/** Reads the syntax highlighting tokens from the HTML that was rendered at build time. */
 export function colorsIn(code: Element): Colors {
   const tokenOf = (node: Node): Token => ({
     text: node.textContent ?? '',
@@ -20,7 +23,7 @@ export function colorsIn(code: Element): Colors {
   );
 }
 
-/** A part of a line that's drawn with this class, in place of its colors. */
+/** A range within a line that gets `class` instead of its syntax highlighting. */
 type Mark = Span & { readonly class: string };
 
 interface Props {
@@ -31,7 +34,9 @@ interface Props {
   /** The numbers of the lines that have errors, counted from 1. */
   readonly wrong: readonly number[];
   readonly marks: readonly Mark[];
-  /** The other lines are only printed. */
+  /**
+   * The lines that are visible on screen. The others are folded, and only appear when the page is printed.
+   */
   readonly inView: LineRange;
 }
 
@@ -77,34 +82,37 @@ export function CodeLines({
 interface LineProps {
   readonly text: string;
   readonly colors: Colors;
-  /** The book's line in this place. */
+  /** The line with the same number in the original program. */
   readonly was: string;
   readonly marks: readonly Mark[];
   readonly isWrong: boolean;
 }
 
-/** A slider changes one line many times a second, so the others aren't drawn again. */
-function Line({ text, colors, was, marks, isWrong }: LineProps): VNode {
+/**
+ * Draws one line. It's memoized, because a slider rewrites one line many times a second while the others stay
+ * the same.
+ */
+function Line({ text, colors, was: originalLine, marks, isWrong }: LineProps): VNode {
   return useMemo(() => {
     let tokens = colors.get(text);
     const classes = [lineClasses(text), !tokens && 'own', isWrong && 'wrong'];
     if (!tokens) {
-      const { from, to, insert } = smallestEdit(was, text);
-      tokens = spliced(colors.get(was) ?? [{ text: was }], from, to, { text: insert });
+      const { from, to, insert } = smallestEdit(originalLine, text);
+      tokens = spliceTokens(colors.get(originalLine) ?? [{ text: originalLine }], from, to, { text: insert });
     }
     for (const { from, to, class: name } of marks) {
-      tokens = spliced(tokens, from, to, { text: text.slice(from, to), class: name });
+      tokens = spliceTokens(tokens, from, to, { text: text.slice(from, to), class: name });
     }
     return (
       <span class={classes.filter(Boolean).join(' ')}>
         <CodeText line={tokens} />
       </span>
     );
-  }, [text, was, JSON.stringify(marks), isWrong]);
+  }, [text, originalLine, JSON.stringify(marks), isWrong]);
 }
 
-/** A line's tokens, with one token in the place of the text between two offsets. */
-function spliced(tokens: readonly Token[], from: number, to: number, middle: Token): Token[] {
+/** Returns a line's tokens with the text between `from` and `to` replaced by `middle`. */
+function spliceTokens(tokens: readonly Token[], from: number, to: number, middle: Token): Token[] {
   const part = (start: number, end: number): Token[] => {
     let offset = 0;
     return tokens.map((token) => {

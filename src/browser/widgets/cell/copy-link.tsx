@@ -1,4 +1,7 @@
-/** Copies a link to a program as it is now. Where a page can't copy, the link is selected instead. */
+/**
+ * Copies a link to the card's current code. If the clipboard is unavailable, the link is selected for manual
+ * copying.
+ */
 
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
@@ -9,22 +12,24 @@ import { placeAt } from '../permalink/place.ts';
 import { sendLink } from './card-link.ts';
 import type { Cell } from './cell.ts';
 
-interface Copied {
+interface CopyResult {
   readonly words: string;
   readonly address?: string;
   readonly hasLeftOut?: boolean;
 }
 
-const OLD: Copied = { words: 'The link that you copied doesn’t have this change. Press Copy link again.' };
+const OUTDATED_LINK: CopyResult = {
+  words: 'The link that you copied doesn’t have this change. Press Copy link again.',
+};
 
 export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   const field = useRef<HTMLInputElement>(null);
-  const [copied, setCopied] = useState<Copied & { readonly of: string }>();
+  const [copied, setCopied] = useState<CopyResult & { readonly of: string }>();
   const current = `${cell.runs.seed.value} ${cell.text.value}`;
-  const setState = (made: Copied): void => setCopied({ ...made, of: current });
+  const setState = (result: CopyResult): void => setCopied({ ...result, of: current });
   const isOld = copied?.address && copied.of !== current;
-  const { words, address, hasLeftOut }: Partial<Copied> = isOld ? OLD : (copied ?? {});
-  // A layout effect still runs during the click.
+  const { words: message, address, hasLeftOut }: Partial<CopyResult> = isOld ? OUTDATED_LINK : (copied ?? {});
+  // Copy in a layout effect, which still runs during the click and so may use the clipboard.
   useLayoutEffect(() => void copy(cell).then(setState), []);
   useEffect(() => {
     field.current?.focus();
@@ -33,7 +38,7 @@ export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   }, [copied]);
   return (
     <>
-      <p role="status">{words}</p>
+      <p role="status">{message}</p>
       {address && (
         <input
           ref={field}
@@ -53,7 +58,7 @@ export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
   );
 }
 
-async function copy({ source, store, text, runs: { seed } }: Cell, asksAgain = false): Promise<Copied> {
+async function copy({ source, store, text, runs: { seed } }: Cell, asksAgain = false): Promise<CopyResult> {
   const [run, moment] = [store.run.value, store.moment.value];
   const place = run?.cell?.key === source.key && moment ? placeAt(run.events, moment.position) : undefined;
   try {
@@ -73,27 +78,27 @@ async function copy({ source, store, text, runs: { seed } }: Cell, asksAgain = f
   }
 }
 
-async function copyAddress(hash: Promise<string>, link: Link): Promise<Copied> {
+async function copyAddress(hash: Promise<string>, link: Link): Promise<CopyResult> {
   const encoding = hash.then((ready) => location.origin + location.pathname + ready);
   const [address, isCopied] = await Promise.all([encoding, copyText(encoding)]);
-  const words = [
+  const message = [
     isCopied ? 'Copied the link.' : 'Copy the selected link.',
-    contentsOf(link),
+    describeLinkContents(link),
     link.leftOut && leftOutWords(link.leftOut, 'your'),
     address.startsWith('file:')
       ? 'It only works on this computer, because you opened the book from a file.'
       : '',
   ];
-  return { address, words: words.filter(Boolean).join(' '), hasLeftOut: !!link.leftOut };
+  return { address, words: message.filter(Boolean).join(' '), hasLeftOut: !!link.leftOut };
 }
 
-function contentsOf({ code, leftOut, seed, place }: Link): string {
-  const own = leftOut ? 'your changes to' : 'everything that you added to';
+function describeLinkContents({ code, leftOut, seed, place }: Link): string {
+  const scope = leftOut ? 'your changes to' : 'everything that you added to';
   const commands = fileIn(code ?? '', 'commands.yaml')
     ? 'the commands that you typed'
     : 'any commands in them';
   const more = [seed !== undefined && 'the seed', place && 'the moment on the map'].filter(Boolean);
   const main =
-    code === undefined ? 'the book’s program' : `${own} this program and its files, including ${commands}`;
+    code === undefined ? 'the book’s program' : `${scope} this program and its files, including ${commands}`;
   return `It holds ${main}.${more.length > 0 ? ` It also has ${more.join(' and ')}.` : ''}`;
 }

@@ -1,4 +1,4 @@
-/** Two texts and what differs, drawn by the reader's editor. */
+/** Shows a diff of two versions of a card, using the reader's preferred editor. */
 
 import { Fragment, type VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
@@ -12,7 +12,9 @@ interface Props extends Omit<DiffOptions, 'parent' | 'file'> {
   readonly cell: Cell;
 }
 
-/** `original` and `modified` are a card's texts. Each file that differs gets its own view. */
+/**
+ * Draws one diff for each file that differs. `original` and `modified` each contain all of a card's files.
+ */
 export function Diff({ cell, original, modified, label }: Props): VNode {
   const names = Object.keys({ ...splitFiles(original).others, ...splitFiles(modified).others });
   const views = [undefined, ...names].map((name) => {

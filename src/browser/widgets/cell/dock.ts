@@ -1,23 +1,28 @@
 /**
- * Keeps Run and the start of the result on the screen while the reader types. If they're below the window's edge, they
- * stick to that edge together, over the end of the code. As the cursor gets closer, less of the result shows. Once only
- * Run is left, typing scrolls the page.
- *
- * Above a phone's keyboard, the card has `data-cramped`. The code and the dock then get half of the room each.
+ * Keeps the Run button and the top of the result visible while the reader types, by sticking them to the
+ * bottom of the window as a "dock" that overlaps the code. The dock shrinks as the cursor approaches it. Once
+ * only Run is left, typing scrolls the page.
+ * While a phone's keyboard is open, the card has `data-cramped`, and the code and the dock each get half the
+ * room.
  */
 import { narrow } from '../../base/dom/narrow.ts';
 
-/** In px: enough for the sentence and a few lines, and the least that's worth showing. */
+/**
+ * The maximum and minimum height of the docked result, in px. The maximum fits its summary and a few lines.
+ */
 const SHOWN_MAX = 190;
 const SHOWN_MIN = 24;
-/** The line below the cursor stays free, too. */
+/** The gap between the cursor and the dock, in px, which keeps the next line visible. */
 const CURSOR_MARGIN = 24;
-/** In px. A phone's keyboard leaves less of the window than this. */
-const ROOMY = 520;
-/** Monaco draws its cursor in a frame of its own, which may come after ours. */
+/** On a phone, a viewport shorter than this many px means that the keyboard is open. */
+const KEYBOARD_VIEWPORT_MAX = 520;
+/**
+ * How many animation frames to track the cursor after input. Monaco may only move its cursor after our first
+ * frame.
+ */
 const FOLLOWED_FRAMES = 2;
 
-/** Returns a function that undoes it. */
+/** Starts docking a card's result. Returns a cleanup function. */
 export function dockResult(result: HTMLElement): () => void {
   const dock = new Dock(result);
   let frame = 0;
@@ -37,7 +42,7 @@ export function dockResult(result: HTMLElement): () => void {
   const listening = new AbortController();
   const options = { signal: listening.signal, passive: true, capture: true };
   for (const type of ['scroll', 'transitionend']) addEventListener(type, placeSoon, options);
-  // The focus moves before a click ends, so following the focus would move buttons away from under the finger.
+  // Don't listen for focus events. They fire before a click ends, so the button would move away mid-click.
   for (const type of ['keydown', 'keyup', 'input', 'paste', 'click'])
     addEventListener(type, followCursor, options);
   visualViewport?.addEventListener('resize', followCursor, options);
@@ -58,7 +63,10 @@ class Dock {
   readonly card: HTMLElement;
   readonly #buttons: HTMLElement;
   readonly #result: HTMLElement;
-  /** From the card's top. It's kept while the focus is on the buttons or the result, so that they hold still. */
+  /**
+   * The cursor's distance from the card's top. It keeps its last value while the dock has the focus, so that
+   * the dock holds still.
+   */
   #cursorOffset = Number.POSITIVE_INFINITY;
   #isCramped = false;
   #lastOpened: Element | null;
@@ -67,14 +75,14 @@ class Dock {
     this.#result = result;
     this.card = result.closest('one-pod-cell') as HTMLElement;
     this.#buttons = this.card.querySelector('.go') as HTMLElement;
-    this.#lastOpened = this.#opened;
+    this.#lastOpened = this.#openPanel;
   }
 
   /** Scrolls the page if the dock would cover the cursor. */
   makeRoom(): void {
     const cursor = cursorIn(this.card);
     this.#isCramped = this.card.toggleAttribute('data-cramped', !!cursor && hasKeyboard());
-    if (!cursor || !this.#isWanted) return;
+    if (!cursor || !this.#shouldDock) return;
     const [{ top, bottom }, edge] = [cursor.getBoundingClientRect(), bottomEdge()];
     // The reader has scrolled away from the cursor.
     if (top > edge) return;
@@ -86,17 +94,17 @@ class Dock {
 
   place(): void {
     const buttons = this.#buttons;
-    const isNewlyOpened = this.#opened !== this.#lastOpened;
-    this.#lastOpened = this.#opened;
-    if (!this.#isWanted) {
+    const isNewlyOpened = this.#openPanel !== this.#lastOpened;
+    this.#lastOpened = this.#openPanel;
+    if (!this.#shouldDock) {
       this.release();
-      if (isNewlyOpened) this.#opened?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
+      if (isNewlyOpened) this.#openPanel?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
       return;
     }
-    const [{ top }, edge, ownTop] = [this.card.getBoundingClientRect(), bottomEdge(), this.#ownTop];
+    const [{ top }, edge, undockedTop] = [this.card.getBoundingClientRect(), bottomEdge(), this.#undockedTop];
     const cursor = cursorIn(this.card)?.getBoundingClientRect();
     if (cursor) this.#cursorOffset = cursor.bottom - top;
-    const cursorBottom = Math.min(top + this.#cursorOffset, ownTop);
+    const cursorBottom = Math.min(top + this.#cursorOffset, undockedTop);
     if (cursorBottom > edge) {
       this.release();
       return;
@@ -107,7 +115,7 @@ class Dock {
     const dockTop = edge - buttons.offsetHeight - (room < SHOWN_MIN ? 0 : Math.min(whole, room));
     let inset = document.documentElement.clientHeight - dockTop;
     for (const [part, height] of parts) stick(part, (inset -= height));
-    buttons.toggleAttribute('data-raised', dockTop < ownTop - 1);
+    buttons.toggleAttribute('data-raised', dockTop < undockedTop - 1);
   }
 
   release(): void {
@@ -115,29 +123,35 @@ class Dock {
     this.#buttons.removeAttribute('data-raised');
   }
 
-  /** Near the code's end, the dock begins right below it, so that it cuts neither the fold nor the calls in half. */
+  /**
+   * Returns the highest y position at which the dock may start. Near the code's end, it starts right below
+   * the code, so that it doesn't half cover the fold button or the calls.
+   */
   #highestTop(cursorBottom: number): number {
     const { bottom } = (this.card.querySelector('.text') as Element).getBoundingClientRect();
     if (bottom - cursorBottom > 2 * CURSOR_MARGIN) return cursorBottom + CURSOR_MARGIN;
-    return cursorBottom > bottom ? this.#ownTop : bottom;
+    return cursorBottom > bottom ? this.#undockedTop : bottom;
   }
 
   get #parts(): HTMLElement[] {
     return [this.#buttons, ...this.card.querySelectorAll<HTMLElement>('.go ~ .type-problem'), this.#result];
   }
 
-  /** What one of the buttons has opened. It may be too tall for the dock. */
-  get #opened(): Element | null {
+  /** The open Tools row, panel or runtime menu, if any. These may be too tall to dock. */
+  get #openPanel(): Element | null {
     return this.card.querySelector('.tools, .panel, .runtime-choices');
   }
 
-  /** A result that's beside its code in a wide window only docks above a keyboard. */
-  get #isWanted(): boolean {
-    return !this.#opened && (this.#isCramped || !this.#result.closest('.beside'));
+  /**
+   * Whether to dock now. An open panel prevents it, and in the `.beside` layout it only happens above a
+   * phone's keyboard.
+   */
+  get #shouldDock(): boolean {
+    return !this.#openPanel && (this.#isCramped || !this.#result.closest('.beside'));
   }
 
-  /** Where the buttons begin if they aren't docked. */
-  get #ownTop(): number {
+  /** The y position of the buttons when they aren't docked. */
+  get #undockedTop(): number {
     const above = [...this.card.querySelectorAll('.card > :is(.text, .calls)')];
     return Math.max(...above.flatMap((part) => [...part.getClientRects()].map(({ bottom }) => bottom)));
   }
@@ -162,21 +176,26 @@ function cursorIn(card: HTMLElement): Element | undefined {
   return line ?? focused.closest('.monaco-editor')?.querySelector('.cursor') ?? focused;
 }
 
-/** Some browsers shrink the window for their keyboard, and others cover it. */
+/**
+ * Guesses whether a phone's keyboard is open. Uses the visual viewport, because only some browsers resize the
+ * window.
+ */
 function hasKeyboard(): boolean {
   const { height = innerHeight, scale = 1 } = visualViewport ?? {};
-  return narrow.matches && height * scale < ROOMY && matchMedia('(any-pointer: coarse)').matches;
+  return (
+    narrow.matches && height * scale < KEYBOARD_VIEWPORT_MAX && matchMedia('(any-pointer: coarse)').matches
+  );
 }
 
 const terminal = (): HTMLElement | null => document.getElementById('terminal');
 
-/** Where the header and the pinned picture end. */
+/** Returns the top of the usable viewport, below the header and the pinned picture. */
 function topEdge(): number {
   const padding = Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop);
   return Math.max(padding || 0, visualViewport?.offsetTop ?? 0);
 }
 
-/** Where a phone's keyboard or the terminal begins, or else the window ends. */
+/** Returns the bottom of the usable viewport, above a phone's keyboard and the terminal. */
 function bottomEdge(): number {
   const { clientHeight, dataset, style } = document.documentElement;
   const keyboard = 'keyboard' in dataset ? Number.parseFloat(style.getPropertyValue('--keyboard-block')) : 0;

@@ -6,7 +6,7 @@ import type { Program } from '../../../runtime/protocol.ts';
 import { withImportPaths } from '../../../runtime/scan-code.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 
-const forNode = (code: string): string =>
+const rewriteImportsForNode = (code: string): string =>
   withImportPaths(code, (path) =>
     path === '#engine' ? 'one-pod' : path.replace(/^(\.\/[\w.-]+)\.ts$/, '$1.mts'),
   );
@@ -15,9 +15,9 @@ export const zipOf = ({ files }: Program): Uint8Array<ArrayBuffer> =>
   zipSync(
     Object.fromEntries(
       Object.entries(files).map(([name, text]) => [
-        // `npm init` makes a CommonJS package, in which a .ts file can't import anything.
+        // Use .mts, because `npm init` creates a CommonJS package, in which a .ts file can't use `import`.
         name.replace(/\.ts$/, '.mts'),
-        strToU8(`${isYaml(name) ? text : forNode(text)}\n`),
+        strToU8(`${isYaml(name) ? text : rewriteImportsForNode(text)}\n`),
       ]),
     ),
   );

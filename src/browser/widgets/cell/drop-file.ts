@@ -1,4 +1,7 @@
-/** A dropped file replaces one of a card's files. The editor's undo and the card's Undo button both bring that back. */
+/**
+ * Replaces a card's files with files that the reader dropped on it. The editor's undo and the card's Undo
+ * button both revert this.
+ */
 import { BadInput } from '../../../explain/manifest/bad-input.ts';
 import { textOfFiles } from '../../../explain/manifest/file-text.ts';
 import { fileIn, isYaml, withFile } from '../../../runtime/card-text.ts';
@@ -10,13 +13,16 @@ import { fileNameOf } from './source.ts';
 export async function showDropped(cell: Cell, text: string, tab: string): Promise<void> {
   cell.notices.show('drop', undefined);
   cell.tabs.pick(fileNameOf(tab));
-  // The file doesn't get a network, because the reader may not have seen it.
+  // Treat the file as outside code, without network access, because the reader may not have read it.
   const origin = cell.extensions.get('dropsWaitForRun') ? FROM_OUTSIDE : afterRun(FROM_OUTSIDE);
   await cell.write(text, 'restored', origin);
   await cell.editors.open();
 }
 
-/** @param tab the tab that the files were dropped on. */
+/**
+ * Imports dropped files into a card, or shows a warning if they don't fit.
+ * @param tab the tab that the files were dropped on
+ */
 export async function dropFiles(cell: Cell, tab: string, files: readonly File[]): Promise<void> {
   const warn = (words: string): void => cell.notices.show('drop', { tone: 'warning', words });
   try {

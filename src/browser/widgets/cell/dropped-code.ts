@@ -6,8 +6,10 @@ import { type CellSource, fileNameOf, firstFileOf } from './source.ts';
 
 const tabNameOf = (file: string): string => file.replace(/\.m?[jt]s$/, '.ts');
 
-/** Undoes what download-program.ts did. */
-const forCard = (code: string): string =>
+/**
+ * Rewrites import paths for use in a card, such as `one-pod` to `#engine`. This reverses download-program.ts.
+ */
+const rewriteImportsForCard = (code: string): string =>
   withImportPaths(code, (path) =>
     path === 'one-pod' ? '#engine' : path.startsWith('./') ? tabNameOf(path) : path,
   ).trimEnd();
@@ -18,8 +20,9 @@ function isWholeProgram(code: string): boolean {
 }
 
 /**
- * Each file replaces the tab that has its name, or gets a new tab if another file imports it. A single file may have any
- * name. Returns the card's text and the tab to open, or undefined if one of several files has no place.
+ * Merges dropped files into a card. Each replaces the tab of the same name, or gets a new tab if another file
+ * imports it. A single file may have any name. Returns the card's text and the tab to open, or undefined if
+ * one of several files fits no tab.
  * @param target the tab that the files were dropped on
  */
 export function withDroppedCode(
@@ -31,7 +34,7 @@ export function withDroppedCode(
   const program = fileNameOf(firstFileOf(source, text));
   const { first, others, ruleFile } = parseCard(text);
   const files = Object.fromEntries(
-    Object.entries(dropped).map(([name, code]) => [tabNameOf(name), forCard(code)]),
+    Object.entries(dropped).map(([name, code]) => [tabNameOf(name), rewriteImportsForCard(code)]),
   );
   const isSingle = Object.keys(files).length === 1;
   const all = { ...others, ...files };
@@ -56,7 +59,7 @@ export function withDroppedCode(
     : result;
 }
 
-/** A program in one file would ignore the other TypeScript files. The YAML stays. */
+/** Removes the card's other TypeScript files if the main program imports none of them. YAML files stay. */
 function withoutIgnoredCode(text: string): string {
   const { first, others } = parseCard(text);
   if (Object.keys(importedTabs(first, others, { withTypes: true })).length > 0) return text;

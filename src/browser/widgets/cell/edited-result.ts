@@ -1,4 +1,7 @@
-/** What a result only needs after an edit or an error. The first run of the book's program doesn't wait for it. */
+/**
+ * The parts of a card's result that are only needed after an edit or an error. They're lazy-loaded, so that
+ * the first run doesn't wait for them.
+ */
 import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
 import { markedWords, markLines, sameOutputWords } from '../../state/change/output-changes.ts';
 import { outputLinesOf } from '../../state/change/output-lines.ts';
@@ -17,24 +20,31 @@ export { showFailedCall } from './failed-calls.ts';
 export { explainMistakes } from './mistakes.ts';
 export { saveSolved } from './save-solved.ts';
 
-/** A longer output is shown without marks, because drawing them would slow down typing. */
+/**
+ * Changed lines aren't highlighted in output longer than this, because drawing them would slow down typing.
+ */
 const MARKED_CHARS_MAX = 20_000;
 
-/** Compares a step's output with the one from the build, which needs no second run. */
+/**
+ * Diffs a step's output against the original program's. That output was saved at build time, so no second run
+ * is needed.
+ */
 export function markOutput({ source, runs }: Cell, run: PageRun): Pick<Result, 'lines' | 'comparison'> {
   const isWhole = run.status === 'done' && !run.from && !hasBrokenYaml(run.events);
   if (!source.bookLines || !run.cell?.original || !isWhole || (runs.seed.peek() ?? 1) !== 1) return {};
   if (printed(run.outputs).length > MARKED_CHARS_MAX) return {};
-  const own = outputLinesOf(run);
-  const lines = markLines(source.bookLines, own);
+  const outputLines = outputLinesOf(run);
+  const lines = markLines(source.bookLines, outputLines);
   const isSame = !lines.some(({ change }) => change);
   return {
     lines,
-    comparison: { sentence: isSame ? [sameOutputWords(source.bookLines, own)] : markedWords(lines) },
+    comparison: { sentence: isSame ? [sameOutputWords(source.bookLines, outputLines)] : markedWords(lines) },
   };
 }
 
-/** The author's sentence, if this run is the suggested change as it was tested. */
+/**
+ * Returns the author's prewritten summary of the result, if this run is exactly the card's suggested change.
+ */
 export function writtenSentence({ source, runs }: Cell, run: PageRun): readonly Part[] | undefined {
   const isAsTested =
     run.status === 'done' && !run.from && run.cell?.original && (runs.seed.peek() ?? 1) === 1;

@@ -12,7 +12,10 @@ import { type CellSource, editedPath, fileNameOf, tabsOf } from './source.ts';
 import type { Tabs } from './tabs.ts';
 import { withTypeAdvice } from './type-advice.ts';
 
-/** The file's text at the click that loads its editor, and the field that has the selection until then. */
+/**
+ * The state handed to an editor once it has loaded: the file's text when the reader clicked, and the hidden
+ * textarea that holds the selection meanwhile.
+ */
 export interface Opening {
   readonly text: string;
   readonly field: HTMLTextAreaElement;
@@ -46,21 +49,22 @@ export interface Pane {
 type CreateEditor = EditorModule['createEditor'];
 
 export function createPane(cell: EditedCell, createEditor: CreateEditor): Pane {
-  let kept: FileEditor | undefined;
+  let fileEditor: FileEditor | undefined;
   const dispose = (): void => {
-    kept?.editor.dispose();
-    kept = undefined;
+    fileEditor?.editor.dispose();
+    fileEditor = undefined;
   };
   const show = (parent: HTMLElement): (() => void) | undefined => {
     try {
-      // An exercise in YAML gets another file if its text becomes a program.
-      if (kept?.file !== cell.tabs.file) dispose();
-      kept ??= new FileEditor(cell, createEditor, parent);
-      kept.show(parent);
-      return kept.hide;
+      // Recreate the editor if the file name changed, as when a YAML exercise's text is replaced by
+      // TypeScript.
+      if (fileEditor?.file !== cell.tabs.file) dispose();
+      fileEditor ??= new FileEditor(cell, createEditor, parent);
+      fileEditor.show(parent);
+      return fileEditor.hide;
     } catch (error) {
-      void keepPrintedCode(cell, parent.parentElement, error);
-      kept?.hide();
+      void fallBackToStaticCode(cell, parent.parentElement, error);
+      fileEditor?.hide();
       dispose();
       return undefined;
     }
@@ -68,8 +72,11 @@ export function createPane(cell: EditedCell, createEditor: CreateEditor): Pane {
   return { view: <PaneView key={cell.tabs.file} cell={cell} show={show} />, dispose };
 }
 
-/** For an editor that couldn't start. The printed code is back before the browser paints, and takes the next key. */
-async function keepPrintedCode(cell: EditedCell, holder: Element | null, error: unknown): Promise<void> {
+/**
+ * Falls back to the static code after an editor fails to start. Restores the focus before the next paint, so
+ * that no keystroke is lost.
+ */
+async function fallBackToStaticCode(cell: EditedCell, holder: Element | null, error: unknown): Promise<void> {
   const before = cell.editors.opening?.field;
   cell.editors.detach();
   await cell.load('the editor', () => Promise.reject(error));
@@ -116,11 +123,12 @@ class FileEditor {
     this.editor = createEditor({
       parent: this.#element,
       file: editedPath(cell.source).replace(/[^/]*$/, fileNameOf(cell.tabs.file)),
-      // The keys that came before the editor can be undone, too.
+      // Start with the text at the time of the click, so that anything typed while loading can be undone.
       value: cell.editors.opening?.text ?? cell.tabs.openText.peek(),
       beside: cell.source.driver ? cell.source.beside : undefined,
       label: `Editor for ${cell.tabs.file}`,
-      // An editor can't be changed while it reports a change, and a new text may fold or color it.
+      // Defer the update. It may change folds or highlights, and an editor can't be modified inside its own
+      // change event.
       onChange: () => this.#isBeingSet || queueMicrotask(() => cell.type(this.editor.value)),
       onTypeProblem: (problem) =>
         (this.#typeProblem.value = withTypeAdvice(problem, codeIn(cell.text.peek()))),
@@ -142,7 +150,7 @@ class FileEditor {
       }),
     );
     this.#whileOpen(cell.text, (text) => editor.setOtherTabs?.(this.#otherTabs(text)));
-    // After the text, because these count its lines.
+    // Subscribe to these after the text, because they refer to its line numbers.
     this.#whileOpen(cell.tabs.inView, editor.showOnly);
     this.#whileOpen(cell.settings, editor.highlight);
     this.#stops.push(
@@ -151,7 +159,7 @@ class FileEditor {
     );
     const scroller = this.#element.querySelector('.cm-scroller');
     if (scroller) scroller.scrollTop = cell.tabs.scrollTops.get(this.file) ?? 0;
-    if (this.#isNew) this.#takeOver();
+    if (this.#isNew) this.#takeOverSelection();
     this.#isNew = false;
   }
 
@@ -166,13 +174,19 @@ class FileEditor {
     return Object.fromEntries(tabs.filter(([name]) => !isYaml(name) && name !== fileNameOf(this.file)));
   }
 
-  /** The signals change to the next tab's values before this editor is hidden. */
+  /**
+   * Subscribes to `source`, but only while this file's tab is open. On a tab switch, the signals change
+   * before this editor is hidden.
+   */
   #whileOpen<Value>(source: { readonly value: Value }, use: (value: Value) => void): void {
     this.#stops.push(effect(() => void (this.#cell.tabs.file === this.file && use(source.value))));
   }
 
-  /** Takes the focus and the selection from the printed code at once, so that no key gets lost. */
-  #takeOver(): void {
+  /**
+   * Moves the focus and the selection from the static code to the editor synchronously, so that no keystroke
+   * is lost.
+   */
+  #takeOverSelection(): void {
     const { opening } = this.#cell.editors;
     const { inView } = this.#cell.tabs;
     const { scrollX, scrollY } = window;
@@ -185,7 +199,10 @@ class FileEditor {
   }
 }
 
-/** Select All leaves out the folded lines, so a pasted program would otherwise end up between them. */
+/**
+ * Replaces the entire file when a complete program is pasted into folded code. Select All skips the folded
+ * lines, so the program would otherwise end up between them.
+ */
 function pasteWholeProgram(event: ClipboardEvent, cell: EditedCell): void {
   const text = event.clipboardData?.getData('text/plain') ?? '';
   const [first, last] = cell.tabs.inView.peek();
@@ -196,7 +213,7 @@ function pasteWholeProgram(event: ClipboardEvent, cell: EditedCell): void {
   if (!importsCluster || !bare.includes('new Cluster(')) return;
   event.preventDefault();
   event.stopPropagation();
-  // This ends the selection, which the next key would replace.
+  // Collapse the selection, or the next keystroke would replace it.
   cell.editors.current.peek()?.reveal(first, 1);
   cell.type(text.replace(/\r\n?/g, '\n').trim());
 }

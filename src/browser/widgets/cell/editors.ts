@@ -16,8 +16,8 @@ interface Host extends EditedCell {
   keep(): Promise<unknown>;
 }
 
-/** Preact draws in a microtask, so one task later the card is up to date. */
-const drawn = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
+/** Waits until the card has rendered. Preact renders in a microtask, so one task is enough. */
+const waitForRender = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 export class Editors {
   readonly #pane = signal<Pane | undefined>(undefined);
@@ -29,7 +29,10 @@ export class Editors {
   readonly current: ReadonlySignal<Editor | undefined> = this.#current;
   readonly typeProblem: ReadonlySignal<FileProblem | undefined> = this.#typeProblem;
   opening: Opening | undefined;
-  /** Resolves when the mouse button is up. Until then, the printed code stays. */
+  /**
+   * Resolves when the mouse button is released. The editor waits for this, so that it doesn't interrupt a
+   * drag selection.
+   */
   released: Promise<void> | undefined;
   readonly #cell: Host;
   readonly #panes = new Map<string | undefined, Pane>();
@@ -42,20 +45,23 @@ export class Editors {
     });
   }
 
-  /** Opens the editor, at a line if there is one. Undefined if it couldn't be loaded. */
+  /** Opens and focuses the editor, optionally at a line. Returns undefined if it couldn't be loaded. */
   async open(line?: number, column = 1, file = this.#cell.tabs.file): Promise<Editor | undefined> {
     const { tabs } = this.#cell;
     tabs.pick(fileNameOf(file));
     const [first, last] = tabs.inView.peek();
     if (line !== undefined && (line < first || line > last)) tabs.unfold();
-    if (!this.current.peek()) await (this.pane.peek() ? drawn() : this.load());
+    if (!this.current.peek()) await (this.pane.peek() ? waitForRender() : this.load());
     const editor = this.current.peek();
     editor?.focus();
     if (line !== undefined) editor?.reveal(line, column);
     return editor;
   }
 
-  /** Fetches the editor and the parser. If that fails, the click that needs them says so. */
+  /**
+   * Preloads the editor and the parser. Failures are ignored here, and reported when the reader opens the
+   * editor.
+   */
   warm(): void {
     void Promise.allSettled([this.#loadPane(), this.#cell.store.runtimes.warmParser()]);
   }
@@ -73,10 +79,11 @@ export class Editors {
   async load(): Promise<void> {
     const cell = this.#cell;
     cell.showStatus({ words: 'Loading the editor…', tone: 'running' });
-    const keeping = cell.keep();
+    const draftLoaded = cell.keep();
     const tab = cell.tabs.open.peek();
-    // Without a network both fail. The editor fails last, so the card names what the reader asked for.
-    const createPane = await cell.load('the editor', () => this.#loadPane().finally(() => keeping));
+    // Offline, both the draft and the editor fail to load. Wait for the draft, so that the final error names
+    // the editor.
+    const createPane = await cell.load('the editor', () => this.#loadPane().finally(() => draftLoaded));
     if (!createPane) return;
     void this.#cell.store.runtimes.warmParser().catch(console.warn);
     await this.released;
@@ -85,7 +92,7 @@ export class Editors {
       this.#panes.set(tab, (this.#pane.value = createPane()));
     }
     if (cell.status.peek()?.tone === 'running' && !cell.runs.running.peek()) cell.showStatus(undefined);
-    await drawn();
+    await waitForRender();
   }
 
   attach(editor: Editor): void {
@@ -96,12 +103,12 @@ export class Editors {
     this.#typeProblem.value = problem;
   }
 
-  /** Goes back to the printed code. */
+  /** Switches back from the editor to the static code. */
   detach(): void {
     this.#pane.value = this.#current.value = this.opening = undefined;
   }
 
-  /** Forgets the editors, along with what they could undo. */
+  /** Disposes of all editors, including their undo history. */
   close(): void {
     this.detach();
     for (const pane of this.#panes.values()) pane.dispose();

@@ -1,4 +1,7 @@
-/** What a card says about a run: its bold sentence, an exercise's checks, and the comparison with the book's run. */
+/**
+ * Builds a card's feedback on a run: its status, summary sentence, exercise checks, and comparison with the
+ * original program.
+ */
 
 import { signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
@@ -16,17 +19,23 @@ import type { Status } from './notices.tsx';
 import type { Result } from './runs.ts';
 import { tabsOf } from './source.ts';
 
-/** A longer output isn't saved, because it would take more room than all of a reader's texts. */
+/**
+ * The longest output that's saved, in characters of JSON. More would use more storage than all of a reader's
+ * code.
+ */
 const SAVED_OUTPUT_MAX = 100_000;
 
-/** After this long without a key, a second run doesn't get in the reader's way. */
-const REST_MS = 500;
+/**
+ * How long to wait after a typed edit has run before comparing it, so that the extra run doesn't slow down
+ * typing.
+ */
+const COMPARE_DELAY_MS = 500;
 
 const COMPARING = ['Comparing with the run without your change…'];
 
 type EditedResult = typeof import('./edited-result.ts');
 
-/** Undefined until it has loaded. */
+/** The lazy-loaded edited-result.ts module, or undefined until it has loaded. */
 export const editedResult = signal<EditedResult | undefined>(undefined);
 
 export const loadEditedResult = async (): Promise<EditedResult> =>
@@ -42,11 +51,14 @@ export const warmComparison = () => import('../../state/change/change-summary.ts
 export const checksOf = async (file: string): Promise<Check> =>
   (await import('../../../explain/exercise/checks.ts')).checksOf(file);
 
-/** A workbench's headline says what the reader's rule did. */
+/**
+ * Whether to compare a run with the original program: only after an edit, and not on a workbench, which has
+ * its own summary.
+ */
 const isComparable = ({ cell }: PageRun, { source }: Cell): boolean =>
   cell?.original !== undefined && !isWorkbench(source.key);
 
-/** How kubectl begins when the API server says no. */
+/** Matches the start of kubectl's message when the API server rejects a request. */
 const REJECTED = /^(?:Error from server|The \w+ ".*" is invalid)/m;
 
 export function statusOf(run: PageRun, byReader: boolean): Status {
@@ -90,12 +102,12 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     wasAskedFor,
     sentence: edited?.writtenSentence(cell, run),
     ...(!hasError && edited?.markOutput(cell, run)),
-    // The real sentence takes this line's place, so nothing below it moves.
+    // Show a placeholder for the comparison, so that the layout doesn't shift when it arrives.
     ...(isCompared && { comparison: { sentence: COMPARING, isPending: true } }),
     note:
       (hasError || hasBrokenYaml(run.events)) && !hasCluster && !cell.source.driver
         ? stillShownWords(shown)
-        : swappedWords(swapped),
+        : describeSwapped(swapped),
   });
   const isOwnEdit =
     run.trigger !== 'control' && code !== cell.source.original && !isForeign(cell.origin.peek());
@@ -112,7 +124,10 @@ export function stillShownWords(shown: PageRun | undefined): string {
   return `The picture and kubectl still show ${shown ? 'your last run that worked' : 'the book’s program'}.`;
 }
 
-/** One error is enough for a line that's half typed. It comes first, because only the result's start may be in view. */
+/**
+ * Reduces the output of half-typed code to the first error and the logs before it. The error comes first,
+ * because only the top of the result may be visible.
+ */
 function firstErrorAndLogs(outputs: Result['outputs']): Result['outputs'] {
   const at = outputs.findIndex(({ kind }) => kind === 'error');
   return [...outputs.slice(at, at + 1), ...outputs.slice(0, at).filter(({ kind }) => kind === 'log')];
@@ -122,19 +137,23 @@ export async function findFailedCall(cell: Cell, run: PageRun): Promise<void> {
   if (run.clusters > 0 && firstError(run)) await editedResult.peek()?.showFailedCall(cell, run);
 }
 
-function swappedWords(names: readonly string[]): string | undefined {
+function describeSwapped(names: readonly string[]): string | undefined {
   if (names.length === 0) return undefined;
   if (names.length === 1) return `${names[0]} is your version in this run.`;
   return `${names.slice(0, -1).join(', ')} and ${names.at(-1)} are your versions in this run.`;
 }
 
 /** Changes the card's result, unless another run has replaced it. */
-function revise(cell: Cell, run: number | undefined, change: (result: Result) => Partial<Result>): void {
+function updateResult(
+  cell: Cell,
+  run: number | undefined,
+  change: (result: Result) => Partial<Result>,
+): void {
   const result = cell.runs.result.peek();
   if (result && result.run === run) cell.runs.showResult({ ...result, ...change(result) });
 }
 
-/** If kubectl refused one of the card's YAML files, this finds the line. */
+/** Marks the offending lines in any of the card's YAML files that kubectl rejected. */
 export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> {
   const files = Object.entries(tabsOf(cell.source, run.cell?.code ?? '')).filter(([file]) => isYaml(file));
   const commands = files.length > 0 ? ofKind(run.events, 'command.finished') : [];
@@ -144,8 +163,8 @@ export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> 
   });
   if (refused.length === 0) return;
   const { problemsIn } = await import('./refused-file.ts');
-  const found = (await Promise.all(refused.map(problemsIn))).flat();
-  revise(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...found] }));
+  const fileProblems = (await Promise.all(refused.map(problemsIn))).flat();
+  updateResult(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...fileProblems] }));
 }
 
 /** Marks the warnings about a policy on their lines, and explains why a webhook or a policy failed. */
@@ -154,17 +173,20 @@ export async function explainAdmission(cell: Cell, run: PageRun): Promise<void> 
     data.isWarning ? { ...data, column: 1 } : [],
   );
   if (warnings.length > 0)
-    revise(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...warnings] }));
+    updateResult(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...warnings] }));
   const hasRule = ofKind(run.events, 'hook.called', 'policy.evaluated').length > 0;
-  const hasTrouble = run.events.some(
+  const mayNeedAdvice = run.events.some(
     ({ kind, data }) => kind === 'hook.queried' || (kind === 'response.sent' && data.status >= 400),
   );
-  if (!hasRule || !hasTrouble) return;
-  const found = (await import('../../../explain/admission/advice.ts')).adviceForRun(run);
-  revise(cell, run.id, ({ advice = found }) => ({ advice }));
+  if (!hasRule || !mayNeedAdvice) return;
+  const admissionAdvice = (await import('../../../explain/admission/advice.ts')).adviceForRun(run);
+  updateResult(cell, run.id, ({ advice = admissionAdvice }) => ({ advice }));
 }
 
-/** An exercise's checks look at what happened, never at the text. */
+/**
+ * Runs an exercise's checks, shows the verdict, and saves a success. Checks only see the trace and the
+ * output, never the code.
+ */
 export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   const { check: file } = cell.source;
   if (!file || run.status === 'stopped' || run.outputs.some(({ kind }) => kind === 'error')) {
@@ -177,18 +199,18 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
   );
   if (!loaded) return;
   const [check, { exerciseSentence, saveSolved }] = loaded;
-  const results = check(await allEvents(cell, run), run.outputs);
+  const results = check(await fetchAllEvents(cell, run), run.outputs);
   if (cell.runs.result.peek()?.run !== shownRun) return;
   const isSolved = results.every(({ passed }) => passed);
   cell.runs.showChecks(results);
   cell.say(isSolved ? 'Solved' : 'Not solved yet', isSolved ? 'solved' : 'failed');
-  revise(cell, shownRun, () => ({ sentence: exerciseSentence(results) }));
+  updateResult(cell, shownRun, () => ({ sentence: exerciseSentence(results) }));
   if (!isSolved || isForeign(cell.origin.peek())) return;
   cell.runs.markSolved();
   await saveSolved(cell, run.cell?.code ?? '');
 }
 
-async function allEvents({ store }: Cell, { events, kept }: PageRun): Promise<readonly TraceEvent[]> {
+async function fetchAllEvents({ store }: Cell, { events, kept }: PageRun): Promise<readonly TraceEvent[]> {
   const rest = kept > 0 ? await store.ask({ from: events.length, to: Number.MAX_SAFE_INTEGER }) : undefined;
   return events.concat(rest?.events ?? []);
 }
@@ -196,11 +218,13 @@ async function allEvents({ store }: Cell, { events, kept }: PageRun): Promise<re
 /** Runs the book's program too, and says what the reader's change did. */
 export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
   if (!isComparable(run, cell) || cell.store.run.peek()?.id !== run.id) return;
-  const show = (comparison: SentencePair): void => revise(cell, run.id, () => ({ comparison }));
+  const show = (comparison: SentencePair): void => updateResult(cell, run.id, () => ({ comparison }));
   try {
-    const [without, { compareRuns }] = await Promise.all([cell.store.compare(), warmComparison()]);
+    const [originalRun, { compareRuns }] = await Promise.all([cell.store.compare(), warmComparison()]);
     show(
-      without ? compareRuns(without, run, cell.runs.result.peek()?.lines !== undefined) : { sentence: [] },
+      originalRun
+        ? compareRuns(originalRun, run, cell.runs.result.peek()?.lines !== undefined)
+        : { sentence: [] },
     );
   } catch (error) {
     console.warn(error);
@@ -208,7 +232,10 @@ export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
   }
 }
 
-/** Once typing rests, a step gets the same sentence as after Run. The book's program only runs the first time. */
+/**
+ * Compares a step's run with the original program once typing pauses, as pressing Run would. The original's
+ * run is cached.
+ */
 export async function compareAtRest(cell: Cell, run: PageRun): Promise<void> {
   const isWanted = (): boolean => {
     const [result, answer] = [cell.runs.result.peek(), cell.playback.answer.peek()];
@@ -216,11 +243,11 @@ export async function compareAtRest(cell: Cell, run: PageRun): Promise<void> {
     const isAnswered = result?.sentence ?? (answer?.run === run.id && answer.sentence);
     return isCurrent && !isAnswered && result?.lines !== undefined && run.kept === 0;
   };
-  await new Promise((resolve) => setTimeout(resolve, REST_MS));
+  await new Promise((resolve) => setTimeout(resolve, COMPARE_DELAY_MS));
   if (!isWanted()) return;
-  const [without, { summarizeChange }] = await Promise.all([cell.store.compare(), warmComparison()]);
-  if (without && isWanted())
-    revise(cell, run.id, () => ({
-      comparison: { sentence: summarizeChange(without, run, 'With', true).parts },
+  const [originalRun, { summarizeChange }] = await Promise.all([cell.store.compare(), warmComparison()]);
+  if (originalRun && isWanted())
+    updateResult(cell, run.id, () => ({
+      comparison: { sentence: summarizeChange(originalRun, run, 'With', true).parts },
     }));
 }

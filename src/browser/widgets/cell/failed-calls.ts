@@ -1,4 +1,7 @@
-/** The trace has no event for the calls of a plugin that fails, so the card asks the run for them. */
+/**
+ * Shows a failed plugin or hook call on the card. The trace has no event for a failing plugin's calls, so
+ * they're fetched from the runtime.
+ */
 import type { Call } from '../../../explain/questions/calls.ts';
 import { receivedCalls } from '../../../runtime/calls/received-calls.ts';
 import { CHECKPOINTS_MAX, type KeptCall } from '../../../runtime/protocol.ts';
@@ -6,12 +9,15 @@ import { narrow } from '../../base/dom/narrow.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
 
-/** How many of the calls before the failed one are in the row. */
+/** How many calls before the failed one to list in the card's "Calls" row. */
 const CALLS_BEFORE = 4;
 
-/** Lists the first call that failed, and opens it if the reader pressed Run, unless it would push the code off the screen. */
+/**
+ * Lists the first call that failed. If the reader pressed Run, also opens it, except in a narrow window,
+ * where it would push the code off the screen.
+ */
 export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
-  // A comparison ends with the day that fails.
+  // Ask for the last busy day, because a scheduler comparison stops on the day that fails.
   const answer = await cell.store.realmOf(run.id)?.ask({ from: 0, to: 0, call: { day: CHECKPOINTS_MAX } });
   const { calls = [], day } = receivedCalls(answer?.call).list ?? {};
   const at = calls.findIndex(({ result }) => result === 'failed');
@@ -25,13 +31,13 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
     id: run.id,
     code: run.cell?.code ?? '',
     failedDay: day,
-    calls: isInTrace ? undefined : round.slice(-CALLS_BEFORE - 1).map(listed),
+    calls: isInTrace ? undefined : round.slice(-CALLS_BEFORE - 1).map(toListedCall),
   });
   if (run.trigger === 'button' && run.cell?.original && !narrow.matches)
     (await cell.load('the call', () => import('./call/open-call.tsx')))?.openCall(cell);
 }
 
-function listed({ method, position, ...call }: KeptCall, id: number): Call {
+function toListedCall({ method, position, ...call }: KeptCall, id: number): Call {
   const isRefusal = call.result === 'failed' || call.result === 'rejected';
   if (method === 'review') return { ...call, id, isRefusal, kind: 'webhook', event: position };
   return { ...call, id, isRefusal, kind: method === 'filter' ? 'filter' : 'score', event: position + 1 };

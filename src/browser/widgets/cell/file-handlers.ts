@@ -1,4 +1,4 @@
-/** What a card does with a dropped file, pasted text, and its files' scroll positions. */
+/** A card's event handlers for dropping, pasting, and remembering each file's scroll position. */
 import type { HTMLAttributes } from 'preact';
 import type { Cell } from './cell.ts';
 import { fileNameOf } from './source.ts';
@@ -8,21 +8,21 @@ export const fileHandlers = (cell: Cell): HTMLAttributes<HTMLDivElement> => ({
     if ((target as Element).matches('pre, .cm-scroller'))
       cell.tabs.scrollTops.set(cell.tabs.file, (target as Element).scrollTop);
   },
-  // A file that was copied has no text.
+  // If the clipboard has no text, it may hold a copied file.
   onPasteCapture: (event) =>
-    (event.clipboardData?.getData('text/plain') ? takeText : takeFiles)(cell, event, event.clipboardData),
+    (event.clipboardData?.getData('text/plain') ? handleText : handleFiles)(cell, event, event.clipboardData),
   onDragOver: (event) => event.dataTransfer?.types.includes('Files') && event.preventDefault(),
   onDropCapture: (event) =>
-    (event.dataTransfer?.files.length ? takeFiles : takeText)(cell, event, event.dataTransfer),
+    (event.dataTransfer?.files.length ? handleFiles : handleText)(cell, event, event.dataTransfer),
 });
 
-function takeText(cell: Cell, event: Event, data: DataTransfer | null): void {
+function handleText(cell: Cell, event: Event, data: DataTransfer | null): void {
   if (!cell.extensions.get('takeText')?.(data?.getData('text/plain') ?? '')) return;
   event.preventDefault();
   event.stopPropagation();
 }
 
-function takeFiles(cell: Cell, event: Event, data: DataTransfer | null): void {
+function handleFiles(cell: Cell, event: Event, data: DataTransfer | null): void {
   const files = [...(data?.files ?? [])];
   if (files.length === 0) return;
   const name =

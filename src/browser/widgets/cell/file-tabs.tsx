@@ -1,4 +1,7 @@
-/** The names of a card's files. If there are several, they're tabs, which are one stop for the keyboard. */
+/**
+ * Draws a card's file tabs, or just the name if there's one file. The tabs share one Tab stop, and arrow keys
+ * switch between them.
+ */
 import type { VNode } from 'preact';
 import type { Cell } from './cell.ts';
 import { fileNameOf, shownTabs, tabsOf } from './source.ts';
@@ -23,7 +26,8 @@ export function FileTabs({ cell }: { readonly cell: Cell }): VNode {
   };
   const pick = (name: string, event: MouseEvent): void => {
     cell.tabs.pick(name);
-    // After a click, Ctrl+Z is for that file. A tap mustn't open the keyboard.
+    // Focus the editor after a mouse click, so that Ctrl+Z applies to this file. On a touch screen, that
+    // would open the keyboard.
     if (event.detail > 0 && cell.editors.pane.peek() && !matchMedia('(pointer: coarse)').matches)
       void cell.editors.open();
   };

@@ -1,4 +1,7 @@
-/** A program's earlier texts, newest first. The reader can compare one with the current text, or bring it back. */
+/**
+ * Lists a program's saved versions, newest first. The reader can compare one with the current text, or
+ * restore it.
+ */
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { keyOf, type Reason, type Revision } from '../../state/saved-work/revision.ts';

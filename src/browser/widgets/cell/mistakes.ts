@@ -63,9 +63,10 @@ export function explainMistakes(
       code.includes('Buffer.concat') && { hint: CONCAT_HINT }),
     ...(error.name === 'TypeError' && nodeFieldHint(code, error)),
     ...error,
-    ...(ruleFileOf(code) ? placeInRule : placeInView)(source, code, error, settings),
+    ...(ruleFileOf(code) ? relocateToEditedFile : relocateToVisibleLine)(source, code, error, settings),
   });
-  // A function that's called for each node can fail with another number each time.
+  // Deduplicate errors by location, because a function that's called for each node can fail with a different
+  // message each time.
   const places = outputs.map(
     (output) =>
       output.kind === 'error' &&
@@ -81,21 +82,27 @@ export function explainMistakes(
       .filter((output) => !repeatsError(output, events))
       .map((output) =>
         output.kind === 'error'
-          ? { ...output, error: outsideCard(source, code, explain(output.error)) }
+          ? { ...output, error: moveLocationToHint(source, code, explain(output.error)) }
           : output,
       ),
-    advice: hint ?? consequenceIn(events),
-    isConsequence: !hint && consequenceIn(events) !== undefined,
+    advice: hint ?? describeConsequence(events),
+    isConsequence: !hint && describeConsequence(events) !== undefined,
   };
 }
 
-/** A step's program displays why its Pod has no node. If a plugin failed, that's the same error again. */
+/**
+ * Whether an output only repeats a plugin's error, as when a step's program displays why its Pod wasn't
+ * scheduled.
+ */
 const repeatsError = (output: Output, events: readonly TraceEvent[]): boolean =>
   output.kind === 'view' &&
   ofKind(events, 'cycle.failed').some(({ data }) => data.error && data.message === output.text.trim());
 
-/** The card can't go to a line in one of the driver's other files, so the hint names it. */
-function outsideCard(source: CellSource, text: string, error: CellError): CellError {
+/**
+ * Moves an error's location into its hint if it's in a supporting file that has no tab, because the card
+ * can't jump there.
+ */
+function moveLocationToHint(source: CellSource, text: string, error: CellError): CellError {
   const { driver, beside = {} } = source;
   const { file = '', line, column: _, ...rest } = error;
   if (!driver || !(file in beside) || line === undefined) return error;
@@ -104,8 +111,11 @@ function outsideCard(source: CellSource, text: string, error: CellError): CellEr
   return { ...rest, hint: rest.hint ? `${place} ${rest.hint}` : place };
 }
 
-/** A step's folded lines are as the book has them, so an error there comes from a line that the reader changed. */
-function placeInView(
+/**
+ * Relocates an error in a step's folded lines to a line that the reader changed. Folded lines are unedited,
+ * so they aren't the cause.
+ */
+function relocateToVisibleLine(
   source: CellSource,
   text: string,
   { file = '', line, message }: CellError,
@@ -127,8 +137,11 @@ function placeInView(
   return suspect ? { line: suspect, column: 1 } : {};
 }
 
-/** If the program is as the book has it, an error there comes from a file that it imports, such as a missing export. */
-function placeInRule(
+/**
+ * Relocates an error in the unedited main program to the edited file that probably caused it, for example by
+ * removing an export.
+ */
+function relocateToEditedFile(
   source: CellSource,
   text: string,
   { file = '', line, message }: CellError,
@@ -169,7 +182,7 @@ const policyHint = (code: string): string | undefined =>
     ? 'This tab takes TypeScript. To try a policy, paste it into `policy.yaml` on the workbench “Mutate” or “Validate”.'
     : undefined;
 
-/** What a plugin's NodeInfo calls these fields of a Node. */
+/** Maps fields of a Node object to their equivalents on the NodeInfo that a plugin receives. */
 const NODE_FIELDS: Readonly<Record<string, string>> = {
   'metadata.name': 'name',
   'metadata.labels': 'labels',
@@ -177,7 +190,10 @@ const NODE_FIELDS: Readonly<Record<string, string>> = {
   'status.allocatable': 'allocatable',
 };
 
-/** With `?.`, this mistake causes no error. If there is one, only its line counts. */
+/**
+ * Returns a hint if a plugin treats a NodeInfo as a Node, as in `node.metadata.name`. Given an error, checks
+ * only its line. Otherwise, looks for reads with `?.`, which fail silently.
+ */
 function nodeFieldHint(text: string, error?: CellError): { readonly hint: string } | undefined {
   const code = codeIn(text).replace(/\/\/.*/g, '');
   const parameters =
@@ -186,7 +202,8 @@ function nodeFieldHint(text: string, error?: CellError): { readonly hint: string
   const file = fileIn(text, fileNameOf(error?.file ?? '')) ?? splitFiles(text).first;
   const suspect = error ? (file.split('\n')[(error.line ?? 0) - 1] ?? '') : code;
   const reads = suspect.matchAll(/(?<![.\w])(\w+)\??\.(metadata|spec|status)\b(\?)?(\.\w+)?/g);
-  // A node can also come from `state.handle.nodes()`. Then only the error tells it from a Pod.
+  // A node can also come from `state.handle.nodes()`. In that case, only the error shows that the variable
+  // isn't a Pod.
   const isNode = (name = '', field = ''): boolean =>
     names.includes(name) ||
     (!!error?.file?.endsWith('plugin.ts') &&
@@ -199,10 +216,16 @@ function nodeFieldHint(text: string, error?: CellError): { readonly hint: string
   return { hint: `In a plugin, \`${node}\` has no \`${part}\`. Use \`${node}.${right}\`.` };
 }
 
-/** A label can be called `cpu`, too, and the scheduler's own sums are numbers already. */
+/**
+ * Matches code in which `cpu` or `memory` isn't a quantity string: a label of that name, or one of the
+ * scheduler's numeric totals.
+ */
 const NO_QUANTITY = /label|annotation|nodeSelector|requested|allocatable|podRequests/i;
 
-/** In a filter, the NaN causes no error, so this looks at the code instead of the run. */
+/**
+ * Returns a hint if a plugin misreads a resource quantity, as in `Number(requests.cpu)`. It inspects the
+ * code, because the resulting NaN causes no error in a filter.
+ */
 function quantityHint(text: string): string | undefined {
   const code = codeIn(text);
   const hasPluginFile = ruleFileOf(text) === 'plugin.ts';
@@ -220,7 +243,7 @@ function quantityHint(text: string): string | undefined {
     : undefined;
 }
 
-function consequenceIn(events: readonly TraceEvent[]): string | undefined {
+function describeConsequence(events: readonly TraceEvent[]): string | undefined {
   const bound = new Set(ofKind(events, 'pod.bound').map(({ data }) => data.pod));
   const cycle = ofKind(events, 'cycle.failed').find(
     ({ data }) => data.reason === 'SchedulerError' && !bound.has(data.pod),

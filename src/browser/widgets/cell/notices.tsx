@@ -2,15 +2,15 @@
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 
-/** The words next to Run. */
+/** The status message next to the Run button. */
 export interface Status {
   readonly words: string;
   readonly tone: 'running' | 'done' | 'solved' | 'failed';
-  /** The runtime's name can finish the sentence, as in "Ran with your change in the sandbox". */
+  /** Whether the runtime's name can be appended, as in "Ran with your change" + "in the sandbox". */
   readonly leadsToRuntime?: boolean;
 }
 
-/** A button. */
+/** A button's label and click handler. */
 export interface Action {
   readonly label: string;
   press(): void;
@@ -19,7 +19,7 @@ export interface Action {
 export interface Notice {
   readonly words: string;
   readonly tone: 'plain' | 'warning';
-  /** Buttons. Pressing one closes the notice, unless it `stays`. */
+  /** The notice's buttons. Pressing one closes the notice, unless the button sets `stays`. */
   readonly actions?: readonly (Action & { readonly stays?: boolean })[];
 }
 
@@ -28,7 +28,7 @@ export class Notices {
 
   readonly byName: ReadonlySignal<Readonly<Record<string, Notice | undefined>>> = this.#byName;
 
-  /** Replaces the notice of this name. Undefined closes it. */
+  /** Shows a notice, replacing any with the same name. Pass undefined to close it. */
   show(name: string, notice: Notice | undefined): void {
     const before = this.byName.peek();
     if (notice || before[name]) this.#byName.value = { ...before, [name]: notice };
@@ -38,7 +38,10 @@ export class Notices {
     this.#byName.value = {};
   }
 
-  /** Closes the notice that has this name now, as soon as it's no longer true. */
+  /**
+   * Closes the current notice with this name once `isOutdated` returns true. Later notices with that name
+   * aren't affected.
+   */
   closeWhen(name: string, isOutdated: () => boolean): void {
     const { byName } = this;
     const notice = byName.peek()[name];
@@ -50,7 +53,10 @@ export class Notices {
   }
 }
 
-/** The notice `runtime` isn't listed, because it appears next to the card's menu (node/runtime-menu.tsx). */
+/**
+ * Draws a card's notices, except for `runtime`, which appears next to the "Runs in" menu
+ * (node/runtime-menu.tsx).
+ */
 export function NoticeList({ notices }: { readonly notices: Notices }): VNode {
   return (
     <div class="notices" data-part="notices" role="status">

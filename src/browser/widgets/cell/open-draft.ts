@@ -5,7 +5,7 @@ import { type PageWork, pageWork } from '../../state/saved-work/page-work.ts';
 import type { Notice, Notices } from './notices.tsx';
 import { type CellSource, yamlOf } from './source.ts';
 
-const WAITS: Notice = {
+const WAITS_FOR_RUN_NOTICE: Notice = {
   tone: 'warning',
   words: 'This card has code from a link, a handout or a file. It doesn’t run until you press Run.',
 };
@@ -14,8 +14,11 @@ export async function openDraft(draft: Draft, source: CellSource, notices: Notic
   const work = await pageWork();
   await draft.open(work);
   draft.origin.subscribe(({ kind, waitsForRun }) => {
-    const isSaid = notices.byName.peek()['link'] && draft.undoable === 'link';
-    notices.show('waits', kind === 'outside' && waitsForRun && !isSaid ? WAITS : undefined);
+    const hasLinkNotice = notices.byName.peek()['link'] && draft.undoable === 'link';
+    notices.show(
+      'waits',
+      kind === 'outside' && waitsForRun && !hasLinkNotice ? WAITS_FOR_RUN_NOTICE : undefined,
+    );
   });
   draft.trouble.subscribe((words) => notices.show('storage', words ? { tone: 'warning', words } : undefined));
   draft.conflict.subscribe((conflict) => {
@@ -37,7 +40,7 @@ export async function openDraft(draft: Draft, source: CellSource, notices: Notic
   return work;
 }
 
-/** A time of day, with the date unless it's today. */
+/** Formats a timestamp as a time of day, with the date unless it's today. */
 export function timeOf(at: number): string {
   const time = new Date(at);
   const day = time.toDateString() === new Date().toDateString() ? '' : `${time.toLocaleDateString()} `;

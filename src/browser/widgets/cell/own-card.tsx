@@ -1,4 +1,7 @@
-/** Adds a program that isn't in the book to the end of the text, such as the reader's commands or a built-in plugin. */
+/**
+ * Appends a card to the page for a program that isn't in the book, such as the reader's commands or a
+ * built-in plugin.
+ */
 
 import { render } from 'preact';
 import { isYaml, joinFiles } from '../../../runtime/card-text.ts';
@@ -17,13 +20,13 @@ import './result.css';
 
 export interface OwnCard {
   readonly program: Program;
-  /** Where the types are in its files, if the build knows them. */
+  /** The positions of the type annotations in the program's files, if they were computed at build time. */
   readonly types?: TypesByFile;
-  /** One sentence that says what it is. */
+  /** A sentence that describes the program, shown above the card. */
   readonly note: string;
-  /** A file of the program, below src/engine, that the reader edits instead of its entry. */
+  /** The file to edit instead of the program's entry point, as a path relative to src/engine. */
   readonly opens?: string;
-  /** It may have someone else's code. */
+  /** Whether the program may contain someone else's code. */
   readonly isFromOutside?: boolean;
 }
 
@@ -35,15 +38,16 @@ export function ranFromOutside({ key, code }: { readonly key: string; readonly c
   return cell.draft.originOf(code).kind !== 'own';
 }
 
-/** Shows the card, and moves there. */
+/** Creates the card, scrolls to it, and focuses its Run button. */
 export function openCard({ program: { files, entry }, types, note, opens, isFromOutside }: OwnCard): void {
   const { [opens === undefined ? entry : `src/engine/${opens}`]: text = '', ...rest } = files;
-  // A card that has no folders shows all of its files.
+  // YAML files always get a tab. Other files only do if the entry point isn't in a folder.
   const isTab = (name: string): boolean => isYaml(name) || !entry.includes('/');
   const beside = Object.fromEntries(Object.entries(rest).filter(([name]) => !isTab(name)));
   const others = Object.fromEntries(Object.entries(rest).filter(([name]) => isTab(name)));
   const original = joinFiles({ first: text.trimEnd(), others });
-  // A single file is saved apart from the book's programs, even if it has the name of one.
+  // An entry point without a folder gets a storage key under `own/`, so that it can't collide with one of the
+  // book's programs.
   const key = entry.includes('/')
     ? entry.replace(/^content\/cells\//, '')
     : `own/${shortHash(joinFiles({ first: text, others }))}/${entry}`;

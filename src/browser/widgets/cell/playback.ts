@@ -1,19 +1,23 @@
-/** What the page's picture tells a card about the run that it plays. */
+/**
+ * State shared between a card and the page's picture, such as the run's plugin and hook calls, and which one
+ * is playing.
+ */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { Call } from '../../../explain/questions/calls.ts';
 import type { KeptCall } from '../../../runtime/protocol.ts';
 import type { SentencePair } from '../../state/change/sentence.ts';
 
-/** The run whose calls can be opened. */
+/** The run whose calls the reader can inspect in the call panel. */
 interface CalledRun {
-  /** Its ID in the store, and the text that ran. */
+  /** The run's ID in the page store. */
   readonly id: number;
   readonly code: string;
-  /** It was stopped or took too long, so it isn't worth repeating. */
+  /** Whether the run was stopped or timed out, in which case it isn't repeated to recover its calls. */
   readonly isCutShort?: boolean;
-  /** If a call failed: its day, and the calls to list in place of the trace's. */
+  /** The busy day on which a call failed, if one did. */
   readonly failedDay?: number | undefined;
+  /** The calls to list instead of the trace's, which omits those of a failed plugin. */
   readonly calls?: readonly Call[] | undefined;
 }
 
@@ -31,26 +35,27 @@ export class CardPlayback {
   readonly #ending = signal<ComponentChildren>(undefined);
   readonly #answer = signal<PictureAnswer | undefined>(undefined);
 
-  /** The calls of the reader's functions in the last run that was shown, and the text that made them. */
+  /** The calls to the reader's functions in the last run that was shown. */
   readonly calls: ReadonlySignal<readonly Call[]> = this.#calls;
+  /** The card's code at the time of `calls`. */
   readonly callsOf: ReadonlySignal<string> = this.#callsOf;
-  /** Undefined while the calls are those of the book's program. */
+  /** The run that made the calls, or undefined while they come from the build-time run. */
   readonly calledRun: ReadonlySignal<CalledRun | undefined> = this.#calledRun;
-  /** Whether a call is open, and which one. */
+  /** Whether the call panel is open. */
   readonly showsCall: ReadonlySignal<boolean> = this.#showsCall;
   readonly openedCall: ReadonlySignal<KeptCall | undefined> = this.#openedCall;
-  /** The day that a workbench's picture draws. */
+  /** The busy day that a workbench's picture shows. */
   readonly drawnDay: ReadonlySignal<number | undefined> = this.#drawnDay;
   /** The name of the Pod that the picture draws, such as `web-2`. */
   readonly drawnPod: ReadonlySignal<string | undefined> = this.#drawnPod;
   /** The id of the call that the picture is playing. */
   readonly playingCall: ReadonlySignal<number | undefined> = this.#playingCall;
-  /** For a step's program: the picture's last caption, once it has got there. */
+  /** The final caption of a step's picture, once playback has reached it. */
   readonly ending: ReadonlySignal<ComponentChildren> = this.#ending;
-  /** For a step's program: what the picture says about the run with this ID, if anything. */
+  /** The summary that a step's picture provides for a run, if any. */
   readonly answer: ReadonlySignal<PictureAnswer | undefined> = this.#answer;
 
-  /** @param code the text that made the calls, if it has changed */
+  /** Sets the calls that the card lists. Pass `code` if they came from different code than before. */
   listCalls(calls: readonly Call[], code = this.#callsOf.peek()): void {
     this.#calls.value = calls;
     this.#callsOf.value = code;

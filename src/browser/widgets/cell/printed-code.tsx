@@ -1,6 +1,7 @@
 /**
- * A program's code until its editor has loaded. A click or a key loads the editor. In the meantime, an unseen text
- * field has the selection and takes the keys. That field also opens a phone's keyboard, which only a tap can do.
+ * Shows a program as static code until a click or a key has loaded its editor. Meanwhile, an invisible
+ * textarea holds the selection and receives the typing. It also opens a phone's keyboard, which is only
+ * possible during the tap.
  */
 
 import type { VNode } from 'preact';
@@ -16,7 +17,9 @@ interface Props {
   readonly colors: Colors;
 }
 
-/** Drawing a whole export of a cluster would take seconds. The editor has all of its lines. */
+/**
+ * The most YAML lines to draw, because a whole cluster export would take seconds. The editor shows all lines.
+ */
 const YAML_LINES_MAX = 1_000;
 const MODIFIERS = /^(?:Tab|Shift|Control|Alt|Meta|Escape|CapsLock)$/;
 
@@ -30,7 +33,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
   const lines = text.split('\n', cell.tabs.open.value && isYaml(cell.tabs.file) ? YAML_LINES_MAX : undefined);
   const inView = cell.tabs.inView.value;
   const [wrong, settings] = [cell.errors.map(({ line }) => line), cell.settings.value];
-  // A run's result usually leaves the code as it is.
+  // Memoized, because most rerenders come from a new run result and don't change the code.
   const code = useMemo(
     () => (
       <CodeLines
@@ -53,10 +56,10 @@ export function PrintedCode({ cell, colors }: Props): VNode {
     const { tab, edits } = cell.source;
     const at = tab === cell.tabs.file && isYaml(tab) ? text.indexOf(edits?.[0]?.[0] ?? '') : 0;
     // If the card's YAML file has to scroll, it opens with the suggested change in the middle.
-    const share = at > 0 && text.slice(0, at).split('\n').length / lines.length;
+    const scrollFraction = at > 0 && text.slice(0, at).split('\n').length / lines.length;
     const top =
       cell.tabs.scrollTops.get(cell.tabs.file) ??
-      (share && box && share * box.scrollHeight - box.clientHeight / 2);
+      (scrollFraction && box && scrollFraction * box.scrollHeight - box.clientHeight / 2);
     if (top) box?.scrollTo(0, top);
     // The files of "Your cluster" are longer than their pane, so the keyboard has to be able to scroll them.
     if (cell.source.firstFile) box?.setAttribute('tabindex', '0');
@@ -72,7 +75,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
       isOpening.current = false;
     });
   };
-  /** The folded lines can't be selected, or the next key would delete them. */
+  /** Sets the selection, clamped to the visible lines so that the next keystroke can't delete folded ones. */
   const select = (anchor: number, head = anchor): void => {
     const start = lines.slice(0, inView[0] - 1).reduce((sum, line) => sum + line.length + 1, 0);
     const end = text.split('\n', inView[1]).join('\n').length;
@@ -91,10 +94,11 @@ export function PrintedCode({ cell, colors }: Props): VNode {
     open();
   };
 
-  // A drag may end outside the code, so there's no click.
+  // Handle a drag selection on mouseup, because no click fires if the drag ends outside the code.
   const onMouseDown = ({ button, clientY, currentTarget }: MouseEvent): void => {
     if (button !== 0) return;
-    // The browser keeps the field's cursor in view, so the field shrinks to the line that was clicked.
+    // Shrink the textarea to the clicked line, so that the page doesn't jump when the browser scrolls its
+    // cursor into view.
     const { top } = (currentTarget as Element).getBoundingClientRect();
     setClickedAt(clientY - top);
     cell.editors.released = new Promise((resolve) => {
@@ -104,7 +108,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
         const offsets = selectedOffsets(currentTarget as Element, text);
         hasSelected.current = offsets !== undefined;
         if (offsets) openAt(...offsets);
-        // The click comes first.
+        // Let the click event fire before the editor replaces this element.
         setTimeout(resolve);
       };
       for (const name of ['mouseup', 'dragend']) addEventListener(name, release, listening);
@@ -120,7 +124,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
     if (MODIFIERS.test(key) || (key === 'Enter' && (shiftKey || ctrlKey || metaKey))) return;
     const selectsAll = /^a$/i.test(key) && (ctrlKey || metaKey);
     if (selectsAll) select(0, text.length);
-    // After Tab, Enter only opens the editor.
+    // The first Enter after tabbing here opens the editor without inserting a line.
     if (selectsAll || (key === 'Enter' && !isOpening.current)) event.preventDefault();
     open();
   };

@@ -1,4 +1,7 @@
-/** Finds the line behind kubectl's complaint about a YAML file. kubectl names a field, or counts from the last `---`. */
+/**
+ * Finds the line of a YAML file that caused a kubectl error. kubectl only names a field, or counts lines from
+ * the last `---`.
+ */
 import { isNode } from 'yaml';
 import type { FileProblem } from '../editor/editor.ts';
 import { manifestsIn } from '../editor/manifest/documents.ts';
@@ -14,7 +17,7 @@ const PROBLEMS_MAX = 3;
 
 export async function problemsIn({ file, text, stderr }: RefusedFile): Promise<FileProblem[]> {
   const mistakes = await mistakesIn(text);
-  return (mistakes.length > 0 ? mistakes : invalidFields(text, stderr))
+  return (mistakes.length > 0 ? mistakes : findInvalidFields(text, stderr))
     .slice(0, PROBLEMS_MAX)
     .map(({ from, message }) => {
       const before = text.slice(0, from).split('\n');
@@ -22,8 +25,11 @@ export async function problemsIn({ file, text, stderr }: RefusedFile): Promise<F
     });
 }
 
-/** The fields in a message such as `The Pod "nginx" is invalid: spec.containers[0].image: Required value`. */
-function invalidFields(text: string, stderr: string): Omit<Mistake, 'to'>[] {
+/**
+ * Locates the fields named in a message such as `The Pod "nginx" is invalid: spec.containers[0].image:
+ * Required value`.
+ */
+function findInvalidFields(text: string, stderr: string): Omit<Mistake, 'to'>[] {
   const [, kind, name, causes = ''] =
     /([A-Z]\w+)[\w.]* "([^"]*)" is invalid:(.*(?:\n\* .*)*)/.exec(stderr) ?? [];
   const manifest = manifestsIn(text).find(

@@ -2,10 +2,10 @@
 import type { Cell } from './cell.ts';
 import type { Action } from './notices.tsx';
 
-/** Undefined if there's nothing to go back to. */
+/** Returns the button's current action, Reset or Undo, or undefined if there's nothing to revert. */
 export function resetActionOf(cell: Cell): Action | undefined {
-  const ofPage = cell.extensions.get('resetAction');
-  if (ofPage) return ofPage();
+  const customAction = cell.extensions.get('resetAction');
+  if (customAction) return customAction();
   if (cell.origin.value.kind === 'submission') return undefined;
   const { undoable } = cell.draft;
   if (undoable) return { label: undoable === 'reset' ? 'Undo reset' : 'Undo', press: () => undo(cell) };

@@ -1,4 +1,4 @@
-/** The step's drawing in the result of a program that names a `subject`, such as an exercise. */
+/** Draws the step's picture inside a card's result, for programs that set a `subject`, such as exercises. */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
@@ -29,7 +29,7 @@ function Picture({ cell, closeUp }: { readonly cell: Cell; readonly closeUp: Clo
     };
     const state = new CloseUpState({ ...closeUp, subject }, { subjects: [] }, cell.store, program);
     const playback = createPlayback(closeUp, state.scene);
-    // The verdict is about how the run ended.
+    // Jump to the end of each run, because that's the state that an exercise's verdict describes.
     state.scene.subscribe(() => playback.show(undefined, 'cut'));
     return { state, playback };
   }, [cell]);

@@ -1,4 +1,4 @@
-/** A program's result: the bold sentence, an exercise's checks and picture, and the output. */
+/** Draws a program's result: a summary sentence, an exercise's checks and picture, and the output. */
 import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useAnnouncement } from '../../base/dom/announce.ts';
@@ -31,13 +31,13 @@ const loadLog = () => import('../../pictures/output/store-log.tsx');
 export function ResultView({ cell, result }: { readonly cell: Cell; readonly result: Result }): VNode {
   const { store } = cell;
   const element = useRef<HTMLElement>(null);
-  const without =
+  const originalRun =
     result.run === store.run.value?.id && result.comparison?.without ? store.without.value : undefined;
-  const isWithout = without !== undefined && store.side.value === 'without';
-  const outputs = isWithout ? without.outputs : result.outputs;
+  const showsOriginal = originalRun !== undefined && store.side.value === 'without';
+  const outputs = showsOriginal ? originalRun.outputs : result.outputs;
   const answer = cell.playback.answer.value?.run === result.run ? cell.playback.answer.value : undefined;
   const sentence =
-    (isWithout
+    (showsOriginal
       ? (answer?.without ?? result.comparison?.without)
       : (result.sentence ??
         answer?.sentence?.concat((answer.isOpen && result.comparison?.failedCommand) || []) ??
@@ -46,7 +46,8 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const isLasting = useLasting(isOld || cell.runs.running.value !== undefined);
   const waits = cell.origin.value.waitsForRun || cell.runs.didNotStart.value;
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.playback.ending.value;
-  // After a control's run, the picture's caption tells a screen reader what happened.
+  // Only announce the result after Run. If a picture control started the run, screen readers get the
+  // picture's caption.
   const isFinal = !isOld && !cell.runs.running.value && !result.comparison?.isPending;
   useAnnouncement(
     isFinal &&
@@ -59,15 +60,16 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   const hasLog = cell.source.driver !== undefined;
   const log = usePart(cell, 'the picture', loadLog, hasLog);
   const hasError = outputs.some(({ kind }) => kind === 'error');
-  const advice = result.advice && !isWithout && (
+  const advice = result.advice && !showsOriginal && (
     <p class="advice">
       {result.advice.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part))}
     </p>
   );
 
   const edited = editedResult.value;
-  const lines = !isWithout && result.lines?.some(({ change }) => change) ? result.lines : undefined;
-  // A rule's file is never folded, so its output is, and both fit on one screen.
+  const lines = !showsOriginal && result.lines?.some(({ change }) => change) ? result.lines : undefined;
+  // Shorten the output while typing, and for plugins and hooks, whose code is never folded, so that both fit
+  // on one screen.
   const isBrief = !result.wasAskedFor || ruleFileOf(result.code) !== undefined;
   const isTyping = !result.wasAskedFor && cell.editors.current.value !== undefined;
 
@@ -78,11 +80,12 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
   useEffect(() => {
     if (result.wasAskedFor && element.current) bringIntoView(element.current, cell);
   }, [result.run]);
-  // These make the result taller, but the reader may have moved on by the time they arrive.
+  // Scroll again when the comparison, picture or checks arrive and enlarge the result, unless the reader has
+  // scrolled away.
   useEffect(() => {
-    const isGrown = without || (result.wasAskedFor && (picture || checks.length > 0));
-    if (isGrown && element.current && isWatched(element.current)) bringIntoView(element.current, cell);
-  }, [without, picture, checks.length > 0]);
+    const isGrown = originalRun || (result.wasAskedFor && (picture || checks.length > 0));
+    if (isGrown && element.current && isOnScreen(element.current)) bringIntoView(element.current, cell);
+  }, [originalRun, picture, checks.length > 0]);
 
   const output = useMemo(
     () =>
@@ -90,7 +93,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
         <edited.MarkedOutput lines={lines} isBrief={isBrief} />
       ) : (
         <Output
-          // Until the log has loaded, its text stands in.
+          // Remount once the log renderer has loaded. Until then, the log is shown as plain text.
           key={log ? 'drawn' : 'text'}
           outputs={outputs}
           isWhole={hasLog}
@@ -124,10 +127,10 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
       </p>
       <p class="sentence">
         {sentence.map((part) => (typeof part === 'string' ? part : <mark key={part.mark}>{part.mark}</mark>))}
-        {/* The picture's caption already shows these words. */}
+        {/* For screen readers only, because the picture's caption already shows this text. */}
         {ending && <span class="visually-hidden">{ending}</span>}
       </p>
-      {!isWithout && checks.length > 0 && (
+      {!showsOriginal && checks.length > 0 && (
         <ul class="checks" data-part="checks" aria-label="Checks">
           {checks.map(({ passed, isUntried, words }) => (
             <li key={words} class={passed ? 'passed' : isUntried ? 'untried' : 'failed'}>
@@ -137,7 +140,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
           ))}
         </ul>
       )}
-      {without && (
+      {originalRun && (
         <fieldset class="sides" aria-label="Which run">
           {sides.map(([side, words]) => (
             <button
@@ -151,7 +154,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
           ))}
         </fieldset>
       )}
-      {!isWithout &&
+      {!showsOriginal &&
         result.problems?.map(({ file, line, column, message }) => (
           <p key={`${file} ${line} ${message}`} class="type-problem" role="alert">
             <button type="button" onClick={() => void cell.editors.open(line, column, file)}>
@@ -164,7 +167,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
         {!hasError && advice}
         {lines || outputs.length > 0 ? output : <p class="caption">This program has no output.</p>}
         {hasError && !(result.isConsequence && answer?.sentence) && advice}
-        {result.note && !isWithout && <p class="caption">{result.note}</p>}
+        {result.note && !showsOriginal && <p class="caption">{result.note}</p>}
       </div>
       {picture && <picture.View cell={cell} />}
     </section>
@@ -174,22 +177,25 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
 const runButtonOf = (result: HTMLElement): Element | null | undefined =>
   result.closest('one-pod-cell')?.querySelector('.go');
 
-function isWatched(result: HTMLElement): boolean {
+function isOnScreen(result: HTMLElement): boolean {
   const tops = [result, runButtonOf(result)].map((part) => part?.getBoundingClientRect().top ?? -1);
   return tops.some((top) => top >= 0 && top < innerHeight);
 }
 
-/** Scrolls as little as possible. If the result doesn't fit, its start wins, unless there's an error further down. */
+/** Scrolls the result into view. If it doesn't fit, shows its error, or else its start. */
 function bringIntoView(result: HTMLElement, cell: Cell): void {
   const start = result.querySelector('.sentence');
   const failedCall = result.closest('one-pod-cell')?.querySelector('.call-result[data-failed]');
   const error = failedCall ?? result.querySelector('.error[role="alert"]');
-  for (const part of [result, runButtonOf(result), start, suggestedLine(cell), error])
+  for (const part of [result, runButtonOf(result), start, findSuggestedLine(cell), error])
     part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
 }
 
-/** On a narrow screen, the pinned picture shows the result, and mustn't cover the line that "Make this change" changed. */
-function suggestedLine({ source, text }: Cell): Element | undefined {
+/**
+ * Finds the line that "Make this change" edited, so that a narrow screen can scroll it clear of the pinned
+ * picture.
+ */
+function findSuggestedLine({ source, text }: Cell): Element | undefined {
   const card = document.getElementById(source.key);
   if (!card || !narrow.matches || !isStepProgram(source) || !hasSuggestedChange(source, text.peek()))
     return undefined;

@@ -13,15 +13,15 @@ import { choiceFor, isLessonCard, needsConsent } from './node/card-runtime.ts';
 import type { RunOptions } from './runs.ts';
 import { fileNameOf, isStepProgram, programWith, suggestedText, yamlOf } from './source.ts';
 
-const explanations = () => import('./explain.ts');
-const nodeRuntime = () => import('./node/node-runtime.tsx');
+const loadExplain = () => import('./explain.ts');
+const loadNodeRuntime = () => import('./node/node-runtime.tsx');
 
-/** Resolves when the card shows the result. */
+/** Runs the card's current text, and resolves when the card shows the result. */
 export async function runCell(cell: Cell, options: RunOptions = {}): Promise<void> {
   if (cell.origin.peek().waitsForRun) return;
   const running = cell.runs.begin();
   cell.say('Running…', 'running');
-  const explaining = cell.load('the output', explanations);
+  const explaining = cell.load('the output', loadExplain);
   const run = await start(cell, options, running.signal);
   const explain = await explaining;
   if (run) await explain?.prepareResult(cell, run);
@@ -38,7 +38,8 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
       cell.showStatus(
         explain.statusOf(run, running.signal.aborted || cell.store.latest.peek()?.id === run.id),
       );
-      // The next move of a control has stopped this run, so its result would only flicker.
+      // Skip the result of a run that was interrupted by the next change to a picture control, to avoid
+      // flicker.
       if (run.trigger === 'control' && run.status === 'stopped' && !running.signal.aborted) return;
       cell.runs.noteRuntime(run.ranIn);
       explain.showResult(cell, run, wasAskedFor);
@@ -51,41 +52,46 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
     else if (run.trigger === 'typing') void explain.compareAtRest(cell, run).catch(console.warn);
   }
   cell.runs.end(running);
-  // The reader may be offline by the time they run the next program.
+  // Preload the rest of the engine when idle, in case the reader goes offline before the next run.
   void idle().then(() => Promise.allSettled([cell.store.runtimes.warmEngine(), explain?.warmComparison()]));
 }
 
-/** Undefined if the program can't run here. The card says why. */
-async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Promise<PageRun | undefined> {
+/**
+ * Picks a runtime and runs the program to its end. Returns undefined if it was canceled, or can't run (the
+ * card then says why).
+ */
+async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Promise<PageRun | undefined> {
   const { store } = cell;
-  if (cell.origin.peek().kind === 'submission') return startSubmission(cell, wanted);
-  const request = requestOf(cell, options);
+  if (cell.origin.peek().kind === 'submission') return startSubmission(cell, signal);
+  const request = buildRunRequest(cell, options);
   const { runtimes } = store;
   const choice = options.from ? 'sandbox' : choiceFor(cell);
   const isPressed = request.trigger === 'button';
   const isNode = needsNode(request.program.files);
-  // Only Run starts a WebContainer. Typing then follows a chosen one, because it has timers and a network.
+  // Only Run starts a WebContainer. After that, typing uses it too, because the program may rely on its
+  // timers or network.
   runtimes.isNodeWanted ||= choice === 'webcontainer' && isPressed;
   const inSandbox = !isNode && !(choice === 'webcontainer' && runtimes.isNodeWanted);
   const mustAsk = needsConsent(cell);
   const isAutomatic = inSandbox && choice === 'automatic' && isPressed && isLessonCard(cell) && !mustAsk;
-  const node = inSandbox ? undefined : await cell.load('Node.js', nodeRuntime);
+  const node = inSandbox ? undefined : await cell.load('Node.js', loadNodeRuntime);
   const proven = isAutomatic && runtimes.automatic.peek();
   const place =
     node || isNode
-      ? await node?.prepareNode(cell, wanted, () => void cell.run(), isPressed, mustAsk)
+      ? await node?.prepareNode(cell, signal, () => void cell.run(), isPressed, mustAsk)
       : { container: typeof proven === 'object' ? proven : undefined };
   if (!place) return undefined;
-  // A control's run is sure to have a cluster, so it can take over the worker in which the engine is warmest.
-  if (options.trigger === 'control' && inSandbox && hasOnlyOtherSettings(cell)) store.end();
+  // End the previous run to reuse its warmed-up worker. That's safe, because changing only settings always
+  // yields a new cluster.
+  if (options.trigger === 'control' && inSandbox && hasOnlySettingChanges(cell)) store.end();
   store.cardFiles.value = yamlFilesOf(request.program.files);
   void store.runtimes.warmParts(cell.source.key);
   const amendRun = cell.extensions.get('amendRun');
   const amended = amendRun ? await amendRun(request) : request;
-  if (wanted.aborted) return undefined;
+  if (signal.aborted) return undefined;
   const ended = store.start({ ...amended, ...place, onProgress: showProgress(cell) });
   const { id } = store.latest.peek() ?? {};
-  wanted.addEventListener(
+  signal.addEventListener(
     'abort',
     () => store.isPending.peek() && store.latest.peek()?.id === id && store.stop(),
   );
@@ -96,7 +102,7 @@ async function start(cell: Cell, options: RunOptions, wanted: AbortSignal): Prom
   return run;
 }
 
-/** In a shorter run, the cluster's time would only flicker. */
+/** How long a run must take before its simulated time is shown. In a shorter run, it would only flicker. */
 const LONG_RUN_MS = 1_500;
 
 function showProgress(cell: Cell): (now: number) => void {
@@ -106,16 +112,19 @@ function showProgress(cell: Cell): (now: number) => void {
   };
 }
 
-/** A participant's code gets a new worker in the sandbox, whatever it imports, and whichever runtime the instructor chose. */
-async function startSubmission(cell: Cell, wanted: AbortSignal): Promise<PageRun> {
+/**
+ * Runs a class participant's code, always in a fresh sandbox worker, regardless of its imports or the
+ * instructor's runtime choice.
+ */
+async function startSubmission(cell: Cell, signal: AbortSignal): Promise<PageRun> {
   const { store } = cell;
-  const request = requestOf(cell, {});
+  const request = buildRunRequest(cell, {});
   const { timeoutMs } = (await cell.extensions.get('amendRun')?.(request)) ?? request;
-  wanted.addEventListener('abort', () => store.isPending.peek() && store.stop());
+  signal.addEventListener('abort', () => store.isPending.peek() && store.stop());
   return store.start({ ...request, timeoutMs, runtime: store.runtimes.sandbox });
 }
 
-function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunRequest {
+function buildRunRequest(cell: Cell, { from, trigger = 'button' }: RunOptions): RunRequest {
   const { source } = cell;
   const code = cell.text.peek();
   const seed = cell.runs.seed.peek();
@@ -124,8 +133,8 @@ function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunReq
   const program = seeded(code);
   const isEdited = code !== source.original;
   // The book's programs are known to end, so they get more time.
-  const isBooks =
-    hasOnlyOtherSettings(cell) ||
+  const isBookCode =
+    hasOnlySettingChanges(cell) ||
     yamlOf(source, code) ||
     codeIn(code) === codeIn(source.original) ||
     [source.original, suggestedText(source), source.solution].includes(code);
@@ -140,31 +149,34 @@ function requestOf(cell: Cell, { from, trigger = 'button' }: RunOptions): RunReq
       runFrom: canFork(cell) ? (position) => void runCell(cell, { from: position }) : undefined,
     },
     from,
-    timeoutMs: cell.runs.grantedMs ?? (isBooks ? BOOK_RUN_TIMEOUT_MS : undefined),
+    timeoutMs: cell.runs.grantedMs ?? (isBookCode ? BOOK_RUN_TIMEOUT_MS : undefined),
   };
 }
 
-/** Whether the picture's controls could have made the card's text from the book's. */
-const hasOnlyOtherSettings = ({ source, text, extensions }: Cell): boolean =>
+/** Whether the card's text differs from the original only in values that the picture's controls can set. */
+const hasOnlySettingChanges = ({ source, text, extensions }: Cell): boolean =>
   isStepProgram(source) &&
   (extensions.get('controls')?.couldMake(text.peek(), source.original) ?? text.peek() === source.original);
 
-/** A fork only swaps hooks and plugins, so both of its runs need the same YAML. */
+/**
+ * Whether the edited program can take over midway through the original's run. A fork only swaps hooks and
+ * plugins, so the YAML must be unchanged.
+ */
 const canFork = ({ source, program }: Cell): boolean =>
   !needsNode(program.files) &&
   !source.yaml &&
   JSON.stringify(yamlFilesOf(program.files)) ===
     JSON.stringify(yamlFilesOf(splitFiles(source.original).others));
 
-/** Loads what the first run needs. A WebContainer has to wait until the program runs. */
+/** Preloads what the first run needs, without booting a WebContainer. */
 export async function warmCell({ source, store, program, text }: Cell): Promise<void> {
   await Promise.allSettled([
     store.runtimes.warm(),
     store.runtimes.warmParts(source.key),
-    explanations().then(({ checksOf, loadEditedResult }) =>
+    loadExplain().then(({ checksOf, loadEditedResult }) =>
       Promise.all([loadEditedResult(), source.check && checksOf(source.check)]),
     ),
-    needsNode(program.files) && nodeRuntime(),
+    needsNode(program.files) && loadNodeRuntime(),
     text.peek() !== source.original && store.runtimes.warmParser(),
   ]);
 }

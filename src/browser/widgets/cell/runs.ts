@@ -16,35 +16,43 @@ export interface Result {
   readonly outputs: readonly Output[];
   /** The run's ID in the store. Undefined for a result from an earlier visit. */
   readonly run?: number;
-  /** The reader pressed Run, as opposed to typing or using a control in the picture. */
+  /** Whether the reader pressed Run, as opposed to typing or using a control in the picture. */
   readonly wasAskedFor?: boolean;
-  /** The bold sentence, if the book's authors wrote it: a suggested change's, or an exercise's. */
+  /** A prewritten summary of the result, for a suggested change or an exercise. */
   readonly sentence?: readonly Part[] | undefined;
-  /** The comparison with the book's run. It's the bold sentence if neither they nor the picture have one. */
+  /**
+   * The comparison with the original program's run. It serves as the summary if neither `sentence` nor the
+   * picture provides one.
+   */
   readonly comparison?: (SentencePair & { readonly isPending?: boolean }) | undefined;
-  /** The output of a step's edited program, compared with the book's. */
+  /** A line diff between the outputs of a step's edited program and the original. */
   readonly lines?: readonly MarkedLine[] | undefined;
   /** What Kubernetes did after an error, or a hint. Code is in backquotes. */
   readonly advice?: string | undefined;
-  /** The advice says what Kubernetes did, which the picture's answer says too. */
+  /**
+   * Whether `advice` describes what Kubernetes did. If so, it's hidden when the picture provides a summary.
+   */
   readonly isConsequence?: boolean | undefined;
   /** Mistakes in the YAML files that didn't stop the program. */
   readonly problems?: readonly FileProblem[] | undefined;
-  /** What else the reader should know, below the output. */
+  /** An extra note to show below the output. */
   readonly note?: string | undefined;
 }
 
 export interface RunOptions {
-  /** By default, the reader pressed Run. */
+  /** What started the run. Defaults to the Run button. */
   readonly trigger?: Trigger;
   /** The event of the book's run after which the reader's program takes over. */
   readonly from?: number;
   readonly timeoutMs?: number | undefined;
 }
 
-/** A pause this long means that the reader has finished a word. */
+/** The debounce delay after typing, long enough that the reader has probably finished a word. */
 const PAUSE_MS = 250;
-/** A run that takes less than `QUICK_RUN_MS` is over before the next key, so it needn't wait for the end of the word. */
+/**
+ * A shorter debounce delay for programs that take less than `QUICK_RUN_MS`, and so finish before the next
+ * keystroke.
+ */
 const QUICK_PAUSE_MS = 80;
 const QUICK_RUN_MS = 100;
 
@@ -59,21 +67,21 @@ export class Runs {
   readonly #isSolved = signal(false);
   readonly #panel = signal<ComponentChildren>(undefined);
 
-  /** Undefined is the book's seed. */
+  /** The random seed that the reader chose, or undefined for the default. */
   readonly seed: ReadonlySignal<number | undefined> = this.#seed;
-  /** Stops the run that's under way. */
+  /** The abort controller of the run in progress, if any. */
   readonly running: ReadonlySignal<AbortController | undefined> = this.#running;
-  /** How far a long run has got. */
+  /** A progress message for a long run, giving the time simulated so far. */
   readonly progress: ReadonlySignal<string> = this.#progress;
   readonly result: ReadonlySignal<Result | undefined> = this.#result;
-  /** Where the result came from. */
+  /** The runtime that produced the result. */
   readonly ranIn: ReadonlySignal<CellRuntime['kind'] | undefined> = this.#ranIn;
-  /** The last run couldn't start, so the result is from an earlier one. */
+  /** Whether the last run couldn't start, so that the result is from an earlier one. */
   readonly didNotStart: ReadonlySignal<boolean> = this.#didNotStart;
   /** An exercise's checks of the last run. */
   readonly checks: ReadonlySignal<readonly CheckResult[]> = this.#checks;
   readonly isSolved: ReadonlySignal<boolean> = this.#isSolved;
-  /** What a run has opened below the buttons, such as a shell. */
+  /** The panel that a run has opened below the buttons, such as a shell. */
   readonly panel: ReadonlySignal<ComponentChildren> = this.#panel;
   /** The longer time limit that the reader has asked for. It also applies to their next edits. */
   grantedMs: number | undefined;
@@ -82,11 +90,11 @@ export class Runs {
   readonly #run: (options: RunOptions) => Promise<void>;
   /** Aborts the last run's listeners when the next run starts. */
   #lastRun: AbortController | undefined;
-  #underWay: Promise<void> | undefined;
+  #currentRun: Promise<void> | undefined;
   #rerun: Promise<unknown> | undefined;
-  #turn = 0;
+  #latestStartId = 0;
   #lastRunMs = Number.POSITIVE_INFINITY;
-  #pause: ReturnType<typeof setTimeout> | undefined;
+  #debounceTimer: ReturnType<typeof setTimeout> | undefined;
 
   constructor(draft: Draft, extensions: Extensions, run: (options: RunOptions) => Promise<void>) {
     this.#draft = draft;
@@ -102,19 +110,20 @@ export class Runs {
   async start(options: RunOptions): Promise<void> {
     this.cancelRerun();
     const { trigger = 'button', timeoutMs = this.grantedMs } = options;
-    const turn = ++this.#turn;
+    const startId = ++this.#latestStartId;
     const patienceMs = this.#extensions.get('patienceMs');
     if (trigger === 'typing' && patienceMs) {
-      await Promise.race([this.#underWay, new Promise((resolve) => setTimeout(resolve, patienceMs))]);
-      if (turn !== this.#turn) return;
+      await Promise.race([this.#currentRun, new Promise((resolve) => setTimeout(resolve, patienceMs))]);
+      if (startId !== this.#latestStartId) return;
     }
-    // The button for more time belongs to the last run, whose text may be gone.
+    // Pressing Run approves outside code. The button for more time doesn't, because the text may have changed
+    // since it appeared.
     if (trigger === 'button' && !options.timeoutMs) this.#draft.allowRuns();
     if (this.#draft.origin.peek().waitsForRun) return;
     this.grantedMs = timeoutMs;
     const startedAt = performance.now();
-    this.#underWay = this.#run(options);
-    await this.#underWay;
+    this.#currentRun = this.#run(options);
+    await this.#currentRun;
     const hasError = this.result.peek()?.outputs.some(({ kind }) => kind === 'error');
     // A run that was stopped or has failed says nothing about how long the program takes.
     if (!this.running.peek() && !hasError) this.#lastRunMs = performance.now() - startedAt;
@@ -127,36 +136,36 @@ export class Runs {
       this.#extensions.get('pauseMs') ?? (this.#lastRunMs < QUICK_RUN_MS ? QUICK_PAUSE_MS : PAUSE_MS);
     this.#rerun = new Promise((resolve) => {
       const pause = setTimeout(
-        () => resolve(this.#pause === pause && this.start({ trigger: 'typing' })),
+        () => resolve(this.#debounceTimer === pause && this.start({ trigger: 'typing' })),
         pauseMs,
       );
-      this.#pause = pause;
+      this.#debounceTimer = pause;
     });
   }
 
   cancelRerun(): void {
-    this.#pause = undefined;
+    this.#debounceTimer = undefined;
   }
 
-  /** Resolves when the run that the last edit asked for has ended, or the run that took its place. */
+  /** Resolves when the run triggered by the last edit has ended, or the run that replaced it. */
   async settled(): Promise<void> {
     await this.#rerun;
-    await this.#underWay;
+    await this.#currentRun;
   }
 
   useSeed(seed: number | undefined): void {
     this.#seed.value = seed;
   }
 
-  /** Stops the last run, and returns what stops the new one. */
+  /** Aborts the previous run, and returns the abort controller for a new one. */
   begin(): AbortController {
     this.#lastRun?.abort();
     this.#progress.value = '';
     return (this.#lastRun = this.#running.value = new AbortController());
   }
 
-  showProgress(words: string): void {
-    this.#progress.value = words;
+  showProgress(message: string): void {
+    this.#progress.value = message;
   }
 
   noteStart(hasStarted: boolean): void {
@@ -167,7 +176,7 @@ export class Runs {
     this.#ranIn.value = kind;
   }
 
-  /** Does nothing if a later run has begun. */
+  /** Marks a run as finished, unless a later run has begun. */
   end(running: AbortController): void {
     if (this.#running.peek() === running) this.#running.value = undefined;
   }
@@ -184,7 +193,7 @@ export class Runs {
     this.#isSolved.value = true;
   }
 
-  /** Undefined closes the panel. */
+  /** Shows a panel below the buttons. Pass undefined to close it. */
   showPanel(panel: ComponentChildren): void {
     this.#panel.value = panel;
   }

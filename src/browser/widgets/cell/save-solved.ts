@@ -14,7 +14,7 @@ export async function saveSolved(cell: Cell, text: string): Promise<void> {
   const work = await cell.keep();
   if (!work) return;
   if (driver) await keepPassedText(work, key, text, cell.draft.originOf(text));
-  // Only programs count, and not goals or questions.
+  // Count only solved programs toward the backup reminder, not goals or questions.
   const before = Object.keys(readMarker().solved).filter((each) => each.endsWith('.ts'));
   await work.solve({ cell: key, at: Date.now(), step: cell.step });
   if ((before.length + 1) % BACKUP.every === BACKUP.after && !before.includes(key))

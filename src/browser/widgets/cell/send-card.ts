@@ -1,10 +1,13 @@
-/** Takes a card's text to the way out. The reader may leave out the files that hold their cluster or their objects. */
+/**
+ * Prepares a card's files for sharing. The reader may leave out the files that describe their own cluster or
+ * objects.
+ */
 import type { Way } from '../../../explain/sharing/question.ts';
 import { splitFiles, withFile } from '../../../runtime/card-text.ts';
 import { sendOut } from '../../base/dom/way-out.ts';
 import { bookTexts, type CellSource, tabsOf } from './source.ts';
 
-/** A program runs with the book's version of these too. */
+/** The files that can be left out, because the program also runs with the book's version of them. */
 const OPTIONAL = ['cluster.yaml', 'objects.yaml'];
 
 export interface Card {
@@ -14,7 +17,10 @@ export interface Card {
   readonly asksAgain?: boolean;
 }
 
-/** Undefined if the reader canceled. In the text that `send` gets, a file that was left out is the book's. */
+/**
+ * Calls `send` with the text to share, in which omitted files are replaced by the book's. Returns undefined
+ * if the reader canceled.
+ */
 export function sendCard<Sent>(
   { way, source, text, asksAgain = false }: Card,
   send: (text: string, leftOut: readonly string[]) => Promise<Sent>,

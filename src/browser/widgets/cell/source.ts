@@ -1,4 +1,7 @@
-/** A program as the book has it. The build writes this into the page, and it never changes there. */
+/**
+ * A card's original program and metadata, which the build embeds in the page, and helpers that compare the
+ * reader's text with it.
+ */
 
 import { isWorkbench, workbenchOf } from '../../../explain/workbenches.ts';
 import { type Files, isRule, isYaml, programOfText, splitFiles } from '../../../runtime/card-text.ts';
@@ -12,60 +15,70 @@ import type { LineRange } from '../editor/editor.ts';
 export interface CellSource {
   /** The program's file, below content/cells. The reader's work is saved under this name. */
   readonly key: string;
-  /** A file of the engine, below src/engine, that the reader edits instead. The program imports it. */
+  /**
+   * An engine file that the reader edits instead of the program, which imports it. The path is relative to
+   * src/engine.
+   */
   readonly opens?: string | undefined;
-  /** The file in `beside` that starts the program, if the reader edits a file that it imports. It creates no Cluster. */
+  /**
+   * The entry point in `beside`, for a card in which the reader only edits an imported module. Such programs
+   * create no Cluster.
+   */
   readonly driver?: string | undefined;
   /** The card's first file, below content/cells, if that isn't `key`. */
   readonly firstFile?: string | undefined;
   /** A file that has no tab, because the page edits it in another way. */
   readonly hiddenFile?: string | undefined;
-  /** The card's first file is YAML, and its program is hidden. */
+  /** Set for an exercise in which the reader edits YAML, and the program is hidden. */
   readonly yaml?: YamlExercise | undefined;
   /** The file that the card opens on. By default, it opens on its first file. */
   readonly tab?: string | undefined;
-  /** The files that the reader sees and edits, as one text (card-text.ts). */
+  /** The original contents of all editable files, joined into one string (see card-text.ts). */
   readonly original: string;
-  /** The program's other files, by their paths. */
+  /** The program's supporting files, which have no tab, by path. */
   readonly beside?: Readonly<Record<string, string>> | undefined;
-  /** Where the types are in each file (`typesInText`), by the same paths. */
+  /** The positions of each file's type annotations (see `typesInText`), by path. */
   readonly types?: Readonly<Record<string, string | undefined>> | undefined;
-  /** The suggested change: texts of the program, and what takes their place. */
+  /** The suggested change, as search and replace pairs. */
   readonly edits?: readonly (readonly [text: string, replacement: string])[] | undefined;
   readonly outcome?: ExpectedEffect | undefined;
   /** What a step's program printed during the build. */
   readonly bookLines?: readonly OutputLine[] | undefined;
   readonly starters?: readonly Starter[] | undefined;
-  /** The program's lines that are in view at first, and what the others do. */
+  /** The range of lines that's visible at first. The others are folded. */
   readonly lines?: LineRange | undefined;
+  /** A short description of the folded lines, shown on the fold button. */
   readonly rest?: string | undefined;
-  /** What the result draws of this program's run, in the style of the step's picture. Without one, the program only prints. */
+  /** The object that the result's picture should draw. If unset, the result has no picture. */
   readonly subject?: string | undefined;
-  /** An exercise's check, below content/cells, and the text of its solution. */
+  /** The path of an exercise's check file, relative to content/cells. */
   readonly check?: string | undefined;
   readonly solution?: string | undefined;
-  /** `original` was made from a run that may have had someone else's code. */
+  /** Whether `original` was generated from a run that may have included someone else's code. */
   readonly isFromOutside?: boolean | undefined;
-  /** The code is folded away, because it gives away a mystery. */
+  /** Whether the code starts hidden, because it would give away the answer to a puzzle. */
   readonly isVeiled?: boolean | undefined;
 }
 
-/** A rule to start from, such as "Pack tightly". */
+/** An example plugin, hook or policy that the reader can start from, such as "Pack tightly". */
 export interface Starter {
   readonly title: string;
-  /** The file that has the rule. */
+  /** The name of the example's main file. */
   readonly tab: string;
-  /** That file, and any that go with it. Each replaces the card's file of that name. */
+  /** All of the example's files. Each replaces the card's file of the same name. */
   readonly files: Files;
 }
 
 export interface YamlExercise {
-  /** Such as `pod.yaml`. */
+  /** The YAML file's name, such as `pod.yaml`. */
   readonly name: string;
   readonly program: string;
 }
 
-/** Saved work and links can have a whole program for an exercise in YAML. Such a text is TypeScript, and runs as it is. */
+/**
+ * Returns the card's YAML exercise, unless `text` is TypeScript. Saved work and links can hold a whole
+ * program for such an exercise, which then runs as it is.
+ */
 export const yamlOf = ({ yaml }: Pick<CellSource, 'yaml'>, text: string): YamlExercise | undefined =>
   /^(?:import|const|await) /m.test(text) ? undefined : yaml;
 
@@ -77,7 +90,7 @@ export function editedPath({ key, firstFile = key, opens, beside }: CellSource):
   return beside ? `content/cells/${firstFile}` : fileNameOf(key);
 }
 
-/** What runs when the card has this text. */
+/** Builds the runnable program from a card's text and its hidden files. */
 export function programWith(source: CellSource, text: string): Program {
   const path = editedPath(source);
   const entry = source.driver ?? (source.opens === undefined ? path : `content/cells/${source.key}`);
@@ -89,17 +102,22 @@ export function programWith(source: CellSource, text: string): Program {
 export const firstFileOf = (source: CellSource, text: string): string =>
   yamlOf(source, text)?.name ?? source.opens ?? source.firstFile ?? source.key;
 
-/** The name of the file with the reader's plugin or hook. Older work has none. */
+/**
+ * Returns the name of the file with the reader's plugin or hook, if any. Older saved work has no such file.
+ */
 export const ruleFileOf = (text: string): string | undefined => parseCard(text).ruleFile;
 
-/** The card's tabs: each file's text by its name. A program that only tries out the reader's rule comes last. */
+/** Returns each tab's text by file name. If there's a plugin or hook file, the main program comes last. */
 export function tabsOf(source: CellSource, text: string): Files {
   const { files, entry } = programOfText(text, fileNameOf(firstFileOf(source, text)));
   const { [entry]: program = '', ...others } = files;
   return Object.keys(others).some(isRule) ? { ...others, [entry]: program } : files;
 }
 
-/** The names of the tabs in view. A file of the book that the program doesn't read is hidden, unless it's `open`. */
+/**
+ * Returns the names of the visible tabs. A workbench hides the book's YAML files that the program doesn't
+ * read, except for `open`.
+ */
 export function shownTabs(source: CellSource, text: string, open?: string): string[] {
   const [files, originals] = [tabsOf(source, text), tabsOf(source, source.original)];
   const isUnread = (name: string): boolean =>
@@ -110,13 +128,16 @@ export function shownTabs(source: CellSource, text: string, open?: string): stri
   const names = Object.keys(files)
     .filter((name) => name !== source.hiddenFile)
     .filter((name) => name === open || !isYaml(name) || !isUnread(name));
-  // Validate opens on its policy, which is a rule too.
+  // Put the default tab first, such as the policy file on the Validate workbench.
   return names.some(isRule)
     ? names.sort((a, b) => Number(b === source.tab) - Number(a === source.tab))
     : names;
 }
 
-/** Each step and each workbench has one such program. Its picture draws the run, and has a control for each of its settings. */
+/**
+ * Whether this is the main program of a step or a workbench: the one that the page's picture draws and its
+ * controls edit.
+ */
 export const isStepProgram = ({ key }: Pick<CellSource, 'key'>): boolean =>
   /^(?:steps|workbench)\//.test(key);
 
@@ -148,7 +169,7 @@ export function changedLines(original: string, text: string): number[] {
   return linesOf(text).flatMap((line, index) => (known.has(line) ? [] : [index + 1]));
 }
 
-/** Also if the reader has made other changes. */
+/** Whether the text contains the suggested change, possibly among other edits. */
 export function hasSuggestedChange(source: CellSource, text: string): boolean {
   const suggested = suggestedText(source);
   const [added, missing] = [changedLines(source.original, suggested), changedLines(text, suggested)];

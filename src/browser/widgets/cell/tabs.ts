@@ -17,7 +17,10 @@ export class Tabs {
   readonly #source: CellSource;
   readonly #text: ReadonlySignal<string>;
 
-  /** The name of the open file, unless that's the first one. Older saved work may lack the picked file. */
+  /**
+   * The name of the open file, or undefined for the first file. That's also the fallback if the picked file
+   * is missing, as in older saved work.
+   */
   readonly open: ReadonlySignal<string | undefined> = computed(() =>
     this.picked.value === this.#source.hiddenFile || fileIn(this.#text.value, this.picked.value) === undefined
       ? undefined
@@ -46,17 +49,17 @@ export class Tabs {
     return this.open.value ?? firstFileOf(this.#source, this.#text.value);
   }
 
-  /** What decides which editor the open file gets. */
+  /** The open file's language, which determines its editor. */
   get edited(): { readonly yaml: boolean } {
     return { yaml: Boolean(this.#source.yaml) || isYaml(this.file) };
   }
 
-  /** With several tabs of TypeScript, a line's number isn't enough to find it. */
+  /** Whether errors should name their file, because the card has several TypeScript tabs. */
   get namesFiles(): boolean {
     return !Object.keys(splitFiles(this.#text.value).others).every(isYaml);
   }
 
-  /** Opens a file. Undefined is the first one. */
+  /** Opens a file's tab. Pass undefined for the first file. */
   pick(name: string | undefined): void {
     this.#picked.value = name;
   }
@@ -66,19 +69,22 @@ export class Tabs {
     this.#isUnfolded.value = isUnfolded;
   }
 
-  /** Opens a file in which two texts differ, unless they differ in the open file. */
+  /** Switches to a file that differs between the two texts. Stays on the open file if that one differs. */
   pickChanged(before: string, after: string): void {
     const tabs = [this.open.peek(), ...Object.keys(splitFiles(after).others), undefined];
     const changed = tabs.filter((tab) => fileIn(after, tab) !== fileIn(before, tab));
     if (changed.length > 0) this.#picked.value = changed[0];
   }
 
-  /** Opens the rule's file if the next text uses that file, and the current text doesn't. */
+  /** Opens the plugin or hook file if `next` uses it and the current text doesn't. */
   pickReturningRule(next: string): void {
     if (this.#skipsRule(this.#text.peek()) && !this.#skipsRule(next)) this.#picked.value = this.#source.tab;
   }
 
-  /** A program that does without the rule's file, as older work does, opens in that file's place. */
+  /**
+   * Whether the program ignores the plugin or hook file that the card normally opens on, as older saved work
+   * does.
+   */
   #skipsRule(text: string): boolean {
     const { tab = '' } = this.#source;
     return isRule(tab) && !parseCard(text).used.includes(tab);

@@ -1,4 +1,4 @@
-/** What's behind a card's Tools button. */
+/** The row that a card's Tools button opens: Changes, History, Copy link, Download and so on. */
 import type { FunctionComponent, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { codeIn, fileIn } from '../../../runtime/card-text.ts';
@@ -15,13 +15,16 @@ interface Props {
   readonly cell: Cell;
 }
 
-/** These act when they open, so their buttons never close them. */
+/**
+ * Panels that perform an action when they open. Pressing their button again repeats the action instead of
+ * closing them.
+ */
 const ACTIONS: readonly FunctionComponent<Props>[] = [CopyLink, Download, DownloadPart];
 const SEED_MAX = 2 ** 32 - 1;
 
 export function Tools({ cell }: Props): VNode {
   const [open, setOpen] = useState<string>();
-  // Each press gets a new panel, so one that acts, such as Copy link, acts again.
+  // Used as the panel's key, so that each press remounts it and repeats an action such as Copy link.
   const [presses, setPresses] = useState(0);
   const panels: Readonly<Record<string, FunctionComponent<Props>>> = {
     Changes,
@@ -103,7 +106,7 @@ function Download({ cell }: Props): VNode {
   );
 }
 
-/** A part of the small control plane. */
+/** Downloads a single component of the small control plane that readers build, instead of a whole program. */
 function DownloadPart({ cell }: Props): VNode {
   const name = fileNameOf(cell.source.key);
   useEffect(() => downloadAs(new Blob([`${fileIn(cell.text.peek())}\n`]), name), []);

@@ -1,14 +1,20 @@
-/** Adds what to write to a type error that TypeScript only describes. */
+/** Adds a suggested fix to common TypeScript errors. */
 import type { Problem } from '../editor/editor.ts';
 
-/** A hook's object is a Pod by default, and these fields are a Deployment's. */
-const OF_DEPLOYMENT =
+/**
+ * Matches errors about a Deployment's fields, which occur because a hook's object is typed as a Pod by
+ * default.
+ */
+const DEPLOYMENT_FIELD_ERROR =
   /^Property '(?:template|replicas|selector|strategy|minReadySeconds|paused)' does not exist/;
-/** TypeScript spells out the types of a Pod's parts, both in a request and in the copy that `patched` edits. */
+/**
+ * Matches an unknown field on a Pod or one of its parts. TypeScript prints the parts as long anonymous types,
+ * both in a request and inside `patched`.
+ */
 const UNKNOWN_FIELD = /^Property '\w+' does not exist on type '(?:\{ readonly |\{ [^']{200}|[\w<]*Pod)/;
 const LONG_TYPE = /(type '[^']{40})[^']{40,}'/gi;
 
-/** By the names that they have in a hook's rules. */
+/** Maps the resource names in a hook's rules to their kinds. */
 const KINDS: Readonly<Record<string, string>> = {
   deployments: 'Deployment',
   replicasets: 'ReplicaSet',
@@ -25,11 +31,16 @@ const KINDS: Readonly<Record<string, string>> = {
   poddisruptionbudgets: 'PodDisruptionBudget',
 };
 
-/** A lookup table without a type only takes the keys that it was written with. */
-const OF_LOOKUP = /type 'string' can't be used to index type '\{ [^:]+: (number|string|boolean);/;
+/**
+ * Matches the error for indexing an untyped object literal with a string. Captures the type of its values.
+ */
+const STRING_INDEX_ERROR = /type 'string' can't be used to index type '\{ [^:]+: (number|string|boolean);/;
 
-/** The type that a helper asks for, if it's given one of the cluster's read-only objects. */
-const OF_HELPER =
+/**
+ * Matches the error for passing a read-only cluster object to a function that takes a mutable type. Captures
+ * that type.
+ */
+const READONLY_ARGUMENT_ERROR =
   /(?:\{ readonly |Readonly).*?' is not assignable to (?:parameter of )?type '([A-Z]\w*)(?:\[\])?'|'\(\w+: ([A-Z]\w*)\b.*' is not assignable to .*\{ readonly /;
 
 export function withTypeAdvice<Found extends Problem>(
@@ -46,13 +57,13 @@ function adviceFor(message: string, program: string): string | undefined {
     return `${message} To read from it safely, write ?. after it. To change it, check it with an if first.`;
   if (/'NodeInfo'.* type 'Node'/.test(message))
     return "A plugin’s node is a NodeInfo. Write that type in place of Node, and import it from '#engine'.";
-  const helper = OF_HELPER.exec(message);
+  const helper = READONLY_ARGUMENT_ERROR.exec(message);
   const wanted = helper?.[1] ?? helper?.[2];
   if (wanted && !/missing|kind'/.test(message) && !wanted.startsWith('Readonly')) {
     const type = wanted === 'Pod' ? 'ReadonlyPod' : `DeepReadonly<${wanted}>`;
     return `This ${wanted} is read-only. Write ${type} in place of ${wanted}, and import the type ${type.replace(/<.*/, '')} from '#engine'.`;
   }
-  const valueType = OF_LOOKUP.exec(message)?.[1];
+  const valueType = STRING_INDEX_ERROR.exec(message)?.[1];
   if (valueType)
     return `To look up any string in this object, give it a type, as in const table: Record<string, ${valueType}> = { … }.`;
   const kind = intendedKind(message, program);
@@ -65,6 +76,6 @@ function adviceFor(message: string, program: string): string | undefined {
 
 function intendedKind(message: string, program: string): string | undefined {
   const kind = KINDS[/\bresources:\s*\[\s*['"](\w+)/.exec(program)?.[1] ?? ''];
-  if (OF_DEPLOYMENT.test(message)) return kind ?? 'Deployment';
+  if (DEPLOYMENT_FIELD_ERROR.test(message)) return kind ?? 'Deployment';
   return UNKNOWN_FIELD.test(message) ? kind : undefined;
 }

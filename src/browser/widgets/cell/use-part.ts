@@ -1,4 +1,6 @@
-/** Loads a part of a card when it's first needed. */
+/**
+ * A hook that lazy-loads one of a card's modules once `isNeeded` is true. It returns undefined until then.
+ */
 import { useEffect, useState } from 'preact/hooks';
 import type { Cell } from './cell.ts';
 

@@ -2,7 +2,10 @@ import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import { type CellSource, fileNameOf, programWith } from '../cell/source.ts';
 
-/** Runs the book's version of a card, whatever the reader has typed there. A part of the page has its own `code` and `key`. */
+/**
+ * Builds a request to run a card's original program, ignoring the reader's edits. Pass `code` and `key` for a
+ * variant, such as a what-if's.
+ */
 export const bookRequest = (source: CellSource, code = source.original, key = source.key): RunRequest => ({
   program: programWith(source, code),
   trigger: 'page',

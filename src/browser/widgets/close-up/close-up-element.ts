@@ -1,6 +1,6 @@
 /**
- * `<one-pod-close-up>`: a step's picture. The build draws the book's run into it. Once someone is reading, this element
- * loads the code that brings the picture to life.
+ * The `<one-pod-close-up>` custom element, which holds a step's picture. The build renders a static picture
+ * into it. Once someone is reading the page, the element loads the code that makes it interactive.
  */
 import { whileReading } from '../../base/dom/first-interaction.ts';
 import { storeOf } from '../../state/run/store-of.ts';
@@ -27,7 +27,10 @@ export class CloseUpElement extends HTMLElement {
     });
   }
 
-  /** Prints the last stop that the build drew, unless the live picture can show its own. A what-if's run would lack its name. */
+  /**
+   * Inserts the static picture for printing if the live one hasn't loaded, or shows a what-if, which would be
+   * unlabeled on paper.
+   */
   #printStill(): void {
     if (this.#runs && !this.#runs.copy.peek()?.button) return;
     const noscript = this.querySelector('noscript');
@@ -35,7 +38,7 @@ export class CloseUpElement extends HTMLElement {
     addEventListener('afterprint', () => this.querySelector('.still')?.remove(), { once: true });
   }
 
-  /** The picture's program. */
+  /** Returns the cell whose program the picture draws. */
   async #cell(): Promise<Cell> {
     await customElements.whenDefined('one-pod-cell');
     return (document.getElementById(this.dataset['program'] ?? '') as CellElement).cell;

@@ -1,4 +1,7 @@
-/** Finds out whether the reader's changes are in a goal's way: the book's answer no longer reaches it on top of them. */
+/**
+ * Detects when the reader's edits block a goal, by applying the goal's known solution on top of them and
+ * running the result.
+ */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { Run } from '../../../explain/questions/run.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
@@ -11,10 +14,10 @@ import type { Cell } from '../cell/cell.ts';
 import { programWith } from '../cell/source.ts';
 
 /**
- * Returns the index of the goal that the card shows, for as long as something is in its way.
- * @param goal negative while the card shows none
- * @param answers for each goal, the settings that reach it from the book's text, or null if it takes code
- * @param pauseMs the trial run waits until the reader pauses, so that it doesn't slow down a control
+ * Returns a signal with the current goal's index while that goal is blocked, and undefined otherwise.
+ * @param goal the index of the goal that the card shows, or a negative number for none
+ * @param answers for each goal, the settings that solve it in the original program, or null if it takes code
+ * @param pauseMs the debounce delay for the test run, so that it doesn't slow down the picture's controls
  */
 export function watchForObstacle(
   { source, store, origin }: Pick<Cell, 'source' | 'store' | 'origin'>,
@@ -30,12 +33,14 @@ export function watchForObstacle(
 
   effect(() => {
     const [index, text] = [goal.value, judgedText.value];
-    // The last finding stays while the next run is pending.
+    // Keep the previous result while the next run is pending.
     if (text === undefined) return undefined;
-    const answered = (each: string): string => withSettings(each, answers[index] ?? {}, closeUp.settings);
+    const withSolution = (each: string): string => withSettings(each, answers[index] ?? {}, closeUp.settings);
     const isOpen = answers[index] && !metGoals.value[index] && !isForeign(origin.value);
     const program =
-      isOpen && answered(text) !== answered(source.original) && programWith(source, answered(text));
+      isOpen &&
+      withSolution(text) !== withSolution(source.original) &&
+      programWith(source, withSolution(text));
     if (!program || needsNode(program.files)) return void (blocked.value = undefined);
 
     let isCurrent = true;

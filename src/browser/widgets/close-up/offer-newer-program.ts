@@ -1,4 +1,7 @@
-/** Older saved work and links have their settings in constants, where today's controls don't look. The card offers a way over. */
+/**
+ * Offers to switch to the book's current program if saved work or a link has an older version, whose settings
+ * are in constants that the picture's controls can't edit.
+ */
 import { computed } from '@preact/signals';
 import { isWorkbench } from '../../../explain/workbenches.ts';
 import { settingsIn } from '../../pictures/close-ups/settings.ts';

@@ -7,11 +7,11 @@ import { signal } from '@preact/signals';
 import { narrow } from '../../base/dom/narrow.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
-/** The header comes or goes after the page has moved this far in one direction, in px. */
-const TURN = 48;
+/** How far the page must scroll in one direction, in px, before the header hides or reappears. */
+const HEADER_TOGGLE_PX = 48;
 const root = document.documentElement;
 
-/** Returns a function that gives the screen to the card's code. */
+/** Sets up the pinned picture. Returns a function that shrinks the picture and scrolls to the card's code. */
 export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageStore): () => void {
   const open = place.querySelector('.open-picture') as HTMLElement;
   const size = signal<'pinned' | 'large' | 'folded' | 'editing'>('pinned');
@@ -47,7 +47,7 @@ export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageSto
   });
 
   size.subscribe((now) => {
-    // A folded picture takes less room in the text, which has to stay where it is.
+    // Folding changes the picture's height, so scroll to keep the text in place.
     const text = document.getElementById('try-it');
     const top = narrow.matches && scrollY > 0 ? text?.getBoundingClientRect().top : undefined;
     root.dataset['picture'] = now;
@@ -69,12 +69,12 @@ export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageSto
     const part = (node instanceof Element ? node : node?.parentElement)?.closest('.cm-line') ?? focused;
     const [box, picture] = [part.getBoundingClientRect(), place.getBoundingClientRect()];
     const isCovered = box.top < picture.bottom && box.bottom > 0 && box.right > picture.left + 1;
-    // A click inside something tall leaves the page where it is.
+    // Scroll the focused element out from under the picture, unless it's too tall to fit below it.
     if (isCovered && box.height < innerHeight - picture.bottom && picture.top < box.bottom)
       scrollBy(0, box.top - picture.bottom - 8);
   };
   document.addEventListener('input', () => requestAnimationFrame(uncoverFocus));
-  // Outside an editor, the other keys scroll, and may well take the focus out of view.
+  // Only react to Tab and to keys in an editor. Other keys scroll the page on purpose.
   document.addEventListener('keyup', ({ key, target }) => {
     if (key === 'Tab' || (target as HTMLElement).isContentEditable) uncoverFocus();
   });
@@ -83,7 +83,8 @@ export function pinPicture(place: HTMLElement, card: HTMLElement, store: PageSto
   return () => {
     close();
     makeRoom();
-    // The link that was pressed first scrolls to the card's top, where the task and the controls fill a phone.
+    // Scroll to the code itself. The link only goes to the card's top, where the task and the controls fill a
+    // phone's screen.
     if (narrow.matches)
       requestAnimationFrame(() => card.querySelector('.text')?.scrollIntoView({ behavior: 'instant' }));
   };
@@ -96,7 +97,7 @@ function hideHeaderWhileReading({ isMapOpen }: PageStore): void {
     () => {
       const isHidden = root.hasAttribute('data-scrolled');
       const against = isHidden ? turnedAt - scrollY : scrollY - turnedAt;
-      if (against > 0 && against < TURN && scrollY > 0) return;
+      if (against > 0 && against < HEADER_TOGGLE_PX && scrollY > 0) return;
       turnedAt = scrollY;
       if (against > 0) root.toggleAttribute('data-scrolled', !isHidden && !isMapOpen.peek());
     },

@@ -1,11 +1,14 @@
-/** A card as the program of a picture, whose controls edit its text. */
+/** Adapts a card to the `StepProgram` interface, through which a picture's controls edit and run its code. */
 
 import { computed } from '@preact/signals';
 import type { StepProgram } from '../../pictures/close-ups/close-up-state.ts';
 import type { Cell } from '../cell/cell.ts';
 
-/** @param warm resolves when a run no longer has to compete with the one that warms the engine */
-export function programOf(cell: Cell, warm: Promise<void>): StepProgram {
+/**
+ * @param engineWarmedUp resolves when the warm-up run has ended. Runs wait for it, so that they don't compete
+ * for the CPU.
+ */
+export function programOf(cell: Cell, engineWarmedUp: Promise<void>): StepProgram {
   return {
     original: cell.source.original,
     waitingText: computed(() => (cell.origin.value.waitsForRun ? cell.text.value : undefined)),
@@ -15,6 +18,6 @@ export function programOf(cell: Cell, warm: Promise<void>): StepProgram {
       if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, reason);
       cell.runs.cancelRerun();
     },
-    run: (timeoutMs) => warm.then(() => cell.run({ trigger: 'control', timeoutMs })),
+    run: (timeoutMs) => engineWarmedUp.then(() => cell.run({ trigger: 'control', timeoutMs })),
   };
 }

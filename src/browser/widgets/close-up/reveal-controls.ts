@@ -6,7 +6,7 @@ import { rememberControls } from './controls-choice.ts';
 import type { StepRuns, WhatIf } from './step-runs.ts';
 
 export interface RevealedControls {
-  /** The settings that the text has used so far. */
+  /** The settings of the what-ifs that the reader has seen so far. */
   readonly used: ReadonlySignal<readonly Settings[]>;
   /** Shows or hides all the other controls. */
   toggle(): void;

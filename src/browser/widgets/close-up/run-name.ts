@@ -1,4 +1,4 @@
-/** Names the run that a step's picture shows, and picks the way back from it. */
+/** Builds the label above a step's picture, such as "Showing your changes.", and its Reset or Undo button. */
 import { bookRunName, whatIfName } from '../../base/words/run-words.ts';
 import type { RunName } from '../../pictures/close-ups/step-top.tsx';
 import { isForeign } from '../../state/saved-work/origin.ts';
@@ -41,7 +41,9 @@ function nameOfCardsRun(cell: Cell, book: string, drawn: string, hasRun: boolean
   return { words: book, of: 'book', action };
 }
 
-/** On the projector, the lines that the shown what-if changes, as in a diff. */
+/**
+ * Returns a diff of the lines that the current what-if changes. Returns undefined except in projector mode.
+ */
 export function changesIn({ isProjected, copy }: StepRuns, { source }: Cell): string | undefined {
   if (!isProjected.value || !copy.value?.button) return undefined;
   const [book, changed] = [tabsOf(source, source.original), tabsOf(source, copy.value.state.program.value)];

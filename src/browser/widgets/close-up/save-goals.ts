@@ -6,7 +6,10 @@ import { noteSolved } from '../../state/saved-work/note-progress.ts';
 import { isForeign, type Origin } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 
-/** Returns, for each goal, whether it has ever been reached. `name` is the step's, such as `score`. */
+/**
+ * Starts saving goals, and returns whether each has ever been reached. `name` is the step's ID, such as
+ * `score`.
+ */
 export function saveGoals(
   name: string,
   state: CloseUpState,

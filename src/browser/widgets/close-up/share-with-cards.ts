@@ -1,4 +1,7 @@
-/** Tells a step's card what the picture shows: the call that's playing, its last caption, and its answer to an edit. */
+/**
+ * Keeps a step's card in sync with its picture: the call that's playing, the final caption, and the summary
+ * of an edit's effect.
+ */
 import { computed, effect } from '@preact/signals';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { answerOf } from '../../pictures/close-ups/answer.ts';
@@ -17,14 +20,15 @@ export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): v
     (run) => run && run === own.store.run.peek()?.id && runs.state.peek() === card && playback.finish(),
   );
 
-  // A close-up can know better which calls belong to its picture, such as those of one day in 30.
+  // A close-up can override which calls the card lists, for example to show just one of 30 busy days.
   effect(() => {
     const [run, shown] = [own.runs.result.value?.run, own.store.run.value?.id];
     if (closeUp.calls && run && run === shown && own.store.side.value === 'yours')
       own.playback.listCalls(scene.value.calls ?? []);
   });
 
-  // The answer stays with its run while the picture shows another one, or the reader's commands.
+  // Only update the summary for a finished run of the edited card, so that other runs and terminal commands
+  // don't replace it.
   const edited = computed(() => {
     const { id, cell, status } = own.store.run.value ?? {};
     return cell?.original && cell.key === own.source.key && status !== 'pending' ? id : undefined;
@@ -35,7 +39,7 @@ export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): v
     own.playback.showAnswer({ run: run.id, ...answerOf(closeUp, card.bookScene, scene.value, run) });
   });
 
-  // The text next to the picture has moved on, so an opened call gives the picture's place back.
+  // When the reader scrolls away from the card, close the call panel if it covers the picture.
   runs.state.subscribe((state) => {
     if (state !== card && document.querySelector('.close-up-place > .call-place')) own.playback.closeCall();
   });
@@ -47,7 +51,7 @@ export function shareWithCards(own: Cell, runs: StepRuns, playback: Playback): v
   effect(() => {
     if (runs.state.value !== card) return;
     const last = stops.value.findLast(({ isMissed }) => !isMissed)?.caption;
-    // A space keeps the line's place while the picture plays.
+    // Use a no-break space as a placeholder until playback ends.
     own.playback.showEnding(
       card.label.value ? undefined : playback.hasEnded.value ? withMarkedNames(last) : '\u00a0',
     );

@@ -1,6 +1,7 @@
 /**
- * The runs of a step's page, one for each of its parts. The build has made a scene for each, so reading never starts
- * a program. Only the card's program is saved: a control in the text changes a copy, which lasts until a reload.
+ * Manages the runs on a step's page, one for each section: the opening, each what-if, the card and the
+ * ending. Their scenes are prebuilt, so scrolling never starts a program. Only the card's program is saved.
+ * In other sections, the controls edit a temporary copy.
  */
 import { batch, computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { needsNode } from '../../../runtime/needs-node.ts';
@@ -28,33 +29,33 @@ export interface BuiltWhatIf extends WhatIf {
   readonly scene: Scene;
 }
 
-interface Copy {
+interface ProgramCopy {
   readonly state: CloseUpState;
   /** The label of a what-if's button. */
   readonly button: string | undefined;
-  /** Its settings before Reset, until the next change. */
+  /** The settings that Reset discarded, so that it can be undone until the next change. */
   readonly dropped: Signal<Settings | undefined>;
 }
 
 export class StepRuns implements ClusterSource {
   readonly card: CloseUpState;
   readonly #cell: Cell;
-  readonly #warm: Promise<void>;
+  readonly #engineWarmedUp: Promise<void>;
   readonly #shown = signal(shownRun.AT_THE_START);
-  readonly #copies = new Map<string | undefined, Copy>();
+  readonly #copies = new Map<string | undefined, ProgramCopy>();
   readonly part: ReadonlySignal<shownRun.Part> = computed(() => shownRun.shownPart(this.#shown.value));
   readonly used: ReadonlySignal<shownRun.Part | undefined> = computed(() => this.#shown.value.used?.part);
   readonly isProjected: ReadonlySignal<boolean> = computed(() => this.#shown.value.isProjected);
-  /** Undefined at the card. */
-  readonly copy: ReadonlySignal<Copy | undefined> = computed(() => this.#copies.get(this.part.value));
+  /** The current section's copy of the program, or undefined while the reader is at the card. */
+  readonly copy: ReadonlySignal<ProgramCopy | undefined> = computed(() => this.#copies.get(this.part.value));
   /** What the picture draws. */
   readonly state: ReadonlySignal<CloseUpState> = computed(() => this.copy.value?.state ?? this.card);
 
-  /** @param scene the book's run */
+  /** @param scene the prebuilt scene of the unedited program */
   constructor(closeUp: CloseUp, cell: Cell, scene: Scene, whatIfs: readonly BuiltWhatIf[]) {
     this.#cell = cell;
-    this.#warm = warmProgram(cell);
-    this.card = new CloseUpState(closeUp, scene, cell.store, programOf(cell, this.#warm));
+    this.#engineWarmedUp = warmProgram(cell);
+    this.card = new CloseUpState(closeUp, scene, cell.store, programOf(cell, this.#engineWarmedUp));
     for (const part of ['#opening', '#ending'] as const) this.#addCopy(part, scene);
     for (const [at, whatIf] of whatIfs.entries())
       this.#addCopy(shownRun.whatIfPart(at), whatIf.scene, whatIf);
@@ -78,12 +79,13 @@ export class StepRuns implements ClusterSource {
         text = change(shown);
       },
       run: async (timeoutMs = BOOK_RUN_TIMEOUT_MS) => {
-        await this.#warm;
-        // A copy is sure to have a cluster, so it can take over the worker in which the engine is warmest.
+        await this.#engineWarmedUp;
+        // End the previous run to reuse its warmed-up worker. That's safe, because this program always yields
+        // a new cluster.
         store.end();
         void store.runtimes.warmParts(source.key);
         await store.start({ ...bookRequest(source, text, key), trigger: 'control', timeoutMs });
-        // The reader may be offline by the time they move the next control.
+        // Preload the rest of the engine when idle, in case the reader goes offline.
         void idle().then(() => Promise.allSettled([store.runtimes.warmEngine()]));
       },
     });
@@ -94,7 +96,7 @@ export class StepRuns implements ClusterSource {
     this.#shown.value = shownRun.reduce(this.#shown.peek(), action);
   }
 
-  /** Moves a control. */
+  /** Applies a control's new settings to the current section's program. */
   set(settings: Settings): Promise<void> {
     return batch(() => {
       this.dispatch({ type: 'moved a control' });
@@ -102,7 +104,10 @@ export class StepRuns implements ClusterSource {
     });
   }
 
-  /** Puts the controls that the reader has moved in this copy into the card. A what-if's own settings stay behind. */
+  /**
+   * Switches to the card, carrying over the settings that the reader changed in this section, but not those
+   * preset by a what-if.
+   */
   async bringToCard(): Promise<void> {
     const { original, program, closeUp } = this.state.peek();
     const [before, now] = [original, program.peek()].map((text) => settingsIn(text, closeUp.settings));
@@ -112,7 +117,9 @@ export class StepRuns implements ClusterSource {
     if (isInCopy && moved.length > 0) await this.set(Object.fromEntries(moved));
   }
 
-  /** The terminal and the map get the cluster of the run that the picture shows. */
+  /**
+   * Returns the request that creates a cluster for the terminal and the map, matching the run in the picture.
+   */
   firstRun(): RunRequest {
     const [{ source, origin }, code] = [this.#cell, this.state.peek().program.peek()];
     if (origin.peek().kind === 'submission' || needsNode(programWith(source, code).files))

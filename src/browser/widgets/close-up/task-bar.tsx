@@ -1,4 +1,7 @@
-/** The line above a card's task: its name, and the way to the next one. The first task is the warm-up, and the others are goals. */
+/**
+ * The bar above a card's task, with the task's name and a Next button. The first task is the warm-up, and the
+ * others are goals.
+ */
 import type { VNode } from 'preact';
 
 interface Props {

@@ -19,11 +19,11 @@ import { saveGoals } from './save-goals.ts';
 import type { StepRuns } from './step-runs.ts';
 import { TaskBar } from './task-bar.tsx';
 
-/** The goal's index while the card shows the warm-up. */
+/** The goal index that stands for the warm-up task. */
 const WARM_UP = -1;
 const IN_THE_WAY = 'One of your changes may be in this goal’s way.';
 
-/** @param name the step's, such as `score` */
+/** Renders the tasks into the card element `host`. `name` is the step's ID, such as `score`. */
 export function showTasks(
   host: HTMLElement,
   name: string,
@@ -33,7 +33,7 @@ export function showTasks(
 ): void {
   const [{ card }, element] = [runs, host.querySelector('.tasks') as HTMLElement];
   const { closeUp, judgedText, metGoals } = card;
-  // The build has an entry for each of the lesson's goals.
+  // For each goal, the build provides the settings that solve it, or null if it takes code.
   const answers: readonly (Settings | null)[] = JSON.parse(element.dataset['answers'] ?? '[]');
   const goal = signal(WARM_UP);
   const blocked = watchForObstacle(cell, card, goal, answers);
@@ -42,9 +42,9 @@ export function showTasks(
     if (text && hasSuggestedChange(cell.source, text) && !isForeign(cell.origin.peek()))
       noteWarmUp(cell.step);
   });
-  const isWarm = computed(() => pageProgress().marker.value.warmUps?.includes(cell.step) ?? false);
+  const isWarmUpDone = computed(() => pageProgress().marker.value.warmUps?.includes(cell.step) ?? false);
 
-  // A goal's tick waits for a picture that's still on its way there.
+  // Delay a goal's check mark until the picture has finished playing.
   const hasPlayed = computed(() => runs.state.value !== card || playback.hasEnded.value);
   const reached = signal(saved.peek());
   effect(() => {
@@ -75,7 +75,7 @@ export function showTasks(
     const done = answers.map((_, each) => !!reached.value[each] || (isJudged && !!metGoals.value[each]));
     return (
       <>
-        <TaskBar task={index + 1} done={[isWarm.value, ...done]} choose={choose} />
+        <TaskBar task={index + 1} done={[isWarmUpDone.value, ...done]} choose={choose} />
         {index !== WARM_UP && (
           <GoalRow
             goal={closeUp.goals[index]}
@@ -85,13 +85,15 @@ export function showTasks(
             isJudged={isJudged}
           />
         )}
-        {index !== WARM_UP && <Obstacle key={index} cell={cell} isInTheWay={blocked.value === index} />}
+        {index !== WARM_UP && (
+          <BlockedGoalNotice key={index} cell={cell} isInTheWay={blocked.value === index} />
+        )}
       </>
     );
   }
   takeOver(<Tasks />, element);
 
-  // A wide window hides these controls, so there they needn't follow the card.
+  // Only update the card's copy of the controls in a narrow window, because a wide one hides it.
   const isNarrow = signal(narrow.matches);
   narrow.addEventListener('change', () => (isNarrow.value = narrow.matches));
   const set = (setting: string, value: Setting): void =>
@@ -102,8 +104,17 @@ export function showTasks(
   takeOver(<CardControls />, host.querySelector('.card-controls') as HTMLElement);
 }
 
-/** Offers Reset. After that, the same button undoes it, until the reader's next change. */
-function Obstacle({ cell, isInTheWay }: { readonly cell: Cell; readonly isInTheWay: boolean }): VNode {
+/**
+ * Warns that the reader's edits may block the goal, and offers Reset. The button then offers Undo until the
+ * next edit.
+ */
+function BlockedGoalNotice({
+  cell,
+  isInTheWay,
+}: {
+  readonly cell: Cell;
+  readonly isInTheWay: boolean;
+}): VNode {
   const hasPressed = useSignal(false);
   const canUndo = hasPressed.value && cell.draft.undoable === 'reset';
   const press = (): void => {

@@ -1,4 +1,7 @@
-/** Keeps the reading line up to date with the page's layout, and with the way that the reader scrolls. */
+/**
+ * Updates the reading line, our estimate of where on the screen the reader is looking, from the page's layout
+ * and scrolling.
+ */
 import { all, shown, topOf } from './place-in-text.ts';
 import { ReadingLine } from './reading-line.ts';
 
@@ -8,7 +11,7 @@ export interface Reading {
   startAt(paragraph: Element): void;
 }
 
-/** The line starts this far into a paragraph, in px, so that a finger that slips doesn't leave it. */
+/** How far into a paragraph the line starts, in px, so that a small accidental scroll doesn't move it out. */
 const INSIDE = 12;
 
 export function trackReading(): Reading {
@@ -24,7 +27,8 @@ export function trackReading(): Reading {
       const middle = middleOfText();
       const moved = scrollY - last.scrolled;
       const isInText = topOf(document.getElementById('try-it')) > middle;
-      // While the page glides, its top is still text that the reader has finished. The line never goes back there.
+      // After Page Down, reading resumes at the top paragraph. Mid-scroll, that's text already read, so never
+      // move the line back in the text.
       if (isPaging && moved > 0 && isInText)
         readingLine.startAt(Math.max(Math.min(topParagraph() + INSIDE, middle), last.line - moved), scrollY);
       else if (Math.abs(moved) > innerHeight / 2 || (isPaging && moved > 0)) readingLine.reset();
@@ -39,7 +43,7 @@ export function trackReading(): Reading {
   };
 }
 
-/** The middle of the screen, or of what a pinned picture leaves of it. */
+/** Returns the vertical middle of the screen, or of the area below a pinned picture. */
 function middleOfText(): number {
   const [picture] = all('one-pod-close-up');
   const isPinned = picture && getComputedStyle(picture).position === 'sticky';

@@ -1,4 +1,7 @@
-/** The scheduler only calls what's in the plugin object. If the reader writes a function next to it, the card offers to add it. */
+/**
+ * Offers to add a function such as `filter` to the plugin object if the reader defined it outside, where the
+ * scheduler never calls it.
+ */
 import { computed } from '@preact/signals';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import { type Statement, statementsOf, textOf } from '../../pictures/close-ups/places/statements.ts';
@@ -7,13 +10,19 @@ import { ruleFileOf } from '../cell/source.ts';
 
 const EXTENSION_POINT =
   /^(?:(?:pre|post)(?:Filter|Bind)|preEnqueue|preScore|normalizeScore|filter|score|(?:un)?reserve|permit|bind)$/;
-/** Older programs return the object from `create`. */
+/**
+ * Matches the start of the plugin object, either in a `plugin` constant or, in older programs, as returned
+ * from `create`.
+ */
 const PLUGIN =
   /(?:plugin: AnyPlugin = \{\s*name: [^,]+|\{\s*name: (?:['"]Yours['"]|yours\.name)),(?!\s*(?:weight|defaultArgs|create))/;
 
 const isPlugin = ({ text }: Statement): boolean => PLUGIN.test(text);
 
-/** The first function with an extension point's name that isn't in the object, and that no other code calls. */
+/**
+ * Finds the first function that's named after an extension point, but is neither in the plugin object nor
+ * called by other code.
+ */
 export function unlistedIn(text: string): string | undefined {
   const statements = statementsOf(fileIn(text, ruleFileOf(text)) ?? '');
   if (!statements.some(isPlugin)) return undefined;
@@ -29,18 +38,19 @@ export function unlistedIn(text: string): string | undefined {
 export function withListed(text: string, name: string): string {
   const statements = statementsOf(fileIn(text, ruleFileOf(text)) ?? '');
   const at = statements.findIndex(isPlugin);
-  const own = statements.find(({ names }) => names.includes(name));
+  const declaration = statements.find(({ names }) => names.includes(name));
   const listed = statements.flatMap((each, index) => {
-    // A constant has to be declared above the object.
-    const moves = own && statements.indexOf(own) > at && own.text.includes(`const ${name}`);
-    if (index !== at) return moves && each === own ? [] : each;
-    return [...(moves ? [own] : []), { ...each, text: each.text.replace(PLUGIN, `$& ${name},`) }];
+    // Move a `const` function above the plugin object, because constants aren't hoisted.
+    const moves =
+      declaration && statements.indexOf(declaration) > at && declaration.text.includes(`const ${name}`);
+    if (index !== at) return moves && each === declaration ? [] : each;
+    return [...(moves ? [declaration] : []), { ...each, text: each.text.replace(PLUGIN, `$& ${name},`) }];
   });
   return withFile(text, ruleFileOf(text), textOf(listed));
 }
 
 export function offerToListFunctions(cell: Cell): void {
-  // A result means that the typing has paused.
+  // Check the code that last ran, so that the notice only appears once typing has paused.
   computed(() => unlistedIn(cell.runs.result.value?.code ?? '')).subscribe((name) =>
     cell.notices.show(
       'unlisted',

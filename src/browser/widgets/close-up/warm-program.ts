@@ -1,4 +1,7 @@
-/** Runs a step's program once while the reader reads. A first run loads and compiles its parts of the engine, which can take seconds. */
+/**
+ * Warms up the engine by running a step's program once in the background. Loading and compiling for a first
+ * run can take seconds.
+ */
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { Cell } from '../cell/cell.ts';
 import { programWith } from '../cell/source.ts';

@@ -11,7 +11,7 @@ import type { StepRuns } from './step-runs.ts';
 export function connectWhatIfs(runs: StepRuns, { clock }: Playback, showCue: () => void): void {
   for (const [index, whatIf] of [...document.querySelectorAll('.what-if')].entries())
     whatIf.querySelector('button')?.addEventListener('click', async () => {
-      // The answer has just appeared, and may be under a pinned picture or below the screen.
+      // Scroll to the newly revealed answer, which may be under a pinned picture or below the screen.
       for (const part of [answerOf(whatIf), whatIf.querySelector('.ask')])
         part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
       const before = runs.state.peek();

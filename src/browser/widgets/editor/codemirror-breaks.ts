@@ -1,4 +1,4 @@
-/** Makes CodeMirror wrap long lines at the same places as the printed code. */
+/** Makes CodeMirror wrap long lines at the same places as the static code that it replaces. */
 import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import { indentClass } from '../../base/code/indentation.ts';
@@ -27,9 +27,9 @@ export const lineWrapping: Extension = [
   EditorView.lineWrapping,
   marks,
   indents,
-  // CodeMirror's own padding would replace the one in code.css.
-  // Nothing inside a line may have its own `text-indent`: if you type over it, the browser copies that to the line.
+  // Repeat the padding from code.css, which CodeMirror's default would override. Don't set `text-indent` on
+  // anything inside a line: typing over it makes the browser copy the indent to the line.
   EditorView.theme({ '.cm-line': { paddingLeft: 'calc(6px + var(--hang))', paddingRight: '6px' } }),
-  // A space without width, which isn't part of the program.
+  // A zero-width space allows a line break without changing the program's text.
   EditorView.theme({ '.joint::after': { content: '"\\200b"' } }),
 ];

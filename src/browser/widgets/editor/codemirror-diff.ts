@@ -1,4 +1,4 @@
-/** The light editor's diff: one column, what is gone above what came. */
+/** A unified diff view in CodeMirror, with deleted lines above inserted ones. */
 import { unifiedMergeView } from '@codemirror/merge';
 import { EditorState } from '@codemirror/state';
 import { EditorView, lineNumbers } from '@codemirror/view';

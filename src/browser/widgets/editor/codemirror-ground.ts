@@ -1,4 +1,4 @@
-/** CodeMirror in the page's own colors and font, for any language. */
+/** A base CodeMirror theme that uses the page's colors and font, for any language. */
 import type { Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 

@@ -1,9 +1,11 @@
-/** Shows each problem in words below its line, where a phone and a keyboard get to see it, too. */
+/**
+ * Shows each error message below its line instead of in a tooltip, so that touch and keyboard users see it
+ * too.
+ */
 import { type Extension, StateField, type Transaction } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
 import type { Problem } from './editor.ts';
 
-/** The words under a line. */
 class ProblemWidget extends WidgetType {
   readonly #message: string;
 
@@ -24,14 +26,17 @@ class ProblemWidget extends WidgetType {
   }
 }
 
-/** @param listIn the new list of problems, if a transaction has one */
+/**
+ * Creates the extension. `getProblems` returns a transaction's new list of problems, or undefined to keep the
+ * old one.
+ */
 export const problemsBelowLines = (
-  listIn: (transaction: Transaction) => readonly Problem[] | undefined,
+  getProblems: (transaction: Transaction) => readonly Problem[] | undefined,
 ): Extension =>
   StateField.define<DecorationSet>({
     create: () => Decoration.none,
     update(shown, transaction) {
-      const list = listIn(transaction);
+      const list = getProblems(transaction);
       return list ? decorate(list, transaction) : shown.map(transaction.changes);
     },
     provide: (field) => EditorView.decorations.from(field),

@@ -1,4 +1,7 @@
-/** What a card shows of its program in CodeMirror: the lines in view, the values that are controls, and wrong lines. */
+/**
+ * CodeMirror extensions for cards. They hide folded lines, highlight the values that the picture's controls
+ * edit, and mark lines with errors.
+ */
 import {
   EditorSelection,
   EditorState,
@@ -10,8 +13,8 @@ import {
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
 import type { LineRange, Problem, Span } from './editor.ts';
 
-/** Decorations that move with the text until an effect replaces them. */
-function layer<Value>(decorate: (value: Value, doc: Text) => DecorationSet) {
+/** Defines a set of decorations that move with edits, and an effect that replaces them. */
+function defineDecorationLayer<Value>(decorate: (value: Value, doc: Text) => DecorationSet) {
   const effect = StateEffect.define<Value>();
   const field = StateField.define<DecorationSet>({
     create: () => Decoration.none,
@@ -20,21 +23,21 @@ function layer<Value>(decorate: (value: Value, doc: Text) => DecorationSet) {
         (set, each) => (each.is(effect) ? decorate(each.value, newDoc) : set),
         shown.map(changes),
       ),
-    provide: (own) => EditorView.decorations.from(own),
+    provide: (self) => EditorView.decorations.from(self),
   });
   return { effect, field };
 }
 
 const hidden = Decoration.replace({ block: true });
 
-export const inView = layer<LineRange>(([first, last], doc) =>
+export const inView = defineDecorationLayer<LineRange>(([first, last], doc) =>
   Decoration.set([
     ...(first > 1 && first <= doc.lines ? [hidden.range(0, doc.line(first - 1).to)] : []),
     ...(last < doc.lines ? [hidden.range(doc.line(last + 1).from, doc.length)] : []),
   ]),
 );
 
-export const settings = layer<readonly Span[]>((spans, doc) =>
+export const settings = defineDecorationLayer<readonly Span[]>((spans, doc) =>
   Decoration.set(
     spans.map(({ line, from, to }) =>
       Decoration.mark({ class: 'setting' }).range(doc.line(line).from + from, doc.line(line).from + to),
@@ -43,7 +46,7 @@ export const settings = layer<readonly Span[]>((spans, doc) =>
   ),
 );
 
-export const wrongLines = layer<readonly Problem[]>((problems, doc) =>
+export const wrongLines = defineDecorationLayer<readonly Problem[]>((problems, doc) =>
   Decoration.set(
     problems
       .filter(({ line }) => line >= 1 && line <= doc.lines)
@@ -66,7 +69,10 @@ const selectionInView = EditorState.transactionFilter.of((transaction) => {
   return [transaction, { selection: EditorSelection.single(within(anchor), within(head)) }];
 });
 
-/** CodeMirror doesn't know what sticks to the top of the window. The browser does, from the page's scroll margins. */
+/**
+ * Lets the browser scroll the cursor into view, because it honors the scroll padding for sticky headers and
+ * CodeMirror doesn't.
+ */
 const uncoveredCursor = EditorView.scrollHandler.of((view, { head }) => {
   const { node } = view.domAtPos(head);
   const element = node instanceof Element ? node : node.parentElement;

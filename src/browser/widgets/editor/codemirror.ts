@@ -1,7 +1,7 @@
 /**
- * CodeMirror, the light editor: what a phone's own keyboard, selection and menus work with. It colors, indents,
- * searches and undoes; it knows no types. Loaded when a reader first edits where fingers point, or chose it. It's also
- * the editor for YAML.
+ * The "light" editor, based on CodeMirror, which works with a phone's native keyboard, selection and menus.
+ * It has highlighting, indentation, search and undo, but no type checking. It's used on touch screens, for
+ * YAML, and by readers who choose it.
  */
 import {
   defaultKeymap,
@@ -26,7 +26,7 @@ import { typescript } from './highlight.ts';
 import { smallestEdit } from './smallest-edit.ts';
 import { manifestSupport } from './yaml.ts';
 
-const press = (act: () => void) => (): boolean => {
+const toCommand = (act: () => void) => (): boolean => {
   act();
   return true;
 };
@@ -37,14 +37,14 @@ export function createEditor(options: EditorOptions): Editor {
     state: EditorState.create({
       doc: options.value,
       extensions: [
-        // Before the other keys: these two are the card's.
+        // The Run shortcuts come first, so that they override the default bindings.
         keymap.of(
-          ['Shift-Enter', 'Ctrl-Enter', 'Mod-Enter'].map((key) => ({ key, run: press(options.onRun) })),
+          ['Shift-Enter', 'Ctrl-Enter', 'Mod-Enter'].map((key) => ({ key, run: toCommand(options.onRun) })),
         ),
         history(),
         lineNumbers(),
         drawSelection(),
-        // As in the printed code: a phone shows no more than 40 letters of a line.
+        // Wrap like the static code, because a phone only fits about 40 characters per line.
         lineWrapping,
         indentUnit.of('  '),
         indentOnInput(),
@@ -55,10 +55,11 @@ export function createEditor(options: EditorOptions): Editor {
           ? [manifestSupport(), editorGround, keymap.of([indentWithTab])]
           : [typescript, codeColors],
         cardView,
-        // An open search takes Escape first. Except in YAML, Tab moves on, as everywhere in the page.
+        // The search keys come first, so that Escape closes an open search. Tab isn't bound here, so it moves
+        // the focus.
         keymap.of([...searchKeymap, ...historyKeymap, ...defaultKeymap]),
-        // After Escape, Tab moves on in YAML too. Any other key ends that.
-        keymap.of([{ key: 'Escape', run: press(() => view.setTabFocusMode(Number.MAX_SAFE_INTEGER)) }]),
+        // In YAML, Tab indents. Escape makes it move the focus instead, until another key is pressed.
+        keymap.of([{ key: 'Escape', run: toCommand(() => view.setTabFocusMode(Number.MAX_SAFE_INTEGER)) }]),
         EditorView.contentAttributes.of({
           tabindex: '0',
           'aria-label': `${options.label}. To leave it, press Escape and then Tab.`,
@@ -72,9 +73,9 @@ export function createEditor(options: EditorOptions): Editor {
       ],
     }),
   });
-  // The tap that loaded the editor has already opened the keyboard.
+  // Adjust for the on-screen keyboard now, because the tap that loaded the editor has already opened it.
   requestAnimationFrame(followKeyboard);
-  /** Undone by itself, without what was typed just before. */
+  /** Replaces the text as a separate undo step from any recent typing. */
   const replace = (text: string): void =>
     view.dispatch({
       changes: smallestEdit(view.state.doc.toString(), text),

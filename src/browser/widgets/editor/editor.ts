@@ -7,9 +7,9 @@ import type { Span } from '../../base/code/spans.ts';
  */
 export interface Editor {
   readonly value: string;
-  /** Replaces the text; the editor's own undo takes it back. */
+  /** Replaces the text, as an undoable edit. */
   setValue(text: string): void;
-  /** Tells an editor that knows types about the card's other TypeScript tabs, by their names. */
+  /** Passes the card's other TypeScript files, by name, to an editor that checks types. */
   setOtherTabs?(tabs: Files): void;
   focus(): void;
   /** If the editor has the focus, scrolls just enough to show the cursor. */
@@ -18,20 +18,20 @@ export interface Editor {
   reveal(line: number, column: number): void;
   /** Selects the text between two offsets, and takes the focus. The cursor is at `head`. */
   select(anchor: number, head: number): void;
-  /** Marks the lines that have problems, without moving any. An empty list clears them. */
+  /** Marks the lines that have problems, without shifting the layout. An empty list clears the marks. */
   mark(problems: readonly Problem[]): void;
-  /** Hides the other lines, and keeps the cursor out of them. */
+  /** Hides all lines outside this range, and keeps the cursor inside it. */
   showOnly(lines: LineRange): void;
-  /** Colors the values that are also controls in the picture. */
+  /** Highlights the values that the picture's controls edit. */
   highlight(spans: readonly Span[]): void;
-  /** Formats the text. Undo takes it back. */
+  /** Formats the text, as an undoable edit. */
   format(): Promise<void>;
   /** Opens the editor's search. */
   find(): void;
   dispose(): void;
 }
 
-/** Both count from 1, and both are included. */
+/** An inclusive range of 1-based line numbers. */
 export type LineRange = readonly [first: number, last: number];
 
 export type { Span };
@@ -48,24 +48,24 @@ export interface FileProblem extends Problem {
 
 export interface EditorOptions {
   readonly parent: HTMLElement;
-  /** Its path in the program, such as `plugin.ts` or `content/cells/small/store.ts`. */
+  /** The file's path in the program, such as `plugin.ts` or `content/cells/small/store.ts`. */
   readonly file: string;
   readonly value: string;
-  /** The files without a tab that it may import, by their paths. */
+  /** Supporting files that have no tab but can be imported, by path. */
   readonly beside?: Files | undefined;
   /** Accessible name. */
   readonly label: string;
   onChange(value: string): void;
-  /** The first thing that the types say is wrong, in this file or else in another tab. */
+  /** Called with the first type error in this file, or else in another tab. */
   onTypeProblem?(problem: FileProblem | undefined): void;
-  /** Shift+Enter. */
+  /** Called on a Run shortcut, such as Shift+Enter. */
   onRun(): void;
 }
 
-/** A read-only view of the differences between two texts. */
+/** Options for a read-only diff of two texts. */
 export interface DiffOptions {
   readonly parent: HTMLElement;
-  /** Its name, which says what language it's in. */
+  /** The file's name, which determines the language. */
   readonly file?: string;
   readonly original: string;
   readonly modified: string;

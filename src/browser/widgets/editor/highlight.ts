@@ -1,6 +1,7 @@
 /**
- * Colors TypeScript with CodeMirror's parser, as close to Shiki's colors as that gets. It's smaller and twenty times as
- * fast, so the light editor and the engine's source pages use it. The classes are in src/browser/base/styles/code.css.
+ * Highlights TypeScript with CodeMirror's parser, approximating Shiki's colors. It's smaller than Shiki and
+ * twenty times as fast, so the light editor and the engine's source pages use it. The classes are in
+ * src/browser/base/styles/code.css.
  */
 import { typescriptLanguage } from '@codemirror/lang-javascript';
 import type { LRLanguage } from '@codemirror/language';
@@ -10,7 +11,7 @@ import type { Token } from '../../base/code/code-text.tsx';
 const constant = t.constant(t.variableName);
 const parameter = t.local(t.variableName);
 const method = t.function(t.definition(t.propertyName));
-/** All but the dot before a property. */
+/** All operator tags except the dot of a property access. */
 const operators = [
   ...[t.arithmeticOperator, t.bitwiseOperator, t.compareOperator, t.controlOperator, t.definitionOperator],
   ...[t.logicOperator, t.typeOperator, t.updateOperator],
@@ -32,7 +33,7 @@ export const typescript: LRLanguage = typescriptLanguage.configure({
   ],
 });
 
-/** A variable's name. It has no color, unless it's spelled like a constant. */
+/** A placeholder class for variable names. They get no color, unless they're spelled like a constant. */
 const PLAIN = 'plain';
 
 export const highlighter: Highlighter = tagHighlighter([
@@ -51,7 +52,7 @@ export const highlighter: Highlighter = tagHighlighter([
 const constantWords =
   /^(?:any|bigint|boolean|never|number|object|string|symbol|undefined|unknown|void|[A-Z][A-Z\d_]+)$/;
 
-/** The colored pieces of each line. */
+/** Splits code into lines of highlighted tokens. */
 export function tokensOf(code: string, language: LRLanguage = typescript, colors = highlighter): Token[][] {
   const lines: Token[][] = [[]];
   const put = (text: string, names: string): void => {

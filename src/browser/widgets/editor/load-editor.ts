@@ -9,21 +9,21 @@ export type EditorKind = 'monaco' | 'codemirror';
 
 const KEY = 'one-pod.editor';
 
-/** What's to be edited. It's TypeScript, unless it has `yaml`. */
-interface Edited {
+/** The language of the file to edit: YAML if `yaml` is truthy, and TypeScript otherwise. */
+interface FileLanguage {
   readonly yaml?: unknown;
 }
 
-/** Whether the reader may choose. */
-export const hasChoice = ({ yaml }: Edited = {}): boolean => !yaml && location.protocol !== 'file:';
+/** Whether the reader can choose between Monaco and CodeMirror for this file. */
+export const hasChoice = ({ yaml }: FileLanguage = {}): boolean => !yaml && location.protocol !== 'file:';
 
-export function editorKind(edited?: Edited): EditorKind {
+export function editorKind(edited?: FileLanguage): EditorKind {
   if (!hasChoice(edited)) return 'codemirror';
   try {
     const chosen = localStorage.getItem(KEY);
     if (chosen === 'monaco' || chosen === 'codemirror') return chosen;
   } catch {
-    // Storage is forbidden here; the device decides.
+    // Storage is unavailable, so use the device's default.
   }
   return matchMedia('(pointer: coarse)').matches ? 'codemirror' : 'monaco';
 }
@@ -32,15 +32,15 @@ export function chooseEditor(kind: EditorKind): void {
   try {
     localStorage.setItem(KEY, kind);
   } catch {
-    // Without storage, the choice only applies to the editors that are open.
+    // Without storage, the choice is lost, and the device's default applies.
   }
 }
 
 export const loadEditor = async (kind = editorKind()): Promise<EditorModule> =>
-  kind === 'monaco' ? (await monacoParts()).loadEditor() : import('./codemirror.ts');
+  kind === 'monaco' ? (await importMonacoBundle()).loadEditor() : import('./codemirror.ts');
 
 export const loadDiff = async (kind = editorKind()): Promise<DiffModule> =>
-  kind === 'monaco' ? (await monacoParts()).loadDiff() : import('./codemirror-diff.ts');
+  kind === 'monaco' ? (await importMonacoBundle()).loadDiff() : import('./codemirror-diff.ts');
 
 declare global {
   interface Document {
@@ -48,11 +48,12 @@ declare global {
   }
 }
 
-/** Monaco has its own bundle: src/build/bundles/build-monaco.ts. */
-async function monacoParts(): Promise<typeof import('./monaco-parts.ts')> {
+/** Imports Monaco's separate bundle, which src/build/bundles/build-monaco.ts builds. */
+async function importMonacoBundle(): Promise<typeof import('./monaco-parts.ts')> {
   const address = import.meta.env.DEV ? './monaco-parts.ts' : '../editor/monaco.js';
   const { href } = new URL(address, import.meta.url);
-  // Its name has no hash, and a copy cached before an update names files that are gone. The import reports any failure.
+  // Revalidate the HTTP cache first. The file name has no hash, so a stale copy could refer to deleted
+  // chunks. Errors are left to the import.
   document.monacoRefreshed ??= fetch(href, { cache: 'no-cache' })
     .then((answer) => answer.text())
     .catch(() => undefined);

@@ -1,7 +1,10 @@
-/** Monaco in the letters of the printed code, so that opening it moves nothing. */
+/**
+ * Font and spacing options that make Monaco match the static code, so that nothing moves when the editor
+ * opens.
+ */
 import type * as monaco from 'monaco-editor/editor.js';
 
-/** Above and below the text, pixels, as in printed code. */
+/** The padding above and below the text, in px, as in cell.css. */
 const PADDING = 7;
 
 export function lettersOf(parent: HTMLElement): monaco.editor.IEditorOptions {
@@ -12,7 +15,7 @@ export function lettersOf(parent: HTMLElement): monaco.editor.IEditorOptions {
     lineHeight: Number.parseFloat(lineHeight),
     padding: { top: PADDING, bottom: PADDING },
     lineNumbersMinChars: 3,
-    // With the numbers, it's as wide as in cell.css.
+    // With the line numbers, this makes the gutter 5ch wide, as in cell.css.
     lineDecorationsWidth: '2ch',
   };
 }

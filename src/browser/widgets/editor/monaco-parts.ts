@@ -3,13 +3,16 @@ import './monaco-cancellations.ts';
 import type { Files } from '../../../runtime/card-text.ts';
 import type { DiffModule, EditorModule } from './editor.ts';
 
-/** Made by the site's build, and by the dev server: src/build/integrations/programs.ts. */
+/** The URL of the engine's type declarations, which src/build/integrations/programs.ts generates. */
 const TYPES = import.meta.env.DEV ? '/editor/engine-types.json' : '../editor/engine-types.json';
 
 let editor: Promise<EditorModule> | undefined;
 let failedImport: Promise<never> | undefined;
 
-/** The pointer and the click both ask for the editor, and share one download. */
+/**
+ * Loads Monaco and the engine's types. The promise is cached, so that the preload on hover and the click
+ * share one download.
+ */
 export function loadEditor(): Promise<EditorModule> {
   editor ??= Promise.all([unlessFailed(importEditor), fetchEngineTypes()]).then(
     ([module, types]) => {
@@ -26,7 +29,10 @@ export function loadEditor(): Promise<EditorModule> {
 
 export const loadDiff = (): Promise<DiffModule> => unlessFailed(() => import('./monaco-diff.ts'));
 
-/** Vite only tries a style sheet once. After a failure, the next import would succeed without it. */
+/**
+ * Runs an import, unless an earlier one failed. Vite only tries a style sheet once, so a retry would succeed
+ * without its styles.
+ */
 const unlessFailed = <Part>(load: () => Promise<Part>): Promise<Part> =>
   failedImport ?? load().catch((error) => (failedImport = Promise.reject(error)));
 

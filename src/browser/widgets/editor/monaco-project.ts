@@ -27,18 +27,23 @@ export function addEngineTypes(declarations: Files): void {
     typescript.typescriptDefaults.addExtraLib(text, `file:///engine/${path}`);
 }
 
-/** A little longer than Monaco waits before it checks the open file. */
+/**
+ * The delay before type-checking the other tabs. It's a little longer than Monaco's delay for the open file.
+ */
 const PAUSE_MS = 600;
 
 let projects = 0;
 
-/** Each editor has a folder of its own, with a copy of the other tabs, so files with the same name never meet. */
+/**
+ * One editor's TypeScript project. Each gets its own virtual folder with copies of the other tabs, so that
+ * file names can't collide.
+ */
 export class Project {
   readonly model: monaco.editor.ITextModel;
   readonly #root = `file:///cards/${++projects}/`;
   readonly #folder: string;
   readonly #options: EditorOptions;
-  /** By their addresses. */
+  /** The other files that are registered with TypeScript, by URI. */
   readonly #copies = new Map<string, monaco.IDisposable>();
   readonly #markerListener = monaco.editor.onDidChangeMarkers(() => this.#report());
   #tabs: Files = {};
@@ -49,15 +54,18 @@ export class Project {
     const { file, value, beside = {} } = (this.#options = options);
     this.#folder = this.#root + file.replace(/[^/]*$/, '');
     for (const [path, text] of Object.entries(beside))
-      if (path !== file && path.endsWith('.ts')) this.#copy(this.#root + path, text);
+      if (path !== file && path.endsWith('.ts')) this.#setFile(this.#root + path, text);
     this.model = monaco.editor.createModel(value, 'typescript', monaco.Uri.parse(this.#root + file));
     this.model.onDidChangeContent(({ changes }) => this.#dropEditedProblems(changes));
   }
 
-  /** Also checks them again after a pause, because a change in the open file can break them. */
+  /**
+   * Updates the other tabs' contents, and type-checks them after a delay, because a change in the open file
+   * can break them.
+   */
   setOtherTabs(tabs: Files): void {
     for (const name of Object.keys({ ...this.#tabs, ...tabs }))
-      if (tabs[name] !== this.#tabs[name]) this.#copy(this.#folder + name, tabs[name]);
+      if (tabs[name] !== this.#tabs[name]) this.#setFile(this.#folder + name, tabs[name]);
     this.#tabs = tabs;
     clearTimeout(this.#pause);
     this.#pause = setTimeout(() => this.#check(tabs).catch(console.warn), PAUSE_MS);
@@ -66,11 +74,13 @@ export class Project {
   dispose(): void {
     clearTimeout(this.#pause);
     this.#markerListener.dispose();
-    for (const address of this.#copies.keys()) this.#copy(address, undefined);
+    for (const address of this.#copies.keys()) this.#setFile(address, undefined);
     this.model.dispose();
   }
 
-  /** The next check can take seconds, and a problem shouldn't outlast its code. */
+  /**
+   * Clears the error markers as soon as an edit touches one, because the next type check can take seconds.
+   */
   #dropEditedProblems(changes: readonly { readonly range: monaco.IRange }[]): void {
     const isEdited = monaco.editor
       .getModelMarkers({ resource: this.model.uri, owner: 'typescript' })
@@ -78,8 +88,9 @@ export class Project {
     if (isEdited) monaco.editor.setModelMarkers(this.model, 'typescript', []);
   }
 
-  #copy(address: string, text: string | undefined): void {
-    // Monaco makes a model of a file that an error refers to, and would prefer that to the new text.
+  #setFile(address: string, text: string | undefined): void {
+    // Dispose of any stale model. Monaco creates one for a file that an error refers to, and would prefer it
+    // to the new text.
     monaco.editor.getModel(monaco.Uri.parse(address))?.dispose();
     this.#copies.get(address)?.dispose();
     if (text !== undefined)
@@ -99,17 +110,22 @@ export class Project {
     const [first] = await worker.getSemanticDiagnostics(this.#folder + file);
     if (!first) return undefined;
     const before = text.slice(0, first.start).split('\n');
-    const message = lastWordsOf(first.messageText);
+    const message = innermostMessage(first.messageText);
     return { file, line: before.length, column: (before.at(-1)?.length ?? 0) + 1, message };
   }
 
   #report(): void {
-    const own = monaco.editor
+    const firstError = monaco.editor
       .getModelMarkers({ resource: this.model.uri, owner: 'typescript' })
       .find(({ severity }) => severity === monaco.MarkerSeverity.Error);
     const file = this.#options.file.replace(/.*\//, '');
-    const problem = own
-      ? { file, line: own.startLineNumber, column: own.startColumn, message: own.message }
+    const problem = firstError
+      ? {
+          file,
+          line: firstError.startLineNumber,
+          column: firstError.startColumn,
+          message: firstError.message,
+        }
       : this.#problemInTabs;
     this.#options.onTypeProblem?.(
       problem && { ...problem, message: problem.message.replaceAll(this.#folder, './') },
@@ -117,6 +133,6 @@ export class Project {
   }
 }
 
-/** TypeScript explains a mismatch from the outside in, so the last sentence has the cause. */
-const lastWordsOf = (message: typescript.Diagnostic['messageText']): string =>
-  typeof message === 'string' ? message : lastWordsOf(message.next?.[0] ?? message.messageText);
+/** Returns the innermost message of a TypeScript diagnostic chain, which names the cause. */
+const innermostMessage = (message: typescript.Diagnostic['messageText']): string =>
+  typeof message === 'string' ? message : innermostMessage(message.next?.[0] ?? message.messageText);

@@ -1,4 +1,4 @@
-/** The editor's colors: those of the printed code, on the card's own ground. */
+/** Monaco's light and dark themes, which use the static code's colors on a transparent background. */
 import * as monaco from 'monaco-editor/editor.js';
 import './monaco-tokens.ts';
 import { syntaxColors } from './syntax-kinds.ts';
@@ -23,7 +23,7 @@ function define(scheme: keyof typeof themes, base: 'vs' | 'vs-dark'): void {
       foreground: colors[scheme],
     })),
     colors: {
-      // Printed code doesn't color brackets by their depth.
+      // Give all bracket depths the same color, as in the static code.
       ...Object.fromEntries(
         [1, 2, 3, 4, 5, 6].map((depth) => [`editorBracketHighlight.foreground${depth}`, text]),
       ),
@@ -31,7 +31,8 @@ function define(scheme: keyof typeof themes, base: 'vs' | 'vs-dark'): void {
       'editor.foreground': text,
       'editorLineNumber.foreground': comment,
       'editorLineNumber.activeForeground': text,
-      // Other places of the word at the cursor have a frame: on Monaco's gray, the code is hard to read.
+      // Outline other occurrences of the word at the cursor, because Monaco's gray highlight makes code hard
+      // to read.
       ...Object.fromEntries(
         ['wordHighlight', 'wordHighlightStrong', 'wordHighlightText', 'selectionHighlight'].flatMap(
           (name) => [
@@ -44,7 +45,7 @@ function define(scheme: keyof typeof themes, base: 'vs' | 'vs-dark'): void {
   });
 }
 
-/** The theme of the page at this moment, followed until the returned function is called. */
+/** Keeps Monaco's theme in sync with the page's color scheme. Returns a cleanup function. */
 export function followTheme(): () => void {
   const system = matchMedia('(prefers-color-scheme: dark)');
   const recolor = (): void => {

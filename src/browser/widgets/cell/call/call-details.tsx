@@ -1,4 +1,4 @@
-/** What one call returned, what it logged, and what it was given. */
+/** Shows the return value, logs and arguments of one call to the reader's plugin or hook. */
 import type { VNode } from 'preact';
 import { capitalized, count } from '../../../../explain/words.ts';
 import { placeReaderCode } from '../../../../runtime/errors/reader-code-place.ts';
@@ -12,19 +12,19 @@ import { ValueTree } from './value-tree.tsx';
 
 interface Props {
   readonly cell: Cell;
-  /** The text that made the call. */
+  /** The card's code at the time of the call. */
   readonly code: string;
   readonly call: NumberedCall;
   readonly details: CallDetails;
 }
 
-/** The fields that most rules read. */
+/** The paths that start expanded in the argument tree, because most plugins and hooks read them. */
 const OPEN_ARGUMENTS = ['node', 'scores', 'request', 'request/object'];
 const OPEN_RESULTS = ['patch', 'patch/0', 'status', 'reasons', 'warnings'];
 
 export function CallDetailsView({ cell, code, call, details }: Props): VNode {
   const { returned, given, logs, omittedLogs } = details;
-  const error = details.error && explained(cell, code, details.error);
+  const error = details.error && explainError(cell, code, details.error);
   const passes = !error && call.method === 'filter' && returned?.root === 'undefined';
   return (
     <dl>
@@ -47,7 +47,7 @@ export function CallDetailsView({ cell, code, call, details }: Props): VNode {
           )}
           {passes && <span class="call-aside"> means that the node passes.</span>}
           {!returned && !error && 'Nothing. The call was still waiting when the program ended.'}
-          {error && <ErrorWords lines={wordsOf(details, error)} />}
+          {error && <ErrorMessage lines={describeError(details, error)} />}
         </dd>
       </div>
       <div>
@@ -77,8 +77,8 @@ export function CallDetailsView({ cell, code, call, details }: Props): VNode {
   );
 }
 
-/** Adds the line and the hint that the card would show. */
-function explained({ source, runs, places }: Cell, code: string, error: CellError): CellError {
+/** Adds a line number and a hint to a call's error, matching those in the card's result. */
+function explainError({ source, runs, places }: Cell, code: string, error: CellError): CellError {
   const placed = placeReaderCode(error, programWith(source, code));
   const run = { outputs: [{ kind: 'error', error: placed } as const], events: [] };
   const known = runs.result.value?.outputs.find(
@@ -89,14 +89,20 @@ function explained({ source, runs, places }: Cell, code: string, error: CellErro
   return output?.kind === 'error' ? { ...output.error, message: error.message } : placed;
 }
 
-/** The panel already shows the answer and the node, so a wrong answer only needs the rule that it broke. */
-function wordsOf({ error, returned }: CallDetails, { message, hint }: CellError): (string | undefined)[] {
+/**
+ * Returns the paragraphs that explain a call's error. For an invalid return value, they only say what was
+ * expected, because the panel already shows the value and the node.
+ */
+function describeError(
+  { error, returned }: CallDetails,
+  { message, hint }: CellError,
+): (string | undefined)[] {
   if (!returned || !error?.expected) return [message, hint];
-  // The engine's own hint names the node.
+  // Omit a hint that came from the engine, because it repeats the node's name.
   return [`${capitalized(error.expected)}.`, error.hint ? undefined : hint];
 }
 
-const ErrorWords = ({ lines }: { readonly lines: readonly (string | undefined)[] }): VNode => (
+const ErrorMessage = ({ lines }: { readonly lines: readonly (string | undefined)[] }): VNode => (
   <div role="alert">
     {lines.map(
       (line) =>

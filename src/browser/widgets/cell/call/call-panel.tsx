@@ -1,4 +1,7 @@
-/** An opened call: a headline, a tab for each call of its round, and its details. A workbench also has the whole output. */
+/**
+ * The panel that inspects one call to the reader's plugin or hook. It has a headline, tabs for related calls,
+ * and the call's details. On a workbench, it can also show the program's whole output.
+ */
 
 import type { VNode } from 'preact';
 import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
@@ -7,7 +10,7 @@ import type { LoggingCall } from '../../../../runtime/protocol.ts';
 import { unbroken } from '../../../base/dom/unbroken.tsx';
 import { useLasting } from '../../../base/dom/use-lasting.ts';
 import type { Cell } from '../cell.ts';
-// With a plain import, the build would link the styles from every page.
+// Import the CSS as a string. With a plain import, the build would link it from every page.
 import styles from './call.css?inline';
 import { CallDetailsView } from './call-details.tsx';
 import { CallPickers, CallTabs, fitsInTabs } from './call-tabs.tsx';
@@ -19,7 +22,7 @@ interface Props {
   readonly cell: Cell;
   readonly card: Element;
   readonly opened: OpenedCall;
-  /** It's in the picture's place. */
+  /** Whether the panel is beside the code, covering the picture, instead of below the code. */
   readonly isBeside: boolean;
   readonly close: () => void;
 }
@@ -36,17 +39,18 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
   const isOld = useLasting(shown !== undefined && shown.code !== cell.text.value);
   const result = cell.runs.result.value;
   const errors = result?.outputs.filter(({ kind }) => kind === 'error') ?? [];
-  // Below the code, the call may be out of view while the reader types.
-  const hasTheError =
+  // If the panel shows the run's only error, the card hides its own copy. A panel below the code may be out
+  // of view during typing, so there this only applies after the reader presses Run.
+  const showsOnlyError =
     (isBeside || !!result?.wasAskedFor) &&
     !showsOutput &&
     !!details?.error &&
     errors.length === 1 &&
     result?.code === shown?.code;
   useLayoutEffect(() => {
-    card.toggleAttribute('data-error-in-call', hasTheError);
+    card.toggleAttribute('data-error-in-call', showsOnlyError);
     return () => card.removeAttribute('data-error-in-call');
-  }, [hasTheError]);
+  }, [showsOnlyError]);
   const opener = opened.opener.value;
   useLayoutEffect(() => opener && element.current?.focus({ preventScroll: true }), [opener]);
   useLayoutEffect(() => {
@@ -55,7 +59,7 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
   const openLogging = (logging: LoggingCall): void => {
     opened.showLogging(logging);
     setWantsOutput(false);
-    // The button goes away.
+    // Move the focus to the panel, because the clicked button is about to be removed.
     element.current?.focus({ preventScroll: true });
   };
   const hasTabs = shown && call && !showsOutput && fitsInTabs(shown.rounds, call);
@@ -99,12 +103,12 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
           </div>
         ) : (
           <div class="call-sheet">
-            <Missing shown={shown} />
+            <MissingCall shown={shown} />
           </div>
         )}
         <p class="call-note" role="status">
           {hasNoCalls && showsOutput && 'No plugin or webhook was called in this run.'}
-          {shown && !showsOutput && notesOn(cell, shown, isOld)}
+          {shown && !showsOutput && describeCaveats(cell, shown, isOld)}
         </p>
       </div>
     </section>
@@ -113,7 +117,7 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
 
 function headlineOf(call: NumberedCall): string {
   const { method, object, result } = call;
-  // An object's name can be an ordinary word, such as `plain`.
+  // Quote an object's name, because it can be an ordinary word, such as `plain`.
   const input = method === 'review' ? `“${call.input}”` : call.input;
   const who = method === 'review' ? 'Your hook' : 'Your plugin';
   if (hasFailed(call)) return `${who} failed on ${input}${isPerNode(call) ? ` for ${object}` : ''}.`;
@@ -131,7 +135,7 @@ const VERBS: ReadonlyMap<string, string> = new Map([
   ['patch', 'returned a patch for'],
 ]);
 
-function notesOn({ origin }: Cell, { list }: ShownCall, isOld: boolean): string {
+function describeCaveats({ origin }: Cell, { list }: ShownCall, isOld: boolean): string {
   const old = origin.value.waitsForRun
     ? 'These calls aren’t from the code in the editor. Press Run to see its calls.'
     : 'These calls are from before your last change.';
@@ -141,7 +145,7 @@ function notesOn({ origin }: Cell, { list }: ShownCall, isOld: boolean): string 
   return [isOld && old, limit].filter(Boolean).join(' ');
 }
 
-function Missing({ shown }: { readonly shown: ShownCall | undefined }): VNode {
+function MissingCall({ shown }: { readonly shown: ShownCall | undefined }): VNode {
   if (!shown) return <p class="call-missing">Loading the call…</p>;
   const { list, wanted } = shown;
   if (!list)

@@ -1,6 +1,7 @@
 /**
- * Finds the realm that has a card's calls. The book's own run was made by the build, and another card's run may have
- * replaced this card's. In both cases, the program runs again in the sandbox, without changing the page.
+ * Fetches a card's recorded plugin and hook calls from the realm (the isolated JavaScript environment) that
+ * ran its program. There's no such realm if the run happened at build time, or if another card has run since.
+ * The program then runs again in the sandbox, without changing the page.
  */
 import { receivedCalls } from '../../../../runtime/calls/received-calls.ts';
 import { needsNode } from '../../../../runtime/needs-node.ts';
@@ -22,15 +23,19 @@ export class CallSource {
     this.#cell = cell;
   }
 
-  /** @param code the text that made the calls, in the store's run with the ID `run` */
+  /**
+   * Fetches a run's list of calls, or the details of one call.
+   * @param code the card's text for that run, in case it has to run again
+   * @param run the run's ID in the page store
+   */
   async ask(code: string, run: number | undefined, call: CallQuestion): Promise<CallAnswer> {
     const question = { from: 0, to: 0, call };
     const answer =
-      (await this.#cell.store.realmOf(run)?.ask(question)) ?? (await this.#repeat(code)?.ask(question));
+      (await this.#cell.store.realmOf(run)?.ask(question)) ?? (await this.#rerun(code)?.ask(question));
     return receivedCalls(answer?.call);
   }
 
-  #repeat(code: string): RunningProgram | undefined {
+  #rerun(code: string): RunningProgram | undefined {
     const { source, store, origin, runs, playback } = this.#cell;
     const program = programWith(source, code);
     const mayRun = code === source.original || !origin.peek().waitsForRun;
@@ -38,7 +43,7 @@ export class CallSource {
     const seed = runs.seed.peek();
     const key = `${seed} ${code}`;
     if (this.#repeated?.key === key) return this.#repeated.realm;
-    // The next run is about to bring its own calls.
+    // Don't rerun old code while a new run is in progress, because its calls will replace these.
     if (runs.running.peek()) return undefined;
     this.end();
     void store.runtimes.warmParts(source.key);

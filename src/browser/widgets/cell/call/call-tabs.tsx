@@ -1,4 +1,7 @@
-/** The ways to another call: menus for the day and the round, and a tab for each call of the round. */
+/**
+ * The call panel's navigation: menus for the busy day and the round (a group of related calls, such as those
+ * for one Pod), and a tab for each call in the round.
+ */
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import { ApiServer } from '../../../pictures/close-ups/kit/components.tsx';
@@ -9,17 +12,17 @@ import { hasFailed, isPerNode, type NumberedCall, type Round } from './rounds.ts
 /** More tabs than this would leave a phone little room for the call, so a menu takes their place. */
 const TABS_MAX = 6;
 
-const roundWith = (rounds: readonly Round[], call: NumberedCall): readonly NumberedCall[] =>
+const callsInSameRound = (rounds: readonly Round[], call: NumberedCall): readonly NumberedCall[] =>
   rounds.find((round) => round.calls.includes(call))?.calls ?? [];
 
 export const fitsInTabs = (rounds: readonly Round[], call: NumberedCall): boolean =>
-  roundWith(rounds, call).length <= TABS_MAX;
+  callsInSameRound(rounds, call).length <= TABS_MAX;
 
 const tabTitleOf = (call: NumberedCall): string =>
   call.turn > 1 && !isPerNode(call) ? `${call.input} (${call.turn})` : call.input;
 
 interface TabsProps {
-  /** For the selected tab. */
+  /** The DOM ID to give the selected tab. */
   readonly id: string;
   readonly opened: OpenedCall;
   readonly rounds: readonly Round[];
@@ -28,7 +31,7 @@ interface TabsProps {
 
 export function CallTabs({ id, opened, rounds, call }: TabsProps): VNode {
   const strip = useRef<HTMLDivElement>(null);
-  const calls = roundWith(rounds, call);
+  const calls = callsInSameRound(rounds, call);
   const tabAt = (at: number) => strip.current?.children[at] as HTMLElement | undefined;
   const move = (event: KeyboardEvent, at: number): void => {
     const to = { ArrowLeft: at - 1, ArrowRight: at + 1, Home: 0, End: -1 }[event.key];

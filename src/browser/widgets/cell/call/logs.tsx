@@ -1,4 +1,4 @@
-/** What a program logged. A plugin can log a hundred thousand lines, so they're drawn a part at a time. */
+/** Shows a program's logs. A plugin can log a hundred thousand lines, so they're revealed in batches. */
 import type { VNode } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
 import { count } from '../../../../explain/words.ts';
@@ -9,26 +9,26 @@ const MORE_LINES = 500;
 
 interface Message {
   readonly text: string;
-  /** Comes before its first line. */
+  /** Shown before the message's first line. */
   readonly label?: VNode | undefined;
 }
 
 export function LogLines({
   messages,
-  atFirst,
+  atFirst: initialLines,
 }: {
   readonly messages: readonly Message[];
   readonly atFirst: number;
 }): VNode | null {
-  const [wanted, setWanted] = useState(atFirst);
+  const [lineLimit, setWanted] = useState(initialLines);
   const lines = useMemo(
     () =>
       messages.flatMap(({ text, label }) => text.split('\n').map((line, at) => [at === 0 && label, line])),
     [messages],
   );
-  // The button would take as much room as one more line.
-  const isFolded = lines.length > atFirst + 1;
-  const shown = isFolded ? wanted : lines.length;
+  // Don't fold a single extra line, because the button would take as much room.
+  const isFolded = lines.length > initialLines + 1;
+  const shown = isFolded ? lineLimit : lines.length;
   const more = Math.min(MORE_LINES, lines.length - shown);
   if (lines.length === 0) return null;
   return (
@@ -38,7 +38,7 @@ export function LogLines({
         <button
           type="button"
           class="call-link"
-          onClick={() => setWanted(more > 0 ? shown + MORE_LINES : atFirst)}
+          onClick={() => setWanted(more > 0 ? shown + MORE_LINES : initialLines)}
         >
           {more > 0 ? `Show ${count(more, 'more line')}` : 'Show less'}
         </button>
@@ -51,7 +51,10 @@ interface Opener {
   readonly open: (call: LoggingCall) => void;
 }
 
-/** Names the call that logged a line. If that call was kept, this opens it. */
+/**
+ * Labels a log line with the call that logged it. If that call was recorded, the label is a button that opens
+ * it.
+ */
 function Caller({ call, open }: Opener & { readonly call: LoggingCall }): VNode {
   const { day, object, input, index } = call;
   const name = [day > 0 && `Day ${day}`, object, input !== object && input].filter(Boolean).join(', ');
@@ -68,7 +71,9 @@ function Caller({ call, open }: Opener & { readonly call: LoggingCall }): VNode 
   );
 }
 
-/** A workbench's output, without its errors and the comparison's table, which have places of their own. */
+/**
+ * Shows a workbench's output, except for errors and the comparison table, which appear elsewhere on the page.
+ */
 export function AllOutput({ outputs, open }: Opener & { readonly outputs: readonly ProgramOutput[] }): VNode {
   const logs = outputs.filter((output) => output.kind === 'log');
   const omitted = Number(logs.at(-1)?.omitted ?? 0);

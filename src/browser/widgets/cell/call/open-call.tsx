@@ -1,6 +1,7 @@
 /**
- * Opens a call of the reader's plugin or hook. In a wide window, it takes the picture's place. Otherwise, it goes below
- * the code. It stays until `playback.closeCall` is called. If a failure opened it, a run without errors closes it.
+ * Mounts the panel that inspects a call to the reader's plugin or hook. It covers the picture in a wide
+ * window, and goes below the code otherwise. It stays until `playback.closeCall` is called. If it opened
+ * automatically after a failure, the next successful run closes it.
  */
 import { batch, computed, effect } from '@preact/signals';
 import { mount } from '../../../base/dom/mount.ts';
@@ -13,22 +14,25 @@ import type { Wanted } from './rounds.ts';
 
 const openedCalls = new WeakMap<Cell, OpenedCall>();
 
-/** @param opener the button that the reader pressed. The focus moves from it to the call, and later back. */
+/**
+ * Opens the card's call panel, or switches an open panel to the `wanted` call.
+ * @param opener the button that the reader pressed, which gets the focus back when the panel closes
+ */
 export function openCall(cell: Cell, wanted?: Wanted, opener?: HTMLElement): void {
   const card = opener?.closest('one-pod-cell') ?? document.getElementById(cell.source.key);
-  if (!card || card.hasAttribute('data-projected') || (!opener && hasRunWell(cell))) return;
-  const known = openedCalls.get(cell);
-  const opened = known ?? new OpenedCall(cell);
+  if (!card || card.hasAttribute('data-projected') || (!opener && lastRunSucceeded(cell))) return;
+  const existing = openedCalls.get(cell);
+  const opened = existing ?? new OpenedCall(cell);
   batch(() => {
     opened.isAskedFor ||= opener !== undefined;
     opened.wanted.value = wanted;
     opened.day.value = undefined;
     opened.opener.value = opener;
   });
-  if (!known) show(cell, card, opened);
+  if (!existing) mountPanel(cell, card, opened);
 }
 
-function show(cell: Cell, card: Element, opened: OpenedCall): void {
+function mountPanel(cell: Cell, card: Element, opened: OpenedCall): void {
   const { playback } = cell;
   const close = (): void => {
     const opener = opened.opener.peek();
@@ -51,8 +55,8 @@ function show(cell: Cell, card: Element, opened: OpenedCall): void {
   openedCalls.set(cell, opened);
   const stopFollowing = opened.follow();
   const stopMarking = effect(() => playback.markOpen(opened.shown.value?.call));
-  const stopWatching = computed(() => hasRunWell(cell)).subscribe((isWell) => {
-    if (!isWell || opened.isAskedFor) return;
+  const stopWatching = computed(() => lastRunSucceeded(cell)).subscribe((succeeded) => {
+    if (!succeeded || opened.isAskedFor) return;
     if (document.activeElement?.closest('.opened-call')) close();
     else playback.closeCall();
   });
@@ -71,7 +75,7 @@ function show(cell: Cell, card: Element, opened: OpenedCall): void {
 }
 
 /** Whether the card's last run got to its end without an error. */
-function hasRunWell({ runs, playback }: Cell): boolean {
+function lastRunSucceeded({ runs, playback }: Cell): boolean {
   const [result, called] = [runs.result.value, playback.calledRun.value];
   return !!result && !called?.isCutShort && !result.outputs.some(({ kind }) => kind === 'error');
 }

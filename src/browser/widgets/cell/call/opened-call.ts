@@ -1,4 +1,6 @@
-/** The state of an opened call. It asks for the call again whenever the card has a new run, so it follows the edits. */
+/**
+ * The state of the panel that inspects a plugin or hook call. It reloads the call after each run of the card.
+ */
 import { batch, effect, signal, untracked } from '@preact/signals';
 import { OTHER_WEBHOOK } from '../../../../explain/questions/calls.ts';
 import type { CallDetails, KeptCalls, LoggingCall } from '../../../../runtime/protocol.ts';
@@ -15,30 +17,33 @@ import {
 } from './rounds.ts';
 
 export interface ShownCall {
-  /** The text that made the calls. */
+  /** The card's code at the time of the calls. */
   readonly code: string;
-  /** Undefined if the run's calls are gone. */
+  /** The run's recorded calls, or undefined if they're no longer available. */
   readonly list: KeptCalls | undefined;
   readonly rounds: readonly Round[];
   readonly wanted: Wanted | undefined;
-  /** Undefined if the call wasn't kept. */
+  /** The call to show, or undefined if the requested call wasn't recorded. */
   readonly call: NumberedCall | undefined;
   readonly details: CallDetails | undefined;
 }
 
 export class OpenedCall {
   readonly wanted = signal<Wanted | undefined>(undefined);
-  /** The day that the reader has picked. Until then, it's the picture's day, or one on which a call failed or logged. */
+  /**
+   * The busy day that the reader has picked. If unset, the panel uses the picture's day, or one on which a
+   * call failed or logged.
+   */
   readonly day = signal<number | undefined>(undefined);
-  /** The button that opened the call, unless a failure did. */
+  /** The button that opened the panel, or undefined if it opened automatically after a failure. */
   readonly opener = signal<HTMLElement | undefined>(undefined);
-  /** Undefined until the first answer. */
+  /** The data that the panel shows, or undefined until it has first loaded. */
   readonly shown = signal<ShownCall | undefined>(undefined);
-  /** The reader has opened a call. Otherwise, only a failure has. */
+  /** Whether the reader opened a call, as opposed to the panel only opening after a failure. */
   isAskedFor = false;
   readonly #cell: Cell;
   readonly #source: CallSource;
-  #turn = 0;
+  #latestRequestId = 0;
 
   constructor(cell: Cell) {
     this.#cell = cell;
@@ -48,12 +53,15 @@ export class OpenedCall {
   showLogging(call: LoggingCall): void {
     batch(() => {
       this.day.value = call.day;
-      // A new object counts as a new wish, even if the reader has gone to another day since the last one.
+      // Copy the call, so that it counts as a new request even if the reader clicks the same log line again.
       this.wanted.value = { ...call };
     });
   }
 
-  /** Returns a function that stops it. */
+  /**
+   * Keeps `shown` up to date with the selected call and the latest run. Returns a function that stops the
+   * updates.
+   */
   follow(): () => void {
     const { playback, source, runs } = this.#cell;
     let loaded: readonly unknown[] = [];
@@ -61,11 +69,11 @@ export class OpenedCall {
       const { code = source.original, id, failedDay } = playback.calledRun.value ?? {};
       const day = this.day.value ?? failedDay ?? this.shown.peek()?.list?.day ?? playback.drawnDay.peek();
       const wanted = this.wanted.value;
-      const turn = ++this.#turn;
+      const requestId = ++this.#latestRequestId;
       const question = [code, id, day, wanted];
       if (runs.running.value || question.every((part, at) => part === loaded[at])) return;
       untracked(() => this.#load(code, id, day, wanted)).then((shown) => {
-        if (turn !== this.#turn) return;
+        if (requestId !== this.#latestRequestId) return;
         loaded = question;
         this.shown.value = shown;
       }, console.warn);
@@ -80,16 +88,20 @@ export class OpenedCall {
     const { list } = await this.#source.ask(code, run, { day });
     const rounds = roundsOf(list?.calls ?? []).filter(({ calls }) => calls[0]?.callee !== OTHER_WEBHOOK);
     const before = this.shown.peek();
-    const isDull = !list?.calls.some((call) => hasFailed(call) || hasLogs(call));
-    if (!before && !wanted && isDull && list?.loggedDay && list.loggedDay !== day)
+    const hasNoFailureOrLog = !list?.calls.some((call) => hasFailed(call) || hasLogs(call));
+    if (!before && !wanted && hasNoFailureOrLog && list?.loggedDay && list.loggedDay !== day)
       return this.#load(code, run, list.loggedDay);
     const isOtherList = before !== undefined && (before.code !== code || before.list?.day !== list?.day);
-    const usual = findCall(rounds, undefined, wanted?.object ?? this.#cell.playback.drawnPod.peek());
-    // After an edit, the same call has other events, or may not happen at all.
-    const isSameWish = wanted && wanted === before?.wanted;
-    const found = findCall(rounds, (isSameWish && before?.call) || wanted, usual?.object);
-    const mayMove = isOtherList && (isSameWish || !wanted || !('day' in wanted));
-    const call = mayMove && usual && (!found || (hasFailed(usual) && !hasFailed(found))) ? usual : found;
+    const defaultCall = findCall(rounds, undefined, wanted?.object ?? this.#cell.playback.drawnPod.peek());
+    // An edit can renumber a call's trace events, so match on the call that was last shown. If that call no
+    // longer happens, fall back to the default one.
+    const isSameRequest = wanted && wanted === before?.wanted;
+    const match = findCall(rounds, (isSameRequest && before?.call) || wanted, defaultCall?.object);
+    const mayMove = isOtherList && (isSameRequest || !wanted || !('day' in wanted));
+    const call =
+      mayMove && defaultCall && (!match || (hasFailed(defaultCall) && !hasFailed(match)))
+        ? defaultCall
+        : match;
     const { details } = call ? await this.#source.ask(code, run, { day, index: call.index }) : {};
     return { code, list, rounds, wanted, call, details };
   }

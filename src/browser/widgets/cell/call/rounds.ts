@@ -1,15 +1,18 @@
-/** Sorts a run's calls into rounds, and finds a call again after an edit. */
+/** Groups a run's plugin and hook calls for the call panel, and finds the matching call in a new run. */
 import type { Call } from '../../../../explain/questions/calls.ts';
 import type { KeptCall, LoggingCall } from '../../../../runtime/protocol.ts';
 
 export interface NumberedCall extends KeptCall {
-  /** Its place in the realm's list. */
+  /** The call's index in the run's list of recorded calls. */
   readonly index: number;
   /** Counts the calls of the same function with the same object and node, from 1. */
   readonly turn: number;
 }
 
-/** The calls that the panel shows side by side: one Pod's nodes, or the objects of a function that gets no node. */
+/**
+ * A group of calls that the panel shows as tabs. For `filter` and `score`, it's one Pod's calls, one per
+ * node. For other functions, it's all calls to that function.
+ */
 export interface Round {
   readonly name: string;
   readonly calls: readonly NumberedCall[];
@@ -39,16 +42,22 @@ export function roundsOf(calls: readonly KeptCall[]): Round[] {
     rounds.get(name)?.push({ ...call, index, turn });
   }
   const { compare } = new Intl.Collator('en', { numeric: true });
-  return [...rounds].map(([name, own]) => ({
+  return [...rounds].map(([name, roundCalls]) => ({
     name,
-    calls: own.sort((a, b) => (isPerNode(a) ? compare(a.input, b.input) : 0)),
+    calls: roundCalls.sort((a, b) => (isPerNode(a) ? compare(a.input, b.input) : 0)),
   }));
 }
 
-/** A call from the card's row, which the trace lists, from a line in “All logs”, or one that was open before. */
+/**
+ * Identifies the call to open: an entry in the card's "Calls" row, a line in "All logs", or a call that was
+ * open before.
+ */
 export type Wanted = Call | LoggingCall | NumberedCall;
 
-/** Without a wish, it's the first call that failed, or else one that logged something. Calls about `object` come first. */
+/**
+ * Finds the recorded call that matches `wanted`. By default, returns the first call that failed, or else
+ * prefers calls that logged something, and among those, calls about `object`.
+ */
 export function findCall(
   rounds: readonly Round[],
   wanted?: Wanted,
@@ -60,12 +69,14 @@ export function findCall(
     return calls.find(hasFailed) ?? candidates.find((call) => call.object === object) ?? candidates[0];
   }
   const method = 'method' in wanted ? wanted.method : wanted.kind.replace('webhook', 'review');
-  const own = calls.filter((call) => call.callee === wanted.callee && call.method === method);
-  const same = own.filter((call) => call.object === wanted.object && call.input === wanted.input);
+  const functionCalls = calls.filter((call) => call.callee === wanted.callee && call.method === method);
+  const same = functionCalls.filter((call) => call.object === wanted.object && call.input === wanted.input);
   if ('turn' in wanted) return same.find(({ turn }) => turn === wanted.turn) ?? same[0];
   if ('day' in wanted) return same.find(({ index }) => index === wanted.index);
-  // A hook's event comes before its call, and a plugin's comes after its calls.
+  // Match by position in the trace. A plugin's event is recorded after its calls, and a hook's before its
+  // call.
   if (method !== 'review') return same.findLast(({ position }) => position < wanted.event) ?? same[0];
-  // A validating hook sees a generated name, which the row doesn't have.
-  return (same.length > 0 ? same : own).find(({ position }) => position >= wanted.event);
+  // The names may not match, because a validating hook sees a generated name that the "Calls" row doesn't
+  // have.
+  return (same.length > 0 ? same : functionCalls).find(({ position }) => position >= wanted.event);
 }

@@ -1,4 +1,7 @@
-/** An object's fields as a folding tree, with the keys of ARIA's tree pattern. What's unfolded stays so for the next value. */
+/**
+ * Shows an object as a collapsible tree, with the keyboard controls of ARIA's tree pattern. Expanded paths
+ * stay expanded when the value changes.
+ */
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { count } from '../../../../explain/words.ts';
@@ -7,7 +10,7 @@ import type { TableValue, ValueTable } from '../../../../runtime/calls/value-tab
 interface Props {
   readonly label: string;
   readonly table: ValueTable;
-  /** Paths, such as `request/object`. */
+  /** The paths that start expanded, such as `request/object`. */
   readonly openAtFirst: readonly string[];
 }
 
@@ -15,9 +18,9 @@ interface Row {
   readonly path: string;
   readonly level: number;
   readonly name: string;
-  /** Undefined in a row that only has words. */
+  /** The field's value, or undefined in a label row such as "3 more fields". */
   readonly value?: TableValue;
-  /** Undefined if there's nothing to unfold. */
+  /** Whether the row is expanded, or undefined if it has no children. */
   readonly isOpen?: boolean | undefined;
 }
 
@@ -26,20 +29,20 @@ const MAIN_FIELDS: ReadonlyMap<string, readonly string[]> = new Map([
   ['node', ['name', 'labels', 'allocatable', 'requested', 'pods', 'taints', 'node']],
   ['request', ['operation', 'name', 'namespace', 'object', 'oldObject', 'userInfo']],
 ]);
-/** A folded object shows fields until they've taken about this many characters. */
+/** The approximate length of a collapsed object's one-line preview. */
 const PREVIEW_CHARS = 28;
-/** These fields tell one folded object from another. */
+/** The fields that come first in a preview, because they identify the object. */
 const LEADING = /^(?:name|metadata|containers)$/;
 
 export function ValueTree({ label, table, openAtFirst }: Props): VNode {
   const [open, setOpen] = useState(openAtFirst);
   const [focused, setFocused] = useState('');
-  const rows = rowsOf(table, open, table.root, '', 1);
+  const rows = buildRows(table, open, table.root, '', 1);
   const current = rows.find(({ path }) => path === focused) ?? rows[0];
   const toggle = ({ path, isOpen }: Row): void => {
     if (isOpen !== undefined) setOpen(isOpen ? open.filter((each) => each !== path) : [...open, path]);
   };
-  const press = (event: KeyboardEvent, row: Row, at: number): void => {
+  const handleKey = (event: KeyboardEvent, row: Row, at: number): void => {
     const items = (event.currentTarget as Element).parentElement?.children;
     const go = (to: number): void => (items?.[to] as HTMLElement | undefined)?.focus();
     const action = {
@@ -69,7 +72,7 @@ export function ValueTree({ label, table, openAtFirst }: Props): VNode {
           tabIndex={row === current ? 0 : -1}
           style={{ '--level': row.level }}
           onFocus={() => setFocused(row.path)}
-          onKeyDown={(event) => press(event, row, at)}
+          onKeyDown={(event) => handleKey(event, row, at)}
           onClick={() => toggle(row)}
         >
           {row.value === undefined ? (
@@ -88,7 +91,7 @@ export function ValueTree({ label, table, openAtFirst }: Props): VNode {
 const objectIn = ({ objects }: ValueTable, value: TableValue) =>
   typeof value === 'number' ? objects[value] : undefined;
 
-function rowsOf(
+function buildRows(
   table: ValueTable,
   open: readonly string[],
   parent: TableValue,
@@ -97,12 +100,12 @@ function rowsOf(
 ): Row[] {
   const { fields = [], omitted = 0 } = objectIn(table, parent) ?? {};
   const rowsOfField = ([name, value]: (typeof fields)[number]): Row[] => {
-    const own = `${path && `${path}/`}${name.replaceAll('/', '//')}`;
+    const fieldPath = `${path && `${path}/`}${name.replaceAll('/', '//')}`;
     const object = objectIn(table, value);
-    const isOpen = object?.fields.length || object?.omitted ? open.includes(own) : undefined;
+    const isOpen = object?.fields.length || object?.omitted ? open.includes(fieldPath) : undefined;
     return [
-      { path: own, level, name, value, isOpen },
-      ...(isOpen ? rowsOf(table, open, value, own, level + 1) : []),
+      { path: fieldPath, level, name, value, isOpen },
+      ...(isOpen ? buildRows(table, open, value, fieldPath, level + 1) : []),
     ];
   };
   const main = MAIN_FIELDS.get(path);
@@ -128,15 +131,15 @@ function previewOf(table: ValueTable, value: TableValue, depth: number): Compone
   const start = `${kind === 'Map' || kind === 'Set' ? `${kind} ` : ''}${isList ? '[' : '{'}`;
   const end = isList ? ']' : '}';
   if (size === 0 || depth === 0) return `${start}${size > 0 ? '…' : ''}${end}`;
-  // Every Pod begins with the same fields, and every node with the same labels.
-  const isTelling = ([name]: (typeof fields)[number]): boolean =>
+  // Skip the fields and labels that all Pods or nodes have, because they don't help to tell objects apart.
+  const isDistinctive = ([name]: (typeof fields)[number]): boolean =>
     !/^(?:apiVersion|kind)$|kubernetes\.io\//.test(name);
-  const telling = (fields.some(isTelling) ? fields.filter(isTelling) : fields).toSorted(
+  const distinctive = (fields.some(isDistinctive) ? fields.filter(isDistinctive) : fields).toSorted(
     ([a], [b]) => Number(LEADING.test(b)) - Number(LEADING.test(a)),
   );
   const isSmall = size <= 3 && fields.every(([, inner]) => typeof inner === 'string');
   let room = depth > 1 ? PREVIEW_CHARS : 1;
-  const shown = telling.filter(([name, inner]) => {
+  const shown = distinctive.filter(([name, inner]) => {
     const fits = room > 0 || (isSmall && depth > 1);
     room -= name.length + (typeof inner === 'string' ? inner.length + 4 : PREVIEW_CHARS);
     return fits;

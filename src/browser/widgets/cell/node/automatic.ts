@@ -1,4 +1,7 @@
-/** "Automatic": starts a WebContainer in the background, and gives it to Run if it matches the sandbox. */
+/**
+ * The "Automatic" runtime: starts a WebContainer in the background, and uses it for Run if a test gives the
+ * same result as in the sandbox.
+ */
 import { START_MARK } from '../../../../runtime/site-marks.ts';
 import { followContainer } from '../../../../runtime/webcontainer/page-container.ts';
 import { prove } from '../../../../runtime/webcontainer/proof.ts';
@@ -7,10 +10,16 @@ import type { Runtimes } from '../../../state/run/runtimes.ts';
 import { rememberFailure } from './choose-runtime.ts';
 import { containerOf, freeUnlessClaimed } from './container.ts';
 
-/** Only a teardown ends the reader's endless loop. That isn't the container's fault, so the next Run starts another. */
+/**
+ * The abort reason for a container that was torn down to stop the reader's endless loop. This doesn't count
+ * as a failure, so the next Run starts another.
+ */
 const READERS_LOOP = 'loop';
 
-/** Tries once on each page, and again after an endless loop. It never rejects, and only the menu says how it went. */
+/**
+ * Boots and tests a WebContainer, once per page and again after an endless loop. Never rejects: the outcome
+ * only appears in the "Runs in" menu.
+ */
 export async function tryContainer(runtimes: Runtimes): Promise<void> {
   const { automatic, sandbox } = runtimes;
   if (automatic.peek() !== 'untried' || runtimes.kind.peek() !== 'automatic') return;
@@ -40,7 +49,7 @@ export async function tryContainer(runtimes: Runtimes): Promise<void> {
   }
 }
 
-/** Whether the browser has the cookie of `npm start`, although another server is at this address. */
+/** Whether the cookie that `npm start` sets is left over, and a different server is now at this address. */
 async function hasStrayCookie(): Promise<boolean> {
   if (!document.cookie.includes(START_MARK)) return false;
   const response = await fetch(location.href, { method: 'HEAD', cache: 'no-store' }).catch(() => undefined);

@@ -2,14 +2,17 @@
 import { FAILURE_KEY, RUNTIME_KEY, type RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
 import type { PageStore } from '../../../state/run/page-store.ts';
 
-/** A WebContainer boots with the next run (node-runtime.tsx). */
+/**
+ * Switches the page's runtime and saves the choice. A WebContainer only boots on the next run
+ * (node-runtime.tsx).
+ */
 export function chooseRuntime(store: PageStore, kind: RuntimeChoice): void {
   rememberRuntime(kind);
   store.end();
   store.runtimes.choose(kind);
 }
 
-/** For the next pages. Choosing WebContainers gives them another chance after a failure. */
+/** Saves the runtime choice for later page loads. Choosing WebContainer also clears any saved failure. */
 export function rememberRuntime(kind: RuntimeChoice): void {
   try {
     if (kind === 'webcontainer') localStorage.removeItem(FAILURE_KEY);
@@ -19,7 +22,10 @@ export function rememberRuntime(kind: RuntimeChoice): void {
   }
 }
 
-/** The next pages use the sandbox for a day, unless the reader is only offline. */
+/**
+ * Records that a WebContainer failed, so that pages use the sandbox for a day. Failures while offline don't
+ * count.
+ */
 export function rememberFailure(): void {
   try {
     if (navigator.onLine) localStorage.setItem(FAILURE_KEY, String(Date.now()));

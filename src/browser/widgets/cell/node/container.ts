@@ -14,7 +14,10 @@ export function containerOf(runtimes: Runtimes): WebContainerRuntime {
 /** The pages whose reader has asked for the container, by choosing it or by running a program that needs it. */
 const claimed = new WeakSet<Runtimes>();
 
-/** Like `containerOf`, but the container stays if Automatic gives it up. */
+/**
+ * Returns the page's container and marks it as in use, so that it isn't freed if the "Automatic" runtime
+ * abandons it.
+ */
 export function claimContainer(runtimes: Runtimes): WebContainerRuntime {
   claimed.add(runtimes);
   return containerOf(runtimes);
@@ -22,12 +25,15 @@ export function claimContainer(runtimes: Runtimes): WebContainerRuntime {
 
 export const freeUnlessClaimed = (runtimes: Runtimes): void => freeContainer(() => !claimed.has(runtimes));
 
-/** From then on, all programs run there. Rejects with an Error for the reader. */
-export async function bootForAll(runtimes: Runtimes, wanted: AbortSignal): Promise<void> {
+/**
+ * Boots the container as the runtime for all programs. Rejects with a message that can be shown to the
+ * reader.
+ */
+export async function bootForAll(runtimes: Runtimes, signal: AbortSignal): Promise<void> {
   runtimes.isNodeReady = false;
-  await claimContainer(runtimes).boot(wanted);
+  await claimContainer(runtimes).boot(signal);
   runtimes.isNodeReady = true;
 }
 
-/** If the container doesn't start, its state says why. */
+/** Restarts the container. Never rejects, because failures are reported through the container's state. */
 export const restart = (): Promise<unknown> => restartContainer().catch(() => {});

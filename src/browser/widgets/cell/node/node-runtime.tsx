@@ -21,89 +21,94 @@ import { chooseRuntime, rememberFailure } from './choose-runtime.ts';
 import { bootForAll, claimContainer, restart } from './container.ts';
 import { canSimulate, closeSandboxNotice, needsNodeWords, tellOfSandbox } from './without-container.ts';
 
-type Place = Pick<RunRequest, 'runtime' | 'container' | 'timeoutMs'>;
+type RunTarget = Pick<RunRequest, 'runtime' | 'container' | 'timeoutMs'>;
 
 /**
- * Undefined if the program can't run, or isn't wanted anymore.
- * @param wanted aborts when the reader presses Stop, or runs the program again
- * @param isPressed only Run starts a container, or installs a package
- * @param mustAsk is about the code that will run, because the card may get another text in the meantime
+ * Decides where a program runs, and boots the container if needed. Returns undefined if it can't run, or was
+ * canceled.
+ * @param runSignal aborts when the reader presses Stop, or runs the program again
+ * @param isPressed whether the reader pressed Run. Only that may start a container or install a package.
+ * @param mustAsk whether the code needs consent. It's passed in because the card's text may have changed
+ * since.
  */
 export async function prepareNode(
   cell: Cell,
-  wanted: AbortSignal,
+  runSignal: AbortSignal,
   runAgain: () => void,
   isPressed = true,
   mustAsk = needsConsent(cell),
-): Promise<Place | undefined> {
+): Promise<RunTarget | undefined> {
   if (isPressed) cell.store.runtimes.shell?.abort();
   const imports = outsideImports(cell.program.files);
-  const place = await (imports.length > 0
-    ? placeForNode(cell, imports, wanted, runAgain, isPressed, mustAsk)
-    : waitForChosen(cell, wanted));
-  if (!wanted.aborted) {
-    tellIfBroken(cell, wanted);
-    return place;
+  const target = await (imports.length > 0
+    ? prepareForNodeImports(cell, imports, runSignal, runAgain, isPressed, mustAsk)
+    : waitForChosenContainer(cell, runSignal));
+  if (!runSignal.aborted) {
+    notifyIfBroken(cell, runSignal);
+    return target;
   }
-  if (cell.runs.running.peek()?.signal === wanted) cell.say('Stopped', 'failed');
+  if (cell.runs.running.peek()?.signal === runSignal) cell.say('Stopped', 'failed');
   return undefined;
 }
 
-/** If the container doesn't start, or the reader doesn't want to wait, the program runs in the sandbox. */
-async function waitForChosen(cell: Cell, wanted: AbortSignal): Promise<Place> {
+/**
+ * Waits for the WebContainer that the reader chose. Falls back to the sandbox if it fails, or if the reader
+ * stops waiting.
+ */
+async function waitForChosenContainer(cell: Cell, runSignal: AbortSignal): Promise<RunTarget> {
   const { runtimes } = cell.store;
   const { choice } = runtimes;
   const waiting = new AbortController();
-  for (const signal of [wanted, choice]) signal.addEventListener('abort', () => waiting.abort(), waiting);
-  const say = (words: string): void => {
+  for (const signal of [runSignal, choice]) signal.addEventListener('abort', () => waiting.abort(), waiting);
+  const showProgress = (words: string): void => {
     const actions = [{ label: 'Use the sandbox', press: () => chooseRuntime(cell.store, 'sandbox') }];
     cell.notices.show('runtime', { words, tone: 'plain', actions });
     cell.say('Waiting for Node.js…', 'running');
   };
-  if (!runtimes.isNodeReady) say('Starting Node.js in a WebContainer.');
-  followContainer((state) => state.kind === 'starting' && say(state.words), waiting.signal);
+  if (!runtimes.isNodeReady) showProgress('Starting Node.js in a WebContainer.');
+  followContainer((state) => state.kind === 'starting' && showProgress(state.words), waiting.signal);
   const failure = await bootForAll(runtimes, waiting.signal).catch((error: Error) => error.message);
   const hasFailed = failure && !waiting.signal.aborted;
   waiting.abort();
   cell.notices.show(
     'runtime',
     hasFailed
-      ? { words: `${withWayOut(failure)} Your program runs in the sandbox instead.`, tone: 'warning' }
+      ? { words: `${withSuggestedFix(failure)} Your program runs in the sandbox instead.`, tone: 'warning' }
       : undefined,
   );
   if (hasFailed) {
     rememberFailure();
     runtimes.choose('sandbox');
   }
-  const hasChosenAgain = choice.aborted && !wanted.aborted && runtimes.kind.peek() === 'webcontainer';
-  if (hasChosenAgain) return waitForChosen(cell, wanted);
+  const hasChosenAgain = choice.aborted && !runSignal.aborted && runtimes.kind.peek() === 'webcontainer';
+  if (hasChosenAgain) return waitForChosenContainer(cell, runSignal);
   return choice.aborted ? {} : { container: runtimes.node };
 }
 
-const withWayOut = (failure: string): string =>
+const withSuggestedFix = (failure: string): string =>
   failure === missingHeaders ? `${failure} You can add them in the “Runs in” menu.` : failure;
 
 /** The packages that each card's last Run in the container has imported. */
 const packagesByCard = new WeakMap<Cell, readonly string[]>();
 
-async function placeForNode(
+async function prepareForNodeImports(
   cell: Cell,
   imports: readonly string[],
-  wanted: AbortSignal,
+  runSignal: AbortSignal,
   runAgain: () => void,
   isPressed: boolean,
   mustAsk: boolean,
-): Promise<Place | undefined> {
+): Promise<RunTarget | undefined> {
   const { runtimes } = cell.store;
-  const inSandbox = (words: string): Place => {
+  const inSandbox = (words: string): RunTarget => {
     if (isPressed) {
       cell.notices.show('node', undefined);
       closeSandboxNotice(cell);
     }
-    if (!wanted.aborted) tellOfSandbox(cell, imports, wanted, words);
+    if (!runSignal.aborted) tellOfSandbox(cell, imports, runSignal, words);
     return { timeoutMs: cell.runs.grantedMs ?? NODE_RUN_TIMEOUT_MS };
   };
-  const missing = isContainerRunning() ? undefined : await whatIsMissing();
+  const missing = isContainerRunning() ? undefined : await findUnavailableReason();
   if (missing) return inSandbox(missing);
   if (canSimulate(imports) && runtimes.kind.peek() === 'sandbox')
     return inSandbox('For real Node.js, choose WebContainer under “Runs in”.');
@@ -111,22 +116,25 @@ async function placeForNode(
     return inSandbox('Press Run to use a WebContainer.');
   if (mustAsk) {
     closeSandboxNotice(cell);
-    const place = canSimulate(imports) ? inSandbox('') : undefined;
-    askFirst(cell, place ? 'This program stays in the sandbox.' : needsNodeWords(imports), runAgain);
-    if (!place) cell.say('Didn’t run', 'failed');
-    return place;
+    const target = canSimulate(imports) ? inSandbox('') : undefined;
+    askForConsent(cell, target ? 'This program stays in the sandbox.' : needsNodeWords(imports), runAgain);
+    if (!target) cell.say('Didn’t run', 'failed');
+    return target;
   }
   closeSandboxNotice(cell);
   try {
-    if (isPressed) await waitForNode(cell, imports, wanted);
+    if (isPressed) await waitForNode(cell, imports, runSignal);
     return { runtime: runtimes.node, timeoutMs: cell.runs.grantedMs ?? NODE_RUN_TIMEOUT_MS };
   } catch (error) {
-    tellIfLate(cell, wanted, runAgain);
+    notifyIfLate(cell, runSignal, runAgain);
     return inSandbox(error instanceof Error ? error.message : String(error));
   }
 }
 
-/** A half-typed name mustn't be installed, and an open shell has the program's ports. */
+/**
+ * Whether the container can run the program without a press of Run. Its packages must already be installed,
+ * since a new name may be half typed, and no shell may be holding its ports.
+ */
 function isReadyFor(cell: Cell, imports: readonly string[]): boolean {
   const installed = packagesByCard.get(cell);
   const hasShell = cell.store.runtimes.shell?.signal.aborted === false;
@@ -138,13 +146,16 @@ function isReadyFor(cell: Cell, imports: readonly string[]): boolean {
   );
 }
 
-/** Rejects with an Error for the reader. */
-async function waitForNode(cell: Cell, imports: readonly string[], wanted: AbortSignal): Promise<void> {
+/**
+ * Boots the container and installs the imported packages, showing progress. Rejects with a message for the
+ * reader.
+ */
+async function waitForNode(cell: Cell, imports: readonly string[], runSignal: AbortSignal): Promise<void> {
   const waiting = new AbortController();
   const action = canSimulate(imports)
     ? { label: 'Use the sandbox', press: () => waiting.abort('The WebContainer hadn’t started yet.') }
     : { label: 'Stop waiting', press: () => cell.runs.running.peek()?.abort() };
-  const say = (words: string): void =>
+  const showProgress = (words: string): void =>
     cell.notices.show('node', {
       words: `${needsNodeWords(imports)} ${words}`,
       tone: 'plain',
@@ -152,12 +163,15 @@ async function waitForNode(cell: Cell, imports: readonly string[], wanted: Abort
     });
   cell.say('Waiting for Node.js…', 'running');
   followContainer(
-    (state) => (state.kind === 'starting' || state.kind === 'late') && say(state.words),
+    (state) => (state.kind === 'starting' || state.kind === 'late') && showProgress(state.words),
     waiting.signal,
   );
   try {
-    await abortable(claimContainer(cell.store.runtimes).boot(wanted), waiting.signal);
-    await abortable(unlessLost(installPackages(await pageContainer(), imports, say, wanted)), wanted);
+    await abortable(claimContainer(cell.store.runtimes).boot(runSignal), waiting.signal);
+    await abortable(
+      unlessLost(installPackages(await pageContainer(), imports, showProgress, runSignal)),
+      runSignal,
+    );
     packagesByCard.set(cell, packagesOf(imports));
     cell.notices.show('node', undefined);
   } finally {
@@ -165,7 +179,7 @@ async function waitForNode(cell: Cell, imports: readonly string[], wanted: Abort
   }
 }
 
-function askFirst(cell: Cell, why: string, runAgain: () => void): void {
+function askForConsent(cell: Cell, why: string, runAgain: () => void): void {
   const press = (): void => {
     cell.draft.allowNetwork();
     runAgain();
@@ -177,19 +191,19 @@ function askFirst(cell: Cell, why: string, runAgain: () => void): void {
   });
 }
 
-/** Finding out may take a request, which typing shouldn't repeat. */
-let impossible: Promise<string | undefined> | undefined;
+/** The cached result of `whyImpossible`, which may send a request and so shouldn't run on every keystroke. */
+let cachedImpossibleReason: Promise<string | undefined> | undefined;
 
-/** What the page can know without starting a container. */
-async function whatIsMissing(): Promise<string | undefined> {
+/** Returns why a WebContainer is unavailable, as far as that's known without starting one. */
+async function findUnavailableReason(): Promise<string | undefined> {
   if (webContainerKey === '') return 'This copy of the book was built without WebContainers.';
   if (!navigator.onLine) return offlineWords;
-  const why = await (impossible ??= whyImpossible());
-  return why && withWayOut(why);
+  const why = await (cachedImpossibleReason ??= whyImpossible());
+  return why && withSuggestedFix(why);
 }
 
-/** A container that starts after its time is up is there for the next run. */
-function tellIfLate(cell: Cell, wanted: AbortSignal, runAgain: () => void): void {
+/** Offers to run the program again if the container finishes booting after its timeout. */
+function notifyIfLate(cell: Cell, runSignal: AbortSignal, runAgain: () => void): void {
   let isLate = false;
   followContainer((state) => {
     if (state.kind === 'running' && isLate)
@@ -199,17 +213,17 @@ function tellIfLate(cell: Cell, wanted: AbortSignal, runAgain: () => void): void
         actions: [{ label: 'Run the program', press: runAgain }],
       });
     isLate = state.kind === 'late';
-  }, wanted);
+  }, runSignal);
 }
 
-/** The card that ran last offers a restart, until the container works again. */
-function tellIfBroken(cell: Cell, wanted: AbortSignal): void {
+/** Offers a restart on the card that ran last if the container breaks, until it works again. */
+function notifyIfBroken(cell: Cell, runSignal: AbortSignal): void {
   followContainer((state) => {
     if (state.kind === 'running') cell.notices.show('broken', undefined);
     if (state.kind !== 'broken' || cell.store.latest.peek()?.cell?.key !== cell.source.key) return;
     const actions = [{ label: 'Restart the WebContainer', press: restart }];
     cell.notices.show('broken', { words: state.words, tone: 'warning', actions });
-  }, wanted);
+  }, runSignal);
 }
 
 export function offerShell(cell: Cell): void {

@@ -13,7 +13,7 @@ export function NodeShell({ cell, signal }: { readonly cell: Cell; readonly sign
   const [failure, setFailure] = useState<string>();
   const fail = (error: Error): void => setFailure(error.message);
   useEffect(() => {
-    // The page's run listens on the same ports.
+    // End the page's current run, because it listens on the same ports.
     cell.store.end();
     serveProgram(cell.program, cell.store.runtimes.load, signal).then(setServed, fail);
   }, [signal]);

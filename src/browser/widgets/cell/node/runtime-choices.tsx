@@ -1,4 +1,7 @@
-/** The open menu of a card: the sandbox or a WebContainer, and what to do if this page can't have a WebContainer. */
+/**
+ * The contents of a card's "Runs in" menu: the runtime options, and help if this page can't start a
+ * WebContainer.
+ */
 import type { RefObject, VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { needsNode, outsideImports } from '../../../../runtime/needs-node.ts';
@@ -13,7 +16,7 @@ import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';
 
 export interface ChoicesProps {
   readonly cell: Cell;
-  /** The button that opened it. */
+  /** The button that opened the menu. */
   readonly button: RefObject<HTMLButtonElement | null>;
   close(): void;
 }
@@ -30,7 +33,7 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
   };
   const leaveOnEscape = (event: KeyboardEvent): void => {
     if (event.key !== 'Escape') return;
-    // Otherwise, it would also leave the projector.
+    // Stop Escape from also exiting projector mode.
     event.preventDefault();
     leave();
   };
@@ -43,10 +46,10 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
     cell.runs.noteRuntime(undefined);
     if (kind === 'webcontainer') cell.draft.allowNetwork();
     chooseRuntime(cell.store, kind);
-    // Someone else's code waits for Run.
+    // Rerun in the new runtime, unless this is someone else's code that the reader hasn't run yet.
     if (!cell.origin.peek().waitsForRun) void cell.run();
   };
-  const choice = (kind: RuntimeChoice, name: string, words: string, isPossible: boolean): VNode => (
+  const choice = (kind: RuntimeChoice, name: string, description: string, isPossible: boolean): VNode => (
     <button
       type="button"
       class="choice"
@@ -54,7 +57,7 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
       disabled={!isPossible}
       onClick={() => choose(kind)}
     >
-      <b>{name}</b> {words}
+      <b>{name}</b> {description}
     </button>
   );
   return (
@@ -75,10 +78,10 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
       <p>
         {imported
           ? `This program imports ${imported}, so it needs Node.js.`
-          : `${situationOf(cell)} Your choice applies to all programs.`}
+          : `${describeNextRun(cell)} Your choice applies to all programs.`}
       </p>
       {offersWebContainer ? (
-        isolated && <Headers isolated={isolated} isForAll={!imported} />
+        isolated && <IsolationControls isolated={isolated} isForAll={!imported} />
       ) : (
         <p>This copy of the book was built without WebContainers.</p>
       )}
@@ -86,8 +89,8 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
   );
 }
 
-/** Where this card's next run happens, unless the choice already says so. */
-function situationOf(cell: Cell): string {
+/** Explains where this card's next run will happen. Returns '' if that's obvious from the selected option. */
+function describeNextRun(cell: Cell): string {
   const kind = cell.store.runtimes.kind.value;
   const automatic = cell.store.runtimes.automatic.value;
   if (needsConsent(cell))
@@ -109,8 +112,12 @@ function situationOf(cell: Cell): string {
     : 'Automatic doesn’t try a WebContainer here.';
 }
 
-/** @param isForAll after the reload, all programs run in the WebContainer */
-function Headers({
+/**
+ * Offers to add or remove the service worker that supplies the cross-origin isolation headers for
+ * WebContainers.
+ * @param isForAll whether adding it also selects WebContainer for all programs
+ */
+function IsolationControls({
   isolated,
   isForAll,
 }: {

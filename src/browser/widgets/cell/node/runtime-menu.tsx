@@ -1,4 +1,6 @@
-/** "Runs in" on a program's card. It says where the last run happened, and opens the choices, which load on demand. */
+/**
+ * A card's "Runs in" button. It shows where the last run happened, and opens the lazy-loaded runtime options.
+ */
 import type { FunctionComponent, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { Cell } from '../cell.ts';

@@ -7,7 +7,9 @@ import { fileTree } from '../../../../runtime/webcontainer/file-tree.ts';
 import { unlessLost } from '../../../../runtime/webcontainer/page-container.ts';
 import { projectContainer } from '../../../../runtime/webcontainer/project.ts';
 
-/** The run before may need a moment to give back its ports. */
+/**
+ * How many times to try starting the server, because the previous run may not have released its ports yet.
+ */
 const TRIES = 5;
 const PRINTED_CHARS_MAX = 2_000;
 
@@ -17,7 +19,10 @@ export interface Served {
   readonly url: string;
 }
 
-/** Rejects with an Error for the reader. */
+/**
+ * Starts the program, and resolves once its API server is listening. Rejects with a message that can be shown
+ * to the reader.
+ */
 export const serveProgram = (program: Program, load: LoadAsset, signal: AbortSignal): Promise<Served> =>
   unlessLost(serve(program, load, signal));
 
@@ -37,7 +42,7 @@ async function serve(program: Program, load: LoadAsset, signal: AbortSignal): Pr
       setTimeout(() => reject(notStarted(late)), NODE_RUN_TIMEOUT_MS);
     });
     if (url) return { container, url };
-    // Node.js prints this code if one of the program's own servers can't have its port.
+    // Node.js prints EADDRINUSE if a server that the program itself creates can't bind its port.
     const isPortTaken = (await server.exit).isPortTaken || printed.includes('EADDRINUSE');
     if (tries === TRIES || signal.aborted || !isPortTaken) throw notStarted();
   }

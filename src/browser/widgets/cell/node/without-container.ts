@@ -8,22 +8,23 @@ export const canSimulate = (imports: readonly string[]): boolean => imports.ever
 export const needsNodeWords = (imports: readonly string[]): string =>
   `This program imports ${imports.join(', ').replace(/, ([^,]+)$/, ' and $1')}, so it needs Node.js.`;
 
-/** What each card was told last, so that typing doesn't reopen a notice that the reader has closed. */
-const told = new WeakMap<Cell, string>();
+/** The last message shown on each card, so that typing doesn't reopen a notice that the reader has closed. */
+const lastMessages = new WeakMap<Cell, string>();
 
 export function closeSandboxNotice(cell: Cell): void {
-  told.delete(cell);
+  lastMessages.delete(cell);
   cell.notices.show('runtime', undefined);
 }
 
 /**
- * The notice stays until the imports are gone, or another run replaces it.
- * @param why says why there's no WebContainer
+ * Shows a notice that the program runs in the sandbox, until its Node.js imports are removed or another run
+ * replaces the notice.
+ * @param why a sentence that explains why there's no WebContainer
  */
 export function tellOfSandbox(
   cell: Cell,
   imports: readonly string[],
-  wanted: AbortSignal,
+  runSignal: AbortSignal,
   why: string,
 ): void {
   const missing = imports.filter((name) => !simulatedModule(name));
@@ -31,11 +32,11 @@ export function tellOfSandbox(
     ? 'This server is simulated, so only the program’s cluster can reach it.'
     : 'The sandbox simulates what this program imports from Node.js.';
   const words = `${missing.length > 0 ? needsNodeWords(missing) : simulated} ${why}`.trim();
-  if (told.get(cell) !== words)
+  if (lastMessages.get(cell) !== words)
     cell.notices.show('runtime', { words, tone: missing.length > 0 ? 'warning' : 'plain' });
-  told.set(cell, words);
+  lastMessages.set(cell, words);
   const unsubscribe = cell.text.subscribe(() => {
     if (!needsNode(cell.program.files)) closeSandboxNotice(cell);
   });
-  wanted.addEventListener('abort', unsubscribe);
+  runSignal.addEventListener('abort', unsubscribe);
 }

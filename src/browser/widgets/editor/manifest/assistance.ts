@@ -1,4 +1,7 @@
-/** Connects the completions, the descriptions and the mistakes of manifests to CodeMirror. It loads on demand. */
+/**
+ * Adds autocompletion, hover help and linting for Kubernetes manifests to CodeMirror. This module is
+ * lazy-loaded.
+ */
 import {
   acceptCompletion,
   autocompletion,
@@ -15,8 +18,8 @@ import { fieldNameAt, suggestionsAt } from './completions.ts';
 import { type Field, typeWords } from './documents.ts';
 import { mistakesIn } from './mistakes.ts';
 
-/** While someone types, half a word isn't a mistake yet. */
-const REST_MS = 700;
+/** How long to wait after typing before linting, so that a half-typed word isn't flagged. */
+const LINT_DELAY_MS = 700;
 
 async function complete(context: CompletionContext): Promise<CompletionResult | null> {
   const { from = context.pos, text = '' } = context.matchBefore(/\w[\w./-]*/) ?? {};
@@ -24,14 +27,17 @@ async function complete(context: CompletionContext): Promise<CompletionResult | 
   const suggestions = await suggestionsAt(context.state.doc.toString(), from, context.pos);
   const options = suggestions.map(({ field, ...option }) => ({
     ...option,
-    ...(field && { info: () => help(field) }),
+    ...(field && { info: () => buildFieldHelp(field) }),
   }));
-  // After a whole value, Enter should start a new line.
+  // Offer nothing once a value is complete, so that Enter starts a new line.
   return options.some(({ label, detail }) => label === text && !detail) ? null : { from, options };
 }
 
-/** Null if the field has no description, or if the descriptions can't be loaded. */
-async function help(field: Field): Promise<HTMLElement | null> {
+/**
+ * Builds a field's help tooltip. Returns null if the field has no description, or the descriptions can't be
+ * loaded.
+ */
+async function buildFieldHelp(field: Field): Promise<HTMLElement | null> {
   const text = (await import('./descriptions.ts').catch(() => undefined))?.descriptionOf(field);
   const type = field.struct.fields.get(field.name)?.type;
   if (!text || !type) return null;
@@ -44,13 +50,13 @@ async function help(field: Field): Promise<HTMLElement | null> {
 
 async function hover({ state }: EditorView, offset: number): Promise<Tooltip | null> {
   const field = fieldNameAt(state.doc.toString(), offset);
-  const dom = field && (await help(field));
+  const dom = field && (await buildFieldHelp(field));
   return dom ? { pos: field.from, end: field.to, create: () => ({ dom }) } : null;
 }
 
 const isChoosing = (state: EditorState): boolean => completionStatus(state) === 'active';
 
-/** While the list of completions is open, the marks stay as they are. */
+/** Lints the file. While the autocomplete menu is open, returns the existing diagnostics instead. */
 async function diagnose({ state }: EditorView): Promise<Diagnostic[]> {
   if (!isChoosing(state))
     return (await mistakesIn(state.doc.toString())).map((mistake) => ({ ...mistake, severity: 'error' }));
@@ -65,8 +71,11 @@ function problemsIn({ effects, newDoc }: Transaction): Problem[] | undefined {
     ?.value.map(({ from, message }) => ({ line: newDoc.lineAt(from).number, column: 1, message }));
 }
 
-/** The terminal is dark in both of the page's schemes. */
-const look = EditorView.baseTheme({
+/**
+ * Styles for errors and tooltips. `&dark` is for the terminal's editor, which is dark in both of the page's
+ * color schemes.
+ */
+const theme = EditorView.baseTheme({
   '&light': {
     '--mistake': 'var(--bad)',
     '--list': 'var(--paper-raised)',
@@ -124,11 +133,11 @@ export const assistance = (): Extension => [
   hoverTooltip(hover, { hideOnChange: true }),
   Prec.highest(keymap.of([{ key: 'Tab', run: acceptCompletion }])),
   linter(diagnose, {
-    delay: REST_MS,
+    delay: LINT_DELAY_MS,
     needsRefresh: ({ startState, state }) => isChoosing(startState) && !isChoosing(state),
-    // The words are below the line already.
+    // No error tooltips, because the messages already appear below their lines.
     tooltipFilter: () => [],
   }),
   problemsBelowLines(problemsIn),
-  look,
+  theme,
 ];

@@ -1,4 +1,4 @@
-/** The fields or values that fit at a place in a file of manifests. */
+/** Autocompletion of field names and values in Kubernetes manifests. */
 import { isMap, isNode, type YAMLMap } from 'yaml';
 import type { GoType } from '../../../../engine/api/go-types/go-types.ts';
 import { type Field, type Manifest, manifestsIn, textOf, typedNodes, typeWords } from './documents.ts';
@@ -6,9 +6,9 @@ import { kinds, loadChoices, typeOfKind } from './schema.ts';
 
 export interface Suggestion {
   readonly label: string;
-  /** What a field takes. Values don't have this. */
+  /** A field's type, such as "a list". Suggested values have none. */
   readonly detail?: string;
-  /** What's typed for it, if that's more than the label. */
+  /** The text to insert, if it differs from the label. */
   readonly apply?: string;
   readonly field?: Field | undefined;
 }
@@ -16,11 +16,14 @@ export interface Suggestion {
 /** Takes the place of the word that's being typed, so that it can be found in the parsed document. */
 const CURSOR = 'the-cursor-is-here';
 
-/** The API server doesn't serve this kind, so it has tables of its own. */
+/**
+ * The scheduler's configuration kind. The API server doesn't serve it, so its completions come from
+ * scheduler-fields.ts.
+ */
 const SCHEDULER = { apiVersion: 'kubescheduler.config.k8s.io/v1', kind: 'KubeSchedulerConfiguration' };
 const loadScheduler = () => import('./scheduler-fields.ts');
 
-/** @param from where the word starts that's being typed, up to `to` */
+/** Returns the completions for the partial word between the offsets `from` and `to`. */
 export async function suggestionsAt(file: string, from: number, to: number): Promise<Suggestion[]> {
   const [before, after] = [file.slice(0, from), file.slice(to).replace(/^[\w./-]+/, '')];
   const line = before.slice(before.lastIndexOf('\n') + 1);
@@ -39,7 +42,7 @@ export async function suggestionsAt(file: string, from: number, to: number): Pro
   }));
 }
 
-/** Goes to where the value belongs. */
+/** Returns the text to insert after a field's colon: a space, or a new line for a list or an object. */
 function afterColon(type: Pick<GoType, 'kind'> | undefined, column: number): string {
   const newLine = `\n${' '.repeat(column)}`;
   if (type?.kind === 'list') return `${newLine}- `;
@@ -48,10 +51,10 @@ function afterColon(type: Pick<GoType, 'kind'> | undefined, column: number): str
 
 const keysOf = (map: YAMLMap): string[] => map.items.map(({ key }) => textOf(key));
 
-type Offer = readonly [name: string, type?: Pick<GoType, 'kind'>, field?: Field];
+type FieldSuggestion = readonly [name: string, type?: Pick<GoType, 'kind'>, field?: Field];
 
-/** The fields that the map with the cursor doesn't have yet. */
-async function fieldsAt(manifest: Manifest | undefined): Promise<Offer[]> {
+/** Returns the fields that can still be added to the map at the cursor. */
+async function fieldsAt(manifest: Manifest | undefined): Promise<FieldSuggestion[]> {
   const top = manifest?.document.contents;
   if (!manifest || !isMap(top)) return [];
   if (manifest.kind === SCHEDULER.kind) return (await loadScheduler()).schedulerFields(top, CURSOR);

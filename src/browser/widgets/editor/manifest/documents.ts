@@ -1,16 +1,19 @@
-/** Splits a file into its documents, and finds the type of each value in them. Half-typed YAML is read as far as it goes. */
+/**
+ * Splits a YAML file into documents, and finds the Go type of each value in them. Incomplete YAML is parsed
+ * as far as possible.
+ */
 import { type Document, isMap, isNode, isScalar, isSeq, type Node, parseDocument } from 'yaml';
 import type { GoStruct, GoType } from '../../../../engine/api/go-types/go-types.ts';
 import type { Kind } from './schema.ts';
 
 export interface Manifest extends Kind {
   readonly text: string;
-  /** Where it starts in the file. */
+  /** The offset at which the document starts in the file. */
   readonly offset: number;
   readonly document: Document;
 }
 
-/** As in kubectl, a line that starts with `---` ends a document. */
+/** Parses a file's documents. As in kubectl, a line that starts with `---` separates them. */
 export function manifestsIn(file: string): Manifest[] {
   let offset = 0;
   // A BOM is split off too, because it isn't part of the first key.
@@ -43,11 +46,14 @@ export interface Field {
 export interface TypedNode {
   readonly node: Node;
   readonly type: GoType;
-  /** The field that has this value, or the list or map that the value is in. */
+  /** The field that holds this value, either directly or inside a list or map. */
   readonly owner?: { readonly struct: GoStruct; readonly field: string } | undefined;
 }
 
-/** A value and everything in it, as far as it fits its type. */
+/**
+ * Yields a YAML node and its descendants with their Go types. Doesn't descend into nodes that don't match the
+ * schema.
+ */
 export function* typedNodes(node: unknown, type: GoType, owner?: TypedNode['owner']): Generator<TypedNode> {
   if (!isNode(node)) return;
   yield { node, type, owner };
@@ -61,9 +67,9 @@ export function* typedNodes(node: unknown, type: GoType, owner?: TypedNode['owne
   }
 }
 
-/** A type in the words of someone who writes YAML. */
+/** Describes a Go type in plain language, such as "a whole number". */
 export function typeWords({ kind }: Pick<GoType, 'kind'>): string {
-  const words: Partial<Record<GoType['kind'], string>> = {
+  const labels: Partial<Record<GoType['kind'], string>> = {
     bool: 'true or false',
     int: 'a whole number',
     float: 'a number',
@@ -74,5 +80,5 @@ export function typeWords({ kind }: Pick<GoType, 'kind'>): string {
     IntOrString: 'a number or text',
     any: 'anything',
   };
-  return words[kind] ?? 'text';
+  return labels[kind] ?? 'text';
 }

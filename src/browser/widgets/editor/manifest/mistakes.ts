@@ -1,4 +1,4 @@
-/** What's wrong with a file of manifests, as far as the syntax and the schemas can tell. The API server checks the rest. */
+/** Finds syntax and schema errors in a file of manifests. Other validation is left to the API server. */
 import { isAlias, isMap, isNode, isScalar, isSeq, type Node, Scalar, type YAMLMap } from 'yaml';
 import { ParseError } from '../../../../engine/api/go-json/json-values.ts';
 import type { GoStruct, GoType } from '../../../../engine/api/go-types/go-types.ts';
@@ -22,8 +22,8 @@ export async function mistakesIn(file: string): Promise<Mistake[]> {
   // Several JSON objects in a row are fine for kubectl, but they aren't YAML.
   if (file.length > CHARACTERS_MAX || /^\s*\{/.test(file)) return [];
   const lists = manifestsIn(file).map(async (manifest) => {
-    const found = syntaxMistake(manifest) ?? (await fieldMistakes(manifest));
-    return found.map(({ from, to, message }) => ({
+    const mistakes = syntaxMistake(manifest) ?? (await fieldMistakes(manifest));
+    return mistakes.map(({ from, to, message }) => ({
       from: from + manifest.offset,
       to: to + manifest.offset,
       message,
@@ -32,12 +32,12 @@ export async function mistakesIn(file: string): Promise<Mistake[]> {
   return (await Promise.all(lists)).flat().sort((a, b) => a.from - b.from);
 }
 
-const at = (node: unknown, message: string): Mistake => {
+const mistakeAt = (node: unknown, message: string): Mistake => {
   const [from = 0, to = from] = (isNode(node) && node.range) || [];
   return { from, to, message };
 };
 
-const syntaxWords: Readonly<Record<string, string>> = {
+const syntaxMessages: Readonly<Record<string, string>> = {
   BAD_INDENT: 'Check the indentation here, and that each [ and { above is closed.',
   BLOCK_AS_IMPLICIT_KEY:
     'Check the indentation of the next line. If this value has a “: ” in it, put it in quotes.',
@@ -45,7 +45,10 @@ const syntaxWords: Readonly<Record<string, string>> = {
   MISSING_CHAR: 'Something is missing here: a colon, a dash, a closing quote, or some indentation.',
 };
 
-/** kubectl's parser decides whether there's a mistake. The other one is better at saying where. */
+/**
+ * Returns a document's syntax error, if any. kubectl's parser decides whether there is one, and the `yaml`
+ * package locates it more precisely.
+ */
 function syntaxMistake({ text, document }: Manifest): Mistake[] | undefined {
   try {
     readYaml(`${text}\n`);
@@ -60,24 +63,25 @@ function syntaxMistake({ text, document }: Manifest): Mistake[] | undefined {
         .slice(0, Number(line) - 1)
         .join('\n').length + (line === '1' ? 0 : 1);
     const from = Math.min(first?.pos[0] ?? reported, text.trimEnd().length);
-    const rest = (start: number, words: string): Mistake[] => [
-      { from: start, to: start + text.slice(start).search(/$/m), message: words },
+    const markRestOfLine = (start: number, explanation: string): Mistake[] => [
+      { from: start, to: start + text.slice(start).search(/$/m), message: explanation },
     ];
     const tab = /^ *[\t\u00a0]/m.exec(text);
     if (tab && tab.index <= Math.max(from, reported))
-      return rest(
+      return markRestOfLine(
         tab.index,
         `This line is indented with ${tab[0].endsWith('\t') ? 'a tab' : 'no-break spaces'}. YAML needs ordinary spaces.`,
       );
     const quote = /(?<=: |- |\[|, )(?:"[^"\n]*|'[^'\n]*)$/m.exec(text);
-    if (quote && first?.message.includes('quote')) return rest(quote.index, 'This quote isn’t closed.');
+    if (quote && first?.message.includes('quote'))
+      return markRestOfLine(quote.index, 'This quote isn’t closed.');
     const deeper = first?.code === 'BLOCK_AS_IMPLICIT_KEY' && /^(?:(?!: ).)*\r?\n\s*/.exec(text.slice(from));
     if (deeper)
-      return rest(
+      return markRestOfLine(
         from + deeper[0].length,
         'This line is indented too far, or the line above it shouldn’t have a value.',
       );
-    return rest(from, syntaxWords[first?.code ?? ''] ?? `This isn’t valid YAML: ${message}.`);
+    return markRestOfLine(from, syntaxMessages[first?.code ?? ''] ?? `This isn’t valid YAML: ${message}.`);
   }
 }
 
@@ -96,20 +100,25 @@ async function fieldMistakes(manifest: Manifest): Promise<Mistake[]> {
   );
 }
 
-/** A kind of another group may be a custom resource, and a file without one may be a patch. */
+/**
+ * Reports a wrong `apiVersion` or a misspelled `kind`. Allows unknown groups, which may be custom resources,
+ * and a missing kind, as in a patch.
+ */
 function kindMistakes({ apiVersion, kind }: Manifest, fields: YAMLMap): Mistake[] {
   const known = kinds.find((each) => each.kind === kind);
   const isCustom = /\.(?!k8s\.io\/)[^.]*\//.test(apiVersion);
   if (known && !isCustom)
     return [
-      at(
+      mistakeAt(
         fields.get(apiVersion ? 'apiVersion' : 'kind', true),
         `${kind} needs “apiVersion: ${known.apiVersion}”.`,
       ),
     ];
   const inVersion = kinds.filter((each) => each.apiVersion === apiVersion).map((each) => each.kind);
   const meant = kind.endsWith('List') ? undefined : nearest(kind, inVersion);
-  return meant ? [at(fields.get('kind', true), `There’s no kind “${kind}”. Did you mean “${meant}”?`)] : [];
+  return meant
+    ? [mistakeAt(fields.get('kind', true), `There’s no kind “${kind}”. Did you mean “${meant}”?`)]
+    : [];
 }
 
 const typeNameOf = ({ name }: GoType): string => name.slice(name.indexOf('.') + 1);
@@ -122,22 +131,22 @@ function keyMistakes(map: YAMLMap, type: GoStruct, structs: readonly TypedNode[]
     if (name === '<<' || name.startsWith('$')) return [];
     if (type.fields.has(name))
       return names.indexOf(name) < index
-        ? [at(key, `“${name}” is here twice, and only the last one counts.`)]
+        ? [mistakeAt(key, `“${name}” is here twice, and only the last one counts.`)]
         : [];
     const meant = nearest(name, [...type.fields.keys()]);
-    const advice = meant ? ` Did you mean “${meant}”?` : placeOf(name, map, structs);
-    return [at(key, `${typeNameOf(type)} has no field “${name}”.${advice}`)];
+    const advice = meant ? ` Did you mean “${meant}”?` : suggestParent(name, map, structs);
+    return [mistakeAt(key, `${typeNameOf(type)} has no field “${name}”.${advice}`)];
   });
 }
 
-/** A field that's indented wrongly belongs to the nearest struct that has it. */
-function placeOf(name: string, map: YAMLMap, structs: readonly TypedNode[]): string {
+/** Suggests where a wrongly indented field belongs: under the nearest struct that has such a field. */
+function suggestParent(name: string, map: YAMLMap, structs: readonly TypedNode[]): string {
   const distance = ({ node }: TypedNode): number => Math.abs((node.range?.[0] ?? 0) - (map.range?.[0] ?? 0));
-  const [home] = structs
+  const [parent] = structs
     .filter(({ type }) => type.kind === 'struct' && type.fields.has(name))
     .sort((a, b) => distance(a) - distance(b));
-  if (!home) return '';
-  return home.owner ? ` It belongs under “${home.owner.field}”.` : ' It belongs at the top level.';
+  if (!parent) return '';
+  return parent.owner ? ` It belongs under “${parent.owner.field}”.` : ' It belongs at the top level.';
 }
 
 function valueMistakes({ node, type, owner }: TypedNode, choices: Choices): Mistake[] {
@@ -147,19 +156,19 @@ function valueMistakes({ node, type, owner }: TypedNode, choices: Choices): Mist
   if (!fits(value, type)) {
     // Only the first line of a list or a map is marked.
     const first = isMap(node) ? node.items[0]?.key : isSeq(node) ? node.items[0] : node;
-    return [at(first ?? node, misfitWords(node, type, owner.field))];
+    return [mistakeAt(first ?? node, describeTypeMismatch(node, type, owner.field))];
   }
   const allowed = typeof value === 'string' && value !== '' && choices(owner.struct, owner.field);
   if (!allowed || allowed.includes(value)) return [];
   return [
-    at(
+    mistakeAt(
       node,
       `“${owner.field}” can’t be “${value}”. Use one of these: ${allowed.filter(Boolean).join(', ')}.`,
     ),
   ];
 }
 
-/** In a CustomResourceDefinition, these structs stand for JSON of several shapes. */
+/** Whether the type is one of the CustomResourceDefinition structs that accept JSON of several shapes. */
 const isAnyJson = (type: GoType): boolean => /^JSON(?:SchemaPropsOr\w+)?$/.test(typeNameOf(type));
 
 const scalarOf = (node: Scalar): unknown =>
@@ -177,7 +186,7 @@ function fits(value: unknown, { kind }: GoType): boolean {
   );
 }
 
-function misfitWords(node: Node, type: GoType, field: string): string {
+function describeTypeMismatch(node: Node, type: GoType, field: string): string {
   const needs = `“${field}” needs ${typeWords(type)} here.`;
   if (type.kind === 'list') return `${needs} Start each item with “- ”.`;
   if (isSeq(node)) return `${needs} This is a list.`;

@@ -1,10 +1,13 @@
-/** The fields and values that fit at a place in a KubeSchedulerConfiguration. It loads when the reader types in one. */
+/** Autocompletion for a KubeSchedulerConfiguration, loaded when the reader types in one. */
 import { isMap, isSeq, type YAMLMap } from 'yaml';
 import type { GoType } from '../../../../engine/api/go-types/go-types.ts';
 import { type FieldType, structs } from '../../../../engine/scheduler/configuration/schema.ts';
 import { textOf } from './documents.ts';
 
-/** The scheduler's registry would bring every plugin's code along. A test compares the two. */
+/**
+ * The built-in plugins' names. Importing the scheduler's registry would bundle all their code, so this is a
+ * copy that a test checks.
+ */
 const PLUGINS = `DefaultBinder DefaultPreemption DynamicResources ImageLocality InterPodAffinity NodeAffinity
   NodeDeclaredFeatures NodeName NodePorts NodeResourcesBalancedAllocation NodeResourcesFit NodeUnschedulable
   NodeVolumeLimits PodTopologySpread PrioritySort SchedulingGates TaintToleration VolumeBinding VolumeRestrictions
@@ -40,12 +43,15 @@ function* walk(typed: Typed): Generator<Typed> {
   if (!('struct' in type) || !isMap(node)) return;
   const fields = new Map(fieldsOf(type.struct, node));
   for (const { key, value } of node.items) {
-    const own = fields.get(textOf(key));
-    if (own) yield* walk({ node: value, type: own, owner: `${type.struct}.${textOf(key)}` });
+    const fieldType = fields.get(textOf(key));
+    if (fieldType) yield* walk({ node: value, type: fieldType, owner: `${type.struct}.${textOf(key)}` });
   }
 }
 
-/** A plugin's name says which `args` it takes. Those don't need a kind. */
+/**
+ * Returns a struct's fields and types. The type of `args` depends on the plugin's name, and its optional
+ * `kind` and `apiVersion` are left out.
+ */
 const fieldsOf = (struct: string, map: YAMLMap): (readonly [string, FieldType])[] =>
   Object.entries(structs[struct] ?? {})
     .filter(([name]) => !struct.endsWith('Args') || !/^(?:kind|apiVersion)$/.test(name))
@@ -54,7 +60,7 @@ const fieldsOf = (struct: string, map: YAMLMap): (readonly [string, FieldType])[
       name === 'args' ? { struct: `v1.${textOf(map.get('name', true))}Args` } : type,
     ]);
 
-const everythingIn = (top: unknown): Typed[] => [
+const listTypedNodes = (top: unknown): Typed[] => [
   ...walk({ node: top, type: { struct: 'v1.KubeSchedulerConfiguration' }, owner: '' }),
 ];
 
@@ -66,16 +72,16 @@ function kindOf(type: FieldType): GoType['kind'] {
 
 /** The fields that are missing from the map which has `cursor` as a key. */
 export const schedulerFields = (top: unknown, cursor: string): (readonly [string, Pick<GoType, 'kind'>])[] =>
-  everythingIn(top).flatMap(({ node, type }) =>
+  listTypedNodes(top).flatMap(({ node, type }) =>
     isMap(node) && node.has(cursor) && typeof type !== 'string' && 'struct' in type
       ? fieldsOf(type.struct, node)
           .filter(([name]) => !node.has(name))
-          .map(([name, own]) => [name, { kind: kindOf(own) }] as const)
+          .map(([name, fieldType]) => [name, { kind: kindOf(fieldType) }] as const)
       : [],
   );
 
 /** The values that can take the place of `cursor`. */
 export function schedulerValues(top: unknown, cursor: string): readonly string[] {
-  const { type, owner = '' } = everythingIn(top).find(({ node }) => textOf(node) === cursor) ?? {};
+  const { type, owner = '' } = listTypedNodes(top).find(({ node }) => textOf(node) === cursor) ?? {};
   return type === 'bool' ? ['true', 'false'] : (choices[owner] ?? []);
 }

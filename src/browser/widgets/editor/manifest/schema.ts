@@ -9,7 +9,10 @@ export interface Kind {
   readonly kind: string;
 }
 
-/** The kinds that you can create. In the table, a line with one word names the version of the lines after it. */
+/**
+ * Returns the kinds that can be created. In `servedResources`, a one-word line gives the apiVersion of the
+ * lines after it.
+ */
 function readKinds(): Kind[] {
   let apiVersion = '';
   return servedResources.split('\n').flatMap((line) => {
@@ -21,7 +24,7 @@ function readKinds(): Kind[] {
 
 export const kinds: readonly Kind[] = [...readKinds(), { apiVersion: 'v1', kind: 'Config' }];
 
-/** Undefined for a custom resource, and for any other kind that isn't built in. */
+/** Returns a built-in kind's Go type, or undefined for other kinds, such as custom resources. */
 export function typeOfKind({ apiVersion, kind }: Kind): GoStruct | undefined {
   if (!kinds.some((known) => known.kind === kind && known.apiVersion === apiVersion)) return undefined;
   if (kind === 'Config') return goType('clientcmd.Config') as GoStruct;
@@ -33,15 +36,18 @@ interface Schema {
   readonly properties?: Record<string, { readonly enum?: string[]; readonly items?: { enum?: string[] } }>;
 }
 
-/** The values that a struct's field allows, if there's a fixed list of them. */
+/** Looks up a field's enum values. Returns undefined if the field isn't an enum. */
 export type Choices = (struct: GoStruct, field: string) => readonly string[] | undefined;
 
-/** Go's types don't list a field's values, so those come from the OpenAPI schemas of the kind's group and the core group. */
+/**
+ * Loads enum values from the OpenAPI schemas of this API group and the core group, because the Go types don't
+ * list them.
+ */
 export async function loadChoices(apiVersion: string): Promise<Choices> {
-  const own = `io.k8s.api.${apiVersion.replace(/(\..*)?\//, '.')}`;
+  const groupPackage = `io.k8s.api.${apiVersion.replace(/(\..*)?\//, '.')}`;
   const tables = await Promise.all(
-    // Without a table, the editor still knows the fields.
-    [own, 'io.k8s.api.core.v1'].map((name) => packages[name]?.().catch(() => undefined)),
+    // Ignore a failed download, because field names still work without the enums.
+    [groupPackage, 'io.k8s.api.core.v1'].map((name) => packages[name]?.().catch(() => undefined)),
   );
   const lines = tables.flatMap((table) => table?.lines.split('\n') ?? []);
   const schemas = new Map(lines.toReversed().map((line) => [/\w+\.\w+(?= )/.exec(line)?.[0], line]));
