@@ -16,7 +16,10 @@ import { stops } from './rollout/stops.tsx';
 
 const seconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value}\u00a0s`]);
 
-/** It listened a whole second longer than its rule needed, or would have if the run had gone on. */
+/**
+ * Whether a deleted Pod listened at least a second longer than its kube-proxy rule lasted, or would have if
+ * the run had gone on.
+ */
 function lingers({ deletedAt, listening, routed, preStopSeconds }: Backend): boolean {
   if (deletedAt === undefined) return false;
   const secondsUntil = (end = deletedAt): number => (end - deletedAt) / 1000;

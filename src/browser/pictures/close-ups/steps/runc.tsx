@@ -20,7 +20,7 @@ const commands: readonly Option[] = [
   [['sh', '-c', 'ngnix'], 'sh -c ngnix'],
 ];
 
-/** The rest of a longer line is in the output. */
+/** The most characters of a log line that the card quotes. The program's output has the whole line. */
 const LOG_LINE_MAX = 120;
 /** A shell's exit code for a command that it can't find. */
 const NOT_FOUND = 127;

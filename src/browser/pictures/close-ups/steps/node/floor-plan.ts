@@ -29,21 +29,26 @@ export const CABLE: Way = wayThrough(
 
 const TRAY_PITCH = 11;
 
-/** The area of one of the sandbox's trays. Each tray stands in the one below it. */
+/**
+ * Returns the area of a tray, which stands for one of the sandbox's Linux namespaces. Trays nest from level 0
+ * up.
+ */
 export const trayAt = (level: number): TrayArea => ({
   at: [62 + 4 * level, 117 + 4 * level, TRAY_PITCH * level],
   width: 224 - 8 * level,
   depth: 106 - 8 * level,
 });
 
-/** A point on the front wall of a tray. With the same `u`, the points of all levels are above each other. */
+/**
+ * Returns the point at `u` along a tray's front wall. Points with the same `u` line up vertically on screen.
+ */
 export const onTray = (level: number, u: number): Point => [
   u + 3 * level,
   223 - 4 * level,
   TRAY_PITCH * level + 8,
 ];
 
-/** The seats before this one are for containers. */
+/** The pause process's position in the sandbox, for `seatAt`. Lower indexes are for containers. */
 export const PAUSE_SEAT = 2;
 
 /** Where a process stands in a sandbox with this many trays. */
@@ -53,7 +58,7 @@ export const seatAt = (seat: number, trays: number): Point => [
   TRAY_PITCH * Math.max(0, trays - 1),
 ];
 
-/** A camera never moves during a step, so that the browser only has to repaint what changes. */
+/** The pan and zoom of a step's view of the node. It's fixed, so the browser only repaints what changes. */
 export interface Camera {
   /** Where the node's left corner is in the drawing. */
   readonly origin: Spot;
@@ -66,7 +71,7 @@ export const forSize = <Layout>(
   layouts: Readonly<Record<'tall' | 'wide' | 'narrow', Layout>>,
 ): Layout => layouts[height === TALL ? 'tall' : width === WIDE ? 'wide' : 'narrow'];
 
-/** Where a point of the node is in the drawing. `dx` and `dy` move it on the screen, before the zoom. */
+/** Projects a 3D point on the node into the drawing. `dx` and `dy` are screen offsets, before the zoom. */
 export function seen({ origin, zoom }: Camera, point: Point, dx = 0, dy = 0): Spot {
   const [x, y] = project(point);
   return [origin[0] + (x + dx) * zoom, origin[1] + (y + dy) * zoom];

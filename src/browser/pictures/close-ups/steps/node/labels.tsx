@@ -1,4 +1,4 @@
-/** The words and arrows on the node. They're drawn outside the camera, so they never shrink. */
+/** The labels and arrows on the node. They're drawn outside the camera's zoom, so they never shrink. */
 import type { ComponentChildren } from 'preact';
 import { clamp } from '../../../clock/motion.ts';
 import { Fade, Line } from '../../../shapes/block.tsx';
@@ -10,7 +10,7 @@ import { Text, widthOf } from '../../kit/text.tsx';
 import type { Backdrop } from './backdrop.ts';
 import { type Camera, GEAR, KUBELET_ROOF, seen } from './floor-plan.ts';
 
-/** The gap between a card and the drawing's edge. */
+/** The gap between a label or panel and the drawing's edge. */
 export const EDGE = 6;
 
 /** A thin line from a label, which ends with a dot on the part that the label names. */
@@ -25,7 +25,7 @@ export function Leader({ way, tone }: { way: readonly Spot[]; tone: Tone }): Com
   );
 }
 
-/** A flat card, with its top left corner at the origin. */
+/** Draws the background of a label or panel, with its top left corner at the origin. */
 export const Plate = ({
   width,
   height,
@@ -47,7 +47,7 @@ interface LabelProps {
   readonly title: string;
   readonly note?: string | undefined;
   readonly tone?: Tone;
-  /** Longer words are cut. */
+  /** The label's maximum width. Text that doesn't fit is truncated. */
   readonly maxWidth?: number;
   /** Fills the label with its color. Only one label at a time should be filled. */
   readonly isMain?: boolean;
@@ -55,7 +55,7 @@ interface LabelProps {
 }
 
 const TITLE_SIZE = 15;
-/** Bold letters are a little wider than `widthOf` assumes. */
+/** The font size for measuring titles. It's enlarged, because bold text is wider than `widthOf` assumes. */
 const BOLD_FACE = { size: 1.03 * TITLE_SIZE };
 const PADDING = 16;
 

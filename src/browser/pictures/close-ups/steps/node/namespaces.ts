@@ -1,4 +1,4 @@
-/** The kinds of Linux namespaces that the pictures show, and the names on their trays. */
+/** The kinds of Linux namespaces that the pictures show, and the label for each. */
 export const namespaceNames = {
   network: 'network',
   uts: 'hostname',

@@ -1,5 +1,5 @@
 import type { PodFailure } from '../../../../../explain/questions/pod-failure.ts';
 
-/** A container has exited, and its exit code is all there is to say. */
+/** Whether a failure is an ordinary container exit, as opposed to an OOM kill or any other problem. */
 export const isPlainExit = (failure: PodFailure): boolean =>
   failure.kind === 'exited' && failure.reason !== 'OOMKilled';

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { RuntimeBox } from '../../../shapes/node-parts.tsx';
 
-/** The world's containerd, standing on the origin. Its gear turns while it works. */
+/** Draws containerd as a box that stands on the origin. Its gear turns while it works. */
 export const Containerd = ({ turns }: { turns: number }): ComponentChildren => (
   <g data-tone="runtime">
     <RuntimeBox at={[-28, -25, 0]} turns={turns} />
@@ -20,7 +20,7 @@ export const Missing = ({ d, isFault }: { d: string; isFault?: boolean | undefin
 /** The path around a ball that stands on the origin. */
 export const ballOutline = (radius: number): string => `M0 0a${radius} ${radius} 0 1 0-.1 0`;
 
-/** How far something has dropped: it speeds up, lands, and bounces once. */
+/** An easing function for a fall: it speeds up, lands, and bounces once. Input and output go from 0 to 1. */
 export function dropped(share: number): number {
   const landing = 0.7;
   if (share < landing) return (share / landing) ** 2;

@@ -9,8 +9,8 @@ const RING_WIDTH = 3;
 const OUTSIDE = 'M-600-400H1200V900H-600Z';
 
 /**
- * Fades whatever was drawn before it toward these bounds, with rings of the ground's color.
- * A mask or a gradient would need an id, and a page can have the same drawing several times, some of them hidden.
+ * Fades out earlier elements toward `bounds`, by covering them with rings in the background color. A mask or
+ * gradient would need an id, and a page can have several copies of a drawing, some of them hidden.
  */
 export const SoftEdges = memo<{ bounds: Bounds }>(({ bounds: [left, top, right, bottom] }) => {
   const edge = (ring: number): string => {

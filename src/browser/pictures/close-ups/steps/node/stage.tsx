@@ -81,19 +81,19 @@ export const Outline = ({ d, isFailed }: { d: string; isFailed?: boolean | undef
 export const blockOutline = (footprint: Footprint, height: number): string =>
   silhouetteOf(footprint, height) + rimOf(footprint, height);
 
-interface Making {
+interface BuildProgress {
   /** How far the part has replaced its outline, from 0 to 1. */
   readonly made: number;
   readonly isFailed?: boolean | undefined;
 }
 
-/** A part that sinks into its outline. */
+/** Draws a placeholder outline, into which the children sink and fade in as `built` goes from 0 to 1. */
 export const Filling = ({
   outline,
   made,
   isFailed,
   children,
-}: Making & { outline: string; children: ComponentChildren }): ComponentChildren => (
+}: BuildProgress & { outline: string; children: ComponentChildren }): ComponentChildren => (
   <>
     {made < 1 && <Outline d={outline} isFailed={isFailed} />}
     <At spot={[0, -16 * (1 - ease(made))]} opacity={made}>
@@ -121,21 +121,25 @@ export const Runtime = ({ turns = 0 }: { turns?: number }): ComponentChildren =>
   </g>
 );
 
-export const StoredImage = memo<Making>((making) => (
-  <Filling {...making} outline={blockOutline(squareAround(IMAGE, IMAGE_SIDE), 32)}>
+export const StoredImage = memo<BuildProgress>((progress) => (
+  <Filling {...progress} outline={blockOutline(squareAround(IMAGE, IMAGE_SIDE), 32)}>
     <Layers at={IMAGE} count={5} width={IMAGE_SIDE} />
   </Filling>
 ));
 
-export const Volume = memo<Making & { name: string; index: number }>(({ name, index, ...making }) => (
-  <Filling {...making} outline={blockOutline(squareAround(volumeAt(index), 33, 17), 13)}>
-    <g data-tone="kubelet" transform={facing(volumeAt(index), 1.5)}>
-      <VolumeDrum isToken={isTokenVolume(name)} />
-    </g>
-  </Filling>
-));
+export const Volume = memo<BuildProgress & { name: string; index: number }>(
+  ({ name, index, ...progress }) => (
+    <Filling {...progress} outline={blockOutline(squareAround(volumeAt(index), 33, 17), 13)}>
+      <g data-tone="kubelet" transform={facing(volumeAt(index), 1.5)}>
+        <VolumeDrum isToken={isTokenVolume(name)} />
+      </g>
+    </Filling>
+  ),
+);
 
-/** The sandbox's Linux namespaces. `grown` says how far each tray has risen, from the lowest tray up. */
+/**
+ * Draws the sandbox's Linux namespaces as nested trays. `grown` is each one's progress, from the bottom up.
+ */
 export const Trays = memo<{ grown: readonly number[]; isFailed?: boolean | undefined }>(
   ({ grown, isFailed }) => {
     const { at, width, depth } = trayAt(0);

@@ -1,4 +1,6 @@
-/** Step 22's drawing: each check brings the kubelet a list. An exit empties the process's place, until a restart. */
+/**
+ * Draws step 22: the kubelet polls containerd for its list of containers, and restarts one that has exited.
+ */
 
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
@@ -27,7 +29,7 @@ const tall: Camera = { origin: [126, 216], zoom: 1.06 };
 const wide: Camera = { origin: [136, 172], zoom: 0.9 };
 const narrow: Camera = { origin: [-14, 162], zoom: 0.8 };
 const RADIUS = 35;
-/** In fast motion, this many lists stand for all the checks on the way to the last stop. */
+/** How many of PLEG's checks are animated during the fast-forward to the "Later" stop. */
 const LISTS_PER_MOVE = 4;
 
 export function Drawing({ facts, time, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
@@ -47,7 +49,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
   const seat = seen(camera, seatAt(0, backdrop.trays), -4, 12);
   const isWaiting = wait !== undefined && moment.waiting > 0;
   const isBetweenChecks = moment.found === 'unnoticed' && moment.noticed === 0 && !exit?.wasStopped;
-  const activityOf = (): string => {
+  const describeActivity = (): string => {
     if (outage) return `${outage.component} is down`;
     if (isWaiting) return `kubelet waits ${wait.seconds} s`;
     if (exit?.wasStopped && moment.exited > 0 && now === exit.at) return 'StopContainer';
@@ -70,7 +72,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         <Label
           at={[roof[0] + (isWaiting ? 24 : -24), 70 + extraHeight / 5]}
           anchor="start"
-          title={activityOf()}
+          title={describeActivity()}
           tone={outage ? 'bad' : 'kubelet'}
         />
       </Fade>
@@ -88,7 +90,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
       )}
       <Container facts={facts} moment={moment} spot={seat} />
       {facts.probe && (
-        <Strikes
+        <ProbeResults
           name={facts.probe}
           x={width - EDGE - 56}
           target={[seat[0] + 25, seat[1] - 60]}
@@ -187,15 +189,17 @@ const Columns = memo<ColumnsProps>(({ width, ready = '', status = '', restarts =
   );
 });
 
-interface StrikesProps {
+interface ProbeResultsProps {
   readonly name: string;
   readonly x: number;
   readonly target: Spot;
   readonly probes: readonly Played<Happening & { readonly works: boolean }>[];
 }
 
-/** A probe flies to the container, and comes back as a tick or a cross. A success clears the crosses. */
-function Strikes({ name, x, target, probes }: StrikesProps): ComponentChildren {
+/**
+ * Draws probes that fly to the container and return as check marks or crosses. A success clears the crosses.
+ */
+function ProbeResults({ name, x, target, probes }: ProbeResultsProps): ComponentChildren {
   const row = probes.at(-1)?.works
     ? probes.slice(-1)
     : probes.slice(probes.findLastIndex(({ works }) => works) + 1);
@@ -222,11 +226,16 @@ function Strikes({ name, x, target, probes }: StrikesProps): ComponentChildren {
   );
 }
 
-/** Whether a probe or a slow start raises the question of when the Pod gets requests. */
+/**
+ * Whether to show what a Service would do. That only matters if the container has a probe or starts slowly.
+ */
 const isAboutRequests = ({ probe, lives: [first] }: Facts): boolean =>
   probe !== undefined || (first?.answers[0]?.works === false && first.answers.length > 1);
 
-/** A Service sends requests to the Pod while the Pod is ready, whether or not it answers them. */
+/**
+ * Draws a label that says what would happen to a Service's requests. A ready Pod gets them even if it can't
+ * answer.
+ */
 function Service({
   at,
   target,

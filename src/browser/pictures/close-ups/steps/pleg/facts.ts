@@ -1,4 +1,6 @@
-/** What the trace says about a Pod's first container: each of its lives, its probe, and what kubectl shows. */
+/**
+ * What the trace says about a Pod's first container: its starts and exits, its probe, and what kubectl shows.
+ */
 
 import type { Pod, TraceEvent } from '#engine';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
@@ -11,22 +13,25 @@ import { type Attempt, changesOf, type Probe, probesOf, visitsTo } from '../pod-
 import { msOf } from '../pod-status/spans.ts';
 import { type Interval, type Outage, outagesOf, sandboxesOf } from './intervals.ts';
 
-/** The times are missing if the news never got that far. */
+/**
+ * A container's exit. `noticedAt` is when PLEG saw it, and `storedAt` when the Pod's status showed it, if
+ * ever.
+ */
 export interface Exit {
   readonly at: number;
   readonly code: number;
   readonly noticedAt: number | undefined;
   readonly storedAt: number | undefined;
-  /** The kubelet stopped the container, so it didn't crash. */
+  /** Whether the kubelet stopped the container, as opposed to it exiting by itself. */
   readonly wasStopped: boolean;
-  /** The probe that made the kubelet do that. */
+  /** The probe whose failure made the kubelet stop the container. */
   readonly failedProbe: Probe['probe'] | undefined;
 }
 
-/** A restart makes a new container. Each one is a life. */
+/** One instance of the container, from its start to its exit. Each restart creates a new one. */
 export interface Life {
   readonly startedAt: number;
-  /** When it began or stopped to answer, as far as anything asked. */
+  /** The times at which the container started or stopped answering, as seen by requests and probes. */
   readonly answers: readonly Attempt[];
   readonly probes: readonly Attempt[];
   readonly exit: Exit | undefined;
@@ -34,7 +39,7 @@ export interface Life {
   readonly wait: { readonly at: number; readonly seconds: number } | undefined;
 }
 
-/** kubectl's columns from this time on. */
+/** The columns that `kubectl get pods` shows from the time `at` on. */
 export interface Report {
   readonly at: number;
   readonly ready: string;
@@ -47,7 +52,10 @@ export interface Facts {
   readonly backdrop: Backdrop;
   readonly container: string;
   readonly restartPolicy: string | undefined;
-  /** Of several probes, the one that matters most in this run. */
+  /**
+   * The kind of probe to show: one that got the container stopped, else one that failed, else any in the
+   * spec.
+   */
   readonly probe: Probe['probe'] | undefined;
   /** When PLEG first found the container running. */
   readonly seenAt: number | undefined;
@@ -59,7 +67,7 @@ export interface Facts {
   readonly end: number;
 }
 
-/** By default, a probe counts as failed after this many failures in a row. */
+/** Kubernetes' default `failureThreshold`: how many failures in a row make a probe count as failed. */
 export const STRIKES = 3;
 const MAX_LIVES = 8;
 const MAX_CHANGES = 6;
@@ -80,7 +88,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const visits = visitsTo(run, pod);
   const exits = starts.slice(0, MAX_LIVES).map(({ data: { id } }) => {
     const exited = states.find(({ data }) => data.id === id && data.state === 'exited');
-    return exited && exitOf(run, pod, exited, probes);
+    return exited && readExit(run, pod, exited, probes);
   });
   const probe =
     exits.find((exit) => exit?.failedProbe)?.failedProbe ??
@@ -89,13 +97,13 @@ export function read(run: Run, pod: string): Facts | undefined {
   const lives = exits.map((exit, index): Life => {
     const [startedAt, next] = [msOf(starts[index] ?? first), starts[index + 1]];
     const isDuring = ({ at }: Attempt): boolean => at >= startedAt && at <= (exit?.at ?? end);
-    const own = probes.filter(isDuring);
+    const probesDuringLife = probes.filter(isDuring);
     return {
       startedAt,
-      answers: changesOf(startedAt, visits.filter(isDuring), own).slice(0, MAX_CHANGES),
-      probes: withoutRepeats(own.filter((each) => each.probe === probe)).slice(0, MAX_CHANGES),
+      answers: changesOf(startedAt, visits.filter(isDuring), probesDuringLife).slice(0, MAX_CHANGES),
+      probes: withoutRepeats(probesDuringLife.filter((each) => each.probe === probe)).slice(0, MAX_CHANGES),
       exit,
-      wait: exit && waitOf(run, pod, spec.name, exit.at, next ? msOf(next) : end),
+      wait: exit && readBackOff(run, pod, spec.name, exit.at, next ? msOf(next) : end),
     };
   });
   const reports = writes
@@ -120,7 +128,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
-function exitOf(
+function readExit(
   run: Run,
   pod: string,
   exited: TraceEvent<'container.state'>,
@@ -146,13 +154,18 @@ function exitOf(
   };
 }
 
-/** A container that's restarted at once is replaced in the status, without ever being shown as exited. */
+/**
+ * Whether the Pod's status shows this container as running. Checking for "exited" wouldn't work, because a
+ * container that's restarted at once is never shown that way.
+ */
 const showsRunning = ({ status }: Pod, id: string): boolean =>
   status.containerStatuses?.some(({ containerID, state }) => state?.running && containerID?.endsWith(id)) ??
   false;
 
-/** A sync that comes too early fails with a message such as `back-off 1m20s restarting failed container=nginx`. */
-function waitOf(run: Run, pod: string, container: string, from: number, to: number): Life['wait'] {
+/**
+ * Reads the restart back-off from a sync error such as `back-off 1m20s restarting failed container=nginx`.
+ */
+function readBackOff(run: Run, pod: string, container: string, from: number, to: number): Life['wait'] {
   for (const event of ofKind(aboutPod(run, pod), 'sync.finished')) {
     const [, minutes = 0, seconds, name] =
       /back-off (?:(\d+)m)?(\d+)s restarting failed container=(\S+)/.exec(event.data.error ?? '') ?? [];
@@ -163,7 +176,7 @@ function waitOf(run: Run, pod: string, container: string, from: number, to: numb
   return undefined;
 }
 
-/** Leaves out the failures that come after the last strike. */
+/** Keeps only the first `FAILURE_THRESHOLD` failures of each consecutive series. */
 const withoutRepeats = (probes: readonly Attempt[]): Attempt[] =>
   probes
     .filter(
@@ -186,7 +199,10 @@ const columnsIn = (report: Report | undefined): string => JSON.stringify({ ...re
 
 export const isSuccess = ({ code, wasStopped }: Exit): boolean => code === 0 && !wasStopped;
 
-/** For how long kubectl showed the first dead container as running. Undefined if it never found out. */
+/**
+ * How many ms kubectl still showed the first container as running after its exit. Undefined if the status
+ * never caught up.
+ */
 export function wrongFor({ lives }: Facts): number | undefined {
   const exit = lives[0]?.exit;
   return exit?.storedAt === undefined ? undefined : exit.storedAt - exit.at;

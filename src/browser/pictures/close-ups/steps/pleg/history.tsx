@@ -13,13 +13,15 @@ import { spansOf } from '../pod-status/spans.ts';
 import { type Facts, isSuccess, type Life } from './facts.ts';
 import { CHECK_PERIOD_MILLIS } from './moment.ts';
 
-/** How much it takes of the drawing's bottom. */
+/** The height of the time axis's panel, at the bottom of the drawing. */
 export const HISTORY_HEIGHT = 70;
 const TOP = HEIGHT - HISTORY_HEIGHT;
 const AXIS = 308;
 const SHORTEST_AXIS_MS = 65_000;
 const MARGIN = 20;
-/** With more checks than this, their marks would run together. */
+/**
+ * The most PLEG checks that the axis can mark. With more, the marks would run together, so none are drawn.
+ */
 const MAX_CHECKS = 120;
 
 const lengthOf = (facts: Facts): number =>
@@ -38,7 +40,7 @@ export function History({ facts, now, width }: HistoryProps): ComponentChildren 
     .map((tick) => tick * minutes)
     .filter((tick) => tick * 60_000 < 0.96 * lengthOf(facts));
   const { seenAt = facts.end, outages, lives } = facts;
-  // Arches and crosses need the room above the axis.
+  // Only mark the checks in an uneventful run, because arches and crosses use the same space.
   const isUneventful =
     lives.every(({ wait, probes }) => !wait && probes.every(({ works }) => works)) && outages.length === 0;
   const hasChecks = isUneventful && facts.end <= MAX_CHECKS * CHECK_PERIOD_MILLIS && now >= seenAt;
@@ -123,13 +125,13 @@ export function History({ facts, now, width }: HistoryProps): ComponentChildren 
   );
 }
 
-/** When the wait after a life ends. That can be after the end of the run. */
+/** Returns when the back-off after `lives[life]` ends, which can be after the end of the run. */
 export function endOfWait({ lives, end }: Facts, life: number): number {
   const { exit, wait } = lives[life] ?? {};
   return lives[life + 1]?.startedAt ?? Math.max(end, (exit?.at ?? 0) + 1000 * (wait?.seconds ?? 0));
 }
 
-/** A container is green while it answers, and gray while it only runs. */
+/** Splits a container's bar into spans: green while it answers, and gray while it runs without answering. */
 const barsOf = ({ startedAt, answers, exit }: Life, now: number) =>
   spansOf(
     (answers.length > 0 ? answers : [{ at: startedAt, works: true }]).map(({ at, works }) => ({

@@ -1,10 +1,12 @@
-/** When the Pod had a sandbox, and when PLEG couldn't get its list. */
+/**
+ * Finds the periods in which the Pod had a sandbox, and in which its node, kubelet or containerd was down.
+ */
 import type { Fault } from '#engine';
 import { containersOf } from '../../../../../explain/questions/containers.ts';
 import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { msOf } from '../pod-status/spans.ts';
 
-/** In milliseconds. Without `to`, it lasts until the end of the run. */
+/** A period in milliseconds. Without `to`, it lasts until the end of the run. */
 export interface Interval {
   readonly from: number;
   readonly to?: number | undefined;

@@ -1,4 +1,4 @@
-/** The two lists that PLEG compares, and what it makes of them. */
+/** Draws the two container lists that the kubelet's PLEG compares, and the event that results. */
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
@@ -8,7 +8,9 @@ import { Sheet } from '../../kit/things.tsx';
 import { EDGE, Label } from '../node/labels.tsx';
 import { Outline } from '../node/stage.tsx';
 
-/** The container in the last list and in the new one, and the difference. `*` stands for the container's name. */
+/**
+ * The text for each state: the last list, the new list, and their difference. `*` is the container's name.
+ */
 const findings = {
   unchecked: ['no *', undefined, undefined],
   started: ['no *', '* running', 'ContainerStarted'],
@@ -21,7 +23,7 @@ const findings = {
 
 export type Finding = keyof typeof findings;
 
-/** A wide drawing has the lists in a column at its left, and a narrow one has them in a row. */
+/** Draws both lists and their difference: as a column in a wide drawing, and as a row in a narrow one. */
 export const Lists = memo<{ container: string; found: Finding; isWide: boolean }>(
   ({ container, found, isWide }) => {
     const [before, now, difference] = findings[found];

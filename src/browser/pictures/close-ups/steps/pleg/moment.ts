@@ -1,4 +1,4 @@
-/** What's true of the newest container at a moment of step 22's animation. */
+/** Computes the state of the newest container at a moment of step 22's animation. */
 import { only, type Played } from '../pod-status/beats.ts';
 import type { Facts } from './facts.ts';
 import type { Finding } from './lists.tsx';
@@ -9,7 +9,7 @@ export const CHECK_PERIOD_MILLIS = 1000;
 export interface LifeMoment {
   /** The container's position in `lives`. */
   readonly life: number;
-  /** How far each of these has been shown, from 0 to 1. */
+  /** The animation progress of each phase, `started` through `waiting`, from 0 to 1. */
   readonly started: number;
   readonly checked: number;
   readonly exited: number;
@@ -25,18 +25,18 @@ export function momentOf(
   now: number,
 ): LifeMoment {
   const life = only(played, 'start').length - 1;
-  const own = played.filter((beat) => 'life' in beat && beat.life === life);
-  const shareOf = (kind: Happening['kind']): number => only(own, kind)[0]?.share ?? 0;
+  const lifeBeats = played.filter((beat) => 'life' in beat && beat.life === life);
+  const shareOf = (kind: Happening['kind']): number => only(lifeBeats, kind)[0]?.share ?? 0;
   const { startedAt = 0, answers = [], exit } = lives[life] ?? {};
   const checked = only(played, 'check')[0]?.share ?? 0;
-  const isNews = (at: number): boolean => now < at + CHECK_PERIOD_MILLIS;
+  const isRecent = (at: number): boolean => now < at + CHECK_PERIOD_MILLIS;
   const finding = (): Finding => {
     if (exit?.noticedAt && (now > exit.noticedAt || shareOf('notice') > 0.8))
-      return isNews(exit.noticedAt) ? 'died' : 'exited';
+      return isRecent(exit.noticedAt) ? 'died' : 'exited';
     if (shareOf('exit') > 0) return 'unnoticed';
-    if (life > 0) return isNews(startedAt) ? 'restarted' : 'running';
+    if (life > 0) return isRecent(startedAt) ? 'restarted' : 'running';
     if (checked <= 0.8) return 'unchecked';
-    return isNews(seenAt) ? 'started' : 'running';
+    return isRecent(seenAt) ? 'started' : 'running';
   };
   return {
     life,
@@ -45,7 +45,8 @@ export function momentOf(
     exited: shareOf('exit'),
     noticed: shareOf('notice'),
     waiting: shareOf('wait'),
-    isAnswering: (only(own, 'answer').findLast(({ share }) => share > 0.5) ?? answers[0])?.works ?? true,
+    isAnswering:
+      (only(lifeBeats, 'answer').findLast(({ share }) => share > 0.5) ?? answers[0])?.works ?? true,
     found: finding(),
   };
 }

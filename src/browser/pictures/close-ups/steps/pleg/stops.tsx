@@ -13,7 +13,7 @@ export type Happening = Beat &
     | { readonly kind: 'check' | 'time' }
   );
 
-function happenings({ seenAt, lives, reports, end }: Facts): Happening[] {
+function buildBeats({ seenAt, lives, reports, end }: Facts): Happening[] {
   const all: Happening[] = [];
   for (const [life, { startedAt, answers, probes, exit, wait }] of lives.entries()) {
     const seconds = life === 0 ? 0.9 : 0.4;
@@ -31,15 +31,15 @@ function happenings({ seenAt, lives, reports, end }: Facts): Happening[] {
   return all.filter(({ at }) => at <= end).sort((a, b) => a.at - b.at);
 }
 
-/** A report that comes within this time of something is about it. */
-const SOON_MS = 200;
+/** A status update that follows an event within this time is shown in the same stop. */
+const REPORT_WINDOW_MS = 200;
 
 export function stops(facts: Facts): StopWithBeats<Happening>[] {
   const { container, probe, lives } = facts;
-  const beats = happenings(facts);
+  const beats = buildBeats(facts);
   const reports = only(beats, 'report');
   const withReport = (beat: Happening | undefined): Happening | undefined =>
-    (beat && reports.find(({ at }) => at >= beat.at && at < beat.at + SOON_MS)) ?? beat;
+    (beat && reports.find(({ at }) => at >= beat.at && at < beat.at + REPORT_WINDOW_MS)) ?? beat;
   const first = beats.filter((beat) => 'life' in beat && beat.life === 0);
   const [start, restart] = only(beats, 'start');
   const [change] = only(first, 'answer');
@@ -102,12 +102,12 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
       last: secondWait && only(beats, 'time')[0],
       caption: `${exit?.wasStopped ? 'It keeps failing' : exit?.code ? 'It crashes again' : 'It exits again'}, so the kubelet waits ${wait && lives[wait.life]?.wait?.seconds} s.`,
     },
-    { name: wait ? 'Loop' : 'Later', last: beats.at(-1), caption: outcome(facts) },
+    { name: wait ? 'Loop' : 'Later', last: beats.at(-1), caption: describeOutcome(facts) },
   ];
   return scenesOf(beats, cuts);
 }
 
-function outcome({
+function describeOutcome({
   container,
   restartPolicy,
   probe,

@@ -13,8 +13,8 @@ export interface Probe extends Attempt {
 }
 
 /**
- * Requests through the API server's proxy, which reaches a Pod whether it's ready or not.
- * Any answer from the Pod counts, even a 404. The API server's own errors have a message.
+ * Returns the requests to a Pod through the API server's proxy, which ignores readiness. Any response from
+ * the Pod is a success, even a 404. Only the API server's own errors have a `message`.
  */
 export function visitsTo({ events }: Run, pod: string): Attempt[] {
   const path = `/api/v1/namespaces/${pod.replace('/', '/pods/')}/proxy`;
@@ -28,7 +28,9 @@ export function visitsTo({ events }: Run, pod: string): Attempt[] {
     .map((event) => ({ at: msOf(event), works: event.data.message === undefined }));
 }
 
-/** The trace has each failure, but only the first success in a row. */
+/**
+ * Returns a Pod's probe results. The trace has every failure, but only the first of consecutive successes.
+ */
 export const probesOf = (run: Run, pod: string): Probe[] =>
   ofKind(aboutPod(run, pod), 'probe.finished').map(({ at, data: { probe, container, result } }) => ({
     at: msOf({ at }),
@@ -38,8 +40,8 @@ export const probesOf = (run: Run, pod: string): Probe[] =>
   }));
 
 /**
- * When a program began or stopped to answer. Its first result counts from its start.
- * A failed probe proves nothing, because the probe itself may be wrong.
+ * Returns the times at which a program started or stopped answering. The first result is backdated to
+ * `startedAt`. Failed probes are ignored, because the probe itself may be wrong.
  */
 export const changesOf = (
   startedAt: number,

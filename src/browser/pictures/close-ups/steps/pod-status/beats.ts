@@ -1,15 +1,18 @@
-/** Plays a run as a series of beats. Before each beat, the run's time passes, and during the beat, it stands still. */
+/**
+ * Plays a run as a series of beats, each of which animates one event. The run's clock advances between beats,
+ * and pauses during them.
+ */
 import { between, clamp, mix } from '../../../clock/motion.ts';
 import type { Stop } from '../../close-up.ts';
 
 export interface Beat {
-  /** When it happened in the run, in ms. */
+  /** When the event happened in the run, in ms. */
   readonly at: number;
-  /** How long it takes to show. */
+  /** The duration of the event's animation. */
   readonly seconds: number;
 }
 
-/** A stop, and the beat that it ends with. A run that has no such beat doesn't have the stop. */
+/** Defines a stop by the beat that it ends with. If `last` is undefined, the stop is left out. */
 export interface Cut<Kind extends Beat> extends Pick<Stop, 'name' | 'caption'> {
   readonly last: Kind | undefined;
 }
@@ -18,17 +21,20 @@ export interface StopWithBeats<Kind extends Beat> extends Stop {
   readonly beats: readonly Kind[];
 }
 
-/** A beat that has begun, and how far it has come. */
+/** A beat that has begun. `share` is its progress, from 0 to 1. */
 export type Played<Kind extends Beat> = Kind & { readonly share: number };
 
 const RUN_MS_PER_SECOND = 15_000;
 const LONGEST_SCENE_SECONDS = 7;
 
-/** How long it takes to show the time between two beats. */
-const pause = (from: number, to: number): number => Math.min(3, (to - from) / RUN_MS_PER_SECOND);
+/** Returns the seconds of animation for the gap between two times in the run. */
+const gapSeconds = (from: number, to: number): number => Math.min(3, (to - from) / RUN_MS_PER_SECOND);
 
 const lengthOf = (beats: readonly Beat[], from: number): number =>
-  beats.reduce((sum, { at, seconds }, index) => sum + pause(beats[index - 1]?.at ?? from, at) + seconds, 0);
+  beats.reduce(
+    (sum, { at, seconds }, index) => sum + gapSeconds(beats[index - 1]?.at ?? from, at) + seconds,
+    0,
+  );
 
 export function scenesOf<Kind extends Beat>(
   beats: readonly Kind[],
@@ -40,13 +46,13 @@ export function scenesOf<Kind extends Beat>(
     .filter(({ end }, index, all) => end !== all[index - 1]?.end)
     .map(({ stop, end }, index, all) => {
       const start = all[index - 1]?.end ?? 0;
-      const own = beats.slice(start, end);
-      const seconds = clamp(lengthOf(own, beats[start - 1]?.at ?? 0), 1, LONGEST_SCENE_SECONDS);
-      return { ...stop, beats: own, shows: own, seconds };
+      const stopBeats = beats.slice(start, end);
+      const seconds = clamp(lengthOf(stopBeats, beats[start - 1]?.at ?? 0), 1, LONGEST_SCENE_SECONDS);
+      return { ...stop, beats: stopBeats, shows: stopBeats, seconds };
     });
 }
 
-/** The beats that have begun at a time of the picture's clock, and the time of the run. */
+/** Returns the beats that have begun by the animation's `time`, and the matching time in the run (`now`). */
 export function playedAt<Kind extends Beat>(
   scenes: readonly StopWithBeats<Kind>[],
   time: number,
@@ -59,7 +65,7 @@ export function playedAt<Kind extends Beat>(
   let now = played.at(-1)?.at ?? 0;
   let left = (time - stop) * lengthOf(next, now);
   for (const beat of next) {
-    const wait = pause(now, beat.at);
+    const wait = gapSeconds(now, beat.at);
     if (left <= wait) return { now: wait > 0 ? mix(now, beat.at, left / wait) : now, played };
     now = beat.at;
     played.push({ ...beat, share: between(left - wait, 0, beat.seconds) });

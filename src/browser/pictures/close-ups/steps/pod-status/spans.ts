@@ -16,7 +16,7 @@ export interface Span extends Period {
 
 export const msOf = ({ at }: { readonly at: number }): number => Math.round(at / 1000);
 
-/** Each state lasts until the next different one. What's outside the period is cut off. */
+/** Converts state changes into spans that each last until the next different state, clipped to the period. */
 export function spansOf(changes: readonly Change[], { from, to }: Period): Span[] {
   return changes
     .filter(({ state }, index) => state !== changes[index - 1]?.state)

@@ -18,15 +18,17 @@ const [ROAD, BACK] = [100, 126];
 const CACHE = 208;
 const LISTS = 218;
 const ROWS_ABOVE_STAMP = 2;
-/** How far a request has come when it's in the middle of the road, and when it's inside the API server. */
+/** The values of `Trip.share` at which a request is in the middle of the road, and inside the API server. */
 const [MIDWAY, INSIDE] = [0.3, 0.55];
-/** A path has the API group and its version, maybe a namespace, and the kind. */
+/**
+ * Captures the API prefix and the resource in a request's path, such as `/apis/apps/v1` and `deployments`.
+ */
 const RESOURCE_PATH = /^(\/api\/[^/]+|\/apis\/[^/]+\/[^/]+)(?:\/namespaces\/[^/]+)?\/([^/]+)/;
 
 interface Trip {
   readonly call: Call;
   readonly request: Request;
-  /** From 0, before the request leaves, to 1, where its reply is back. */
+  /** The round trip's progress, from 0 (not sent yet) to 1 (the reply is back). */
   readonly share: number;
 }
 
@@ -122,7 +124,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   );
 }
 
-/** A request grows on its way to the middle of the road, where its body shows. Then it shrinks into the door. */
+/** Draws a request as an envelope, which grows and opens midway, and then shrinks into the API server. */
 function Letter({
   trip: { request, share },
   way,
@@ -160,7 +162,7 @@ function Letter({
   );
 }
 
-/** A reply to discovery is a card for the cache. Any other goes to the screen. */
+/** Draws a reply. A discovery reply is an index card that drops into the cache. Others go to the laptop. */
 function Reply({
   trip: { request, share },
   from,
@@ -187,7 +189,7 @@ function Reply({
   );
 }
 
-/** What the cache says about the kind that the latest request is for: its path, or nothing. */
+/** Shows the discovery cache's entry for the latest request, such as "pods → /api/v1", or "not found". */
 function Lookup({ trips, width }: { trips: readonly Trip[]; width: number }): ComponentChildren {
   const trip = trips.findLast(({ share }) => share > 0);
   if (!trip) return null;

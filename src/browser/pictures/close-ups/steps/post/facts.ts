@@ -5,29 +5,31 @@ import { type Command, commandsWith, subjectsOf } from '../client/commands.ts';
 export interface Request {
   readonly method: string;
   readonly path: string;
-  /** It asks which kinds of objects there are. */
+  /** Whether it's a discovery request, which asks what kinds of objects there are. */
   readonly isDiscovery: boolean;
   readonly hasBody: boolean;
-  /** Undefined if no reply came. */
+  /** The HTTP status of the reply, or undefined if none came. */
   readonly status: number | undefined;
 }
 
 export interface Call {
   readonly line: string;
-  /** Of a long list, the first two and the last two. Requests for schemas are left out first. */
+  /**
+   * The requests to show. A long list loses its OpenAPI requests, and then all but the first and last two.
+   */
   readonly requests: readonly Request[];
   readonly requestCount: number;
   /** What kubectl said about the object, such as `created` or `AlreadyExists`. */
   readonly outcome: string | undefined;
   readonly hasFailed: boolean;
-  /** The cache knew the server when the command started. */
+  /** Whether kubectl's discovery cache was already filled for this server when the command started. */
   readonly isCached: boolean;
   /** What the command asked for, if the cluster has no such kind. */
   readonly unknownKind: string | undefined;
 }
 
 export interface Facts {
-  /** The subject comes last. */
+  /** The previous command, if there is one, followed by the selected command. */
   readonly calls: readonly Call[];
 }
 
@@ -37,7 +39,10 @@ export const isForSchema = ({ path }: Pick<Request, 'path'>): boolean => path.st
 
 export const hasDiscovery = ({ requests }: Call): boolean => requests.some(({ isDiscovery }) => isDiscovery);
 
-/** The first command is shown along with the second, so it's only a subject if there's no other. */
+/**
+ * Lists the commands that can be selected. The first is left out unless it's alone, as it's drawn with the
+ * second.
+ */
 export function subjects(run: Run): string[] {
   const all = subjectsOf(commandsWith(run, 'request.sent'));
   return all.length > 1 ? all.slice(1) : all;
@@ -46,10 +51,10 @@ export function subjects(run: Run): string[] {
 export function read(run: Run, subject: string): Facts | undefined {
   const commands = commandsWith(run, 'request.sent');
   const index = commands.findIndex((each) => each.subject === subject);
-  return index < 0 ? undefined : { calls: commands.slice(Math.max(index - 1, 0), index + 1).map(callOf) };
+  return index < 0 ? undefined : { calls: commands.slice(Math.max(index - 1, 0), index + 1).map(readCall) };
 }
 
-function callOf({ line, events }: Command): Call {
+function readCall({ line, events }: Command): Call {
   const sent = ofKind(events, 'request.sent').map(({ data }) => data);
   const replies = ofKind(events, 'response.received').map(({ data }) => data);
   const { stdout = '', stderr = '', exitCode = 0 } = ofKind(events, 'command.finished')[0]?.data ?? {};

@@ -1,4 +1,7 @@
-/** Step 4's stops. Requests go in rounds, and each round has two: its last request on the way, and that one's reply. */
+/**
+ * Step 4's stops. Requests are grouped into rounds. Each round has two stops: one while its last request is
+ * in flight, and one after the reply.
+ */
 import { counted } from '../../../../base/words/count-words.ts';
 import type { Stop } from '../../close-up.ts';
 import { type Call, type Facts, hasDiscovery, type Request } from './facts.ts';
@@ -9,11 +12,13 @@ export interface Round {
   readonly stops: readonly [sent: string, answered: string];
 }
 
-/** The first command's discovery, its other requests, and the second command. */
+/**
+ * Groups the requests into rounds: the first command's discovery, its other requests, and the second command.
+ */
 export function roundsOf({ calls: [first, second] }: Facts): Round[] {
   if (!first) return [];
-  const own = first.requests.findIndex(({ isDiscovery }) => !isDiscovery);
-  const split = own < 0 ? first.requests.length : own;
+  const firstNonDiscovery = first.requests.findIndex(({ isDiscovery }) => !isDiscovery);
+  const split = firstNonDiscovery < 0 ? first.requests.length : firstNonDiscovery;
   const rounds: Round[] = [
     { call: first, requests: first.requests.slice(0, split), stops: ['Discovery', 'Cache'] },
     { call: first, requests: first.requests.slice(split), stops: ['Request', 'Reply'] },
@@ -36,8 +41,13 @@ export function stops(facts: Facts): Stop[] {
         stops: [sent, answered],
       } = round;
       return [
-        { name: sent, caption: sentCaption(round), shows: requests, seconds: 1.6 * requests.length - 0.6 },
-        { name: answered, caption: answeredCaption(round, facts), seconds: 1.5 },
+        {
+          name: sent,
+          caption: describeRequest(round),
+          shows: requests,
+          seconds: 1.6 * requests.length - 0.6,
+        },
+        { name: answered, caption: describeReply(round, facts), seconds: 1.5 },
       ];
     }),
   ];
@@ -51,7 +61,7 @@ const meanings: Readonly<Record<string, string>> = {
   DELETE: 'delete this',
 };
 
-function sentCaption({ call, requests, stops: [name] }: Round): string {
+function describeRequest({ call, requests, stops: [name] }: Round): string {
   const { method = '', isDiscovery } = requests.at(-1) ?? {};
   if (isDiscovery)
     return call.isCached
@@ -62,7 +72,7 @@ function sentCaption({ call, requests, stops: [name] }: Round): string {
   return `${method} means “${meanings[method] ?? method}.”`;
 }
 
-function answeredCaption({ call, requests, stops: [, name] }: Round, { calls }: Facts): string {
+function describeReply({ call, requests, stops: [, name] }: Round, { calls }: Facts): string {
   const { status } = requests.at(-1) ?? {};
   const [first, second] = calls;
   if (call.unknownKind) return `There’s still no “${call.unknownKind},” so kubectl gives up.`;
@@ -70,7 +80,7 @@ function answeredCaption({ call, requests, stops: [, name] }: Round, { calls }: 
     return 'The API server replies 409: that name is taken.';
   if (call.outcome === 'unchanged' && requests.at(-1) === call.requests.at(-1))
     return 'apply looks first, and finds nothing to change.';
-  if (name === 'Done' && first && call.isCached && !hasDiscovery(call)) return cachedCaption(first, call);
+  if (name === 'Done' && first && call.isCached && !hasDiscovery(call)) return describeCacheHit(first, call);
   if (name === 'Done' && first && second)
     return `kubectl sent ${counted(first.requestCount, 'request')}, and then ${second.requestCount}.`;
   if (status === undefined) return 'No reply comes back.';
@@ -78,17 +88,17 @@ function answeredCaption({ call, requests, stops: [, name] }: Round, { calls }: 
   return `The API server replies ${status}${status === 201 ? ': created' : ''}.`;
 }
 
-/** Such as `POST /api/v1/…/pods`. */
-function lastRequestOf({ requests }: Call): string {
+/** Formats a command's last request, such as `POST /api/v1/…/pods`. */
+function formatLastRequest({ requests }: Call): string {
   const { method, path = '' } = requests.at(-1) ?? {};
   return `${method} ${path.replace(/\?.*/, '').replace('/namespaces/default/', '/…/')}`;
 }
 
 /** The last caption, if the second command found its path in the cache. */
-function cachedCaption(first: Call, second: Call): string {
+function describeCacheHit(first: Call, second: Call): string {
   const { requestCount } = second;
-  if (requestCount === 1 && lastRequestOf(second) !== lastRequestOf(first))
-    return `With the cache, one request is enough: ${lastRequestOf(second)}.`;
+  if (requestCount === 1 && formatLastRequest(second) !== formatLastRequest(first))
+    return `With the cache, one request is enough: ${formatLastRequest(second)}.`;
   if (requestCount === 1 && first.outcome === 'created' && second.outcome === 'created')
     return 'The second POST has a new name, so it works. With the cache, one request is enough.';
   const cache = hasDiscovery(first) ? 'Two requests filled the cache' : 'The cache was already full';

@@ -12,15 +12,15 @@ import { type Backend, isDuring, type Request } from './facts.ts';
 export const SLICE_Y = 24;
 export const BELT_Y = 102;
 const FLOOR = 254;
-/** A connection takes no time at this scale. It's drawn at this speed until it meets the rules, and then it falls. */
+/** The speed of a request on the belt, in pixels per simulated ms. A real one would be too fast to see. */
 const BELT_SPEED = 0.7;
 const DESCENT_MS = 55;
 const BOUNCE_MS = 140;
-/** A change takes no time either, but it's drawn over this long. */
+/** How long a rule takes to appear or vanish in the drawing, in simulated ms. The real change is instant. */
 const CHANGE_MS = 14;
 const PILE_MAX = 6;
 
-/** How much of something is there, from 0 to 1. */
+/** Returns 1 during the periods and 0 outside them, easing over `CHANGE_MS` after each edge. */
 const presence = (periods: readonly Period[], now: number): number =>
   periods.reduce(
     (sum, { from, to }) =>
@@ -34,14 +34,16 @@ interface Props {
   readonly now: number;
   readonly x: number;
   readonly radius: number;
-  /** Where requests come from. */
+  /** The x coordinate of the client, where requests start. */
   readonly client: number;
-  /** Where the belt meets the first Pod. A request that's past this place is visibly heading for another Pod. */
+  /** The x coordinate of the first Pod. A request beyond it is visibly heading for another Pod. */
   readonly fork: number;
 }
 
-/** Where a request that arrives at the time `at` is on the belt. It doesn't pass the fork before its Pod has a rule. */
-function placeOnBelt(at: number, { backend, now, x, client, fork }: Props): number {
+/**
+ * Returns the x of a request that arrives at the time `at`. It doesn't pass `fork` before its Pod has a rule.
+ */
+function xOnBelt(at: number, { backend, now, x, client, fork }: Props): number {
   const departure = at - (x - client) / BELT_SPEED;
   const routedAt = backend.routed.findLast(({ from }) => from <= at)?.from ?? departure;
   const end = routedAt > departure ? mix(fork, x, between(now, routedAt, at)) : x;
@@ -92,7 +94,7 @@ export function Column(props: Props): ComponentChildren {
             key={at}
             spot={
               now < at
-                ? [placeOnBelt(at, props), BELT_Y - 4]
+                ? [xOnBelt(at, props), BELT_Y - 4]
                 : thrown([x, BELT_Y - 4], top, between(now, at, at + DESCENT_MS))
             }
             scale={0.85}

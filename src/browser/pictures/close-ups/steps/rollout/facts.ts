@@ -9,17 +9,20 @@ export interface Backend {
   /** `old` or `new`, with a number if there are several. An old Pod was there before the first request. */
   readonly label: string;
   readonly createdAt: number;
-  /** When it was told to stop, and when it left the API server. */
+  /** When the Pod was marked for deletion (`deletedAt`), and when it was removed from etcd (`goneAt`). */
   readonly deletedAt: number | undefined;
   readonly goneAt: number | undefined;
   readonly preStopSeconds: number;
-  /** When its program listens, when the EndpointSlice says that it's ready, and when the client's node has a rule for it. */
+  /**
+   * The periods in which the Pod's program listens, the EndpointSlice lists it as ready, and the client's
+   * node has a rule for it.
+   */
   readonly listening: readonly Period[];
   readonly ready: readonly Period[];
   readonly routed: readonly Period[];
 }
 
-/** `backend` is an index into `backends`, or -1. */
+/** One request to the Service. `backend` is an index into `backends`, or -1 if it went to none of them. */
 export type Request = readonly [at: number, backend: number, isAnswered: boolean];
 
 /** A sync of kube-proxy on the client's node: when it learned of a change, and when the rules were written. */
@@ -34,9 +37,14 @@ export interface Facts {
   readonly moreBackends: number;
   readonly requests: readonly Request[];
   readonly syncs: readonly Sync[];
-  /** Every old Pod was deleted before the first new one was created, as with the strategy Recreate. */
+  /**
+   * Whether every old Pod was deleted before the first new one was created, as with the strategy Recreate.
+   */
   readonly deletesFirst: boolean;
-  /** For how long rules led to Pods that didn't listen, since the first request. It counts all Pods, drawn or not. */
+  /**
+   * The total time in which rules led to Pods that weren't listening, since the first request. Includes Pods
+   * that aren't drawn.
+   */
   readonly gapMs: number;
   readonly lost: Readonly<Record<LossReason, number>>;
 }
@@ -63,7 +71,9 @@ export function read(run: Run, subject: string): Facts | undefined {
   const sentAt = (event: Traffic | undefined): number => msOf({ at: event?.data.sentAt ?? 0 });
   const busy = { from: sentAt(traffic[0]), to: sentAt(traffic.at(-1)) + 1 };
   const syncs = ofKind(run.events, 'proxy.synced').filter(({ data }) => data.node === node);
-  const histories = historiesOf(run, service, syncs).filter(({ goneAt = Infinity }) => goneAt > busy.from);
+  const histories = readBackendHistories(run, service, syncs).filter(
+    ({ goneAt = Infinity }) => goneAt > busy.from,
+  );
 
   const changes = histories.flatMap(changesOf).filter((at) => at > busy.from && at < busy.to);
   const zero = changes.length > 0 ? Math.min(...changes) : busy.from;
@@ -79,7 +89,7 @@ export function read(run: Run, subject: string): Facts | undefined {
     const { endpoint, outcome } = event.data;
     const at = sentAt(event);
     const history = histories.findLast(({ key, createdAt }) => key === endpoint?.pod && createdAt <= at);
-    if (outcome !== 'answered') lost[endpoint ? causeOf(history, at) : 'no rule']++;
+    if (outcome !== 'answered') lost[endpoint ? findLossReason(history, at) : 'no rule']++;
     return [at - zero, history ? shown.indexOf(history) : -1, outcome === 'answered'];
   });
   return {
@@ -91,7 +101,7 @@ export function read(run: Run, subject: string): Facts | undefined {
       return backendOf(history, hasSeveral ? `${age} ${number}` : age, zero);
     }),
     moreBackends: histories.length - shown.length,
-    requests: thinned(requests.filter(([at]) => at >= axis.from && at <= axis.to)),
+    requests: downsample(requests.filter(([at]) => at >= axis.from && at <= axis.to)),
     syncs: syncs
       .map((sync) => ({ from: msOf({ at: sync.data.requestedAt }) - zero, to: msOf(sync) - zero }))
       .filter(({ from, to }) => to >= axis.from && from <= axis.to)
@@ -104,13 +114,17 @@ export function read(run: Run, subject: string): Facts | undefined {
   };
 }
 
-/** A backend in the cluster's own time. */
-interface History extends Omit<Backend, 'label'> {
+/** A backend whose times are still on the cluster's clock, instead of relative to the first change. */
+interface BackendHistory extends Omit<Backend, 'label'> {
   readonly key: string;
 }
 
 /** The Pods that the Service's EndpointSlices ever listed, oldest first. */
-function historiesOf(run: Run, service: string, syncs: readonly TraceEvent<'proxy.synced'>[]): History[] {
+function readBackendHistories(
+  run: Run,
+  service: string,
+  syncs: readonly TraceEvent<'proxy.synced'>[],
+): BackendHistory[] {
   const namespace = service.split('/')[0];
   const slices = new Map<string, EndpointSlice>();
   const listings = ofKind(run.events, 'etcd.put', 'etcd.deleted').flatMap((event) => {
@@ -137,7 +151,7 @@ function historiesOf(run: Run, service: string, syncs: readonly TraceEvent<'prox
       { from: 0, to: msOf(run.events.at(-1) ?? { at: 0 }) + MARGIN_MS },
     ).flatMap(({ state, from, to }) => (state === 'true' ? { from, to } : []));
 
-  const histories = [...references].flatMap(([uid, name]): History | [] => {
+  const histories = [...references].flatMap(([uid, name]): BackendHistory | [] => {
     const key = `${namespace}/${name}`;
     const writes = writesOf(run, key).filter(({ data }) => (data.value as Pod).metadata.uid === uid);
     const versions = writes.map(({ data }) => data.value as Pod);
@@ -146,9 +160,9 @@ function historiesOf(run: Run, service: string, syncs: readonly TraceEvent<'prox
     const address = versions.findLast(({ status }) => status.podIP)?.status.podIP ?? '';
     const deleted = writes[versions.findIndex(({ metadata }) => metadata.deletionTimestamp)];
     const gone = removals.find(({ id, data }) => id > first.id && data.key === first.data.key);
-    // A StatefulSet's next Pod has the same name.
+    // Ignore the events of a later Pod with the same name, such as a StatefulSet's replacement.
     const next = writesOf(run, key).find(({ id }) => gone && id > gone.id);
-    const isOwn = ({ id, data }: { id: number; data: { pod: string } }): boolean =>
+    const isAboutThisPod = ({ id, data }: { id: number; data: { pod: string } }): boolean =>
       data.pod === key && id > first.id && id < (next?.id ?? Infinity);
     return {
       key,
@@ -156,15 +170,16 @@ function historiesOf(run: Run, service: string, syncs: readonly TraceEvent<'prox
       deletedAt: deleted && msOf(deleted),
       goneAt: gone && msOf(gone),
       preStopSeconds: versions[0]?.spec.containers[0]?.lifecycle?.preStop?.sleep?.seconds ?? 0,
-      // A server that nothing has reached has no port events. It listens for as long as its container runs.
+      // A server that never got a connection has no port events, so assume that it listens while its
+      // container runs.
       listening: periods(
         reached.has(key)
           ? ports
-              .filter(isOwn)
+              .filter(isAboutThisPod)
               .map(({ at, data }) =>
                 'since' in data ? [msOf({ at: data.since }), true] : [msOf({ at }), false],
               )
-          : containers.filter(isOwn).map((event) => [msOf(event), event.data.state === 'running']),
+          : containers.filter(isAboutThisPod).map((event) => [msOf(event), event.data.state === 'running']),
       ),
       ready: periods(
         listings.map(({ at, endpoints }) => [
@@ -189,21 +204,21 @@ function historiesOf(run: Run, service: string, syncs: readonly TraceEvent<'prox
   return histories.sort((a, b) => a.createdAt - b.createdAt);
 }
 
-const changesOf = ({ createdAt, listening, routed }: History): number[] => [
+const changesOf = ({ createdAt, listening, routed }: BackendHistory): number[] => [
   createdAt,
   ...[...listening, ...routed].flatMap(({ from, to }) => [from, to]),
 ];
 
-function causeOf(history: History | undefined, at: number): LossReason {
+function findLossReason(history: BackendHistory | undefined, at: number): LossReason {
   if (!history) return 'other';
-  // A connection takes a millisecond to arrive.
+  // Also check slightly later, because a connection takes about a millisecond to arrive.
   if (isDuring(history.listening, at) && isDuring(history.listening, at + 2)) return 'other';
   return history.listening.some(({ from }) => from < at) || at >= (history.deletedAt ?? Infinity)
     ? 'stopped'
     : 'early';
 }
 
-function backendOf({ key: _key, ...history }: History, label: string, zero: number): Backend {
+function backendOf({ key: _key, ...history }: BackendHistory, label: string, zero: number): Backend {
   const shifted = (periods: readonly Period[]): Period[] =>
     periods.slice(0, MAX_SYNCS).map(({ from, to }) => ({ from: from - zero, to: to - zero }));
   return {
@@ -218,8 +233,10 @@ function backendOf({ key: _key, ...history }: History, label: string, zero: numb
   };
 }
 
-/** Of many requests, every nth answered one and every nth lost one. */
-function thinned(requests: readonly Request[]): readonly Request[] {
+/**
+ * Reduces the requests to `MAX_REQUESTS`. Answered and lost ones are sampled separately, to keep rare losses.
+ */
+function downsample(requests: readonly Request[]): readonly Request[] {
   if (requests.length <= MAX_REQUESTS) return requests;
   return [true, false]
     .flatMap((wanted) => {
@@ -232,7 +249,7 @@ function thinned(requests: readonly Request[]): readonly Request[] {
 export const isDuring = (periods: readonly Period[], at: number): boolean =>
   periods.some(({ from, to }) => from <= at && at < to);
 
-/** When the rules lead to a Pod that doesn't listen. */
+/** Returns the periods in which a Pod has a rule, but isn't listening. */
 export function gapsOf({ routed, listening }: Pick<Backend, 'routed' | 'listening'>): Period[] {
   const edges = [...routed, ...listening].flatMap(({ from, to }) => [from, to]).sort((a, b) => a - b);
   return edges.flatMap((from, index) => {
@@ -241,7 +258,7 @@ export function gapsOf({ routed, listening }: Pick<Backend, 'routed' | 'listenin
   });
 }
 
-/** Its rule outlasts its program, whether or not a request took that rule. */
+/** Whether a Pod stops listening before its rule is removed, even if no request was lost as a result. */
 export const stopsTooSoon = ({ listening, routed }: Backend): boolean =>
   listening.length > 0 && (routed.at(-1)?.to ?? -Infinity) > (listening.at(-1)?.to ?? 0);
 

@@ -1,4 +1,6 @@
-/** What has happened so far: for each Pod, when it listened, when it had a rule, and where only the rule was there. */
+/**
+ * Draws a timeline for each Pod: when it had a kube-proxy rule, when it listened, and the requests it lost.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -11,8 +13,8 @@ import { type Facts, gapsOf } from './facts.ts';
 const TOP = 263;
 const BOTTOM = 325;
 const LEFT = 50;
-const KEY_WIDTH = 66;
-/** The axis is at least this long, so that a second keeps its length in most runs. */
+const LEGEND_WIDTH = 66;
+/** The minimum duration of the axis, so that most runs are drawn at the same scale. */
 const AXIS_MS = 3000;
 const TICKS_MAX = 10;
 
@@ -26,9 +28,9 @@ export function History({
   width: number;
 }): ComponentChildren {
   const { axis, backends, requests } = facts;
-  // With more Pods, the bars are too thin to write on.
-  const hasKey = backends.length > 2;
-  const right = width - (hasKey ? KEY_WIDTH + 8 : 20);
+  // With more than two Pods, the bars are too thin for labels, so show a legend instead.
+  const hasLegend = backends.length > 2;
+  const right = width - (hasLegend ? LEGEND_WIDTH + 8 : 20);
   const length = Math.max(AXIS_MS, axis.to - axis.from);
   const xOf = (at: number): number =>
     rounded(mix(LEFT, right, between(Math.min(at, now), axis.from, axis.from + length)));
@@ -56,7 +58,7 @@ export function History({
       ));
   const label = ([first]: readonly Period[], y: number, text: string): ComponentChildren =>
     first &&
-    !hasKey &&
+    !hasLegend &&
     xOf(first.to) - xOf(first.from) > widthOf(text) + 6 && (
       <Text x={xOf(first.from) + 4} y={y} anchor="start" color="#fff">
         {text}
@@ -105,7 +107,7 @@ export function History({
         );
       })}
       <Line d={`M${xOf(now)} ${TOP - 4}V${BOTTOM}`} color="var(--ink)" width={1.5} />
-      {hasKey && (
+      {hasLegend && (
         <>
           <Text x={right + 10} y={TOP + 8} anchor="start" tone="runtime" isBold>
             rule

@@ -23,13 +23,13 @@ const SETTLE_MS = 60;
 
 export function stops(facts: Facts): Instant[] {
   const { axis } = facts;
-  const middle = changesOf(facts)
+  const middle = buildChangeStops(facts)
     .filter(({ at }) => at > axis.from && at < axis.to)
     .toSorted((a, b) => a.at - b.at);
   const all: Instant[] = [
     { name: 'Start', at: axis.from, caption: 'A rule leads each request to a Pod.' },
     ...middle,
-    { name: 'End', at: axis.to, caption: summaryOf(facts), shows: facts.lost },
+    { name: 'End', at: axis.to, caption: describeOutcome(facts), shows: facts.lost },
   ];
   return all.map((stop, index) => ({
     ...stop,
@@ -38,8 +38,8 @@ export function stops(facts: Facts): Instant[] {
   }));
 }
 
-/** What happens to the first new Pod, and to the first one that's deleted. */
-function changesOf({ backends }: Facts): Instant[] {
+/** Builds the stops for what happens to the first new Pod, and to the first Pod that's deleted. */
+function buildChangeStops({ backends }: Facts): Instant[] {
   const fresh = backends.find(({ createdAt }) => createdAt >= 0);
   const [old] = backends
     .filter(({ deletedAt }) => deletedAt !== undefined)
@@ -116,7 +116,7 @@ const causes: Readonly<Record<LossReason, string>> = {
   other: 'they failed on the way to their Pod',
 };
 
-function summaryOf(facts: Facts): ComponentChildren {
+function describeOutcome(facts: Facts): ComponentChildren {
   const lost = lostIn(facts);
   if (lost === 0 && !hasDeletion(facts)) return 'No Pod is replaced in this run, and no request is lost.';
   if (lost === 0)

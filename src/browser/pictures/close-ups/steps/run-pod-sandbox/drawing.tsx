@@ -1,4 +1,7 @@
-/** Step 17's drawing: a file holds the first tray, and pause holds the others. If pause ends, its trays go. */
+/**
+ * Draws step 17: the sandbox's Linux namespaces, as a stack of trays. A file holds the network namespace
+ * open, and the pause process holds the others.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Fade, Line } from '../../../shapes/block.tsx';
@@ -26,16 +29,16 @@ const tall: Camera = { origin: [8, 200], zoom: 1.3 };
 const wide: Camera = { origin: [24, 158], zoom: 1.1 };
 const narrow: Camera = { origin: [-8, 134], zoom: 0.95 };
 
-/** The sandbox that's on the node at a moment of the animation. Each number goes from 0 to 1. */
+/** The sandbox at one moment of the animation. Each number is the progress of a phase, from 0 to 1. */
 interface SandboxMoment {
   readonly sandbox: Sandbox;
   readonly isSecond: boolean;
   readonly network: number;
   readonly pause: number;
   readonly joined: number;
-  /** The processes that end in this run do so. */
+  /** The progress of the phase in which processes exit. */
   readonly exited: number;
-  /** New containers take their places. */
+  /** The progress of the phase in which new containers replace those that exited. */
   readonly restarted: number;
 }
 
@@ -115,7 +118,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       />
       <Label at={[callLeft + 232, callY]} anchor="start" to={seen(camera, GEAR, 26, -2)} title="containerd" />
       {names.map((name, index) => (
-        <Resident
+        <ContainerProcess
           key={name}
           name={name}
           spot={seat(index)}
@@ -171,13 +174,13 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   );
 }
 
-/** The sandbox's containers, and as many of those that haven't started as there are seats for. */
+/** Picks the containers that fit next to pause. Those already in the sandbox have priority. */
 function namesToDraw(sandbox: Sandbox, { containers }: Backdrop): string[] {
   const names = new Set([...sandbox.containers.map(({ name }) => name), ...containers]);
   return [...names].slice(0, PAUSE_SEAT).sort((a, b) => containers.indexOf(a) - containers.indexOf(b));
 }
 
-interface ResidentProps {
+interface ContainerProcessProps {
   readonly name: string;
   readonly spot: Spot;
   readonly radius: number;
@@ -186,7 +189,7 @@ interface ResidentProps {
 }
 
 /** A container's process, which may end and be replaced. */
-function Resident({ moment, isDeleted, ...seat }: ResidentProps): ComponentChildren {
+function ContainerProcess({ moment, isDeleted, ...seat }: ContainerProcessProps): ComponentChildren {
   const { sandbox, joined, exited, restarted } = moment;
   const container = sandbox.containers.find(({ name }) => name === seat.name);
   if (!container || joined === 0) return <Seat {...seat} started={0} note="not yet" />;

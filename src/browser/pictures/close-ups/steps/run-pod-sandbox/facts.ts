@@ -21,9 +21,9 @@ export type Owner = 'node' | 'pod' | 'process';
 export interface Process {
   readonly name: string;
   readonly isRunning: boolean;
-  /** An earlier container of the Pod had the same name. */
+  /** Whether this container replaced an earlier one with the same name. */
   readonly isReplacement: boolean;
-  /** It's an init container that has done its job. */
+  /** Whether it's an init container that has completed successfully. */
   readonly isFinishedInit: boolean;
 }
 
@@ -32,10 +32,10 @@ export interface Sandbox {
   readonly address: string;
   /** The namespaces that were there before pause, because a file keeps them open. */
   readonly inFiles: readonly NamespaceType[];
-  /** containerd has taken down its network. */
+  /** Whether containerd has torn down the sandbox's network, with CNI's DEL. */
   readonly isCleared: boolean;
   readonly namespaces: readonly { readonly type: NamespaceType; readonly owner: Owner }[];
-  /** Without pause, oldest first. */
+  /** The containers to draw, oldest first. Doesn't include pause. */
   readonly containers: readonly Process[];
   /** How many of the Pod's containers aren't drawn at all. */
   readonly moreContainers: number;
@@ -53,11 +53,11 @@ const TYPES: readonly NamespaceType[] = ['network', 'uts', 'ipc', 'pid', 'mount'
 const MAX_CONTAINERS = 2;
 
 export function read(run: Run, pod: string): Facts | undefined {
-  const made = criCallsFor(run, pod, 'RunPodSandbox').filter(({ answer }) => answer?.response);
-  // An earlier Pod can have had the same name.
-  const uids = made.map(({ called }) => podOfCall(called.data)?.uid);
-  const calls = made.filter((_, index) => uids[index] === uids.at(-1)).slice(-2);
-  const [sandbox, previous] = calls.flatMap((call) => sandboxOf(run, pod, call) ?? []).reverse();
+  const successfulCalls = criCallsFor(run, pod, 'RunPodSandbox').filter(({ answer }) => answer?.response);
+  // Compare UIDs, to skip the sandboxes of an earlier Pod with the same name.
+  const uids = successfulCalls.map(({ called }) => podOfCall(called.data)?.uid);
+  const calls = successfulCalls.filter((_, index) => uids[index] === uids.at(-1)).slice(-2);
+  const [sandbox, previous] = calls.flatMap((call) => readSandbox(run, pod, call) ?? []).reverse();
   if (!sandbox) return undefined;
   return {
     backdrop: backdropOf(run, pod),
@@ -67,7 +67,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
-function sandboxOf(run: Run, pod: string, call: CriCall): Sandbox | undefined {
+function readSandbox(run: Run, pod: string, call: CriCall): Sandbox | undefined {
   const id = ofKind(call.events, 'container.state').at(-1)?.data.id ?? '';
   const pause = specOf(run, id);
   if (!pause) return undefined;
@@ -101,7 +101,7 @@ function sandboxOf(run: Run, pod: string, call: CriCall): Sandbox | undefined {
   };
 }
 
-/** Each container's latest run. If there are too many, the running ones are kept. */
+/** Returns the latest instance of up to `MAX_CONTAINERS` containers, preferring those that are running. */
 function processesToDraw(all: readonly Process[]): Process[] {
   const latest = [...new Map(all.map((process) => [process.name, process])).values()];
   const ranked = [...new Set([...latest.filter(({ isRunning }) => isRunning), ...latest])];
@@ -121,7 +121,7 @@ export const typesOf = ({ namespaces }: Sandbox, owner: Owner): NamespaceType[] 
 export const heldByPause = (sandbox: Sandbox): NamespaceType[] =>
   typesOf(sandbox, 'pod').filter((type) => !sandbox.inFiles.includes(type));
 
-/** No process is left in it, so the namespaces that pause held are gone. */
+/** Whether no process is left in the sandbox, which means that the namespaces that pause held are gone. */
 export const isDeserted = ({ isReady, containers }: Sandbox): boolean =>
   !isReady && !containers.some(({ isRunning }) => isRunning);
 

@@ -1,4 +1,7 @@
-/** What holds each of the sandbox's namespaces open: a file, or pause. Each has a card that names its trays. */
+/**
+ * Draws what keeps the sandbox's namespaces open, a file or pause, each with a panel that lists its
+ * namespaces.
+ */
 import type { ComponentChildren } from 'preact';
 import { Fade, Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
@@ -30,15 +33,15 @@ interface HoldersProps {
   readonly pause: number;
   readonly isFileRemoved: boolean;
   readonly hasPauseEnded: boolean;
-  /** The namespaces that pause held are gone. */
+  /** Whether the sandbox has no processes left, so the namespaces that pause held are gone. */
   readonly isEmpty: boolean;
 }
 
 export const Holders = memo<HoldersProps>((props) => {
   const { sandbox, camera, width, height, file, pause, isFileRemoved, hasPauseEnded, isEmpty } = props;
-  const own = typesOf(sandbox, 'pod');
+  const podNamespaces = typesOf(sandbox, 'pod');
   const held = heldByPause(sandbox).toReversed();
-  const borrowed = typesOf(sandbox, 'node');
+  const nodeNamespaces = typesOf(sandbox, 'node');
   const hasFile = sandbox.inFiles.length > 0;
   const bottom = height - EDGE;
   const right = width - EDGE - CARD_WIDTH;
@@ -66,11 +69,11 @@ export const Holders = memo<HoldersProps>((props) => {
           tone={isFileRemoved ? 'bad' : 'runtime'}
         />
       </Fade>
-      <Fade to={borrowed.length > 0 ? file : 0}>
+      <Fade to={nodeNamespaces.length > 0 ? file : 0}>
         <Card
           corner={[EDGE, bottom - (hasFile ? heightOf(1) + 4 : 0)]}
           title="the node’s own"
-          rows={borrowed.map((type) => ({ name: namespaceNames[type] }))}
+          rows={nodeNamespaces.map((type) => ({ name: namespaceNames[type] }))}
           tone="quiet"
         />
       </Fade>
@@ -86,7 +89,7 @@ export const Holders = memo<HoldersProps>((props) => {
                   name: namespaceNames[type],
                   to: seen(
                     camera,
-                    onTray(own.indexOf(type), width === WIDE ? 168 - 26 * row : 100 - 12 * row),
+                    onTray(podNamespaces.indexOf(type), width === WIDE ? 168 - 26 * row : 100 - 12 * row),
                   ),
                 },
           )}
@@ -97,7 +100,7 @@ export const Holders = memo<HoldersProps>((props) => {
   );
 });
 
-/** It ends in a ring on a tray's wall. */
+/** Draws the rope that ties the file to a ring on the network namespace's tray. */
 const Rope = ({ from, to: [x, y] }: { from: Spot; to: Spot }): ComponentChildren => (
   <>
     <Line d={`M${[...from, x, y].map((value) => rounded(value)).join(' ')}`} color="var(--ink)" width={2.6} />
@@ -113,7 +116,7 @@ const Rope = ({ from, to: [x, y] }: { from: Spot; to: Spot }): ComponentChildren
 );
 
 interface CardProps {
-  /** The bottom left one. */
+  /** The card's bottom left corner. */
   readonly corner: Spot;
   readonly title: string;
   readonly icon?: ComponentChildren;

@@ -19,15 +19,15 @@ const switched = (text: string, place: Place, isOn: boolean): string => place.fi
 const victim: Place = {
   find(text) {
     const [named, usual] = [name.find(text), renamed(text, 'nginx')];
-    const [found, waiting] = [kill.find(usual), wait.find(usual)];
-    if (!found || (named && !found.value)) return undefined;
+    const [killMatch, waiting] = [kill.find(usual), wait.find(usual)];
+    if (!killMatch || (named && !killMatch.value)) return undefined;
     return {
       value: named?.value ?? '',
       range: named?.range,
       write(value) {
-        // If the reader has changed the wait, only the line with pkill goes.
+        // If the reader has edited the `sleep` line, only the `pkill` line is removed.
         if (value === '') return switched(waiting?.write(false) ?? usual, kill, false);
-        return renamed(named ? text : switched(found.write(true), wait, true), `${value}`);
+        return renamed(named ? text : switched(killMatch.write(true), wait, true), `${value}`);
       },
     };
   },

@@ -38,7 +38,7 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: 'pause',
-      caption: pauseCaption(first),
+      caption: describePause(first),
       shows: namespaces,
       seconds: 1.8,
     },
@@ -57,13 +57,13 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-function pauseCaption(sandbox: Sandbox): string {
+function describePause(sandbox: Sandbox): string {
   const { length } = heldByPause(sandbox);
   if (length === 0) return 'containerd starts pause, which sleeps, and holds nothing open.';
-  return `No file holds ${heldWords(sandbox)}, so containerd starts pause to hold ${length === 1 ? 'it' : 'them'}.`;
+  return `No file holds ${formatHeldNamespaces(sandbox)}, so containerd starts pause to hold ${length === 1 ? 'it' : 'them'}.`;
 }
 
-function heldWords(sandbox: Sandbox): string {
+function formatHeldNamespaces(sandbox: Sandbox): string {
   const names = heldByPause(sandbox).map((type) => namespaceNames[type]);
   return names.length > 2
     ? `${names.length} namespaces`
@@ -99,7 +99,7 @@ function laterStops({ sandbox, previous, isDeleted }: Facts): Stop[] {
   if (!exited) return [];
   const exit = {
     ...fall,
-    caption: `${exited.name} ends, but pause still holds ${heldWords(sandbox)}.`,
+    caption: `${exited.name} ends, but pause still holds ${formatHeldNamespaces(sandbox)}.`,
     shows: exited.name,
   };
   const again = {

@@ -1,4 +1,4 @@
-/** The four things that runc changes about a process, each as it was before, or as it is afterward. */
+/** Draws a checklist of the four things that runc changes about a process, each with its current value. */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
 import { At, type Spot } from '../../kit/place.tsx';
@@ -19,7 +19,7 @@ interface ChangesProps {
   readonly isTall: boolean;
   /** How many capabilities the process has at this moment. */
   readonly kept: number;
-  /** The part that each card points to. */
+  /** The position in the drawing that each checklist item points to. */
   readonly targets: Readonly<Partial<Record<Change, Spot>>>;
   built(stage: Stage): number;
 }

@@ -5,7 +5,7 @@ import type { Facts } from './facts.ts';
 export const ALL_CAPABILITIES = 41;
 const USUAL_CAPABILITIES = 14;
 
-/** Such as `0.5 CPUs` and `64 MiB`. */
+/** Formats the container's CPU and memory limits, such as `['0.5 CPUs', '64 MiB']`. */
 export const limitsOf = ({ cpuLimit, memoryLimitBytes }: Facts): string[] => [
   ...(cpuLimit ? [counted(cpuLimit, 'CPU')] : []),
   ...(memoryLimitBytes ? [`${Math.round(memoryLimitBytes / 2 ** 20)} MiB`] : []),
@@ -14,7 +14,7 @@ export const limitsOf = ({ cpuLimit, memoryLimitBytes }: Facts): string[] => [
 export const keepsAllPrivileges = ({ uid, capabilities }: Facts): boolean =>
   uid === 0 && capabilities >= ALL_CAPABILITIES;
 
-function privilegesOf(facts: Facts): string | false {
+function describePrivileges(facts: Facts): string | false {
   const { uid, capabilities } = facts;
   if (uid !== 0) return `It runs as user ${uid}.`;
   if (keepsAllPrivileges(facts)) return 'It keeps all of root’s privileges.';
@@ -24,11 +24,13 @@ function privilegesOf(facts: Facts): string | false {
   );
 }
 
-/** A sentence for each difference. Those that undo one of runc's four changes come first. */
+/**
+ * Returns a sentence for each difference from a default container, starting with privileges and namespaces.
+ */
 export function differencesOf(facts: Facts): string[] {
   const limits = limitsOf(facts);
   return [
-    privilegesOf(facts),
+    describePrivileges(facts),
     facts.processes !== 'its own' && `It sees ${facts.processes} processes.`,
     facts.hasHostNetwork && 'It uses the node’s network.',
     limits.length > 0 && `Its cgroup allows ${limits.join(' and ')}.`,

@@ -1,4 +1,7 @@
-/** Step 21's drawing: a process gets a glass, a tray and an image, gives up its keys, and becomes the Pod's program. */
+/**
+ * Draws step 21: a process gets a cgroup (a glass), namespaces (a tray) and the image's files, drops
+ * capabilities (keys), and becomes the Pod's program.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, clamp, ease, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Fade } from '../../../shapes/block.tsx';
@@ -35,7 +38,7 @@ const FILES_HEIGHT = 3 * LAYER_PITCH;
 
 export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
   const { backdrop, created, failure, program, exitCode, done } = facts;
-  /** How far a stage has come. One that fails builds nothing. */
+  /** Returns a stage's progress, from 0 to 1. It stays 0 if the stage failed. */
   const built = (stage: Stage): number => (done.includes(stage) ? progress(stopNames[stage]) : 0);
   const camera = forSize({ width, height }, { tall, wide, narrow });
   const listWidth = width === WIDE ? 176 : 150;
@@ -90,7 +93,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           />
         </Fade>
         <At spot={project(foot)}>
-          <Limits grown={built('cgroup')} hasLid={limitsOf(facts).length > 0} />
+          <CgroupGlass grown={built('cgroup')} hasLid={limitsOf(facts).length > 0} />
         </At>
       </NodeStage>
       <At spot={seen(camera, foot, 0, 4)} scale={1 + 0.12 * pulse(eased(starts, 0.1, 0.9))}>
@@ -193,8 +196,8 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   );
 }
 
-/** The cgroup's glass, standing on the origin. With a limit, it has a lid. */
-const Limits = memo<{ grown: number; hasLid: boolean }>(({ grown, hasLid }) => {
+/** Draws the cgroup as a glass that stands on the origin. It has a lid if the container has a limit. */
+const CgroupGlass = memo<{ grown: number; hasLid: boolean }>(({ grown, hasLid }) => {
   const footprint = squareAround([0, 0, 0], 2 * GLASS_RADIUS, GLASS_RADIUS);
   const height = 2.3 * GLASS_RADIUS * ease(grown);
   return (

@@ -16,7 +16,10 @@ import type { NamespaceType } from '../node/namespaces.ts';
 export const stages = ['cgroup', 'namespaces', 'root', 'privileges', 'search', 'wait', 'execve'] as const;
 export type Stage = (typeof stages)[number];
 
-/** The system call that shows that a stage is done. The search has none, but the wait only follows if it worked. */
+/**
+ * The system call that proves that each stage is done. The search makes none, so it uses the start of the
+ * wait, which only follows a successful search.
+ */
 const proofs: Readonly<Record<Stage, RegExp>> = {
   cgroup: /cgroup\.procs/,
   namespaces: /^unshare/,
@@ -34,17 +37,17 @@ export interface Facts {
   readonly node: string;
   readonly image: string;
   readonly program: string;
-  /** The folders in `$PATH`. There's no search if the program is given with its path. */
+  /** The folders in `$PATH`. Empty if the command includes a path, because runc doesn't search then. */
   readonly folders: readonly string[];
   /** The folder that had the program. */
   readonly foundIn?: string | undefined;
   readonly joined: readonly NamespaceType[];
   readonly created: readonly NamespaceType[];
-  /** Whose processes it sees. */
+  /** Whose processes the container can see. */
   readonly processes: 'its own' | 'the Pod’s' | 'the node’s';
   readonly hasHostNetwork: boolean;
   readonly memoryLimitBytes?: number | undefined;
-  /** In CPUs. */
+  /** The CPU limit, as a number of CPUs. */
   readonly cpuLimit?: number | undefined;
   readonly isReadOnly: boolean;
   readonly hasSeccomp: boolean;
@@ -53,9 +56,9 @@ export interface Facts {
   readonly done: readonly Stage[];
   /** Where `runc create` failed, and the end of its message. */
   readonly failure?: { readonly stage: Stage; readonly message: string } | undefined;
-  /** If the program has ended since. */
+  /** The container's exit code, if it started and has since exited. */
   readonly exitCode?: number | undefined;
-  /** The last line of its log, if the program has asked for that. */
+  /** The last line of the container's log, if the run includes a `kubectl logs` for it. */
   readonly lastLogLine?: string | undefined;
 }
 
@@ -100,13 +103,13 @@ export function read(whole: Run, pod: string): Facts | undefined {
     capabilities: process.capabilities.bounding?.length ?? 0,
     uid: process.user.uid,
     done,
-    failure: stage && { stage, message: messageAfter(run, answer.id, nodeOf(container)) },
+    failure: stage && { stage, message: readRuncError(run, answer.id, nodeOf(container)) },
     exitCode: stage ? undefined : containerStateOf(run, id)?.exitCode,
     lastLogLine: lastLogLineOf(run.events.slice(answer.id), nameOf(pod)),
   };
 }
 
-/** nginx begins each line with the time, the level and its process. */
+/** Matches the timestamp, level and process ID at the start of an nginx log line. */
 const LOG_PREFIX = /^[\d/]+ [\d:]+ \[\w+\] \d+#\d+: /;
 
 function lastLogLineOf(events: Run['events'], pod: string): string | undefined {
@@ -117,8 +120,8 @@ function lastLogLineOf(events: Run['events'], pod: string): string | undefined {
   return logs?.data.stdout.trim().split('\n').at(-1)?.replace(LOG_PREFIX, '');
 }
 
-/** containerd passes runc's error on to the kubelet. */
-function messageAfter(run: Run, id: number, node: string): string {
+/** Extracts runc's error from the first failed StartContainer response after the event `id`. */
+function readRuncError(run: Run, id: number, node: string): string {
   const answer = ofKind(run.events.slice(id), 'cri.answered').find(
     (event) => nodeOf(event) === node && event.data.method === 'StartContainer' && event.data.error,
   );

@@ -12,7 +12,10 @@ const KEYS_PER_ROW = 14;
 
 const keyAt = (x: number, y: number): string => `M${rounded(x)} ${y}a2.3 2.3 0 1 0-.1 0v7h3m-3-3h2`;
 
-/** One key for each capability. The ones that the process has given up are pale. Its top left corner is the origin. */
+/**
+ * Draws a grid with one key per capability, in which dropped ones are pale. The origin is its top left
+ * corner.
+ */
 export const KeyBoard = memo<{ kept: number; width: number }>(({ kept, width }) => {
   const key = (index: number): string =>
     keyAt(slot(index % KEYS_PER_ROW, KEYS_PER_ROW, 0, width), 5 + 16 * Math.floor(index / KEYS_PER_ROW));
@@ -28,7 +31,7 @@ export const KeyBoard = memo<{ kept: number; width: number }>(({ kept, width }) 
   );
 });
 
-/** The tag on the process that counts its keys. It's centered on the origin. */
+/** Draws a tag with the number of capabilities that the process still has, centered on the origin. */
 export const KeyCount = memo<{ kept: number }>(({ kept }) => (
   <g data-tone="runtime">
     <Box width={42} height={20} fill="var(--card)" stroke="var(--solid)" />

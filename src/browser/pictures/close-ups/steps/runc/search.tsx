@@ -1,4 +1,4 @@
-/** The search for the program: a list of the folders in `$PATH`, which get their verdicts from the top down. */
+/** Draws runc's search for the program: the folders in `$PATH` get a check mark or a cross, one by one. */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
 import { At } from '../../kit/place.tsx';
@@ -10,7 +10,7 @@ export const SEARCH_WIDTH = 168;
 const PITCH = 20;
 const MAX_FOLDERS = 6;
 
-/** The middle of its top edge is the origin. */
+/** Draws the list of folders. The middle of its top edge is the origin. */
 export function Search({ facts, searched }: { facts: Facts; searched: number }): ComponentChildren {
   const { folders, foundIn, program } = facts;
   const last = foundIn === undefined ? folders.length - 1 : folders.indexOf(foundIn);

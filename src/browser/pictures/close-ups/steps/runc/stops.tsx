@@ -16,10 +16,13 @@ export const stopNames: Readonly<Record<Stage, string>> = {
   execve: 'Start',
 };
 
-/** `nginx` for `/usr/sbin/nginx`. */
+/** Returns the last part of a path, such as `nginx` for `/usr/sbin/nginx`. */
 export const shortName = (program: string): string => program.slice(program.lastIndexOf('/') + 1);
 
-/** An image's start script hands over to the real program, so the process gets the image's name. */
+/**
+ * Returns the process's label. An entrypoint script only starts the real program, so it gets the image's
+ * name.
+ */
 export const programNameOf = ({ program, image }: Facts): string =>
   shortName(program.includes('entrypoint') ? image.replace(/[:@][^/]*$/, '') : program);
 
@@ -29,7 +32,7 @@ export function stops(facts: Facts): Stop[] {
   const [difference = 'The four changes stay.'] = differencesOf(facts);
   const name = <code>{shortName(program)}</code>;
   const shared = facts.backdrop.trays + Number(joined.includes('user'));
-  const told: Record<Stage, [caption: ComponentChildren, shows: unknown]> = {
+  const stageStops: Record<Stage, [caption: ComponentChildren, shows: unknown]> = {
     cgroup: [
       limits
         ? `A cgroup limits the process to ${limits}.`
@@ -43,7 +46,7 @@ export function stops(facts: Facts): Stop[] {
     root: ['Now it sees the image’s files instead of the node’s.', image],
     privileges: [
       facts.uid === 0
-        ? privilegesCaption(capabilities)
+        ? describePrivileges(capabilities)
         : `It becomes user ${facts.uid}, who has none of root’s privileges.`,
       [capabilities, facts.uid],
     ],
@@ -62,7 +65,7 @@ export function stops(facts: Facts): Stop[] {
     ],
   };
   if (failure)
-    told[failure.stage] = [
+    stageStops[failure.stage] = [
       failure.stage === 'search' ? (
         <>It looks for {name} in the container’s files.</>
       ) : (
@@ -74,21 +77,21 @@ export function stops(facts: Facts): Stop[] {
     { name: 'Process', caption: 'runc create starts an ordinary process.' },
     ...stages.map((stage) => ({
       name: stopNames[stage],
-      caption: told[stage][0],
-      shows: told[stage][1],
+      caption: stageStops[stage][0],
+      shows: stageStops[stage][1],
       isMissed: !done.includes(stage) && stage !== failure?.stage,
       seconds: stage === 'search' ? 2.6 : stage === 'namespaces' ? 1.6 : 1.1,
     })),
-    ...(failure ? [{ name: 'Error', caption: errorCaption(facts), seconds: 1.6 }] : []),
+    ...(failure ? [{ name: 'Error', caption: describeError(facts), seconds: 1.6 }] : []),
   ].filter((stop) => !('isMissed' in stop && stop.isMissed && failure));
 }
 
-function privilegesCaption(kept: number): string {
+function describePrivileges(kept: number): string {
   if (kept >= ALL_CAPABILITIES) return 'It keeps all of root’s privileges.';
   return `It gives up ${kept === 0 ? 'all' : kept < ALL_CAPABILITIES / 2 ? 'most' : 'some'} of root’s privileges.`;
 }
 
-function errorCaption({ failure, folders, program }: Facts): ComponentChildren {
+function describeError({ failure, folders, program }: Facts): ComponentChildren {
   const create = <Name tone="bad">runc create</Name>;
   if (failure?.stage !== 'search') return <>{create} fails, so the process ends.</>;
   if (/permission denied|is a directory/.test(failure.message))

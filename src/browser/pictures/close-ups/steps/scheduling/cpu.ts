@@ -1,4 +1,4 @@
-/** CPU as the scheduler counts it, in thousandths. */
+/** Helpers for CPU requests and capacity. Like the scheduler, they count in millicores. */
 import type { Node, Pod } from '#engine';
 import { quantityMillis } from '../../../../../engine/api/quantities.ts';
 import { podRequests } from '../../../../../engine/plugin-api/scheduling/pod-requests.ts';
@@ -12,13 +12,13 @@ export const allocatableOf = (node: Node | undefined): number =>
 
 export const inCpus = (millis: number): string => `${millis / 1000}\u00a0${millis > 1000 ? 'CPUs' : 'CPU'}`;
 
-/** The stored Pods before an event, by their keys. */
+/** Returns the Pods that were stored before an event, keyed by `namespace/name`. */
 export const podsBefore = (run: Run, event: number): Map<string, Pod> =>
   new Map(
     objectsOf<Pod>(run, 'Pod', event).map((pod) => [`${pod.metadata.namespace}/${pod.metadata.name}`, pod]),
   );
 
-/** What the Pods on each node request before an event. Pods that are only assumed count, too. */
+/** Sums the CPU requests on each node before an event, including Pods that are assumed but not yet bound. */
 export function requestedBefore(run: Run, event: number): Map<string | undefined, number> {
   const assumed = new Map<string, string | undefined>();
   for (const { id, data } of ofKind(run.events, 'pod.assumed', 'queue.moved', 'cycle.failed'))

@@ -1,4 +1,4 @@
-/** One day of a comparison as a run of its own, which the close-up of one Pod can read. */
+/** Converts one day of a scheduler comparison into a `Run`, so that the single-Pod close-ups can draw it. */
 import type { Comparison, TraceEvent, UntracedWrite } from '#engine';
 import type { AttemptEvent } from '../../../../../../engine/workbench/comparison/trace-events.ts';
 import { nameOf, ofKind, PODS, type Run } from '../../../../../../explain/questions/run.ts';

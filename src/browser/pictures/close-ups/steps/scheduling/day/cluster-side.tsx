@@ -14,12 +14,12 @@ const TOP = 28;
 const PADDING = 3;
 /** The share of the Pods that's in the air at once. */
 const FALLING = 0.2;
-/** These avoid amber, red and green, which have a meaning. They also differ in lightness. */
+/** The apps' colors. They differ in lightness, and avoid amber, red and green, which have other meanings. */
 const APP_COLORS = ['#a98af0', '#1fa99c', '#86b4fb', '#f6a8d5', '#c9a88f', '#8fdde8', '#5f86d8', '#c673b4'];
 const OTHER_APPS = '#b4bac6';
 
-/** From this width, the Pods without a node get two columns, with their label below. */
-const ROOMY = 280;
+/** The minimum width at which Pods without a node get two columns, with their label below. */
+const TWO_LANES_MIN_WIDTH = 280;
 
 export const colorOfApp = (app: number): string => APP_COLORS[app] ?? OTHER_APPS;
 
@@ -49,22 +49,27 @@ interface Layout {
   /** The height of one unit of the resource. */
   readonly scale: number;
   readonly zones: readonly string[];
-  /** How much room the nodes' names take if they have to be turned, and otherwise 0. */
+  /** The height of the nodes' names if they have to be rotated to fit, and otherwise 0. */
   readonly turned: number;
-  /** The lines above a node. A label's value may be cut, but a price has to fit. */
+  /**
+   * Returns the text lines above a node. Label values are truncated, but prices only appear if they all fit.
+   */
   notesOf(column: Column): string[];
   /** How many columns the Pods without a node have. */
   readonly lanes: number;
   xOf(column: Block['column']): number;
 }
 
-/** A column has no room for an ellipsis. The whole value is below the chart, and in the node's tooltip. */
-function cut(value: string, width: number): string {
-  return value.length > 1 && widthOf(value) > width + 3 ? cut(value.slice(0, -1), width) : value;
+/**
+ * Truncates text to a column's width, with no room for an ellipsis. The full value is below the chart, and in
+ * the node's tooltip.
+ */
+function truncate(value: string, width: number): string {
+  return value.length > 1 && widthOf(value) > width + 3 ? truncate(value.slice(0, -1), width) : value;
 }
 
-function layoutOf({ day: { columns }, width, top, bottom }: Props): Layout {
-  const lanes = width >= ROOMY ? 2 : 1;
+function computeLayout({ day: { columns }, width, top, bottom }: Props): Layout {
+  const lanes = width >= TWO_LANES_MIN_WIDTH ? 2 : 1;
   const zones = [...new Set(columns.map(({ zone }) => zone))];
   const gap = columns.length > 8 ? 1 : width / 50;
   const pitch = (width - 2 * PADDING - gap * zones.length) / (columns.length + lanes);
@@ -72,7 +77,7 @@ function layoutOf({ day: { columns }, width, top, bottom }: Props): Layout {
   const turned = longest > pitch - 1 ? Math.min(52, longest) : 0;
   const hasPrices = columns.every(({ price = '' }) => widthOf(price) <= pitch + 1);
   const notesOf = ({ values, price }: Column): string[] => [
-    ...values.map((value) => cut(value, pitch)),
+    ...values.map((value) => truncate(value, pitch)),
     ...(hasPrices && price ? [price] : []),
   ];
   const ceiling = top + 13 * Math.max(...columns.map((column) => notesOf(column).length));
@@ -110,7 +115,7 @@ export function ClusterSide(props: Omit<Props, 'top'>): ComponentChildren {
 
 export function NodesAndPods(props: Props): ComponentChildren {
   if (props.day.columns.length > COLUMNS_MAX) return <Tiles {...props} />;
-  const layout = layoutOf(props);
+  const layout = computeLayout(props);
   return (
     <>
       <Nodes {...props} {...layout} />

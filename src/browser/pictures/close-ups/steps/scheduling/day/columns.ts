@@ -1,4 +1,7 @@
-/** What a busy day's drawing has room for: one resource, and nodes with short names. */
+/**
+ * Prepares the columns of a busy day's chart: one per node, with a short name and its capacity for one
+ * resource.
+ */
 import type { Comparison } from '#engine';
 import { quantityMillis, quantityValue } from '../../../../../../engine/api/quantities.ts';
 import { priceOf, ZONE_LABEL, zoneOf } from '../../../../../../engine/workbench/comparison/figures.ts';
@@ -6,7 +9,7 @@ import { labelsOf, valueName } from './labels.ts';
 
 type ComparedNode = Comparison['nodes'][number];
 
-/** A node. In a larger cluster, it's drawn as a tile. */
+/** One node's column in the chart. With more than `COLUMNS_MAX` nodes, it's drawn as a tile instead. */
 export interface Column {
   readonly name: string;
   readonly shortName: string;
@@ -14,9 +17,9 @@ export interface Column {
   /** An index into the comparison's nodes. */
   readonly node: number;
   readonly capacity: number;
-  /** The values of the chart's labels, of those that the node has. */
+  /** The node's values for the labels that the chart shows. Labels that it lacks are skipped. */
   readonly values: readonly string[];
-  /** Such as `$5`. */
+  /** The node's price per day, such as `$5`. */
   readonly price: string | undefined;
 }
 
@@ -32,8 +35,8 @@ const capacityOf = (nodes: readonly ComparedNode[], resource: string): number =>
   );
 
 /**
- * The resources that Pods request: first those that most nodes have, and of those the scarcest. Without any requests,
- * the Pods themselves are counted.
+ * Lists the resources that Pods request. Those that most nodes have come first, and within each group, the
+ * scarcest. Returns `['pods']` if there are none.
  */
 export function resourcesOf({ nodes, pods }: Comparison): string[] {
   const names = [...new Set(pods.flatMap(({ requests }) => Object.keys(requests)))];
@@ -53,7 +56,9 @@ export const resourceWords = (resource: string): string =>
 
 const LABELS_MAX = 2;
 
-/** The labels that the plugin reads, or else the disk. The chart always has the zone. */
+/**
+ * Picks the node labels to show: those that the plugin reads, or else `disk`. The zone is shown separately.
+ */
 export function chartLabelsOf(comparison: Comparison): string[] {
   const read = labelsOf(comparison).filter((label) => label !== ZONE_LABEL);
   if (read.length > 0) return read.slice(0, LABELS_MAX);
@@ -81,7 +86,7 @@ export function columnsOf(comparison: Comparison, resource: string): Column[] {
     .sort((a, b) => compare(a.zone, b.zone) || compare(a.name, b.name));
 }
 
-/** The shortest ends that tell the names apart, without a domain: `ip-10-0-1-108.ec2.internal` becomes `108`. */
+/** Shortens names to unique suffixes, without the domain: `ip-10-0-1-108.ec2.internal` becomes `108`. */
 export function shortened(names: readonly string[]): string[] {
   const parts = names.map((name) => name.replace(/\.[a-z].*/, '').split(/[-.]|vmss0*(?=.)/));
   for (let count = 1; count <= 3; count++) {

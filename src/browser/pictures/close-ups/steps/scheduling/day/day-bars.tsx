@@ -1,4 +1,4 @@
-/** One figure on one side, as a small bar for each day. Both sides have the same scale. */
+/** Draws one metric for one side of a scheduler comparison, with a bar per day. Both sides share a scale. */
 import type { VNode } from 'preact';
 import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';

@@ -1,4 +1,4 @@
-/** A busy day's drawing: the cluster without the reader's rule and with it, and the figures of all days under both. */
+/** Draws a busy day: the cluster without and with the reader's rule, above the metrics of all days. */
 import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
@@ -53,7 +53,7 @@ function Header({ day, width }: { readonly day: Day; readonly width: number }): 
   const button = (x: number, size: number, text: string, label: string, view: string): ComponentChildren => (
     <At spot={[x, HEADER]}>
       <ViewButton view={view} label={label}>
-        {/* A finger needs more room than the button has. */}
+        {/* An invisible box enlarges the touch target. */}
         <Box width={Math.max(size, 34)} height={2 * HEADER} fill="transparent" />
         <Box width={size} height={22} fill="var(--card)" />
         <Text width={size} color="var(--ink)">

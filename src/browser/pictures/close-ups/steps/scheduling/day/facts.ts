@@ -1,4 +1,6 @@
-/** What a busy day's picture shows of a comparison: one day's Pods on both sides, and the figures of all days. */
+/**
+ * The data for a busy day's picture: where each scheduler put one day's Pods, and the metrics of all days.
+ */
 import type { ComparedDay, Comparison, DayFigures } from '#engine';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { findingOf } from '../../../../../../engine/workbench/comparison/finding.ts';
@@ -15,7 +17,7 @@ import { counted } from '../../../../../base/words/count-words.ts';
 import { COLUMNS_MAX, type Column, chartLabelsOf, columnsOf, resourcesOf } from './columns.ts';
 import { countsByLabel, type LabelCounts } from './labels.ts';
 
-/** A Pod. If there are many, all the Pods of one color in a column. */
+/** A block in the chart: one Pod or, if there are too many, all of an app's Pods in one column. */
 export interface Block {
   /** The Pod's key, if the block can be opened. */
   readonly pod?: string;
@@ -42,30 +44,30 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
   readonly columns: readonly Column[];
   /** The labels whose values are on top of the columns. */
   readonly chartLabels: readonly string[];
-  /** This day's Pods, by the labels that the plugin reads. */
+  /** This day's Pod counts, grouped by the node labels that the plugin reads. */
   readonly labels: readonly LabelCounts[];
-  /** The same for an average day, if the reader has unfolded the table. */
+  /** Like `labels`, but averaged over all days. Only set while the table of all metrics is open. */
   readonly averageLabels?: readonly LabelCounts[];
   /** The apps that have a color of their own. */
   readonly apps: readonly string[];
   readonly arrivals: number;
-  /** In the order of their arrival. A cluster that's drawn as tiles has none. */
+  /** Each side's blocks, in order of arrival. Empty if the cluster is drawn as tiles. */
   readonly blocks: Readonly<Record<Side, readonly Block[]>>;
-  /** For each of the comparison's nodes, what its Pods request, and how many of them make it count as in use. */
+  /** Each node's total requests, and its number of Pods without DaemonSet Pods and static Pods. */
   readonly loads: Readonly<Record<Side, readonly { amount: number; pods: number }[]>>;
   readonly open?: OpenFigure | undefined;
-  /** Every figure, if the reader has unfolded the table. */
+  /** The details of every metric. Only set while the table of all metrics is open. */
   readonly unfolded?: readonly OpenFigure[] | undefined;
-  /** For each day so far. */
+  /** Each side's metrics, with one entry per finished day. */
   readonly figures: Readonly<Record<Side, readonly DayFigures[]>>;
   readonly series: readonly Row[];
-  /** The index of the most telling row that rises or falls, or -1. */
+  /** The index in `series` of the most notable metric that rises or falls, or -1. */
   readonly leading: number;
   readonly ruleName: string;
   readonly sentence: string;
   readonly hasMovedPods: boolean;
   readonly hasPluginActed: boolean;
-  /** No day called the plugin at the extension point that the picture is about. */
+  /** Set if the plugin was never called at this picture's extension point, on any day. */
   readonly isNeverCalled?: true;
   readonly repeats: boolean | undefined;
   readonly error: string | undefined;
@@ -74,15 +76,17 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
 export const APPS_MAX = 8;
 const BLOCKS_MAX = 150;
 
-/** A scene's view is the day, the resource and maybe the figure that the reader picked, such as `7 memory 2`. */
+/** Encodes the selected day, resource and optional metric as a view string, such as `7 memory 2`. */
 export const viewOf = (number: number, resource: string, figure?: number | 'all'): string =>
   `${number} ${resource} ${figure ?? ''}`.trim();
 
-/** A comparison that failed shows the day on which it did. */
+/**
+ * Returns the day to draw, counted from 1: the day on which the comparison failed, or else the one in `view`.
+ */
 export const dayNumberOf = ({ days }: Comparison, view = ''): number =>
   days.at(-1)?.with.error ? days.length : Math.min(days.length, Number.parseInt(view, 10) || 1);
 
-/** What makes the two sides differ, as a singular noun. */
+/** Names what makes the two sides differ, as a singular noun such as "your rule". */
 export const ruleOf = (comparison: Comparison): string => ruleNameOf(comparison, 'your rule');
 
 const results = new WeakMap<Comparison, ComparisonResult>();
@@ -133,7 +137,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
         column: typeof place === 'number' ? (columnOf.get(place) ?? 0) : place,
       };
     });
-    return blocks.length > BLOCKS_MAX ? merged(blocks, apps) : blocks;
+    return blocks.length > BLOCKS_MAX ? mergeBlocksByApp(blocks, apps) : blocks;
   };
   return {
     ...{ number, resource, resources, columns, apps, digest, plannedDays, isConfigured, repeats },
@@ -143,9 +147,11 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
     arrivals: day.order.length,
     blocks: { without: blocksOf('without'), with: blocksOf('with') },
     loads: { without: loadsOf('without'), with: loadsOf('with') },
-    open: opened(comparison, result, Number(figure)),
+    open: buildMetricDetails(comparison, result, Number(figure)),
     unfolded:
-      figure === 'all' ? result.rows.flatMap((_, at) => opened(comparison, result, at) ?? []) : undefined,
+      figure === 'all'
+        ? result.rows.flatMap((_, at) => buildMetricDetails(comparison, result, at) ?? [])
+        : undefined,
     figures: {
       without: days.map((each) => each.without.figures),
       with: days.map((each) => each.with.figures),
@@ -162,8 +168,8 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
   };
 }
 
-/** A figure that isn't made of Pods, apps or nodes lists its days. */
-function opened(
+/** Breaks a metric down by Pod, app or node. A metric without such parts is broken down by day. */
+function buildMetricDetails(
   comparison: Comparison,
   { rows, shift }: ComparisonResult,
   index: number,
@@ -205,7 +211,7 @@ function largestApps(pods: Comparison['pods'], resource: string): string[] {
     .map(([app]) => app);
 }
 
-function merged(blocks: readonly Block[], apps: readonly string[]): Block[] {
+function mergeBlocksByApp(blocks: readonly Block[], apps: readonly string[]): Block[] {
   const groups = new Map<string, { block: Block; count: number }>();
   for (const { app, column, amount } of blocks) {
     const { block, count = 0 } = groups.get(`${app} ${column}`) ?? {};

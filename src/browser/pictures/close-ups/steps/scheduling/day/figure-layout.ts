@@ -1,4 +1,7 @@
-/** Which of a busy day's figures fit under its drawing, with room for their whole names. */
+/**
+ * Lays out the table of metrics under a busy day's drawing, and picks the rows that fit with their full
+ * names.
+ */
 import {
   isOwn,
   isSearched,
@@ -11,12 +14,12 @@ import { LINE_HEIGHT, widthOf, wrapped } from '../../../kit/text.tsx';
 import type { Day } from './facts.ts';
 
 export const ROW_HEIGHT = 20;
-/** The rows share this height however few they are, so the nodes above them keep their size. */
+/** The table's normal height. It doesn't shrink with fewer rows, so the nodes above keep their size. */
 const ROWS_HEIGHT = 5 * ROW_HEIGHT;
-/** Only rows that may have got worse can make the table this tall. */
+/** The table's maximum height. It only grows beyond `ROWS_HEIGHT` to fit metrics that may have got worse. */
 const HEIGHT_MAX = 7 * ROW_HEIGHT;
 const LINES_MAX = 3;
-/** Between a name and the edges of its button. */
+/** The total horizontal padding around a metric's name in its button. */
 export const PADDING = 8;
 
 export interface PlacedRow {
@@ -30,7 +33,7 @@ export interface PlacedRow {
 
 export interface FigureLayout {
   readonly rows: readonly PlacedRow[];
-  /** The width of the names' column, and of a mean's. */
+  /** The widths of the name column (`label`) and of each side's average (`mean`). */
   readonly label: number;
   readonly mean: number;
   readonly height: number;
@@ -39,7 +42,7 @@ export interface FigureLayout {
 const mayBeWorse = (row: Row): boolean =>
   row.hasHarm || row.verdict === 'worse' || (metricOf(row).suspect?.includes(row.verdict) ?? false);
 
-/** Sorts rows so that the reader's own come first. */
+/** A comparator that puts the reader's custom metrics first. */
 export const ownFirst = (a: Pick<Row, 'figure'>, b: Pick<Row, 'figure'>): number =>
   Number(isOwn(b)) - Number(isOwn(a));
 
@@ -49,7 +52,7 @@ export function layoutOf({ series, leading }: Pick<Day, 'series' | 'leading'>, w
     const lines = wrapped(row.name, most - PADDING, LINES_MAX).length;
     return { row, index, lines, height: ROW_HEIGHT + (lines - 1) * LINE_HEIGHT };
   });
-  // The rows that rank last are folded first.
+  // A row's rank is the first condition that it meets. If space runs out, the last ranks are hidden first.
   const rankOf = ({ row, index }: Pick<PlacedRow, 'row' | 'index'>): number =>
     [
       row.hasHarm,
@@ -62,18 +65,18 @@ export function layoutOf({ series, leading }: Pick<Day, 'series' | 'leading'>, w
       !isSearched(row),
       true,
     ].indexOf(true);
-  const kept = new Set<number>();
+  const visible = new Set<number>();
   let used = 0;
   for (const { row, index, height } of sized.toSorted((a, b) => rankOf(a) - rankOf(b))) {
     if (used + height > (mayBeWorse(row) ? HEIGHT_MAX : ROWS_HEIGHT)) continue;
-    kept.add(index);
+    visible.add(index);
     used += height;
   }
   const height = Math.max(used, ROWS_HEIGHT);
-  const gap = Math.min(PADDING, (height - used) / kept.size);
+  const gap = Math.min(PADDING, (height - used) / visible.size);
   let top = 0;
   const rows = sized
-    .filter(({ index }) => kept.has(index))
+    .filter(({ index }) => visible.has(index))
     .sort((a, b) => ownFirst(a.row, b.row))
     .map((each) => ({ ...each, middle: (top += each.height + gap) - (each.height + gap) / 2 }));
   const longest = Math.max(least, ...rows.map(({ row }) => Math.ceil(widthOf(row.name)) + PADDING));

@@ -1,4 +1,7 @@
-/** An open figure with its Pods, apps or nodes, or the list of all figures. It's HTML, so that long reasons wrap and many rows scroll. */
+/**
+ * A panel that breaks one metric down by Pod, app or node, or lists all metrics. It's HTML instead of SVG, so
+ * that text wraps and rows scroll.
+ */
 import type { ComponentChildren, RenderableProps } from 'preact';
 import { useContext, useLayoutEffect, useRef } from 'preact/hooks';
 import { meanOf, shortNumber } from '../../../../../../engine/workbench/comparison/figures.ts';
@@ -18,11 +21,14 @@ import type { LabelCounts } from './labels.ts';
 
 interface PanelProps {
   readonly day: Day;
-  /** By default, Back returns to the drawing's button that opened the panel. */
+  /**
+   * Handles Back and Escape. The default returns to the drawing, and focuses the button that opened the
+   * panel.
+   */
   readonly onClose?: () => void;
 }
 
-/** Its children follow the title. */
+/** Renders the panel, with `children` after its title. */
 export function FigurePanel({ day, onClose, children }: RenderableProps<PanelProps>): ComponentChildren {
   const { open, unfolded = [] } = day;
   const pick = useContext(PickContext);
@@ -72,12 +78,12 @@ interface Props {
 function Figure({ day, open }: Props): ComponentChildren {
   const row = day.series[open.index];
   if (!row) return null;
-  const [tone, words] = judgmentOf(row);
+  const [tone, verdictText] = judgmentOf(row);
   return (
     <details class="figure-row">
       <summary>
         <span>
-          <b>{row.name}</b> <small data-tone={tone}>{words}</small>
+          <b>{row.name}</b> <small data-tone={tone}>{verdictText}</small>
         </span>
         {(['without', 'with'] as const).map((side) => (
           <span key={side}>

@@ -1,4 +1,7 @@
-/** A busy day's figures. On each side, a row has the mean, and a dot for each day if they differ. A higher dot is a larger number. */
+/**
+ * Draws the metrics under a busy day's chart. Each row has both sides' averages, and plots the daily values
+ * as dots if they vary.
+ */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
@@ -31,7 +34,7 @@ const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
   'not tested': ['quiet', 'This says nothing about your rule'],
 };
 
-/** A row's color, and what that means. */
+/** Returns the color for a metric's verdict, and a sentence that explains it. */
 export function judgmentOf({ verdict, hasHarm }: Row): readonly [Tone, string] {
   if (!hasHarm || verdict === 'worse') return verdicts[verdict];
   return verdict === 'better'
@@ -50,7 +53,8 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
     const [least, most] = [Math.min(...row.with, ...row.without), Math.max(...row.with, ...row.without)];
     const yOf = (value: number): number =>
       most > least ? SWING * (0.5 - (value - least) / (most - least)) : 0;
-    const [tone, words] = side === 'with' ? judgmentOf(row) : (['quiet', 'The average of all days'] as const);
+    const [tone, tooltip] =
+      side === 'with' ? judgmentOf(row) : (['quiet', 'The average of all days'] as const);
     const dots = row[side].map((value, index) => `M${rounded(xOf(side, index))} ${rounded(yOf(value))}h0`);
     return (
       <g key={side} data-tone={tone} data-days={dots.length}>
@@ -68,7 +72,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
           </>
         )}
         <At spot={[width / 2 + ((side === 'with' ? 1 : -1) * (label + mean)) / 2, 0]}>
-          <title>{words}</title>
+          <title>{tooltip}</title>
           {tone !== 'quiet' && (
             <Box
               width={mean - 4}

@@ -1,4 +1,6 @@
-/** A busy day's goal has to be met on most of the book's 30 days, so luck can't meet it. */
+/**
+ * Goals for a scheduler comparison. They must hold on most of the book's 30 days, so luck can't meet them.
+ */
 import type { DayFigures } from '#engine';
 import { counted } from '../../../../../base/words/count-words.ts';
 import type { Goal } from '../../../close-up.ts';
@@ -7,11 +9,14 @@ import type { Day } from './facts.ts';
 /** The digest of a comparison with the book's cluster.yaml and seed. If you change that file, a test prints the new one. */
 export const BOOK_DIGEST = '34fb938a';
 const DAYS = 30;
-const NEEDED = 27;
+const GOOD_DAYS_NEEDED = 27;
 
-const isBooks = (day: Day): boolean => day.digest === BOOK_DIGEST && day.plannedDays === DAYS;
+const usesBookSetup = (day: Day): boolean => day.digest === BOOK_DIGEST && day.plannedDays === DAYS;
 
-/** @param success what's true of a good day, such as `every Pod fits` */
+/**
+ * Creates a goal that's met if `isGood` holds on at least `GOOD_DAYS_NEEDED` days.
+ * @param success describes a good day, such as `every Pod fits`
+ */
 export function dayGoal(
   text: string,
   success: string,
@@ -23,13 +28,13 @@ export function dayGoal(
     isMet: ({ day }) =>
       day?.repeats === true &&
       day.outcome !== 'untested' &&
-      isBooks(day) &&
-      goodDays(day.figures.with) >= NEEDED,
+      usesBookSetup(day) &&
+      goodDays(day.figures.with) >= GOOD_DAYS_NEEDED,
     finding: ({ day }) =>
       `On ${goodDays(day?.figures.with)} of ${DAYS} days, ${success}. The default scheduler manages ${counted(goodDays(day?.figures.without), 'day')}.`,
     hint({ day }) {
       if (day?.repeats === undefined || day.outcome === 'untested') return undefined;
-      if (!isBooks(day)) return 'This goal only counts with the book’s cluster.yaml and its 30 days.';
+      if (!usesBookSetup(day)) return 'This goal only counts with the book’s cluster.yaml and its 30 days.';
       if (!day.repeats) return 'This goal only counts if day 1 repeats.';
       if (!day.hasMovedPods) return undefined;
       const missed = day.figures.with.findIndex((figures) => !isGood(figures));
@@ -37,13 +42,13 @@ export function dayGoal(
       const good = goodDays(day.figures.with);
       return (
         figures &&
-        `${good} of ${DAYS} days ${good === 1 ? 'meets' : 'meet'} the goal. On day ${missed + 1}, ${flawOf(figures)}.`
+        `${good} of ${DAYS} days ${good === 1 ? 'meets' : 'meet'} the goal. On day ${missed + 1}, ${describeFlaw(figures)}.`
       );
     },
   };
 }
 
-function flawOf({ pending, waiting, appsAtRisk, emptyNodes }: DayFigures): string {
+function describeFlaw({ pending, waiting, appsAtRisk, emptyNodes }: DayFigures): string {
   if (pending > 0) return `there’s no node for ${counted(pending, 'Pod')}`;
   if (waiting > 0) return 'a Pod is still held back';
   if (appsAtRisk > 0) return 'an app runs in only one zone';

@@ -3,43 +3,45 @@ import type { ComparedDay, Comparison } from '#engine';
 import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { shortName } from '../../../../../../engine/workbench/comparison/short-name.ts';
 
-/** An app's Pods on some nodes, on each side. */
+/** How many of an app's Pods are on a group of nodes, without and with the reader's plugin. */
 export interface AppCount extends Record<Side, number> {
   readonly app: string;
 }
 
 export interface LabelValue {
-  /** Such as `spot`, or `no label`. */
+  /** The label's value as displayed, such as `spot` or `no label`. */
   readonly name: string;
   readonly nodes: number;
-  /** The apps that have a Pod there on either side. */
+  /** The apps that have a Pod on a node with this value, on either side of the comparison. */
   readonly apps: readonly AppCount[];
 }
 
 export interface LabelCounts {
   readonly label: string;
   readonly values: readonly LabelValue[];
-  /** The name of each node's value. */
+  /** Each node's value for the label, as displayed. */
   readonly ofNodes: readonly string[];
 }
 
-/** These name a node or its price, so counting by them would only repeat the chart. */
+/** Labels to ignore. They hold a node's name or price, so counting by them would only repeat the chart. */
 const PER_NODE = ['price', 'kubernetes.io/hostname'];
 
 export const labelsOf = ({ labelsRead = [] }: Comparison): string[] =>
   labelsRead.filter((label) => !PER_NODE.includes(label));
 
-/** A label such as `node-role.kubernetes.io/worker` has no value. */
+/** Formats a label's value. An empty one, as in `node-role.kubernetes.io/worker`, becomes "set". */
 export const valueName = (value: string | undefined): string =>
   value === '' ? 'set' : (value ?? 'no label');
 
-/** The averages of these days, without DaemonSets' Pods and static Pods. */
+/**
+ * Counts each app's Pods per node label value, averaged over `days`. Skips DaemonSet Pods and static Pods.
+ */
 export function countsByLabel(comparison: Comparison, days: readonly ComparedDay[]): LabelCounts[] {
   const { nodes, pods } = comparison;
   const all = [...new Set(pods.map(({ app }) => app))];
   return labelsOf(comparison).map((label) => {
     const values = nodes.map(({ metadata }) => metadata.labels?.[label]);
-    // This puts undefined last.
+    // `toSorted` puts undefined last, so nodes without the label come at the end.
     const sums = new Map(values.toSorted().map((value) => [value, new Map<string, Record<Side, number>>()]));
     for (const [index, { app, isFixed }] of pods.entries())
       for (const day of isFixed ? [] : days)

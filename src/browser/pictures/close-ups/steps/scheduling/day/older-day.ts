@@ -1,4 +1,7 @@
-/** Saved work and links can have a program that runs its day on two whole clusters. This reads it as a comparison of one day. */
+/**
+ * Supports a legacy kind of program in saved work and links, which runs a busy day on two full clusters.
+ * Converts its run into a one-day comparison.
+ */
 import type { Comparison, DayOutcome, Node, Pod } from '#engine';
 import { podRequests } from '../../../../../../engine/plugin-api/scheduling/pod-requests.ts';
 import { figuresOf } from '../../../../../../engine/workbench/comparison/figures.ts';
@@ -8,13 +11,16 @@ import { objectsOf } from '../../../../../../explain/questions/versions.ts';
 import { podsBefore } from '../cpu.ts';
 import { ruledOutByReader, scoreEffectOf } from '../effect.ts';
 
-/** A template's annotation is the same for all of its Pods, so it can't say where each one went. */
-const firstNodeOf = ({ metadata }: Pod): string | undefined =>
+/**
+ * Returns the node that a Pod got without the plugin, from an annotation. Skips a controller's Pods, because
+ * they all share their template's annotation.
+ */
+const baselineNodeOf = ({ metadata }: Pod): string | undefined =>
   metadata.ownerReferences ? undefined : metadata.annotations?.['without-your-plugin'];
 
 export function olderDayOf(run: Run): Comparison | undefined {
   const stored = [...podsBefore(run, Number.POSITIVE_INFINITY)].filter(
-    ([, pod]) => firstNodeOf(pod) !== undefined,
+    ([, pod]) => baselineNodeOf(pod) !== undefined,
   );
   if (stored.length === 0) return undefined;
   const nodes = objectsOf<Node>(run, 'Node');
@@ -39,7 +45,7 @@ export function olderDayOf(run: Run): Comparison | undefined {
     .message;
   const day = {
     order: [...pods.keys()],
-    without: outcome(firstNodeOf),
+    without: outcome(baselineNodeOf),
     with: { ...outcome(({ spec }) => spec.nodeName, assumed), ...(error && { error }) },
   };
   return {

@@ -22,10 +22,12 @@ const PADDING = 8;
 const FOOTER = 22;
 const ZONE_GAP = 5;
 const PITCH_MAX = 40;
-/** With more zones, their names would overlap. */
+/** The most groups of tiles that can be shown before their names overlap. */
 const ZONES_MAX = 6;
 
-/** A label that the plugin reads takes the zones' place, if it has few values. */
+/**
+ * Finds a node label to group the tiles by instead of the zone: one that the plugin reads, with few values.
+ */
 export const rowLabelOf = ({ labels }: Pick<Day, 'labels'>): LabelCounts | undefined =>
   labels.find(({ label, values }) => label !== ZONE_LABEL && values.length > 1 && values.length <= ZONES_MAX);
 

@@ -12,7 +12,10 @@ import { FigurePanel } from './figure-panel.tsx';
 import { olderDayOf } from './older-day.ts';
 import { dayStops, type ExtensionPoint } from './words.tsx';
 
-/** By a run's last event. Picking another day then doesn't judge all the days again. */
+/**
+ * Caches each run's comparison by its last event, so that picking another day doesn't evaluate all days
+ * again.
+ */
 const comparisons = new WeakMap<object, Comparison | undefined>();
 
 export function daysOf(run: Run): Comparison | undefined {
@@ -21,8 +24,10 @@ export function daysOf(run: Run): Comparison | undefined {
   return comparisons.get(last);
 }
 
-/** The run that has the scheduler's attempts on the day in view. */
-function inView(run: Run, view: string | undefined): Run {
+/**
+ * Returns a run with the scheduler's attempts on the selected day, or `run` itself if it has no comparison.
+ */
+function runForView(run: Run, view: string | undefined): Run {
   const comparison = comparisonOf(run);
   return comparison ? runOfDay(comparison, attemptsOf(run, dayNumberOf(comparison, view))) : run;
 }
@@ -30,14 +35,20 @@ function inView(run: Run, view: string | undefined): Run {
 const canOpenPods = (run: Run, days: Comparison, view: string | undefined): boolean =>
   !comparisonOf(run) || attemptsOf(run, dayNumberOf(days, view)) !== undefined;
 
-/** A large cluster's days don't keep their attempts, so they may have had a call. */
+/**
+ * Whether the plugin may have been called at `point`. A large cluster's attempts aren't recorded, so that
+ * counts as yes.
+ */
 const mayHaveCalled = (run: Run, comparison: Comparison, point: ExtensionPoint): boolean =>
   comparison.days.some((_, index) => {
     const attempts = attemptsOf(run, index + 1);
     return !attempts || callsOf(runOfDay(comparison, attempts)).some(({ kind }) => kind === point);
   });
 
-/** @param noPod the facts while no Pod is open */
+/**
+ * Wraps `onePod`, so that it shows a comparison's busy day until the reader opens a Pod.
+ * @param noPod the facts to use while no Pod is open
+ */
 export function withBusyDay<Facts extends { readonly pod: string; readonly day?: Day }>(
   point: ExtensionPoint,
   noPod: NoInfer<Facts>,
@@ -53,11 +64,11 @@ export function withBusyDay<Facts extends { readonly pod: string; readonly day?:
         : [];
       return [BUSY_DAY, ...pods.map(({ key }) => key)];
     },
-    calls: (run, view) => callsOf(inView(run, view)),
+    calls: (run, view) => callsOf(runForView(run, view)),
     read(run, subject, isEdited, view) {
       const days = daysOf(run);
       if (!days) return onePod.read(run, subject, isEdited);
-      const opened = subject === BUSY_DAY ? undefined : onePod.read(inView(run, view), subject, isEdited);
+      const opened = subject === BUSY_DAY ? undefined : onePod.read(runForView(run, view), subject, isEdited);
       const day = readDay(days, view, canOpenPods(run, days, view));
       const isNeverCalled = !day.hasPluginActed && !mayHaveCalled(run, days, point);
       return { ...(opened ?? noPod), day: { ...day, ...(isNeverCalled && { isNeverCalled }) } };

@@ -7,7 +7,7 @@ import type { Day } from './facts.ts';
 
 export type ExtensionPoint = 'filter' | 'score';
 
-/** "node-1", "node-1 and node-2", "3 nodes". */
+/** Lists up to two names, and counts more than that: "node-1", "node-1 and node-2", "3 nodes". */
 export const namedOrCounted = (names: readonly string[], thing: string): string =>
   names.length > 2 ? counted(names.length, thing) : names.map(nameOf).join(' and ');
 
@@ -28,18 +28,18 @@ export function dayStops(day: Day, point: ExtensionPoint): Stop[] {
       shows: [day.blocks, day.loads],
       seconds: 1.4,
     },
-    { name: 'Totals', caption: resultOf(day, point), seconds: 0.3 },
+    { name: 'Totals', caption: describeResult(day, point), seconds: 0.3 },
   ];
 }
 
-function resultOf(day: Day, point: ExtensionPoint): string {
+function describeResult(day: Day, point: ExtensionPoint): string {
   if (day.outcome === 'untested') return day.sentence;
   if (day.repeats === false) return `${day.sentence} Day 1 didn’t repeat.`;
   if (day.error) return `Your plugin failed on day ${day.number}, so the comparison stopped there.`;
   return day.outcome === 'unmoved' ? whyUnmoved(day, point).join(' ') : day.sentence;
 }
 
-/** One sentence or two. */
+/** Explains, in one or two sentences, why the reader's rule didn't move any Pod. */
 export function whyUnmoved(day: Day, point: ExtensionPoint): string[] {
   if (day.isConfigured)
     return day.unusedProfiles.length > 0
