@@ -1,4 +1,7 @@
-/** Step 11: kubectl leaves once there's a record. The scheduler and a kubelet each get a copy, act, and write back. */
+/**
+ * Step 11: kubectl exits as soon as the Pod is stored. The scheduler and a kubelet each get a copy, act, and
+ * write back.
+ */
 
 import type { CloseUp } from '../close-up.ts';
 import { Choice, type Option, Switch } from '../kit/controls.tsx';

@@ -1,4 +1,7 @@
-/** Step 18's drawing: a plugin lays a cable to the Pod's network, and gives it an address. Later, a packet uses both. */
+/**
+ * Step 18's drawing: a CNI plugin connects the Pod's network with a veth pair, drawn as a cable, and assigns
+ * an address. Later, a packet uses both.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { type TrayArea, TrayHalf } from '../../../shapes/tray.tsx';
@@ -16,7 +19,7 @@ import { Trip } from './trip.tsx';
 
 interface Layout {
   readonly camera: Camera;
-  /** The places of the labels. */
+  /** The positions of the four labels. */
   readonly network: Spot;
   readonly address: Spot;
   readonly cable: Spot;
@@ -127,7 +130,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   );
 }
 
-/** The node has a network namespace, too. */
+/** Draws the node's network namespace as a gray tray. */
 const NodeNetwork = ({ area }: { area: TrayArea }): ComponentChildren => (
   <>
     <TrayHalf area={area} grown={1} tone="quiet" />
@@ -137,11 +140,14 @@ const NodeNetwork = ({ area }: { area: TrayArea }): ComponentChildren => (
 
 interface CableLabelsProps extends DrawingProps<Facts> {
   readonly layout: Layout;
-  /** The program has made its changes to the cable and the route, if it makes any. */
+  /**
+   * Whether the animation has reached the point where the program's changes to the cable and route take
+   * effect.
+   */
   readonly isChanged: boolean;
 }
 
-/** Names the cable and its two ends. The Pod's address comes out of the node's range. */
+/** Labels the cable and its two ends, with an arrow from the node's address range to the Pod's address. */
 function CableLabels({ facts, progress, layout, isChanged }: CableLabelsProps): ComponentChildren {
   const { camera } = layout;
   const { node, cable, range, packet } = facts;

@@ -1,4 +1,7 @@
-/** What the trace says about a Pod's network: its cable, and a packet that was sent through it. */
+/**
+ * Extracts step 18's data from the trace: a Pod's veth pair (its "cable"), and a packet that was sent through
+ * it.
+ */
 
 import type { Pod, TraceEvent } from '#engine';
 import {
@@ -16,11 +19,11 @@ import { type Backdrop, backdropOf } from '../node/backdrop.ts';
 import { untilDeleted } from '../node/deletion.ts';
 
 export interface Packet {
-  /** Undefined for a ping. */
+  /** The destination port. Undefined for a ping. */
   readonly port?: number | undefined;
   readonly outcome: 'answered' | 'refused' | 'lost';
   readonly isPluggedIn: boolean;
-  /** What the node no longer had, so that the packet never entered the cable. */
+  /** What had been deleted from the node, if that kept the packet from entering the cable. */
   readonly missing?: 'route' | 'cable' | undefined;
 }
 
@@ -29,14 +32,17 @@ export interface Facts {
   readonly node: string;
   /** The Pod was deleted after everything that's drawn. */
   readonly isDeleted: boolean;
-  /** Undefined if the Pod uses the node's network, or a plugin failed. */
+  /** The Pod's veth pair. Undefined if the Pod uses the node's network, or if a plugin failed. */
   readonly cable?: Cable | undefined;
   /** The addresses that the plugins could pick from, such as `10.244.1.x`. */
   readonly range?: string | undefined;
   readonly failure?: { readonly plugin: string; readonly message: string } | undefined;
   /** The last packet that the Pod's own node sent to its address. */
   readonly packet?: Packet | undefined;
-  /** What was running when that packet was sent, or at the end of the run. */
+  /**
+   * Whether the pause container was running when `packet` was sent, or else at the end of the run. `running`
+   * lists the other containers at that time.
+   */
   readonly hasPause: boolean;
   readonly running: readonly string[];
   /** The first of the running containers. */

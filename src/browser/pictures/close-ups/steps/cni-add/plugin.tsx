@@ -1,4 +1,6 @@
-/** The CNI plugin's short life: it comes from containerd, walks along the cable that it lays, and exits. */
+/**
+ * Animates the CNI plugin: it comes out of containerd, lays the cable (a veth pair) to the Pod, and exits.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix } from '../../../clock/motion.ts';
 import { Fade } from '../../../shapes/block.tsx';

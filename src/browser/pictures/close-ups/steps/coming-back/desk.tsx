@@ -1,4 +1,7 @@
-/** The inside of the loop, where the controller lays out what it has read. A dashed red place stayed empty. */
+/**
+ * Draws the objects that the controller has read, as slots in the middle of the loop. A red slot marks a
+ * missing or surplus object.
+ */
 import type { ComponentChildren } from 'preact';
 import { eased } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
@@ -10,34 +13,37 @@ import { Box, PassOrFail, Reason } from '../../kit/things.tsx';
 import type { Facts } from './facts.ts';
 import type { Finding } from './turn.ts';
 
-const PLACES_MAX = 4;
+const SLOTS_MAX = 4;
 const READS_MAX = 2;
 const FLOOR = 218;
 
-interface Place {
+interface Slot {
   readonly isFilled: boolean;
   readonly name?: string;
   readonly pod?: string | undefined;
-  /** It has a Pod that isn't wanted. */
+  /** Whether the slot holds a Pod beyond the desired number of replicas. */
   readonly isExtra?: boolean;
 }
 
-/** One place for each wanted Pod, or for each lookup. Of many Pods it shows the last, where the difference is. */
-function placesOf({ count, reads = [] }: Omit<Finding, 'changes'>): Place[] {
+/**
+ * Returns one slot for each desired or existing Pod, or for each lookup. With too many Pods, it returns the
+ * last slots, which show the mismatch.
+ */
+function slotsOf({ count, reads = [] }: Omit<Finding, 'changes'>): Slot[] {
   if (!count)
     return reads.slice(0, READS_MAX).map(({ kind, found }) => ({ isFilled: found > 0, name: kind }));
   return Array.from({ length: Math.max(count.wanted, count.found.length) }, (_, index) => ({
     isFilled: index < count.found.length,
     pod: count.found[index],
     isExtra: index >= count.wanted,
-  })).slice(-PLACES_MAX);
+  })).slice(-SLOTS_MAX);
 }
 
 interface Props extends Pick<DrawingProps<Facts>, 'facts' | 'progress'> {
-  /** The controller's roof. */
+  /** The top of the controller's tower, from which objects fly to their slots. */
   readonly roof: Spot;
   readonly bars: readonly Tone[];
-  /** Those of what the controller creates. */
+  /** The line colors for the icons of objects that the controller created. `bars` is for the others. */
   readonly newBars: readonly Tone[];
 }
 
@@ -45,8 +51,8 @@ export function Desk({ facts, progress, roof, bars, newBars }: Props): Component
   const { count, failure, next } = facts;
   const read = Math.max(progress('Count'), progress('Read'));
   const again = eased(progress('Again'), 0.65, 0.95);
-  const places = placesOf(facts);
-  const later = next ? placesOf(next) : places;
+  const slots = slotsOf(facts);
+  const later = next ? slotsOf(next) : slots;
   const found = (again > 0.9 ? next?.count : count)?.found.length;
   if (failure)
     return (
@@ -56,8 +62,8 @@ export function Desk({ facts, progress, roof, bars, newBars }: Props): Component
     );
   return (
     <At opacity={eased(read, 0.2, 0.4)}>
-      {places.map(({ isFilled, isExtra, name, pod }, index) => {
-        const spot: Spot = [roof[0] + (index - (places.length - 1) / 2) * (count ? 54 : 90), FLOOR];
+      {slots.map(({ isFilled, isExtra, name, pod }, index) => {
+        const spot: Spot = [roof[0] + (index - (slots.length - 1) / 2) * (count ? 54 : 90), FLOOR];
         const isOld = isFilled && !facts.items.some((item) => item.name === pod && item.isReplacement);
         const isFilledLater = later[index]?.isFilled ?? false;
         const arrived = isFilled ? eased(read, 0.4, 0.8) : isFilledLater ? again : 0;

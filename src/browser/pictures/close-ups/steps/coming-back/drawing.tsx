@@ -15,9 +15,11 @@ import { Loop, waysOf } from './loop.tsx';
 
 const ITEMS_MAX = 4;
 const SHELF_HEIGHT = 120;
-/** The middle of a document on the shelf. */
+/**
+ * The y coordinate of the documents' centers on the shelf, which is the box with the API server's objects.
+ */
 const SHELF_Y = 56;
-/** The API server's tower stands at the shelf's left end. */
+/** The width reserved for the API server's tower, at the shelf's left end. */
 const SERVER_ROOM = 48;
 
 export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
@@ -35,7 +37,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   ];
   const read = Math.max(progress('Count'), progress('Read'));
   const roof: Spot = [width / 2, 266];
-  // Of many objects, it shows those that have a part in this turn.
+  // If there are too many objects to draw, prefer those involved in this reconcile.
   const rankOf = ({ change, write, earlier }: Item): number => (change || write ? 2 : earlier ? 0 : 1);
   const best = items.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(-ITEMS_MAX);
   const shown = [subject, ...items.filter((item) => best.includes(item))];
@@ -47,7 +49,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
     return { item, spot: [x, SHELF_Y] as Spot };
   });
   const writes = placed.filter(({ item }) => item.write);
-  /** Several things on one way keep their distance. */
+  /** Delays an item's progress by its index, so that items on the same path don't overlap. */
   const staggered = (share: number, index: number, end: number): number =>
     eased(share, 0.07 * index, end - 0.2 + 0.05 * index);
 
@@ -111,7 +113,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         {isOwn && controller !== 'yours' ? controller : `${isOwn ? 'your' : 'ReplicaSet'} controller`}
       </Text>
       <Desk facts={facts} progress={progress} roof={roof} bars={oldBars} newBars={bars} />
-      {/* The last caption is about the first call's writes, so the second call doesn't stay. */}
+      {/* Fade out the second reconcile call, because the last caption is about the first call's writes. */}
       <At spot={[roof[0], 240]} opacity={1 - between(again, 0.85, 1)}>
         <CallPill call={call} width={250} />
       </At>
@@ -180,14 +182,14 @@ interface TravelerProps {
   readonly children: ComponentChildren;
 }
 
-/** A document while it's on its way. */
+/** Moves its children along a path. They're only visible while in transit. */
 const Traveler = ({ way, share, scale, children }: TravelerProps): ComponentChildren => (
   <At spot={along(way, share)} scale={scale} opacity={share > 0 && share < 1 ? 1 : 0}>
     <At spot={[0, 26]}>{children}</At>
   </At>
 );
 
-/** A label across the foot of a document that stands on the origin. */
+/** Draws a label across the bottom of a document whose base is at the origin. */
 const Label = ({ tone, children }: { tone: Tone; children: string }): ComponentChildren => (
   <At spot={[0, -9]}>
     <Box tone={tone} width={54} height={19} radius={4} fill="var(--pen)" />
@@ -204,7 +206,10 @@ interface StoredProps {
   /** The label that the controller looks for. */
   readonly label: string | undefined;
   readonly room: number;
-  /** How far the change that woke the controller has come, and the controller's own write. */
+  /**
+   * The animation's progress, from 0 to 1, for the change that woke the controller. `written` is for the
+   * controller's write.
+   */
   readonly changed: number;
   readonly written: number;
 }

@@ -1,4 +1,7 @@
-/** What the trace says about one turn of a control loop: what woke the controller, what it read, and what it wrote. */
+/**
+ * Extracts step 26's data for one reconcile (a "turn" of the loop): what woke the controller, what it read,
+ * and what it wrote.
+ */
 import type { KubeObject, ReplicaSet } from '#engine';
 import { requestBehind } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
@@ -7,18 +10,18 @@ import { podsEverOf } from './replica-set-pods.ts';
 import { replicaSetTurns } from './replica-set-turns.ts';
 import { answerTo, type Change, type Finding, isLoss, type Turn } from './turn.ts';
 
-/** An object in the API server that has a part in the turn. */
+/** An API object that's involved in the turn. */
 export interface Item {
   readonly kind: string;
   readonly name: string;
-  /** What happened to it that woke the controller. */
+  /** The change to this object that woke the controller. */
   readonly change?: Change['what'] | undefined;
-  /** It was deleted or relabeled before this turn. */
+  /** Set if the object was deleted or relabeled before this turn. */
   readonly earlier?: Change['what'] | undefined;
-  /** The controller created it in an earlier turn, after a Pod was lost. */
+  /** Whether the controller created this Pod in an earlier turn, to replace a lost one. */
   readonly isReplacement?: boolean;
   readonly label?: Change['label'];
-  /** What the controller did to it. */
+  /** What the controller did to this object. */
   readonly write?: 'created' | 'changed' | 'deleted' | undefined;
 }
 
@@ -30,7 +33,7 @@ export interface Facts extends Omit<Finding, 'changes'> {
   /** The object that's reconciled. */
   readonly subject: Item;
   readonly items: readonly Item[];
-  /** How many of its writes the API server rejected. */
+  /** How many of the controller's writes the API server rejected. */
   readonly refused: number;
   readonly next?: Omit<Finding, 'changes'> | undefined;
 }
@@ -53,7 +56,8 @@ export function read(run: Run, title: string): Facts | undefined {
   const subject: Item = { kind: object.kind, name: object.metadata.name ?? '' };
 
   const items = new Map<string, Item>([[keyOf(subject), subject]]);
-  const note = (item: Item, key = keyOf(item)): unknown => items.set(key, { ...items.get(key), ...item });
+  const mergeItem = (item: Item, key = keyOf(item)): unknown =>
+    items.set(key, { ...items.get(key), ...item });
   const known: Item[] = [
     ...(finding.count?.found ?? []).map((pod) => ({ kind: 'Pod', name: pod })),
     ...changes.map(({ what, ...item }) => ({ ...item, change: what })),
@@ -61,17 +65,17 @@ export function read(run: Run, title: string): Facts | undefined {
   const pods = finding.count ? podsEverOf(run, object as ReplicaSet, turn.start.id) : [];
   for (const { what, ...pod } of pods) {
     const isKnown = known.some(({ name }) => name === pod.name);
-    if (isKnown || isLoss(what)) note({ ...pod, earlier: isKnown ? undefined : what });
+    if (isKnown || isLoss(what)) mergeItem({ ...pod, earlier: isKnown ? undefined : what });
   }
-  for (const item of known.toSorted((a, b) => a.name.localeCompare(b.name))) note(item);
+  for (const item of known.toSorted((a, b) => a.name.localeCompare(b.name))) mergeItem(item);
   if (pods.some(({ what }) => isLoss(what))) {
-    const own = turns.filter(({ controller }) => controller === turn.controller);
-    for (const { kind, name } of replacementsIn(run, object as ReplicaSet, own))
-      note({ kind, name, isReplacement: true });
+    const earlierTurns = turns.filter(({ controller }) => controller === turn.controller);
+    for (const { kind, name } of replacementsIn(run, object as ReplicaSet, earlierTurns))
+      mergeItem({ kind, name, isReplacement: true });
   }
-  // A new object can take the name of one that's gone.
+  // Give created objects a separate key, because they can reuse a deleted object's name.
   for (const item of writtenIn(run, turn))
-    note(item, item.write === 'created' ? `new ${keyOf(item)}` : undefined);
+    mergeItem(item, item.write === 'created' ? `new ${keyOf(item)}` : undefined);
 
   const [first = subject, ...others] = items.values();
   return {
@@ -125,5 +129,5 @@ export const isDeleted = ({ change, earlier }: Item): boolean =>
 export const changedIn = ({ subject, items }: Facts): Item[] =>
   [subject, ...items].filter(({ change }) => change);
 
-/** `9bbr2` for a Pod called `web-7887448d46-9bbr2`. */
+/** Shortens a generated Pod name to its suffix, such as `9bbr2` for `web-7887448d46-9bbr2`. */
 export const shortName = (name: string): string => /^.+-.+-(\w{5})$/.exec(name)?.[1] ?? name;

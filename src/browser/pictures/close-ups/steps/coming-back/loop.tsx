@@ -1,4 +1,7 @@
-/** The loop itself: an ellipse whose right half is the watch's pipe, and whose left half is the road for writes. */
+/**
+ * Draws the control loop as an ellipse. Its right half is a pipe for the watch, and its left half is a road
+ * for writes.
+ */
 import type { ComponentChildren } from 'preact';
 import { mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
@@ -8,7 +11,10 @@ import { At, along, type Spot } from '../../kit/place.tsx';
 
 const MIDDLE_Y = 190;
 const RADIUS_Y = 110;
-/** Angles, clockwise from the right. Both halves start and end behind the API server and the controller. */
+/**
+ * The start and end angles of each half, clockwise from the right. The ends are hidden behind the API server
+ * and the controller.
+ */
 const PIPE = [-0.26 * Math.PI, 0.5 * Math.PI] as const;
 const ROAD = [0.5 * Math.PI, 1.26 * Math.PI] as const;
 const POINTS = 32;

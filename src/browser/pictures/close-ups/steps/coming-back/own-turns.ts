@@ -1,4 +1,7 @@
-/** The turns of a reader's controllers. Each one runs a reconcile at a time, so its events are in order. */
+/**
+ * Extracts the reconciles ("turns") of the reader's controllers from the trace. Each controller runs one at a
+ * time, so their events don't interleave.
+ */
 import type { KubeObject, ReplicaSet, TraceEvent } from '#engine';
 import type { Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
@@ -6,7 +9,10 @@ import { keyOf, reasonsIn } from './reasons.ts';
 import { countOf, labelOf } from './replica-set-pods.ts';
 import { type Finding, type Turn, titleOf } from './turn.ts';
 
-/** The turns that wrote, failed or learned of a loss. If there are none, the last one. */
+/**
+ * Returns the turns that wrote, failed, or saw an object deleted or relabeled. If there are none, returns the
+ * last turn.
+ */
 export function ownTurns(run: Run): Turn[] {
   const turns: Turn[] = [];
   const eventful = new Set<Turn>();
@@ -55,8 +61,8 @@ export function ownTurns(run: Run): Turn[] {
 
 const hasWritten = ({ writes }: Turn, name: string): boolean =>
   writes.some(({ data: { path, body } }) => {
-    const { name: given, generateName } = (body as KubeObject | undefined)?.metadata ?? {};
-    return path.includes(`/${name}`) || name === given || (generateName && name.startsWith(generateName));
+    const { name: bodyName, generateName } = (body as KubeObject | undefined)?.metadata ?? {};
+    return path.includes(`/${name}`) || name === bodyName || (generateName && name.startsWith(generateName));
   });
 
 const isSame = (a: TraceEvent, b: TraceEvent<'reconcile.started'>): boolean =>

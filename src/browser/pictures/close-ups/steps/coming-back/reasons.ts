@@ -1,4 +1,4 @@
-/** What had happened when a reader's controller took a key from its queue. */
+/** Finds the changes that triggered each reconcile of a reader's controller. */
 import type { KubeObject, TraceEvent } from '#engine';
 import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
 import { type Change, isLoss } from './turn.ts';
@@ -9,22 +9,22 @@ type Queued = TraceEvent<'reconcile.queued'>;
 interface Reasons {
   readonly changes: Map<string, Change>;
   wasStopped?: boolean;
-  /** It's the first that the controller hears of an object's deletion or new labels. */
+  /** Whether this is the first time that the controller sees an object's deletion or relabeling. */
   hasLoss?: boolean;
 }
 
 export const keyOf = ({ metadata: { namespace, name } }: KubeObject) =>
   namespace ? `${namespace}/${name}` : name;
 
-/** The reasons for each reconcile, by the id of its start. */
+/** Returns the reasons for each reconcile, keyed by the ID of its `reconcile.started` event. */
 export function reasonsIn(run: Run): Map<number, Reasons> {
   const reasons = new Map<number, Reasons>();
   const queued = new Map<string, Reasons>();
   const stored = new Map<string, KubeObject>();
   const [relabeled, lost, stopped] = [new Set<string>(), new Set<string>(), new Set<string>()];
-  // A stopped controller only gets these watch events when it runs again.
+  // The IDs of watch events sent to a stopped controller, which only receives them when it resumes.
   const held = new Set<number>();
-  const whatOf = ({ type }: Queued['data']['change'], object: string): Change['what'] => {
+  const classifyChange = ({ type }: Queued['data']['change'], object: string): Change['what'] => {
     if (type !== 'MODIFIED') return type === 'ADDED' ? 'new' : 'gone';
     if (stored.get(object)?.metadata.deletionTimestamp) return 'terminating';
     return relabeled.delete(object) ? 'relabeled' : 'changed';
@@ -44,7 +44,7 @@ export function reasonsIn(run: Run): Map<number, Reasons> {
     else if (event.kind === 'reconcile.queued') {
       const { key, change } = event.data;
       const object = `${change.kind} ${change.key}`;
-      const what = whatOf(change, object);
+      const what = classifyChange(change, object);
       const entry: Reasons = queued.get(event.actor + key) ?? { changes: new Map() };
       queued.set(event.actor + key, entry);
       if (what !== 'changed' || !entry.changes.has(object))

@@ -1,4 +1,6 @@
-/** A ReplicaSet's Pods at a moment of the run, whichever controller looks after it. */
+/**
+ * Finds a ReplicaSet's Pods at a point in the run. Works for both the built-in controller and the reader's.
+ */
 import type { KubeObject, Pod, ReplicaSet } from '#engine';
 import { ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
@@ -7,10 +9,13 @@ import { type Change, type Finding, ownerOf } from './turn.ts';
 const matches = ({ metadata: { labels } }: KubeObject, { spec }: ReplicaSet): boolean =>
   Object.entries(spec?.selector?.matchLabels ?? {}).every(([key, value]) => labels?.[key] === value);
 
-/** The Pods that count as the ReplicaSet's, just before an event. */
+/**
+ * Returns the desired number of replicas and the names of the active, matching Pods, just before the event
+ * with the ID `before`.
+ */
 export function countOf(run: Run, set: ReplicaSet, before: number): NonNullable<Finding['count']> {
   const { uid, namespace } = set.metadata;
-  const found = objectsOf<Pod>(run, 'Pod', before).filter(
+  const activePods = objectsOf<Pod>(run, 'Pod', before).filter(
     (pod) =>
       pod.metadata.namespace === namespace &&
       (ownerOf(pod)?.uid ?? uid) === uid &&
@@ -18,7 +23,7 @@ export function countOf(run: Run, set: ReplicaSet, before: number): NonNullable<
       !pod.metadata.deletionTimestamp &&
       !['Succeeded', 'Failed'].includes(pod.status?.phase ?? ''),
   );
-  return { wanted: set.spec?.replicas ?? 1, found: found.map(({ metadata }) => metadata.name ?? '') };
+  return { wanted: set.spec?.replicas ?? 1, found: activePods.map(({ metadata }) => metadata.name ?? '') };
 }
 
 export function whatOf(type: string, object: KubeObject, set: ReplicaSet): Change['what'] {
@@ -32,7 +37,9 @@ export function whatOf(type: string, object: KubeObject, set: ReplicaSet): Chang
 export const labelOf = ({ spec }: ReplicaSet): readonly [key?: string, value?: string] =>
   Object.entries(spec?.selector?.matchLabels ?? {})[0] ?? [];
 
-/** Each Pod that it has owned before an event, oldest first, with what has become of it. */
+/**
+ * Returns every Pod that the ReplicaSet has owned up to an event, oldest first, with its state at that point.
+ */
 export function podsEverOf({ events }: Run, set: ReplicaSet, before: number): Change[] {
   const pods = new Map<string, { pod: Pod; isGone: boolean }>();
   for (const { data } of ofKind(events.slice(0, before - 1), 'etcd.put', 'etcd.deleted')) {

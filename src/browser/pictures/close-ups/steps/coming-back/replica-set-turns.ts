@@ -1,4 +1,7 @@
-/** The turns in which the ReplicaSet controller changed Pods. Writes with the same watch event as their cause are one turn. */
+/**
+ * Reconstructs the reconciles ("turns") in which the built-in ReplicaSet controller changed Pods. Writes
+ * caused by the same watch event form one turn.
+ */
 import type { Pod, ReplicaSet, TraceEvent } from '#engine';
 import { causesOf, ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
@@ -28,13 +31,13 @@ export function replicaSetTurns(run: Run): Turn[] {
     const start = startOf(run, write);
     const [, namespace, pod] = /namespaces\/([^/]+)\/pods\/?([^/?]*)/.exec(path) ?? [];
     const owner = ownerOf(body)?.name ?? owners.get(`${PODS}${namespace}/${pod}`);
-    const subject = () => setBehind(run, write);
+    const subject = () => findOwningSet(run, write);
     const finding = () => findingOf(run, subject(), start, write);
     const turn: Turn = turns.get(start.id) ?? {
       controller: CONTROLLER,
       isOwn: false,
       title: titleOf('ReplicaSet', `${namespace}/${owner}`),
-      wasStopped: pauseAround(run, start) !== undefined,
+      wasStopped: findActivePause(run, start) !== undefined,
       start,
       writes: [],
       subject,
@@ -47,7 +50,10 @@ export function replicaSetTurns(run: Run): Turn[] {
   return [...turns.values()];
 }
 
-/** The watch event that put the key into the queue. A retry starts with its own first write. */
+/**
+ * Finds the event that started a write's turn: the watch event that queued the key, or the first request of a
+ * retry.
+ */
 function startOf(run: Run, write: Write): TraceEvent {
   let first: TraceEvent = write;
   for (const cause of causesOf(run, write)) {
@@ -58,7 +64,7 @@ function startOf(run: Run, write: Write): TraceEvent {
   return first;
 }
 
-function setBehind(run: Run, { id, data: { path, body } }: Write): ReplicaSet | undefined {
+function findOwningSet(run: Run, { id, data: { path, body } }: Write): ReplicaSet | undefined {
   const pod = objectsOf<Pod>(run, 'Pod', id).find(({ metadata }) =>
     path.endsWith(`/${metadata.namespace}/pods/${metadata.name}`),
   );
@@ -77,8 +83,8 @@ function findingOf(run: Run, set: ReplicaSet | undefined, start: TraceEvent, fir
   if (!set) return { changes: [] };
   const { uid } = set.metadata;
   const [key = '', label] = labelOf(set);
-  // While the controller is paused, changes pile up.
-  const since = pauseAround(run, start)?.id ?? start.id;
+  // Include all changes that piled up while the controller was paused.
+  const since = findActivePause(run, start)?.id ?? start.id;
   const changes = new Map<string, Change>();
   for (const { data } of ofKind(run.events.slice(since - 1, firstWrite.id), 'watch.sent')) {
     const { object, type, watcher } = data;
@@ -93,8 +99,8 @@ function findingOf(run: Run, set: ReplicaSet | undefined, start: TraceEvent, fir
   return { changes: [...changes.values()], count: countOf(run, set, firstWrite.id), label };
 }
 
-/** The event that stopped kube-controller-manager, if it was still stopped at this one. */
-function pauseAround(run: Run, { id }: TraceEvent): TraceEvent | undefined {
+/** Returns the event that stopped kube-controller-manager, if it was still stopped at the given event. */
+function findActivePause(run: Run, { id }: TraceEvent): TraceEvent | undefined {
   const last = ofKind(run.events.slice(0, id), 'fault.began', 'fault.ended').findLast(
     ({ data }) => 'component' in data && data.component === MANAGER,
   );

@@ -10,7 +10,10 @@ const commands: ReadonlyMap<string, string> = new Map([
   ['relabel', 'label POD app=debug --overwrite'],
 ]);
 
-/** The command for the Pod in this variable. Its value is a name from `commands`, or any command with `POD` in it. */
+/**
+ * Locates the kubectl command for the Pod in `variable`. The setting's value is a key of `commands`, or a
+ * custom command with `POD` as a placeholder.
+ */
 const commandFor = (variable: string): Place => {
   const pod = `\${${variable}}`;
   return inString(pod, (line, quote) => {

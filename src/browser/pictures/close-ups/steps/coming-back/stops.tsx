@@ -1,4 +1,4 @@
-/** Step 26's stops: once around the loop, and halfway around again. */
+/** Step 26's stops: one pass of the control loop, and the start of the next pass that its writes trigger. */
 import type { ComponentChildren } from 'preact';
 import type { Call } from '../../../../../explain/questions/calls.ts';
 import { counted } from '../../../../base/words/count-words.ts';
@@ -14,12 +14,12 @@ export function stops(facts: Facts): Stop[] {
   const all: (Stop | false)[] = [
     {
       name: 'Start',
-      caption: startOf(facts),
+      caption: describeStart(facts),
       shows: [facts.isOwn, facts.items.flatMap(({ earlier }) => earlier ?? [])],
     },
     changed.length > 0 && {
       name: 'Change',
-      caption: `${changeOf(changed, facts)}${wasStopped ? ' while the controller is paused' : ''}.`,
+      caption: `${describeChange(changed, facts)}${wasStopped ? ' while the controller is paused' : ''}.`,
       shows: [changed, wasStopped],
     },
     {
@@ -33,14 +33,14 @@ export function stops(facts: Facts): Stop[] {
     },
     {
       name: count ? 'Count' : 'Read',
-      caption: findingOf(facts),
+      caption: describeFinding(facts),
       shows: [count, failure],
       plays,
       seconds: 1.5,
     },
     (!failure || withWrite(facts).length > 0) && {
       name: 'Write',
-      caption: writeOf(facts),
+      caption: describeWrites(facts),
       shows: withWrite(facts),
       plays,
       seconds: 1.9,
@@ -53,7 +53,7 @@ export function stops(facts: Facts): Stop[] {
       next !== undefined && {
         name: 'Again',
         caption: next.count
-          ? summaryOf(facts, next.count.found.length)
+          ? describeOutcome(facts, next.count.found.length)
           : 'Its own write wakes your controller again.',
         plays: ({ event }) => event === next.call,
         seconds: 2.4,
@@ -65,7 +65,7 @@ export function stops(facts: Facts): Stop[] {
 const replacedIn = (items: readonly Item[]): number =>
   items.filter(({ isReplacement }) => isReplacement).length;
 
-function startOf({ subject, count, label, items }: Facts): string {
+function describeStart({ subject, count, label, items }: Facts): string {
   if (!count) return `Your controller looks after a ${subject.kind}.`;
   const pods = counted(count.wanted, 'Pod');
   const lost = items.filter(({ earlier }) => earlier).length;
@@ -76,8 +76,11 @@ function startOf({ subject, count, label, items }: Facts): string {
   return `The ReplicaSet asks for ${pods}${label ? ` labeled ${label}` : ''}.`;
 }
 
-/** The trace says which Pods a ReplicaSet had. How a reader's code counted them isn't in it. */
-function summaryOf(facts: Facts, now: number): ComponentChildren {
+/**
+ * Returns the last caption. It never says what a reader's controller counted, because the trace only shows
+ * which Pods existed.
+ */
+function describeOutcome(facts: Facts, now: number): ComponentChildren {
   const { isOwn, count } = facts;
   const [created, deleted] = [withWrite(facts, 'created').length, withWrite(facts, 'deleted').length];
   if (!count || created + deleted === 0) return `The ReplicaSet now has ${counted(now, 'Pod')}.`;
@@ -102,7 +105,7 @@ function summaryOf(facts: Facts, now: number): ComponentChildren {
     );
   return isOwn ? (
     <>
-      With {leftOf(count)}, <Name tone="reader">your ReplicaSet controller</Name> {did}.
+      With {formatRemaining(count)}, <Name tone="reader">your ReplicaSet controller</Name> {did}.
     </>
   ) : (
     <>
@@ -111,7 +114,7 @@ function summaryOf(facts: Facts, now: number): ComponentChildren {
   );
 }
 
-const leftOf = ({ wanted, found: { length } }: NonNullable<Facts['count']>): string =>
+const formatRemaining = ({ wanted, found: { length } }: NonNullable<Facts['count']>): string =>
   `${length > wanted ? counted(length, 'Pod') : `${length} of ${counted(wanted, 'Pod')}`} left`;
 
 const verbs = {
@@ -122,14 +125,14 @@ const verbs = {
   gone: 'deleted',
 };
 
-function changeOf([first, ...others]: readonly Item[], { label }: Facts): string {
+function describeChange([first, ...others]: readonly Item[], { label }: Facts): string {
   if (!first?.change || others.length > 0) return `${others.length + 1} objects change`;
   if (first.change === 'relabeled' && label && first.label !== label)
     return `A ${first.kind} loses the label ${label}, but keeps running`;
   return `A ${first.kind} is ${verbs[first.change]}`;
 }
 
-function findingOf({ count, reads = [], failure, isOwn, items }: Facts): ComponentChildren {
+function describeFinding({ count, reads = [], failure, isOwn, items }: Facts): ComponentChildren {
   if (failure)
     return failure.retryAfter === undefined ? (
       <>
@@ -142,7 +145,7 @@ function findingOf({ count, reads = [], failure, isOwn, items }: Facts): Compone
     );
   if (count && isOwn && replacedIn(items) > 0)
     return `Your reconcile runs again. With what it created earlier, it has ${count.found.length} of ${counted(count.wanted, 'Pod')}.`;
-  if (count && isOwn) return `Your reconcile runs, with ${leftOf(count)}.`;
+  if (count && isOwn) return `Your reconcile runs, with ${formatRemaining(count)}.`;
   if (count) return `The controller wants ${counted(count.wanted, 'Pod')}, and finds ${count.found.length}.`;
   const missing = reads.find(({ found }) => found === 0);
   if (missing) return `Your controller looks for a ${missing.kind}, and finds none.`;
@@ -151,7 +154,7 @@ function findingOf({ count, reads = [], failure, isOwn, items }: Facts): Compone
     : 'Your controller doesn’t look anything up.';
 }
 
-function writeOf(facts: Facts): ComponentChildren {
+function describeWrites(facts: Facts): ComponentChildren {
   if (facts.refused > 0)
     return (
       <>

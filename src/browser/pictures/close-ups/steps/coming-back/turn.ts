@@ -7,17 +7,20 @@ export interface Change {
   readonly kind: string;
   readonly name: string;
   readonly what: 'new' | 'changed' | 'relabeled' | 'terminating' | 'gone';
-  /** Its value for the selector's first label. */
+  /** The object's value for the first label in the ReplicaSet's selector. */
   readonly label?: string | undefined;
 }
 
-/** What the controller found. A ReplicaSet has a `count`. A reader's controller looks things up, and may fail. */
+/**
+ * What the controller saw in a turn. `count` is set for a ReplicaSet. `reads` and `failure` are only set for
+ * a reader's controller.
+ */
 export interface Finding {
   readonly changes: readonly Change[];
   readonly count?: { readonly wanted: number; readonly found: readonly string[] };
   /** The value of the selector's first label. */
   readonly label?: string | undefined;
-  /** The event that shows this call of the reader's `reconcile`. */
+  /** The ID of the event that ended this call to the reader's `reconcile`. */
   readonly call?: number;
   readonly reads?: EventData['reconcile.finished']['reads'];
   readonly failure?: { readonly error: string; readonly retryAfter?: number };
@@ -32,7 +35,10 @@ export interface Turn {
   readonly wasStopped: boolean;
   readonly start: TraceEvent;
   readonly writes: TraceEvent<'request.sent'>[];
-  /** The object that's reconciled. This and `finding` replay the run, so they're only called for the turn on the screen. */
+  /**
+   * Returns the reconciled object. This and `finding` replay the trace, so only call them for the displayed
+   * turn.
+   */
   subject(): KubeObject | undefined;
   finding(): Finding;
   /** What the controller found when its own writes woke it, if they did. */

@@ -1,4 +1,7 @@
-/** Step 1's drawing: the command, the template below it, and a thread from each word to the lines that it fills. */
+/**
+ * Step 1's drawing: the command, the Pod's template below it, and a wire from each argument to the lines that
+ * it fills.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
@@ -120,7 +123,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         return (
           <g key={index} data-tone={tone}>
             <At spot={to} opacity={flown < 1 ? 1 : 0}>
-              {/* This hides the end of the thread. */}
+              {/* This box hides the end of the wire. */}
               <Box {...size} fill={index + 1 <= unrolled * rows.length ? 'var(--card)' : 'var(--wash)'} />
               <UpcomingBox {...size} />
               <Text tone={tone} isBold>
@@ -149,7 +152,7 @@ const UpcomingWords = ({ line }: { line: string }): ComponentChildren =>
     </At>
   ));
 
-/** The finished Pod leaves the sheet for the API server. */
+/** Animates the finished Pod flying from the template to the API server. */
 function Delivery(props: { facts: Facts; sent: number; from: number; to: number }): ComponentChildren {
   const { facts, sent, from, to } = props;
   const flown = facts.isSent ? eased(sent, 0.2, 1) : 0;

@@ -1,15 +1,18 @@
-/** What the trace says about step 1: the Pod that kubectl built, and which of your words each line comes from. */
+/**
+ * Extracts step 1's data from the trace: the Pod that kubectl built, and which argument each of its lines
+ * comes from.
+ */
 import { shellWords } from '../../../../../engine/kubectl/command-line/shell-words.ts';
 import { linesOf, type PodLine } from '../../../../../explain/questions/lines.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { builtPod, type Command, commandsWith, subjectsOf } from '../client/commands.ts';
 
 export interface Word {
-  /** `name`, or a flag's long form, such as `--image`. */
+  /** Which argument this is: `name`, or a flag's long form, such as `--image`. */
   readonly role: string;
-  /** As it was typed, with the flag's value. */
+  /** The argument as it was typed, including a flag's value. */
   readonly text: string;
-  /** The paths of the lines that it wrote. */
+  /** The paths of the Pod's fields that this argument set. */
   readonly paths: readonly string[];
 }
 
@@ -19,7 +22,10 @@ export interface Facts {
   readonly isSent: boolean;
 }
 
-/** The lines that each flag writes. A line belongs to the first of these that's in the command. */
+/**
+ * The field paths that each argument sets. If several of the command's arguments match a field, the first
+ * entry wins.
+ */
 const fields: Readonly<Record<string, RegExp>> = {
   '--labels': /^metadata\.labels\./,
   name: /^metadata\.(name|labels\.run)$|^spec\.containers\.[^.]+\.name$/,
@@ -48,7 +54,7 @@ const template =
 const commandsOf = (run: Run): Command[] =>
   commandsWith(run, 'object.built').filter(({ events }) => builtPod(events));
 
-/** A dry run is left out if the same command follows for real. */
+/** Lists the commands that built a Pod. Omits a dry run if the same command follows without `--dry-run`. */
 export const subjects = (run: Run): string[] =>
   subjectsOf(commandsOf(run)).filter(
     (subject, index, all) => !(subject.includes('--dry-run') && subject.includes(`${all[index + 1]}`)),
@@ -59,7 +65,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   const object = command && builtPod(command.events);
   if (!object) return undefined;
   const lines = linesOf([{ object, author: { name: 'template', role: 'kubectl' } }]);
-  const words = wordsOf(command.line);
+  const words = parseArguments(command.line);
   const roles = new Set(words.map(({ role }) => role));
   const roleOf = ({ path, text }: PodLine): string | undefined =>
     Object.entries(fields).find(([role, field]) => roles.has(role) && field.test(path))?.[0] ??
@@ -74,8 +80,11 @@ export function read(run: Run, subject: string): Facts | undefined {
   };
 }
 
-/** The name, each flag with its value, and the container's arguments. Repeated flags are joined. */
-function wordsOf(line: string): Omit<Word, 'paths'>[] {
+/**
+ * Splits a `kubectl run` line into the name, each flag with its value, and the container's arguments.
+ * Repeated flags are joined.
+ */
+function parseArguments(line: string): Omit<Word, 'paths'>[] {
   const rest = shellWords(line)?.slice(1) ?? [];
   rest.splice(rest.indexOf('run'), 1);
   const texts = new Map<string, string[]>();

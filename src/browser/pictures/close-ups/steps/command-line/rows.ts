@@ -15,7 +15,9 @@ export interface TypedWord {
 const cut = (text: string, columns: number): string =>
   text.length > columns ? `${text.slice(0, Math.max(0, columns - 1))}…` : text;
 
-/** The words after the prompt, wrapped at a number of columns. Those that don't fit have no text. */
+/**
+ * Lays out the arguments after the prompt, wrapped at `columns`. Those that don't fit get an empty `text`.
+ */
 export function typedWords(words: readonly Word[], columns: number): TypedWord[] {
   let [row, column] = [0, PROMPT.length + 1];
   return words.map((word) => {
@@ -35,7 +37,10 @@ export interface Row {
   readonly word: Word | undefined;
 }
 
-/** A long Pod loses its last lines from the template first. */
+/**
+ * Splits each of the Pod's lines into template text and filled-in text. If there are too many lines, it drops
+ * template-only lines first, from the end.
+ */
 export function rowsOf({ lines, words }: Facts, columns: number): Row[] {
   const rows = lines.map(({ path, text }): Row => {
     const word = words.find(({ paths }) => paths.includes(path));
@@ -47,6 +52,6 @@ export function rowsOf({ lines, words }: Facts, columns: number): Row[] {
   if (rows.length <= SHEET_ROWS) return rows;
   const spare = rows.filter(({ word, printed }) => !word && !printed.endsWith(':'));
   const dropped = spare.slice(SHEET_ROWS - 1 - rows.length);
-  const kept = rows.filter((row) => !dropped.includes(row)).slice(0, SHEET_ROWS - 1);
-  return [...kept, { printed: `# ${rows.length - kept.length} more`, filled: '', word: undefined }];
+  const visible = rows.filter((row) => !dropped.includes(row)).slice(0, SHEET_ROWS - 1);
+  return [...visible, { printed: `# ${rows.length - visible.length} more`, filled: '', word: undefined }];
 }

@@ -5,19 +5,22 @@ import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { Facts, Word } from './facts.ts';
 
-/** The stop at which a word lands in the Pod. */
+/** Returns the name of the stop at which an argument is copied into the Pod. */
 export const stopOf = ({ role }: Word): string =>
   role === 'name' ? 'Name' : role === '--image' ? 'Image' : 'Flags';
 
-/** The name and the image can be the same word, so the image has the color of the runtime that pulls it. */
+/**
+ * Returns an argument's color. The image gets the runtime's color, to distinguish it from an identical Pod
+ * name.
+ */
 export const toneOf = ({ role }: Word): Tone => (role === '--image' ? 'runtime' : 'reader');
 
 export function stops(facts: Facts): Stop[] {
   const { words, lines, isSent } = facts;
   const filled = ['Name', 'Image', 'Flags'].flatMap((name): Stop[] => {
-    const own = words.filter((word) => stopOf(word) === name);
-    const count = own.flatMap(({ paths }) => paths).length;
-    const caption = own.every(({ role }) => role === '--labels') ? (
+    const stopWords = words.filter((word) => stopOf(word) === name);
+    const count = stopWords.flatMap(({ paths }) => paths).length;
+    const caption = stopWords.every(({ role }) => role === '--labels') ? (
       <>
         <Name tone="reader">--labels</Name> replaces the template’s label, “run.”
       </>
@@ -30,7 +33,7 @@ export function stops(facts: Facts): Stop[] {
         {name === 'Flags' ? 'fill' : 'fills'} {counted(count, 'line')}.
       </>
     );
-    return count === 0 ? [] : [{ name, caption, shows: own, seconds: count > 1 ? 1.8 : 1.2 }];
+    return count === 0 ? [] : [{ name, caption, shows: stopWords, seconds: count > 1 ? 1.8 : 1.2 }];
   });
   return [
     { name: 'Typed', caption: 'You type one line, but the API server needs a whole Pod.' },
@@ -45,7 +48,7 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-/** With more lines, or longer ones, the caption only counts them. */
+/** The most characters of YAML that the last caption quotes. Beyond that, it gives the number of lines. */
 const QUOTED_MAX = 40;
 
 function sentCaption({ words, lines }: Facts): string {

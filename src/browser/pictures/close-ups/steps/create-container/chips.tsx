@@ -16,7 +16,7 @@ const face = { isCode: true };
 export interface PlacedChip {
   readonly word: string;
   readonly width: number;
-  /** From the middle of its slot. */
+  /** The chip's position, relative to the center of its slot. */
   readonly offset: Spot;
 }
 
@@ -49,9 +49,9 @@ export function chipsOf(words: Words, room: number): PlacedChip[] {
 interface ChipProps {
   readonly chip: PlacedChip;
   readonly tone: Tone;
-  /** It's the mark that a chip leaves behind. */
+  /** Draws the pale imprint that's left after the chip has moved away. */
   readonly isTrace?: boolean;
-  /** How far a line has crossed it out, from 0 to 1. */
+  /** How much of the chip is struck through, from 0 to 1. */
   readonly struck?: number;
 }
 

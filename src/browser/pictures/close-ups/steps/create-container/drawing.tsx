@@ -1,4 +1,7 @@
-/** Step 20's drawing: chips drop from the image into two slots, and the Pod's chips knock them out again. */
+/**
+ * Step 20's drawing. Each word of the command line is a chip. The image's chips drop into two slots, and the
+ * Pod's chips knock them out.
+ */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT } from '../../close-up.ts';
@@ -12,10 +15,10 @@ import { Hopper, SLOT_MIDDLE } from './hopper.tsx';
 
 const MARGIN = 10;
 const SOURCE_HEIGHT = 78;
-/** The tops of the Pod and the image. */
+/** The top edges of the Pod's box and the image's box. */
 const POD_Y = 9;
 const IMAGE_Y = 95;
-/** How far the middle of a source's chips is below its top. */
+/** The distance from the top of either box to the center of its chips. */
 const CHIPS_Y = 50;
 
 interface Column {
@@ -73,7 +76,11 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
     <>
       <Hopper slots={columns} width={width} facts={facts} printed={eased(written, 0, 1)} />
       {columns.map((column, index) => (
-        <At key={column.podField} spot={[column.x, SLOT_MIDDLE]} opacity={emptinessOf(column, defaults, pod)}>
+        <At
+          key={column.podField}
+          spot={[column.x, SLOT_MIDDLE]}
+          opacity={placeholderOpacity(column, defaults, pod)}
+        >
           <Text width={column.room} lines={2}>
             {defaults < 1 ? `the command line’s ${index === 0 ? 'start' : 'end'}` : 'nothing'}
           </Text>
@@ -141,14 +148,18 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
-/** From 1 while a slot has no chips to 0 once it has some. */
-function emptinessOf({ fromImage, fromPod, isReplaced }: Column, defaults: number, pod: number): number {
+/** Returns the opacity of a slot's placeholder text: 1 while it's empty, fading to 0 as chips arrive. */
+function placeholderOpacity(
+  { fromImage, fromPod, isReplaced }: Column,
+  defaults: number,
+  pod: number,
+): number {
   const ofImage =
     fromImage.length > 0 ? between(defaults, 0, 0.3) - (isReplaced ? between(pod, 0.7, 1) : 0) : 0;
   return 1 - Math.max(ofImage, fromPod.length > 0 ? between(pod, 0.2, 0.4) : 0);
 }
 
-/** The place for a chip, in a field that isn't set. */
+/** Draws a "not set" placeholder for an empty field. */
 const Unset = ({ shown }: { shown: number }): ComponentChildren => (
   <At spot={[0, CHIPS_Y]} scale={pop(shown)}>
     <Box width={64} height={23} radius={6} tone="quiet" fill="var(--card)" stroke="var(--mid)" />
@@ -161,7 +172,7 @@ interface ImageChipsProps {
   readonly top: number;
   readonly fallen: number;
   readonly knocked: number;
-  /** Which way they fly when they're knocked out. */
+  /** The direction in which replaced chips fly off: -1 for left, and 1 for right. */
   readonly side: number;
 }
 
@@ -218,7 +229,7 @@ function PodChips({
   ));
 }
 
-/** The kubelet gives up before it asks containerd, so the slots stay empty. */
+/** Draws the kubelet with its error message, for when it fails before calling containerd. */
 const Refusal = ({
   message,
   width,

@@ -7,17 +7,20 @@ import { causesOf, ofKind, type Run } from '../../../../../explain/questions/run
 export type Words = readonly string[];
 
 export interface Facts {
-  /** From the image. */
+  /** The image's ENTRYPOINT and CMD. */
   readonly entrypoint: Words;
   readonly cmd: Words;
-  /** From the Pod. */
+  /** The container's `command` and `args` in the Pod. */
   readonly command: Words;
   readonly args: Words;
-  /** The names of its own environment variables. */
+  /** The names of the container's environment variables, except those that the kubelet adds for Services. */
   readonly variables: Words;
   /** The command line in config.json. */
   readonly result: Words;
-  /** Why the kubelet couldn't describe the container. Then containerd isn't asked, and the lists are empty. */
+  /**
+   * Why the kubelet couldn't build the container's config. If it's set, containerd wasn't called, and all
+   * lists are empty.
+   */
   readonly configError?: string;
 }
 
@@ -41,7 +44,10 @@ export function read(run: Run, pod: string): Facts | undefined {
   };
 }
 
-/** The kubelet adds several variables for each Service, such as `WEB_SERVICE_HOST` and `WEB_PORT_80_TCP`. */
+/**
+ * Removes the variables that the kubelet adds for each Service, such as `WEB_SERVICE_HOST` and
+ * `WEB_PORT_80_TCP`.
+ */
 function withoutServiceLinks(names: Words): Words {
   const starts = names
     .flatMap((name) => /^(.+)_PORT_\d+_[A-Z]+_ADDR$/.exec(name)?.[1] ?? [])
@@ -54,7 +60,7 @@ export interface Half {
   readonly words: Words;
 }
 
-/** The two halves of the command line, and where each one came from. */
+/** Splits the command line into its ENTRYPOINT part and its CMD part, each with its source. */
 export function halvesOf({ entrypoint, command, args, result }: Facts): readonly [Half, Half] {
   const middle = command.length || entrypoint.length;
   const half = (words: Words, fromPod: Words): Half => {

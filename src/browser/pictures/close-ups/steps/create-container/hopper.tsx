@@ -1,4 +1,7 @@
-/** containerd, as a hopper with two slots. It prints what's in them on a sheet, config.json. */
+/**
+ * Draws containerd as a funnel with two slots, one for each part of the command line. It prints their
+ * contents on a sheet, config.json.
+ */
 import type { ComponentChildren } from 'preact';
 import { mix } from '../../../clock/motion.ts';
 import { At } from '../../kit/place.tsx';

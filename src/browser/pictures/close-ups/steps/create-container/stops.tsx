@@ -1,4 +1,6 @@
-/** Step 20's stops: the image has its say, then the Pod, and containerd writes down the result. */
+/**
+ * Step 20's stops: the image's default command, the Pod's overrides, and the result that containerd writes.
+ */
 import type { Stop } from '../../close-up.ts';
 import type { Facts } from './facts.ts';
 
@@ -36,7 +38,10 @@ const variablesIn = ({ variables }: Facts): string =>
 
 const setsCommandLine = ({ command, args }: Facts): boolean => command.length + args.length > 0;
 
-/** If the last caption is about the Pod's command line, it has no room for the environment. */
+/**
+ * Returns an extra sentence about the environment variables, if the last caption is taken up by the Pod's
+ * command line.
+ */
 export const reason = (facts: Facts): string[] | undefined =>
   facts.variables.length > 0 && setsCommandLine(facts)
     ? [`The environment has ${variablesIn(facts)}.`]

@@ -1,4 +1,7 @@
-/** Where things stand in step 11: the API server is in the middle, and every road and pipe ends at it. */
+/**
+ * The layout of step 11's drawing. The API server is in the middle, and all roads (writes) and pipes
+ * (watches) connect to it.
+ */
 import type { Point } from '../../../shapes/projection.ts';
 import { type Way, wayThrough } from '../../../world/way.ts';
 
@@ -37,7 +40,7 @@ function armTo(v: number): Arm {
   };
 }
 
-/** @param reach how far the laptop and etcd are from the middle */
+/** Builds the layout, with the laptop and etcd at the distance `reach` from the middle. */
 export const crossroads = (reach: number): Crossroads => ({
   laptop: [-reach, 0, 0],
   etcd: [reach, 0, 0],

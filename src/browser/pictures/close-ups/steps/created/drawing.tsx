@@ -1,4 +1,4 @@
-/** Step 11's drawing: a small piece of the world, and the record close up. */
+/** Step 11's drawing: a small map of the cluster, with an enlarged view of the Pod's record in etcd. */
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop, pulse } from '../../../clock/motion.ts';
 import { Block } from '../../../shapes/block.tsx';
@@ -40,15 +40,15 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const toKubelet =
     node && !isKubeletStopped && !facts.isNodeUnknown ? between(progress('Kubelet'), 0, 0.7) : 0;
   const [binding, report] = [bound ? between(deciding, 0.5, 1) : 0, progress('Status')];
-  const kept = 1 - progress('Deleted');
-  const started = startedAt === undefined ? 0 : kept * between(progress('Kubelet'), 0.72, 1);
-  const [disk, grown] = [onScreen(etcd, 0, -32), kept * eased(sent, 0.86, 1)];
+  const presence = 1 - progress('Deleted');
+  const started = startedAt === undefined ? 0 : presence * between(progress('Kubelet'), 0.72, 1);
+  const [disk, grown] = [onScreen(etcd, 0, -32), presence * eased(sent, 0.86, 1)];
   const record: Spot = [isWide ? disk[0] - RECORD.width - 44 : width - RECORD.width - 5, 7];
   const ball = shifted(kubelet.at, 72, 6);
   const hasExited = facts.exitCode !== undefined && report > 0.3;
   const ballTone: Tone = !hasExited ? 'good' : facts.exitCode ? 'bad' : 'quiet';
 
-  /** A write goes down its road, through the API server, and on to etcd. */
+  /** Returns a write's position as it travels along its road, through the API server, and on to etcd. */
   const writeAt = (road: Arm['road'], share: number): Point =>
     share < 0.45
       ? road.at(share / 0.45)
@@ -91,7 +91,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           <Tower tone="scheduler" awake={eased(toScheduler, 0.8, 1)} isStopped={isSchedulerStopped} />
         </g>
         <Pipe way={scheduler.pipe} tone="scheduler" lit={between(toScheduler, 0, 0.7)} />
-        <Copy arm={scheduler} share={kept < 1 ? 0 : toScheduler} />
+        <Copy arm={scheduler} share={presence < 1 ? 0 : toScheduler} />
         {sent >= 0.45 && original}
         <ApiServer />
         <Pipe way={kubelet.pipe} tone="kubelet" lit={between(toKubelet, 0, 0.7)} />
@@ -101,7 +101,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
         <g transform={facing(kubelet.at)}>
           <Tower tone="kubelet" awake={eased(toKubelet, 0.8, 1)} isStopped={isKubeletStopped} />
         </g>
-        <Copy arm={kubelet} share={kept < 1 ? 0 : toKubelet} />
+        <Copy arm={kubelet} share={presence < 1 ? 0 : toKubelet} />
         <g
           transform={`${facing(shifted(laptop, -44, -24), 0.56)} ${facing(mixPoints([0, 0, 0], LAPTOP, -1))}`}
         >
@@ -163,14 +163,14 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
           </RecordLine>
         </At>
       )}
-      {writes.map(([tone, { road }, share, words = '']) => (
+      {writes.map(([tone, { road }, share, label = '']) => (
         <At
           key={tone}
           spot={onScreen(writeAt(road, share), 0, -12)}
           scale={Math.min(1, 10 * share, 10 * Math.abs(share - 0.5), 10 * (0.95 - share))}
         >
           <Tag tone={tone} width={RECORD.width}>
-            {words}
+            {label}
           </Tag>
         </At>
       ))}
@@ -178,7 +178,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   );
 }
 
-/** It rides along a pipe, and hops onto the watcher's roof. */
+/** Draws a copy of the Pod that travels along a watch's pipe, and hops onto the watcher's roof. */
 function Copy({ arm: { pipe, at }, share }: { arm: Arm; share: number }): ComponentChildren {
   const hop = eased(share, 0.65, 1);
   const place = shifted(mixPoints(pipe.at(share / 0.7), shifted(at, 0, 0, ROOF), hop), 0, 0, 24 * pulse(hop));
@@ -208,7 +208,7 @@ const Label = ({
 interface LineProps {
   readonly row: number;
   readonly tone: Tone;
-  /** From 0 to 1, as it's written. */
+  /** The opacity of the highlight, which fades in as the line is written. */
   readonly fresh: number;
   readonly children: string;
 }

@@ -1,4 +1,7 @@
-/** What the trace says about `201 Created`: what was stored by then, and what others made of it afterward. */
+/**
+ * Extracts step 11's data from the trace: what was stored by the time of `201 Created`, and what the
+ * scheduler and kubelet did afterward.
+ */
 import type { Pod, TraceEvent } from '#engine';
 import { podCreates } from '../../../../../explain/questions/requests.ts';
 import {
@@ -29,15 +32,18 @@ export interface Facts {
   readonly client: string;
   /** When the client was done, and what it printed about the Pod. */
   readonly done: { readonly at: number; readonly words: string };
-  /** A dry run has none of the versions. */
+  /** The Pod as it was first stored. Undefined for a dry run. */
   readonly stored?: Version;
-  /** As the scheduler left it. */
+  /** The Pod after the scheduler bound it to a node. */
   readonly bound?: Version;
-  /** With the kubelet's last report. */
+  /** The Pod after the kubelet's last status update. */
   readonly reported?: Version;
-  /** When its first container started. */
+  /** When the Pod's first container started. */
   readonly startedAt?: number;
-  /** Of the container that ended last, if none of them runs anymore. Deleting the Pod doesn't count. */
+  /**
+   * The exit code of the last container to end, if none is still running. Ignores exits caused by deleting
+   * the Pod.
+   */
   readonly exitCode?: number | undefined;
   readonly foundNoNode: boolean;
   /** The run ends before a scheduler could have picked a node. */
@@ -49,7 +55,7 @@ export interface Facts {
   readonly isKubeletStopped: boolean;
 }
 
-/** A scheduler that's running needs far less time than this. */
+/** The time after which a running scheduler would certainly have picked a node. */
 const SCHEDULING_US = 500_000;
 
 export function read(run: Run, pod: string): Facts | undefined {

@@ -1,4 +1,6 @@
-/** Step 11's stops: the record, kubectl's answer, and then what each watcher makes of the record. */
+/**
+ * Step 11's stops: the Pod is stored, kubectl gets its answer, and then the scheduler and the kubelet react.
+ */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name, unbrokenTime } from '../../kit/text.tsx';
