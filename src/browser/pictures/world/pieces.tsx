@@ -1,4 +1,4 @@
-/** Turns a state of the world into drawings, from back to front. */
+/** Turns a `WorldState` into a list of SVG pieces, ordered from back to front. */
 import type { ComponentChildren, VNode } from 'preact';
 import { clamp } from '../clock/motion.ts';
 import { Cordon } from '../shapes/cordon.tsx';
@@ -22,7 +22,7 @@ export const sheets = ['roads', 'deciders', 'server', 'nodes', 'traffic'] as con
 
 export interface Piece {
   readonly key: string;
-  /** A picture can paint each sheet by itself. */
+  /** The layer that the piece is in. Each layer can be repainted separately. */
   readonly sheet: (typeof sheets)[number];
   /**
    * What it's part of: `kubectl`, `server`, `etcd`, `registry`, `roads`, `controllers`, a station's id, or `pipe ID`.
@@ -33,9 +33,9 @@ export interface Piece {
 }
 
 /** The smallest text that's shown, in px. */
-const READABLE = 13;
+const MIN_READABLE_PX = 13;
 
-/** Documents are drawn larger from far away. */
+/** Returns the factor by which moving objects are enlarged when zoomed out, so that they stay visible. */
 export const boostAt = (zoom: number): number => clamp(1.12 / zoom, 1, 1.4);
 
 export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece[] {
@@ -125,7 +125,11 @@ export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece
     );
   }
   add('laptop', 'kubectl', <Laptop />);
-  add('screen', 'kubectl', <Screen lines={state.screen} isReadable={zoom * SCREEN_FONT_SIZE >= READABLE} />);
+  add(
+    'screen',
+    'kubectl',
+    <Screen lines={state.screen} isReadable={zoom * SCREEN_FONT_SIZE >= MIN_READABLE_PX} />,
+  );
   if (state.hasRegistry)
     add('registry', 'registry', <Registry at={layout.registry} isClosed={state.stopped.has('registry')} />);
   sheet = 'traffic';

@@ -1,4 +1,7 @@
-/** Everything that one frame of the world shows. The story and the replay of a run each compute one. Shares run from 0 to 1. */
+/**
+ * The data for one frame of the 3D cluster picture, computed by the story or by a run's replay. Progress
+ * values ("shares") run from 0 to 1. A "station" is a watching component, such as the scheduler.
+ */
 import type { Mark } from '../shapes/process.tsx';
 import type { Point } from '../shapes/projection.ts';
 import type { Tone } from '../shapes/tone.ts';
@@ -7,13 +10,13 @@ import type { Way } from './way.ts';
 export interface WorldState {
   /** The lines on the laptop's screen. */
   screen: readonly ScreenLine[];
-  /** By a station's id: the share of its road and of its pipe that's lit, and how far its eye looks up. */
+  /** By station id: how much of its road (writes) and pipe (watch) is lit, and how far its eye looks up. */
   readonly roads: Record<string, number>;
   readonly pipes: Record<string, number>;
   readonly awake: Record<string, number>;
   /** What has stopped: a station's id, `server`, `registry`, or `disk 0`. */
   readonly stopped: Set<string>;
-  /** The ids of the stations that the reader wrote. */
+  /** The ids of the stations that run the reader's code. */
   readonly readers: Set<string>;
   /** How far a write has come through the API server, on the `u` axis. */
   checkedTo: number;
@@ -54,10 +57,10 @@ export interface NodeState {
     readonly isToken: boolean;
     readonly isMissing: boolean;
   }[];
-  /** The Pod that the story follows is drawn in detail. */
+  /** The sandbox of the Pod that the story follows, which is drawn in detail. */
   readonly sandbox?: SandboxState;
   readonly pods: readonly SmallPod[];
-  /** How many small Pods there's room for. */
+  /** The number of slots for `pods`. */
   readonly places: number;
 }
 
@@ -70,7 +73,7 @@ export interface SandboxState {
 }
 
 export interface ContainerState {
-  /** The one that the story is about is larger. */
+  /** Whether this is the story's main container, which is drawn larger. */
   readonly isMain: boolean;
   readonly files: number;
   readonly cgroup: number;
@@ -80,7 +83,7 @@ export interface ContainerState {
   readonly size: number;
   readonly tone: Tone;
   readonly mark: Mark | undefined;
-  /** It couldn't be created, and is drawn as an outline. */
+  /** Whether the container couldn't be created. It's then drawn as an outline. */
   readonly isMissing: boolean;
 }
 
@@ -91,7 +94,7 @@ export interface SmallPod {
   readonly size: number;
   readonly tone: Tone;
   readonly mark: Mark | undefined;
-  /** Stands for its owner. */
+  /** The letter that identifies the Pod's owner. */
   readonly letter?: string | undefined;
   readonly isOld?: boolean;
 }
@@ -101,7 +104,7 @@ export interface Trail {
   readonly way: Way;
   readonly share: number;
   readonly tone: Tone;
-  /** It's a watch that only one scene has, and is drawn as a pipe. */
+  /** Draws a pipe instead, for a watch that only appears in one scene. */
   readonly isPipe?: boolean;
 }
 
@@ -115,7 +118,7 @@ export interface Mover {
   readonly at: Point;
   readonly cargo: Cargo;
   readonly size: number;
-  /** The id of the station that it rests on, and fades with. */
+  /** The id of the part that this object rests on. They fade together. */
   readonly on?: string | undefined;
 }
 

@@ -1,4 +1,7 @@
-/** Puts writes on the roads and copies in the pipes. */
+/**
+ * Adds API traffic to a frame: writes that travel along roads, and watch events ("copies") that travel in
+ * pipes.
+ */
 import { between, clamp, ease, mix } from '../clock/motion.ts';
 import { type Point, shifted } from '../shapes/projection.ts';
 import { GATES, type Station, TOWER, TOWER_RADIUS, type Writer } from './layout.ts';
@@ -7,23 +10,23 @@ import type { Cargo, WorldState } from './state.ts';
 interface Trip {
   readonly key: string;
   readonly cargo: Cargo;
-  /** How far it has come. */
+  /** The trip's progress, from 0 to 1. */
   readonly share: number;
   /** Whether its road or pipe lights up. */
   readonly isLit: boolean;
 }
 
 interface WriteTrip extends Trip {
-  /** What it looks like after the third gate has added to it. */
+  /** How the write looks after the API server's third gate (defaulting and mutating admission). */
   readonly filled?: Cargo;
-  /** The index of the gate that stops it. */
+  /** The index of the gate that rejects the write. */
   readonly rejectedBy?: number | undefined;
 }
 
 /** How far in front of a gate a rejected write stops. */
 export const STOPPING_DISTANCE = 26;
 
-/** A write goes along its road, through the gates, and into etcd. */
+/** Draws a write on its way along its road, through the API server's gates, and into etcd. */
 export function sendWrite(state: WorldState, from: Writer, trip: WriteTrip): void {
   const { key, share, isLit, rejectedBy } = trip;
   if (share <= 0) return;
@@ -42,11 +45,13 @@ export function sendWrite(state: WorldState, from: Writer, trip: WriteTrip): voi
 }
 
 interface CopyTrip extends Trip {
-  /** A watcher keeps the copies that it has work for. This is the copy's place in the pile on its roof. */
+  /**
+   * The copy's index in the pile on the watcher's roof. If unset, the watcher ignores it, and it vanishes.
+   */
   readonly pile?: number | undefined;
 }
 
-/** A copy goes from etcd through the API server's tower, and down a pipe. */
+/** Draws a watch event on its way from etcd, through the API server, and down a watcher's pipe. */
 export function sendCopy(state: WorldState, to: Station, { key, cargo, share, isLit, pile }: CopyTrip): void {
   if (share <= 0) return;
   const along = mix(share, ease(share), 0.5);

@@ -1,20 +1,20 @@
-/** A line through the world that things travel along. */
+/** 3D paths ("ways") that objects travel along in the cluster picture. */
 import { clamp } from '../clock/motion.ts';
 import { mixPoints, type Point, pathThrough, shifted } from '../shapes/projection.ts';
 
 export interface Way {
   readonly corners: readonly Point[];
   readonly length: number;
-  /** The point after a share of the length. */
+  /** Returns the point at a fraction of the path's length, from 0 to 1. */
   at(share: number): Point;
-  /** The points up to a share of the length. */
+  /** Returns the points from the start up to a fraction of the path's length. */
   upTo(share: number): Point[];
 }
 
 const POINTS_PER_CORNER = 6;
 const distance = (a: Point, b: Point): number => Math.hypot(a[0] - b[0], a[1] - b[1], a[2] - b[2]);
 
-/** A way through at least two corners, which are rounded. */
+/** Builds a path through at least two points, with rounded corners. */
 export function wayThrough(corners: readonly Point[], radius = 24): Way {
   const points = corners.flatMap((corner, index) => {
     const [before, after] = [corners[index - 1], corners[index + 1]];
@@ -24,23 +24,23 @@ export function wayThrough(corners: readonly Point[], radius = 24): Way {
     return curve(toward(before), corner, toward(after), POINTS_PER_CORNER);
   });
   let length = 0;
-  const legs = points.slice(1).map((to, index) => {
+  const segments = points.slice(1).map((to, index) => {
     const from = points[index] as Point;
     return { from, to, start: length, end: (length += distance(from, to)) };
   });
-  const legAt = (share: number): number =>
+  const segmentAt = (share: number): number =>
     Math.max(
       0,
-      legs.findIndex(({ end }) => end >= clamp(share) * length),
+      segments.findIndex(({ end }) => end >= clamp(share) * length),
     );
   const at = (share: number): Point => {
-    const { from, to, start, end } = legs[legAt(share)] as (typeof legs)[number];
+    const { from, to, start, end } = segments[segmentAt(share)] as (typeof segments)[number];
     return mixPoints(from, to, (clamp(share) * length - start) / (end - start || 1));
   };
-  return { corners, length, at, upTo: (share) => [...points.slice(0, legAt(share) + 1), at(share)] };
+  return { corners, length, at, upTo: (share) => [...points.slice(0, segmentAt(share) + 1), at(share)] };
 }
 
-/** A throw through the air, which rises by `height`. */
+/** Builds an arc through the air, which rises by `height` in the middle. */
 export const arcBetween = (from: Point, to: Point, height: number): Way =>
   wayThrough(curve(from, shifted(mixPoints(from, to, 0.5), 0, 0, 2 * height), to, 18), 0);
 

@@ -2,10 +2,10 @@ import { memo } from '../../shapes/memo.tsx';
 import { Process } from '../../shapes/process.tsx';
 import type { Row } from './census.ts';
 
-/** The board's sizes, in px. world.css has the same. */
+/** The board's dimensions, in px. Keep them in sync with world.css. */
 export const BOARD = { width: 290, row: 21, padding: 24 };
 
-/** The objects that count Pods. An owner has the letter that its Pods have. */
+/** An overlay that lists workloads, budgets and Services. Each workload has the same letter as its Pods. */
 export const Board = memo<{ rows: readonly Row[]; letters: readonly (string | undefined)[]; most: number }>(
   ({ rows, letters, most }) => {
     const shown = rows.length > most ? rows.slice(0, most - 1) : rows;

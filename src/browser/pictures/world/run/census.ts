@@ -1,14 +1,14 @@
-/** What the cluster has at one moment: its nodes, its Pods, and the objects that count Pods. */
+/** Summarizes the cluster at one moment: its nodes, Pods, workloads, disruption budgets and Services. */
 import type { KubeObject, Pod } from '#engine';
 import { isPod, isReady, type PodState, stateOf } from '../../../../explain/questions/pod-state.ts';
 
 /** The cluster's raw state. */
 export interface Stored {
-  /** By key in etcd, in the order in which they were created. */
+  /** The objects by their etcd key, in order of creation. */
   readonly objects: ReadonlyMap<string, KubeObject>;
   /** The nodes and components that are cut off or stopped. */
   readonly faults: ReadonlySet<string>;
-  /** By a Service's `namespace/name`. */
+  /** The request counts so far, by the Service's `namespace/name`. */
   readonly requests: ReadonlyMap<string, { readonly answered: number; readonly failed: number }>;
 }
 
@@ -19,7 +19,7 @@ export interface CountedPod {
   readonly state: PodState;
   /** The uid of its owner. */
   readonly owner: string | undefined;
-  /** Its owner has a newer version of it. */
+  /** Whether the Pod belongs to an outdated revision of its workload. */
   readonly isOld: boolean;
 }
 
@@ -27,21 +27,21 @@ export interface CountedNode {
   readonly name: string;
   readonly isControlPlane: boolean;
   readonly isCordoned: boolean;
-  /** What the stored Node says, and whether it's really cut off. They differ for a while. */
+  /** Whether the Node object says Ready. This lags behind `isDown`, which is the node's real state. */
   readonly isReady: boolean;
   readonly isDown: boolean;
-  /** containerd keeps running without the kubelet. */
+  /** Whether containerd is down. It can keep running while the kubelet is down. */
   readonly isRuntimeDown: boolean;
 }
 
-/** An owner, a disruption budget or a Service. */
+/** A row in the picture's status board: a Pod owner, a disruption budget or a Service. */
 export interface Row {
   readonly uid: string;
   readonly kind: string;
   readonly name: string;
   readonly says: string;
   readonly isBad: boolean;
-  /** It belongs to the row above. */
+  /** Whether a row above owns this one, as a Deployment owns a ReplicaSet. */
   readonly isChild: boolean;
   readonly isOld: boolean;
 }
@@ -53,8 +53,10 @@ export interface Census {
   readonly faults: ReadonlySet<string>;
 }
 
-/** The fields that are read. A custom resource may have anything in them. */
-interface Counter extends KubeObject {
+/**
+ * An object with the fields that this file reads. Some are `unknown`, as custom resources can hold anything.
+ */
+interface InspectedObject extends KubeObject {
   readonly spec?: {
     readonly replicas?: unknown;
     readonly unschedulable?: boolean;
@@ -76,7 +78,7 @@ const revisionOf = ({ metadata }: KubeObject): number =>
   Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
 
 export function censusOf({ objects, faults, requests }: Stored): Census {
-  const all: Counter[] = [...objects.values()];
+  const all: InspectedObject[] = [...objects.values()];
   const stored = [...objects.values()].filter(isPod);
   const parents = new Set(all.map(ownerOf));
   const owners = all.filter(
@@ -84,7 +86,7 @@ export function censusOf({ objects, faults, requests }: Stored): Census {
       workloads.includes(each.kind) ||
       (parents.has(each.metadata.uid ?? '') && !['Node', 'Pod', 'Service'].includes(each.kind)),
   );
-  const isOldOwner = (owner: Counter): boolean =>
+  const isOldOwner = (owner: InspectedObject): boolean =>
     owner.kind === 'ReplicaSet' &&
     owners.some(
       (other) =>
@@ -109,15 +111,15 @@ export function censusOf({ objects, faults, requests }: Stored): Census {
   }));
 
   const rowOf = (
-    { kind, metadata: { uid = '', name = '' } }: Counter,
+    { kind, metadata: { uid = '', name = '' } }: InspectedObject,
     says: string,
     more: Partial<Row> = {},
   ): Row => ({ uid, kind, name, says, isBad: false, isChild: false, isOld: old.has(uid), ...more });
-  const childrenOf = (owner: Counter): Counter[] =>
+  const childrenOf = (owner: InspectedObject): InspectedObject[] =>
     owners.filter((other) => ownerOf(other) === owner.metadata.uid);
-  const podsOf = (owner: Counter): CountedPod[] =>
+  const podsOf = (owner: InspectedObject): CountedPod[] =>
     pods.filter((pod) => [owner, ...childrenOf(owner)].some(({ metadata }) => metadata.uid === pod.owner));
-  const ownerRow = (owner: Counter, isChild: boolean): Row => {
+  const ownerRow = (owner: InspectedObject, isChild: boolean): Row => {
     const count = (state: PodState): number => podsOf(owner).filter((pod) => pod.state === state).length;
     const wants = owner.spec?.replicas ?? owner.status?.desiredNumberScheduled;
     const says =
@@ -128,9 +130,11 @@ export function censusOf({ objects, faults, requests }: Stored): Census {
           : `${count('ready')} ready`;
     return rowOf(owner, says, { isChild, isBad: count('failing') + count('unschedulable') > 0 });
   };
-  const tops = owners.filter((owner) => !owners.some(({ metadata }) => metadata.uid === ownerOf(owner)));
+  const rootOwners = owners.filter(
+    (owner) => !owners.some(({ metadata }) => metadata.uid === ownerOf(owner)),
+  );
   const rows = [
-    ...tops.flatMap((top) => [
+    ...rootOwners.flatMap((top) => [
       ownerRow(top, false),
       ...childrenOf(top)
         .filter((child) => podsOf(child).length > 0)

@@ -1,53 +1,59 @@
-/** The events of a run that are worth watching, each with the words for it. */
+/** Picks the events of a run that are worth animating, and describes each one. */
 
 import type { KubeObject, Pod, TraceEvent } from '#engine';
 import { conditionOf, isPod, stateOf, troubleOf } from '../../../../explain/questions/pod-state.ts';
 import { causesOf, type Run } from '../../../../explain/questions/run.ts';
 
 export interface Change {
-  /** How many events have happened, with this one. */
+  /** The event's position in the trace, counting from 1. */
   readonly position: number;
   readonly at: number;
-  /** `kubectl`, `scheduler`, `replicaset-controller`, `kubelet/node-1` or `controller/NAME`. Empty for a fault or a request. */
+  /**
+   * Who made the change: `kubectl`, `scheduler`, `replicaset-controller`, `kubelet/node-1` or
+   * `controller/NAME`. Empty for a fault or a request.
+   */
   readonly by: string;
-  /** The kind of object, and the one that it was. */
+  /** The kind of the affected object. `key` identifies the object. */
   readonly kind: string;
   readonly key: string;
-  /** What follows the subject, with `#` for the objects: `creates #`. */
+  /** The caption without its subject, with `#` as a placeholder for the objects, as in `creates #`. */
   readonly does: string;
-  /** A word or two for the clock. */
+  /** A short name for the stop in the playback controls, such as "Bound". */
   readonly name: string;
-  /** How the object is called, if it's the only one. */
+  /** The text that replaces `#` for a single object, such as "a Pod". */
   readonly object: string;
   readonly sends: 'document' | 'slip' | 'request' | 'nothing';
   readonly isBad?: boolean;
   /** The HTTP status, if the API server refused the write. */
   readonly refusal?: number;
-  /** The node that it's about, and for a request the Pod that it reached. */
+  /** The node that the change concerns. For a request, `pod` is the Pod that it reached. */
   readonly node?: string | undefined;
   readonly pod?: string | undefined;
 }
 
-type Words = Pick<Change, 'does' | 'name' | 'isBad'>;
+type ChangeText = Pick<Change, 'does' | 'name' | 'isBad'>;
 
-/** What kubeadm puts in kube-system. The world has buildings for the control plane, and none for the add-ons. */
-const OF_KUBEADM =
+/**
+ * Matches the keys of kubeadm's objects in kube-system. The picture draws the control plane as buildings
+ * instead, and omits the add-ons.
+ */
+const KUBEADM_KEYS =
   /\/kube-system\/(?:coredns|etcd-|kube-(?:apiserver|controller-manager|dns|proxy|scheduler))/;
 
-/** The world leaves these out. Most of them are written all the time. */
+/** Whether the picture ignores an etcd key: kubeadm's objects, and frequently written ones such as Leases. */
 export const isNoise = (key: string): boolean =>
-  OF_KUBEADM.test(key) ||
+  KUBEADM_KEYS.test(key) ||
   /^\/registry\/(?:events|leases|masterleases|endpointslices|services\/endpoints|controllerrevisions)\//.test(
     key,
   );
 
-/** The fields that are compared. A custom resource may have anything in them. */
+/** An object with the fields that this file compares. In a custom resource, they can hold anything. */
 interface Compared extends KubeObject {
   readonly spec?: { readonly replicas?: unknown; readonly unschedulable?: boolean };
   readonly status?: { readonly disruptionsAllowed?: number };
 }
 
-function wordsForPod(before: Pod, after: Pod): Words | undefined {
+function describePodChange(before: Pod, after: Pod): ChangeText | undefined {
   if (!before.spec?.nodeName && after.spec?.nodeName) return { does: 'places #', name: 'Bound' };
   const state = stateOf(after);
   if (state === stateOf(before)) return undefined;
@@ -57,10 +63,14 @@ function wordsForPod(before: Pod, after: Pod): Words | undefined {
   return { does: `reports # as ${state}`, name: state.replace(/^./, (letter) => letter.toUpperCase()) };
 }
 
-function wordsFor(before: Compared | undefined, after: Compared | undefined, by: string): Words | undefined {
+function describeWrite(
+  before: Compared | undefined,
+  after: Compared | undefined,
+  by: string,
+): ChangeText | undefined {
   if (!after) return { does: 'deletes #', name: 'Deleted' };
   if (!before) return { does: 'creates #', name: after.kind };
-  if (isPod(before) && isPod(after)) return wordsForPod(before, after);
+  if (isPod(before) && isPod(after)) return describePodChange(before, after);
   const [was, is] = [before as Compared, after as Compared];
   if (is.kind === 'Node' && was.spec?.unschedulable !== is.spec?.unschedulable)
     return is.spec?.unschedulable
@@ -83,7 +93,7 @@ function wordsFor(before: Compared | undefined, after: Compared | undefined, by:
 }
 
 /** Who sent the request that led to an event, and what it asked for. */
-function senderOf(run: Run, event: TraceEvent): { by: string; method: string; path: string } {
+function findSender(run: Run, event: TraceEvent): { by: string; method: string; path: string } {
   let user = '';
   for (const each of causesOf(run, event)) {
     if (each.kind === 'request.authenticated') user = each.data.user;
@@ -98,7 +108,10 @@ function senderOf(run: Run, event: TraceEvent): { by: string; method: string; pa
   return { by: '', method: '', path: '' };
 }
 
-/** @param before the object that a write replaced */
+/**
+ * Returns the change that the event at `position` made, if it's worth showing.
+ * @param before the object that a write replaced
+ */
 export function changeOf(run: Run, position: number, before: KubeObject | undefined): Change | undefined {
   const event = run.events[position - 1];
   if (!event) return undefined;
@@ -109,15 +122,15 @@ export function changeOf(run: Run, position: number, before: KubeObject | undefi
       const after = event.kind === 'etcd.put' ? (event.data.value as KubeObject) : undefined;
       const object = after ?? before;
       if (!object?.metadata || isNoise(event.data.key)) return undefined;
-      const { by } = senderOf(run, event);
-      const words = wordsFor(before, after, by);
+      const { by } = findSender(run, event);
+      const text = describeWrite(before, after, by);
       const { kind, metadata } = object;
       const name = kind === 'Node' ? (metadata.name ?? '') : kind === 'Pod' ? 'a Pod' : `the ${kind}`;
       const node = isPod(object) ? object.spec?.nodeName : kind === 'Node' ? metadata.name : undefined;
       return (
-        words && {
+        text && {
           ...when,
-          ...words,
+          ...text,
           by,
           kind,
           key: event.data.key,
@@ -130,7 +143,7 @@ export function changeOf(run: Run, position: number, before: KubeObject | undefi
     case 'response.sent': {
       const { status, reason } = event.data;
       if (status < 400 || status === 404 || status === 409) return undefined;
-      const { by, method, path } = senderOf(run, event);
+      const { by, method, path } = findSender(run, event);
       if (method === 'GET' || !by) return undefined;
       const isEviction = /\/eviction\b/.test(path) && status === 429;
       const does = isEviction ? 'can’t evict #: the budget says no' : `is refused: ${reason ?? status}`;
@@ -206,7 +219,7 @@ const controllerNames: Readonly<Record<string, string>> = {
   'generic-garbage-collector': 'garbage collector',
 };
 
-/** `The scheduler` for `scheduler`, and `The ReplicaSet controller` for `replicaset-controller`. */
+/** Formats `Change.by` as a sentence's subject, such as "The ReplicaSet controller". */
 export function subjectOf(by: string): string {
   if (by === 'kubectl' || by === '') return by;
   if (by.startsWith('kubelet/')) return 'The kubelet';
@@ -214,7 +227,10 @@ export function subjectOf(by: string): string {
   return `The ${controllerNames[by] ?? by.replaceAll('-', ' ')}`;
 }
 
-/** The subject and the rest of a sentence about the last of some changes, and those like it. */
+/**
+ * Builds a caption for the last failure in `changes`, or else the last change. Similar changes are counted,
+ * as in "creates 3 Pods".
+ */
 export function sentenceOf(changes: readonly Change[]): readonly [subject: string, rest: string] {
   const last = changes.findLast(({ isBad }) => isBad) ?? changes.at(-1);
   if (!last) return ['', ''];

@@ -1,4 +1,7 @@
-/** A run as a short film for the clock. Each stop has the changes that lead up to it, and the cluster as it is after them. */
+/**
+ * Condenses a run into a short animation, a "film". Each stop has the changes that lead up to it, and the
+ * cluster's state after them.
+ */
 
 import type { KubeObject } from '#engine';
 import type { Run } from '../../../../explain/questions/run.ts';
@@ -9,7 +12,7 @@ import { type Census, type CountedPod, censusOf, type Stored } from './census.ts
 import { type Change, changeOf, isNoise, sentenceOf } from './changes.ts';
 
 export interface FilmStop extends Stop {
-  /** How many events have happened, and the run's time. */
+  /** The number of trace events up to this stop. `at` is the simulated time, in microseconds. */
   readonly position: number;
   readonly at: number;
   /** What has just happened, as a sentence. */
@@ -26,30 +29,32 @@ export interface Film {
   /** How many Pods each node has room for. */
   readonly room: number;
   readonly etcdMembers: number;
-  /** The last command line before each position. */
+  /** The run's command lines, each with the trace position at which it started. */
   readonly commands: readonly { readonly position: number; readonly line: string }[];
   /** A letter for each owner, by uid. It's empty if all Pods have the same owner. */
   readonly letters: ReadonlyMap<string, string>;
 }
 
-const MOST_STOPS = 32;
-/** Up to this many stops, each is about one kind of change. */
-const MOST_FINE_STOPS = 28;
+const MAX_STOPS = 32;
+/**
+ * Each action gets its own stop unless that makes more stops than this. Then actions on a kind are merged.
+ */
+const MAX_FINE_STOPS = 28;
 /** Changes that are further apart than this get stops of their own. */
 const APART_MICROS = 700_000;
-/** A film plays at its natural pace up to this length, and a longer one speeds up, to half of each stop's time. */
-const RELAXED_SECONDS = 30;
+/** The film's target length. A longer film speeds up to fit, but at most to double speed. */
+const TARGET_SECONDS = 30;
 const STOP_SECONDS = 2.4;
 
-/** @param from the position to start at, such as where the last command began */
+/** Builds a run's film. `from` is the trace position to start at, such as where the last command began. */
 export function filmOf(run: Run, from = 0): Film {
   const changes: Change[] = [];
   walk(run, (position, before) => {
     const change = position > from && changeOf(run, position, before);
     if (change) changes.push(change);
   });
-  const fine = batchesOf(changes, true);
-  const batches = [[], ...(fine.length > MOST_FINE_STOPS ? batchesOf(changes, false) : fine)];
+  const fine = batchChanges(changes, true);
+  const batches = [[], ...(fine.length > MAX_FINE_STOPS ? batchChanges(changes, false) : fine)];
   const positions = batches.map((batch) => batch.at(-1)?.position ?? from);
   // The last stop also has what happened after its changes, such as more requests.
   if (batches.length > 1) positions[batches.length - 1] = run.events.length;
@@ -59,11 +64,11 @@ export function filmOf(run: Run, from = 0): Film {
       censuses.push(censusOf({ ...stored, faults: new Set(stored.faults) }));
   });
 
-  const seconds = clamp(RELAXED_SECONDS / batches.length, STOP_SECONDS / 2, STOP_SECONDS);
+  const seconds = clamp(TARGET_SECONDS / batches.length, STOP_SECONDS / 2, STOP_SECONDS);
   let places = new Map<string, number>();
   const stops = censuses.map((census, index): FilmStop => {
     const batch = batches[index] ?? [];
-    places = placesOf(census.pods, places, censuses[index - 1]?.pods ?? []);
+    places = assignPlaces(census.pods, places, censuses[index - 1]?.pods ?? []);
     const position = positions[index] ?? 0;
     const caption = index ? `${sentenceOf(batch).join(' ').trim()}.` : '';
     const at = batch.at(-1)?.at ?? run.events[position]?.at ?? 0;
@@ -110,7 +115,7 @@ export function filmOf(run: Run, from = 0): Film {
   };
 }
 
-/** The clock's time for a position in the run. */
+/** Converts a trace position to the playback time, in stops. */
 export function timeAt({ stops }: Film, position: number): number {
   const next = stops.findIndex((stop) => stop.position > position);
   const [before, after] = [stops[next - 1], stops[next]];
@@ -118,14 +123,17 @@ export function timeAt({ stops }: Film, position: number): number {
   return before ? next - 1 + between(position, (after.changes[0]?.position ?? 1) - 1, after.position) : 0;
 }
 
-/** The position in the run for the clock's time. */
+/** Converts a playback time, in stops, to a trace position. */
 export function positionAt({ stops }: Film, time: number): number {
   const [before, after] = [stops[Math.floor(time)], stops[Math.ceil(time)]];
   if (!before || !after || before === after) return (before ?? stops.at(-1))?.position ?? 0;
   return Math.round(mix((after.changes[0]?.position ?? 1) - 1, after.position, time % 1));
 }
 
-/** Visits the start, and then each event, with the object that it replaced and the cluster after it. */
+/**
+ * Replays the trace. Calls `visit` at the start and after each event, with the replaced object and the new
+ * state.
+ */
 function walk(
   { events, untraced }: Run,
   visit: (position: number, before: KubeObject | undefined, stored: Stored) => void,
@@ -157,14 +165,17 @@ function walk(
   }
 }
 
-/** Changes that happen side by side share a stop. One that follows from another starts the next. */
-function batchesOf(changes: readonly Change[], isFine: boolean): Change[][] {
+/**
+ * Groups changes into one batch per stop. Near-simultaneous changes to different objects of a kind share a
+ * batch. With `isFine`, they must also be the same action.
+ */
+function batchChanges(changes: readonly Change[], isFine: boolean): Change[][] {
   const batches: Change[][] = [];
   const seen = new Set<string>();
   for (const change of changes) {
     const batch = batches.at(-1);
     const last = batch?.findLast(({ sends }) => sends !== 'request') ?? batch?.at(-1);
-    // Only the first request with each outcome is news, and a refusal that repeats isn't.
+    // A repeated refusal, or a request with an outcome seen before, doesn't start a new stop.
     const isRepeat =
       change.sends === 'request'
         ? seen.has(change.key)
@@ -178,13 +189,13 @@ function batchesOf(changes: readonly Change[], isFine: boolean): Change[][] {
     if (batch && (isRepeat || isAlongside)) batch.push(change);
     else batches.push([change]);
   }
-  const size = Math.ceil(batches.length / MOST_STOPS);
+  const size = Math.ceil(batches.length / MAX_STOPS);
   return Array.from({ length: Math.ceil(batches.length / size) }, (_, index) =>
     batches.slice(index * size, (index + 1) * size).flat(),
   );
 }
 
-function placesOf(
+function assignPlaces(
   pods: readonly CountedPod[],
   before: ReadonlyMap<string, number>,
   podsBefore: readonly CountedPod[],

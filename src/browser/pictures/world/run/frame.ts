@@ -1,4 +1,7 @@
-/** One frame of a film. On the way to a stop, the writes come in, the cluster changes, and the copies go out. */
+/**
+ * Computes one frame of a run's animation. Between two stops, writes reach the API server, the cluster
+ * changes, and watch events go out.
+ */
 
 import type { PodState } from '../../../../explain/questions/pod-state.ts';
 import { between, clamp, ease, mix, pop } from '../../clock/motion.ts';
@@ -16,9 +19,9 @@ import type { Film, FilmStop } from './film.ts';
 import { labelsOf } from './labels.ts';
 import { MOST_WAITING, stationOf, waitingAt, watcherOf } from './places.ts';
 
-/** The share of the way to a stop at which the writes are stored. */
-const STORED = 0.6;
-const MOST_IN_FLIGHT = 8;
+/** The fraction of the transition between two stops at which the writes reach etcd. */
+const STORED_AT = 0.6;
+const MAX_IN_FLIGHT = 8;
 
 const looks: Readonly<Record<PodState, Pick<SmallPod, 'tone' | 'mark'>>> = {
   pending: { tone: 'quiet', mark: 'waiting' },
@@ -34,7 +37,7 @@ const looks: Readonly<Record<PodState, Pick<SmallPod, 'tone' | 'mark'>>> = {
 export interface RunFrame {
   readonly state: WorldState;
   readonly labels: readonly Label[];
-  /** What's stored, and the run's time. */
+  /** The cluster's stored state at the simulated time `now`. */
   readonly census: Census;
   readonly now: number;
 }
@@ -44,7 +47,7 @@ export function frameAt(film: Film, time: number): RunFrame {
   const after = film.stops[index] as FilmStop;
   const before = film.stops[index - 1] ?? after;
   const share = clamp(time - index + 1);
-  const { census, at: now } = share < STORED ? before : after;
+  const { census, at: now } = share < STORED_AT ? before : after;
   const state = { ...emptyState(), hasRegistry: false };
   state.screen = screenLinesOf(
     film.commands.findLast(({ position }) => position <= after.position)?.line ?? '',
@@ -78,7 +81,7 @@ export function frameAt(film: Film, time: number): RunFrame {
       cargo: { shape: 'document', bars: ['kubectl', 'kubectl', 'server', 'server', 'scheduler', 'kubelet'] },
       size: 1,
     });
-  const step = Math.ceil(after.changes.length / MOST_IN_FLIGHT);
+  const step = Math.ceil(after.changes.length / MAX_IN_FLIGHT);
   const drawn = after.changes.filter((_, each) => (after.changes.length - 1 - each) % step === 0);
   for (const [order, change] of drawn.entries())
     drawChange(state, film.layout, change, share, drawn.length > 1 ? order / (drawn.length - 1) : 1);
@@ -92,9 +95,10 @@ function drawNodes(state: WorldState, film: Film, before: FilmStop, after: FilmS
   const pods = new Map<string | undefined, SmallPod[]>();
   for (const [key, pod] of new Map([...earlier, ...later])) {
     const [was, is] = [earlier.get(key), later.get(key)];
-    // A container starts before the kubelet reports it, and only stops once the kubelet has its copy.
+    // Switch a Pod's look early if the kubelet reports it, but late for stopping, which the kubelet must
+    // learn of.
     const shown =
-      (share >= (is?.state === 'stopping' ? 0.9 : is?.state === 'not ready' ? STORED : 0.05) ? is : was) ??
+      (share >= (is?.state === 'stopping' ? 0.9 : is?.state === 'not ready' ? STORED_AT : 0.05) ? is : was) ??
       pod;
     const present = was && is ? 1 : is ? arrived : 1 - between(share, 0, 0.2);
     const look = looks[shown.state];
@@ -118,7 +122,7 @@ function drawNodes(state: WorldState, film: Film, before: FilmStop, after: FilmS
     Number(census.pods.some(({ node }) => node === name));
   for (const { name, isDown, isRuntimeDown } of after.census.nodes) {
     const { isCordoned = false } =
-      (share < STORED ? before : after).census.nodes.find((node) => node.name === name) ?? {};
+      (share < STORED_AT ? before : after).census.nodes.find((node) => node.name === name) ?? {};
     const open = mix(hasPods(before, name), hasPods(after, name), between(share, 0.65, 0.95));
     state.nodes[name] = {
       open,
@@ -131,7 +135,7 @@ function drawNodes(state: WorldState, film: Film, before: FilmStop, after: FilmS
   }
 }
 
-/** `order` runs from 0 for a stop's first change to 1 for its last. */
+/** Adds a change's traffic to the frame. `order` staggers a stop's changes, from 0 (first) to 1 (last). */
 function drawChange(state: WorldState, layout: Layout, change: Change, share: number, order: number): void {
   const { by, sends, refusal, isBad, position } = change;
   const key = `change ${position}`;
@@ -141,11 +145,11 @@ function drawChange(state: WorldState, layout: Layout, change: Change, share: nu
   const from = stationOf(layout, by) ?? layout.kubectl;
   if (by.startsWith('controller/')) state.readers.add(from.id);
   const tone = state.readers.has(from.id) ? 'reader' : from.tone;
-  const sent = between(share, 0.14 * order, STORED - 0.14 * (1 - order));
+  const sent = between(share, 0.14 * order, STORED_AT - 0.14 * (1 - order));
   if (refusal !== undefined) {
-    // The API server answers from its tower, and the answer stays by the door.
+    // A refused write turns back at the API server's tower, and comes to rest by the door.
     const way = wayThrough([...from.road.corners, [TOWER - TOWER_RADIUS - 16, 0, DECK]]);
-    const back = ease(between(share, STORED, 1));
+    const back = ease(between(share, STORED_AT, 1));
     state.roads[from.id] = 1;
     state.movers.push({
       key,
@@ -169,7 +173,7 @@ function drawChange(state: WorldState, layout: Layout, change: Change, share: nu
     sendCopy(state, to, {
       key: `copy ${position}`,
       cargo: { shape: 'copy', bars },
-      share: between(share, STORED + 0.08 * order, 0.92 + 0.08 * order),
+      share: between(share, STORED_AT + 0.08 * order, 0.92 + 0.08 * order),
       isLit: true,
     });
 }

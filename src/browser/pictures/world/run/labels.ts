@@ -10,27 +10,27 @@ import { stationOf, waitingAt } from './places.ts';
 function plotLabel(plot: Plot, { nodes, pods }: Census): Label {
   const here = nodes.filter(({ name }) => plot.nodes.includes(name));
   const count = pods.filter(({ node }) => node !== undefined && plot.nodes.includes(node)).length;
-  const troubles = {
+  const problemCounts = {
     NotReady: here.filter(({ isReady }) => !isReady).length,
     'down, but still Ready': here.filter(({ isReady, isDown }) => isReady && isDown).length,
     cordoned: here.filter(({ isCordoned }) => isCordoned).length,
   };
   const isGroup = plot.nodes.length > 1;
-  const trouble = Object.entries(troubles)
+  const problems = Object.entries(problemCounts)
     .flatMap(([word, times]) => (times ? [isGroup ? `${times} ${word}` : word] : []))
     .join(', ');
   return {
-    tone: trouble ? 'bad' : 'quiet',
+    tone: problems ? 'bad' : 'quiet',
     text: isGroup ? `${plot.nodes.length} nodes` : (plot.nodes[0] ?? ''),
-    note: trouble || (isGroup ? `${count} Pods` : undefined),
+    note: problems || (isGroup ? `${count} Pods` : undefined),
     at: plot.isSmall ? shifted(plot.at, 50, 40, 130) : shifted(plot.at, plot.width / 2, plot.depth, -10),
-    offset: plot.isSmall ? [0, -12] : [40, trouble || isGroup ? 40 : 26],
-    look: trouble ? 'loud' : 'plain',
-    isMinor: plot.isSmall && !trouble,
+    offset: plot.isSmall ? [0, -12] : [40, problems || isGroup ? 40 : 26],
+    look: problems ? 'loud' : 'plain',
+    isMinor: plot.isSmall && !problems,
   };
 }
 
-/** The label of whoever acts goes where the land is empty. */
+/** Returns the offset that puts the acting component's label over empty ground. */
 function offsetFor(layout: Layout, by: string): ScreenPoint {
   const actor = stationOf(layout, by);
   if (by === 'kubectl') return [40, -190];

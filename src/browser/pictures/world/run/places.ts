@@ -4,11 +4,11 @@ import type { Change } from './changes.ts';
 
 export const MOST_WAITING = 8;
 
-/** Pods without a node wait beside the scheduler. */
+/** Returns the position of an unscheduled Pod in the queue beside the scheduler. */
 export const waitingAt = (place: number, count: number): Point =>
   sideways(shifted(scoreAt(0), 20, 40), place * Math.min(46, 170 / Math.min(count, MOST_WAITING)));
 
-/** Controllers share two towers: the second is for those that create Pods. */
+/** Returns a component's tower. Controllers share two towers, and those that create Pods use the second. */
 export function stationOf(layout: Layout, by: string): Station | undefined {
   if (by === 'scheduler') return layout.scheduler;
   if (by.startsWith('kubelet/')) return plotOf(layout, by.slice('kubelet/'.length))?.kubelet;

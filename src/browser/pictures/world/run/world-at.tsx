@@ -1,4 +1,7 @@
-/** The world at any moment of any run: its nodes and Pods, what's on the roads and in the pipes, and who owns what. */
+/**
+ * Draws the 3D cluster at any moment of a run: its nodes and Pods, writes and watch events, and who owns
+ * what.
+ */
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
 import { timeWords } from '../../../../runtime/time-words.ts';
@@ -21,18 +24,18 @@ export interface WorldAtProps {
   readonly height: number;
 }
 
-const MOST_ROWS = 6;
+const MAX_ROWS = 6;
 
-/** Its Pods have `data-pod="namespace/name"`, and its nodes have `data-node`. */
+/** Draws one frame. Pods have the attribute `data-pod="namespace/name"`, and nodes have `data-node`. */
 export function WorldAt({ film, time = film.stops.length, width, height }: WorldAtProps): ComponentChildren {
   const { state, labels, census, now } = frameAt(film, time);
-  // Without letters, there's only one owner with Pods, and its parent's row says the same.
+  // If all Pods have one owner (so there are no letters), hide child rows, which would repeat their parent's.
   const rowsOf = ({ rows }: Census): Row[] => rows.filter(({ isChild }) => !isChild || film.letters.size > 0);
   const rows = rowsOf(census);
   const isSmall = width < 560 || height < 400;
-  const most = isSmall ? MOST_ROWS - 2 : MOST_ROWS;
+  const most = isSmall ? MAX_ROWS - 2 : MAX_ROWS;
   const heightOf = (rows: number): number => (rows ? Math.min(rows, most) * BOARD.row + BOARD.padding : 0);
-  // The board takes the empty corner at the top. If that's too small for its most rows, the world moves down.
+  // The board sits in the empty top corner. Move the cluster down if the board at its tallest wouldn't fit.
   const board = heightOf(Math.max(...film.stops.map((stop) => rowsOf(stop.census).length)));
   const top = Math.max(20, board - Math.max(0, (width * 0.56 - BOARD.width) * 0.5));
   const { plots, end } = film.layout;
@@ -83,7 +86,7 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
   );
 }
 
-/** Fills its box, and shows the clock's time. The clock needs the film's stops. */
+/** Draws the film at the clock's time, sized to its container. The clock must use the film's stops. */
 export function RunWorld({ film, clock }: { readonly film: Film; readonly clock: Clock }): ComponentChildren {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);

@@ -1,4 +1,7 @@
-/** The API server is one building: a hall with five gates that every write passes, and a tower that the pipes leave from. */
+/**
+ * Draws the API server as a building: a hall with five gates that every write passes, and a tower where the
+ * watches' pipes start.
+ */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../clock/motion.ts';
 import { Block, Line, repeated, Shadow } from '../../shapes/block.tsx';
@@ -25,7 +28,7 @@ export const signAt = (gate: number): Point => [(GATES[gate] ?? 0) + 7, 0, ROOF 
 export const TOWER_TOP: Point = [TOWER, 0, 134];
 export const WEBHOOK: Point = [GATES[2] + 7, 104, 0];
 
-/** A person, a key, a pencil, a magnifying glass and a shield. */
+/** The five gates' icons, as SVG paths: a person, a key, a pencil, a magnifying glass and a shield. */
 export const gateSigns = [
   'M0-6.2a3.2 3.2 0 1 0 .1 0M-6 6.5Q-6 1.5 0 1.5T6 6.5Z',
   KEY_SIGN,
@@ -34,7 +37,7 @@ export const gateSigns = [
   'M0-7 5.8-4.8V0Q5.8 4.8 0 7.2-5.8 4.8-5.8 0V-4.8Z',
 ] as const;
 
-/** The floor, the ramp with a lane for each side, and the back wall. */
+/** Draws the hall's floor, its back wall, and the entrance ramp with a lane for each kind of client. */
 export const Hall = memo<object>(() => {
   const ramp = (from: number, to: number): string =>
     `${pathThrough([
@@ -91,7 +94,7 @@ export const Hall = memo<object>(() => {
   );
 });
 
-/** The part of the hall's floor that a write has passed. */
+/** Highlights the hall's floor as far as a write has come, which is `u = to`. */
 export const LitTrack = memo<{ to: number }>(({ to }) => {
   const share = between(to, 48, 48 + track.length);
   return (
@@ -156,7 +159,7 @@ export const GateSigns = memo<{ passed: number; rejecting: number | undefined }>
   }),
 );
 
-/** The reader's webhook stands outside, and the third gate calls it. */
+/** Draws the reader's webhook outside the hall, wired to the third gate (mutating admission). */
 export const Webhook = memo<object>(() => {
   const [u, v] = WEBHOOK;
   return (

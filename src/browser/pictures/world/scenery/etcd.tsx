@@ -1,4 +1,4 @@
-/** etcd has one stack of disks for each member. Only the API server is connected to it. */
+/** Draws etcd as one stack of disks per member, connected only to the API server. */
 import { pop } from '../../clock/motion.ts';
 import { Block, Line, Shadow } from '../../shapes/block.tsx';
 import { Disks } from '../../shapes/buildings.tsx';
@@ -7,7 +7,7 @@ import { Badge } from '../../shapes/process.tsx';
 import { facing, type Point, pathThrough } from '../../shapes/projection.ts';
 import { DECK, ETCD, TOWER, TOWER_RADIUS } from '../layout.ts';
 
-/** The distance between members, and their size. More than three shrink to fit. */
+/** Returns the spacing of the members, which also sets their size. More than three shrink to fit. */
 const pitchOf = (members: number): number => Math.min(76, 228 / members);
 const memberAt = (member: number, members: number): number => (member - (members - 1) / 2) * pitchOf(members);
 

@@ -7,7 +7,7 @@ import type { Layout } from '../layout.ts';
 
 export const LAND_HEIGHT = 24;
 export const LAND_CORNER: Point = [-88, -454, -LAND_HEIGHT];
-/** How much of a faded thing's color is gone. */
+/** The veil's opacity. */
 const FADE = 0.7;
 
 export const landOf = ([u, v]: Layout['end']): Footprint => [u - LAND_CORNER[0], v - LAND_CORNER[1], 140];
@@ -17,7 +17,10 @@ export const Land = memo<Pick<Layout, 'end'>>(({ end }) => {
   return <Block material="land" at={LAND_CORNER} size={[width, depth, LAND_HEIGHT]} radius={radius} />;
 });
 
-/** A translucent copy of the page and the land. What's under it turns pale, and doesn't become see-through. */
+/**
+ * Fades everything drawn before it, with a translucent copy of the background. Lowering the shapes' own
+ * opacity would make them see-through.
+ */
 export const Veil = memo<Pick<Layout, 'end'>>(({ end }) => {
   const land = landOf(end);
   return (

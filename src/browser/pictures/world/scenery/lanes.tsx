@@ -1,4 +1,4 @@
-/** A road lies flat, and carries writes in. A pipe is raised, and carries a watch's copies out. */
+/** Draws the connections to the API server: flat roads for writes, and raised pipes for watches. */
 import type { ComponentChildren } from 'preact';
 import { Line, repeated } from '../../shapes/block.tsx';
 import { memo } from '../../shapes/memo.tsx';
@@ -28,7 +28,7 @@ function Band({ way, share, color }: { way: Way; share: number; color: string })
   );
 }
 
-/** Roads that share a street are drawn longest last, so that only one set of arrows shows. */
+/** Draws all roads, longest last, so that only one set of arrows shows where they overlap. */
 export const Roads = memo<{ of: readonly Writer[] }>(({ of }) =>
   of
     .toSorted((a, b) => a.road.length - b.road.length)

@@ -1,4 +1,7 @@
-/** A node is a machine with a kubelet. Its case lifts off when it gets a Pod. Many nodes share a plot, as tiles. */
+/**
+ * Draws a node as a machine whose case lifts off when it gets a Pod. In a large cluster, nodes are tiles that
+ * share a plot of ground.
+ */
 import type { ComponentChildren } from 'preact';
 import { ease, mix } from '../../clock/motion.ts';
 import { Block, Fade, Line, repeated, Shadow } from '../../shapes/block.tsx';
@@ -20,7 +23,7 @@ const CLOSED: NodeState = { open: 0, pods: [], places: 0 };
 
 interface PlotProps {
   readonly plot: Plot;
-  /** One for each of the plot's nodes. */
+  /** The state of each node in `plot.nodes`, in the same order. */
   readonly states: readonly (NodeState | undefined)[];
   readonly awake: number;
 }
@@ -115,7 +118,7 @@ function blade(index: number): string {
   return `M0 0Q${at(23, -0.27)} ${at(33, 0.24)}Q${at(34, 0.7)} ${at(32, 0.96)}Q${at(21, 0.5)} 0 0`;
 }
 
-/** The back walls, the images, and containerd. */
+/** Draws an open node's back walls, its main image, and containerd. */
 function Inside({ state, wall }: { state: NodeState; wall: number }): ComponentChildren {
   const [width, depth] = NODE_SIZE;
 
@@ -154,7 +157,7 @@ function Inside({ state, wall }: { state: NodeState; wall: number }): ComponentC
   );
 }
 
-/** What the kubelet has built for its Pods. */
+/** Draws a node's other images, its volumes and its Pods. */
 function Workload({ plot, node, state }: { plot: Plot; node: string; state: NodeState }): ComponentChildren {
   return (
     <>

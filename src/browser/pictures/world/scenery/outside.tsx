@@ -38,7 +38,7 @@ export const Laptop = memo<object>(() => (
   </g>
 ));
 
-/** The terminal on the laptop. From far away, its words are bars. */
+/** Draws the terminal on the laptop. Text that's too small to read is drawn as bars. */
 export const Screen = memo<{ lines: readonly ScreenLine[]; isReadable: boolean }>(({ lines, isReadable }) => (
   <g transform={onFront(shifted(LAPTOP, 12, 1, 85))} font-size={SCREEN_FONT_SIZE} class="world-code">
     {lines.slice(-ROWS).map(({ text, tone }, row) => {
@@ -63,7 +63,7 @@ export const Screen = memo<{ lines: readonly ScreenLine[]; isReadable: boolean }
   </g>
 ));
 
-/** A command as the laptop's screen shows it, in lines that fit. */
+/** Wraps a command to fit the laptop's screen, keeping each flag with its value. */
 export function screenLinesOf(command: string): ScreenLine[] {
   const lines = ['$'];
   for (const word of command.match(/--?\S+(?: (?!-)\S+)?|\S+/g) ?? []) {

@@ -1,4 +1,7 @@
-/** A Pod on a node. Its sandbox is a tray, and each container is a process in a glass, on a layer of its own. */
+/**
+ * Draws a Pod on a node. The sandbox is a tray, and each container is a ball (process) in a glass (cgroup),
+ * on its writable layer.
+ */
 import type { ComponentChildren } from 'preact';
 import { ease, pop } from '../../clock/motion.ts';
 import { Block, Fade, Line } from '../../shapes/block.tsx';
@@ -43,7 +46,7 @@ const Walls = memo<{ at: Point; side: number; grown: number; isFront?: boolean }
   },
 );
 
-/** The small program that sets a container up, and then exits. */
+/** Draws runc, the program that sets up a container and then exits. */
 export const Runc = memo<object>(() => (
   <g data-tone="quiet">
     <Block at={[-13, -13, 0]} size={[26, 26, 24]} radius={5} />
@@ -61,7 +64,7 @@ const Container = memo<{ spot: Spot; state: ContainerState }>(({ spot: { at, rad
   if (state.isMissing) return <Missing d={`M0 0a${radius} ${radius} 0 1 0-.1 0`} transform={facing(at)} />;
   const glass = radius * 1.25;
   const image = imageAt(0);
-  // The layers stay in the node's store. The container only sees them, under a thin layer of its own.
+  // A beam from the image to the container shows that the layers stay in the node's store, and aren't copied.
   const view = [
     shifted(image, 20, 22),
     shifted(at, glass, -glass, 5),
@@ -121,10 +124,10 @@ export const Sandbox = memo<{ area: Area; state: SandboxState }>(({ area, state 
   );
 });
 
-/** Below this width, a Pod is only a ball. */
+/** The minimum width at which a Pod gets a tray. A smaller Pod is only a ball. */
 const SMALLEST_TRAY = 30;
 
-/** A Pod that the picture doesn't follow: one process in a small tray. */
+/** Draws a Pod without detail, as one ball in a small tray. */
 export const Pod = memo<{ place: Area; pod: SmallPod }>(({ place, pod }) => {
   const side = place.width;
   const area: Area = {

@@ -1,4 +1,4 @@
-/** What moves in each scene, and in which order. */
+/** Lists the "beats" of each scene in the story: its animation steps, with their order and duration. */
 import { CONTROLLERS, SCHEDULER, targetsOf } from '../../../../explain/story/interventions/intervention.ts';
 import type { StoryContainer, StoryScene, Write } from '../../../../explain/story/story.ts';
 import { type Cast, rejectingGateOf, writesTo } from './cast.ts';
@@ -6,8 +6,8 @@ import { type Beat, type Timeline, timelineOf } from './timeline.ts';
 
 const beat = (key: unknown, name: string, seconds: number, at?: number): Beat => ({ key, name, seconds, at });
 
-/** A scene has at most this many beats. What's left over moves by the run's time. */
-const MOST_BEATS = 7;
+/** The most beats in a scene on the node. Events without a beat are animated by their simulated time. */
+const MAX_BEATS = 7;
 
 export function timelineFor(cast: Cast): Timeline {
   const reached = cast.story.scenes.filter(({ state }) => state !== 'unreached');
@@ -30,7 +30,10 @@ export function timelineFor(cast: Cast): Timeline {
   );
 }
 
-/** What follows a scene's own beats: the reader's `kill` or `cut`, or the look at the laptop. */
+/**
+ * Returns the beats after a scene's main ones: the reader's `kill` or `cut`, or the final return to the
+ * laptop.
+ */
 function epilogueOf(
   { story: { aftermath, interventions, page } }: Cast,
   { kind, state }: StoryScene,
@@ -53,7 +56,10 @@ function epilogueOf(
   ];
 }
 
-/** The write that creates an object on the way to the Pod. Level 0 is the followed document. */
+/**
+ * Finds the write that creates an object in the ownership chain. Level 0 is the submitted object, and the Pod
+ * is last.
+ */
 export function creationOf(cast: Cast, level: number): Write | undefined {
   const { owners, writes } = cast.story;
   const owner = owners[level];
@@ -72,13 +78,18 @@ export const reportsIn = (cast: Cast, { from, to }: Pick<StoryScene, 'from' | 't
     ({ author, storedAt }) => author === 'kubelet' && storedAt > from && storedAt <= to,
   );
 
-/** Whether the reader has paused the component that acts on the object of this level. The Pod has the last level. */
+/**
+ * Whether the reader paused the component that handles this level of the ownership chain (see `creationOf`).
+ */
 export const isPausedAt = ({ story: { interventions, owners } }: Cast, level: number): boolean =>
   targetsOf(interventions, 'pause').some((name) =>
     level === owners.length ? name === SCHEDULER : level === 0 && name === CONTROLLERS,
   );
 
-/** While an object waits for a stopped component, the older Pod serves. A paused component then starts, and lists. */
+/**
+ * Returns the beats of an outage: an older Pod keeps serving, and then a paused component restarts and
+ * relists.
+ */
 function outageBeatsOf(cast: Cast, level: number): Beat[] {
   const { story, pod } = cast;
   const podWaits = level === story.owners.length && pod?.boundAt !== pod?.storedAt;
@@ -169,7 +180,7 @@ function beatsOf(cast: Cast, scene: StoryScene): Beat[] {
   }
 }
 
-/** On the node, everything plays in the order in which it happened. */
+/** Returns the beats of a scene on the node, in chronological order. */
 function nodeBeatsOf(cast: Cast, scene: StoryScene): Beat[] {
   const { pod, containers } = cast;
   if (!pod) return [];
@@ -185,7 +196,7 @@ function nodeBeatsOf(cast: Cast, scene: StoryScene): Beat[] {
     beat('pause', 'pause', 0.9, pod.sandbox.readyAt),
     ...containers.flatMap((container) => containerBeatsOf(container, container === cast.main)),
   ].filter(({ at }) => at !== undefined && at > scene.from && at <= scene.to);
-  const told = [...new Set([reports.at(-1), reports[0]])].flatMap((write) =>
+  const reportBeats = [...new Set([reports.at(-1), reports[0]])].flatMap((write) =>
     write
       ? [
           beat(
@@ -197,8 +208,8 @@ function nodeBeatsOf(cast: Cast, scene: StoryScene): Beat[] {
         ]
       : [],
   );
-  const most = MOST_BEATS - Number(scene.state === 'stuck') - Number(isLast);
-  const beats = [...told.slice(0, 1), ...happened, ...told.slice(1)]
+  const most = MAX_BEATS - Number(scene.state === 'stuck') - Number(isLast);
+  const beats = [...reportBeats.slice(0, 1), ...happened, ...reportBeats.slice(1)]
     .slice(0, most)
     .sort((a, b) => (a.at ?? 0) - (b.at ?? 0));
   // Pods that start later, such as a StatefulSet's, catch up in fast motion.
@@ -209,7 +220,7 @@ function nodeBeatsOf(cast: Cast, scene: StoryScene): Beat[] {
   return beats.length > 0 ? beats : [beat(`wait ${scene.id}`, 'Done', 0.6, scene.to)];
 }
 
-/** The keys of a container's beats. `run` counts its restarts. */
+/** Returns the key of one of a container's beats. `run` is the index of the restart or probe. */
 export const keyOf = (
   action: 'ask' | 'pull' | 'create' | 'start' | 'exit' | 'probe',
   { name }: StoryContainer,

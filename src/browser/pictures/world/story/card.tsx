@@ -1,4 +1,4 @@
-/** What lies on top of the picture: the document's most telling lines with their authors. */
+/** An overlay on the story's picture, with the object's most important YAML lines and who wrote each. */
 
 import { type Author, documentAt } from '../../../../explain/story/story.ts';
 import { memo } from '../../shapes/memo.tsx';
@@ -20,12 +20,15 @@ export interface CardContent {
   readonly rows: readonly { readonly text: string; readonly author: Author; readonly isNew: boolean }[];
 }
 
-/** Undefined until kubectl has written the document. Lines from after `sceneStart` are marked as new. */
+/**
+ * Returns the overlay's content, or undefined until kubectl has built the object. Lines added after
+ * `sceneStart` are marked as new.
+ */
 export function cardOf({ story }: Script, { moment }: Frame, sceneStart: number): CardContent | undefined {
   const { share, now } = moment;
   const { passage } = story;
   if (!passage || share('build') < 1) return undefined;
-  // The gates take less than a millisecond, so their lines follow the beats.
+  // Admission takes under a millisecond, so reveal its lines by animation progress, not by simulated time.
   const isChecking = share('carry') === 0;
   const beatOf: Partial<Record<Author, string>> = { kubectl: 'build', server: 'fill', reader: 'hook' };
   const checkedAt = passage.gates.findLast(({ at }) => at !== undefined)?.at ?? passage.sentAt;

@@ -1,4 +1,4 @@
-/** Who and what takes part in a story, and where each of them stands in the world. */
+/** Picks the Pods, containers and images that the story draws (its "cast"), and lays out the cluster. */
 import type { Passage, Story, StoryContainer, StoryPod, Write } from '../../../../explain/story/story.ts';
 import { type Layout, layoutOf, type Plot, plotOf, type Station, type Writer } from '../layout.ts';
 
@@ -8,19 +8,19 @@ export interface Cast {
   /** The Pod that the story follows, and its node's plot. */
   readonly pod: StoryPod | undefined;
   readonly plot: Plot | undefined;
-  /** The Pods whose writes and copies are drawn. The others only appear on their nodes. */
+  /** The Pods whose writes and watch events are animated. The others only appear on their nodes. */
   readonly drawnPods: readonly StoryPod[];
-  /** The followed Pod's containers that there's room for, in their order. */
+  /** Up to `MAX_CONTAINERS` of the followed Pod's containers, in the Pod's order. */
   readonly containers: readonly StoryContainer[];
   /** The container that's stuck, or else the first one that isn't an init container. */
   readonly main: StoryContainer | undefined;
-  /** One of those containers for each image, with `main` first. */
+  /** One of `containers` for each distinct image, with `main` first. */
   readonly images: readonly StoryContainer[];
 }
 
-const MOST_PODS = 6;
-const MOST_CONTAINERS = 4;
-const MOST_IMAGES = 3;
+const MAX_PODS = 6;
+const MAX_CONTAINERS = 4;
+const MAX_IMAGES = 3;
 
 export function castOf(story: Story): Cast {
   const { pods, nodes, verdict } = story;
@@ -35,26 +35,28 @@ export function castOf(story: Story): Cast {
   const all = pod?.containers ?? [];
   const main = all.find(({ name }) => name === verdict?.container) ?? all.find(({ role }) => role === 'main');
   const wanted = [main, all[0], ...all.filter(({ isReaders }) => isReaders), ...all];
-  const shown = [...new Set(wanted.filter((container) => container !== undefined))].slice(0, MOST_CONTAINERS);
+  const shown = [...new Set(wanted.filter((container) => container !== undefined))].slice(0, MAX_CONTAINERS);
   return {
     story,
     layout,
     pod,
     plot: plotOf(layout, pod?.node),
-    drawnPods: pods.slice(0, MOST_PODS),
+    drawnPods: pods.slice(0, MAX_PODS),
     containers: all.filter((container) => shown.includes(container)),
     main,
     images: shown
       .filter((one) => shown.find(({ image }) => image === one.image) === one)
-      .slice(0, MOST_IMAGES),
+      .slice(0, MAX_IMAGES),
   };
 }
 
-/** The tower of an owner's controller. */
+/**
+ * Returns the tower of the controller for `story.owners[owner]`. Controllers alternate between two towers.
+ */
 export const controllerOf = ({ layout }: Cast, owner: number): Station =>
   layout.controllers[owner % 2 ? 1 : 0];
 
-/** The station of a watcher, by its name in the story. */
+/** Returns a component's tower, given a name such as `scheduler` or `kubelet/node-1`. */
 export function stationOf(cast: Cast, name: string): Station | undefined {
   if (name === 'scheduler') return cast.layout.scheduler;
   if (name.startsWith('kubelet/')) return plotOf(cast.layout, name.slice('kubelet/'.length))?.kubelet;
@@ -82,7 +84,7 @@ export function statusOf(
   };
 }
 
-/** The index of the gate that rejected a request. */
+/** Returns the index of the API server check (gate) that rejected a request, if any. */
 export function rejectingGateOf(passage: Passage | undefined): number | undefined {
   // A timeout comes from etcd, behind the gates.
   if (passage?.status === 504) return undefined;

@@ -1,4 +1,4 @@
-/** The followed Pod's containers at one moment: their runs, their looks and their probes. */
+/** Computes how the containers and probes of the story's Pod look at one moment. */
 import type { StoryContainer } from '../../../../explain/story/story.ts';
 import { between, ease, pop, pulse } from '../../clock/motion.ts';
 import { shifted } from '../../shapes/projection.ts';
@@ -10,7 +10,7 @@ import { keyOf, probesOf } from './beats.ts';
 import type { Cast } from './cast.ts';
 import type { Instant } from './timeline.ts';
 
-/** The last time that a container has begun to start, and how far it has come. */
+/** Returns the index of a container's current run, and the progress of its start and exit, from 0 to 1. */
 export function runOf(
   { share }: Instant,
   container: StoryContainer,
@@ -24,10 +24,10 @@ export function runOf(
   return { run, started: starts[run] ?? 0, exited: share(keyOf('exit', container, run), exitedAt), exitCode };
 }
 
-/** While the main container starts for the first time, its process is still runc until this share. */
+/** The fraction of the main container's first start animation at which runc execs the real program. */
 export const EXEC = 0.4;
 
-/** How far runc has come with the main container: it appears, starts a bare process, and puts up each wall. */
+/** Returns the progress of each stage of runc's container setup, from 0 to 1. */
 export function setupOf(
   { share }: Instant,
   container: StoryContainer,
@@ -37,7 +37,7 @@ export function setupOf(
   return { runc: part(0), process: part(1), cgroup: part(2), walls: part(3), files: part(4) };
 }
 
-/** How far the reader's `kill` has taken the main process away, and how far the kubelet has brought it back. */
+/** Returns a value that rises to 1 as the reader kills the main process, and falls to 0 as it restarts. */
 export const killedOf = ({ share }: Instant): number =>
   ease(between(share('kill'), 0, 0.4)) * (1 - ease(share('revive')));
 
@@ -58,7 +58,7 @@ export function containerOf(cast: Cast, moment: Instant, container: StoryContain
       return exitCode || isStuck ? { tone: 'bad', mark: 'cross' } : { tone: 'quiet', mark: 'tick' };
     if (isFirst && started < EXEC) return { tone: 'quiet', mark: undefined };
     if (container.hasReadinessProbe && !probed) return { tone: 'runtime', mark: 'waiting' };
-    // A tick would say that the reader's own program works.
+    // No tick for a stand-in image, because it would suggest that the reader's real program works.
     if (container.isStandIn && !container.isReaders) return { tone: 'runtime', mark: undefined };
     return {
       tone: container.isReaders ? 'reader' : 'good',
@@ -80,7 +80,9 @@ export function containerOf(cast: Cast, moment: Instant, container: StoryContain
   };
 }
 
-/** A probe flies from the kubelet to the process, and leaves its result there. */
+/**
+ * Draws the latest probe as a badge that flies from the kubelet to the process, and then shows the result.
+ */
 export function drawProbes(
   state: WorldState,
   moment: Instant,

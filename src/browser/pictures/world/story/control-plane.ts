@@ -1,4 +1,7 @@
-/** The story's state outside the nodes: the original document, every write and copy, and the scheduler's points. */
+/**
+ * Adds the control plane's traffic to a story frame: the submitted object, later writes, and watch events
+ * ("copies"). A `level` is an index in the ownership chain, from the submitted object (0) to the Pod.
+ */
 import type { StoryPod, Write } from '../../../../explain/story/story.ts';
 import { between, ease, mix, pulse } from '../../clock/motion.ts';
 import { mixPoints, type Point, shifted, sideways } from '../../shapes/projection.ts';
@@ -12,13 +15,13 @@ import { creationOf, decisionOf, isPausedAt } from './beats.ts';
 import { type Cast, controllerOf, rejectingGateOf, stationOf, writerOf, writesTo } from './cast.ts';
 import type { Instant } from './timeline.ts';
 
-/** Where the document waits in front of the tower. */
+/** The `u` coordinate where the object waits after passing the API server's checks. */
 export const CHECKED = 400;
-const MOST_SHELVED_PODS = 3;
+const MAX_STORED_PODS = 3;
 
 const bars = (count: number, tone: Tone): Tone[] => Array<Tone>(count).fill(tone);
 
-/** The bars of an object on the way to the Pod, as its author sent it and as the API server stored it. */
+/** Returns the colored bars on an object's sheet: as sent, as filled in by the API server, and as stored. */
 function barsAt({ story }: Cast, level: number): { sent: Tone[]; filled: Tone[]; stored: Tone[] } {
   const isPod = level === story.owners.length;
   const sent = bars(3, level === 0 ? 'kubectl' : 'scheduler');
@@ -30,11 +33,14 @@ function barsAt({ story }: Cast, level: number): { sent: Tone[]; filled: Tone[];
 /** Where the original document is on the `u` axis. */
 export function originalAt({ story }: Cast, { share }: Instant): number {
   const stop = (GATES[rejectingGateOf(story.passage) ?? -1] ?? Number.POSITIVE_INFINITY) - STOPPING_DISTANCE;
-  const legs = { send: -40, enter: GATES[2] + 44, pass: CHECKED, carry: ETCD };
-  return Object.entries(legs).reduce((u, [key, to]) => mix(u, Math.min(to, stop), ease(share(key))), -150);
+  const segmentEnds = { send: -40, enter: GATES[2] + 44, pass: CHECKED, carry: ETCD };
+  return Object.entries(segmentEnds).reduce(
+    (u, [key, to]) => mix(u, Math.min(to, stop), ease(share(key))),
+    -150,
+  );
 }
 
-/** The original travels once, from the laptop to etcd. */
+/** Draws the submitted object on its way from the laptop to etcd, and the response. */
 export function drawOriginal(state: WorldState, cast: Cast, moment: Instant): void {
   const { command, printed, passage, podPassage, etcd } = cast.story;
   const { share, isShown } = moment;
@@ -81,7 +87,10 @@ export function drawOriginal(state: WorldState, cast: Cast, moment: Instant): vo
   }
 }
 
-/** How far a write has come. The other Pods' writes go with the same write of the followed Pod, if they're close to it. */
+/**
+ * Returns a write's progress. Other Pods' writes move with the followed Pod's matching write, if close in
+ * time.
+ */
 function shareOfWrite(cast: Cast, moment: Instant, write: Write): number {
   const index = write.kind === 'Pod' ? cast.drawnPods.findIndex(({ name }) => name === write.name) : -1;
   if (index < 0) return moment.share(write, write.storedAt, 2.5);
@@ -100,7 +109,10 @@ const toneOfWrite = ({ story }: Cast, write: Write): Tone => {
   return write.author === 'controller' ? 'scheduler' : write.author;
 };
 
-/** Draws the writes, and what they leave in etcd. In a close-up of a node, a write starts slowly, so that it's seen. */
+/**
+ * Draws the writes and the stored objects. When zoomed in on a node (`isClose`), writes start slowly to stay
+ * in view.
+ */
 export function drawWrites(state: WorldState, cast: Cast, moment: Instant, isClose: boolean): void {
   const { story, drawnPods } = cast;
   const stored = new Set<Write>();
@@ -113,7 +125,7 @@ export function drawWrites(state: WorldState, cast: Cast, moment: Instant, isClo
     if (index === 0) continue;
     const level =
       write.kind === 'Pod' ? story.owners.length : story.owners.findIndex(({ kind }) => kind === write.kind);
-    const made = barsAt(cast, level);
+    const objectBars = barsAt(cast, level);
     const twin =
       write.kind === 'Pod'
         ? followed[story.writes.filter(({ name }) => name === write.name).indexOf(write)]
@@ -123,7 +135,10 @@ export function drawWrites(state: WorldState, cast: Cast, moment: Instant, isClo
       share: isClose ? share ** 2.5 : share,
       isLit: moment.isShown(isClose ? write : twin),
       ...(write.creates
-        ? { cargo: { shape: 'document', bars: made.sent }, filled: { shape: 'document', bars: made.stored } }
+        ? {
+            cargo: { shape: 'document', bars: objectBars.sent },
+            filled: { shape: 'document', bars: objectBars.stored },
+          }
         : { cargo: { shape: 'slip', tone: toneOfWrite(cast, write) } }),
     });
   }
@@ -134,18 +149,18 @@ export function drawWrites(state: WorldState, cast: Cast, moment: Instant, isClo
     cargo: { shape: 'document', bars: barsAt(cast, story.owners.length).sent },
     rejectedBy: rejectingGateOf(story.podPassage) ?? GATES.length - 1,
   });
-  drawShelf(state, cast, moment, stored);
+  drawStoredObjects(state, cast, moment, stored);
 }
 
-/** The stored objects stand in a row above etcd: the owners, and then the first few Pods. */
-function drawShelf(state: WorldState, cast: Cast, moment: Instant, stored: ReadonlySet<Write>): void {
+/** Draws the stored objects in a row above etcd: the owners, and then the first few Pods. */
+function drawStoredObjects(state: WorldState, cast: Cast, moment: Instant, stored: ReadonlySet<Write>): void {
   const { owners, writes } = cast.story;
   const changes = (pod: StoryPod): Tone[] => {
     const all = writesTo(cast, pod).filter((write) => !write.creates && stored.has(write));
     return [...all.slice(0, -1).slice(0, 3), ...all.slice(-1)].map((write) => toneOfWrite(cast, write));
   };
   const pods = cast.drawnPods
-    .slice(0, MOST_SHELVED_PODS)
+    .slice(0, MAX_STORED_PODS)
     .filter((pod) => stored.has(writesTo(cast, pod)[0] as Write));
   const row = [
     ...owners.flatMap((_, level) =>
@@ -164,13 +179,19 @@ function drawShelf(state: WorldState, cast: Cast, moment: Instant, stored: Reado
     });
 }
 
-/** The watcher that has work to do for an object on the way to the Pod. */
+/**
+ * Returns the component that acts on the object at `level`: a controller, or the scheduler for an unbound
+ * Pod.
+ */
 export function actorFor(cast: Cast, level: number): Station | undefined {
   if (level < cast.story.owners.length) return controllerOf(cast, level);
   return cast.pod && cast.pod.boundAt !== cast.pod.storedAt ? cast.layout.scheduler : undefined;
 }
 
-/** The engine starts a controller with its first object, but a real controller manager always watches all Pods. */
+/**
+ * Returns the components that get a watch event for the object at `level`. A bare Pod also goes to the
+ * controllers, as on a real cluster, although the engine only starts them on demand.
+ */
 function othersWatching(cast: Cast, level: number): Station[] {
   const { story, layout } = cast;
   if (story.owners.length === 0) return [layout.scheduler, ...layout.controllers];
@@ -194,7 +215,7 @@ export function drawCopies(state: WorldState, cast: Cast, moment: Instant): void
       if (actor && !state.stopped.has(actor.id) && (moment.share(actorsKey) > 0 || pile > 0))
         sendCopy(state, actor, { key: `${key} ${pile}`, cargo, share, isLit, pile: Math.min(pile, 2) });
     }
-    // The other watchers of this kind get a copy too, and have nothing to do with it.
+    // The other watchers of this kind get a copy too, but don't act on it.
     for (const other of othersWatching(cast, level))
       if (other !== actor && !state.stopped.has(other.id))
         sendCopy(state, other, { key: `${key} ${other.id}`, cargo, share: moment.share(key), isLit });
@@ -222,10 +243,10 @@ export function drawCopies(state: WorldState, cast: Cast, moment: Instant): void
   }
 }
 
-/** A place on a road where nothing hides a slip from far away. */
+/** Returns a point on a component's road where a write stays visible when zoomed out. */
 export const slipOn = ({ road }: Station): Point => road.at(1 - 235 / road.length);
 
-/** Leaves a slip on a road after its write is stored, so that a still picture tells the story too. */
+/** Leaves a write's slip of paper on the road after it's stored, so that a still picture shows the write. */
 export function leaveSlip(state: WorldState, cast: Cast, write: Write, at: Point): void {
   state.movers.push({
     key: `left ${write.by}`,

@@ -1,4 +1,7 @@
-/** What the direction of a scene gets, and what it decides. */
+/**
+ * Shared types for the story's scenes. Each scene is a function from a `SceneContext` to a `Direction`: its
+ * camera, focus and labels.
+ */
 import type { StoryScene } from '../../../../explain/story/story.ts';
 import type { Point, ScreenPoint } from '../../shapes/projection.ts';
 import type { Label } from '../labels.ts';
@@ -11,21 +14,21 @@ export interface Take {
   readonly cast: Cast;
   readonly scene: StoryScene;
   readonly moment: Instant;
-  /** A scene may add to it. */
+  /** The frame's state, which the scene may add to. */
   readonly state: WorldState;
 }
 
 export interface Direction {
   /** The points that the camera has to see. They don't depend on the time. */
   readonly shot: readonly Point[];
-  /** The fewer points that a small picture is cropped to. */
+  /** A tighter alternative to `shot`, for small pictures. */
   readonly crop?: readonly Point[];
-  /** Where the camera moves during the scene, and how far it has come. */
+  /** A second shot that the camera moves to during the scene, and the move's progress from 0 to 1. */
   readonly move?: { readonly shot: readonly Point[]; readonly share: number };
   /** The parts of the world that the scene is about. By default, nothing fades. */
   readonly focus?: readonly string[];
   readonly labels: readonly (Label | false | undefined)[];
-  /** It shows the whole world, which needs less of a margin. */
+  /** Whether the shot shows the whole cluster, and so needs a smaller margin. */
   readonly isOverview?: boolean;
   readonly hasCard?: boolean;
   readonly hasKey?: boolean;
@@ -33,7 +36,7 @@ export interface Direction {
 
 export const serverLabel: Label = { tone: 'server', text: 'API server', at: TOWER_TOP };
 
-/** Says why the story stops, once it has. */
+/** Returns the label that says why the run got stuck, or false until the animation reaches that point. */
 export function verdictLabel(
   { cast, moment }: Pick<Take, 'cast' | 'moment'>,
   at: Point,

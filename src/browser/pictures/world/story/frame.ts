@@ -18,7 +18,7 @@ import { type Instant, instantOf, type Timeline } from './timeline.ts';
 import { watch } from './watch-scene.ts';
 import { bind, owners, schedule } from './watcher-scenes.ts';
 
-/** What all of a story's frames have in common. */
+/** The cast and timeline, which are computed once per story and shared by all its frames. */
 export interface Script extends Cast {
   readonly timeline: Timeline;
 }
@@ -36,7 +36,10 @@ export interface Frame extends Omit<Direction, 'labels'> {
   readonly keepClear: readonly Spot[];
 }
 
-/** `id` is a scene's id, `title` or `poster`. A scene that was never reached shows the poster. `time` counts its stops. */
+/**
+ * Computes a frame at `time`, in stops. `id` is a scene's id, `title` or `poster`. A scene that the run never
+ * reached shows the poster (the final summary).
+ */
 export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFINITY): Frame {
   const scene = script.story.scenes.find((each) => each.id === id && each.state !== 'unreached');
   const moment = instantOf(script.timeline, id, time);
@@ -49,8 +52,12 @@ export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFIN
   drawNodes(state, script, moment);
   markNodes(state, script, moment);
   state.scores = scoresOf(script, moment);
-  const take = { cast: script, moment, state };
-  const direction = scene ? direct({ ...take, scene }) : id === 'title' ? title(take) : poster(take);
+  const context = { cast: script, moment, state };
+  const direction = scene
+    ? directScene({ ...context, scene })
+    : id === 'title'
+      ? title(context)
+      : poster(context);
   return {
     ...direction,
     state,
@@ -60,17 +67,19 @@ export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFIN
   };
 }
 
-function direct(take: Take): Direction {
-  const { kind } = take.scene;
-  const { plot, main } = take.cast;
+function directScene(context: Take): Direction {
+  const { kind } = context.scene;
+  const { plot, main } = context.cast;
   switch (kind) {
     case 'sandbox':
     case 'image':
     case 'process':
     case 'report':
     case 'request':
-      return plot && main ? { sandbox, image, process, report, request }[kind](take, plot) : title(take);
+      return plot && main
+        ? { sandbox, image, process, report, request }[kind](context, plot)
+        : title(context);
     default:
-      return { send, check, store, watch, owners, schedule, bind }[kind](take);
+      return { send, check, store, watch, owners, schedule, bind }[kind](context);
   }
 }

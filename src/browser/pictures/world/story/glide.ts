@@ -1,6 +1,6 @@
 /**
- * A moving camera doesn't repaint the scenery. The scenery is painted once on a canvas that's larger than the picture,
- * and a CSS transform moves that. An enlarged canvas would be blurred, so it's painted at the closest zoom and only shrinks.
+ * Animates a camera move (a "glide") without repainting. The scenery is painted once on an oversized canvas,
+ * which a CSS transform moves. Enlarging would blur it, so it's painted at the closest zoom and only shrinks.
  */
 import { type Camera, mixCameras } from '../camera.ts';
 
@@ -11,23 +11,24 @@ export interface Glide {
 }
 
 export interface Canvas {
-  /** The camera that it's painted with, and its size in px. */
+  /** The camera that the canvas is painted with. `width` and `height` are in px. */
   readonly camera: Camera;
   readonly width: number;
   readonly height: number;
 }
 
-/** Thin lines flicker on a canvas that shrinks more than this, so a long zoom has several legs, each with its own canvas. */
-const MOST_SHRINKING = 1.6;
+/** The most that a canvas may shrink before thin lines flicker. A longer zoom is split into segments. */
+const MAX_SHRINK_FACTOR = 1.6;
 
-/** The canvas that holds everything that a picture of this size sees during the glide's current leg. */
+/** Returns a canvas that covers everything visible during the glide's current segment. */
 export function canvasFor({ from, to, share }: Glide, width: number, height: number): Canvas {
   const growth = from.zoom / to.zoom;
-  const legs = Math.ceil(Math.abs(Math.log(growth)) / Math.log(MOST_SHRINKING));
-  const startOf = (leg: number): number => (legs > 1 ? (growth ** (leg / legs) - 1) / (growth - 1) : leg);
-  let leg = 0;
-  while (startOf(leg + 1) < share) leg++;
-  const ends = [leg, leg + 1].map((each) => mixCameras(from, to, startOf(each)));
+  const segments = Math.ceil(Math.abs(Math.log(growth)) / Math.log(MAX_SHRINK_FACTOR));
+  const startOf = (index: number): number =>
+    segments > 1 ? (growth ** (index / segments) - 1) / (growth - 1) : index;
+  let segment = 0;
+  while (startOf(segment + 1) < share) segment++;
+  const ends = [segment, segment + 1].map((each) => mixCameras(from, to, startOf(each)));
   const zoom = Math.max(...ends.map((end) => end.zoom));
   const farthest = (distance: (end: Camera) => number): number =>
     Math.ceil(Math.max(...ends.map((end) => (distance(end) * zoom) / end.zoom)));

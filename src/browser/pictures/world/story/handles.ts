@@ -1,4 +1,7 @@
-/** The things that a reader can touch in each scene. The first one is the one that the text invites them to try. */
+/**
+ * The clickable spots ("handles") in each scene of the story. A scene's first handle is the one that its text
+ * suggests.
+ */
 import {
   API_SERVER,
   CONTROLLERS,
@@ -17,17 +20,17 @@ import { sandboxIn } from './on-nodes.ts';
 import { listedNodes } from './scores.ts';
 
 export interface Handle {
-  /** The same for a handle whether it's on or off. */
+  /** An id that stays the same when the handle is toggled. */
   readonly id: string;
-  /** What a touch does now, such as "Stop the scheduler". */
+  /** What a click would do now, such as "Stop the scheduler". */
   readonly name: string;
-  /** All the run's interventions after a touch. */
+  /** The full list of interventions to rerun the story with after a click. */
   readonly leadsTo: readonly Intervention[];
   readonly isOn: boolean;
   readonly at: Point;
-  /** The size of the thing, in the world's units. */
+  /** The radius of the clickable object, in world units. */
   readonly radius?: number;
-  /** For a thing that has no drawing of its own: the words in its ring. */
+  /** A label, for a handle that has no object in the picture. */
   readonly text?: string;
 }
 
@@ -35,15 +38,18 @@ const eyeOf = ({ at }: Station): Point => shifted(at, 30, 56, 64.5);
 
 export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
   const { story, layout, plot, pod, main } = cast;
-  const done = story.interventions ?? [];
+  const interventions = story.interventions ?? [];
   const toggle = (id: Intervention, [on, off]: readonly [string, string], at: Point, radius = 0): Handle => {
-    const isOn = done.includes(id);
-    const leadsTo = isOn ? done.filter((each) => each !== id) : [...done, id];
+    const isOn = interventions.includes(id);
+    const leadsTo = isOn ? interventions.filter((each) => each !== id) : [...interventions, id];
     return { id, name: isOn ? off : on, leadsTo, isOn, at, radius };
   };
   const stop = (component: string, name: string, at: Point, radius = 0): Handle =>
     toggle(`stop ${component}`, [`Stop ${name}`, `Start ${name}`], at, radius);
-  /** A watcher that's started again finds the work that has been waiting. */
+  /**
+   * Builds a handle that stops a watcher. Restarting one that blocked the run becomes a `pause`, so that the
+   * story shows it catching up.
+   */
   const watcher = (component: string, name: string, station: Station): Handle => {
     const handle = stop(component, name, eyeOf(station), 20);
     const others = handle.leadsTo.filter((each) => !each.startsWith('pause '));
@@ -51,8 +57,8 @@ export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
       handle.isOn && others.every((each) => !each.startsWith('stop ')) && story.verdict?.isIntended;
     return { ...handle, id: station.id, leadsTo: isAwaited ? [...others, `pause ${component}`] : others };
   };
-  // A scene that the input itself gets stuck in has its own thing to do.
-  if (scene.state === 'stuck' && done.length === 0) return [];
+  // Offer no handles if the scene is stuck because of the reader's input, rather than an intervention.
+  if (scene.state === 'stuck' && interventions.length === 0) return [];
   switch (scene.kind) {
     case 'send': {
       const handle = stop(API_SERVER, 'the API server', [50, 70, 20]);
@@ -86,7 +92,7 @@ export function handlesOf(cast: Cast, scene: StoryScene): Handle[] {
         .toSorted((a, b) => Number(b.id === `cordon ${pod?.node}`) - Number(a.id === `cordon ${pod?.node}`));
     case 'bind': {
       const other = story.nodes.find(({ name, isControlPlane }) => !isControlPlane && name !== pod?.node);
-      const node = targetsOf(done, 'assign')[0] ?? other?.name;
+      const node = targetsOf(interventions, 'assign')[0] ?? other?.name;
       const line = toggle(
         `assign ${node}`,
         [`Write nodeName: ${node} yourself`, 'Leave it to the scheduler'],

@@ -1,4 +1,4 @@
-/** The camera and the labels of the last two scenes, which step back from the node. */
+/** The camera and labels for the story's last two scenes: the status report, and a request to the Pod. */
 import type { StoryContainer } from '../../../../explain/story/story.ts';
 import { timeWords } from '../../../../runtime/time-words.ts';
 import { between, ease, pop } from '../../clock/motion.ts';
@@ -27,8 +27,8 @@ const LAPTOP_SHOT: readonly Point[] = [
 /** Where the reader can disconnect a node. Every kubelet's road passes this point. */
 export const ROAD_CUT: Point = [-42, 74, 0];
 
-/** The story ends where it began: the reader asks for the Pod, and then for its page. */
-function atHome({ cast, moment, state }: Take, plot: Plot): Direction['labels'] {
+/** Draws the ending on the laptop, where `kubectl get pods` and `curl` are typed, and returns its labels. */
+function drawLaptopEnding({ cast, moment, state }: Take, plot: Plot): Direction['labels'] {
   const { story, pod } = cast;
   const { share } = moment;
   const { status = '', isReady } = statusOf(pod, moment.now);
@@ -74,8 +74,14 @@ function atHome({ cast, moment, state }: Take, plot: Plot): Direction['labels'] 
   ];
 }
 
-/** The node can't report anymore, so the stored Pod goes stale. */
-function cutOff({ cast, moment, state }: Take, plot: Plot, below: Point): Direction['labels'] {
+/**
+ * Draws the ending in which the node is disconnected and the stored Pod goes stale, and returns its labels.
+ */
+function drawDisconnectedEnding(
+  { cast, moment, state }: Take,
+  plot: Plot,
+  below: Point,
+): Direction['labels'] {
   const { at = 0, noticedAt = 0, evictedAt = 0, status = '' } = cast.story.aftermath ?? {};
   const isEvicted = moment.share('evict') >= 1;
   const size = 1.6 * pop(between(moment.share('cut'), 0, 0.5));
@@ -120,17 +126,17 @@ function cutOff({ cast, moment, state }: Take, plot: Plot, below: Point): Direct
   ];
 }
 
-export function report(take: Take, plot: Plot): Direction {
-  const { cast, moment } = take;
+export function report(context: Take, plot: Plot): Direction {
+  const { cast, moment } = context;
   const slip = slipOn(plot.kubelet);
-  const write = lastReport(take, slip);
+  const write = lastReport(context, slip);
   const main = cast.main as StoryContainer;
   const { at, radius } = sandboxIn(cast, plot).spotOf(main);
   const below = shifted(at, 0, radius * 1.4, 2);
   const probe = probesOf(main).findLast((_, index) => moment.share(keyOf('probe', main, index)) >= 1);
   const { status } = statusOf(cast.pod, moment.now);
   const replacedOn = plotOf(cast.layout, cast.story.aftermath?.replacedOn);
-  const home = moment.share('home');
+  const toLaptop = moment.share('home');
   const direction = {
     shot: busyShot(cast),
     crop: [
@@ -140,11 +146,11 @@ export function report(take: Take, plot: Plot): Direction {
       shifted(below, 0, 0, -90),
       ...(replacedOn ? [inPlot(replacedOn, [250, 215, 0])] : []),
     ],
-    move: { shot: LAPTOP_SHOT, share: ease(home) },
+    move: { shot: LAPTOP_SHOT, share: ease(toLaptop) },
     focus: ['kubectl', 'roads', 'server', 'etcd', (replacedOn ?? plot).kubelet.id, ...kubeletsWithPods(cast)],
   } as const;
-  if (home > 0) return { ...direction, labels: atHome(take, plot) };
-  if (moment.share('cut') > 0) return { ...direction, labels: cutOff(take, plot, below) };
+  if (toLaptop > 0) return { ...direction, labels: drawLaptopEnding(context, plot) };
+  if (moment.share('cut') > 0) return { ...direction, labels: drawDisconnectedEnding(context, plot, below) };
   return {
     ...direction,
     hasCard: true,
@@ -174,7 +180,7 @@ export function report(take: Take, plot: Plot): Direction {
         at: shifted(at, 8, 6, radius * 3.6),
         offset: [100, -40],
       },
-      verdictLabel(take, below, [10, 80]) || {
+      verdictLabel(context, below, [10, 80]) || {
         tone: containerOf(cast, moment, main).tone,
         text: main.name,
         at: below,
@@ -184,8 +190,8 @@ export function report(take: Take, plot: Plot): Direction {
   };
 }
 
-export function request(take: Take, plot: Plot): Direction {
-  const { cast, moment, state } = take;
+export function request(context: Take, plot: Plot): Direction {
+  const { cast, moment, state } = context;
   const { request } = cast.story;
   const { share } = moment;
   const from = plotOf(cast.layout, request?.fromNode) ?? plot;
@@ -239,7 +245,7 @@ export function request(take: Take, plot: Plot): Direction {
           offset: [-90, 120],
           look: 'loud',
         },
-      verdictLabel(take, way?.at(1) ?? clientOn(from), [-90, 80]),
+      verdictLabel(context, way?.at(1) ?? clientOn(from), [-90, 80]),
     ],
   };
 }

@@ -28,17 +28,17 @@ const nodeShot = (plot: Plot): Point[] => [
   inPlot(plot, [10, -80, 0]),
 ];
 
-/** Leaves the scene's last report on the road, and returns it. */
+/** Draws the kubelet's latest finished status write in this scene at `at`, and returns that write. */
 export function lastReport({ cast, scene, moment, state }: Take, at: Point): Write | undefined {
   const write = reportsIn(cast, scene).findLast((each) => moment.share(each) >= 1);
   if (write) leaveSlip(state, cast, write, at);
   return write;
 }
 
-function reportLabel(take: Take, plot: Plot): Label | undefined {
+function reportLabel(context: Take, plot: Plot): Label | undefined {
   const at = inPlot(plot, [28, -62, -10]);
-  const write = lastReport(take, at);
-  const status = take.cast.pod?.statuses.find((each) => each.at === write?.storedAt)?.status;
+  const write = lastReport(context, at);
+  const status = context.cast.pod?.statuses.find((each) => each.at === write?.storedAt)?.status;
   return (
     write && {
       tone: 'kubelet',
@@ -51,15 +51,15 @@ function reportLabel(take: Take, plot: Plot): Label | undefined {
   );
 }
 
-export function sandbox(take: Take, plot: Plot): Direction {
-  const { cast, moment } = take;
+export function sandbox(context: Take, plot: Plot): Direction {
+  const { cast, moment } = context;
   const { share } = moment;
   const { area, pause } = sandboxIn(cast, plot);
   const volumes = cast.pod ? volumesOf(cast.pod) : [];
   const unmounted = volumes.filter(({ mountedAt }) => mountedAt === undefined);
   const missing =
     unmounted.find(({ name }) => cast.story.verdict?.quote?.includes(`"${name}"`)) ?? unmounted[0];
-  const isStopped = take.state.nodes[cast.pod?.node ?? '']?.isRuntimeDown;
+  const isStopped = context.state.nodes[cast.pod?.node ?? '']?.isRuntimeDown;
   const hasCable = !cast.pod?.usesHostNetwork && share('cable') >= 1;
   const volume = inPlot(plot, shifted(volumeAt(0), 9, 2, 6));
   return {
@@ -89,7 +89,7 @@ export function sandbox(take: Take, plot: Plot): Direction {
         at: inPlot(plot, shifted(CONTAINERD, 38, 6, 36)),
         offset: [20, -76],
       },
-      reportLabel(take, plot),
+      reportLabel(context, plot),
       !missing &&
         share('mount') > 0.5 && {
           tone: 'kubelet',
@@ -115,14 +115,14 @@ export function sandbox(take: Take, plot: Plot): Direction {
         offset: [-70, 120],
       },
       missing
-        ? verdictLabel(take, volume, [130, 30], `waits for the volume ${missing.name}`)
-        : verdictLabel(take, shifted(area.at, area.width / 2, 40), [0, 0], 'There’s no sandbox.'),
+        ? verdictLabel(context, volume, [130, 30], `waits for the volume ${missing.name}`)
+        : verdictLabel(context, shifted(area.at, area.width / 2, 40), [0, 0], 'There’s no sandbox.'),
     ],
   };
 }
 
-export function image(take: Take, plot: Plot): Direction {
-  const { cast, moment, scene, state } = take;
+export function image(context: Take, plot: Plot): Direction {
+  const { cast, moment, scene, state } = context;
   const { registry } = cast.layout;
   const container = scene.state === 'stuck' ? cast.main : cast.containers[0];
   const place = Math.max(
@@ -165,7 +165,7 @@ export function image(take: Take, plot: Plot): Direction {
         offset: [10, -84],
         isMinor: true,
       },
-      reportLabel(take, plot),
+      reportLabel(context, plot),
       isAsked && {
         tone: 'runtime',
         text: container.image,
@@ -191,13 +191,13 @@ export function image(take: Take, plot: Plot): Direction {
           offset: [-60, -66],
           look: 'loud',
         },
-      verdictLabel(take, shifted(plot.pull.at(0), 12, 0, 18), [120, -70]),
+      verdictLabel(context, shifted(plot.pull.at(0), 12, 0, 18), [120, -70]),
     ],
   };
 }
 
-function processLabel(take: Take, plot: Plot, container: StoryContainer): Label | false {
-  const { cast, moment } = take;
+function processLabel(context: Take, plot: Plot, container: StoryContainer): Label | false {
+  const { cast, moment } = context;
   const { at, radius } = sandboxIn(cast, plot).spotOf(container);
   const { run, started, exited, exitCode } = runOf(moment, container);
   const ending = exited > 0.5 ? `exited with ${exitCode}${run ? ' again' : ''}` : undefined;
@@ -238,8 +238,8 @@ function processLabel(take: Take, plot: Plot, container: StoryContainer): Label 
   };
 }
 
-export function process(take: Take, plot: Plot): Direction {
-  const { cast, moment, state } = take;
+export function process(context: Take, plot: Plot): Direction {
+  const { cast, moment, state } = context;
   const { spotOf } = sandboxIn(cast, plot);
   const main = state.nodes[cast.pod?.node ?? '']?.sandbox?.containers.find(({ isMain }) => isMain);
   const { at, radius } = spotOf(cast.main as StoryContainer);
@@ -292,8 +292,8 @@ export function process(take: Take, plot: Plot): Direction {
         at: shifted(at, radius * 0.9, radius * 0.8, radius * 1.3),
         offset: [150, 60],
       },
-      ...cast.containers.map((container) => processLabel(take, plot, container)),
-      verdictLabel(take, shifted(at, 0, radius, 8), [130, 110]),
+      ...cast.containers.map((container) => processLabel(context, plot, container)),
+      verdictLabel(context, shifted(at, 0, radius, 8), [130, 110]),
     ],
   };
 }

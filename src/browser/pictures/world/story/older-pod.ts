@@ -22,7 +22,7 @@ export function drawOlderPod({ cast, moment, state }: Take): Label | undefined {
     const trip = between(served * (requests.length + 1), index, index + 2);
     const isReturning = trip > 0.6;
     if (isReturning && isAnswered) answered++;
-    // The answers stop in a row on their way back, so that the last frame has them.
+    // The responses stop in a row on their way back, so that they're still visible in the last frame.
     const along = between(trip, 0, 0.6) - (0.52 - 0.15 * index) * ease(between(trip, 0.6, 1));
     const tone = !isReturning ? 'kubectl' : isAnswered ? 'good' : 'bad';
     if (trip > 0)

@@ -1,4 +1,6 @@
-/** The story's state on the nodes: the followed Pod in detail, and the others as small Pods. */
+/**
+ * Adds the nodes to a story frame. The Pod that the story follows is drawn in detail, and the others small.
+ */
 import type { StoryContainer, StoryPod } from '../../../../explain/story/story.ts';
 import { between, ease, pop, pulse } from '../../clock/motion.ts';
 import { LAYER_PITCH } from '../../shapes/layer.tsx';
@@ -22,12 +24,12 @@ import { type Cast, statusOf } from './cast.ts';
 import { containerOf, drawProbes } from './containers.ts';
 import type { Instant } from './timeline.ts';
 
-const MOST_LAYERS = 8;
-const MOST_SMALL_LAYERS = 2;
-/** We don't know a stand-in's layers, so they're always three, and gray. */
+const MAX_LAYERS = 8;
+const MAX_SMALL_LAYERS = 2;
+/** The number of layers to draw for a stand-in image, whose real layers are unknown. */
 const STAND_IN_LAYERS = 3;
-const MOST_VOLUMES = 3;
-/** How high layers fly. */
+const MAX_VOLUMES = 3;
+/** The height of the arc that layers fly along during an image pull. */
 const PULL_ARC = 90;
 
 const othersOn = ({ story }: Cast, node: string | undefined): StoryPod[] =>
@@ -40,7 +42,7 @@ const extraPodsNode = ({ story }: Cast): string | undefined =>
 const placesOn = (cast: Cast, node: string | undefined): number =>
   othersOn(cast, node).length + Number(node === extraPodsNode(cast));
 
-/** Draws that Pod, and returns its plot and where it stands. */
+/** Draws the Pod that an intervention adds (see `extraPodsNode`), and returns its plot and position. */
 export function drawExtraPod(
   state: WorldState,
   cast: Cast,
@@ -56,7 +58,7 @@ export function drawExtraPod(
   return { plot, at: inPlot(plot, middleOf(placeOf(plot, name, node, place))) };
 }
 
-/** The kubelets and the running Pods on the open nodes. */
+/** Returns the positions of the kubelets and running Pods on opened nodes, so that labels can avoid them. */
 export function spotsOnNodes(state: WorldState, cast: Cast): Spot[] {
   return Object.entries(state.nodes).flatMap(([name, node]) => {
     const plot = plotOf(cast.layout, name);
@@ -72,7 +74,7 @@ export function spotsOnNodes(state: WorldState, cast: Cast): Spot[] {
   });
 }
 
-/** The followed Pod's sandbox and its processes, as points in the world. */
+/** Returns the world positions of the followed Pod's sandbox and processes. */
 export function sandboxIn(
   cast: Cast,
   plot: Plot,
@@ -90,11 +92,11 @@ export function sandboxIn(
   };
 }
 
-/** Volumes that are missing come first, because there's only room for a few. */
+/** Picks the few volumes that there's room to draw, unmounted ones first. */
 export const volumesOf = ({ volumes }: StoryPod): StoryPod['volumes'] =>
   volumes
     .toSorted((a, b) => Number(b.mountedAt === undefined) - Number(a.mountedAt === undefined))
-    .slice(0, MOST_VOLUMES);
+    .slice(0, MAX_VOLUMES);
 
 export const isToken = ({ name }: { name: string }): boolean => name.startsWith('kube-api-access');
 
@@ -135,16 +137,16 @@ export function drawNodes(state: WorldState, cast: Cast, moment: Instant): void 
     const plot = plotOf(cast.layout, name);
     if (!plot || !cast.main) state.nodes[name] = node;
     else if (pod && name === pod.node)
-      state.nodes[name] = { ...node, ...followedOn(state, cast, moment, pod, plot) };
+      state.nodes[name] = { ...node, ...drawFollowedPod(state, cast, moment, pod, plot) };
     else
       state.nodes[name] = {
         ...node,
-        images: plot.nodes.length > 1 ? [] : [pullImage(state, plot, cast.main, 0, pulled)],
+        images: plot.nodes.length > 1 ? [] : [drawImagePull(state, plot, cast.main, 0, pulled)],
       };
   }
 }
 
-/** A small Pod is green once it runs, unless its STATUS says otherwise. */
+/** Returns a small Pod's color and icon. It's green once it runs, unless its STATUS says otherwise. */
 function lookOf(pod: StoryPod, now: number, hasStarted: boolean): Pick<SmallPod, 'tone' | 'mark'> {
   const { status, isReady, isFailing } = statusOf(pod, now);
   if (isFailing) return { tone: 'bad', mark: 'cross' };
@@ -155,7 +157,7 @@ function lookOf(pod: StoryPod, now: number, hasStarted: boolean): Pick<SmallPod,
     : { tone: 'good', mark: 'tick' };
 }
 
-function followedOn(
+function drawFollowedPod(
   state: WorldState,
   cast: Cast,
   moment: Instant,
@@ -171,7 +173,7 @@ function followedOn(
     const asked =
       index === 0 ? Math.max(share(keyOf('ask', puller)), between(pulled, 0, 0.1)) : between(pulled, 0, 0.3);
     const isRefused = pull?.failed === true && pulled > 0;
-    // Only the pull that the image's scene is about leaves its trail behind.
+    // Keep the dotted trail after the pull only for the first container's image, or if the pull failed.
     const stays = (puller === cast.containers[0] || isRefused) && isShown(keyOf('pull', puller));
     if (asked > 0 && (stays || pulled < 1))
       state.trails.push({
@@ -186,7 +188,7 @@ function followedOn(
         cargo: { shape: 'badge', tone: 'bad', mark: 'cross' },
         size: 1.2 * pop(pulled),
       });
-    return pullImage(state, plot, puller, index, isRefused ? 0 : pulled);
+    return drawImagePull(state, plot, puller, index, isRefused ? 0 : pulled);
   });
   const containers = cast.containers.map((container) => containerOf(cast, moment, container));
   for (const container of cast.containers)
@@ -214,7 +216,7 @@ function followedOn(
 }
 
 /** Flies an image's layers from the registry, and returns the stack of those that have landed. */
-function pullImage(
+function drawImagePull(
   state: WorldState,
   plot: Plot,
   container: StoryContainer,
@@ -222,7 +224,7 @@ function pullImage(
   share: number,
 ): { layers: number; tone: Tone } {
   const all = container.isStandIn ? STAND_IN_LAYERS : container.pull?.layers.length || 1;
-  const count = Math.min(all, index === 0 ? MOST_LAYERS : MOST_SMALL_LAYERS);
+  const count = Math.min(all, index === 0 ? MAX_LAYERS : MAX_SMALL_LAYERS);
   const tone = container.isReaders ? 'reader' : container.isStandIn ? 'quiet' : 'runtime';
   const flight = Math.min(1, 2.2 / (count + 1));
   let layers = 0;

@@ -11,7 +11,7 @@ import type { WorldState } from '../state.ts';
 import type { Cast } from './cast.ts';
 import type { Instant } from './timeline.ts';
 
-/** A paused component is stopped until it wakes. */
+/** Returns the components that are down at this moment. A paused one counts until its `wake` animation. */
 function stoppedAt({ story: { interventions } }: Cast, { share }: Instant): string[] {
   return [
     ...targetsOf(interventions, 'stop'),
@@ -41,7 +41,7 @@ export function markNodes(state: WorldState, cast: Cast, moment: Instant): void 
   }
 }
 
-/** Names the tape around the Pod's own node, which the reader put there some scenes ago. */
+/** Returns a label for the tape around the Pod's node, if the reader cordoned it in an earlier scene. */
 export function cordonLabel({ story, pod, plot }: Cast): Label | undefined {
   if (!plot || !pod?.node || !targetsOf(story.interventions, 'cordon').includes(pod.node)) return undefined;
   return {

@@ -20,7 +20,7 @@ import { kubeletsWithPods } from './watcher-scenes.ts';
 
 type Overview = Omit<Take, 'scene'>;
 
-/** Leaves one thing on each road that was used. */
+/** Draws a write on each road that the run used, so that the still poster shows the traffic. */
 function leaveTraces({ cast, state }: Overview): void {
   const { layout, plot, story } = cast;
   const [decision, report] = [decisionOf(cast), reportsIn(cast, { from: 0, to: story.endsAt }).at(-1)];
@@ -43,9 +43,11 @@ const registryLabel = ({ layout }: Cast): Label => ({
   look: 'plain',
 });
 
-/** The title plays the whole story. It names each thing when the Pod gets there, and the rest is pale. */
-export function title(take: Overview): Direction {
-  const { cast, moment } = take;
+/**
+ * The title scene, which plays the whole story. Each part is faded and unlabeled until the Pod gets there.
+ */
+export function title(context: Overview): Direction {
+  const { cast, moment } = context;
   const { layout, story, main, plot } = cast;
   const playing = story.scenes.findIndex(({ id }) => id === moment.playing);
   const scene = story.scenes[playing];
@@ -73,7 +75,7 @@ export function title(take: Overview): Direction {
     isOverview: true,
     focus: sceneKinds.flatMap((kind) => (has(kind) && parts[kind]) || []),
     labels: [
-      verdictLabel(take, stuck ? placeOf(cast, stuck) : TOWER_TOP, [-20, 90]) ||
+      verdictLabel(context, stuck ? placeOf(cast, stuck) : TOWER_TOP, [-20, 90]) ||
         (spot &&
           hasStarted && {
             tone: main.isStandIn ? 'runtime' : 'good',
@@ -135,9 +137,9 @@ export function title(take: Overview): Direction {
   };
 }
 
-export function poster(take: Overview): Direction {
-  const { cast, state, moment } = take;
-  leaveTraces(take);
+export function poster(context: Overview): Direction {
+  const { cast, state, moment } = context;
+  leaveTraces(context);
   drawRequest(state, cast, moment);
   const numbers = posterLinesOf(cast.story)
     .filter(({ scene }) => scene.state !== 'unreached')

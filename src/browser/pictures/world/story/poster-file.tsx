@@ -5,7 +5,10 @@ import { withPlainColors } from '../../shapes/plain-colors.ts';
 import tones from '../../shapes/tones.css?raw';
 import { POSTER_HEIGHT, Poster } from './poster.tsx';
 
-/** The poster as an SVG file in the light scheme. It needs no style sheet, only the fonts. */
+/**
+ * Renders the story's poster as a standalone SVG file in light colors. It needs the fonts, but no style
+ * sheet.
+ */
 export const posterSvg = (story: Story, address?: string, height = POSTER_HEIGHT): string =>
   withPlainColors(
     renderToString(<Poster story={story} address={address} height={height} />),

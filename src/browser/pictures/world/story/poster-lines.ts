@@ -1,4 +1,4 @@
-/** The poster's list: one line for each scene, with the same number. */
+/** The numbered list on the story's poster, with one sentence for each scene. */
 import type { Story, StoryScene } from '../../../../explain/story/story.ts';
 import type { Tone } from '../../shapes/tone.ts';
 
@@ -6,14 +6,14 @@ export interface PosterLine {
   readonly scene: StoryScene;
   readonly number: number;
   readonly tone: Tone;
-  /** The subject and the rest of a sentence, without its period. */
+  /** The sentence's subject. `does` is the rest, without the period. */
   readonly who: string;
   readonly does: string;
 }
 
 export function posterLinesOf(story: Story): PosterLine[] {
   return story.scenes.map((scene, index) => {
-    const [tone, who, does, fails] = wordsFor(story, scene);
+    const [tone, who, does, fails] = describeScene(story, scene);
     const isStuck = scene.state === 'stuck';
     return {
       scene,
@@ -25,7 +25,10 @@ export function posterLinesOf(story: Story): PosterLine[] {
   });
 }
 
-function wordsFor(story: Story, scene: StoryScene): [tone: Tone, who: string, does: string, fails: string] {
+function describeScene(
+  story: Story,
+  scene: StoryScene,
+): [tone: Tone, who: string, does: string, fails: string] {
   const kind = story.documents[story.followed]?.kind ?? 'document';
   switch (scene.kind) {
     case 'send':
@@ -43,11 +46,11 @@ function wordsFor(story: Story, scene: StoryScene): [tone: Tone, who: string, do
         'Pod';
       if (story.writes.some((write) => write.creates && write.kind === makes && write.author === 'kubectl'))
         return ['kubectl', 'kubectl', `writes a ${makes} ahead of time`, `gets no ${makes}`];
-      const made = makes === 'Pod' && story.pods.length > 1 ? 'the Pods' : `a ${makes}`;
+      const created = makes === 'Pod' && story.pods.length > 1 ? 'the Pods' : `a ${makes}`;
       return [
         'scheduler',
         `The ${scene.id.slice('owners-'.length)} controller`,
-        `writes ${made}`,
+        `writes ${created}`,
         `gets no ${makes}`,
       ];
     }

@@ -9,7 +9,7 @@ import { posterLinesOf } from './poster-lines.ts';
 import { Still } from './still.tsx';
 
 export const POSTER_WIDTH = 1400;
-/** The proportions of a sheet of paper. */
+/** The default height, which gives the poster roughly the proportions of a sheet of paper. */
 export const POSTER_HEIGHT = 940;
 const MARGIN = 56;
 const COLUMN = 500;
@@ -21,7 +21,7 @@ export function Poster({
   height = POSTER_HEIGHT,
 }: {
   story: Story;
-  /** Where the book is published. */
+  /** The book's public URL, which is printed at the bottom. */
   address?: string | undefined;
   height?: number;
 }): ComponentChildren {
@@ -30,7 +30,7 @@ export function Poster({
   const top = isTall ? 110 : 62;
   const pitch = Math.min(44, (height - top - 270) / lines.length);
   const end = top + 140 + lines.length * pitch;
-  const moral = story.verdict
+  const takeaway = story.verdict
     ? [`It’s stuck: ${shortened(story.verdict.label)}.`, 'The numbers in gray never happen.']
     : ['No component is in charge. Watchers get copies,', 'do their own jobs, and write the results back.'];
   return (
@@ -84,7 +84,7 @@ export function Poster({
             </text>
           </g>
         ))}
-        {moral.map((line, row) => (
+        {takeaway.map((line, row) => (
           <text
             key={line}
             y={Math.round(end + 28 + row * 26)}

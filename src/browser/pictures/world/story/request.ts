@@ -1,4 +1,7 @@
-/** A request to a Service. The control plane only prepares a rule on each node, and the request never passes it. */
+/**
+ * Draws a request to a Service. The control plane only sets up a rule on each node, and never sees the
+ * request.
+ */
 import { between, ease, pop } from '../../clock/motion.ts';
 import { mixPoints, type Point, shifted } from '../../shapes/projection.ts';
 import { inPlot, middleOf, networkBetween, placeOf } from '../floor-plan.ts';
@@ -10,12 +13,12 @@ import type { Cast } from './cast.ts';
 import { sandboxIn } from './on-nodes.ts';
 import type { Instant } from './timeline.ts';
 
-/** kube-proxy stands at the corner of the node that the request comes from. */
+/** Returns kube-proxy's position, at the corner of a node. */
 export const proxyOn = (plot: Plot): Point => inPlot(plot, [plot.width + 11, plot.depth + 18, -10]);
 
 export const clientOn = (plot: Plot): Point => inPlot(plot, [plot.width - 30, plot.depth + 24, -10]);
 
-/** kube-proxy has a watch of its own, which runs beside the node. */
+/** Returns the path of the pipe for kube-proxy's watch, which runs beside the node. */
 function pipeTo(plot: Plot): Way {
   const [outlet, turn] = plot.kubelet.pipe.corners as [Point, Point];
   const [u, v] = proxyOn(plot);
@@ -25,7 +28,7 @@ function pipeTo(plot: Plot): Way {
   );
 }
 
-/** Returns the request's way from its node to the Pod that the rule picked. */
+/** Draws the rule's setup and the request. Returns the request's path, if it was routed to a Pod. */
 export function drawRequest(state: WorldState, cast: Cast, { share, isShown }: Instant): Way | undefined {
   const { story, layout } = cast;
   const { request } = story;

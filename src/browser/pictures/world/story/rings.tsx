@@ -1,16 +1,18 @@
-/** The amber rings around a scene's handles. They're buttons on top of the picture, so a keyboard reaches them too. */
+/**
+ * The amber rings around a scene's clickable spots. They're HTML buttons, so that they work with a keyboard.
+ */
 import { clamp } from '../../clock/motion.ts';
 import { memo } from '../../shapes/memo.tsx';
 import { type Box, type Camera, onScreen } from '../camera.ts';
 import type { Handle } from './handles.ts';
 
-/** In px. A finger needs this much. */
-const SMALLEST = 44;
+/** The minimum size of a touch target, in px. */
+const MIN_TARGET_SIZE = 44;
 const CHARACTER_WIDTH = 7.8;
 
 export function boxOfRing({ at, radius = 0, text }: Handle, camera: Camera, bounds: Box): Box {
   const [x, y] = onScreen(camera, at);
-  const height = Math.round(Math.max(SMALLEST, 2 * radius * camera.zoom + 8));
+  const height = Math.round(Math.max(MIN_TARGET_SIZE, 2 * radius * camera.zoom + 8));
   const width = text ? Math.round(text.length * CHARACTER_WIDTH + 32) : height;
   const left = Math.round(clamp(x - width / 2, bounds.left, bounds.right - width));
   const top = Math.round(clamp(y - height / 2, bounds.top, bounds.bottom - height));

@@ -6,15 +6,15 @@ import type { ScoreStack } from '../state.ts';
 import type { Cast } from './cast.ts';
 import type { Instant } from './timeline.ts';
 
-const MOST_STACKS = 4;
+const MAX_STACKS = 4;
 const TALLEST_STACK = 130;
 const POINTS_PER_BRICK = 100;
-const MOST_BRICKS = 12;
+const MAX_BRICKS = 12;
 
-/** The nodes in the scheduler's list. If there are many, those with the most points. */
+/** Returns up to `MAX_STACKS` nodes to draw: the Pod's node, and those with the most points. */
 export function listedNodes({ story: { nodes }, pod }: Cast): StoryNode[] {
   const rank = (node: StoryNode): number => (node.name === pod?.node ? Number.MAX_VALUE : (node.total ?? -1));
-  const best = nodes.toSorted((a, b) => rank(b) - rank(a)).slice(0, MOST_STACKS);
+  const best = nodes.toSorted((a, b) => rank(b) - rank(a)).slice(0, MAX_STACKS);
   return nodes.filter((node) => best.includes(node));
 }
 
@@ -22,7 +22,7 @@ export function scoresOf(cast: Cast, { share }: Instant): ScoreStack[] {
   const nodes = listedNodes(cast);
   const best = Math.max(1, ...nodes.map(({ total = 0 }) => total));
   const unit = Math.min(0.25, TALLEST_STACK / best);
-  const perBrick = Math.max(POINTS_PER_BRICK, best / MOST_BRICKS);
+  const perBrick = Math.max(POINTS_PER_BRICK, best / MAX_BRICKS);
   return nodes.map((node, index) => {
     const bricks: ScoreStack['bricks'][number][] = [];
     let below = 0;

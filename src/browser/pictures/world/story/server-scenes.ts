@@ -10,8 +10,8 @@ import { counted, type Direction, serverLabel, type Take, verdictLabel } from '.
 
 const kindOf = ({ story }: Cast): string => story.documents[story.followed]?.kind ?? 'document';
 
-export function send(take: Take): Direction {
-  const { cast, moment } = take;
+export function send(context: Take): Direction {
+  const { cast, moment } = context;
   return {
     shot: [...around([-316, -66, -20], 180, 134), [-160, -50, 135], [90, 60, 0], [80, 0, 130]],
     focus: ['kubectl', 'server'],
@@ -20,7 +20,7 @@ export function send(take: Take): Direction {
       { tone: 'kubectl', text: 'your laptop', at: [-250, 78, -24], offset: [40, 20], look: 'plain' },
       {
         ...serverLabel,
-        ...(take.state.stopped.has('server') && { tone: 'reader', note: 'stopped', look: 'loud' }),
+        ...(context.state.stopped.has('server') && { tone: 'reader', note: 'stopped', look: 'loud' }),
         at: [44, -56, 90],
         offset: [-70, -50],
       },
@@ -39,7 +39,7 @@ export function send(take: Take): Direction {
         at: [-110, 6, 0],
         offset: [44, 84],
       },
-      verdictLabel(take, [-170, -46, 80], [150, -50], 'Nothing was sent.'),
+      verdictLabel(context, [-170, -46, 80], [150, -50], 'Nothing was sent.'),
     ],
   };
 }
@@ -68,8 +68,8 @@ export function webhookLabel({ story: { passage, podPassage } }: Cast, isOwnPod:
   };
 }
 
-export function check(take: Take): Direction {
-  const { cast, moment, state } = take;
+export function check(context: Take): Direction {
+  const { cast, moment, state } = context;
   const u = originalAt(cast, moment);
   const next = GATES.findIndex((gate) => u <= gate);
   return {
@@ -104,13 +104,13 @@ export function check(take: Take): Direction {
           offset: [104, 104],
           look: 'loud',
         },
-      verdictLabel(take, [u, 8, DECK + 8], [-30, 150], 'It’s never stored.'),
+      verdictLabel(context, [u, 8, DECK + 8], [-30, 150], 'It’s never stored.'),
     ],
   };
 }
 
-export function store(take: Take): Direction {
-  const { cast, moment, state, scene } = take;
+export function store(context: Take): Direction {
+  const { cast, moment, state, scene } = context;
   const { etcd, passage } = cast.story;
   const isStuck = scene.state === 'stuck';
   const running = etcd.filter((_, member) => !state.stopped.has(`disk ${member}`)).length;
@@ -150,7 +150,7 @@ export function store(take: Take): Direction {
         offset: [84, -20],
         look: 'loud',
       },
-      verdictLabel(take, [CHECKED, 8, DECK + 6], [60, 140], 'No majority, so it isn’t stored.'),
+      verdictLabel(context, [CHECKED, 8, DECK + 6], [60, 140], 'No majority, so it isn’t stored.'),
       moment.share('answer') > 0 &&
         !isStuck && {
           tone: 'good',

@@ -6,9 +6,11 @@ import { type Script, scriptOf } from './frame.ts';
 import { Still } from './still.tsx';
 
 export interface Stills {
-  /** What the stills have in common. It has to be in the page once, and not inside something with `display: none`. */
+  /**
+   * The SVG definitions that the stills share. Include them in the page once, outside any `display: none`.
+   */
   readonly shared: string;
-  /** By a scene's id, `title` or `poster`. */
+  /** Each still's HTML, keyed by a scene's id, `title` or `poster`. */
   readonly byScene: Readonly<Record<string, string>>;
 }
 
@@ -22,7 +24,7 @@ export function stillsOf(story: Story): Stills {
   return drawStills(scenes.map((scene) => ({ script, scene })));
 }
 
-/** The scenes may be from different stories. */
+/** Renders a still of each given scene. The scenes may be from different stories. */
 export function drawStills(shots: readonly { script: Script; scene: string }[]): Stills {
   const { definitions, pictures } = shareGroups(
     shots.map(({ script, scene }) =>

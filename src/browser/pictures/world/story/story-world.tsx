@@ -1,4 +1,7 @@
-/** The story's picture on a page. It fills its box. When the scene or the story changes, it glides there and plays. */
+/**
+ * The story's animated picture, which fills its container. When the scene or story changes, the camera glides
+ * there and the scene plays.
+ */
 import { batch } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
@@ -14,7 +17,7 @@ export interface StoryWorldProps {
   readonly script: Script;
   /** A scene's id, `title` or `poster`. */
   readonly scene: string;
-  /** It gets the scene's stops. */
+  /** The playback clock. This component loads each scene's stops into it. */
   readonly clock: Clock;
   readonly onOpenDocument?: () => void;
   readonly onTouch?: WorldProps['onTouch'];
@@ -22,7 +25,9 @@ export interface StoryWorldProps {
 
 const GLIDE_SECONDS = 0.9;
 
-/** The camera of the picture on the screen, unless the next picture has the same. */
+/**
+ * Returns the current camera as the start of a glide, or undefined if the next picture needs no camera move.
+ */
 function startOfGlide(
   drawn: WorldProps,
   next: Pick<WorldProps, 'script' | 'scene' | 'time'>,
@@ -44,7 +49,8 @@ export function StoryWorld({
     () => createClock([{ name: 'Left' }, { name: 'Arrived', seconds: GLIDE_SECONDS }]),
     [],
   );
-  // The scene on the screen changes together with the clocks, so that no frame has one without the other.
+  // Keep the shown scene in state, and update it with the clocks, so no frame mixes a new scene and an old
+  // time.
   const [shown, setShown] = useState<{ script: typeof script; scene: string; from?: Camera | undefined }>({
     script,
     scene,
@@ -52,17 +58,20 @@ export function StoryWorld({
   const drawn = useRef<WorldProps | undefined>(undefined);
 
   useLayoutEffect(() => {
-    const isCalm = browserDisplay.prefersReducedMotion();
-    // These beats come after everything that the reader has just seen.
+    const prefersReducedMotion = browserDisplay.prefersReducedMotion();
+    // After an intervention, skip ahead to its effect, because the reader has just seen everything before it.
     const time = stopBefore(script.timeline, scene, ['wake', 'kill', 'cut']);
-    const from = drawn.current && !isCalm ? startOfGlide(drawn.current, { script, scene, time }) : undefined;
+    const from =
+      drawn.current && !prefersReducedMotion
+        ? startOfGlide(drawn.current, { script, scene, time })
+        : undefined;
     batch(() => {
       setShown({ script, scene, from });
       clock.load(stopsOf(script.timeline, scene));
       glide.seek(from ? 0 : 1);
       if (from) glide.play();
-      if (!isCalm) clock.seek(time);
-      if (!isCalm && clock.end.peek() > 0) clock.play();
+      if (!prefersReducedMotion) clock.seek(time);
+      if (!prefersReducedMotion && clock.end.peek() > 0) clock.play();
     });
     return () => [clock, glide].forEach((each) => void each.pause());
   }, [script, scene, clock, glide]);

@@ -1,42 +1,43 @@
 /**
- * The story plays a run in slow motion, as beats that come one after another, so that a cause moves before its effect.
- * There are three kinds of time: the run's microseconds, the story's seconds, and a scene's stops, one for each beat.
+ * The story's timeline. It plays a run in slow motion as a sequence of animation steps ("beats"), so that
+ * causes come before their effects. Time has three units: the run's simulated microseconds, seconds of
+ * playback, and a scene's stops, one for each beat.
  */
 import type { Stop } from '../../clock/clock.ts';
 import { between, clamp, mix } from '../../clock/motion.ts';
 
 export interface Beat {
-  /** What moves: a word, or an object of the story, such as a write. */
+  /** Identifies the beat: a string such as 'send', or an object of the story, such as a write. */
   readonly key: unknown;
   /** The name of the stop at its end. */
   readonly name: string;
   readonly seconds: number;
-  /** The run's time at its end. By default, that time stands still. */
+  /** The simulated time at the beat's end. If unset, simulated time stands still during the beat. */
   readonly at?: number | undefined;
-  /** Only its own scene plays it. */
+  /** Whether the beat only plays in its own scene, and is skipped when another scene fast-forwards. */
   readonly isEpilogue?: boolean;
-  /** It keeps its length in fast motion. */
+  /** Whether the beat keeps its full duration when fast-forwarded. */
   readonly isUnhurried?: boolean;
 }
 
 interface PlacedBeat extends Beat {
   readonly scene: string;
-  /** The scenes that play it in fast motion: the title, and an earlier scene that runs on. */
+  /** The scenes that fast-forward through this beat: the title, and any earlier scene with `runsOn`. */
   readonly fastIn: readonly string[];
-  /** In the story's seconds. */
+  /** When the beat's scene starts, in seconds of playback, like `start` and `end`. */
   readonly sceneStart: number;
   readonly start: number;
   readonly end: number;
-  /** In the run's microseconds. */
+  /** `from` and `to` are the simulated time that the beat covers, in microseconds. */
   readonly from: number;
   readonly to: number;
 }
 
 export type Timeline = readonly PlacedBeat[];
 
-/** Each scene waits for the camera before its first beat. */
+/** The delay before a scene's first beat, which gives the camera time to arrive. */
 const SETTLE_SECONDS = 0.8;
-/** Pods move together, one after another, if the run has them this close. */
+/** Other Pods join a beat, slightly staggered, if their events are at most this long after it. */
 export const TOGETHER_MICROS = 150_000;
 
 const FAST_MOTION = 0.2;
@@ -44,7 +45,7 @@ const FAST_MOTION = 0.2;
 export interface Act {
   readonly id: string;
   readonly beats: readonly Beat[];
-  /** After its own beats, it plays the rest of the story. */
+  /** Whether the scene fast-forwards through the rest of the story after its own beats. */
   readonly runsOn?: boolean;
 }
 
@@ -75,7 +76,9 @@ export function timelineOf(scenes: readonly Act[]): Timeline {
 const beatsIn = (timeline: Timeline, scene: string): Timeline =>
   timeline.filter((beat) => beat.scene === scene || beat.fastIn.includes(scene));
 
-/** The poster has no beats. It shows the end. */
+/**
+ * Returns a scene's stops: "Start", and then one per beat. The poster has no beats, and just shows the end.
+ */
 export function stopsOf(timeline: Timeline, scene: string): Stop[] {
   const beats = beatsIn(timeline, scene);
   const stops = beats.map(({ name, end, fastIn, isUnhurried }, index) => ({
@@ -102,13 +105,19 @@ export const stopBefore = (timeline: Timeline, scene: string, keys: readonly unk
 
 /** One instant of the story. */
 export interface Instant {
-  /** The run's time. */
+  /** The simulated time, in microseconds. */
   readonly now: number;
   /** The scene whose beat is playing. In fast motion, that isn't the scene on the screen. */
   readonly playing: string | undefined;
-  /** How far a beat has come. Without a beat of its own, a thing that happened `at` some time moves just before it. */
+  /**
+   * Returns a beat's progress, from 0 to 1. If no beat has this key, the progress runs over the `seconds` of
+   * playback before the simulated time `at`.
+   */
   share(key: unknown, at?: number, seconds?: number): number;
-  /** The same for one of several Pods, which did this at `times`. They share the beat if they're close to it. */
+  /**
+   * Like `share`, for the Pod at `index` among several whose events happened at `times`. Pods that are close
+   * in time move in the same beat.
+   */
   shareAmong(key: unknown, times: readonly (number | undefined)[], index: number): number;
   /** Whether a beat belongs to the scene on the screen. All do on the poster. */
   isShown(key: unknown): boolean;
@@ -129,7 +138,7 @@ export function instantOf(timeline: Timeline, scene: string, time: number): Inst
     const beat = at === undefined ? undefined : timeline.find(({ to }) => to >= at);
     if (!beat || at === undefined) return 0;
     const end = mix(beat.start, beat.end, beat.to > beat.from ? between(at, beat.from, beat.to) : 1);
-    // Nothing is left halfway at the end of a scene.
+    // Start no earlier than this scene, so that the previous scene doesn't end with something in mid-move.
     return progress({ ...beat, start: Math.max(beat.sceneStart, end - duration), end });
   }
 

@@ -11,13 +11,13 @@ import { drawOlderPod } from './older-pod.ts';
 import { sandboxIn } from './on-nodes.ts';
 import { busyShot, STORED, STORED_SHOT } from './watcher-scenes.ts';
 
-export function watch(take: Take): Direction {
-  const { cast, moment, state } = take;
+export function watch(context: Take): Direction {
+  const { cast, moment, state } = context;
   const { layout, story, plot = layout.plots[0] as Plot } = cast;
   const { scheduler, controllers, plots } = layout;
   const actor = actorFor(cast, 0);
   const hasOutage = state.stopped.size > 0 || moment.isShown('wake');
-  const olderLabel = drawOlderPod(take);
+  const olderLabel = drawOlderPod(context);
   // The scores belong to the next scene.
   state.scores = [];
 
@@ -53,7 +53,7 @@ export function watch(take: Take): Direction {
         [-70, -110],
       ),
       labelOf(scheduler, 'scheduler', [-110, -70]),
-      yourLabel(take),
+      yourLabel(context),
       olderLabel,
       !hasOutage && {
         tone: 'kubelet',
@@ -68,12 +68,12 @@ export function watch(take: Take): Direction {
   };
 }
 
-/** Names the reader's object: in etcd, and on its node once the story has run on that far. */
-function yourLabel(take: Take): Label {
-  const { cast, moment } = take;
+/** Returns the label for the reader's object: at etcd, or at its node once the Pod is running there. */
+function yourLabel(context: Take): Label {
+  const { cast, moment } = context;
   const { story, pod, plot, main } = cast;
   const kind = story.owners[0]?.kind;
-  const stuck = verdictLabel(take, STORED, [0, -30], `Your ${pod ? 'new Pod' : kind} waits.`);
+  const stuck = verdictLabel(context, STORED, [0, -30], `Your ${pod ? 'new Pod' : kind} waits.`);
   if (stuck) return stuck;
   const { status, isReady } = statusOf(pod, moment.now);
   if (plot && main && (isReady || status === 'Completed')) {

@@ -1,4 +1,4 @@
-/** The camera and the labels of the scenes in which watchers get copies and write back. */
+/** The camera and labels for the story's scenes about the controllers, scheduling and binding. */
 
 import type { StoryNode } from '../../../../explain/story/story.ts';
 import { insufficientResources } from '../../../../explain/why/messages/refusals.ts';
@@ -17,33 +17,33 @@ import { listedNodes } from './scores.ts';
 import { webhookLabel } from './server-scenes.ts';
 import { TOGETHER_MICROS } from './timeline.ts';
 
-/** Just above the stored objects. */
+/** The anchor for labels about the stored objects, just above etcd. */
 export const STORED: Point = [ETCD, 0, 220];
-/** The stored objects with room for their label, for a phone's crop. */
+/** Points that keep the stored objects and their label in view when the picture is cropped for a phone. */
 export const STORED_SHOT: readonly Point[] = [shifted(STORED, 0, 0, 130), sideways(STORED, 130)];
 
 export const kubeletsWithPods = ({ story, layout }: Cast): string[] => [
   ...new Set(story.pods.flatMap(({ node }) => plotOf(layout, node)?.kubelet.id ?? [])),
 ];
 
-/** The cluster, without an idle control-plane node. */
+/** Returns the points that frame the cluster, leaving out an idle control-plane node. */
 export const busyShot = ({ layout }: Cast): Point[] =>
   clusterShot({ ...layout, plots: layout.plots.filter(({ isSmall }) => !isSmall) });
 
-export function owners(take: Take): Direction {
-  const { cast, moment, scene } = take;
+export function owners(context: Take): Direction {
+  const { cast, moment, scene } = context;
   const { story, layout } = cast;
   const index = scene.owner ?? 0;
   const owner = story.owners[index];
-  const made = creationOf(cast, index + 1);
+  const creation = creationOf(cast, index + 1);
   const next = actorFor(cast, index + 1);
-  const own = controllerOf(cast, index);
+  const controller = controllerOf(cast, index);
   const count =
-    made?.kind === 'Pod'
-      ? story.pods.filter(({ storedAt }) => storedAt < made.storedAt + TOGETHER_MICROS).length
+    creation?.kind === 'Pod'
+      ? story.pods.filter(({ storedAt }) => storedAt < creation.storedAt + TOGETHER_MICROS).length
       : 1;
   const gate = GATES[rejectingGateOf(story.podPassage) ?? -1];
-  const isWaiting = moment.share('wait') > 0 && owner && made;
+  const isWaiting = moment.share('wait') > 0 && owner && creation;
   return {
     shot: [
       [-60, -190, 0],
@@ -57,7 +57,7 @@ export function owners(take: Take): Direction {
       'server',
       'etcd',
       'controllers',
-      ...[...layout.controllers, next ?? own].flatMap(({ id }) => [id, `pipe ${id}`]),
+      ...[...layout.controllers, next ?? controller].flatMap(({ id }) => [id, `pipe ${id}`]),
     ],
     hasCard: true,
     labels: [
@@ -65,7 +65,8 @@ export function owners(take: Take): Direction {
         ({ kind }, other): Label => ({
           tone: 'scheduler',
           text: `${kind} controller`,
-          note: other === index && isWaiting ? `waits ${timeWords(made.sentAt - owner.storedAt)}` : undefined,
+          note:
+            other === index && isWaiting ? `waits ${timeWords(creation.sentAt - owner.storedAt)}` : undefined,
           at: shifted(controllerOf(cast, other).at, other ? 60 : 0, 26, 50),
           offset: [other ? 124 : -126, -34],
           look: other === index ? 'loud' : undefined,
@@ -73,16 +74,16 @@ export function owners(take: Take): Direction {
         }),
       ),
       owner?.makes === 'Pod' && webhookLabel(cast, true),
-      !take.state.hasWebhook && {
+      !context.state.hasWebhook && {
         tone: 'server',
         text: 'the same checks',
         at: [GATES[1], 62, 8],
         offset: [20, 70],
       },
-      made &&
-        moment.share(made) >= 1 && {
+      creation &&
+        moment.share(creation) >= 1 && {
           tone: 'server',
-          text: `+ ${counted(count, made.kind)}`,
+          text: `+ ${counted(count, creation.kind)}`,
           at: [ETCD + 50, 37, 190],
           offset: [0, -14],
           look: 'loud',
@@ -97,26 +98,26 @@ export function owners(take: Take): Direction {
         },
       gate === undefined
         ? verdictLabel(
-            take,
-            shifted(own.at, 0, 50, 20),
+            context,
+            shifted(controller.at, 0, 50, 20),
             [-130, 10],
             `It creates no ${owner?.makes ?? 'Pod'}.`,
           )
-        : verdictLabel(take, [gate - 26, 8, DECK + 8], [-90, 110], 'The Pod is never stored.'),
+        : verdictLabel(context, [gate - 26, 8, DECK + 8], [-90, 110], 'The Pod is never stored.'),
     ],
   };
 }
 
-/** Why a node is out, or what counts against it, in two or three words. */
-function remarkOn({ refused, taint, cpu }: StoryNode, isOut: boolean): string {
+/** Returns a short note on a node: why it was filtered out, or else its soft taint or CPU count. */
+function formatNodeNote({ refused, taint, cpu }: StoryNode, isOut: boolean): string {
   if (!isOut || !refused) return taint === 'PreferNoSchedule' ? taint : `${cpu} CPU${cpu === '1' ? '' : 's'}`;
   if (/taint/.test(refused.reason)) return taint ?? 'tainted';
   const [missing] = insufficientResources(refused.reason.split(', '));
   return missing ? `too little ${missing.replace('cpu', 'CPU')}` : refused.plugin;
 }
 
-export function schedule(take: Take): Direction {
-  const { cast, moment, state } = take;
+export function schedule(context: Take): Direction {
+  const { cast, moment, state } = context;
   const { scheduler } = cast.layout;
   const decision = decisionOf(cast);
   if (decision && moment.isShown(decision) && moment.share(decision) >= 1)
@@ -140,7 +141,7 @@ export function schedule(take: Take): Direction {
           {
             tone: stack?.isCordoned ? 'reader' : isOut ? 'bad' : 'quiet',
             text: node.name,
-            note: stack?.isCordoned ? 'cordoned' : remarkOn(node, isOut),
+            note: stack?.isCordoned ? 'cordoned' : formatNodeNote(node, isOut),
             look: stack?.isCordoned ? 'loud' : undefined,
             isMinor: node.name !== cast.pod?.node && !stack?.isCordoned,
             at: shifted(scoreAt(index), 2, 39),
@@ -172,13 +173,13 @@ export function schedule(take: Take): Direction {
         offset: [0, -16],
         isMinor: true,
       },
-      verdictLabel(take, shifted(scoreAt(1), 40, 30, 70), [0, -30], 'No node is left.'),
+      verdictLabel(context, shifted(scoreAt(1), 40, 30, 70), [0, -30], 'No node is left.'),
     ],
   };
 }
 
-export function bind(take: Take): Direction {
-  const { cast, moment, state } = take;
+export function bind(context: Take): Direction {
+  const { cast, moment, state } = context;
   const { layout, plot, pod, story } = cast;
   const decision = decisionOf(cast);
   const isWritten = decision !== undefined && moment.share(decision) >= 1;
@@ -232,7 +233,7 @@ export function bind(take: Take): Direction {
           offset: [120, 84],
           look: 'loud',
         },
-      verdictLabel(take, [TOWER, 70, 20], [60, 90], 'No kubelet watches for this Pod.'),
+      verdictLabel(context, [TOWER, 70, 20], [60, 90], 'No kubelet watches for this Pod.'),
     ],
   };
 }

@@ -17,25 +17,25 @@ import { boxOfRing, Rings } from './rings.tsx';
 export interface Size {
   readonly width: number;
   readonly height: number;
-  /** The margins that something else covers. The world goes on under them. */
+  /** Margins that other content covers. The camera avoids them, but the scenery extends under them. */
   readonly inset?: Partial<Box> | undefined;
 }
 
 export interface WorldProps extends Size {
   readonly script: Script;
   readonly scene: string;
-  /** Counts the scene's stops. The default is its last frame. */
+  /** The time within the scene, in stops. Defaults to the scene's end. */
   readonly time?: number;
-  /** While the camera is still on its way here: where it comes from, and how far it has come. */
+  /** A camera move into this scene that's under way: its starting camera, and its progress from 0 to 1. */
   readonly glide?: { readonly from: Camera; readonly share: number } | undefined;
   readonly onOpenDocument?: (() => void) | undefined;
-  /** With this, the scene's handles get their rings. */
+  /** Called when the reader clicks one of the scene's rings. If unset, no rings are drawn. */
   readonly onTouch?: ((handle: Handle) => void) | undefined;
 }
 
-/** The size of the card, in px. world.css has the same. */
+/** The dimensions of the YAML overlay, in px. Keep them in sync with world.css. */
 const CARD = { width: 300, heading: 40, row: 20, margin: 14 };
-const MOST_SMALL_LABELS = 3;
+const MAX_SMALL_LABELS = 3;
 
 export interface Framing {
   readonly bounds: Box;
@@ -46,7 +46,10 @@ export interface Framing {
   readonly glide: Glide | undefined;
 }
 
-/** `top` is how much of the picture's top is kept clear. */
+/**
+ * Computes a frame's camera, bounds and legend position. `top` is extra space to keep clear at the top, in
+ * px.
+ */
 export function framingOf(frame: Frame, { width, height, inset }: Size, top = 0): Framing {
   const { shot, crop, move, hasKey, isOverview } = frame;
   const bounds = {
@@ -73,7 +76,7 @@ export function framingOf(frame: Frame, { width, height, inset }: Size, top = 0)
   return { bounds, isSmall, key, glide, camera: glide ? mixCameras(first, glide.to, glide.share) : first };
 }
 
-/** Labels keep clear of the key, the kubelets, the Pods, and the documents that rest on something. */
+/** Places a frame's labels so that they avoid the legend, the kubelets, the Pods and stationary documents. */
 export function labelsIn(
   frame: Frame,
   { bounds, isSmall, camera, key }: Framing,
@@ -91,26 +94,26 @@ export function labelsIn(
     const half = radius * camera.zoom;
     return { left: x - half, top: y - 2.3 * half, right: x + half, bottom: y };
   });
-  return placeLabels(isSmall ? fewOf(frame.labels) : frame.labels, camera, {
+  return placeLabels(isSmall ? limitLabels(frame.labels) : frame.labels, camera, {
     bounds,
     isSmall,
     taken: [...(key ? [key] : []), ...documents, ...spots, ...taken],
   });
 }
 
-/** The labels for a small picture: the loud ones, and then the last ones, which are the newest. */
-function fewOf(labels: readonly Label[]): Label[] {
-  const words = labels.filter(({ look, isMinor }) => look !== 'number' && !isMinor);
-  const kept = words
+/** Limits the text labels for a small picture, preferring `loud` ones, and then the most recent. */
+function limitLabels(labels: readonly Label[]): Label[] {
+  const textLabels = labels.filter(({ look, isMinor }) => look !== 'number' && !isMinor);
+  const selected = textLabels
     .toSorted((a, b) => Number(a.look === 'loud') - Number(b.look === 'loud'))
-    .slice(-MOST_SMALL_LABELS);
-  return labels.filter((label) => label.look === 'number' || kept.includes(label));
+    .slice(-MAX_SMALL_LABELS);
+  return labels.filter((label) => label.look === 'number' || selected.includes(label));
 }
 
-/** Without room for the card in a corner, it shrinks to one line, and goes above the scene. */
+/** Whether the picture is too small for the full YAML overlay, which then shrinks to one line at the top. */
 const isTight = ({ left, top, right, bottom }: Box): boolean => right - left < 740 || bottom - top < 520;
 
-/** The frame, and the camera that sees it. */
+/** Computes the frame to draw and its camera, including any camera move that's under way. */
 export function sightOf(props: WorldProps): {
   frame: Frame;
   framing: Framing;
@@ -145,8 +148,8 @@ export function World(props: WorldProps): ComponentChildren {
     current &&
     !isSmall &&
     (frame.hasCard || (current.state === 'stuck' && !script.story.verdict?.isIntended));
-  const whole = hasCard ? cardOf(script, frame, current.from) : undefined;
-  const rows = whole?.rows.slice(isCompact ? -1 : bounds.bottom - bounds.top < 700 ? -3 : -7) ?? [];
+  const cardContent = hasCard ? cardOf(script, frame, current.from) : undefined;
+  const rows = cardContent?.rows.slice(isCompact ? -1 : bounds.bottom - bounds.top < 700 ? -3 : -7) ?? [];
   const cardHeight = CARD.heading + rows.length * CARD.row + CARD.margin;
   const card: Box = isCompact
     ? { left: 0, top: 0, right: bounds.left + CARD.width, bottom: bounds.top + 46 }
@@ -168,7 +171,7 @@ export function World(props: WorldProps): ComponentChildren {
     camera: glide?.to ?? camera,
     focus: frame.focus,
   });
-  const taken = [...(whole ? [card] : []), ...rings.map(({ box }) => box)];
+  const taken = [...(cardContent ? [card] : []), ...rings.map(({ box }) => box)];
   return (
     <div class="world" data-small={isCompact ? '' : undefined} data-gliding={glide && ''}>
       <div class="world-canvas" style={glide && { transform: `translate(${x}px,${y}px) scale(${scale})` }}>
@@ -186,7 +189,7 @@ export function World(props: WorldProps): ComponentChildren {
           inset: `${bounds.top}px ${width - bounds.right}px ${height - bounds.bottom}px ${bounds.left}px`,
         }}
       >
-        {whole && <Card {...whole} rows={rows} onOpen={onOpenDocument} />}
+        {cardContent && <Card {...cardContent} rows={rows} onOpen={onOpenDocument} />}
       </div>
       {onTouch && <Rings rings={rings} onTouch={onTouch} />}
     </div>
