@@ -9,7 +9,7 @@ import type { WatchEvent } from '../api/object.ts';
 import { ownValue } from '../api/own-value.ts';
 import { StatusError } from '../api/status.ts';
 import { Channel } from '../sim/channel.ts';
-import type { Step } from '../sim/step.ts';
+import { STEP, type Step } from '../sim/step.ts';
 import { micros, seconds } from '../sim/time.ts';
 import { audit, auditResponse } from './audit/audit.ts';
 import { anonymous } from './authenticators/anonymous.ts';
@@ -111,7 +111,7 @@ function newContext(server: Server, request: ApiRequest, connection: Connection)
     codec: typedCodec,
     storage: server.storage,
     warnings: [],
-    step: 5,
+    step: STEP.authentication,
     emit(kind, first: unknown, second?: object) {
       if (server.trace.paused) return;
       const step = second ? (first as Step) : context.step;
@@ -181,7 +181,7 @@ async function serve(context: RequestContext): ReturnType<Connect> {
     return nonResource(context);
   }
   const { resource, subresource } = await route(context, known);
-  context.step = 8;
+  context.step = STEP.defaultingAndValidation;
   if (!context.request.typed && !reads.includes(context.info.verb))
     context.codec = await codecFor(context.request, context.server.sim);
   const { connect } = subresource ?? resource;
@@ -261,7 +261,7 @@ function answers({ create: post, update: put, get: read, connect }: Subresource,
 
 function sent(context: RequestContext, response: ApiResponse): void {
   const { reason, message, kind } = response.body as { reason?: string; message?: string; kind?: string };
-  context.step = 11;
+  context.step = STEP.created;
   context.emit('response.sent', {
     status: response.status,
     ...(kind === 'Status' && reason && { reason }),

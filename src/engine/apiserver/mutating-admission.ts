@@ -10,6 +10,7 @@ import type {
   AdmissionPlugin,
   MutableAttributes,
 } from '../plugin-api/admission/admission.ts';
+import { STEP } from '../sim/step.ts';
 import { type Chain, POLICY_GROUP, runPlugin } from './admission/links.ts';
 import { isBuiltInPlugin, MUTATING_POLICIES, MUTATING_WEBHOOKS } from './admission/order.ts';
 import { patchBetween } from './admission/patched.ts';
@@ -35,7 +36,7 @@ export async function admit(
   attributes: AdmissionAttributes,
   context: AdmissionContext,
 ): Promise<KubeObject | undefined> {
-  context.step = 7;
+  context.step = STEP.mutatingAdmission;
   const reinvocation: Reinvocation = { wanted: false, second: false };
   const rounds = await newRounds(webhooks, context, reinvocation);
   let admitted = await mutate(chain, attributes, context, rounds);

@@ -4,6 +4,7 @@
  */
 
 import type { AdmissionAttributes, AdmissionContext } from '../plugin-api/admission/admission.ts';
+import { STEP } from '../sim/step.ts';
 import { type Chain, POLICY_GROUP, runPlugin } from './admission/links.ts';
 import { VALIDATING_POLICIES, VALIDATING_WEBHOOKS } from './admission/order.ts';
 import type { Webhooks } from './admission/webhooks.ts';
@@ -16,7 +17,7 @@ export async function validate(
   attributes: AdmissionAttributes,
   context: AdmissionContext,
 ): Promise<void> {
-  context.step = 9;
+  context.step = STEP.validatingAdmission;
   for (const link of chain.links) {
     if (chain.isDisabled(link)) continue;
     if (link === VALIDATING_POLICIES) await validateByPolicies(attributes, context);

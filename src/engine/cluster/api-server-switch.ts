@@ -6,6 +6,7 @@ import { apiServerAddress } from '../api/client/client.ts';
 import { TransportError } from '../api/client/transport-error.ts';
 import { openWatches } from '../apiserver/endpoints/handlers-read.ts';
 import type { Kubelet } from '../kubelet/kubelet.ts';
+import { STEP } from '../sim/step.ts';
 import { micros, millis, seconds } from '../sim/time.ts';
 import type { ClusterParts, Switch } from './parts.ts';
 
@@ -14,7 +15,7 @@ const BACKOFF_MICROS = millis(800);
 const BACKOFF_MICROS_MAX = seconds(30);
 
 export const apiServerSwitch = ({ sim, network, kubelets }: ClusterParts): Switch => ({
-  step: 3,
+  step: STEP.tcpAndTls,
   stop() {
     network.refusal = new TransportError(`dial tcp ${apiServerAddress}: connect: connection refused`);
     for (const kubelet of kubelets)
@@ -29,7 +30,7 @@ export const apiServerSwitch = ({ sim, network, kubelets }: ClusterParts): Switc
 
 async function reconnect(kubelet: Kubelet): Promise<void> {
   const { sim, random, podInformer } = kubelet;
-  sim.step = 16;
+  sim.step = STEP.syncPod;
   let wait: number = BACKOFF_MICROS;
   const backOff = async (): Promise<void> => {
     await sim.sleep(micros(wait + random.below(wait)));

@@ -5,7 +5,7 @@
 import { setDamaged } from '../containerd/images/registry-errors.ts';
 import { runtimes } from '../containerd/tasks/task.ts';
 import { outageListeners } from '../sim/outage-listeners.ts';
-import type { Step } from '../sim/step.ts';
+import { STEP, type Step } from '../sim/step.ts';
 import { activeFaults } from './active-faults.ts';
 import type { ClusterParts, Switch } from './parts.ts';
 import { switchesOf } from './switches.ts';
@@ -85,7 +85,7 @@ function damage(image: string, { sim, kubelets }: ClusterParts): Switch {
   // All nodes use the same registry.
   const node = runtimes(sim).get(`containerd/${kubelets[0]?.nodeName}`);
   const set = (isDamaged: boolean) => () => node && setDamaged(node.images.puller.registry, image, isDamaged);
-  return { step: 19, stop: set(true), start: set(false) };
+  return { step: STEP.imagePull, stop: set(true), start: set(false) };
 }
 
 function check(fault: Fault, nodes: readonly string[], components: readonly string[]): void {

@@ -8,6 +8,7 @@ import { type Node, nodeNameOf, podKey, runtimes, type Sandbox, tasksIn } from '
 import type { CommandResult } from '../kubectl/kubectl.ts';
 import type { SshClient } from '../linux/ssh-client.ts';
 import type { Simulation } from '../sim/simulation.ts';
+import { STEP } from '../sim/step.ts';
 
 export async function ssh(
   sim: Simulation,
@@ -24,7 +25,7 @@ export async function ssh(
     throw new TypeError(`ssh needs a command: cluster.ssh('${name}', 'crictl ps').`);
   if (sim.outages.has(node.name))
     return { stdout: '', stderr: `ssh: connect to host ${name} port 22: No route to host\n`, exitCode: 255 };
-  return sim.inStep(21, () => runOnNode(node, line, client));
+  return sim.inStep(STEP.runc, () => runOnNode(node, line, client));
 }
 
 export async function layers(sim: Simulation, pod: string, container?: string): Promise<Layers> {
@@ -33,7 +34,7 @@ export async function layers(sim: Simulation, pod: string, container?: string): 
     ({ config }) => !container || config.metadata.name === container,
   );
   if (!task) throw notYet(pod, container ? `a container ${container}` : 'a container');
-  await sim.inStep(21, async () => runPrograms(node, sandbox));
+  await sim.inStep(STEP.runc, async () => runPrograms(node, sandbox));
   await sim.settled();
   return containerLayers(node, task);
 }
@@ -44,7 +45,7 @@ export async function checkNetwork(sim: Simulation, pod: string): Promise<string
   if (!network?.result)
     throw new Error(`${pod} doesn't have a network of its own, so there's nothing to check.`);
   try {
-    await sim.inStep(18, () => check(node.cni, network));
+    await sim.inStep(STEP.cniAdd, () => check(node.cni, network));
     return undefined;
   } catch (error) {
     return (error as Error).message;

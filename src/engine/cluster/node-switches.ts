@@ -4,6 +4,7 @@ import { destroyCgroup, halt, powerOff, recover } from '../containerd/tasks/cont
 import { type Node, runtimes } from '../containerd/tasks/task.ts';
 import type { Kubelet } from '../kubelet/kubelet.ts';
 import { stopKubelet, successorOf } from '../kubelet/node/restart.ts';
+import { STEP } from '../sim/step.ts';
 import type { ClusterParts, Switch } from './parts.ts';
 
 const NO_SOCKET =
@@ -28,7 +29,7 @@ export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string
     };
     // This also runs when the node starts, to clean up a container that was starting when the power went off.
     const power = (): Promise<void> =>
-      sim.inStep(21, async () => {
+      sim.inStep(STEP.runc, async () => {
         await powerOff(node());
         follow(true);
       });
@@ -37,12 +38,15 @@ export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string
       halt(node());
     };
     const startRuntime = async (): Promise<void> => {
-      await sim.inStep(17, () => recover(node()));
+      await sim.inStep(STEP.runPodSandbox, () => recover(node()));
       follow();
     };
     const outages = [name, runtime, `kube-proxy/${nodeName}`, stopped(name), stopped(runtime)];
-    yield [nodeName, { step: 16, outages, stop: power, start: power }];
-    yield [name, { step: 16, outages: [stopped(name)], stop: follow, start: follow }];
-    yield [runtime, { step: 17, outages: [stopped(runtime)], stop: stopRuntime, start: startRuntime }];
+    yield [nodeName, { step: STEP.syncPod, outages, stop: power, start: power }];
+    yield [name, { step: STEP.syncPod, outages: [stopped(name)], stop: follow, start: follow }];
+    yield [
+      runtime,
+      { step: STEP.runPodSandbox, outages: [stopped(runtime)], stop: stopRuntime, start: startRuntime },
+    ];
   }
 }

@@ -1,4 +1,6 @@
 /** The programs and machines that `cluster.stop` and `cluster.start` know. */
+
+import { STEP } from '../sim/step.ts';
 import { apiServerSwitch } from './api-server-switch.ts';
 import { etcdMemberNames, etcdOperator } from './etcd-members.ts';
 import { nodeSwitches } from './node-switches.ts';
@@ -6,25 +8,26 @@ import type { ClusterParts, Switch } from './parts.ts';
 
 export function switchesOf(parts: ClusterParts): Map<string, Switch> {
   const switches = new Map<string, Switch>();
-  switches.set('kube-scheduler', { step: 13 });
+  switches.set('kube-scheduler', { step: STEP.filter });
   for (const name of etcdMemberNames(parts.sim))
     switches.set(name, {
-      step: 10,
+      step: STEP.etcd,
       stop: async () => (await etcdOperator(parts)).stop(name),
       start: async () => (await etcdOperator(parts)).start(name),
     });
 
   switches.set('kube-apiserver', apiServerSwitch(parts));
-  switches.set('kube-controller-manager', { step: 12 });
-  for (const { name } of parts.options.controllers ?? []) switches.set(`controller/${name}`, { step: 12 });
+  switches.set('kube-controller-manager', { step: STEP.watch });
+  for (const { name } of parts.options.controllers ?? [])
+    switches.set(`controller/${name}`, { step: STEP.watch });
   // All registries stop at once.
-  switches.set('registry', { step: 19, outages: ['registry stopped'] });
+  switches.set('registry', { step: STEP.imagePull, outages: ['registry stopped'] });
   for (const [name, each] of nodeSwitches(parts)) switches.set(name, each);
   const machine = switches.get('control-plane');
   if (machine && !parts.options.kubeSystem)
     switches.set('control-plane', withControlPlane(machine, apiServerSwitch(parts)));
   if (parts.options.kubeSystem)
-    for (const { nodeName } of parts.kubelets) switches.set(`kube-proxy/${nodeName}`, { step: 18 });
+    for (const { nodeName } of parts.kubelets) switches.set(`kube-proxy/${nodeName}`, { step: STEP.cniAdd });
   return switches;
 }
 

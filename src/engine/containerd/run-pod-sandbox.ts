@@ -10,6 +10,7 @@ import type { SandboxNetwork } from '../cni/cni.ts';
 import type { PortMapping } from '../cni/plugin.ts';
 import { podMemoryLimit } from '../linux/pod-cgroups.ts';
 import type { OciSpec } from '../runc/oci-spec.ts';
+import { STEP } from '../sim/step.ts';
 import { millis } from '../sim/time.ts';
 import type { RegistryImage } from './images/registry.ts';
 import { pullImage } from './pull-image.ts';
@@ -47,7 +48,7 @@ export async function runPodSandbox(
     if (network) {
       await sim.spend(NETNS_MICROS);
       emit('namespace.created', { path: network.netns });
-      network.result = await sim.inStep(18, () => cni.add(network));
+      network.result = await sim.inStep(STEP.cniAdd, () => cni.add(network));
     }
     // 2. Get the `pause` image. Build the sandbox's config.json.
     image = images.find(PAUSE_IMAGE) ?? (await pullImage(images, PAUSE_IMAGE));
@@ -100,7 +101,7 @@ async function abandon(node: Node, network: SandboxNetwork | undefined, error: u
     const { id } = network;
     const { forgetNetwork, removeNetwork } = await sim.load(() => import('../cni/remove.ts'));
     // If a CNI plugin also fails during the cleanup, remove the network namespace without the plugins.
-    await sim.inStep(18, () => removeNetwork(cni, network)).catch(() => forgetNetwork(cni, id));
+    await sim.inStep(STEP.cniAdd, () => removeNetwork(cni, network)).catch(() => forgetNetwork(cni, id));
   }
   if (error instanceof CriError && error.message.startsWith('failed to start sandbox')) return error;
   if (error instanceof CriError)

@@ -14,6 +14,7 @@ import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { Channel } from '../sim/channel.ts';
 import type { RandomStream } from '../sim/random.ts';
 import type { Simulation } from '../sim/simulation.ts';
+import { STEP } from '../sim/step.ts';
 import type { Emit } from '../trace/trace.ts';
 import { CriClient } from './cri-client.ts';
 import { ImageManager } from './images/image-manager.ts';
@@ -148,7 +149,7 @@ export class Kubelet implements WorkerContext {
       const worker = workers.get(update.uid);
       if (!worker || worker.terminating) return;
       if (update.operation === 'SYNC') {
-        sim.step = 16;
+        sim.step = STEP.syncPod;
         emit('kubelet.pod', { pod: objectKey(worker.pod), operation: 'SYNC' });
       }
       worker.update('sync');
@@ -158,7 +159,7 @@ export class Kubelet implements WorkerContext {
     // A mirror Pod only shows a static Pod in the API server. Unlike the static Pod, it has a resourceVersion.
     if (pod.metadata.resourceVersion && this.staticPods?.mirrors(pod)) return;
     const uid = pod.metadata.uid ?? '';
-    sim.step = operation === 'RECONCILE' && pod.status.phase !== 'Pending' ? 23 : 16;
+    sim.step = operation === 'RECONCILE' && pod.status.phase !== 'Pending' ? STEP.statusPatch : STEP.syncPod;
     emit('kubelet.pod', { pod: objectKey(pod), operation });
     const worker = workers.get(uid);
     if (operation === 'REMOVE') {

@@ -6,6 +6,7 @@
 
 import { CriError, type CriRequest } from '../api/types/cri-v1.ts';
 import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
+import { STEP } from '../sim/step.ts';
 import { millis, seconds } from '../sim/time.ts';
 import type { CriClient } from './cri-client.ts';
 import type { KubeletCore } from './kubelet-core.ts';
@@ -85,7 +86,7 @@ export class Pleg {
    */
   async relist(uid?: string): Promise<boolean> {
     const { sim, emit } = this.#context;
-    return sim.inStep(22, async () => {
+    return sim.inStep(STEP.pleg, async () => {
       try {
         await this.#checking.run(() => this.#relist(uid));
         return true;

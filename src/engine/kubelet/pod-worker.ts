@@ -4,6 +4,7 @@ import { objectKey } from '../api/object.ts';
 import type { ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
 import { Channel } from '../sim/channel.ts';
 import type { Cancel } from '../sim/simulation.ts';
+import { STEP } from '../sim/step.ts';
 import { millis, rfc3339Micro } from '../sim/time.ts';
 import { StartFailures } from './containers/start-failure.ts';
 import type { PullBackOff } from './images/image-failures.ts';
@@ -81,7 +82,7 @@ export class PodWorker implements ManagedPod {
     const { sim, emit, pleg, statuses } = this.#context;
     const pod = objectKey(this.pod);
     const isFirst = !this.#synced;
-    const step = isFirst ? 16 : 23;
+    const step = isFirst ? STEP.syncPod : STEP.statusPatch;
     sim.step = step;
     emit('sync.started', { pod, updateType: type, phase: statuses.get(this.pod).phase ?? 'Pending' });
     this.#synced = true;

@@ -6,6 +6,7 @@
 
 import type { PodSandboxConfig } from '../api/types/cri-v1.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../plugin-api/scheduling/readonly-pod.ts';
+import { STEP } from '../sim/step.ts';
 import { millis } from '../sim/time.ts';
 import { containerConfig } from './containers/container-config.ts';
 import { StartError } from './containers/start-error.ts';
@@ -104,7 +105,7 @@ async function createPodSandbox(
   config: PodSandboxConfig,
 ): Promise<string> {
   const { sim, cri, pleg } = kubelet;
-  sim.step = 17;
+  sim.step = STEP.runPodSandbox;
   try {
     const { resourceClaims, setHostnameAsFQDN, dnsConfig, runtimeClassName } = worker.pod.spec;
     const checks =
@@ -133,20 +134,20 @@ async function startContainer(
 ): Promise<void> {
   const { sim, cri, events, images } = kubelet;
   const { name } = container;
-  sim.step = 19;
+  sim.step = STEP.imagePull;
   const imageRef = await images.ensure(worker, container, sandbox.config);
   const { image } = await cri.call('ImageStatus', { image: { image: container.image ?? '' } });
   if (container.securityContext?.runAsNonRoot ?? pod.spec.securityContext?.runAsNonRoot)
     (await sim.load(() => import('./containers/run-as-non-root.ts'))).refuseRoot(pod, container, image);
   await sim.sleep(CREATE_CONTAINER_MICROS);
 
-  sim.step = 20;
+  sim.step = STEP.createContainer;
   const config = await containerConfig(kubelet, pod, container, imageRef, worker.nextAttempts.get(name) ?? 0);
   const request = { podSandboxId: sandbox.id, config, sandboxConfig: sandbox.config };
   const { containerId } = await cri.call('CreateContainer', request);
   events.record(pod, 'Normal', 'Created', 'Container created', name);
 
-  sim.step = 21;
+  sim.step = STEP.runc;
   await cri.call('StartContainer', { containerId });
   events.record(pod, 'Normal', 'Started', 'Container started', name);
 

@@ -2,6 +2,7 @@
 import type { KubeObject } from '../../api/object.ts';
 import { invalid, type ReasonCause } from '../../api/status.ts';
 import type { AdmissionAttributes } from '../../plugin-api/admission/admission.ts';
+import { STEP } from '../../sim/step.ts';
 import type { ExpectedKind } from '../decoding/codec.ts';
 import { goCodec } from '../decoding/go-codec.ts';
 import type { Ownership } from '../managed-fields/ownership.ts';
@@ -79,7 +80,7 @@ export function check(
   object: KubeObject,
   causes: readonly ReasonCause[],
 ): void {
-  context.step = 8;
+  context.step = STEP.defaultingAndValidation;
   const { ownChecks } = context.server.admission;
   context.emit('object.validated', ownChecks?.length ? { causes, ownChecks } : { causes });
   if (causes.length > 0)

@@ -7,6 +7,7 @@ import { parseFieldSelector, type Selector, SelectorError } from '../../api/sele
 import { badRequest } from '../../api/status.ts';
 import type { Channel } from '../../sim/channel.ts';
 import { type PerSimulation, perSimulation } from '../../sim/per-simulation.ts';
+import { STEP } from '../../sim/step.ts';
 import { seconds } from '../../sim/time.ts';
 import { boolean, integer } from '../decoding/options.ts';
 import type { RequestContext, Server } from '../request/request-context.ts';
@@ -109,7 +110,7 @@ export async function watch(
       server.emit('watch.closed', { watch: id, watcher: user.name });
     }
   };
-  context.step = 12;
+  context.step = STEP.watch;
   context.emit('watch.opened', {
     watch: id,
     path: request.path,

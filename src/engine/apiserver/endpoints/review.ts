@@ -4,6 +4,7 @@
  */
 import { deepFreeze, type KubeObject } from '../../api/object.ts';
 import { invalid } from '../../api/status.ts';
+import { STEP } from '../../sim/step.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
 import type { HandlerResponse } from '../responses.ts';
@@ -23,7 +24,7 @@ export async function review(
     ? await context.server.sim.load(() => loadValidation(object))
     : resource;
   const causes = validate?.(object) ?? [];
-  context.step = 8;
+  context.step = STEP.defaultingAndValidation;
   context.emit('object.validated', { causes });
   // The real server's message has no kind here either.
   if (causes.length > 0) throw invalid({ group: resource.group, kind: '' }, '', causes);

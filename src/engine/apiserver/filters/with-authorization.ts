@@ -3,6 +3,7 @@
  * Source: k8s.io/apiserver/pkg/endpoints/filters/authorization.go.
  */
 import type { Authorizer, AuthorizerVerdict } from '../../plugin-api/authorization/authorizer.ts';
+import { STEP } from '../../sim/step.ts';
 import { attributesOf } from '../authorization.ts';
 import type { RequestContext } from '../request/request-context.ts';
 import type { ApiServerEvents } from '../trace-events.ts';
@@ -46,7 +47,7 @@ function traceDecision(
     decisions[authorizer.name] = authorizer === lastAsked ? decision : others;
     if (authorizer === lastAsked) others = 'NotAsked';
   }
-  context.step = 6;
+  context.step = STEP.authorization;
   context.emit('request.authorized', {
     allowed: decision === 'Allow',
     reason,

@@ -2,6 +2,7 @@
 
 import { SIGKILL } from '../../linux/signals.ts';
 import { ensureRemoved, kill, remove } from '../../runc/rare-commands.ts';
+import { STEP } from '../../sim/step.ts';
 import { millis } from '../../sim/time.ts';
 import { identityOf, type Node, nanos, podKey, type Sandbox, type Task, tasksIn } from './task.ts';
 
@@ -66,7 +67,7 @@ export async function shimEnded(node: Node, sandbox: Sandbox): Promise<void> {
   for (const task of orphans) task.isOrphaned = true;
   if (sandbox.state === 'SANDBOX_READY') {
     noteSandboxExit(node, sandbox, 128 + SIGKILL);
-    await node.sim.inStep(17, () => ensureRemoved(node.runc, sandbox.id));
+    await node.sim.inStep(STEP.runPodSandbox, () => ensureRemoved(node.runc, sandbox.id));
   }
   if (orphans.length > 0) await node.sim.sleep(RETRY_MICROS);
   for (const task of orphans) giveUp(node, task);

@@ -13,6 +13,7 @@ import { onTerminal } from '../../linux/pseudo-terminal.ts';
 import { SIGINT, SIGTERM } from '../../linux/signals.ts';
 import { nothing } from '../../linux/streams.ts';
 import type { OciSpec } from '../../runc/oci-spec.ts';
+import { STEP } from '../../sim/step.ts';
 import { micros, millis } from '../../sim/time.ts';
 import { execute, locate } from '../../userland/execute.ts';
 import { NotExecutable } from '../../userland/program.ts';
@@ -97,7 +98,7 @@ function runPause(node: Node, sandbox: Sandbox): ProcessGroup {
   pause.allocate(PAUSE_BYTES);
   node.sim.spawn(`${node.name} pause ${sandbox.id.slice(0, 12)}`, async () => {
     const exitCode = await pause.run(() => pause.waitForSignal([SIGINT, SIGTERM]));
-    await node.sim.inStep(17, () => pauseEnded(node, sandbox, exitCode));
+    await node.sim.inStep(STEP.runPodSandbox, () => pauseEnded(node, sandbox, exitCode));
   });
   return group;
 }

@@ -6,6 +6,7 @@ import { CriError } from '../../api/types/cri-v1.ts';
 import { removeNetwork } from '../../cni/remove.ts';
 import { SIG_IGN, SIGKILL, signalNames, signalNumber } from '../../linux/signals.ts';
 import { ensureRemoved, kill } from '../../runc/rare-commands.ts';
+import { STEP } from '../../sim/step.ts';
 import { type Micros, millis } from '../../sim/time.ts';
 import { exitContainer, exitSandbox, giveUp, noteSandboxExit } from './container-exit.ts';
 import { identityOf, type Node, type Sandbox, type Task, tasksIn } from './task.ts';
@@ -26,7 +27,7 @@ export async function stopSandbox(node: Node, sandbox: Sandbox): Promise<void> {
     } else if (runc.containers.has(id)) await ensureRemoved(runc, id);
     if (network)
       await sim
-        .inStep(18, () => removeNetwork(cni, network))
+        .inStep(STEP.cniAdd, () => removeNetwork(cni, network))
         .catch(({ message }: Error) => {
           throw new CriError('Unknown', `failed to destroy network for sandbox "${id}": ${message}`);
         });

@@ -10,6 +10,7 @@ import { duration, options } from '../../api/validation/shapes.ts';
 import type { Controller, Named } from '../../plugin-api/controllers/controller.ts';
 import type { Watchdog } from '../../sim/node-watchdog.ts';
 import type { ProcessError, Simulation } from '../../sim/simulation.ts';
+import { STEP } from '../../sim/step.ts';
 import { type Duration, formatDuration, type Micros, parseDuration } from '../../sim/time.ts';
 import type { Emit, Trace } from '../../trace/trace.ts';
 import { controllerOf } from '../controller-ref.ts';
@@ -52,7 +53,7 @@ export interface OwnControllerOptions {
 }
 
 /** The step about watches. */
-const STEP = 12;
+const CONTROLLER_STEP = STEP.watch;
 const READS_TRACED = 8;
 /** A routine error is shown once it has happened this often in a row. */
 const ROUTINE_FAILURES = 3;
@@ -137,7 +138,9 @@ export class OwnController {
     if (!this.#subject(key)) return;
     const { sim, trace } = this.#options;
     const { cause } = sim;
-    const queued = trace.event(this.#emit('reconcile.queued', STEP, { ...this.#about(key), change }));
+    const queued = trace.event(
+      this.#emit('reconcile.queued', CONTROLLER_STEP, { ...this.#about(key), change }),
+    );
     const chain = queued && chainBehind(trace, chainsOf(sim), queued);
     if (chain && chain.length > (this.#chains.get(key)?.length ?? 0)) this.#chains.set(key, chain);
     this.queue.add(key);
@@ -157,7 +160,9 @@ export class OwnController {
     chain.tree.size++;
 
     const failures = this.queue.failures(key);
-    const started = trace.event(this.#emit('reconcile.started', STEP, { ...this.#about(key), failures }));
+    const started = trace.event(
+      this.#emit('reconcile.started', CONTROLLER_STEP, { ...this.#about(key), failures }),
+    );
     if (started) chainsOf(sim).set(started, chain);
     const reads: CacheRead[] = [];
     const noteRead = (read: CacheRead): void => void (reads.length < READS_TRACED && reads.push(read));
@@ -183,7 +188,7 @@ export class OwnController {
       throw new Retry(`${name} has failed`);
     }
     const requeueAfter = outcome.value as Micros | undefined;
-    this.#emit('reconcile.finished', STEP, {
+    this.#emit('reconcile.finished', CONTROLLER_STEP, {
       ...this.#about(key),
       reads: [...reads],
       ...(requeueAfter && { requeueAfter }),
@@ -194,7 +199,11 @@ export class OwnController {
   #retrying(key: string, retryAfter: Micros): void {
     if (this.#isStopped) return;
     const error = this.#lastError;
-    this.#emit('reconcile.failed', STEP, { ...this.#about(key), error: errorText(error), retryAfter });
+    this.#emit('reconcile.failed', CONTROLLER_STEP, {
+      ...this.#about(key),
+      error: errorText(error),
+      retryAfter,
+    });
     if (isRoutine(error) && this.queue.failures(key) < ROUTINE_FAILURES) return;
     const identity = `${error.message} ${error.stack?.split('\n', 2)}`;
     if (this.#reported.has(identity)) return;
@@ -206,7 +215,7 @@ export class OwnController {
   /** Stops the controller. The error rejects the Cluster calls that the reader's code is awaiting. */
   #stop(key: string, error: ProcessError): never {
     this.#isStopped = true;
-    this.#emit('reconcile.failed', STEP, { ...this.#about(key), error: error.message });
+    this.#emit('reconcile.failed', CONTROLLER_STEP, { ...this.#about(key), error: error.message });
     throw error;
   }
 

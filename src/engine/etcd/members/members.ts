@@ -3,7 +3,7 @@
 import { StatusError } from '../../api/status.ts';
 import type { KeyValue } from '../../api/types/key-value.ts';
 import type { Simulation } from '../../sim/simulation.ts';
-import type { Step } from '../../sim/step.ts';
+import { STEP, type Step } from '../../sim/step.ts';
 import { seconds } from '../../sim/time.ts';
 import { type Trace, UNTRACED } from '../../trace/trace.ts';
 import { type Etcd, type Replicas, storedAs } from '../etcd.ts';
@@ -167,7 +167,7 @@ export class Members implements Replicas {
     const changes = eventsAfter(this.#committed.store, revision);
     const origin: Origin = this.#writes.get(id) ?? { cause: undefined, step: undefined };
     const emit = this.#trace.emitter(member);
-    const step = origin.step ?? 10;
+    const step = origin.step ?? STEP.etcd;
     const options = { cause: origin.cause, aside: true };
     if (write.type === 'compact') emit('etcd.compacted', step, { revision: write.revision }, options);
     if (write.type === 'leaseGrant')

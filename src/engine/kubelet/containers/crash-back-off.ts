@@ -4,6 +4,7 @@
  */
 
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import { STEP } from '../../sim/step.ts';
 import { formatDuration, type Micros, micros, seconds } from '../../sim/time.ts';
 import { containersNamed, type RuntimeStatus, timeOf } from '../status/status.ts';
 import type { WorkerContext } from '../worker-context.ts';
@@ -39,7 +40,7 @@ export function waitAfterCrash(
     return;
   }
   const which = `${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})`;
-  sim.step = 21;
+  sim.step = STEP.runc;
   const message = `Back-off restarting failed container ${name} in pod ${which}`;
   events.record(pod, 'Warning', 'BackOff', message, name);
   throw new StartError(

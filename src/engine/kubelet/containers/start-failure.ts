@@ -7,6 +7,7 @@ import { objectKey } from '../../api/object.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
 import type { ReadonlyContainer } from '../../plugin-api/scheduling/readonly-pod.ts';
 import type { Cancel } from '../../sim/simulation.ts';
+import { STEP } from '../../sim/step.ts';
 import { type Micros, micros, seconds } from '../../sim/time.ts';
 import type { RuntimeStatus } from '../status/status.ts';
 import type { Worker, WorkerContext } from '../worker-context.ts';
@@ -24,8 +25,8 @@ const TICK_MICROS = seconds(1);
 
 /** The reason to report for a failure in textbook step 19 (inspect the image) or 20 (create the container). */
 const reasonsByStep: Readonly<Record<number, string>> = {
-  19: 'ImageInspectError',
-  20: 'CreateContainerError',
+  [STEP.imagePull]: 'ImageInspectError',
+  [STEP.createContainer]: 'CreateContainerError',
 };
 
 export class StartFailures {

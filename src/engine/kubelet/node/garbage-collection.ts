@@ -8,6 +8,7 @@ import type { DeepReadonly } from '../../api/object.ts';
 import { type ContainerStatus, CriError } from '../../api/types/cri-v1.ts';
 import { baseName, makeDirectories, parentOf } from '../../linux/files.ts';
 import type { DestroyCgroup } from '../../linux/pod-cgroups.ts';
+import { STEP } from '../../sim/step.ts';
 import { millis } from '../../sim/time.ts';
 import { containersNamed } from '../status/status.ts';
 import type { WorkerContext } from '../worker-context.ts';
@@ -32,7 +33,7 @@ export async function removeContainers(
 ): Promise<void> {
   for (const { id, logPath } of containers)
     await attempt(async () => {
-      await context.sim.inStep(21, () => context.cri.call('RemoveContainer', { containerId: id }));
+      await context.sim.inStep(STEP.runc, () => context.cri.call('RemoveContainer', { containerId: id }));
       const { entries } = makeDirectories(context.disk, parentOf(logPath));
       // The names of rotated logs start with the log's name.
       for (const name of entries.keys()) if (name.startsWith(baseName(logPath))) entries.delete(name);
@@ -70,7 +71,7 @@ export async function stopOrphans(context: WorkerContext, destroyCgroup?: Destro
   for (const [uid, { sandboxes, containers }] of [...pleg.cache])
     if (isGone(context, uid))
       await attempt(async () => {
-        sim.step = 21;
+        sim.step = STEP.runc;
         if (destroyCgroup)
           sim.spawn(`${context.name} cgroup of ${uid}`, async () => {
             await sim.sleep(DESTROY_MICROS);
@@ -82,7 +83,7 @@ export async function stopOrphans(context: WorkerContext, destroyCgroup?: Destro
           events.record(podOf(labels), 'Normal', 'Killing', `Stopping container ${name}`, name);
           await cri.call('StopContainer', { containerId: id, timeout: '2' });
         }
-        sim.step = 17;
+        sim.step = STEP.runPodSandbox;
         for (const { id, state } of sandboxes)
           if (state === 'SANDBOX_READY') await cri.call('StopPodSandbox', { podSandboxId: id });
       });
@@ -99,7 +100,7 @@ export async function collectGarbage(context: WorkerContext): Promise<void> {
         all || containersNamed(runtime, container.metadata.name).slice(0, -KEPT).includes(container),
     );
     await removeContainers(context, old);
-    sim.step = 17;
+    sim.step = STEP.runPodSandbox;
     for (const { id: podSandboxId } of all ? runtime.sandboxes : runtime.sandboxes.slice(0, -1))
       await attempt(async () => {
         const filter = { labelSelector: { 'io.kubernetes.pod.uid': uid } };

@@ -1,6 +1,7 @@
 /** The kubelet's periodic tasks. This file loads ten seconds after the kubelet starts. */
 import { objectKey } from '../../api/object.ts';
 import { createStatusPatch } from '../../api/patch/strategic-patch.ts';
+import { STEP } from '../../sim/step.ts';
 import { type Duration, millis } from '../../sim/time.ts';
 import { isTerminal } from '../status/pod-status.ts';
 import { merged } from '../status-manager.ts';
@@ -19,7 +20,7 @@ export function keepHouse(context: WorkerContext): void {
     sim.spawn(`${context.name} ${name}`, async () => {
       for (await sim.sleep(first); !context.isStopped; await sim.sleep(period)) {
         sim.cause = undefined;
-        sim.step = 16;
+        sim.step = STEP.syncPod;
         await work();
       }
     });

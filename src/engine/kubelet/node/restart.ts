@@ -7,6 +7,7 @@ import { kubeletServers } from '../../api/client/pod-streams.ts';
 import { succeeds } from '../../api/status.ts';
 import type { DestroyCgroup } from '../../linux/pod-cgroups.ts';
 import { type PerSimulation, perSimulation } from '../../sim/per-simulation.ts';
+import { STEP } from '../../sim/step.ts';
 import { Kubelet } from '../kubelet.ts';
 import { restartTimes } from '../prober/restart-times.ts';
 import { stopOrphans } from './garbage-collection.ts';
@@ -43,7 +44,7 @@ export function successorOf(stopped: Kubelet, hasRebooted: boolean, destroyCgrou
 async function boot(kubelet: Kubelet, hasRebooted: boolean, destroyCgroup: DestroyCgroup): Promise<void> {
   const { sim, events, node, nodeName, pleg, client, random } = kubelet;
   const pause = (span: string) => kubelet.whileRunning(() => sim.sleep(span));
-  sim.step = 16;
+  sim.step = STEP.syncPod;
   const startStaticPods = await kubeletFiles(sim).read?.(kubelet, hasRebooted);
   await pause('400ms');
   // Without a runtime, a real kubelet exits, and systemd restarts it.

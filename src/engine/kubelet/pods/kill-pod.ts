@@ -7,6 +7,7 @@ import { goQuote } from '../../api/encoding/go-quote.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import type { Process } from '../../sim/simulation.ts';
+import { STEP } from '../../sim/step.ts';
 import { seconds } from '../../sim/time.ts';
 import { within } from '../../sim/with-timeout.ts';
 import { runHook } from '../containers/lifecycle-hooks.ts';
@@ -25,7 +26,7 @@ export async function killPod(
 ): Promise<void> {
   const { sim, cri, pleg } = context;
   const { sandboxes, containers } = pleg.status(pod.metadata.uid ?? '');
-  sim.step = 16;
+  sim.step = STEP.syncPod;
   const stopping = new Map<string, Process>();
   const failures = new Set<string>();
   const note = (action: string, target: string | undefined, error: unknown): void => {
@@ -55,7 +56,7 @@ export async function killPod(
     stopping.set(name, process);
   }
   for (const process of stopping.values()) await sim.join(process);
-  sim.step = 17;
+  sim.step = STEP.runPodSandbox;
   for (const { id } of sandboxes)
     await unlessGone(cri.call('StopPodSandbox', { podSandboxId: id })).catch((error) =>
       note('KillPodSandbox', pod.metadata.uid, error),
@@ -82,7 +83,7 @@ export async function killContainer(
 ): Promise<void> {
   const { sim, cri, events } = context;
   events.record(pod, 'Normal', 'Killing', message, name);
-  sim.step = 21;
+  sim.step = STEP.runc;
   // region: kill-container
   let left = graceSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30;
   const spend = async (work: () => Promise<void>): Promise<void> => {

@@ -9,6 +9,7 @@ import { succeeds } from '../../api/status.ts';
 import { isTokenVolume, tokenIn } from '../../api/token-volume.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import { STEP } from '../../sim/step.ts';
 import { RETRY_MICROS, retryDelay } from '../containers/start-failure.ts';
 import { removeContainers, removeFromDisk } from '../node/garbage-collection.ts';
 import { isTerminal, isTrue, NO_TIMES } from '../status/pod-status.ts';
@@ -25,7 +26,7 @@ export async function terminatePod(context: WorkerContext, worker: ManagedPod): 
   const { uid } = worker;
   const pod = objectKey(worker.pod);
   const isRemoved = !workers.has(uid);
-  sim.step = 16;
+  sim.step = STEP.syncPod;
   const { phase = 'Pending' } = statuses.get(worker.pod);
   emit('sync.started', { pod, updateType: isRemoved ? 'kill' : 'terminating', phase });
   if (phase === 'Running' && !volumes.mounted.has(uid)) remount(context, worker.pod);
@@ -40,10 +41,10 @@ export async function terminatePod(context: WorkerContext, worker: ManagedPod): 
   const graceSeconds = worker.ending?.graceSeconds ?? Math.max(1, isRemoved ? 0 : asked);
   await stop(context, worker.pod, graceSeconds, isEvicted);
   worker.probes.stop();
-  sim.step = 23;
+  sim.step = STEP.statusPatch;
   reportStatus(context, worker, seen, true);
   const { generation } = worker.pod.metadata;
-  sim.step = 16;
+  sim.step = STEP.syncPod;
   emit('sync.finished', { pod });
 
   await pleg.newerThan(sim.now);
@@ -51,7 +52,7 @@ export async function terminatePod(context: WorkerContext, worker: ManagedPod): 
   volumes.tokens.delete(uid);
   emit('volume.unmounted', { pod }, { aside: true });
   removeFromDisk(context, podDirectory(worker.pod));
-  sim.step = 23;
+  sim.step = STEP.statusPatch;
   worker.finished = true;
   const final = finalStatus(statuses.get(worker.pod), wasInitialized);
   if (generation && generation !== seen.metadata.generation)

@@ -7,6 +7,7 @@ import type { ContainerStatus, PodStatus, Probe } from '../../api/generated/core
 import { type DeepReadonly, objectKey } from '../../api/object.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import type { Cancel } from '../../sim/simulation.ts';
+import { STEP } from '../../sim/step.ts';
 import { micros, seconds } from '../../sim/time.ts';
 import { retryDelay } from '../containers/start-failure.ts';
 import { isTerminal, statusOf } from '../status/pod-status.ts';
@@ -103,7 +104,7 @@ export class ProbeWorker {
 
   async #run(): Promise<void> {
     const { sim, random } = this.#context;
-    sim.step = 23;
+    sim.step = STEP.statusPatch;
     const period = seconds(this.#probe.periodSeconds ?? 10);
     // This keeps a kubelet that has just started from running all probes at once.
     if (sim.now - restartOf(this.#context) < period) await sim.sleep(micros(random.below(period)));

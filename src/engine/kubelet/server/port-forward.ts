@@ -4,6 +4,7 @@ import type { PortForwarder } from '../../api/client/pod-streams.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
 import { ConnectionError, type Listener, portForwardUrls } from '../../linux/network.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import { STEP } from '../../sim/step.ts';
 import { connectToPort } from '../prober/probe.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
@@ -22,7 +23,7 @@ export async function portForwarder(
   }
   return {
     connect: (port) =>
-      sim.inStep(21, async () => {
+      sim.inStep(STEP.runc, async () => {
         const failure = (why: string) => ({
           error: `error forwarding port ${port} to pod ${id}, uid : ${why}`,
         });

@@ -14,6 +14,7 @@ import { type DeepReadonly, objectKey } from '../../api/object.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
 import { loggedContainers } from '../../linux/log-files.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import { STEP } from '../../sim/step.ts';
 import { statusOf } from '../status/pod-status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { readLog } from './container-logs.ts';
@@ -24,7 +25,7 @@ type ServerResponse = ReturnType<KubeletServer>;
 
 /** Answers a request. The trace shows the work in step 21, where containers run. */
 export const serve = (context: WorkerContext, request: KubeletRequest): ServerResponse =>
-  context.sim.inStep(21, () => answer(context, request));
+  context.sim.inStep(STEP.runc, () => answer(context, request));
 
 async function answer(context: WorkerContext, request: KubeletRequest): ServerResponse {
   if (context.rejectsClients) return { status: 401, body: 'Unauthorized' };

@@ -8,6 +8,7 @@ import { StatusError } from '../../api/status.ts';
 import type { Log } from '../../linux/klog.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { Channel } from '../../sim/channel.ts';
+import { STEP } from '../../sim/step.ts';
 import { seconds } from '../../sim/time.ts';
 import { removePod } from '../pods/remove-pod.ts';
 import { merged } from '../status-manager.ts';
@@ -52,7 +53,7 @@ export class MirrorPods {
   async #try(key: string): Promise<void> {
     const { sim } = this.#kubelet;
     this.#queued.delete(key);
-    sim.step = 23;
+    sim.step = STEP.statusPatch;
     try {
       await this.#sync(key);
     } catch (error) {
