@@ -56,7 +56,7 @@ export function CodeLines({
       <Line
         text={text}
         colors={colors}
-        was={bookLines[index] ?? ''}
+        originalLine={bookLines[index] ?? ''}
         marks={marks.filter(({ line }) => line === index + 1)}
         isWrong={wrong.includes(index + 1)}
       />
@@ -83,7 +83,7 @@ interface LineProps {
   readonly text: string;
   readonly colors: Colors;
   /** The line with the same number in the original program. */
-  readonly was: string;
+  readonly originalLine: string;
   readonly marks: readonly Mark[];
   readonly isWrong: boolean;
 }
@@ -92,7 +92,7 @@ interface LineProps {
  * Draws one line. It's memoized, because a slider rewrites one line many times a second while the others stay
  * the same.
  */
-function Line({ text, colors, was: originalLine, marks, isWrong }: LineProps): VNode {
+function Line({ text, colors, originalLine, marks, isWrong }: LineProps): VNode {
   return useMemo(() => {
     let tokens = colors.get(text);
     const classes = [lineClasses(text), !tokens && 'own', isWrong && 'wrong'];

@@ -43,10 +43,10 @@ const STRING_INDEX_ERROR = /type 'string' can't be used to index type '\{ [^:]+:
 const READONLY_ARGUMENT_ERROR =
   /(?:\{ readonly |Readonly).*?' is not assignable to (?:parameter of )?type '([A-Z]\w*)(?:\[\])?'|'\(\w+: ([A-Z]\w*)\b.*' is not assignable to .*\{ readonly /;
 
-export function withTypeAdvice<Found extends Problem>(
-  problem: Found | undefined,
+export function withTypeAdvice<ProblemType extends Problem>(
+  problem: ProblemType | undefined,
   program: string,
-): Found | undefined {
+): ProblemType | undefined {
   if (!problem) return undefined;
   const message = adviceFor(problem.message, program) ?? problem.message.replace(LONG_TYPE, "$1…'");
   return message === problem.message ? problem : { ...problem, message };

@@ -2,18 +2,18 @@
 import * as monaco from 'monaco-editor/editor.js';
 import type { LineRange } from './editor.ts';
 
-/** Monaco's own folding uses this method, but its types leave it out. */
+/** An internal editor method that Monaco uses for folding, but leaves out of its public types. */
 interface Hiding {
   setHiddenAreas(ranges: readonly monaco.IRange[], source: unknown, force: boolean): void;
 }
 
-/** Returns the function that says which lines are in view. */
+/** Sets up line hiding for an editor. Returns a function that sets the range of visible lines. */
 export function foldable(
   editor: monaco.editor.ICodeEditor,
   model: monaco.editor.ITextModel,
 ): (lines: LineRange) => void {
   let inView = model.getFullModelRange();
-  // Select All would otherwise include the hidden lines, and the next key would delete them.
+  // Clamp the selection to the visible lines, or Select All and a keystroke would delete the hidden ones.
   editor.onDidChangeCursorSelection(({ selection, reason }) => {
     if (
       reason !== monaco.editor.CursorChangeReason.Explicit &&

@@ -5,17 +5,17 @@
 import EditorWorker from 'monaco-editor/editor/editor.worker.js?worker&inline';
 import typeScriptAddress from 'monaco-editor/language/typescript/ts.worker.js?worker&url';
 
-/** The pause between two downloads doubles, starting with this one. */
+/** The initial delay before retrying a download. It doubles after each failure. */
 const RETRY_MS = 2_000;
 
-/** Resolves with the address of a copy in memory, however many tries that takes. */
+/** Downloads a script, retrying until it succeeds, and returns a blob URL for it. */
 async function download(address: string): Promise<string> {
   for (let pause = RETRY_MS; ; pause *= 2) {
     try {
       const response = await fetch(address);
       if (response.ok) return URL.createObjectURL(await response.blob());
     } catch {
-      // The network is gone, and may come back.
+      // Retry after a network error.
     }
     await new Promise((resolve) => {
       if (navigator.onLine) setTimeout(resolve, pause);
@@ -28,8 +28,8 @@ function workerStarter(): (id: string, label: string) => Worker | Promise<Worker
   let typeScript: Promise<string> | undefined;
   return (_id, label) => {
     if (label !== 'typescript') return new EditorWorker();
-    // This script is too large to wait for. The editor works without it, and checks types once it has arrived.
-    // The dev server's script imports others, which a copy in memory can't do.
+    // The large TypeScript worker downloads in the background, and type checking starts once it arrives. In
+    // development, use its URL directly, because its imports wouldn't resolve from a blob URL.
     typeScript ??= import.meta.env.DEV ? Promise.resolve(typeScriptAddress) : download(typeScriptAddress);
     return typeScript.then((address) => new Worker(address, { type: 'module' }));
   };

@@ -17,7 +17,7 @@ export { addEngineTypes } from './monaco-project.ts';
 defineThemes();
 
 export function createEditor(options: EditorOptions): Editor {
-  // The icons' face is wanted when the first icon shows; there may be no network then.
+  // Preload the icon font, because the reader may be offline by the time the first icon appears.
   void document.fonts.load('16px codicon');
   const project = new Project(options);
   const { model } = project;
@@ -25,7 +25,7 @@ export function createEditor(options: EditorOptions): Editor {
   const editor = monaco.editor.create(options.parent, {
     model,
     ariaLabel: `${options.label}. To leave it, press Escape and then Tab.`,
-    // Chromium's own edit context leaves the text out of the accessibility tree. A text area doesn't.
+    // Use a textarea for input, because Chromium's EditContext leaves the text out of the accessibility tree.
     editContext: false,
     automaticLayout: true,
     minimap: { enabled: false },
@@ -39,7 +39,7 @@ export function createEditor(options: EditorOptions): Editor {
     guides: { indentation: false },
     tabFocusMode: false,
     renderLineHighlight: 'none',
-    showUnused: false, // It fades what is unused until it cannot be read.
+    showUnused: false, // Monaco fades unused code so much that it's unreadable.
     stickyScroll: { enabled: false },
     overviewRulerLanes: 0,
     scrollbar: {
@@ -57,8 +57,8 @@ export function createEditor(options: EditorOptions): Editor {
   editor.onDidContentSizeChange(fit);
   fit();
   model.onDidChangeContent(() => options.onChange(model.getValue()));
-  // If the first click of a double click has loaded the editor, Monaco takes the second for a single one.
-  // There's no `dblclick` event if Monaco colors the line while the button is down.
+  // Select the word on a double click, which Monaco misses if the first click loaded the editor. Listen for
+  // `mouseup`, because `dblclick` doesn't fire if Monaco redraws the line while the button is down.
   editor.getDomNode()?.addEventListener('mouseup', ({ detail }) => {
     const [cursor, isEmpty] = [editor.getPosition(), editor.getSelection()?.isEmpty()];
     const word = detail === 2 && cursor && isEmpty && model.getWordAtPosition(cursor);
@@ -67,7 +67,7 @@ export function createEditor(options: EditorOptions): Editor {
         new monaco.Range(cursor.lineNumber, word.startColumn, cursor.lineNumber, word.endColumn),
       );
   });
-  // Actions, because a command belongs to whichever editor was made last.
+  // Use `addAction`, because `addCommand` would bind the keys to whichever editor was created last.
   editor.addAction({
     id: 'one-pod.run',
     label: 'Run the program',
@@ -141,10 +141,13 @@ export function createEditor(options: EditorOptions): Editor {
   };
 }
 
-/** Typing can nudge the page, which mustn't close a popup. */
+/** Scrolling less than this doesn't close popups, because typing can shift the page slightly. */
 const NUDGE_PX = 30;
 
-/** Popups have a fixed place in the window, so they'd stay behind when the editor scrolls away. */
+/**
+ * Closes the autocomplete and parameter popups on scroll. Their position is fixed, so they wouldn't move with
+ * the editor.
+ */
 function closePopupsOnScroll(editor: monaco.editor.IStandaloneCodeEditor, parent: HTMLElement): void {
   const topOf = (): number => parent.getBoundingClientRect().top;
   let top = topOf();
@@ -159,7 +162,7 @@ function closePopupsOnScroll(editor: monaco.editor.IStandaloneCodeEditor, parent
   editor.onDidDispose(() => document.removeEventListener('scroll', close, true));
 }
 
-/** Tab indents. Right after Escape, it moves the focus instead. */
+/** Lets keyboard users leave the editor: right after Escape, Tab moves the focus instead of indenting. */
 function freeTabOnEscape(editor: monaco.editor.IStandaloneCodeEditor): void {
   const { Escape, Shift, Tab } = monaco.KeyCode;
   const indentAgain = (): void => editor.updateOptions({ tabFocusMode: false });

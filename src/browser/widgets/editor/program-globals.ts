@@ -1,6 +1,6 @@
 /**
- * What a program can use besides the language and `#engine`, as the full editor's type checker reads it. Node.js is only
- * typed loosely, so that code which runs isn't marked as wrong.
+ * Type declarations for Monaco, covering the globals and Node.js modules that a program can use. Node.js is
+ * typed loosely, so that working code isn't flagged.
  */
 export const programGlobals = `
 /** Prints below the program. An object is printed with its fields. */

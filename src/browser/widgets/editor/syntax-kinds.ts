@@ -1,10 +1,13 @@
-/** The kinds of words that have a color in code. Each is a class `hl-KIND`, which src/browser/base/styles/code.css colors. */
+/**
+ * The token kinds for syntax highlighting. Each has a CSS class `hl-KIND` in
+ * src/browser/base/styles/code.css.
+ */
 export type SyntaxKind = 'keyword' | 'string' | 'constant' | 'function' | 'variable' | 'comment' | 'key';
 
 /** Shiki's themes for the book. */
 export const themeNames = { light: 'github-light-high-contrast', dark: 'github-dark-high-contrast' } as const;
 
-/** Each kind's color in those themes. Words of no kind have the color `text`. */
+/** Each token kind's color in Shiki's themes. `text` is the default color. */
 export const syntaxColors: Readonly<Record<SyntaxKind | 'text', { light: string; dark: string }>> = {
   text: { light: '#0E1116', dark: '#F0F3F6' },
   keyword: { light: '#A0111F', dark: '#FF9492' },
@@ -18,7 +21,7 @@ export const syntaxColors: Readonly<Record<SyntaxKind | 'text', { light: string;
 
 const kinds = new Map(Object.entries(syntaxColors).map(([kind, { light }]) => [light, kind]));
 
-/** The kind of a word that Shiki's light theme gives this color. */
+/** Maps a color from Shiki's light theme back to its token kind. */
 export function kindOfColor(color = ''): SyntaxKind | undefined {
   const kind = kinds.get(color.toUpperCase());
   return kind === 'text' ? undefined : (kind as SyntaxKind | undefined);

@@ -5,7 +5,7 @@ import { Compartment, type Extension } from '@codemirror/state';
 import { EditorView } from '@codemirror/view';
 import { type Highlighter, tagHighlighter, tags } from '@lezer/highlight';
 
-/** The classes are in src/browser/base/styles/code.css. */
+/** Maps YAML tokens to the highlighting classes in src/browser/base/styles/code.css. */
 export const yamlColors: Highlighter = tagHighlighter([
   { tag: tags.definition(tags.propertyName), class: 'hl-key' },
   { tag: tags.string, class: 'hl-string' },
@@ -13,18 +13,27 @@ export const yamlColors: Highlighter = tagHighlighter([
   { tag: tags.comment, class: 'hl-comment' },
 ]);
 
-/** In a list, the next line starts below the item's first key. */
+/**
+ * Matches the indentation to carry over to the next line. It includes the dash of `- key:`, so that the
+ * item's keys line up.
+ */
 const INDENTATION = /^ *(?:- +(?=[^\s:]+:(?: |$)))?/;
 
 /** A key without a value, or with a `|` or `>`, whose value follows on the next lines. */
 const OPENS_BLOCK = /^[^#]*:(?: +[|>][+-]?| +&\S+)? *(?: #.*)?$/;
 
 export interface YamlOptions {
-  /** Enter after `key:` adds two spaces. In the terminal's vi and nano, people type those themselves. */
+  /**
+   * Whether Enter after `key:` indents by two more spaces. It's off in the terminal's vi and nano, where
+   * people type the spaces.
+   */
   readonly indentsBlocks?: boolean;
 }
 
-/** The language's own indentation guesses from the syntax tree, which is broken while you type. */
+/**
+ * Indents based on the line above. CodeMirror's default uses the syntax tree, which is often broken during
+ * typing.
+ */
 const indentation = ({ indentsBlocks = true }: YamlOptions): Extension =>
   indentService.of((context, position) => {
     const { doc } = context.state;
@@ -42,7 +51,10 @@ export const yamlSupport = (options: YamlOptions = {}): Extension => [
   syntaxHighlighting(yamlColors),
 ];
 
-/** YAML that also knows Kubernetes' fields. Those load when the editor first gets the focus or the pointer, and typing doesn't wait for them. */
+/**
+ * YAML support with Kubernetes completions and linting, which load in the background on the first focus or
+ * hover.
+ */
 export function manifestSupport(options?: YamlOptions): Extension {
   const fields = new Compartment();
   const load = async (view: EditorView): Promise<void> => {

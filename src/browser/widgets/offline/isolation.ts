@@ -9,14 +9,15 @@ export type Isolation =
   | { readonly kind: 'isolated'; readonly byWorker: boolean }
   /** The page isn't isolated, but a service worker could add the headers. */
   | { readonly kind: 'possible' }
-  /** `why` is a sentence. */
+  /** The page can't be isolated. `why` is a message for the reader. */
   | { readonly kind: 'impossible'; readonly why: string };
 
 const WORKER = new URL(`${SERVICE_WORKER.href}?isolated`);
 const INTERRUPT_MS = 250;
 
 export async function isolation(): Promise<Isolation> {
-  if (crossOriginIsolated) return { kind: 'isolated', byWorker: (await registered()) !== undefined };
+  if (crossOriginIsolated)
+    return { kind: 'isolated', byWorker: (await findIsolationRegistration()) !== undefined };
   if (!isSecureContext || location.protocol === 'file:') {
     return {
       kind: 'impossible',
@@ -32,32 +33,35 @@ export async function isolation(): Promise<Isolation> {
   return { kind: 'possible' };
 }
 
-/** Rejects if the browser refuses the service worker. The page is isolated after a reload. */
+/**
+ * Installs the service worker that adds the isolation headers, which take effect after a reload. Rejects if
+ * the browser refuses it.
+ */
 export async function isolateByWorker(): Promise<void> {
-  // The browser installs one worker at a time, and the one for reading offline first saves the whole book.
-  // Each open page may have asked for that one, so it can start again.
+  // The browser installs one worker at a time, and the offline worker saves the whole book during its
+  // install. Interrupt it repeatedly, because each open tab may have queued that install.
   const interrupting = setInterval(interruptSaving, INTERRUPT_MS);
   const { installing, waiting, active } = await navigator.serviceWorker
     .register(WORKER)
     .finally(() => clearInterval(interrupting));
   const worker = installing ?? waiting ?? active;
   await new Promise<void>((resolve) => {
-    const look = () => worker?.state === 'activated' && resolve();
-    worker?.addEventListener('statechange', look);
-    look();
+    const resolveIfActive = () => worker?.state === 'activated' && resolve();
+    worker?.addEventListener('statechange', resolveIfActive);
+    resolveIfActive();
   });
 }
 
 async function interruptSaving(): Promise<void> {
-  const found = await navigator.serviceWorker.getRegistration(WORKER);
-  await stopSaving(found?.installing ?? null);
+  const registration = await navigator.serviceWorker.getRegistration(WORKER);
+  await stopSaving(registration?.installing ?? null);
 }
 
 export async function stopIsolating(): Promise<void> {
-  await (await registered())?.unregister();
+  await (await findIsolationRegistration())?.unregister();
 }
 
-async function registered(): Promise<ServiceWorkerRegistration | undefined> {
-  const found = await navigator.serviceWorker?.getRegistration(WORKER);
-  return found?.active?.scriptURL === WORKER.href ? found : undefined;
+async function findIsolationRegistration(): Promise<ServiceWorkerRegistration | undefined> {
+  const registration = await navigator.serviceWorker?.getRegistration(WORKER);
+  return registration?.active?.scriptURL === WORKER.href ? registration : undefined;
 }

@@ -1,13 +1,15 @@
-/** Says at the top of the window that a newer book is saved, because few readers get as far as the footer. */
+/**
+ * A banner that announces a new version of the book. The footer says so too, but few readers scroll that far.
+ */
 import './new-edition.css';
 import { mount } from '../../base/dom/mount.ts';
 import { openNewEdition } from './offline.ts';
 
-/** Returns a function that removes the message. */
-export function offerNewEdition(words: string): () => void {
+/** Shows the banner, and returns a function that removes it. */
+export function offerNewEdition(message: string): () => void {
   const remove = mount(
     <p class="new-edition" role="status">
-      {words}.
+      {message}.
       <button type="button" onClick={() => void openNewEdition()}>
         Update
       </button>

@@ -4,14 +4,14 @@ import { firstInteraction } from '../../base/dom/first-interaction.ts';
 const link = document.querySelector<HTMLAnchorElement>('[data-offline]');
 
 void firstInteraction().then(async () => {
-  // A site has only one service worker, and the Lab's page may need it for its headers.
+  // Skip the Lab page, which may need the site's only service worker for its cross-origin isolation headers.
   if (document.querySelector('one-pod-lab')) return;
   const { followOffline, inWords } = await import('./offline.ts');
   let removeOffer = (): void => {};
   await followOffline(async (state) => {
     if (link) link.textContent = inWords(state);
     if (state.kind !== 'new edition' && state.kind !== 'others open') return;
-    // The page about reading offline has its own button.
+    // No banner on the page about reading offline, which has its own update button.
     if (link?.pathname === location.pathname) return;
     const { offerNewEdition } = await import('./new-edition.tsx');
     removeOffer();

@@ -4,13 +4,13 @@
  */
 
 export type OfflineState =
-  /** `why` is a sentence. */
+  /** The book can't be saved here. `why` is a message for the reader. */
   | { readonly kind: 'impossible'; readonly why: string }
   | { readonly kind: 'off' }
   | { readonly kind: 'saving'; readonly saved: number; readonly all: number }
   /**
-   * `bytes` came over the network.
-   * `missing` are the files that the server refuses or changes; a worker of an older version doesn't list them.
+   * The book is saved. `bytes` is its compressed size, or 0 if unknown. `missing` lists the files that the
+   * server refused or altered. Older service workers don't report it.
    */
   | { readonly kind: 'saved'; readonly bytes: number; readonly missing?: readonly string[] }
   /** A newer version is saved too, and the reader can switch to it. */
@@ -19,46 +19,49 @@ export type OfflineState =
   | { readonly kind: 'others open'; readonly count: number }
   | { readonly kind: 'broken off' };
 
-/** Beside the folder of the site's scripts. */
+/** The service worker's URL, one level above the folder of bundled scripts. */
 export const SERVICE_WORKER = new URL(/* @vite-ignore */ '../service-worker.js', import.meta.url);
 
-const OFF = 'one-pod.offline-off';
-/** Firefox ends a service worker 60 s after its last event, even if it's still saving. Any message is a new event. */
+const OPT_OUT_KEY = 'one-pod.offline-off';
+/**
+ * The interval between keep-alive messages. Firefox ends a service worker 60 s after its last event, even if
+ * it's still saving.
+ */
 const KEEP_GOING_MS = 20_000;
 
 export const isOff = (): boolean => {
   try {
-    return localStorage.getItem(OFF) !== null;
+    return localStorage.getItem(OPT_OUT_KEY) !== null;
   } catch {
     return true; // Without storage, we couldn't remember that the reader removed it.
   }
 };
 
 /**
- * Saves the book and tells `show` how far it is, now and at every change. If the reader has removed the saved book, it's
- * only saved again if they've `asked` for it. `again` also asks for the files that the server refused or changed before.
+ * Starts saving the book, and calls `show` with each new state. If the reader has removed the saved book,
+ * it's only saved again with `asked`. `again` retries the files that the server refused or altered.
  */
 export async function followOffline(
   show: (state: OfflineState) => void,
   { asked = false, again = false } = {},
 ): Promise<void> {
   if (!('serviceWorker' in navigator) || location.protocol === 'file:' || import.meta.env.DEV)
-    return show({ kind: 'impossible', why: whyNot() });
-  if (asked) localStorage.removeItem(OFF);
+    return show({ kind: 'impossible', why: describeWhyImpossible() });
+  if (asked) localStorage.removeItem(OPT_OUT_KEY);
   if (isOff()) return show({ kind: 'off' });
   // Saving the book fills the connection for a while, so a step's own program loads first.
   const program = document.querySelector<HTMLElement>('one-pod-close-up')?.dataset['program'];
   if (program) await document.store?.runtimes.warmParts(program);
   const { serviceWorker } = navigator;
-  const known = await serviceWorker.getRegistration(SERVICE_WORKER);
-  // The reader has asked the worker to add headers. We leave it alone until they remove it.
-  const workers = [known?.installing, known?.active];
+  const existing = await serviceWorker.getRegistration(SERVICE_WORKER);
+  // Don't replace a worker that the reader installed to add cross-origin isolation headers.
+  const workers = [existing?.installing, existing?.active];
   if (workers.some((worker) => worker?.scriptURL.endsWith('?isolated'))) return show({ kind: 'off' });
   let isSaving = true;
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineState>) => {
     isSaving = data.kind === 'saving';
-    // A message can arrive after the reader has removed the book, or after it's saved.
-    if (!isOff() && (data.kind !== 'saving' || !known?.waiting)) show(data);
+    // Ignore messages after the reader has removed the book, and late progress once a new version is saved.
+    if (!isOff() && (data.kind !== 'saving' || !existing?.waiting)) show(data);
   });
   serviceWorker.startMessages();
   try {
@@ -81,7 +84,7 @@ export async function followOffline(
     if (registration.waiting) show({ kind: 'new edition' });
     else registration.active?.postMessage(again ? 'try again' : 'save');
   } catch {
-    show(known ? { kind: 'saved', bytes: 0 } : { kind: 'broken off' });
+    show(existing ? { kind: 'saved', bytes: 0 } : { kind: 'broken off' });
   }
 }
 
@@ -94,7 +97,7 @@ export async function openNewEdition(): Promise<void> {
 
 /** Removes the saved book, and keeps it from being saved again. The reader's own work stays. */
 export async function removeOffline(): Promise<void> {
-  localStorage.setItem(OFF, 'yes');
+  localStorage.setItem(OPT_OUT_KEY, 'yes');
   const registration = await navigator.serviceWorker.getRegistration(SERVICE_WORKER);
   if (registration) {
     const { installing, waiting, active } = registration;
@@ -107,7 +110,10 @@ export async function removeOffline(): Promise<void> {
 
 const ANSWER_MS_MAX = 1_000;
 
-/** A worker that's still saving would create the cache again. One of an older version doesn't answer. */
+/**
+ * Asks a worker to stop saving, so that it can't recreate the cache. Waits for its reply with a timeout,
+ * because older workers don't send one.
+ */
 export function stopSaving(worker: ServiceWorker | null): Promise<void> {
   return new Promise((resolve) => {
     if (!worker) return resolve();
@@ -138,7 +144,7 @@ export function inWords(state: OfflineState): string {
   }
 }
 
-const whyNot = (): string =>
+const describeWhyImpossible = (): string =>
   location.protocol === 'file:'
     ? 'You opened the book from a file, so it already works offline.'
     : isSecureContext

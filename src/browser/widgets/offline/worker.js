@@ -8,22 +8,25 @@
 
 /** Each file's path and hash, from the build (src/build/integrations/offline.ts). A page contains its own hash, in a `<meta>`. */
 const files = __FILES__;
-/** Their size, compressed. */
+/** The total compressed size of the files. */
 const bytes = __BYTES__;
 
 const root = new URL('./', self.location.href).href;
 const cacheName = `one-pod ${root}`;
 const isolates = new URL(self.location.href).searchParams.has('isolated');
-/** The server of a class puts a line before this script (src/workshop/server/class-edition.ts). */
+/**
+ * Whether a class server serves the book. That server prepends a line that sets this
+ * (src/workshop/server/class-edition.ts).
+ */
 const hasClass = self.hasClass === true;
 const isLocal = /^(?:(?:.*\.)?localhost|127(?:\.\d+){3}|\[::1\])$/.test(new URL(root).hostname);
 const LOCAL_CHECK_MS = 500;
 const ASK_AGAIN_MS = 5_000;
-const AT_ONCE = 4;
+const PARALLEL_DOWNLOADS = 4;
 const TRIES = 4;
 /**
- * How long to wait before asking again for a file that the server refused or changed. The first time, the server may have
- * been in the middle of an update. After the last, only a new version of the file is worth asking for.
+ * The delays before retrying a file that the server refused or altered. The first is short, in case the
+ * server was mid-update. After the last, the file is only requested again when its hash changes.
  */
 const PAUSES = [15 * 60_000, 24 * 3_600_000];
 
@@ -46,18 +49,22 @@ self.addEventListener('fetch', (event) => {
   if (request.cache === 'only-if-cached' && request.mode !== 'same-origin') return;
   const opensPage = request.mode === 'navigate';
   const checking = opensPage ? leaveIfReplaced().catch(() => {}) : Promise.resolve();
-  // On localhost, the next project takes the same port. Its server answers at once, so we can wait for the check.
+  // On localhost, another project often reuses the port, so wait briefly for the check that this is still the
+  // book's server.
   const checked = opensPage && isLocal ? Promise.race([checking, pause(LOCAL_CHECK_MS)]) : Promise.resolve();
   event.respondWith(checked.then(() => (hasLeft ? fetch(request) : answer(request).then(withIsolation))));
   if (opensPage)
     event.waitUntil(checking.then(() => hasLeft || isolates || lookUpPolicies()).catch(() => {}));
 });
 
-const withIsolation = (response) => (isolates ? isolated(response) : response);
+const withIsolation = (response) => (isolates ? addIsolationHeaders(response) : response);
 const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 
-/** An address with a stray `%` can't be decoded. It names no file, so the server answers it. */
-function decoded(path) {
+/**
+ * Decodes a URL path. A malformed one, such as with a stray `%`, is returned unchanged and falls through to
+ * the server.
+ */
+function decodePath(path) {
   try {
     return decodeURI(path);
   } catch {
@@ -66,12 +73,12 @@ function decoded(path) {
 }
 
 async function answer(request) {
-  const path = decoded(request.url.slice(root.length).replace(/[?#].*/, ''));
+  const path = decodePath(request.url.slice(root.length).replace(/[?#].*/, ''));
   const file = path === '' || path.endsWith('/') ? `${path}index.html` : path;
-  // The links of a page are relative to its folder.
+  // Add the trailing slash, because a page's links are relative to its folder.
   if (!files[file] && files[`${path}/index.html`]) return Response.redirect(`${root}${path}/`);
-  const kept = files[file] && (await caches.match(keyOf(files[file]), { cacheName }));
-  if (kept) return withPolicies(kept, file);
+  const cached = files[file] && (await caches.match(keyOf(files[file]), { cacheName }));
+  if (cached) return withPolicies(cached, file);
   try {
     return await fetch(request);
   } catch (error) {
@@ -85,7 +92,10 @@ async function answer(request) {
 let saving;
 let stop = new AbortController();
 
-/** Resolves with the files that the server refuses or changes. Rejects if saving was interrupted. */
+/**
+ * Caches all files, and returns the paths of those that the server refused or altered. Rejects if saving was
+ * interrupted.
+ */
 function save() {
   saving ??= saveFiles(stop.signal).finally(() => {
     saving = undefined;
@@ -109,20 +119,20 @@ async function stopSaving() {
 
 async function saveFiles(signal) {
   const cache = await caches.open(cacheName);
-  const kept = new Set((await cache.keys()).map(({ url }) => url));
-  const waiting = Object.entries(files).filter(([, hash]) => !kept.has(keyOf(hash)));
+  const cachedKeys = new Set((await cache.keys()).map(({ url }) => url));
+  const waiting = Object.entries(files).filter(([, hash]) => !cachedKeys.has(keyOf(hash)));
   const all = Object.keys(files).length;
   let saved = all - waiting.length;
   const missing = [];
   const saveNext = async () => {
     for (let next = waiting.shift(); next; next = waiting.shift()) {
       const [file, hash] = next;
-      if (await saveFile(cache, file, hash, signal)) await tell({ kind: 'saving', saved: ++saved, all });
+      if (await saveFile(cache, file, hash, signal)) await broadcast({ kind: 'saving', saved: ++saved, all });
       else missing.push(file);
     }
   };
   try {
-    await Promise.all(Array.from({ length: AT_ONCE }, saveNext));
+    await Promise.all(Array.from({ length: PARALLEL_DOWNLOADS }, saveNext));
   } finally {
     waiting.length = 0; // If one fails, the others stop too.
   }
@@ -136,14 +146,14 @@ async function saveFile(cache, file, hash, signal) {
   if (times && Date.now() < at + (PAUSES[times - 1] ?? Number.POSITIVE_INFINITY)) return false;
   let answer;
   try {
-    answer = await load(file, signal);
+    answer = await fetchWithRetries(file, signal);
   } catch (error) {
     if (times && !signal.aborted) return false;
     throw error;
   }
   const { response, content } = answer;
   if (response.ok && (await isOurs(file, hash, response, content))) {
-    await cache.put(keyOf(hash), new Response(content, { headers: keptHeaders(response) }));
+    await cache.put(keyOf(hash), new Response(content, { headers: cacheableHeaders(response) }));
     return true;
   }
   await cache.put(refusalOf(hash), new Response(JSON.stringify({ times: times + 1, at: Date.now() })));
@@ -153,7 +163,7 @@ async function saveFile(cache, file, hash, signal) {
 
 const isBusy = ({ status }) => status === 429 || status >= 500;
 
-async function load(file, signal) {
+async function fetchWithRetries(file, signal) {
   for (let attempt = 1; ; attempt++) {
     try {
       const address = root + file.replace(/(^|\/)index\.html$/, '$1');
@@ -187,20 +197,26 @@ async function hashOf(content) {
   return Array.from(digest.subarray(0, 12), (byte) => byte.toString(16).padStart(2, '0')).join('');
 }
 
-function keptHeaders({ headers }) {
-  const kept = new Headers(headers);
-  for (const name of ['content-encoding', 'content-length', 'vary']) kept.delete(name);
-  return kept;
+function cacheableHeaders({ headers }) {
+  const copy = new Headers(headers);
+  for (const name of ['content-encoding', 'content-length', 'vary']) copy.delete(name);
+  return copy;
 }
 
-async function tell(message) {
+async function broadcast(message) {
   for (const page of await openPages()) page.postMessage(message);
 }
 
-/** The first part of each page's path, including the pages that aren't saved. The title page has `''`. */
+/**
+ * The first path segment of every page in the book, including pages that aren't saved. The title page's is
+ * `''`.
+ */
 const folders = new Set(['', 'source', 'embed', ...Object.keys(files).map((file) => file.split('/')[0])]);
 
-/** The book's own tabs. The browser lists those of the whole origin, which may also have a blog, or another copy. */
+/**
+ * Returns the book's open tabs, leaving out other pages on the same origin, such as a blog or another copy of
+ * the book.
+ */
 async function openPages() {
   const pages = await self.clients.matchAll({ type: 'window', includeUncontrolled: true });
   return pages.filter(
@@ -208,13 +224,13 @@ async function openPages() {
   );
 }
 
-// What's in the cache
+// Cache keys and cleanup
 
 const keyOf = (hash) => `${root}kept/${hash}`;
 const refusalOf = (hash) => `${root}refused/${hash}`;
 const policiesOf = (kind) => `${root}policies/${kind}`;
 
-async function tidy() {
+async function deleteStaleEntries() {
   const cache = await caches.open(cacheName);
   const wanted = new Set([
     ...Object.values(files).flatMap((hash) => [keyOf(hash), refusalOf(hash)]),
@@ -230,10 +246,16 @@ async function forgetRefusals() {
 
 // Headers
 
-/** The server is asked about these two, each time a page opens. */
+/**
+ * One page and one other file, whose policy headers are fetched on each navigation and applied to all cached
+ * files of that kind.
+ */
 const examples = { page: root, file: self.location.href };
 
-/** A host can change headers such as Cross-Origin-Opener-Policy without changing the book. */
+/**
+ * Whether a header is a policy, such as Cross-Origin-Opener-Policy. A host can change these without changing
+ * the book.
+ */
 const isPolicy = ([name]) => name.endsWith('-policy');
 
 async function lookUpPolicies() {
@@ -247,7 +269,7 @@ async function lookUpPolicies() {
   );
 }
 
-/** A saved file has the headers from when it was saved. It gets the policies that the server sends today. */
+/** Replaces a cached response's policy headers with those that the server sent most recently. */
 async function withPolicies(response, file) {
   const kind = file.endsWith('.html') ? 'page' : 'file';
   const today = await caches.match(policiesOf(kind), { cacheName });
@@ -256,7 +278,7 @@ async function withPolicies(response, file) {
   return new Response(response.body, { headers: [...others, ...today.headers] });
 }
 
-function isolated(response) {
+function addIsolationHeaders(response) {
   if (response.status === 0 || response.type === 'opaqueredirect') return response; // The browser follows a redirect itself.
   const headers = new Headers(response.headers);
   headers.set('Cross-Origin-Opener-Policy', 'same-origin');
@@ -268,13 +290,17 @@ function isolated(response) {
 
 // New versions
 
-/** The open pages that came from the version before a class's. */
+/** The open pages to reload once a class's worker has replaced an older one. */
 let outdated = [];
 
-/** A class needs the pages that fit its server, so saving them comes later. */
+/**
+ * Takes over immediately, without saving first, because pages in a class must match the class server's
+ * version.
+ */
 async function replaceAtOnce() {
-  // Without its own files, the older worker asks the server. So a reload helps even while that worker is still active.
-  await tidy();
+  // Delete the old worker's files, so that it falls back to the server. A reload then gets the new version
+  // even before this worker is active.
+  await deleteStaleEntries();
   outdated = await openPages();
   // If the older worker is busy at this moment, Chrome leaves it active for minutes, unless it's asked again.
   setTimeout(() => self.skipWaiting(), ASK_AGAIN_MS);
@@ -282,13 +308,16 @@ async function replaceAtOnce() {
 }
 
 async function activate() {
-  await tidy();
+  await deleteStaleEntries();
   await self.clients.claim();
-  // A page only loads once this worker is active, so waiting for it here would never end.
+  // Don't await the reloads. A page only loads once this worker is active, so that would deadlock.
   for (const page of outdated) reload(page).catch(() => {});
 }
 
-/** It works on pages of any version. Going to the same address only scrolls if that has a `#`, so the query changes. */
+/**
+ * Reloads a page of any version of the book. Navigating to the same URL with a `#` would only scroll, so that
+ * case changes the query.
+ */
 async function reload(page) {
   const address = new URL(page.url);
   if (address.hash) address.searchParams.set('reloaded', Date.now());
@@ -302,7 +331,7 @@ async function takeOver(source) {
   else await self.skipWaiting();
 }
 
-// Another site at this address
+// Detecting that another site has replaced the book at this address
 
 let hasLeft = false;
 
@@ -315,14 +344,15 @@ async function leaveIfReplaced() {
   await caches.delete(cacheName);
 }
 
-/** Rejects without a network. */
+/** Whether the server now hosts a different site. Rejects when offline. */
 async function isReplaced() {
   const ask = (address, method) => fetch(address, { method, cache: 'no-store' });
   const { ok, status, headers } = await ask(self.location.href, 'HEAD');
   // Many development servers answer every address with their own page.
   const isWorkerGone = ok ? /html/.test(headers.get('content-type')) : status === 404 || status === 410;
   if (!isWorkerGone || isLocal) return isWorkerGone;
-  // A host that's broken or has dropped the book shouldn't cost readers their copy, so there has to be another site.
+  // Require another working site, so that readers keep their copy if the host is only broken or has removed
+  // the book.
   const home = await ask(root, 'GET');
   return (
     home.ok && !home.redirected && !/<meta name="?version"? content="?[\da-f]{24}\b/.test(await home.text())

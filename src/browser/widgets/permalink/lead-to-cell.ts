@@ -1,6 +1,9 @@
 import { leadToPage } from '../../base/dom/page-address.ts';
 
-/** Opens the page that has a program, with the same link. False if no other page has it. */
+/**
+ * Redirects to the page that has the given program, keeping the URL hash. Returns false if no other page has
+ * it.
+ */
 export async function leadToCell(file: string, hash = location.hash): Promise<boolean> {
   const list = document.querySelector<HTMLElement>('[data-cells-url]')?.dataset['cellsUrl'];
   if (!list) return false;
@@ -9,7 +12,7 @@ export async function leadToCell(file: string, hash = location.hash): Promise<bo
   const path = Object.hasOwn(paths, file) ? paths[file] : undefined;
   if (path === undefined) return false;
   const target = leadToPage(new URL(path + hash, address));
-  // The page itself would only be asked again.
+  // Avoid a redirect loop.
   if (target.pathname === location.pathname) return false;
   location.replace(target);
   return true;

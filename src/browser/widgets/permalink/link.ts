@@ -1,6 +1,7 @@
 /**
- * A permalink: what a cell held, in the hash of its page's address. Links of version 1 are read for ever
- * (tests/browser/widgets/permalink/link.test.ts holds some). A link comes from anybody: nothing in it is believed.
+ * Encodes and decodes permalinks, which store a cell's contents in the URL hash. Version 1 links must keep
+ * working (tests/browser/widgets/permalink/link.test.ts has examples). Links are untrusted input, so every
+ * field is validated.
  */
 
 import { isJsonObject } from '../../../engine/api/object.ts';
@@ -9,16 +10,16 @@ import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from './packing.ts';
 
 export { LinkError };
 
-/** A moment of a run, found again where the run is another today. */
+/** Identifies an event in a run, in a way that still works if the run changes in a later version. */
 export interface Place {
-  /** A step of the headline run. */
+  /** The number of the book's step that the event belongs to. */
   readonly step: number;
   readonly kind: string;
   /** What the event is about, such as `default/nginx`. */
   readonly object: string;
-  /** The how manieth of its kind about that object in that step, from 1. */
+  /** The event's 1-based index among those with the same step, kind and object. */
   readonly ordinal: number;
-  /** Tells whether the run was the same up to there. */
+  /** A hash of the trace up to this event, to detect whether the run has changed. */
   readonly digest: string;
   /** The engine's version. */
   readonly engine: string;
@@ -27,11 +28,14 @@ export interface Place {
 export interface Link {
   /** The cell's file, below content/cells. */
   readonly cell: string;
-  /** The reader's text; left out where it is the book's. */
+  /** The reader's text. Omitted if it's unchanged from the book's. */
   readonly code?: string;
-  /** For a step's program without `code`: the version of embeds whose default settings it has. Without this, it's 2. */
+  /**
+   * Which version of the default settings applies to a step's program without `code`. The versions are those
+   * of embeds, and the default is 2.
+   */
   readonly defaults?: 3;
-  /** The sender's files that stayed behind. `code` has the book's version of each. */
+  /** The names of the files that the sender chose not to share. `code` has the book's version of each. */
   readonly leftOut?: readonly string[];
   readonly seed?: number;
   readonly runtime?: 'sandbox' | 'webcontainer';
@@ -41,15 +45,16 @@ export interface Link {
 export const leftOutWords = (names: readonly string[], whose: string): string =>
   `It leaves out ${whose} ${names.join(' and ')}, and uses the book’s instead.`;
 
-/** What a link may unpack to. */
+/** The maximum size of a link's decompressed contents. */
 const TEXT_BYTES_MAX = 200_000;
 
-/** The hash, with its `#`: the version, and the packed link. */
+/** Encodes a link as a URL hash, `#v1.…`. Rejects with a LinkError if it's too long. */
 export async function encodeLink(link: Link): Promise<string> {
   let json = JSON.stringify(link);
   const bytes = new TextEncoder().encode(json).length;
   let hash: string;
-  // Sites take a `_` or `-` at the end of a link for punctuation. A space after the JSON gives the link another end.
+  // Some sites drop a trailing `_` or `-` from links. Pad the JSON with spaces until the hash ends in
+  // something else.
   do {
     hash = `#v1.${await pack(json)}`;
     json += ' ';
@@ -61,7 +66,7 @@ export async function encodeLink(link: Link): Promise<string> {
   return hash;
 }
 
-/** Rejects with a LinkError. */
+/** Decodes a URL hash. Rejects with a LinkError if it's damaged, too long, or from a newer version. */
 export async function decodeLink(hash: string): Promise<Link> {
   const [, version, packing, data = ''] = /^#v(\d+)\.(\w)\.(.*)$/.exec(hash) ?? [];
   if (version !== undefined && version !== '1')
@@ -71,10 +76,11 @@ export async function decodeLink(hash: string): Promise<Link> {
   if (hash.length > LINK_CHARS_MAX) throw new LinkError('This link is too long. This book didn’t make it.');
   // Email programs wrap long lines, and some include the period or bracket after a link.
   const [letters = ''] = /^[\w-]*/.exec(data.replace(/%(?:20|0D|0A)/gi, '')) ?? [];
-  // Links of the first release can end in characters that GitHub and others cut off.
+  // Links from the first release can end in `_` or `-`, which GitHub and others cut off, so try adding them
+  // back.
   for (const lost of ['', '_', '-', '__', '-_', '_-', '--']) {
     try {
-      return checked(parse(await unpack(`${packing}.${letters}${lost}`, TEXT_BYTES_MAX, 'program')));
+      return validateLink(parse(await unpack(`${packing}.${letters}${lost}`, TEXT_BYTES_MAX, 'program')));
     } catch (error) {
       if ((error as Error).message !== broken) throw error;
     }
@@ -90,11 +96,13 @@ function parse(text: string): unknown {
   }
 }
 
-/** The link with what it may hold and nothing else. */
-function checked(value: unknown): Link {
+/**
+ * Validates parsed JSON as a link, and drops unknown top-level fields. Throws a LinkError if it's invalid.
+ */
+function validateLink(value: unknown): Link {
   if (!isJsonObject(value)) throw new LinkError(broken);
   const { cell, code, defaults, leftOut, seed, runtime, place } = value;
-  const isSound =
+  const isValid =
     isText(cell, 200) &&
     /^[\w-]+(?:[./][\w-]+)*$/.test(cell) &&
     (code === undefined || isText(code, TEXT_BYTES_MAX)) &&
@@ -102,7 +110,7 @@ function checked(value: unknown): Link {
     (seed === undefined || isCount(seed, 0, 2 ** 32 - 1)) &&
     (runtime === undefined || runtime === 'sandbox' || runtime === 'webcontainer') &&
     (place === undefined || isPlace(place));
-  if (!isSound) throw new LinkError(broken);
+  if (!isValid) throw new LinkError(broken);
   return {
     cell,
     ...(code !== undefined && { code }),

@@ -1,11 +1,11 @@
-/** Text for an address: how it's packed (`d`: deflate, `p`: plain), a period, and base64url. */
+/** Packs text for use in a URL. The format is `d.` (deflated) or `p.` (plain), followed by base64url data. */
 
-/** What is wrong with a link, in words for the reader. */
+/** An error about a link, with a message that can be shown to the reader. */
 export class LinkError extends Error {
   override readonly name = 'LinkError';
 }
 
-/** A browser's address takes about so much; a cell of the book is a hundredth of it. */
+/** Roughly the longest URL that browsers accept. A typical program needs about 1% of this. */
 export const LINK_CHARS_MAX = 60_000;
 
 export const broken = 'Part of this link is missing or has changed. Ask for it again.';
@@ -18,8 +18,8 @@ export async function pack(text: string): Promise<string> {
 }
 
 /**
- * Rejects with a LinkError.
- * @param what the text's name in a message, such as `program`
+ * Reverses `pack`. Rejects with a LinkError if the data is damaged or exceeds `bytesMax`.
+ * @param what the name for the text in error messages, such as `program`
  */
 export async function unpack(packed: string, bytesMax: number, what: string): Promise<string> {
   const [packing, data = ''] = packed.split('.');
@@ -35,7 +35,10 @@ export async function unpack(packed: string, bytesMax: number, what: string): Pr
   }
 }
 
-/** Stops with undefined as soon as there are too many bytes: a few hundred can unpack to a gigabyte. */
+/**
+ * Decompresses data. Returns undefined as soon as the output exceeds `bytesMax`, to guard against
+ * decompression bombs.
+ */
 async function inflate(bytes: Uint8Array<ArrayBuffer>, bytesMax: number): Promise<Uint8Array | undefined> {
   if (typeof DecompressionStream !== 'function')
     throw new LinkError('Your browser is too old to open this link.');

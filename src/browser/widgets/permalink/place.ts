@@ -1,4 +1,4 @@
-/** A moment of a run, written so that it is found again in a run that has changed since. */
+/** Bookmarks a position in a run's trace for a link, and finds it again even if the run has changed since. */
 import type { TraceEvent } from '#engine';
 import { version } from '../../../../package.json';
 import type { Place } from './link.ts';
@@ -6,11 +6,14 @@ import type { Place } from './link.ts';
 export interface Found {
   /** How many events have happened. */
   readonly position: number;
-  /** `same`: the run was the same up to there. `nearest`: this moment is gone, and this is the one beside it. */
+  /**
+   * `same`: the run is identical up to the event. `changed`: the event exists, but the run differs.
+   * `nearest`: the event is gone, and this is the closest match.
+   */
   readonly how: 'same' | 'changed' | 'nearest';
 }
 
-/** The moment after `position` events; undefined before the first. */
+/** Bookmarks the moment after `position` events. Returns undefined if there's no such event. */
 export function placeAt(events: readonly TraceEvent[], position: number): Place | undefined {
   const event = events[position - 1];
   if (!event) return undefined;
@@ -50,7 +53,10 @@ function objectOf({ data }: TraceEvent): string {
   return metadata?.name === undefined ? '' : `${metadata.namespace ?? ''}/${metadata.name}`;
 }
 
-/** FNV-1a over what happened; not over where the engine's files lie or what is recorded of it. */
+/**
+ * Hashes events with FNV-1a. Metadata such as source locations is left out, so that moving engine code
+ * doesn't change the hash.
+ */
 function digestOf(events: readonly TraceEvent[]): string {
   let hash = 0x811c9dc5;
   for (const { at, actor, kind, step, data } of events) {

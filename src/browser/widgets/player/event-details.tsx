@@ -1,4 +1,7 @@
-/** The event on the screen: the code that emitted it, its evidence, its cause and effects, and its data. */
+/**
+ * Shows the selected trace event: its source line, whether a real cluster's recording confirms it, its cause
+ * and effects, and its data.
+ */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { TraceEvent } from '#engine';
@@ -35,7 +38,7 @@ export function EventDetails({ playback, root }: Props): ComponentChildren {
       key={other.id}
       type="button"
       onClick={() => {
-        // The button is about to be replaced.
+        // Move the focus to the section, because this button is about to be replaced.
         section.current?.focus({ preventScroll: true });
         playback.goTo(events.indexOf(other) + 1);
       }}
@@ -124,7 +127,7 @@ function BytesButton({ event: { kind, data } }: { readonly event: EventWithBytes
   );
 }
 
-/** A write to an object that the run has written before shows only what it changed. */
+/** Shows an event's data as YAML, or as a diff if it updates an object that the run wrote to etcd earlier. */
 function Data({ event, earlier }: { event: TraceEvent; earlier: readonly TraceEvent[] }): ComponentChildren {
   if (event.kind === 'etcd.put' && event.data.version > 1) {
     const before = earlier.findLast(({ kind, data }) => kind === 'etcd.put' && data.key === event.data.key);

@@ -1,4 +1,4 @@
-/** The run's events as a list that you can filter. It shows the page that has the event on the screen. */
+/** A filterable, paginated list of the run's events. It shows the page that contains the current event. */
 import { useComputed, useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -10,7 +10,10 @@ import type { Playback } from './playback.ts';
 
 const PAGE_EVENTS = 100;
 
-/** The positions of the events whose component or kind has all the words. Without words, all but routine events. */
+/**
+ * Returns the 1-based positions of the events whose component or kind contains every word of the filter. An
+ * empty filter matches all but routine background events.
+ */
 export function positionsMatching(events: readonly TraceEvent[], filter: string): number[] {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean);
   const routine = words.length === 0 ? idleWork(events).folded : undefined;
@@ -81,7 +84,7 @@ export function EventList({ playback }: { readonly playback: Playback }): Compon
         {page.map((each, index) => {
           const event = events[each - 1] as TraceEvent;
           return (
-            // The key keeps the focus in the list when the page changes.
+            // Keying by index reuses the buttons, so that the focus stays in the list when the page changes.
             <li key={index}>
               <button
                 type="button"

@@ -1,6 +1,7 @@
 /**
- * Connects the world's clock to the store. A new run plays from its start, and a command plays from where it began. When
- * the reader stops the clock before the end, that becomes the store's moment, so commands go there.
+ * Syncs the player's clock and film (a run's animation, as a list of stops) with the page store. A new run
+ * plays from its start, and a terminal command from where it began. Pausing before the end sets
+ * `store.moment`, so that commands see the cluster at that time.
  */
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { TraceEvent } from '#engine';
@@ -14,10 +15,10 @@ import { summarizeChange } from '../../state/change/change-summary.ts';
 import type { PageStore, Side } from '../../state/run/page-store.ts';
 import type { Moment } from '../../state/run/run.ts';
 
-/** The events that commands add to a long run load by themselves, until the page has this many. */
-const MOST_EVENTS_UNASKED = 200_000;
+/** After a command in a long run, more events load automatically until the page has this many. */
+const AUTO_LOAD_EVENTS_MAX = 200_000;
 
-/** What a page shows until its store has a run. */
+/** The initial run and position to show until the store has a run. */
 export interface Opening extends Run {
   readonly position: number;
 }
@@ -27,13 +28,19 @@ export class Playback {
   readonly clock: Clock;
   readonly #run = signal<Run>({ events: [], untraced: [] });
   readonly #film = signal<Film>(filmOf(this.#run.value));
-  /** The last moment that the clock gave the store. Any other moment is a single event, from a link or the details. */
+  /**
+   * The last `store.moment` that came from the clock. Any other moment points to a single event, chosen by a
+   * link or in the details.
+   */
   readonly #clockMoment = signal<Moment | undefined>(undefined);
-  /** The time that this class last set. The clock hasn't been moved by the reader while it stands there. */
+  /** The time that this class last set on the clock, used to detect when the reader moves it. */
   #setTime: number | undefined;
-  /** Tells one run, or side of a comparison, from the next. */
+  /** Identifies the displayed run: its ID, or the run object for the "Without it" side of a comparison. */
   #identity: unknown;
-  /** What had been typed before the line that the film starts with. A loop's later commands don't start a new film. */
+  /**
+   * The command history when the current film began, so that later commands of the same shell loop don't
+   * start a new film.
+   */
   #typedBefore: unknown;
   readonly #effects: readonly (() => void)[];
 
@@ -49,14 +56,14 @@ export class Playback {
   readonly stop: ReadonlySignal<number> = computed(() =>
     (this.clock.target.value === undefined ? Math.floor : Math.ceil)(this.clock.time.value),
   );
-  /** What's happening on the screen. */
+  /** The caption for the current moment. */
   readonly words: ReadonlySignal<string> = computed(() => {
     const moment = this.store.moment.value;
     const event = moment !== this.#clockMoment.value && moment && this.run.value.events[moment.position - 1];
     if (event) return printed(describe(event));
     const { stops } = this.film.value;
     const changes = stops[this.stop.value]?.changes ?? [];
-    const news = changes.filter(isNews);
+    const news = changes.filter(isNoteworthy);
     const caption = sentenceOf(news.length > 0 ? news : changes)
       .join(' ')
       .trim();
@@ -96,17 +103,21 @@ export class Playback {
         : undefined;
   }
 
-  /** Goes to the first stop that shows a step. A link's moment, and a run that the reader has made, stay where they are. */
+  /**
+   * Seeks to the first stop that shows a step. Does nothing if a moment is already selected, or if the reader
+   * edited the program or typed commands.
+   */
   openAtStep(step: number): void {
     const { moment, run } = this.store;
     const { trigger, cell, typed = [] } = run.peek() ?? {};
-    const isBooks = (trigger === 'page' || trigger === 'button') && !cell?.original;
+    const isUneditedRun = (trigger === 'page' || trigger === 'button') && !cell?.original;
     const [film, first] = [
       this.film.peek(),
       this.run.peek().events.findIndex((event) => event.step === step),
     ];
     const stop = film.stops.findIndex(({ position }) => position > first);
-    if (first >= 0 && stop >= 0 && isBooks && typed.length === 0 && !moment.peek()) this.#load(film, stop);
+    if (first >= 0 && stop >= 0 && isUneditedRun && typed.length === 0 && !moment.peek())
+      this.#load(film, stop);
   }
 
   /** Goes to where the reader's change first shows, or else to a step's first event. */
@@ -125,7 +136,10 @@ export class Playback {
     });
   }
 
-  /** "With your change" and "Without it". */
+  /**
+   * Switches between the "With your change" and "Without it" runs, running the original program first if
+   * needed.
+   */
   async showSide(side: Side): Promise<void> {
     if (side === 'without' && !this.store.without.peek() && !(await this.store.compare())) return;
     batch(() => {
@@ -142,37 +156,43 @@ export class Playback {
     });
   }
 
-  /** @param plays false for the run that was there before the player opened */
-  #followRun(plays: boolean): void {
+  /**
+   * Updates the film when the store's run changes. `shouldAutoplay` is false for a run that predates the
+   * player.
+   */
+  #followRun(shouldAutoplay: boolean): void {
     const { run: yours, side, without } = this.store;
     const other = side.value === 'without' ? without.value : undefined;
     const run = other ?? yours.value;
     if (!run || !yours.value) return;
     const { id, cell, trigger, kept, typed, events } = yours.value;
     untracked(() => {
-      if (kept > 0 && typed.length > 0 && events.length < MOST_EVENTS_UNASKED) void this.store.loadMore();
-      const [known, identity] = [this.#run.value.events.length, this.#identity];
+      if (kept > 0 && typed.length > 0 && events.length < AUTO_LOAD_EVENTS_MAX) void this.store.loadMore();
+      const [knownCount, identity] = [this.#run.value.events.length, this.#identity];
       this.#identity = other ?? id;
-      if (identity === this.#identity && known === run.events.length) return;
+      if (identity === this.#identity && knownCount === run.events.length) return;
       this.#run.value = run;
-      if (identity === this.#identity) return this.#playAdded(run, known, typed);
+      if (identity === this.#identity) return this.#playAdded(run, knownCount, typed);
       const film = filmOf(run);
       const moment = this.store.moment.value;
       this.#load(film, moment && timeAt(film, moment.position));
       const isSwitch = typeof identity === 'object' || other !== undefined;
-      if (plays && cell && trigger !== 'terminal' && !moment && !isSwitch) this.clock.play();
+      if (shouldAutoplay && cell && trigger !== 'terminal' && !moment && !isSwitch) this.clock.play();
     });
   }
 
-  /** Plays the events after the first `known`. If a new command changed something, the film starts there. */
-  #playAdded(run: Run, known: number, typed: unknown): void {
-    if (!run.events.slice(known).some(canChangeFilm)) return;
+  /**
+   * Plays the events that were added after the first `knownCount`. If a new command changed something, the
+   * film starts there.
+   */
+  #playAdded(run: Run, knownCount: number, typed: unknown): void {
+    if (!run.events.slice(knownCount).some(canChangeFilm)) return;
     const before = this.film.value;
     const from = before.stops[0]?.position ?? 0;
     const longer = filmOf(run, from);
     const moment = this.store.moment.value;
     if (moment) return this.#load(longer, timeAt(longer, moment.position));
-    const start = typed === this.#typedBefore ? undefined : startOfCommand(longer, known);
+    const start = typed === this.#typedBefore ? undefined : startOfCommand(longer, knownCount);
     if (start !== undefined) this.#typedBefore = typed;
     const time = this.clock.time.value;
     if (start !== undefined && start > from) this.#load(filmOf(run, start), 0);
@@ -204,26 +224,32 @@ export class Playback {
   }
 }
 
-/** An idle cluster only renews its Leases, which isn't worth a new film. */
+/** Whether an event can affect the animation. Routine ones, such as Lease renewals, can't. */
 function canChangeFilm({ kind, data }: TraceEvent): boolean {
   if (kind === 'etcd.put' || kind === 'etcd.deleted') return !isNoise(data.key);
   return kind === 'response.sent' ? data.status >= 400 : /^(fault|traffic)\./.test(kind);
 }
 
-/** A node that dies takes its kube-proxy with it, a moment later. */
-const isNews = ({ key }: Change): boolean => !key.startsWith('kube-proxy/');
+/** Whether a change is worth reporting. kube-proxy's aren't, because it only follows its node going down. */
+const isNoteworthy = ({ key }: Change): boolean => !key.startsWith('kube-proxy/');
 
-/** Where the first command that changes something after a position began. Stopping a component counts as a command. */
+/**
+ * Returns the start position of the first command past `after` that changes something. Stopping a component
+ * counts as a command.
+ */
 function startOfCommand({ stops, commands }: Film, after: number): number | undefined {
   const change = stops
-    .flatMap(({ changes }) => changes.filter(isNews))
+    .flatMap(({ changes }) => changes.filter(isNoteworthy))
     .find(({ position, by, sends }) => position > after && (by === 'kubectl' || sends === 'nothing'));
   if (!change) return undefined;
   const command = change.by ? commands.findLast(({ position }) => position <= change.position) : undefined;
   return (command ?? change).position - 1;
 }
 
-/** The time in a longer film that shows the same. Its stops are the same, unless it had to merge some. */
+/**
+ * Converts a time in a film to the equivalent time in its extended version. They only differ if stops were
+ * merged.
+ */
 function sameTimeIn(longer: Film, shorter: Film, time: number): number {
   const firstOf = ({ stops }: Film): number | undefined => stops[Math.ceil(time)]?.changes[0]?.position;
   return firstOf(longer) === firstOf(shorter) ? time : timeAt(longer, positionAt(shorter, time));

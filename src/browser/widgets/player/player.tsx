@@ -1,4 +1,7 @@
-/** The world with its controls: the clock, the two sides of a comparison, and the details of each event. */
+/**
+ * The run player: an animated picture of the cluster, with a timeline, a switch between compared runs, and
+ * event details.
+ */
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren, ComponentType } from 'preact';
 import { useEffect, useErrorBoundary } from 'preact/hooks';
@@ -11,11 +14,14 @@ export interface PlayerProps {
   readonly playback: Playback;
   /** The address of the book's first page. */
   readonly root: string;
-  /** The page's step, where the map and its details open. */
+  /** The number of the page's step. Playback starts at that step's first event. */
   readonly step?: number | undefined;
-  /** The whole world, or the Playground's Pods and nodes. A page only loads the one that it shows. */
+  /**
+   * The component that draws the cluster. It's passed in, so that each page only loads the picture that it
+   * uses.
+   */
   readonly Picture: ComponentType<Props>;
-  /** Without it, there's no Close button. */
+  /** Handles the Close button, which only appears if this is set. */
   readonly onClose?: (() => void) | undefined;
 }
 
@@ -64,7 +70,7 @@ export function Player({ playback, root, step, Picture, onClose }: PlayerProps):
 type Props = Pick<PlayerProps, 'playback'>;
 
 function World({ playback, Picture }: Pick<PlayerProps, 'playback' | 'Picture'>): ComponentChildren {
-  // A reader's program can put anything into its trace.
+  // Catch rendering errors, because a reader's program can put anything into its trace.
   const [error] = useErrorBoundary();
   if (error) return <p>Couldn’t draw this run.</p>;
   return <Picture playback={playback} />;
@@ -102,10 +108,13 @@ function Sides({ playback }: Props): ComponentChildren {
   );
 }
 
-/** Offers what the film leaves out: the time before the last command, and the end of a long run. */
+/**
+ * Buttons for the parts of the run that aren't shown: the time before the last command, and the unloaded end
+ * of a long run.
+ */
 function More({ playback }: Props): ComponentChildren {
   const { store, film } = playback;
-  const kept = store.side.value === 'yours' ? (store.run.value?.kept ?? 0) : 0;
+  const unloadedCount = store.side.value === 'yours' ? (store.run.value?.kept ?? 0) : 0;
   return (
     <>
       {Boolean(film.value.stops[0]?.position) && (
@@ -113,9 +122,9 @@ function More({ playback }: Props): ComponentChildren {
           Play the whole run
         </button>
       )}
-      {kept > 0 && (
+      {unloadedCount > 0 && (
         <button type="button" onClick={() => void store.loadMore()}>
-          Load more events ({kept} left)
+          Load more events ({unloadedCount} left)
         </button>
       )}
     </>

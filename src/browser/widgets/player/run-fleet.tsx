@@ -1,4 +1,7 @@
-/** The Playground's picture: the Pods and nodes at each of the film's stops, under the objects that count them. */
+/**
+ * The Playground's picture: the Pods and nodes at each stop of the animation, below a table of workloads such
+ * as Deployments.
+ */
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { fleetsAt } from '../../../explain/questions/fleet.ts';
@@ -11,7 +14,9 @@ import type { Playback } from './playback.ts';
 
 const MOST_ROWS = 4;
 
-/** After a rollout, the Pods show their version, so a Deployment's ReplicaSets need no rows. */
+/**
+ * Returns the table's rows without a Deployment's ReplicaSets, because the Pods already show their version.
+ */
 const rowsOf = ({ rows }: Census): Row[] => rows.filter(({ isChild }) => !isChild);
 
 export function RunFleet({ playback }: { readonly playback: Playback }): ComponentChildren {

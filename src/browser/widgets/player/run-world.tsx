@@ -1,4 +1,4 @@
-/** The player's picture next to the text: the whole world. */
+/** The player's picture of the whole cluster, shown next to the book's text. */
 import type { ComponentChildren } from 'preact';
 import { RunWorld } from '../../pictures/world/run/world-at.tsx';
 import type { Playback } from './playback.ts';

@@ -3,8 +3,8 @@ import type { TraceEvent } from '#engine';
 import type { EmitCall } from '../../../explain/emit-call.ts';
 
 /**
- * The call that emitted an event, with the lines of the function around it. Undefined if a program emitted the event itself.
- * The first question loads the list of all calls.
+ * Finds the call in the engine that emitted an event, or undefined if a program emitted it. The index of
+ * calls is loaded on first use.
  */
 export async function sourceOf({
   source,

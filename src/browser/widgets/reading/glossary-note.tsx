@@ -12,20 +12,20 @@ const EDGE_GAP = 8;
 
 interface Explained {
   readonly word: HTMLAnchorElement;
-  /** The glossary's own HTML, from the build. */
+  /** The definition's HTML, generated at build time. */
   readonly html: string;
 }
 
 export type Explain = (word: HTMLAnchorElement, isTapped: boolean) => void;
 
-/** Loads the glossary that a word links to, and adds the note to the page. */
+/** Fetches the glossary and mounts the tooltip. Returns a function that shows the tooltip for a word. */
 export async function addNote({ href }: HTMLAnchorElement): Promise<Explain> {
   const meanings = (await (await fetch(new URL('../glossary.json', href))).json()) as Record<string, string>;
   const shown = signal<Explained | undefined>(undefined);
   mount(<Note shown={shown} />, (host) => document.body.append(host));
   return (word, isTapped) => {
     const html = meanings[word.hash.slice(1)];
-    // Safari doesn't focus a link that's tapped.
+    // Check `isTapped` too, because Safari doesn't focus a tapped link.
     if (html && word !== shown.peek()?.word && (isTapped || word.matches(':hover, :focus')))
       shown.value = { word, html };
   };

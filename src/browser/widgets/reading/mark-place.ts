@@ -14,7 +14,7 @@ export function markPlace(sidebar: HTMLElement): void {
     const current = links.findLast(hasBegun);
     if (current?.ariaCurrent) return;
     for (const link of links) link.ariaCurrent = link === current ? 'location' : null;
-    // Unlike scrollIntoView, this leaves the keyboard's place in the page alone.
+    // Scroll the sidebar directly, because scrollIntoView would also move the starting point for the Tab key.
     const top = current?.offsetTop ?? 0;
     if (top < sidebar.scrollTop || top > sidebar.scrollTop + sidebar.clientHeight - READING_LINE)
       sidebar.scrollTop = top - sidebar.clientHeight / 2;

@@ -1,4 +1,6 @@
-/** Says in the contents what the reader has read, reached, solved and answered. */
+/**
+ * Marks links in the table of contents with the reader's progress on steps, goals, exercises and questions.
+ */
 import { effect } from '@preact/signals';
 import { QUESTIONS_PER_CHAPTER } from '../../../explain/progress-keys.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
@@ -7,7 +9,7 @@ import { solvedWords, stepsRead } from './steps-read.ts';
 /** Each link's label as the build wrote it, such as "Step 14: Score". */
 const labels = new WeakMap<Element, string | null>();
 
-// The links are Astro's, and only the style sheets read these attributes.
+// The links are static HTML from Astro, so set data attributes on them for the style sheets to display.
 effect(() => {
   const marker = pageProgress().marker.value;
   const read = stepsRead(marker);

@@ -5,9 +5,9 @@ import { countOfKind, kindOfKey } from '../../../explain/progress-keys.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { solvedWords, stepsRead, stepToContinue } from './steps-read.ts';
 
-/** What the build knows. */
+/** The book's steps and number of exercises, embedded in the page at build time. */
 export interface BookSize {
-  /** In order, from step 1. */
+  /** All steps, in order. */
   readonly steps: readonly { readonly title: string; readonly href: string }[];
   readonly exercises: number;
   /** The key of an exercise that isn't counted. */
@@ -46,7 +46,7 @@ function ProgressLine({ steps, exercises, optional, hiddenSteps }: Props): VNode
   );
 }
 
-/** Undefined if the reader hasn't started, or has read everything. */
+/** Returns the step to continue with, or undefined if the reader hasn't started or has read everything. */
 function stepToRead(
   steps: BookSize['steps'],
   leftOut: readonly number[],
@@ -57,7 +57,7 @@ function stepToRead(
   return step && { ...step, number };
 }
 
-/** Also fills in the "Continue" link, if the page has one. */
+/** Renders the progress summary, and updates the page's "Continue" link if it has one. */
 export function showProgress(line: HTMLElement, hiddenSteps: Props['hiddenSteps']): void {
   const book = JSON.parse(line.dataset['book'] ?? '') as BookSize;
   render(<ProgressLine {...book} hiddenSteps={hiddenSteps} />, line);

@@ -1,6 +1,6 @@
 /** Saves that the reader has read this page's step, and that it's the one to continue with. */
 import { noteLatest, noteRead } from '../../state/saved-work/note-progress.ts';
-// The marks load now, because the reader may be offline by the time that the step is read.
+// Load the code for progress marks now, because the reader may be offline by the time they finish the step.
 import './mark-steps.ts';
 import { ReadingTime, SKIMMED_MS } from './reading-time.ts';
 
@@ -19,7 +19,7 @@ function watchReading(text: HTMLElement, step: number): void {
     time.end(step);
     noteLatest(step);
     saveIfRead();
-    // A reader may stay at the end, and then close the page.
+    // Check again once enough time has passed, in case the reader stays at the end and then closes the page.
     setTimeout(saveIfRead, SKIMMED_MS);
   });
   for (const part of text.querySelectorAll('.step-ending, .pager')) end.observe(part);
@@ -28,13 +28,15 @@ function watchReading(text: HTMLElement, step: number): void {
 
   const noteWork = ({ target }: Event): void => {
     const isIn = (selector: string): boolean => Boolean((target as Element).closest?.(selector));
-    // The header's Next is also for leafing through the book, so by itself it marks nothing.
+    // People also use the header's Next to browse, so it only counts once they've reached the step's end or a
+    // goal.
     if (isIn('[rel="next"]') && (hasEnded || isIn('main, .earned'))) {
       noteRead(step);
       noteLatest(step + 1);
     } else if (!isIn('a, .bar')) noteLatest(step);
   };
-  // Saving redraws the picture, so it has to come after a slider's own listener has read the new value.
+  // Listen on the window, so that a slider's own listener reads its new value before saving redraws the
+  // picture.
   for (const type of ['click', 'input']) addEventListener(type, noteWork);
 }
 

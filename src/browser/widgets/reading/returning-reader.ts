@@ -3,7 +3,7 @@ import { otherPort } from '../../state/saved-work/other-port.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 
 pageProgress().marker.subscribe(({ read, solved }) => {
-  // Pressing Next marks a step, and leaving the page can cancel the download.
+  // Ignore a failed import. Pressing Next marks a step and leaves the page, which can cancel the download.
   if (read.length + Object.keys(solved).length > 0) import('./mark-steps.ts').catch(() => {});
 });
 

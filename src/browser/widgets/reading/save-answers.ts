@@ -6,7 +6,7 @@ import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 export function saveAnswers(question: HTMLElement): void {
   const key = question.dataset['question'] ?? '';
   const right = question.querySelector('.right input') as HTMLInputElement;
-  // A class's results say whether the first answer was wrong.
+  // Record wrong answers too, so that a class's results can show whether the first try was right.
   const save = (): void => (right.checked ? noteSolved(key, 0) : noteUsedSolution(key));
   question.addEventListener('change', save);
   // The reader may have answered before this script loaded.

@@ -18,7 +18,10 @@ export function nextStep(read: readonly number[], stepCount: number): number | u
   return unread.find((step) => step > latest) ?? unread[0];
 }
 
-/** Where Continue leads. Work from a file or an older book has no `latest`. Undefined if there's nothing to continue. */
+/**
+ * Returns the step that "Continue" links to, if any. Imported or older saved work has no `latest`, and gets
+ * the next unread step.
+ */
 export function stepToContinue(
   marker: Omit<Marker, 'texts'>,
   stepCount: number,
@@ -36,7 +39,7 @@ const verbs = [
   ['question', 'answered'],
 ] as const;
 
-/** Such as "2 goals reached, 1 exercise solved", or `''`. */
+/** Summarizes progress, such as "2 goals reached, 1 exercise solved". Returns `''` if there's none. */
 export const solvedWords = (keys: readonly string[]): string =>
   verbs
     .flatMap(([kind, verb]) => {

@@ -1,21 +1,22 @@
 /** Picks the sentence that a search result shows. */
 
-/** Before this, the index has an entry's title and its other names; after it, the text. */
+/** The separator in a search index entry between its title and aliases, and its body text. */
 export const TEXT_BEGINS = '⁂';
-/** Programs, commands and data can be found, but they aren't sentences: the index has them between these two. */
+/** Delimiters around code in the index. Code is searchable, but left out of excerpts. */
 export const CODE_BEGINS = '⟦';
 export const CODE_ENDS = '⟧';
 const code = new RegExp(`${CODE_BEGINS}[^${CODE_ENDS}]*${CODE_ENDS}[\\s.]*`, 'g');
-/** Sentences often start with a name such as kubectl, but the segmenter expects a capital letter. */
+/** Matches a sentence break before a lowercase word such as kubectl, which Intl.Segmenter would miss. */
 const beforeLowercase = /(?<=\w\w\.) (?=[a-z])/g;
 const LETTERS_MAX = 220;
-/** Code in a sentence. */
+/** Matches sentences that contain code. */
 const isCode = /[{};]|=>/;
 
 /**
- * Returns the sentence that has the most of these words, or else the first one, in pieces: every second piece is a match.
- * A long sentence is shortened. An entry that's only code has no excerpt.
- * @param isDefinition the words name a glossary entry, whose first sentence defines the term without repeating it
+ * Picks the sentence with the most search words, or else the first, and shortens it if needed. Returns it in
+ * pieces, with matches at the odd indexes, or `[]` if the entry is only code.
+ * @param isDefinition always pick the first sentence, which in a glossary entry defines the term without
+ * repeating it
  */
 export function excerptOf(content: string, words: readonly string[], isDefinition = false): string[] {
   const text = content
@@ -23,7 +24,7 @@ export function excerptOf(content: string, words: readonly string[], isDefinitio
     .replace(code, '\n')
     .replace(/^[\s.]+/, '')
     .replace(beforeLowercase, '\n');
-  const marks = new RegExp(`(?<!\\w)(${words.map(beginningOf).join('|')})[\\w’'-]*`, 'gi');
+  const marks = new RegExp(`(?<!\\w)(${words.map(stemPattern).join('|')})[\\w’'-]*`, 'gi');
   const sentences = [...new Intl.Segmenter('en', { granularity: 'sentence' }).segment(text)].map(
     ({ segment }) => segment.trim(),
   );
@@ -32,17 +33,20 @@ export function excerptOf(content: string, words: readonly string[], isDefinitio
       ? 0
       : new Set([...sentence.matchAll(marks)].map(([, word = '']) => word.toLowerCase())).size;
   const best = sentences.reduce(
-    (found, sentence) => (score(sentence) > score(found) ? sentence : found),
+    (bestSoFar, sentence) => (score(sentence) > score(bestSoFar) ? sentence : bestSoFar),
     sentences.find((sentence) => !isCode.test(sentence)) ?? '',
   );
-  return best === '' ? [] : marked(shortened(best, marks), marks);
+  return best === '' ? [] : splitAtMatches(truncateAroundMatch(best, marks), marks);
 }
 
-/** `pending` also finds `Pend`, and `nodes` a `node`: most of a word is enough. */
-const beginningOf = (word: string): string =>
+/**
+ * Returns a regex pattern for a word's rough stem, without its last two letters, so that `nodes` also matches
+ * `node`.
+ */
+const stemPattern = (word: string): string =>
   word.slice(0, Math.max(3, word.length - 2)).replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
 
-function shortened(sentence: string, marks: RegExp): string {
+function truncateAroundMatch(sentence: string, marks: RegExp): string {
   if (sentence.length <= LETTERS_MAX) return sentence;
   const first = sentence.search(marks);
   const from = first < LETTERS_MAX - 40 ? 0 : sentence.lastIndexOf(' ', first - 60) + 1;
@@ -51,7 +55,7 @@ function shortened(sentence: string, marks: RegExp): string {
   return `${from > 0 ? '… ' : ''}${part.slice(0, to)}${from + to < sentence.length ? ' …' : ''}`;
 }
 
-function marked(text: string, marks: RegExp): string[] {
+function splitAtMatches(text: string, marks: RegExp): string[] {
   const parts: string[] = [];
   let at = 0;
   for (const { 0: word, index } of text.matchAll(marks)) {

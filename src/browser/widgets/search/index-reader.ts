@@ -27,19 +27,22 @@ interface Result {
 }
 
 const SHOWN_MAX = 12;
-/** How many of those places are kept for the reference. */
+/** How many of the result slots are reserved for the API reference. */
 const REFERENCE_PLACES = 2;
 /** The guides use Kubernetes' terms without teaching them, so they come after this many of the book's own results. */
 const BEFORE_GUIDES = 3;
 const GUIDE_PLACES = 3;
 const address = new URL(/* @vite-ignore */ '../pagefind/pagefind.js', import.meta.url).href;
-/** Steps are long and reference entries are short, so length hardly counts. Whole words count far more than parts. */
+/**
+ * Pagefind's ranking weights. Page length hardly counts, because steps are long and reference entries short.
+ * Whole words count far more than parts.
+ */
 const ranking = { pageLength: 0.1, termSimilarity: 5 };
 
 export class SearchIndex {
   #loading: Promise<Pagefind> | undefined;
 
-  /** The best result comes first. Rejects if the index can't be loaded, and tries again next time. */
+  /** Returns the results, best first. Rejects if the index can't be loaded, and tries again next time. */
   async find(question: string): Promise<Found[]> {
     this.#loading ??= load().catch((error: unknown) => {
       this.#loading = undefined;
@@ -49,7 +52,10 @@ export class SearchIndex {
   }
 }
 
-/** First what the question names, then the rest of the book, and then the reference. */
+/**
+ * Searches the index. Entries whose name matches the query come first, then the rest of the book, and then
+ * the API reference.
+ */
 export async function find(index: Pagefind, question: string): Promise<Found[]> {
   await index.options({ ranking });
   const all = question.split(/\s+/).filter(Boolean);
@@ -57,13 +63,13 @@ export async function find(index: Pagefind, question: string): Promise<Found[]> 
   const rankOf = ({ meta }: Result): number => kinds.indexOf(meta.kind);
   const isReference = ({ meta }: Result): boolean => meta.kind === 'reference';
   const named = await results(index, null, { name: normalizedName(question) });
-  const found = [
+  const matches = [
     ...named.sort((a, b) => rankOf(a) - rankOf(b)),
-    ...(await inBook(index, words)),
-    ...(await withWords(index, words, { kind: 'reference' })),
+    ...(await searchBook(index, words)),
+    ...(await searchWords(index, words, { kind: 'reference' })),
   ].filter(({ url }, at, each) => each.findIndex((result) => result.url === url) === at);
-  const reference = found.filter(isReference);
-  const book = found.filter((result) => !isReference(result));
+  const reference = matches.filter(isReference);
+  const book = matches.filter((result) => !isReference(result));
   return [...book.slice(0, SHOWN_MAX - Math.min(reference.length, REFERENCE_PLACES)), ...reference]
     .slice(0, SHOWN_MAX)
     .map(({ url, content, meta }) => ({
@@ -79,22 +85,22 @@ export async function find(index: Pagefind, question: string): Promise<Found[]> 
 }
 
 /** Finds the entries with all the words, and then those that lack one of them. */
-async function inBook(index: Pagefind, words: readonly string[]): Promise<Result[]> {
+async function searchBook(index: Pagefind, words: readonly string[]): Promise<Result[]> {
   const withoutGuides: Filters = { kind: { none: ['guide', 'reference'] } };
-  const book = await withWords(index, words, withoutGuides);
-  const guides = await withWords(index, words, { kind: 'guide' });
+  const book = await searchWords(index, words, withoutGuides);
+  const guides = await searchWords(index, words, { kind: 'guide' });
   const best = [...book.slice(0, BEFORE_GUIDES), ...guides.slice(0, GUIDE_PLACES)];
-  const found = new Map([...best, ...book, ...guides].map((result) => [result.url, result]));
+  const matches = new Map([...best, ...book, ...guides].map((result) => [result.url, result]));
   const fewer = words.length > 1 ? words.map((word) => words.filter((each) => each !== word)) : [];
   for (const question of fewer) {
-    if (found.size >= SHOWN_MAX) break;
-    for (const result of await withWords(index, question, withoutGuides))
-      if (!found.has(result.url)) found.set(result.url, result);
+    if (matches.size >= SHOWN_MAX) break;
+    for (const result of await searchWords(index, question, withoutGuides))
+      if (!matches.has(result.url)) matches.set(result.url, result);
   }
-  return [...found.values()];
+  return [...matches.values()];
 }
 
-const withWords = async (index: Pagefind, words: readonly string[], filters: Filters): Promise<Result[]> =>
+const searchWords = async (index: Pagefind, words: readonly string[], filters: Filters): Promise<Result[]> =>
   (await results(index, words.join(' '), filters)).filter((result) => resembles(result, words));
 
 async function results(index: Pagefind, words: string | null, filters: Filters): Promise<Result[]> {
@@ -102,7 +108,10 @@ async function results(index: Pagefind, words: string | null, filters: Filters):
   return Promise.all(results.slice(0, SHOWN_MAX).map((result) => result.data()));
 }
 
-/** If Pagefind doesn't know a word, it looks for shorter and shorter beginnings of it, down to a single letter. */
+/**
+ * Whether a result contains the first three letters of any search word. For an unknown word, Pagefind matches
+ * ever shorter prefixes, down to one letter.
+ */
 function resembles({ content, meta }: Result, words: readonly string[]): boolean {
   const text = `${meta.title} ${content}`.toLowerCase();
   const beginnings =

@@ -1,6 +1,6 @@
-/** What the build and the search agree on, so that the right result comes first. */
+/** Ranking rules shared by the build's search indexer and the search in the browser. */
 
-/** Results that are asked for by name come in this order. The reference always comes last. */
+/** The kinds of search result, in the order in which exact name matches are ranked. */
 export const kinds = ['error', 'step', 'glossary', 'page', 'guide', 'reference'] as const;
 
 export type Kind = (typeof kinds)[number];
@@ -15,7 +15,10 @@ const stopWords = new Set(
 
 export const isTelling = (word: string): boolean => !stopWords.has(word.toLowerCase().replace(/\W/g, ''));
 
-/** The same for all ways to ask for one thing: "requests vs. limits" and "What are limits and requests?" */
+/**
+ * Normalizes a phrase for name matching. "requests vs. limits" and "What are limits and requests?" both
+ * become "limit request".
+ */
 export function normalizedName(phrase: string): string {
   const words =
     phrase

@@ -13,7 +13,7 @@ export function openSearch(): void {
   field?.select();
 }
 
-/** The dialog stays in the page, so that it still has its results when it's reopened. */
+/** Mounts the dialog. It stays in the page after closing, so that it keeps its results. */
 function addDialog(): void {
   // A result on this page doesn't load a new one, so links have to close the dialog too.
   const closeAfterClick = ({

@@ -6,7 +6,7 @@ import { type Found, SearchIndex } from './index-reader.ts';
 
 interface Results {
   readonly words: string;
-  /** Undefined if the index couldn't be loaded. */
+  /** The matches, or undefined if the index couldn't be loaded. */
   readonly found: readonly Found[] | undefined;
 }
 
@@ -84,7 +84,7 @@ function statusOf({ words, found }: Results): string | undefined {
   return found.length === 1 ? '1 result' : `${found.length} results`;
 }
 
-/** For the search page, which takes its first words from the address. */
+/** Renders the standalone search page, with the initial query from the URL's `q` parameter. */
 export function showSearch(element: Element): void {
   render(<Search firstWords={new URLSearchParams(location.search).get('q') ?? ''} />, element);
 }

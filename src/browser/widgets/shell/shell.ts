@@ -4,8 +4,8 @@ import { startShell } from './start-shell.ts';
 import { openTerminal, type PageTerminal, type TerminalSize } from './xterm.ts';
 
 /**
- * The terminal closes when the signal aborts.
- * @param container has the project's `commands` (src/runtime/webcontainer/project.ts)
+ * Opens a terminal in `parent` and starts a shell in it. The terminal closes when `signal` aborts.
+ * @param container a container with the project's `commands` mounted (src/runtime/webcontainer/project.ts)
  */
 export async function openShell(
   parent: HTMLElement,
@@ -20,7 +20,7 @@ export async function openShell(
     onResize: (size) => resize(size),
   });
   signal.addEventListener('abort', () => terminal.dispose(), { once: true });
-  const keepShell = async (): Promise<void> => {
+  const runShellLoop = async (): Promise<void> => {
     while (!signal.aborted) {
       try {
         const early: string[] = [];
@@ -43,6 +43,6 @@ export async function openShell(
       });
     }
   };
-  void keepShell();
+  void runShellLoop();
   return terminal;
 }

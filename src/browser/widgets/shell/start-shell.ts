@@ -4,22 +4,25 @@ import { readUntilExit } from '../../../runtime/webcontainer/process-output.ts';
 import type { TerminalSize } from './xterm.ts';
 
 export interface Shell {
-  /** A shell may drop what's typed before it's ready, so the text waits until then. */
+  /** Sends input to the shell. It's queued until the shell is ready, because earlier input may be dropped. */
   type(text: string): void;
   resize(size: TerminalSize): void;
   readonly exit: Promise<number>;
 }
 
-/** With `--osc`, StackBlitz's shell reports its state in escape sequences, whatever its prompt looks like. */
+/**
+ * Returns a pattern for the escape sequence with which StackBlitz's shell reports a state when it's run with
+ * `--osc`.
+ */
 export const shellState = (state: 'interactive' | 'prompt'): RegExp =>
   new RegExp(`\u001b\\]654;${state}\u0007`);
 
-/** If the shell never reports that it's ready, the keyboard still has to work. */
+/** How long to wait for the shell to report that it's ready, before sending input anyway. */
 const READY_MS_MAX = 10_000;
-/** A report can be split between two pieces of output. */
+/** How much earlier output to keep, because an escape sequence can be split across two chunks. */
 const REPORT_CHARS_MAX = 32;
 
-/** It starts in the project's folder, where `kubectl` is a command. */
+/** Spawns a shell in the project's folder, with `kubectl` on its PATH. */
 export async function startShell(
   container: Pick<WebContainer, 'path' | 'workdir' | 'spawn'>,
   terminal: TerminalSize,

@@ -14,14 +14,14 @@ const FITTING_LINES_MAX = 2_000;
 export function CommandOutput({ entry }: { readonly entry: CommandEntry }): ComponentChildren {
   const { text, exitCode, signs = [] } = entry.printed.value;
   const element = useRef<HTMLDivElement>(null);
-  // The keyboard can only scroll an element that can have the focus.
+  // Make overflowing output focusable, so that it can be scrolled with the keyboard.
   useLayoutEffect(() => {
     const answer = element.current;
     if (answer && answer.scrollWidth > answer.clientWidth) answer.tabIndex = 0;
   }, [text]);
   const frame = lastFrame(entry.line, text);
   const lines = text === '' ? [] : (frame ?? text).trimEnd().split('\n');
-  // While a container waits for input, its prompt is on the line below.
+  // Drop a running container's trailing prompt, because the input line below already shows it.
   if (exitCode === undefined && signs.includes(lines.at(-1) ?? '')) lines.pop();
   return (
     <div class="answer" data-exit-code={exitCode} aria-live={frame ? 'off' : undefined} ref={element}>

@@ -26,7 +26,7 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
   const cameFrom = useRef<HTMLElement | null>(null);
   const height = useSignal<number>(HEIGHT.initial);
   const isWide = useSignal(false);
-  /** Counts the times that the reader has asked for the terminal's line. */
+  /** Incremented each time the reader opens the terminal, to trigger the effect that focuses its input. */
   const entered = useSignal(0);
 
   const enter = (event: Event): void => {
@@ -44,30 +44,30 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
   };
 
   useLayoutEffect(() => {
-    const over = new AbortController();
-    const { signal } = over;
+    const listeners = new AbortController();
+    const { signal } = listeners;
     const isShortcut = (key: KeyboardEvent): boolean =>
       key.altKey && !key.ctrlKey && !key.metaKey && key.code === 'KeyK';
     const isLink = ({ target }: Event): boolean =>
       (target as Element).closest('a[href="#terminal"]') !== null;
     document.addEventListener('keydown', (event) => isShortcut(event) && enter(event), { signal });
     document.addEventListener('click', (event) => isLink(event) && enter(event), { signal });
-    return () => over.abort();
+    return () => listeners.abort();
   }, []);
-  // The page keeps its output and its end above the drawer.
+  // Expose the drawer's height to CSS, so that the page can keep its content clear of the drawer.
   useLayoutEffect(() => {
     const { style } = document.documentElement;
     if (isOpen.value) style.setProperty('--terminal-block', `${height.value}dvh`);
     else style.removeProperty('--terminal-block');
   }, [isOpen.value, height.value]);
-  // A program's output that the drawer would cover moves up instead.
+  // Scroll a card's result into view if the opened drawer covers it.
   useLayoutEffect(() => {
     const top = frame.current?.getBoundingClientRect().top ?? 0;
     const isCovered = ({ bottom }: DOMRect): boolean => bottom > top && bottom <= innerHeight;
     const results = isOpen.value ? [...document.querySelectorAll('one-pod-cell .result')] : [];
     results.find((result) => isCovered(result.getBoundingClientRect()))?.scrollIntoView({ block: 'nearest' });
   }, [isOpen.value]);
-  // The body takes the focus if the line is still loading, and hands it on.
+  // Focus the editor or the input. If neither has loaded, focus `.body`, which passes the focus on later.
   useLayoutEffect(() => {
     const find = (selector: string) => frame.current?.querySelector<HTMLElement>(selector);
     if (entered.value > 0)
@@ -85,7 +85,7 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
       ref={frame}
       onKeyDown={(event) => event.key === 'Escape' && !event.defaultPrevented && leave()}
     >
-      <Edge frame={frame} height={height} />
+      <ResizeHandle frame={frame} height={height} />
       <button
         type="button"
         class="toggle"
@@ -118,13 +118,13 @@ export function Drawer({ place, isOpen, children }: Props): ComponentChildren {
   );
 }
 
-interface EdgeProps {
+interface ResizeHandleProps {
   readonly frame: RefObject<HTMLElement | null>;
   readonly height: Signal<number>;
 }
 
-/** Drag it or use the arrow keys to set the height. A double click switches to full height and back. */
-function Edge({ frame, height }: EdgeProps): ComponentChildren {
+/** The drawer's resize handle, for dragging or the arrow keys. A double click toggles full height. */
+function ResizeHandle({ frame, height }: ResizeHandleProps): ComponentChildren {
   const grabbed = useRef({ height: 0, y: 0 });
   const shown = (): number => (100 * (frame.current?.offsetHeight ?? 0)) / innerHeight;
   const resize = (percent: number): void => {

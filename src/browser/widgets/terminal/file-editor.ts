@@ -10,15 +10,18 @@ import { startVi, type ViMode, viKeys } from './vi.ts';
 export type Mode = ViMode | 'plain';
 
 interface Options {
-  /** Removes the editor. */
+  /** Aborting this signal destroys the editor. */
   readonly signal: AbortSignal;
   onMode(mode: Mode): void;
-  /** Escape was pressed in an editor without vi's keys. */
+  /** Called on Escape, unless vi's keys are enabled. */
   onLeave(): void;
-  say(words: string): void;
+  say(message: string): void;
 }
 
-/** Files that are YAML, such as a kubeconfig, don't always say so in their name. */
+/**
+ * Whether to edit a file as YAML. Checks the contents too, because files such as a kubeconfig have no
+ * extension.
+ */
 const isYaml = ({ name, text }: OpenFile): boolean =>
   /\.(ya?ml|json)$/.test(name) || /^apiVersion:/m.test(text.peek());
 
@@ -27,7 +30,7 @@ export function openFileEditor(
   parent: HTMLElement,
   { signal, onMode, onLeave, say }: Options,
 ): void {
-  // A phone's keyboard has no Escape.
+  // Disable vi's keys on touch screens, whose keyboards have no Escape.
   const hasViKeys = file.hasViKeys && !matchMedia('(pointer: coarse)').matches;
   const press = (key: string, act: () => void) => ({
     key,
@@ -68,7 +71,7 @@ export function openFileEditor(
       }),
     ],
   });
-  // Another tab can change the text.
+  // Keep the editor in sync with changes from another browser tab.
   const unsubscribe = file.text.subscribe((text) => {
     const { doc } = view.state;
     if (!view.state.toText(text).eq(doc))

@@ -27,8 +27,8 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
   const isAsking = useSignal(false);
 
   useLayoutEffect(() => {
-    const over = new AbortController();
-    const { signal } = over;
+    const listeners = new AbortController();
+    const { signal } = listeners;
     // Keys that are pressed while CodeMirror loads must not reach the page.
     parent.current?.focus({ preventScroll: true });
     import('./file-editor.ts').then(
@@ -38,7 +38,7 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
           signal,
           onMode: (next) => (mode.value = next),
           onLeave: () => saveButton.current?.focus(),
-          say: (words) => (terminal.message.value = words),
+          say: (message) => (terminal.message.value = message),
         });
       },
       () => (mode.value = 'failed'),
@@ -51,7 +51,7 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
         signal,
       },
     );
-    return () => over.abort();
+    return () => listeners.abort();
   }, [file]);
 
   const cancel = (): void => {
@@ -59,7 +59,7 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
     else file.discard();
   };
   return (
-    <section class="file" aria-label="Editor" onKeyDown={keepEscape}>
+    <section class="file" aria-label="Editor" onKeyDown={stopEscapePropagation}>
       <p class="file-name">{file.name}</p>
       <div class="text" tabIndex={-1} ref={parent} />
       <div class="actions">
@@ -86,7 +86,7 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
             Discard
           </button>
         )}
-        {/* This stays the same button, so that pressing it twice never discards anything. */}
+        {/* "Cancel" turns into "Keep editing" in place, so that a double click never discards changes. */}
         <button type="button" onClick={() => (isAsking.value ? (isAsking.value = false) : cancel())}>
           {isAsking.value ? 'Keep editing' : 'Cancel'}
         </button>
@@ -95,7 +95,7 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
   );
 }
 
-/** People who use vi press Escape all the time, so it doesn't close the drawer here. */
-function keepEscape(event: KeyboardEvent): void {
+/** Stops Escape from closing the terminal's drawer, because vi users press it all the time. */
+function stopEscapePropagation(event: KeyboardEvent): void {
   if (event.key === 'Escape') event.stopPropagation();
 }

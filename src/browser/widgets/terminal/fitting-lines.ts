@@ -11,11 +11,14 @@ export interface FittingLine {
 
 interface Column {
   readonly start: number;
-  /** How many characters wide it is, with one space after it. */
+  /** The column's width on a narrow screen, in characters: its longest cell plus one space. */
   narrow: number;
 }
 
-/** @param isTyped whether a line is a prompt with a command, after which new output starts */
+/**
+ * Splits output into lines, and table rows into cells. `isTyped` recognizes a prompt with a command, which
+ * ends any table.
+ */
 export function fittingLines(
   text: string,
   isTyped: (line: string) => boolean = () => false,
@@ -38,16 +41,19 @@ export function fittingLines(
 
 export const indentOf = (line: string): number => line.search(/\S|$/);
 
-/** `get` starts with a header in capitals, and `describe` underlines its headers. */
+/**
+ * Whether a line is a table header. `kubectl get` prints it in capitals, and `kubectl describe` underlines
+ * it.
+ */
 const isHeader = (line: string, before: string, next = ''): boolean =>
   /\S {2,}\S/.test(line) && ((before === '' && !/[a-z]/.test(line)) || /^ *-+(?: +-+)+ *$/.test(next));
 
 const columnsOf = (header: string): readonly Column[] =>
   Array.from(header.matchAll(/(?<=^ *| {2})\S/g), ({ index }) => ({ start: index, narrow: 0 }));
 
-/** A watch prints later lines without looking at the first ones, so their columns may be elsewhere. */
+/** Whether a row lines up with its header. Rows that `--watch` prints later may not. */
 const isInColumns = (cells: readonly string[]): boolean =>
   cells.slice(0, -1).every((text, at) => text.endsWith(' ') || cells[at + 1] === '');
 
-/** A field with a digest or a token. Its value wouldn't fit on the next line either. */
+/** Whether a line is a field with a long value, such as a digest or a token, that wrapping wouldn't help. */
 export const isLongValue = (line: string): boolean => /^[\w ./-]{1,60}: +\S{60,}$/.test(line);

@@ -7,7 +7,7 @@ import { Icon } from './icon.tsx';
 import { pressKey } from './shell-keys.ts';
 
 const ROWS_MAX = 8;
-/** A browser would take minutes to show more than this. */
+/** The size limit for a paste. A browser would take minutes to render much more. */
 const PASTED_CHARS_MAX = 2_000_000;
 /** How many completions a screen reader names. */
 const SPOKEN_CHOICES_MAX = 8;
@@ -22,8 +22,11 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
   const draft = line.draft.value;
   const search = line.search.value;
   const isInContainer = terminal.isInContainer.value;
-  const isAtHome = !isInContainer && !terminal.login.value;
-  /** After Escape, or when there was nothing to complete, Tab moves on through the page. */
+  const isLocalShell = !isInContainer && !terminal.login.value;
+  /**
+   * Whether Tab moves the focus instead of completing. It's set after Escape, or when there was nothing to
+   * complete.
+   */
   const tabLeaves = useRef(false);
   const focus = (): void => field.current?.focus({ preventScroll: true });
 
@@ -57,7 +60,7 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
     event.preventDefault();
     message.value = `That's ${Math.round(length / 1e6)} MB. You can paste up to ${PASTED_CHARS_MAX / 1e6} MB here.`;
   };
-  /** A button that takes the focus would close a phone's keyboard. */
+  /** Stops a button from taking the focus, which would close a phone's keyboard. */
   const keepFocus = (event: Event): void => event.preventDefault();
 
   return (
@@ -86,7 +89,7 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
             ref={field}
             value={draft.text}
             rows={Math.min(ROWS_MAX, draft.text.split('\n').length)}
-            placeholder={isAtHome && !search ? 'kubectl get pods' : ''}
+            placeholder={isLocalShell && !search ? 'kubectl get pods' : ''}
             aria-label={labelOf(terminal)}
             aria-describedby="terminal-keys"
             autocomplete="off"

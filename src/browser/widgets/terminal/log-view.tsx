@@ -10,7 +10,7 @@ import { CommandOutput } from './answer.tsx';
 
 interface Props {
   readonly log: Log;
-  /** What's above the first command. */
+  /** Content to show above the first command. */
   readonly children?: ComponentChildren;
 }
 
@@ -31,11 +31,11 @@ export function LogView({ log, children }: Props): ComponentChildren {
     if (isFollowing.current && scroller.current) showNewest(scroller.current, log.entries.peek().at(-1));
     count();
   };
-  const letGo = (): void => {
+  const stopFollowing = (): void => {
     isFollowing.current = false;
   };
   const pageDown = (): void => {
-    letGo();
+    stopFollowing();
     scroller.current?.scrollBy(0, scroller.current.clientHeight - lineHeightOf(scroller.current));
     scroller.current?.focus({ preventScroll: true });
   };
@@ -60,9 +60,9 @@ export function LogView({ log, children }: Props): ComponentChildren {
         tabIndex={0}
         ref={scroller}
         onScroll={count}
-        onWheel={letGo}
-        onPointerDown={letGo}
-        onKeyDown={letGo}
+        onWheel={stopFollowing}
+        onPointerDown={stopFollowing}
+        onKeyDown={stopFollowing}
       >
         <div>
           {children}
@@ -92,10 +92,10 @@ const EntryView = ({ entry }: { readonly entry: Entry }): ComponentChildren =>
     </div>
   );
 
-/** Output that came all at once is read from its start, and a stream from its end. */
+/** Scrolls to the start of the newest entry, or to its end if its output is streamed. */
 function showNewest(log: HTMLElement, entry: Entry | undefined): void {
   const newest = log.firstElementChild?.lastElementChild;
-  // A command with a manifest in it would push its own output out of view.
+  // Skip a multiline command, such as one with a manifest, which would push its output out of view.
   const start = entry?.kind === 'command' && entry.line.includes('\n') ? newest?.lastElementChild : newest;
   if (!start || isStreaming(entry)) log.scrollTop = log.scrollHeight;
   else log.scrollTop += start.getBoundingClientRect().top - log.getBoundingClientRect().top;

@@ -1,26 +1,30 @@
 /** Finds what a command prints again and again, so that the terminal can show it once. */
 
-/** A line is a repeat if it's among this many lines before it. A drain that waits for 12 Pods prints 24 in a round. */
+/**
+ * How many lines to look back for a duplicate. A `kubectl drain` that waits for 12 Pods prints 24 lines per
+ * retry.
+ */
 const ROUND_LINES_MAX = 24;
-/** Fewer repeats than this are easier to read than a fold. */
+/** The minimum number of repeated lines that's worth collapsing. */
 const FOLDED_LINES_MIN = 16;
 
 export interface Stretch {
   readonly lines: readonly string[];
-  /** Its lines only repeat those just above it. */
+  /** Whether these lines only repeat lines just above them. */
   readonly isRepeat: boolean;
 }
 
-/** Splits lines into stretches to show and stretches to fold, in order. */
+/** Splits lines into segments to show and segments to collapse, in order. */
 export function splitAtRepeats(lines: readonly string[]): readonly Stretch[] {
-  const stretches: Stretch[] = [];
+  const segments: Stretch[] = [];
   const lastSeen = new Map<string, number>();
   let [shownFrom, repeatsFrom] = [0, 0];
   const endRepeats = (end: number): void => {
     const repeats = lines.slice(repeatsFrom, end);
-    // Two objects in YAML have many lines in common, but each of those comes only once more.
+    // Require two repeats per line on average, so that the lines shared by two similar YAML objects aren't
+    // collapsed.
     if (repeats.length >= Math.max(FOLDED_LINES_MIN, 2 * new Set(repeats).size)) {
-      stretches.push(
+      segments.push(
         { lines: lines.slice(shownFrom, repeatsFrom), isRepeat: false },
         { lines: repeats, isRepeat: true },
       );
@@ -33,6 +37,6 @@ export function splitAtRepeats(lines: readonly string[]): readonly Stretch[] {
     lastSeen.set(line, index);
   }
   endRepeats(lines.length);
-  if (shownFrom < lines.length) stretches.push({ lines: lines.slice(shownFrom), isRepeat: false });
-  return stretches;
+  if (shownFrom < lines.length) segments.push({ lines: lines.slice(shownFrom), isRepeat: false });
+  return segments;
 }

@@ -5,7 +5,7 @@ import type { Terminal } from '../../state/terminal/terminal.ts';
 type Key = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shiftKey'>;
 type Selection = Pick<HTMLTextAreaElement, 'selectionStart' | 'selectionEnd'>;
 
-/** Returns false for a key that's left to the browser. */
+/** Handles a key in the terminal's input. Returns false if the browser should handle it instead. */
 export function pressKey(terminal: Terminal, event: Key, selection: Selection): boolean {
   const { line } = terminal;
   const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
@@ -23,7 +23,7 @@ export function pressKey(terminal: Terminal, event: Key, selection: Selection): 
     line.choices.value = [];
     return true;
   }
-  // In a text of several lines, the arrows move the caret until it's in the first or the last.
+  // In multiline input, the arrows only recall history from the first or last line.
   if (key === 'ArrowUp')
     return !line.text.slice(0, selection.selectionStart).includes('\n') && line.recall(-1);
   if (key === 'ArrowDown') return !line.text.slice(selection.selectionStart).includes('\n') && line.recall(1);
@@ -36,7 +36,7 @@ function pressControl(terminal: Terminal, key: string, { selectionStart, selecti
   const input = running?.input.value;
   switch (key) {
     case 'c':
-      // With a selection, it copies.
+      // If text is selected, let the browser copy it.
       if (selectionStart !== selectionEnd) return false;
       if (running && !(input && line.text)) running.interrupt();
       else line.cut(line.text.length);

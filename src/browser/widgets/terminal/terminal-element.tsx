@@ -39,7 +39,7 @@ export class TerminalElement extends HTMLElement {
     void whileReading().then(load);
   }
 
-  /** Undefined if it couldn't be loaded. */
+  /** Loads the terminal once. Resolves to undefined on failure, and the next call tries again. */
   load(): Promise<Terminal | undefined> {
     return (this.#loading ??= this.#load(this.#options));
   }
@@ -65,7 +65,7 @@ export class TerminalElement extends HTMLElement {
         if (store.answer.value)
           void idle().then(() => store.runtimes.warmEngine().then(unsubscribe, console.warn));
       });
-      // If this fails, the first command says so.
+      // Preload the runtime. If that fails, the first command reports the error.
       void whileReading().then(() => store.runtimes.warm().catch(console.warn));
       return terminal;
     } catch (error) {

@@ -1,4 +1,4 @@
-/** What's inside the terminal's frame: the log and the line, or the editor in their place. */
+/** The terminal's contents: the log and the input line, or the file editor in their place. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
@@ -15,9 +15,12 @@ interface Props {
   readonly note?: string | undefined;
   /** Commands to try, without the word `kubectl`. */
   readonly suggestions?: readonly string[];
-  /** Offers to turn the commands into a program. For a mystery, that would show how it's set up. */
+  /**
+   * Whether to offer to turn the commands into a program. It's off in a mystery (a debugging puzzle), where
+   * that would reveal the setup.
+   */
   readonly makesPrograms?: boolean;
-  /** The line gets the focus as soon as it's there. */
+  /** Whether to focus the input on mount. */
   readonly takesFocus?: boolean;
 }
 
@@ -32,7 +35,8 @@ export function TerminalView({
   const file = terminal.file.value;
   const hadFile = useRef(false);
   useLayoutEffect(followKeyboard, []);
-  // The line takes the focus from the frame that waited for it, and from an editor that has closed.
+  // Focus the input if the drawer held the focus while this view loaded, or if the file editor has just
+  // closed.
   useLayoutEffect(() => {
     const { activeElement, body } = document;
     const isWanted =
@@ -41,7 +45,7 @@ export function TerminalView({
     hadFile.current = file !== undefined;
   }, [file]);
   const suggest = (line: string): void => {
-    // On a touch screen, the keyboard would cover the output.
+    // Don't focus the input on a touch screen, where the keyboard would cover the output.
     if (!matchMedia('(pointer: coarse)').matches) field.current?.focus({ preventScroll: true });
     void terminal.submit(line);
   };
@@ -109,11 +113,11 @@ function MomentNote({ terminal: { store } }: { readonly terminal: Terminal }): C
 
 function Status({ terminal }: { readonly terminal: Terminal }): ComponentChildren {
   const running = terminal.running.value;
-  const words = terminal.message.value || running?.status.value;
+  const statusText = terminal.message.value || running?.status.value;
   return (
     <p class="status">
-      <span role="status">{words}</span>
-      {running && words && (
+      <span role="status">{statusText}</span>
+      {running && statusText && (
         <button type="button" aria-keyshortcuts="Control+C" onClick={() => running.interrupt()}>
           Stop
         </button>

@@ -12,7 +12,7 @@ const UNSAVED = 'No write since last change. Type :wq to save, or :q! to discard
 
 const isInserting = (view: EditorView): boolean => getCM(view)?.state.vim?.insertMode ?? false;
 
-/** Tab indents while you type. After Escape, it leaves the editor. */
+/** The vi key bindings. Tab indents in insert mode, and otherwise leaves the editor. */
 export const viKeys = (): Extension => [
   // One Escape closes the list of completions and ends the insertion, so that `:wq` can follow.
   EditorView.domEventObservers({
@@ -30,10 +30,13 @@ export const viKeys = (): Extension => [
 
 interface Listeners {
   onMode(mode: ViMode): void;
-  say(words: string): void;
+  say(message: string): void;
 }
 
-/** Connects the commands to this file. The package has one set of them, and the page has one file open at a time. */
+/**
+ * Binds `:w`, `:q` and similar commands to this file. They're global in codemirror-vim, which is fine because
+ * only one file is open at a time.
+ */
 export function startVi(view: EditorView, file: OpenFile, { onMode, say }: Listeners): void {
   const editor = getCM(view) as CodeMirrorV;
   const quit: Parameters<typeof Vim.defineEx>[2] = (_editor, { argString = '' }) => {
@@ -62,7 +65,8 @@ export function startVi(view: EditorView, file: OpenFile, { onMode, say }: Liste
   });
   onMode('command');
 
-  // If you click before you've used any of vi's keys, you expect to type where you clicked.
+  // A click enters insert mode unless the reader has used a vi key, so that people who don't know vi can just
+  // type.
   let knowsVi = false;
   editor.on('vim-keypress', (key: string) => {
     knowsVi ||= key.length === 1;

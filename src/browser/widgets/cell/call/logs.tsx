@@ -15,19 +15,19 @@ interface Message {
 
 export function LogLines({
   messages,
-  atFirst: initialLines,
+  atFirst,
 }: {
   readonly messages: readonly Message[];
   readonly atFirst: number;
 }): VNode | null {
-  const [lineLimit, setWanted] = useState(initialLines);
+  const [lineLimit, setLineLimit] = useState(atFirst);
   const lines = useMemo(
     () =>
       messages.flatMap(({ text, label }) => text.split('\n').map((line, at) => [at === 0 && label, line])),
     [messages],
   );
   // Don't fold a single extra line, because the button would take as much room.
-  const isFolded = lines.length > initialLines + 1;
+  const isFolded = lines.length > atFirst + 1;
   const shown = isFolded ? lineLimit : lines.length;
   const more = Math.min(MORE_LINES, lines.length - shown);
   if (lines.length === 0) return null;
@@ -38,7 +38,7 @@ export function LogLines({
         <button
           type="button"
           class="call-link"
-          onClick={() => setWanted(more > 0 ? shown + MORE_LINES : initialLines)}
+          onClick={() => setLineLimit(more > 0 ? shown + MORE_LINES : atFirst)}
         >
           {more > 0 ? `Show ${count(more, 'more line')}` : 'Show less'}
         </button>
