@@ -1,7 +1,7 @@
-/** Why the sandbox couldn't run a program, through no fault of the program, and the words for each reason. */
+/** The ways in which the sandbox itself can fail, with a message for each. */
 
 export type SandboxFailure =
-  /** `status` is missing if the server didn't answer. */
+  /** A file couldn't be fetched. `status` is missing if the server didn't answer. */
   | { reason: 'download'; path: string; status?: number | undefined }
   /** The server's Content-Security-Policy has a `directive` such as `worker-src 'none'`. */
   | { reason: 'policy'; directive: string }
@@ -9,7 +9,7 @@ export type SandboxFailure =
   | { reason: 'timeout' }
   /** Another program flooded or hung the frame that both ran in. */
   | { reason: 'frame-replaced' }
-  /** `detail` is the browser's own message. */
+  /** Any other error. `detail` is the browser's message. */
   | { reason: 'unexpected'; detail: string };
 
 export function failureMessage(failure: SandboxFailure): string {

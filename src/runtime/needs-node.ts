@@ -2,7 +2,7 @@
 import { isYaml } from './card-text.ts';
 import { scanCode } from './scan-code.ts';
 
-/** What the files import that's neither `#engine` nor another file, each once: `['node:http', 'yaml']`. */
+/** Lists the Node.js modules and npm packages that the files import, such as `['node:http', 'yaml']`. */
 export const outsideImports = (files: Readonly<Record<string, string>>): string[] => [
   ...new Set(
     Object.entries(files)
@@ -11,6 +11,5 @@ export const outsideImports = (files: Readonly<Record<string, string>>): string[
   ),
 ];
 
-/** @param files text by file name, as in a `Program` */
 export const needsNode = (files: Readonly<Record<string, string>>): boolean =>
   outsideImports(files).length > 0;

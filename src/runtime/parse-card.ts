@@ -1,4 +1,7 @@
-/** Reads a card's text (card-text.ts): which files it has, which of them its program uses, and where the reader's rule is. */
+/**
+ * Analyzes a card's text (card-text.ts): its files, which of them the program uses, and which one has the
+ * reader's "rule", meaning their scheduler plugin or admission hook.
+ */
 import { type CardFiles, type Files, isRule, isYaml, namesFile, splitFiles } from './card-text.ts';
 import { scanCode } from './scan-code.ts';
 
@@ -11,20 +14,25 @@ export interface Card extends CardFiles {
   readonly kind: 'rule' | 'mixed' | 'program';
   /** plugin.ts or webhook.ts, even if the program doesn't import it. */
   readonly ruleFile: string | undefined;
-  /** The tabs that the program imports when it runs, and the YAML that their strings name. */
+  /**
+   * The files in use: those that the program imports at run time, and the YAML files named in its strings.
+   */
   readonly used: readonly string[];
 }
 
 const DECLARES_RULE = /^(?:export )?(?:const|let) (?:plugin|webhook)\b/m;
-/** A method or a function property. In the scheduler's configuration, `score` is an object. */
+/**
+ * Matches a `review`, `filter` or `score` function in an object, but not `score: { … }` in a scheduler's
+ * configuration.
+ */
 const HAS_HOOK = /[{,]\s*(?:async )?(?:review|filter|score)\s*(?:\(|:\s*(?:\(|async|function|\w+\s*=>))/;
 
-const cards = new WeakMap<CardFiles, Card>();
+const cardCache = new WeakMap<CardFiles, Card>();
 
 export function parseCard(text: string): Card {
   const files = splitFiles(text);
-  const card = cards.get(files) ?? cardOf(files);
-  cards.set(files, card);
+  const card = cardCache.get(files) ?? cardOf(files);
+  cardCache.set(files, card);
   return card;
 }
 
@@ -42,16 +50,16 @@ function cardOf({ first, others }: CardFiles): Card {
   return { first, others, used, kind: isMixed ? 'mixed' : 'rule', ruleFile };
 }
 
-/** The tabs that this code imports, also by way of other tabs. */
+/** Returns the files in `tabs` that this code imports, directly or indirectly. */
 export function importedTabs(code: string, tabs: Files, { withTypes = false } = {}): Files {
-  const found: Record<string, string> = {};
+  const imported: Record<string, string> = {};
   const queue = [code];
   for (const each of queue)
     for (const { path, isType } of scanCode(each).imports) {
       const name = path.startsWith('./') ? path.slice(2) : '';
       const content = tabs[name];
-      if (content !== undefined && !(name in found) && (withTypes || !isType))
-        queue.push((found[name] = content));
+      if (content !== undefined && !(name in imported) && (withTypes || !isType))
+        queue.push((imported[name] = content));
     }
-  return found;
+  return imported;
 }

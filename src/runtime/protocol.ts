@@ -22,7 +22,7 @@ export type LogLevel = 'log' | 'info' | 'warn' | 'error' | 'debug';
 
 /** One thing that a program printed, displayed or threw. */
 export type Output =
-  /** The last one may only say how many messages were `omitted`. */
+  /** A console message. If some were dropped, a final one has their number in `omitted`. */
   | { kind: 'log'; level: LogLevel; text: string; omitted?: number; call?: LoggingCall }
   | { kind: 'view'; view: View; text: string }
   | { kind: 'error'; error: CellError };
@@ -45,7 +45,10 @@ export interface CellError {
   line?: number;
   column?: number;
   hint?: string;
-  /** For a plugin's wrong answer: the rule that it broke. The message and the hint add the answer and the node. */
+  /**
+   * What a plugin should have returned, if its result was invalid. Unlike the message, it names no value or
+   * node.
+   */
   expected?: string;
   /** The name of the reader's plugin or hook that failed. The page uses it to find the line. */
   readerCode?: string;
@@ -67,7 +70,7 @@ export type CommandRequest =
 /** The terminal's answer to a running command: continue, interrupt, the text of an edited file, or a line of input. */
 export type PaceAnswer = 'go on' | 'interrupt' | { readonly saved: string } | { readonly typed: string };
 
-/** Shows what a command does while it runs. Its cluster's clock stands still until this has answered. */
+/** A callback for a running command's progress. The cluster's clock is paused until it resolves. */
 export type Pace = (progress: CommandProgress) => Promise<PaceAnswer>;
 
 export type RunMessage =
@@ -110,9 +113,11 @@ export const exitCodes = {
 
 /** How long a program or a command may take before it is stopped, unless the caller says otherwise. */
 export const RUN_TIMEOUT_MS = 5_000;
-/** The book's own programs are known to end, but some simulate minutes, which takes a slow phone a while. */
+/**
+ * The time limit for the book's own programs. They're known to end, but some take a while on a slow phone.
+ */
 export const BOOK_RUN_TIMEOUT_MS = 30_000;
-/** The same for programs that need Node.js: they wait for real servers. */
+/** The time limit for programs that need Node.js, which wait for real servers. */
 export const NODE_RUN_TIMEOUT_MS = 30_000;
 
 /** How long a simulation that makes progress may go on, if the reader can stop it. */
@@ -141,15 +146,17 @@ export interface TraceQuestion {
 export interface TraceAnswer {
   events: TraceEvent[];
   untraced?: UntracedWrite[];
-  /** It isn't checked when it arrives: the byte viewer only uses it as text. */
+  /**
+   * The bytes requested with `wire`. They aren't validated, because the byte viewer only shows them as text.
+   */
   listing?: Listing | undefined;
-  /** It isn't checked when it arrives either. Pass it to `receivedCalls`. */
+  /** The unvalidated answer to a `CallQuestion`. Pass it to `validateCallAnswer`. */
   call?: unknown;
 }
 
 /** Asks for the list of a plugin's or hook's calls. With an `index` into that list, it asks for one call's details. */
 export interface CallQuestion {
-  /** A comparison's day, from 1. If the comparison ended sooner, its last day answers. */
+  /** Which busy day of a comparison, counting from 1. It's clamped to the last day. */
   day?: number | undefined;
   index?: number;
 }
@@ -160,20 +167,22 @@ export interface CallAnswer {
 }
 
 export interface KeptCalls {
-  /** This and `days` are 0 unless the program compares schedulers. */
+  /**
+   * The busy day that these calls are from, out of `days`. Both are 0 unless the program compares schedulers.
+   */
   day: number;
   days: number;
   /** The first day on which a call logged something. */
   loggedDay?: number | undefined;
   calls: readonly KeptCall[];
-  /** How many more calls there were. */
+  /** How many calls weren't recorded. */
   omitted: number;
 }
 
 export interface KeptCall extends CallLabel {
   /** How many events the trace had when the call began. */
   position: number;
-  /** A number, or a word such as `patch` or `failed`. */
+  /** A summary of the result: a number, or a word such as `patch` or `failed`. */
   result: string;
   hasLogs?: boolean;
 }
@@ -181,7 +190,7 @@ export interface KeptCall extends CallLabel {
 /** The call that logged a message. */
 export interface LoggingCall extends CallLabel {
   day: number;
-  /** Its place among that day's calls. Undefined if it wasn't kept. */
+  /** The call's index in that day's list, or undefined if it wasn't recorded. */
   index?: number | undefined;
 }
 
@@ -197,38 +206,44 @@ export interface CallDetails {
 /** A fork runs the unedited program up to an event, and the edited one from there (docs/decisions/043-fork.md). */
 export interface Fork {
   original: Program;
-  /** The last event of the unedited run. */
+  /** The last event that comes from the unedited program. */
   position: number;
   /** The commands that the reader typed after the unedited run. */
   commands: TypedCommand[];
 }
 
 export interface RunOptions {
-  /** Only in the sandbox. */
+  /** Runs the unedited program up to an event before this one takes over. Only the sandbox supports this. */
   fork?: Fork;
   /** Stops the run at an event, so that the terminal can continue from there. Only in the sandbox. */
   rewound?: Rewound;
-  /** Another version of the program is still running, so this one's servers need other ports. Only in a WebContainer. */
+  /**
+   * Whether another version of the program is running, so that this one needs virtual ports. WebContainer
+   * only.
+   */
   isBeside?: boolean;
-  /** A WebContainer refuses timers, the network and Node.js, as the sandbox does. */
+  /** Makes a WebContainer forbid timers, the network and Node.js modules, as the sandbox does. */
   isLikeSandbox?: boolean;
-  /** The program may run in a used worker, where the engine is already compiled. Only in the sandbox. */
+  /** Allows the program to run in a used worker, where the engine is already compiled. Sandbox only. */
   reusesWorker?: boolean;
   onMessage(message: RunMessage): void;
   /** The time limit for the program, and for each command. Loading doesn't count. */
   timeoutMs: number;
   /** Until the run has taken this long, `timeoutMs` starts over whenever the simulation makes progress. */
   patienceMs?: number;
-  /** Gets the cluster's time, a few times a second, while a long simulation makes progress. */
+  /** Called with the cluster's time, a few times a second, while a long simulation makes progress. */
   onProgress?: ((now: number) => void) | undefined;
 }
 
 export interface RunningProgram {
   /** Resolves once, when the program has ended or was stopped; never rejects. */
   readonly exit: Promise<number>;
-  /** Where the answer came from, if the runtime has a choice. Known once the program has ended. */
+  /**
+   * Where the program really ran, for a runtime that can fall back to another. Set once the program has
+   * ended.
+   */
   readonly ranIn?: CellRuntime['kind'];
-  /** Its hook or its simulation ran out of time, which would happen in any runtime. */
+  /** Whether the program itself caused a timeout, so that retrying in another runtime wouldn't help. */
   isOutOfTime?: boolean | undefined;
   /**
    * Runs a command against the program's last Cluster, once the program has ended. It never rejects: if the realm is

@@ -1,19 +1,22 @@
 /** Finds a file's imports and strings. It's in the first download, and reads half-typed code, so it uses no parser. */
 
 export interface Import {
-  /** Such as `./plugin.ts`. */
+  /** The imported path, such as `./plugin.ts`. */
   readonly path: string;
   /** The offset of the path in the file. */
   readonly at: number;
   /** The offset of the keyword `import` or `export`. */
   readonly start: number;
-  /** An import of types doesn't exist when the program runs. */
+  /** Whether it only imports types, and so doesn't exist at run time. */
   readonly isType: boolean;
   readonly isDynamic: boolean;
 }
 
 export interface ScannedCode {
-  /** The code with spaces for its comments, and inside its strings and regular expressions. Offsets stay the same. */
+  /**
+   * The code with its comments and the contents of its strings and regular expressions blanked out. Offsets
+   * are unchanged.
+   */
   readonly bare: string;
   /** The text of each string, and of each part of a template. */
   readonly strings: readonly string[];
@@ -24,9 +27,12 @@ export interface ScannedCode {
 const TOKEN = /(\/\/.*|\/\*[\s\S]*?(?:\*\/|$))|(['"])(?:\\\r\n|\\[\s\S]|[^\\\n])*?\2|[`{}/]/g;
 const TEMPLATE_PART = /^.(?:\\[\s\S]|[^\\])*?(?:`|\$\{)/;
 const REGEXP = /^\/(?:\\.|\[(?:\\.|[^\]\\\n])*\]|[^/\\\n[])+\//;
-/** Without a limit, a long line of unclosed regular expressions would take seconds. */
+/**
+ * How far to look for the end of a regular expression. A long line of unclosed ones would otherwise take
+ * seconds.
+ */
 const REGEXP_CHARS_MAX = 500;
-/** After anything else, a slash divides. */
+/** Matches code after which a slash starts a regular expression, rather than a division. */
 const BEFORE_REGEXP = /(?:^|[=(,:;[{}&|?>]|\breturn)[\s!]*$/;
 
 export function scanCode(code: string): ScannedCode {
@@ -35,8 +41,8 @@ export function scanCode(code: string): ScannedCode {
   const braces: boolean[] = [];
   let bare = '';
   let lastCode = '';
-  for (let found = TOKEN.exec(code); found; found = TOKEN.exec(code)) {
-    const { 0: token, 1: comment, 2: quote, index } = found;
+  for (let match = TOKEN.exec(code); match; match = TOKEN.exec(code)) {
+    const { 0: token, 1: comment, 2: quote, index } = match;
     const gap = code.slice(bare.length, index);
     lastCode = (lastCode + gap).trimEnd().slice(-10);
     const isTemplate = token === '`' || (token === '}' && braces.pop() === true);
@@ -62,39 +68,43 @@ const blank = (text: string): string => text.replace(/.+/g, (line) => ' '.repeat
 
 /** One of an import's keywords, with the parenthesis and the string that may follow it. */
 const KEYWORD = /([.#$]\s*|\btypeof\s+)?\b(import|export|from)\b(?:\s*(\(\s*)?(['"`])( *)\4)?/g;
-/** In `import type from 'a'`, `type` is a variable. */
+/**
+ * Matches `import type …` and `export type …`, but not `import type from 'a'`, where `type` is a variable.
+ */
 const TYPE_CLAUSE = /^\w+\s+type\b\s*[^\s,]/;
-/** As in `let server: import('node:http').Server`. */
+/** Matches the member access that shows an `import()` to be a type, as in `import('node:http').Server`. */
 const TYPE_MEMBER = /^\s*\)\.[A-Z]/;
 
 function importsIn(code: string, bare: string): Import[] {
   const imports: Import[] = [];
   let start = 0;
-  for (const found of bare.matchAll(KEYWORD)) {
-    const [whole, prefix = '', keyword, parenthesis, , spaces] = found;
+  for (const match of bare.matchAll(KEYWORD)) {
+    const [whole, prefix = '', keyword, parenthesis, , spaces] = match;
     const isTypeof = prefix.startsWith('typeof');
     if (prefix && !isTypeof) continue;
-    if (keyword !== 'from') start = found.index + prefix.length;
+    if (keyword !== 'from') start = match.index + prefix.length;
     const isDynamic = parenthesis !== undefined;
     if (!spaces || (isDynamic && keyword !== 'import')) continue;
-    const end = found.index + whole.length;
+    const end = match.index + whole.length;
     const at = end - 1 - spaces.length;
     const isType = isDynamic
       ? isTypeof || TYPE_MEMBER.test(bare.slice(end))
-      : TYPE_CLAUSE.test(bare.slice(start, found.index));
+      : TYPE_CLAUSE.test(bare.slice(start, match.index));
     imports.push({ path: code.slice(at, end - 1), at, start, isType, isDynamic });
   }
   return imports;
 }
 
-/** The code with another path in each import. */
+/** Rewrites the path of each import with `change`. */
 export const withImportPaths = (code: string, change: (path: string) => string): string =>
   scanCode(code).imports.reduceRight(
     (text, { path, at }) => text.slice(0, at) + change(path) + text.slice(at + path.length),
     code,
   );
 
-/** The code as it reads once it's next to the files that it imports from `folder`, such as `../`. */
+/**
+ * Replaces the prefix `folder` in import paths with `./`. For `../`, `../plugin.ts` becomes `./plugin.ts`.
+ */
 export const withoutImportFolder = (code: string, folder: string): string =>
   withImportPaths(code, (path) => (path.startsWith(folder) ? `./${path.slice(folder.length)}` : path));
 

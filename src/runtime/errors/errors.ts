@@ -31,14 +31,14 @@ export interface ShiftedFile {
   readonly file: string;
   /** How many lines come before the file's first line. */
   readonly lines: number;
-  /** How many characters come before it on that line. */
+  /** How many characters precede the file's text on its first line. */
   readonly columns: number;
 }
 
 /**
- * The frames of `Error.prototype.stack`, innermost first:
- * V8 writes `    at score (cell:///a.ts:3:7)`, SpiderMonkey `score@cell:///a.ts:3:7`, JavaScriptCore the same or,
- * at the top level of a module, `module code@cell:///a.ts:3:7`. Lines that are no frame (the message) are left out.
+ * Parses an error's stack into frames, innermost first, skipping the message. V8 writes `at score
+ * (cell:///a.ts:3:7)`. SpiderMonkey and JavaScriptCore write `score@cell:///a.ts:3:7`, and JavaScriptCore
+ * calls a module's top level `module code`.
  */
 export function parseStack(stack: string): StackFrame[] {
   const frames: StackFrame[] = [];
@@ -109,7 +109,7 @@ interface ErrorLike {
   stack?: string;
   hint?: unknown;
   expected?: unknown;
-  /** Where a `FileError` is. */
+  /** The file and line of a `FileError`. */
   file?: unknown;
   line?: unknown;
   /** The engine sets this to an Error whose stack shows where the program made the failed call. */
@@ -142,7 +142,10 @@ export function syntaxSentence(message: string): string {
   return `${bare}.`;
 }
 
-/** One line, as a compiler prints it: `score.ts:3:7 TypeError: pod is undefined`. */
+/**
+ * Formats an error as a compiler would: `score.ts:3:7 TypeError: pod is undefined`. A hint goes on a second
+ * line.
+ */
 export function errorText(error: CellError): string {
   const place = [error.file, error.line, error.column].filter((part) => part !== undefined).join(':');
   const hint = error.hint ? `\n  ${error.hint}` : '';

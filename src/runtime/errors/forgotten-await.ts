@@ -1,14 +1,17 @@
-/** A program can end early although its call has an `await`, if nothing waits for the function around that call. */
+/**
+ * Locates a missing `await`. The unfinished call may have one, while the async function around it is called
+ * without.
+ */
 import type { CellError, Program } from '../protocol.ts';
 
-/** `async function main`, or `main = async`. */
+/** Matches the name of an async function, as in `async function main` or `main = async`. */
 const ASYNC_NAME = /\basync\s+(?:function\s+)?(?!function\b)(\w+)\s*[(<]|(\w+)\s*=\s*async\b/g;
 
 /** Moves the error to the call that lacks the `await`. */
 export function placeForgottenAwait(error: CellError, { files, entry }: Program): CellError {
   const { file = '', line = 0 } = error;
   const names = [...Object.values(files).join('\n').matchAll(ASYNC_NAME)].map(
-    (found) => found[1] ?? found[2],
+    (match) => match[1] ?? match[2],
   );
   const statement = new RegExp(
     `(?<=(?:^|[;{}])[ \\t]*(?:void )?)((?:\\w+\\.)*(?:${names.join('|')}))\\((\\))?`,

@@ -1,4 +1,4 @@
-/** The engine only knows a plugin's or hook's name, as when it returns a score of 2000. This finds its function's line. */
+/** Finds the line for an error that only names a plugin or hook, such as when it returns an invalid score. */
 import type { CellError, Program, RunMessage } from '../protocol.ts';
 import { placeForgottenAwait } from './forgotten-await.ts';
 
@@ -9,7 +9,10 @@ export function withReaderCodePlace(message: RunMessage, program: Program): RunM
   return { type: 'output', output: { kind: 'error', error: place(error, program) } };
 }
 
-/** If no file has the name in `readerCode`, the error keeps its place. */
+/**
+ * Points an error at the plugin or hook named in `readerCode`. If no file defines it, the position is
+ * unchanged.
+ */
 export function placeReaderCode({ readerCode, ...error }: CellError, { files }: Program): CellError {
   if (readerCode === undefined) return error;
   for (const [file, source] of Object.entries(files)) {
@@ -22,7 +25,10 @@ export function placeReaderCode({ readerCode, ...error }: CellError, { files }: 
   return error;
 }
 
-/** The property `name: 'Nobody'` (or `name = 'Nobody'` in a class), else a declaration of that name. */
+/**
+ * Returns the offset of `name: 'Nobody'` or `name = 'Nobody'`, or else of a declaration called `Nobody`, or
+ * -1.
+ */
 function indexOfName(source: string, name: string): number {
   const escaped = name.replace(/[$\\^*+?.()|[\]{}]/g, '\\$&');
   const property = source.search(new RegExp(`\\bname\\s*[:=]\\s*(['"\`])${escaped}\\1`));
@@ -32,22 +38,28 @@ function indexOfName(source: string, name: string): number {
 const METHODS =
   'authorize|bind|filter|less|normalizeScore|permit|postBind|postFilter|preBind|preEnqueue|preFilter|reconcile|reserve|review|score|unreserve';
 
-/** The method that the message is about, or the only one, if it's written after the name and before the next one. */
+/**
+ * Returns the offset of the method that the message mentions, or of the plugin's only method. Searches from
+ * the plugin's name up to the next `name` property.
+ */
 function indexOfMethod(source: string, name: number, message: string): number | undefined {
   const rest = source.slice(name + 1);
   const next = rest.search(/\bname\s*[:=]/);
-  const own = next === -1 ? rest : rest.slice(0, next);
-  const written = [
-    ...own.matchAll(new RegExp(`(?<!\\.)\\b(${METHODS})\\s*(?:[(=,}]|:(?:\\s*(\\w+)\\s*[,}])?)`, 'g')),
+  const pluginSource = next === -1 ? rest : rest.slice(0, next);
+  const methods = [
+    ...pluginSource.matchAll(
+      new RegExp(`(?<!\\.)\\b(${METHODS})\\s*(?:[(=,}]|:(?:\\s*(\\w+)\\s*[,}])?)`, 'g'),
+    ),
   ];
-  const isOnly = new Set(written.map(([, method]) => method)).size === 1;
-  const said = new RegExp(`\\b(?:${METHODS})\\b`).exec(message)?.[0];
-  const found = said === undefined ? isOnly && written[0] : written.find(([, method]) => method === said);
-  // A factory can put the name and the function together somewhere else.
-  if (!found) return new RegExp(`^function ${said}\\b`, 'm').exec(source)?.index;
+  const isOnly = new Set(methods.map(([, method]) => method)).size === 1;
+  const mentioned = new RegExp(`\\b(?:${METHODS})\\b`).exec(message)?.[0];
+  const match =
+    mentioned === undefined ? isOnly && methods[0] : methods.find(([, method]) => method === mentioned);
+  // Fall back to a top-level function, in case a factory combines the name and the function elsewhere.
+  if (!match) return new RegExp(`^function ${mentioned}\\b`, 'm').exec(source)?.index;
   // `{ score }` and `{ score: packTightly }` name a function that's written elsewhere.
-  const declared = /[,}]$/.test(found[0])
-    ? source.search(new RegExp(`\\b(?:function|const|let)\\s+${found[2] ?? found[1]}\\b`))
+  const declared = /[,}]$/.test(match[0])
+    ? source.search(new RegExp(`\\b(?:function|const|let)\\s+${match[2] ?? match[1]}\\b`))
     : -1;
-  return declared === -1 ? name + 1 + found.index : declared;
+  return declared === -1 ? name + 1 + match.index : declared;
 }

@@ -24,7 +24,10 @@ export interface CellHostOptions {
 }
 
 export interface CellHost {
-  /** `load` imports the program. Resolves when it has ended, after everything is posted. */
+  /**
+   * Runs the program by calling `load`, which imports it. Resolves once it has ended and all messages are
+   * posted.
+   */
   run(load: () => Promise<unknown>): Promise<void>;
   /** Runs a line from the terminal, or answers a question about the trace. */
   command(id: number, request: CommandRequest): Promise<void>;
@@ -35,7 +38,10 @@ export interface CellHost {
   activity(): Activity;
   /** Reports an uncaught error or an unhandled rejection. */
   fail(thrown: unknown): void;
-  /** Waits for the program to end, or leaves it at its next checkpoint. False if a simulation is still running then. */
+  /**
+   * Prepares the worker for reuse: waits for the program to end, or suspends it at its next checkpoint.
+   * Returns false if a simulation is still running.
+   */
   release(): Promise<boolean>;
 }
 
@@ -43,17 +49,23 @@ export interface CellHost {
 const PROGRESS_MS = 100;
 /** A simulation that hasn't taken a step for this long counts as waiting. */
 const SIMULATING_MS = 300;
-/** The page gets the cluster's time this often. The real clock is slow to read, so most moves skip that check. */
+/**
+ * How often the page gets the cluster's time. The real clock is slow to read, so it's only checked every few
+ * moves.
+ */
 const CLOCK_MS = 200;
-const MOVES_PER_LOOK = 16;
-/** The first calls of hooks are all announced. After this many, at most one per millisecond is. */
+const MOVES_PER_CHECK = 16;
+/** How many `entering` messages are sent unthrottled. After that, they're at least 1 ms apart. */
 const ENTERINGS_AT_ONCE = 1_000;
-/** That gap doubles after this many more, so that a long run stays below the frame's limit on messages. */
+/**
+ * The minimum gap between `entering` messages doubles after this many, to stay below the frame's message
+ * limit.
+ */
 const ENTERINGS_PER_GAP = 200;
 
 export function startCellHost(options: CellHostOptions): CellHost {
   const { host, locate } = options;
-  const post = cloning(options.post);
+  const post = withJsonFallback(options.post);
   const output = new LimitedOutput((shown) => post({ type: 'output', output: shown }));
   const trace = new TraceSender(post, options.now);
   const clusters: Cluster[] = [];
@@ -72,11 +84,11 @@ export function startCellHost(options: CellHostOptions): CellHost {
     trace.follow(cluster.trace);
   };
   host.traceCreated = (created) => trace.follow(created);
-  host.readerError = readerErrors(output, calls, locate);
-  const progress = tellProgress(post, options.now, trace);
+  host.readerError = createReaderErrorHandler(output, calls, locate);
+  const progress = createProgressReporter(post, options.now, trace);
   const entering = announceEntering(post, options.now, () => {
     trace.flushIfOld();
-    progress.tellIfDue();
+    progress.reportIfDue();
   });
   host.entering = entering.enter;
   const simulation = watchSimulation(host, options.now);
@@ -95,15 +107,18 @@ export function startCellHost(options: CellHostOptions): CellHost {
     await new Promise<never>(() => {});
   };
 
-  let decided: (verdict: PaceAnswer) => void = () => {};
+  let resolvePace: (verdict: PaceAnswer) => void = () => {};
   let askedAt = options.now();
-  /** A command that doesn't stream only reports progress if it's slow. */
-  const paced = (id: number, progress: CommandProgress): Promise<PaceAnswer> => {
+  /**
+   * Sends a command's progress to the page, and waits for the reply. Throttled, unless it streams or opens an
+   * editor.
+   */
+  const reportCommandProgress = (id: number, progress: CommandProgress): Promise<PaceAnswer> => {
     if (!progress.streams && !progress.opens && options.now() - askedAt < PROGRESS_MS)
       return Promise.resolve('go on');
     trace.flush();
     return new Promise((resolve) => {
-      decided = (verdict) => {
+      resolvePace = (verdict) => {
         askedAt = options.now();
         resolve(verdict);
       };
@@ -120,7 +135,8 @@ export function startCellHost(options: CellHostOptions): CellHost {
     fail,
     async release() {
       if (!hasEnded) await new Promise<void>((resolve) => (released = resolve));
-      // A reused worker keeps each program's modules, which lead to the recorder.
+      // Free the recorded calls. A reused worker never unloads a program's modules, and they reference the
+      // recorder.
       calls.setDay(0);
       return simulation.waiting === 0;
     },
@@ -133,11 +149,11 @@ export function startCellHost(options: CellHostOptions): CellHost {
       try {
         await load();
         for (const forgotten of clusters.flatMap(forgottenAwaits)) fail(forgotten);
-        await unhandledRejections();
+        await waitForUnhandledRejections();
       } catch (thrown) {
         fail(thrown);
       }
-      // This may have to load a part of the engine. Without a network, the run still has to end.
+      // `replaced` may download a part of the engine. Ignore a failure, so that the run also ends offline.
       const replacing = clusters.at(-1)?.replaced();
       const names = await replacing?.catch(() => undefined);
       if (names?.length) post({ type: 'swapped', names });
@@ -148,7 +164,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
       released?.();
     },
     async command(id, request) {
-      if (request.kind === 'pace') return decided(request.verdict);
+      if (request.kind === 'pace') return resolvePace(request.verdict);
       const cluster = clusters.at(-1);
       if (request.kind === 'trace') {
         const { events = [], untraced = [] } = trace.followed ?? {};
@@ -164,7 +180,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
       entering.forget();
       const failed = (stderr: string) => ({ stdout: '', stderr: `${stderr}\n`, exitCode: 1 });
       const answer = await cluster
-        ?.prompt(request, (progress) => paced(id, progress))
+        ?.prompt(request, (progress) => reportCommandProgress(id, progress))
         .catch((thrown: unknown) => {
           const { name, message } = cellErrorFrom(thrown, locate);
           return failed(`${name}: ${message}`);
@@ -199,7 +215,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
  * Shows each error from a hook or plugin once, although it's thrown for every node and attempt. The cluster handles
  * the error, so the program hasn't failed.
  */
-function readerErrors(output: LimitedOutput, calls: Recorder, locate: Locate) {
+function createReaderErrorHandler(output: LimitedOutput, calls: Recorder, locate: Locate) {
   const shown = new Set<string>();
   return (name: string, thrown: unknown) => {
     const error = cellErrorFrom(thrown, locate);
@@ -213,7 +229,7 @@ function readerErrors(output: LimitedOutput, calls: Recorder, locate: Locate) {
 }
 
 /** Falls back to JSON for a message that can't be cloned, such as an event with a reader's function in it. */
-function cloning(post: (message: RunMessage) => void): (message: RunMessage) => void {
+function withJsonFallback(post: (message: RunMessage) => void): (message: RunMessage) => void {
   return (message) => {
     try {
       post(message);
@@ -223,7 +239,9 @@ function cloning(post: (message: RunMessage) => void): (message: RunMessage) => 
   };
 }
 
-/** A simulation waits for a macrotask between its steps. This notes when one last did, and how many are waiting now. */
+/**
+ * Tracks when a simulation last took a step, and how many are between steps, by wrapping `host.macrotask`.
+ */
 function watchSimulation(host: Host, now: () => number): { steppedAt: number; waiting: number } {
   const { macrotask } = host;
   const watched = { steppedAt: Number.NEGATIVE_INFINITY, waiting: 0 };
@@ -238,25 +256,28 @@ function watchSimulation(host: Host, now: () => number): { steppedAt: number; wa
 }
 
 /** Tells the page that a long simulation makes progress: its clock moves, or it calls the reader's next hook. */
-function tellProgress(post: (message: RunMessage) => void, now: () => number, trace: TraceSender) {
-  let [moves, time, toldAt] = [0, 0, now()];
-  const tellIfDue = (): void => {
-    if (now() - toldAt < CLOCK_MS) return;
-    toldAt = now();
+function createProgressReporter(post: (message: RunMessage) => void, now: () => number, trace: TraceSender) {
+  let [moves, time, sentAt] = [0, 0, now()];
+  const reportIfDue = (): void => {
+    if (now() - sentAt < CLOCK_MS) return;
+    sentAt = now();
     post({ type: 'clock', now: time, events: trace.followed?.length ?? 0 });
   };
   const clockMoved = (to: number): void => {
     time = to;
-    if (++moves % MOVES_PER_LOOK === 0) tellIfDue();
+    if (++moves % MOVES_PER_CHECK === 0) reportIfDue();
   };
-  return { tellIfDue, clockMoved };
+  return { reportIfDue, clockMoved };
 }
 
 /** The real `setTimeout`, saved before `forbidGlobals` replaces it. */
 const { setTimeout } = globalThis;
 
-/** A browser reports an unhandled rejection in a task of its own, which it may queue behind the first timer. */
-async function unhandledRejections(): Promise<void> {
+/**
+ * Waits two timer ticks, so that unhandled rejections get reported. A browser may queue them behind the first
+ * timer.
+ */
+async function waitForUnhandledRejections(): Promise<void> {
   await new Promise((resolve) => setTimeout(resolve));
   await new Promise((resolve) => setTimeout(resolve));
 }
@@ -267,21 +288,24 @@ async function unhandledRejections(): Promise<void> {
  */
 function announceEntering(post: (message: RunMessage) => void, now: () => number, onEnter: () => void) {
   let last = '';
-  let told = 0;
-  let toldAt = 0;
+  let sentCount = 0;
+  let sentAt = 0;
   return {
     enter(name: string) {
       onEnter();
-      const gaps = Math.floor((told - ENTERINGS_AT_ONCE) / ENTERINGS_PER_GAP);
-      if (name === last || (gaps >= 0 && now() - toldAt < 2 ** gaps)) return;
+      const gaps = Math.floor((sentCount - ENTERINGS_AT_ONCE) / ENTERINGS_PER_GAP);
+      if (name === last || (gaps >= 0 && now() - sentAt < 2 ** gaps)) return;
       last = name;
-      told += 1;
-      toldAt = now();
+      sentCount += 1;
+      sentAt = now();
       post({ type: 'entering', name });
     },
-    /** The page forgets the last hook when a command starts, so it has to be announced again. */
+    /**
+     * Resets the state, so that the next hook is announced again. The page forgets the last hook when a
+     * command starts.
+     */
     forget() {
-      [last, told] = ['', 0];
+      [last, sentCount] = ['', 0];
     },
   };
 }

@@ -4,12 +4,13 @@ import { formatArguments, formatValue } from './format-value.ts';
 import { shorten } from './limited-output.ts';
 
 const LEVELS: readonly LogLevel[] = ['log', 'info', 'warn', 'error', 'debug'];
-/** A plugin that never ends its groups would indent each call further. */
+/** Limits the indent of `console.group`, in case a plugin never calls `groupEnd`. */
 const INDENT_MAX = 40;
 
 /**
- * @param now the real time in milliseconds
- * @param print gets a function that returns the text, so that a message that's left out costs no time
+ * Redirects the methods of the global `console` to `print`.
+ * @param now returns the real time in milliseconds
+ * @param print gets the text lazily, so that a dropped message isn't formatted
  */
 export function replaceConsole(
   now: () => number,
@@ -43,7 +44,7 @@ export function replaceConsole(
     console.timeLog(label);
     timers.delete(label);
   };
-  console.table = (data, columns) => console.log(Object(data) === data ? tableOf(data, columns) : data);
+  console.table = (data, columns) => console.log(Object(data) === data ? formatTable(data, columns) : data);
   console.countReset = (label = 'default') => counts.delete(label);
   console.count = (label = 'default') => {
     counts.set(label, (counts.get(label) ?? 0) + 1);
@@ -53,7 +54,7 @@ export function replaceConsole(
     isTrue || console.error(`Assertion failed${values.length > 0 ? `: ${formatArguments(values)}` : ''}`);
 }
 
-function tableOf(data: object, columns?: readonly string[]): string {
+function formatTable(data: object, columns?: readonly string[]): string {
   const entries = data instanceof Map ? [...data] : Object.entries(data instanceof Set ? [...data] : data);
   const rows = entries.map(([, value]) => (Object(value) === value ? value : { Values: value }));
   const names = columns ?? [...new Set(rows.flatMap(Object.keys))];

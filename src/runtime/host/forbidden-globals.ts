@@ -31,11 +31,11 @@ const forbidden = {
   SharedWorker: threads,
 };
 
-/** Call it after everything that needs the real ones has been loaded. */
+/** Replaces the forbidden globals. Call this after loading all code that needs the real ones. */
 export function forbidGlobals(): void {
   for (const [name, { message, hint }] of Object.entries(forbidden)) {
     if (!(name in globalThis)) continue;
-    // The error's stack points to the program's call.
+    // Create the error inside the function, so that its stack points to the program's call.
     const value = () => {
       throw new CellException({ name: 'NotAvailable', message: message(name), hint });
     };

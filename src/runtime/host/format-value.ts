@@ -1,12 +1,14 @@
 /**
- * The text that console.log prints for a value, the same in every browser and in Node: `{ a: 1, b: [ 'x' ] }`.
- * It never throws and never calls a getter twice, and it stops at a depth, so that a cluster may be logged.
+ * Formats values for console.log, identically in every browser and in Node: `{ a: 1, b: [ 'x' ] }`. It never
+ * throws or calls a getter twice, and it limits the depth, so that even a whole cluster can be logged.
  */
 const DEPTH = 3;
 const ITEMS_MAX = 100;
 const LINE_WIDTH = 76;
 
-/** These classes have no fields of their own, and each browser has its own list of getters. */
+/**
+ * The getters to print for built-in classes without own fields. They're listed here because browsers differ.
+ */
 const GETTERS: Readonly<Record<string, readonly string[]>> = {
   URL: [
     'href',
@@ -31,7 +33,7 @@ type Pair = readonly [key: unknown, item: unknown];
 const plain = (value: unknown): string => (typeof value === 'string' ? value : formatValue(value));
 
 const placeholders: Readonly<Record<string, (value: never) => unknown>> = {
-  s: (value: unknown) => (hasOwnText(value) ? String(value) : value),
+  s: (value: unknown) => (hasCustomToString(value) ? String(value) : value),
   d: (value: unknown) => (typeof value === 'bigint' ? value : Number(value)),
   i: (value: string | bigint) => (typeof value === 'bigint' ? value : Number.parseInt(value, 10)),
   f: Number.parseFloat,
@@ -39,7 +41,7 @@ const placeholders: Readonly<Record<string, (value: never) => unknown>> = {
   c: () => '',
 };
 
-const hasOwnText = (value: unknown): boolean => !`${Object(value).toString}`.includes('[native code]');
+const hasCustomToString = (value: unknown): boolean => !`${Object(value).toString}`.includes('[native code]');
 
 /** Fills in placeholders such as `%s`, and prints strings without quotes, as `console.log` does. */
 export function formatArguments(values: readonly unknown[]): string {
@@ -58,7 +60,7 @@ export function formatArguments(values: readonly unknown[]): string {
   return [text, ...rest.map(plain)].join(' ');
 }
 
-/** @param depth how many levels of objects to print inside the value */
+/** Formats one value. `depth` is how many levels of nested objects are printed. */
 export function formatValue(value: unknown, depth: number = DEPTH): string {
   return format(value, [], depth);
 }
@@ -77,9 +79,9 @@ function format(value: unknown, path: readonly object[], depth: number): string 
     if (value instanceof RegExp) return `${value}`;
     if (path.length > depth && !(value instanceof Error)) return Array.isArray(value) ? '[…]' : '{…}';
     // As in Node.js, an object can say what to print in its place.
-    const shown = Object(value)[Symbol.for('nodejs.util.inspect.custom')];
-    // Node.js's own classes expect arguments that only Node.js has.
-    const object = shown?.length === 0 ? shown.call(value) : value;
+    const customInspect = Object(value)[Symbol.for('nodejs.util.inspect.custom')];
+    // Only call a hook without parameters. The hooks of Node's own classes need arguments that we don't have.
+    const object = customInspect?.length === 0 ? customInspect.call(value) : value;
     const inside = [...path, value as object];
     return typeof object === 'object'
       ? formatObject(object, (item) => format(item, inside, depth), '  '.repeat(path.length))
@@ -101,7 +103,7 @@ function formatObject(value: object, inner: (item: unknown) => string, indent: s
     return wrap(`${tag} {`, [...(value as Iterable<Pair>)].map(pair), '}', indent);
   if (tag.endsWith(' Iterator'))
     return wrap(`[${tag}] {`, peek(value as Iterable<unknown>).map(inner), '}', indent);
-  // Asking these for their items would run the reader's code, which may never end.
+  // Don't iterate these, because that would run the reader's code, which may never end.
   if (tag === 'Generator' || tag === 'Iterator Helper')
     return `[${tag}: write \`[...value]\` to see its items]`;
   if (tag === 'AsyncGenerator') return `[${tag}: write \`for await\` to see its items]`;
@@ -148,7 +150,10 @@ function itemsOf(array: readonly unknown[], inner: (item: unknown) => string): s
   return items;
 }
 
-/** The minifier leaves the engine's classes one or two letters. Unlike a reader's, they're written `class{` or `class e{`. */
+/**
+ * Returns an object's class name, or undefined for plain objects and the engine's minified classes. Those
+ * have names of one or two letters, and their source starts like `class{` or `class e{`.
+ */
 function classNameOf(value: object): string | undefined {
   const type = Object.getPrototypeOf(value)?.constructor;
   const name: string = typeof type === 'function' ? type.name : 'Object';

@@ -1,15 +1,24 @@
-/** Passes a program's output on until a limit is reached, and says what's missing. Much output is never an error. */
+/**
+ * Forwards a program's output up to a limit, and then reports what was left out. Exceeding a limit isn't an
+ * error.
+ */
 import type { View } from '#engine';
 import type { CellError, LoggingCall, LogLevel, Output } from '../protocol.ts';
 import { EVENTS_UNASKED } from './trace-sender.ts';
 
-/** Output beyond these limits is cut off. Further events stay here until the page asks for them. */
+/**
+ * Output beyond these limits is dropped, except for events, which stay in the worker until the page asks for
+ * them.
+ */
 export const outputLimits = {
   outputs: 1_000,
-  /** Calls of `console`. A plugin makes thousands, and what the program displays afterwards still has to fit. */
+  /**
+   * The limit for `console` calls. It's separate, so that a chatty plugin can't crowd out what the program
+   * displays.
+   */
   logs: 1_000,
   errors: 20,
-  /** What's displayed and what's logged get this many each. */
+  /** The total characters, counted separately for displayed and logged text. */
   textChars: 1_000_000,
   oneTextChars: 50_000,
   events: EVENTS_UNASKED,
@@ -32,7 +41,10 @@ export class LimitedOutput {
     if (this.#errors++ < outputLimits.errors) this.#show({ kind: 'error', error });
   }
 
-  /** Past the limit, messages are only counted. Formatting them all could make a correct plugin time out. */
+  /**
+   * Shows a console message. Past the limit, it's only counted, because formatting all could make a plugin
+   * time out.
+   */
   log(level: LogLevel, format: () => string, call?: LoggingCall): void {
     if (++this.#logs > outputLimits.logs || this.#logChars >= outputLimits.textChars) {
       this.#omittedLogs++;
@@ -71,7 +83,7 @@ export class LimitedOutput {
   }
 }
 
-/** A view should be plain JSON, but a program can call `host.output` with anything. Other values are shown as text. */
+/** Serializes a view, or returns undefined if it's invalid. A program can pass anything to `host.output`. */
 function jsonOf(view: View | undefined): string | undefined {
   try {
     return typeof view?.kind === 'string' ? JSON.stringify(view) : undefined;

@@ -1,25 +1,27 @@
 /**
- * Gives a process or thread ports of its own, so that a program that listens on 9443 runs even if something else uses that
- * port: when the book is built, and beside the reader's version of the same program. Servers listen on free ports, and
- * connections to the wanted ones lead there. No other server can be reached, so the program's output doesn't depend on the
- * machine.
+ * Virtualizes ports, so that a program can listen on 9443 even if that port is taken, as during the build or
+ * next to another version of the same program. Servers really listen on free ports, and connections are
+ * redirected to them. All other connections are refused, so the output doesn't depend on the machine.
  */
 import { type AddressInfo, Server, Socket } from 'node:net';
 
 /** Maps the port that a server asked for to the one that it got. */
-const taken = new Map<number, number>();
+const realPorts = new Map<number, number>();
 
 interface Options {
   port?: number | string;
 }
 
-/** The options of a call, which can be an object, a port, or (from Node itself) a list with the object. */
+/**
+ * Extracts the options from the first argument of `listen` or `connect`. Node's own calls wrap them in an
+ * array.
+ */
 const optionsOf = (first: unknown): Options | undefined => {
   const options = Array.isArray(first) ? first[0] : first;
   return typeof options === 'object' && options !== null ? options : undefined;
 };
 
-/** Applies to all servers and connections that start after this call. */
+/** Patches `node:net` so that all later servers and connections use virtual ports. */
 export function useOwnPorts(): void {
   const { listen } = Server.prototype;
   const { connect } = Socket.prototype;
@@ -31,18 +33,18 @@ export function useOwnPorts(): void {
     if (!wanted) return Reflect.apply(listen, this, args);
     const address = this.address.bind(this);
     this.address = () => {
-      const found = address() as AddressInfo | null;
-      return found && { ...found, port: wanted };
+      const realAddress = address() as AddressInfo | null;
+      return realAddress && { ...realAddress, port: wanted };
     };
-    this.once('listening', () => taken.set(wanted, (address() as AddressInfo).port));
-    this.once('close', () => taken.delete(wanted));
+    this.once('listening', () => realPorts.set(wanted, (address() as AddressInfo).port));
+    this.once('close', () => realPorts.delete(wanted));
     return Reflect.apply(listen, this, [options ? { ...options, port: 0 } : 0, ...others]);
   } as typeof listen;
 
   Socket.prototype.connect = function (this: Socket, ...args: unknown[]) {
     const options = optionsOf(args[0]);
     const wanted = Number(options ? options.port : args[0]);
-    const port = taken.get(wanted);
+    const port = realPorts.get(wanted);
     if (port === undefined) {
       const error = new Error(`connect ECONNREFUSED 127.0.0.1:${wanted}`);
       process.nextTick(() => this.destroy(Object.assign(error, { code: 'ECONNREFUSED' })));

@@ -4,7 +4,7 @@ import type { RandomStream } from '../../engine/sim/random.ts';
 import { simulateDate } from '../../engine/sim/simulated-date.ts';
 import { simulateRandom } from '../../engine/sim/simulated-random.ts';
 
-/** Everywhere in a program, `Date` reads the cluster's clock and random numbers follow the seed, so a run can be repeated. */
+/** Makes `Date` read the cluster's clock, and random numbers follow the seed, so that runs are repeatable. */
 export function useProgramDate(host: Host): void {
   host.simulation = undefined;
   const whole = host as typeof engineHost;
@@ -14,7 +14,7 @@ export function useProgramDate(host: Host): void {
     whole.dateReadAt ??= now;
     return now;
   });
-  // A program's first line may still set the seed.
+  // Create the stream lazily, because the program may still set the seed.
   let stream: RandomStream | undefined;
   simulateRandom(whole, () => (stream ??= whole.randomStream(host.seed)));
   const value = { subtle: globalThis.crypto?.subtle, getRandomValues, randomUUID };

@@ -4,7 +4,10 @@ import type { RunMessage } from '../protocol.ts';
 
 /** How many events a page gets without asking for more. */
 export const EVENTS_UNASKED = 20_000;
-/** The table of requests needs a row for each object in a file, so each one allows for more events, up to a limit. */
+/**
+ * The extra events allowed per object sent from a file, and the overall cap. The page's table needs a row for
+ * each object.
+ */
 const [EVENTS_PER_MANIFEST, EVENTS_WITH_MANIFESTS] = [300, 170_000];
 /** A batch is posted when it is this old or this long, and always when a program or a command ends. */
 const BATCH_MS = 50;

@@ -23,14 +23,19 @@ export interface LinkOptions {
   engine: EngineNames;
   /** Whether a program may import this package or Node.js module. */
   allows?(specifier: string): boolean;
-  /** Explains why this runtime can't import these names from a Node.js module. Undefined if it has no objection. */
+  /**
+   * Explains why this runtime can't import these names from a Node.js module. Returns undefined if it can.
+   */
   whyMissing?(specifier: string, names: readonly string[]): Pick<CellError, 'message' | 'hint'> | undefined;
 }
 
 const ENGINE = '#engine';
 const NAMES_LISTED = 6;
 
-/** The program's modules, dependencies first and the entry last. Throws a CellException at the first thing wrong. */
+/**
+ * Returns the program's modules, dependencies first and the entry last. Throws a CellException at the first
+ * error.
+ */
 export function link(program: Program, options: LinkOptions): LinkedModule[] {
   const linked = new Map<string, LinkedModule>();
   const visiting: string[] = [];
@@ -39,7 +44,7 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
     const known = linked.get(file);
     if (known) return known;
     visiting.push(file);
-    const module = readOnce(program.files[file] ?? '', file);
+    const module = readSourceCached(program.files[file] ?? '', file);
     for (const statement of module.imports) {
       if (statement.specifier === undefined) continue;
       const fail = (name: string, message: string, hint?: string) =>
@@ -56,7 +61,7 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
         const missing = options.whyMissing?.(target, [...importedNames(module, statement).keys()]);
         if (missing) throw fail('ImportError', missing.message, missing.hint);
         if (!options.allows?.(target))
-          throw fail('ImportError', unknownImport(statement.specifier, file, program));
+          throw fail('ImportError', describeUnknownImport(statement.specifier, file, program));
       } else if (visiting.includes(target)) {
         const circle = [...visiting.slice(visiting.indexOf(target)), target].join(' → ');
         throw fail('ImportError', `These files import each other: ${circle}.`);
@@ -74,12 +79,12 @@ export function link(program: Program, options: LinkOptions): LinkedModule[] {
   return [...linked.values()];
 }
 
-/** Each file's last module. An edit changes one file, and a program can have dozens. */
+/** Caches each file's last parsed module, because an edit only changes one of possibly dozens of files. */
 const lastModules = new Map<string, LinkedModule>();
 const undeclaredIn = new WeakMap<LinkedModule, ReturnType<typeof undeclaredNames>>();
 const exportedBy = new WeakMap<LinkedModule, string[]>();
 
-function readOnce(source: string, file: string): LinkedModule {
+function readSourceCached(source: string, file: string): LinkedModule {
   const last = lastModules.get(file);
   const module = last?.source === source ? last : readSource(source, file);
   lastModules.set(file, module);
@@ -100,7 +105,7 @@ export function exportsOf(js: string): string[] {
   return readModule(js).exports;
 }
 
-/** One file without its types. Throws a CellException if it can't be read. */
+/** Strips a file's types and finds its imports. Throws a CellException for a syntax error. */
 export function readSource(source: string, file: string): LinkedModule {
   const isTypeScript = !file.endsWith('.js');
   const js = isTypeScript ? strip(source, file) : source;
@@ -135,17 +140,19 @@ function strip(source: string, file: string): string {
   }
 }
 
-/** sucrase silently drops a namespace, and Node.js rejects it, so it's an error in every runtime. */
+/**
+ * Throws if the source has a TypeScript namespace. sucrase would silently drop it, and Node.js rejects it.
+ */
 function refuseNamespaces(source: string, js: string, file: string): void {
   const candidates = source.matchAll(/\b(declare\s+)?(?:namespace|module)[ \t]+[\w$.]+\s*\{/g);
-  // In a string or a comment, the same words survive.
-  const found = [...candidates].find(([text, isDeclared]) => !isDeclared && !js.includes(text));
-  if (!found) return;
+  // A match that's still there after stripping is only part of a string or a comment.
+  const match = [...candidates].find(([text, isDeclared]) => !isDeclared && !js.includes(text));
+  if (!match) return;
   throw new CellException({
     name: 'SyntaxError',
     message: "You can't use namespace in a program here. Write the functions and constants without it.",
     file,
-    line: source.slice(0, found.index).split('\n').length,
+    line: source.slice(0, match.index).split('\n').length,
     column: 1,
     hint: 'Write an object (`const names = { … }`) or plain functions.',
   });
@@ -165,7 +172,7 @@ function importsOf(module: LinkedModule): readonly ImportStatement[] {
   }
 }
 
-function unknownImport(specifier: string, importer: string, program: Program): string {
+function describeUnknownImport(specifier: string, importer: string, program: Program): string {
   if (specifier.startsWith('.')) {
     const meant = specifier.replace(/(?:\.js)?$/, '.ts');
     if (resolve(meant, importer) in program.files)
@@ -218,7 +225,10 @@ function checkNames(
   }
 }
 
-/** A hook that uses a missing name would only fail when it's called, and the browser wouldn't say where the name is from. */
+/**
+ * Throws if the module uses an export of the engine without importing it. Otherwise it would only fail when
+ * that line runs, with no hint about the import.
+ */
 function refuseMissingImports(module: LinkedModule, engine: EngineNames): void {
   const missing = cached(undeclaredIn, module, undeclaredNames).find(({ name }) =>
     engine.values.includes(name),

@@ -28,7 +28,9 @@ export function relink(
   return out + js.slice(done);
 }
 
-/** '#engine' and packages stay. './b.ts' imported by 'a/x.ts' is 'a/b.ts'. */
+/**
+ * Resolves a relative specifier: './b.ts' in 'a/x.ts' becomes 'a/b.ts'. '#engine' and packages are unchanged.
+ */
 export function resolve(specifier: string, importer: string): string {
   if (!specifier.startsWith('.')) return specifier;
   const path = importer.split('/').slice(0, -1);
@@ -39,7 +41,7 @@ export function resolve(specifier: string, importer: string): string {
   return path.join('/');
 }
 
-/** The error with its column in the text that the reader wrote. Lines are the same in both. */
+/** Maps an error's column from the stripped JavaScript back to the reader's source. Lines need no mapping. */
 export function originalPosition(error: CellError, modules: readonly LinkedModule[]): CellError {
   const module = modules.find(({ file }) => file === error.file);
   if (!module || error.line === undefined || error.column === undefined) return error;

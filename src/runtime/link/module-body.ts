@@ -6,7 +6,7 @@ import { exportedNames, readModule } from './module-syntax.ts';
 
 /** In the expressions below, `$$modules[0]` stands for the exports of `specifiers[0]`. */
 export interface ModuleBody {
-  /** It calls `$$load()` for `import()`, and reads `import$meta` for `import.meta`. */
+  /** The code, with `import()` replaced by `$$load()`, and `import.meta` by `import$meta`. */
   body: string;
   specifiers: string[];
   /** The expression for each imported name, such as `$$modules[0]["Cluster"]` for `Cluster`. */
@@ -26,7 +26,10 @@ export function moduleBody(js: string): ModuleBody {
     exports: new Map(),
     reExported: [],
   };
-  /** The semicolon keeps the statements before and after apart. */
+  /**
+   * Replaces a range with `text`, padded to the same length. The default `;` separates the surrounding
+   * statements.
+   */
   const overwrite = (start: number, end: number, text = ';'): void => {
     const blanks = js.slice(start + text.length, end).replace(/./g, ' ');
     result.body = result.body.slice(0, start) + text + blanks + result.body.slice(end);
@@ -88,7 +91,10 @@ function namesIn(clause: readonly string[]): [name: string, alias: string][] {
   return names;
 }
 
-/** A script with the module's syntax errors, which does nothing. Only its first line is shifted, by `prefixLength`. */
+/**
+ * Wraps a module in a function that's never called, to check its syntax without running it. Only the first
+ * line's columns shift, by `prefixLength`.
+ */
 export function neverCalled(js: string): { script: string; prefixLength: number } {
   const prefix = '"use strict";(async()=>{{';
   return { script: `${prefix}${moduleBody(js).body}\n}});`, prefixLength: prefix.length };

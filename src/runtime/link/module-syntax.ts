@@ -10,7 +10,7 @@ import { TokenType as tt } from 'sucrase/dist/parser/tokenizer/types.js';
 
 export interface ImportStatement {
   kind: 'static' | 'dynamic' | 'meta';
-  /** Undefined if the specifier is computed. */
+  /** The imported path, or undefined if it's computed at run time. */
   specifier: string | undefined;
   /** Where the whole statement or expression begins and ends. */
   start: number;
@@ -25,7 +25,7 @@ export interface ModuleSyntax {
   exports: string[];
 }
 
-/** Throws an error with `pos` where the text cannot be read. */
+/** Finds a module's imports and exports. A syntax error is thrown with its offset in `pos`. */
 export function readModule(js: string): ModuleSyntax {
   const { tokens } = parse(js, false, false, false);
   const imports: ImportStatement[] = [];
@@ -115,7 +115,7 @@ function staticImport(js: string, tokens: readonly Token[], at: number): ImportS
   ];
 }
 
-/** `export * from './b.ts'` and `export { b } from './b.ts'`: a specifier follows the star or the brace. */
+/** Whether the `export` at this token is `export * from …` or `export { b } from …`. */
 function isReExport(tokens: readonly Token[], at: number): boolean {
   const next = tokens[at + 1]?.type;
   if (next === tt.star) return true;
@@ -146,7 +146,7 @@ export function exportedNames(js: string, tokens: readonly Token[], at: number):
   }
 }
 
-/** In braces, the last word before each comma: `{ a, b as c }` is a and c. */
+/** Returns the names in an export list: a and c for `{ a, b as c }`. */
 function listedNames(js: string, tokens: readonly Token[], opening: number): string[] {
   const names: string[] = [];
   for (let at = opening + 1; at < tokens.length; at++) {

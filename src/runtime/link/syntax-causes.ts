@@ -16,7 +16,7 @@ export interface SyntaxMistake {
 }
 
 /** A token, and the line that it starts on. */
-interface Word {
+interface PositionedToken {
   readonly type: Token['type'];
   readonly text: string;
   readonly line: number;
@@ -25,25 +25,26 @@ interface Word {
   readonly indent: number;
 }
 
-/** @param reported where the parser gave up, and what it said */
+/** Returns the likely cause of the error that the parser `reported`, or undefined if no heuristic applies. */
 export function causeOfSyntaxError(source: string, reported: SyntaxMistake): SyntaxMistake | undefined {
   const { line, message } = reported;
   const lines = source.split(/\r?\n/);
-  const words = wordsOf(source).filter((word) => word.line <= line);
-  const runaway = runawayText(source, words, line) ?? unterminatedPattern(lines, line, message);
+  const tokens = tokenize(source).filter((word) => word.line <= line);
+  const runaway = findUnclosedLiteral(source, tokens, line) ?? unterminatedPattern(lines, line, message);
   return (
     webhookConfigurationIn(source) ??
     yamlAround(lines, runaway?.line ?? line) ??
     runaway ??
-    danglingDot(words) ??
-    unmatchedBracket(source, words) ??
-    missingComma(words, lines, reported)
+    findDanglingDot(tokens) ??
+    findUnmatchedBracket(source, tokens) ??
+    findMissingComma(tokens, lines, reported)
   );
 }
 
 /**
- * The parser blames the arrow for any mistake in the body of `(a, b) => { … }`, but not in that of `_ => { … }`. If it
- * gave up at an arrow, this returns the source with such a parameter, and everything else in its place.
+ * If the parser failed at an arrow function's parameters, returns the source with those replaced by `_`,
+ * keeping all positions. The parser blames the arrow for any error in the body of `(a, b) => { … }`, but not
+ * of `_ => { … }`.
  */
 export function withoutParametersAt(
   source: string,
@@ -58,21 +59,24 @@ export function withoutParametersAt(
   return undefined;
 }
 
-/** A manifest without lists is valid JavaScript, made of labels. It would only fail with "v1 is not defined". */
+/**
+ * Detects YAML that was pasted into a program. Without lists, it parses as JavaScript labels, and would only
+ * fail with "v1 is not defined".
+ */
 export function pastedManifest(js: string): SyntaxMistake | undefined {
   const starts = [...js.matchAll(/^[ \t]*apiVersion: *[\w./]*v\d\w*\s*\n\s*kind: *\w+\s*$/gm)];
   if (starts.length === 0) return undefined;
   const lines = starts.map(({ index }) => js.slice(0, index).split('\n').length);
-  const word = wordsOf(js).find(({ text, line }) => text === 'apiVersion' && lines.includes(line));
+  const word = tokenize(js).find(({ text, line }) => text === 'apiVersion' && lines.includes(line));
   return word && (webhookConfigurationIn(js) ?? yamlAt(word.line, word.column));
 }
 
 /** The tokens up to the first error. */
-function wordsOf(source: string): Word[] {
+function tokenize(source: string): PositionedToken[] {
   try {
     parse(source, false, true, false);
   } catch {
-    // The parser keeps the tokens that it has read.
+    // Ignore the error. The tokens before it are still in the parser's state.
   }
   let [line, lineStart, at] = [1, 0, 0];
   // Node.js loads this module as CommonJS, where only the default export has the current state.
@@ -86,7 +90,7 @@ function wordsOf(source: string): Word[] {
     });
 }
 
-const causeAt = ({ line, column }: Word, message: string, hint?: string): SyntaxMistake => ({
+const causeAt = ({ line, column }: PositionedToken, message: string, hint?: string): SyntaxMistake => ({
   line,
   column,
   message,
@@ -96,15 +100,20 @@ const causeAt = ({ line, column }: Word, message: string, hint?: string): Syntax
 const SLASH = 'A / without quotes starts a regular expression, and this one doesn’t end on its line.';
 const QUOTE_PATHS = "If it's a path, put it in quotes: `'/'`.";
 
-function runawayText(source: string, words: readonly Word[], errorLine: number): SyntaxMistake | undefined {
-  const long = words.find(
+function findUnclosedLiteral(
+  source: string,
+  tokens: readonly PositionedToken[],
+  errorLine: number,
+): SyntaxMistake | undefined {
+  const long = tokens.find(
     ({ type, text }) => [tt.string, tt.regexp].includes(type) && /[^\\\r]\r?\n/.test(text),
   );
   if (long?.type === tt.regexp) return causeAt(long, SLASH, QUOTE_PATHS);
   if (long) return causeAt(long, `This string has no closing ${long.text[0]} on its line.`);
   if (source.split('`').length % 2 === 1) return undefined;
-  // The backtick that was meant to open another string has closed this one.
-  const [opening, closing] = words.filter(({ type }) => type === tt.backQuote).slice(-2);
+  // With an odd number of backticks, an unclosed template ends at the backtick that was meant to open the
+  // next one.
+  const [opening, closing] = tokens.filter(({ type }) => type === tt.backQuote).slice(-2);
   return opening && closing?.line === errorLine && opening.line < errorLine
     ? causeAt(opening, 'This string has no closing `.')
     : undefined;
@@ -119,9 +128,9 @@ const unterminatedPattern = (
     ? { line, column: (lines[line - 1] ?? '').indexOf('/') + 1 || 1, message: SLASH, hint: QUOTE_PATHS }
     : undefined;
 
-/** `key:`, `key: value` without a comma, or an item of a list. */
+/** Matches a line that could be YAML: `key:`, `key: value` without a comma, or a list item. */
 const yamlLine = /^\s*(?:---|- .*|[\w./-]+:(?: .*[^\s,;{[(])?)\s*$/;
-/** Lines that an object with a missing comma doesn't have. */
+/** Matches a line that must be YAML, and not just part of an object literal with a missing comma. */
 const onlyYaml = /^\s*(?:---\s*$|- |[\w./-]+:\s*$|apiVersion: \w)/;
 
 function yamlAround(lines: readonly string[], line: number): SyntaxMistake | undefined {
@@ -146,15 +155,17 @@ const yamlAt = (line: number, column: number): SyntaxMistake => ({
 function webhookConfigurationIn(source: string): SyntaxMistake | undefined {
   const match = /^kind: *(\w+WebhookConfiguration)\s*$/m.exec(source);
   const before = source.slice(0, match?.index);
-  // In a template string, it's a manifest that the program applies.
+  // Ignore a match inside a template string, which is a manifest that the program applies.
   if (!match?.[1] || before.split('`').length % 2 === 0) return undefined;
   return { ...yamlAt(before.split('\n').length, 1), hint: webhookAdvice(match[1]) };
 }
 
-/** The parser takes anything after a dot for a name, even a `}` or the next line's `return`. */
-function danglingDot(words: readonly Word[]): SyntaxMistake | undefined {
-  const dot = words.find(({ text, line }, at) => {
-    const next = words[at + 1];
+/**
+ * Finds a dot with no name after it. The parser accepts anything there, even `}` or the next line's `return`.
+ */
+function findDanglingDot(tokens: readonly PositionedToken[]): SyntaxMistake | undefined {
+  const dot = tokens.find(({ text, line }, at) => {
+    const next = tokens[at + 1];
     if (!next || !['.', '?.'].includes(text)) return false;
     return (
       /^[)\]};,]/.test(next.text) || (next.line > line && /^(?:const|for|if|let|return)$/.test(next.text))
@@ -165,15 +176,18 @@ function danglingDot(words: readonly Word[]): SyntaxMistake | undefined {
 
 const closerOf: Readonly<Record<string, string>> = { '{': '}', '${': '}', '[': ']', '(': ')' };
 
-const neverClosed = (word: Word): SyntaxMistake =>
+const neverClosed = (word: PositionedToken): SyntaxMistake =>
   causeAt(word, `This ${word.text} is never closed.`, `Add the missing \`${closerOf[word.text]}\`.`);
 
-/** Indentation shows which brackets were meant to match. It's only believed if one is missing. */
-function unmatchedBracket(source: string, words: readonly Word[]): SyntaxMistake | undefined {
+/**
+ * Finds an unmatched bracket by its indentation. Only reports one if the counts of opening and closing
+ * brackets differ.
+ */
+function findUnmatchedBracket(source: string, tokens: readonly PositionedToken[]): SyntaxMistake | undefined {
   const surplus = (opening: string): number =>
     source.split(opening.at(-1) ?? '').length - source.split(closerOf[opening] ?? '').length;
-  const open: Word[] = [];
-  for (const word of words.filter(({ type }) => type !== tt.template)) {
+  const open: PositionedToken[] = [];
+  for (const word of tokens.filter(({ type }) => type !== tt.template)) {
     const inner = open.at(-1);
     const closes = inner !== undefined && word.text === closerOf[inner.text];
     const isFirst = word.column === word.indent + 1;
@@ -188,13 +202,15 @@ function unmatchedBracket(source: string, words: readonly Word[]): SyntaxMistake
   return inner && surplus(inner.text) > 0 ? neverClosed(inner) : undefined;
 }
 
-/** The parser misses a comma when it reads the first word of the next line. */
-function missingComma(
-  words: readonly Word[],
+/**
+ * Finds a comma that's missing at the end of a line. The parser reports that at the start of the next line.
+ */
+function findMissingComma(
+  tokens: readonly PositionedToken[],
   lines: readonly string[],
   { line, column, message }: SyntaxMistake,
 ): SyntaxMistake | undefined {
-  const last = words.findLast((word) => word.line < line);
+  const last = tokens.findLast((word) => word.line < line);
   const isFirstWord = /^\s*[\w'"{[.]$/.test(lines[line - 1]?.slice(0, column) ?? '');
   if (!message.includes('expected ","') || !last || !isFirstWord) return undefined;
   return {

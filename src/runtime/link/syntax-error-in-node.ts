@@ -18,7 +18,10 @@ export function withSyntaxErrorPlace(message: RunMessage, modules: readonly Link
   return message;
 }
 
-/** Node writes file, line, text and a caret above the error's stack. */
+/**
+ * Compiles a module, and reads the error's position from the line number and caret that Node puts above the
+ * stack.
+ */
 function syntaxErrorPlace(js: string): { line: number; column: number } | undefined {
   const { script, prefixLength } = neverCalled(js);
   try {

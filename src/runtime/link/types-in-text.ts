@@ -7,22 +7,25 @@ import type { Token } from 'sucrase/dist/parser/tokenizer/index.js';
 import { readSource } from './link.ts';
 import { withoutTypes } from './without-types.ts';
 
-/** Returns undefined if the text has a syntax error, or needs more than its types removed. */
+/**
+ * Returns the encoded ranges of a file's types, or undefined if it has a syntax error or needs more than
+ * blanking them.
+ */
 export function typesInText(source: string): string | undefined {
   const linked = readLinked(source);
   if (!linked) return undefined;
-  const words = wordsOf(linked.js, false);
+  const words = tokenize(linked.js, false);
   const ranges: { start: number; end: number }[] = [];
-  let kept = 0;
+  let matched = 0;
   let follows = false;
-  for (const word of wordsOf(source, true)) {
-    const stays = word.text === words[kept]?.text && word.line === words[kept]?.line;
-    if (stays) kept++;
+  for (const word of tokenize(source, true)) {
+    const stays = word.text === words[matched]?.text && word.line === words[matched]?.line;
+    if (stays) matched++;
     else if (follows) ranges[ranges.length - 1] = { start: ranges.at(-1)?.start ?? 0, end: word.end };
     else ranges.push({ start: word.start, end: word.end });
     follows = !stays;
   }
-  if (kept < words.length) return undefined;
+  if (matched < words.length) return undefined;
   let done = 0;
   const types = ranges
     .flatMap(({ start, end }) => {
@@ -57,7 +60,7 @@ interface Word {
   readonly end: number;
 }
 
-function wordsOf(text: string, isTypeScript: boolean): Word[] {
+function tokenize(text: string, isTypeScript: boolean): Word[] {
   const { tokens } = parse(text, false, isTypeScript, false);
   let line = 0;
   let at = 0;
@@ -67,4 +70,4 @@ function wordsOf(text: string, isTypeScript: boolean): Word[] {
   });
 }
 
-const wordsAndLines = (js: string) => wordsOf(js, false).map(({ text, line }) => [text, line]);
+const wordsAndLines = (js: string) => tokenize(js, false).map(({ text, line }) => [text, line]);

@@ -7,7 +7,7 @@ import { type LinkedModule, resolve } from './linked-module.ts';
 /** Where the types of a program are, as types-in-text.ts writes them. */
 export type TypesByFile = Readonly<Record<string, string>>;
 
-/** The program's modules, dependencies first and the entry last, as `link` has them. */
+/** Returns the program's modules in the same order as `link`: dependencies first, and the entry last. */
 export function linkWithoutTypes({ files, entry }: Program, types: TypesByFile): LinkedModule[] {
   const linked = new Map<string, LinkedModule>();
   const visit = (file: string): void => {
@@ -32,7 +32,7 @@ export function withoutTypes(file: string, source: string, types: string): Linke
   return { file, source, js, imports: importsOf(js) };
 }
 
-/** The build checks that this finds the same imports as the parser (types-in-text.ts). */
+/** Finds imports without a parser. The build checks that the parser agrees (types-in-text.ts). */
 const importsOf = (js: string): LinkedModule['imports'] =>
   scanCode(js).imports.map(({ path, at, start, isDynamic }) => {
     const end = at + path.length + 1;

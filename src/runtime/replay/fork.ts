@@ -23,7 +23,7 @@ export interface ForkPrograms {
 }
 
 export interface ForkRequest {
-  /** The last event of the unedited run. The edited program takes over after it. */
+  /** The last event that comes from the unedited program. The edited program takes over after it. */
   readonly position: number;
   /** The terminal's commands from after the program's end, which the fork repeats. */
   readonly commands: readonly TypedCommand[];
@@ -58,21 +58,21 @@ export async function fork(
     const event = cluster.trace.event(id) as TraceEvent;
     const before = reference[id - 1];
     if (!before || engine.formatEvent(before) !== engine.formatEvent(event))
-      refuse(`Your change affects what happens before this moment: ${inWords(event)}.`);
+      refuse(`Your change affects what happens before this moment: ${formatMoment(event)}.`);
     else if (id === position && edited) cluster.useReaderCode(edited);
   };
 
   const program = programs.edited(
-    standIn(engine, (given) => {
+    withConstructor(engine, (editedOptions) => {
       if (edited) throw new ForkRefused('Your program creates more than one Cluster.');
-      const different = differentOption(engine, options, given);
+      const different = findChangedOption(engine, options, editedOptions);
       if (different) {
         throw new ForkRefused(
           `You changed the cluster's \`${different}\`. While it runs, you can only replace hooks, plugins and faults.`,
         );
       }
-      new engine.Cluster(given); // Invalid options get their usual error before anything runs.
-      edited = given;
+      new engine.Cluster(editedOptions); // Invalid options get their usual error before anything runs.
+      edited = editedOptions;
       unmute();
       release();
       host.clusterCreated(cluster);
@@ -91,7 +91,7 @@ export async function fork(
   }
 }
 
-/** The events of the unedited run. */
+/** Runs the unedited program and the commands, and returns their events. */
 async function runReference(
   host: Host,
   programs: ForkPrograms,
@@ -116,34 +116,37 @@ interface Held {
 
 /** Returns the unedited program's new cluster. That program then waits forever. */
 async function holdOriginal(engine: ForkEngine, programs: ForkPrograms): Promise<Held> {
-  let made: Held | undefined;
+  let held: Held | undefined;
   let ended = false;
   engine.host.clusterCreated = () => {};
   const program = programs.original(
-    standIn(engine, (options) => {
+    withConstructor(engine, (options) => {
       const cluster = new engine.Cluster(options);
-      made = { cluster, options, release: hold(cluster) };
+      held = { cluster, options, release: hold(cluster) };
       return cluster;
     }),
   );
   void program.catch(ignore).finally(() => {
     ended = true;
   });
-  while (!ended && !made) await engine.host.macrotask();
+  while (!ended && !held) await engine.host.macrotask();
   await engine.host.macrotask(); // Lets the program get from `new Cluster` to its first await.
-  if (!made) throw new ForkRefused("The original program doesn't create a Cluster.");
-  return made;
+  if (!held) throw new ForkRefused("The original program doesn't create a Cluster.");
+  return held;
 }
 
 /** The `Cluster` class with its constructor replaced. */
-function standIn({ Cluster }: ForkEngine, make: (options: ClusterOptions) => Cluster): ForkEngine['Cluster'] {
+function withConstructor(
+  { Cluster }: ForkEngine,
+  make: (options: ClusterOptions) => Cluster,
+): ForkEngine['Cluster'] {
   return new Proxy(Cluster, {
     construct: (_target, [options = {}]: [ClusterOptions?]) => make(options),
   });
 }
 
 /** The first option that differs, apart from hooks, plugins and faults. */
-function differentOption(
+function findChangedOption(
   engine: ForkEngine,
   before: ClusterOptions,
   after: ClusterOptions,
@@ -164,10 +167,10 @@ function withoutReaderCode(options: ClusterOptions): Readonly<Record<string, unk
   };
 }
 
-const inWords = ({ at, actor, kind, data }: TraceEvent): string => {
+const formatMoment = ({ at, actor, kind, data }: TraceEvent): string => {
   const { line } = data as { line?: string };
   return `${line === undefined ? `${actor}, ${kind},` : `\`${line}\``} at ${at / 1_000} ms`;
 };
 
-/** The unedited program's errors were already shown in its own run. */
+/** Swallows the unedited program's errors, which were already shown in its own run. */
 function ignore(): void {}

@@ -46,8 +46,8 @@ export async function retype(cluster: Cluster, command: TypedCommand): Promise<C
 }
 
 /**
- * Resolves when the run reaches the end of the last stretch. If the program behaves differently this time and never
- * gets there, it rejects with a message for the reader.
+ * Replays the program and each segment of commands, and resolves at the last segment's `position`. If the run
+ * never gets there, rejects with a message for the reader.
  */
 export async function rewind(
   host: Host,
@@ -59,8 +59,10 @@ export async function rewind(
   let clusters = 0;
   let cluster: Cluster | undefined;
   let emitted = (): void => {};
-  /** All waits end at exactly that event. */
-  const stretchEnd = (position: number): Promise<true> =>
+  /**
+   * Resolves when the trace reaches `position`, and stops the cluster's pending calls at exactly that event.
+   */
+  const stopAt = (position: number): Promise<true> =>
     new Promise((resolve) => {
       emitted = () => {
         if (!cluster || cluster.trace.length < position) return;
@@ -82,12 +84,12 @@ export async function rewind(
   };
   let before = program;
   for (const { commands, position } of stretches) {
-    const typed = async (): Promise<void> => {
+    const replay = async (): Promise<void> => {
       await before().catch(() => {}); // The program's errors were already shown in its first run.
       if (cluster) for (const command of commands) await retype(cluster, command);
     };
-    const there = await Promise.race([stretchEnd(position), typed()]);
-    if (!there) throw new Error('The run doesn’t reach that event this time.');
+    const hasArrived = await Promise.race([stopAt(position), replay()]);
+    if (!hasArrived) throw new Error('The run doesn’t reach that event this time.');
     before = async () => {};
   }
   unmute();
@@ -97,7 +99,7 @@ export async function rewind(
 export function mute(host: Host): () => void {
   const { output, clusterCreated, readerError } = host;
   const levels = ['log', 'info', 'warn', 'error', 'debug'] as const;
-  const kept = levels.map((level) => console[level]);
+  const originalMethods = levels.map((level) => console[level]);
   const ignore = (): void => {};
   host.output = ignore;
   host.readerError = ignore;
@@ -105,7 +107,7 @@ export function mute(host: Host): () => void {
   return () => {
     Object.assign(host, { output, clusterCreated, readerError });
     levels.forEach((level, index) => {
-      console[level] = kept[index] as typeof console.log;
+      console[level] = originalMethods[index] as typeof console.log;
     });
   };
 }

@@ -1,7 +1,9 @@
 /** Gives a program another seed by adding files to it, which works in every runtime. */
 import type { Program } from '../protocol.ts';
 
-/** The new entry sets the default seed, and then imports the program. */
+/**
+ * Returns the program with a new entry file, which sets the default seed and then imports the original entry.
+ */
 export function withSeed(program: Program, seed: number): Program {
   const at = program.entry.lastIndexOf('/') + 1;
   const [folder, name] = [program.entry.slice(0, at), program.entry.slice(at)];

@@ -17,16 +17,16 @@ export interface TypedCommand {
   readonly exitCode: number;
 }
 
-/** The commands between two forks, and the event at which the later fork cut them off. */
+/** The commands between two forks. A fork rewinds the run to an earlier event, and continues from there. */
 export interface Stretch {
   readonly commands: readonly TypedCommand[];
-  /** The last event that counts. */
+  /** The event at which the segment ends. Anything later is discarded. */
   readonly position: number;
 }
 
 export interface Rewound {
   /** Which of the program's Clusters the events belong to, counted from 1. */
   readonly cluster: number;
-  /** Each stretch continues from the end of the one before it. */
+  /** The segments to replay. Each continues from the end of the previous one. */
   readonly stretches: readonly Stretch[];
 }

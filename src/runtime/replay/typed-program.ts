@@ -15,7 +15,7 @@ export function typedProgram(program: Program, commands: readonly TypedCommand[]
   if (cluster === undefined) return undefined;
   const lines = commands.map((command) => lineOf(cluster, command));
   const shows = lines.some((line) => line.startsWith('display('));
-  const text = `${(shows ? importingDisplay(source) : source).trimEnd()}\n\n// Typed at the prompt.\n${lines.join('\n')}\n`;
+  const text = `${(shows ? withDisplayImport(source) : source).trimEnd()}\n\n// Typed at the prompt.\n${lines.join('\n')}\n`;
   return { ...program, files: { ...program.files, [program.entry]: text } };
 }
 
@@ -40,12 +40,15 @@ export function typedAcross(
   return [...across, ...typed];
 }
 
-/** The prompt talks to the last Cluster. If its line is indented, a line at the program's end can't use its variable. */
+/**
+ * Returns the name of the variable that holds the program's last Cluster. Returns undefined if its
+ * declaration is indented, because appended lines couldn't reach it.
+ */
 export function clusterVariable(source: string): string | undefined {
-  const found = source.matchAll(
+  const declarations = source.matchAll(
     /^([ \t]*).*\b(?:const|let|var)\s+([\w$]+)\s*(?::\s*\w+\s*)?=\s*new\s+Cluster\b/gm,
   );
-  const [, indent, name] = [...found].at(-1) ?? [];
+  const [, indent, name] = [...declarations].at(-1) ?? [];
   return indent ? undefined : name;
 }
 
@@ -55,12 +58,12 @@ const reads =
 
 function lineOf(cluster: string, command: TypedCommand): string {
   const { kind, line, endedAt, interruptedAfter, stdin, files, env, exitCode } = command;
-  if (kind === 'sleep') return `await ${cluster}.until({ time: '${spanOf(endedAt)}' });`;
+  if (kind === 'sleep') return `await ${cluster}.until({ time: '${formatDuration(endedAt)}' });`;
   const options = [
     ...(stdin !== undefined ? [`stdin: ${literal(stdin)}`] : []),
     ...(files && Object.keys(files).length > 0 ? [`files: ${record(files)}`] : []),
     ...(env ? [`env: ${record(env)}`] : []),
-    ...(interruptedAfter !== undefined ? [`interruptAfter: '${spanOf(interruptedAfter)}'`] : []),
+    ...(interruptedAfter !== undefined ? [`interruptAfter: '${formatDuration(interruptedAfter)}'`] : []),
   ];
   const call = `await ${cluster}.kubectl(${quoted(line)}${options.length > 0 ? `, { ${options.join(', ')} }` : ''})`;
   const failed = exitCode !== 0 && interruptedAfter === undefined;
@@ -73,22 +76,22 @@ const record = (texts: Readonly<Record<string, string>>): string =>
     .map(([name, text]) => `${quoted(name)}: ${literal(text)}`)
     .join(', ')} }`;
 
-/** To the microsecond, in the largest unit that needs no decimals. */
-function spanOf(span: Micros): string {
+/** Formats a duration exactly, in the largest unit that needs no decimals: `2s`, `1500ms` or `7us`. */
+function formatDuration(span: Micros): string {
   if (span % 1_000_000 === 0) return `${span / 1_000_000}s`;
   return span % 1_000 === 0 ? `${span / 1_000}ms` : `${span}us`;
 }
 
-/** With Ctrl-D as an escape sequence. */
-const visible = (code: string): string => code.replaceAll('\x04', String.raw`\x04`);
+/** Replaces each Ctrl-D character with its escape sequence. */
+const escapeCtrlD = (code: string): string => code.replaceAll('\x04', String.raw`\x04`);
 
 const quoted = (text: string): string =>
-  text.includes('\n') ? literal(text) : `'${visible(text.replace(/[\\']/g, '\\$&'))}'`;
+  text.includes('\n') ? literal(text) : `'${escapeCtrlD(text.replace(/[\\']/g, '\\$&'))}'`;
 
 const literal = (text: string): string =>
-  text.includes('\n') ? `\`${visible(text.replace(/[\\`]|\$\{/g, '\\$&'))}\`` : quoted(text);
+  text.includes('\n') ? `\`${escapeCtrlD(text.replace(/[\\`]|\$\{/g, '\\$&'))}\`` : quoted(text);
 
-function importingDisplay(source: string): string {
+function withDisplayImport(source: string): string {
   const { bare, imports } = scanCode(source);
   const clauses = imports
     .filter(({ path, start, isType }) => path === '#engine' && !isType && bare.startsWith('import', start))

@@ -1,6 +1,6 @@
 /** A timer that can be paused. */
 export interface Countdown {
-  /** It has been started, and has neither run out nor been stopped. */
+  /** Whether the timer has been started, and has neither run out nor been stopped. */
   readonly isCounting: boolean;
   /** Restarts the timer. If it's paused, it stays paused. */
   start(ms: number): void;
@@ -9,7 +9,7 @@ export interface Countdown {
   resume(): void;
 }
 
-export function createCountdown(over: () => void): Countdown {
+export function createCountdown(onExpired: () => void): Countdown {
   /** The milliseconds that were left at `since`. Undefined while the timer is stopped. */
   let left: number | undefined;
   let since = 0;
@@ -25,7 +25,7 @@ export function createCountdown(over: () => void): Countdown {
     since = performance.now();
     timer = setTimeout(() => {
       stop();
-      over();
+      onExpired();
     }, left);
   };
 

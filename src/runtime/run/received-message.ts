@@ -1,12 +1,14 @@
 /**
- * Checks the shape of each message from a realm. A hostile program can post anything, so the page only reads messages
- * that pass.
+ * Validates each message from the worker or process that runs a program, because a hostile program can post
+ * anything.
  */
 import type { TraceEvent, UntracedWrite } from '#engine';
 import { isJsonObject } from '../../engine/api/object.ts';
 import type { CellError, Output, RunMessage } from '../protocol.ts';
 
-/** Returns undefined for an invalid message. Views are checked when they're drawn. */
+/**
+ * Returns the message if it's valid, or else undefined. A view's contents are only checked when it's drawn.
+ */
 export function receivedMessage(value: unknown): RunMessage | undefined {
   if (!isJsonObject(value)) return undefined;
   switch (value['type']) {
@@ -24,12 +26,12 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
       return { type: 'checkpoint' };
     case 'answer': {
       const { answer } = value;
-      const whole =
+      const isValid =
         has(value, 'number', 'id') &&
         isJsonObject(answer) &&
         isEvents(answer['events']) &&
         maybeWrites(answer['untraced']);
-      return whole ? (value as unknown as RunMessage) : undefined;
+      return isValid ? (value as unknown as RunMessage) : undefined;
     }
     case 'entering':
       return has(value, 'string', 'name') ? (value as unknown as RunMessage) : undefined;
@@ -39,7 +41,7 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
       return has(value, 'number', 'exitCode') ? (value as unknown as RunMessage) : undefined;
     case 'command-result': {
       const { result } = value;
-      const whole =
+      const isValid =
         has(value, 'number', 'id') &&
         isJsonObject(result) &&
         has(result, 'string', 'stdout', 'stderr') &&
@@ -53,11 +55,11 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
           (isJsonObject(result['saved']) &&
             isTexts(result['saved']['env']) &&
             isTexts(result['saved']['files'])));
-      return whole ? (value as unknown as RunMessage) : undefined;
+      return isValid ? (value as unknown as RunMessage) : undefined;
     }
     case 'command-progress': {
       const { progress } = value;
-      const whole =
+      const isValid =
         has(value, 'number', 'id') &&
         isJsonObject(progress) &&
         has(progress, 'number', 'now') &&
@@ -65,7 +67,7 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
         typeof progress['streams'] === 'boolean' &&
         (progress['opens'] === undefined ||
           (isJsonObject(progress['opens']) && has(progress['opens'], 'string', 'name', 'text')));
-      return whole ? (value as unknown as RunMessage) : undefined;
+      return isValid ? (value as unknown as RunMessage) : undefined;
     }
     case 'completions':
       return has(value, 'number', 'id') && isCompletions(value['completions'])

@@ -1,6 +1,6 @@
 /**
- * The page's side of one run, in any runtime. A run starts, runs and ends, and its realm stays for the terminal until
- * it's killed. This file enforces the time limit, and explains a time-out.
+ * The page's side of one run, in any runtime. It enforces the time limit, and explains timeouts. After the
+ * program ends, its realm (the worker, thread or process) stays alive for the terminal until it's killed.
  */
 import type { CommandProgress, Completions } from '#engine';
 import { placeReaderCode, withReaderCodePlace } from '../errors/reader-code-place.ts';
@@ -20,7 +20,7 @@ import { timeWords } from '../time-words.ts';
 import { createCountdown } from './countdown.ts';
 import { receivedMessage } from './received-message.ts';
 
-/** What a runtime does for a run. */
+/** The operations that a runtime provides for controlling one run. */
 export interface RunControls {
   command(id: number, request: CommandRequest): void;
   /** Checks what the realm is doing, ends it, and then calls `RunState.stopped`. */
@@ -35,25 +35,28 @@ export type Activity = 'waiting' | 'simulating' | 'looping';
 /** A runtime calls these methods to report on a run. */
 export interface RunState {
   readonly run: RunningProgram;
-  /** Reader code begins now. */
+  /** Starts the time limit. Call it when the reader's code begins to run. */
   started(): void;
   /** Pauses the time limit while the realm waits for a part of the engine. */
   loading(): void;
   loaded(): void;
   /** Takes anything that the realm posts, and drops invalid messages. */
   message(message: unknown): void;
-  /** The realm is gone; this is what it was doing. */
+  /** Reports that the realm was stopped, and what it was doing at the time. */
   stopped(activity: Activity): void;
-  /** The realm was lost, or couldn't start. */
+  /** Reports that the realm was lost, or couldn't start. */
   failed(error: CellError): void;
 }
 
 /** A realm that has not ended this long after it was told to is ended by force. */
 const STOP_MS = 1_000;
-/** Longer than the gap between two `clock` messages, plus the wait for a busy realm's answer. */
+/**
+ * A run counts as simulating for this long after a `clock` message. It must exceed the gap between two such
+ * messages, plus the wait for a busy realm's answer.
+ */
 const CLOCK_SILENT_MS = 1_500;
 
-/** A longer trace isn't the fault of a slow computer, and would soon fill the memory. It gets no extra time. */
+/** A run with more events than this gets no extra time, because it would soon run out of memory. */
 const PATIENT_EVENTS_MAX = 500_000;
 
 const noCompletions: Completions = { from: 0, candidates: [] };
@@ -65,9 +68,9 @@ const killedResult: CommandResult = {
 };
 
 export function createRunState(program: Program, options: RunOptions, controls: RunControls): RunState {
-  const waiting = new Map<number, (result: CommandResult) => void>();
-  const asked = new Map<number, (answer: TraceAnswer | undefined) => void>();
-  const completing = new Map<number, (completions: Completions) => void>();
+  const pendingCommands = new Map<number, (result: CommandResult) => void>();
+  const pendingQuestions = new Map<number, (answer: TraceAnswer | undefined) => void>();
+  const pendingCompletions = new Map<number, (completions: Completions) => void>();
   let pace: Pace | undefined;
   let phase: 'alive' | 'timed out' | 'gone' = 'alive';
   let ended = false;
@@ -79,9 +82,12 @@ export function createRunState(program: Program, options: RunOptions, controls: 
   let clusterTimeAt = Number.NEGATIVE_INFINITY;
   /** When the program, its last checkpoint or the command began, and how much time its progress has added. */
   let [beganAt, addedMs] = [0, 0];
-  /** A thread that's busy can't say what it does, but a cluster whose clock moves isn't an endless loop. */
-  const activityOf = (said: Activity): Activity =>
-    said === 'looping' && performance.now() - clusterTimeAt < CLOCK_SILENT_MS ? 'simulating' : said;
+  /**
+   * Corrects `looping` to `simulating` if the cluster's clock moved recently. A busy thread can't report that
+   * itself.
+   */
+  const activityOf = (reported: Activity): Activity =>
+    reported === 'looping' && performance.now() - clusterTimeAt < CLOCK_SILENT_MS ? 'simulating' : reported;
   let lastCommand: Promise<unknown> = Promise.resolve();
   let force: ReturnType<typeof setTimeout> | undefined;
   let exited: (code: number) => void = () => {};
@@ -90,17 +96,17 @@ export function createRunState(program: Program, options: RunOptions, controls: 
   });
 
   /** Ends the run for good. Commands that are still waiting get `result`. */
-  const leave = (exitCode: number, result: CommandResult) => {
+  const finish = (exitCode: number, result: CommandResult) => {
     phase = 'gone';
     countdown.stop();
     clearTimeout(force);
     exited(exitCode);
-    for (const answer of waiting.values()) answer(result);
-    for (const answer of asked.values()) answer(undefined);
-    waiting.clear();
-    asked.clear();
-    for (const answer of completing.values()) answer(noCompletions);
-    completing.clear();
+    for (const answer of pendingCommands.values()) answer(result);
+    for (const answer of pendingQuestions.values()) answer(undefined);
+    pendingCommands.clear();
+    pendingQuestions.clear();
+    for (const answer of pendingCompletions.values()) answer(noCompletions);
+    pendingCompletions.clear();
   };
 
   const fail = (error: CellError, exitCode: number) => {
@@ -108,13 +114,13 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     const placed = placeReaderCode(error, program);
     // If the program has already ended, only the terminal needs to know.
     if (!ended) options.onMessage({ type: 'output', output: { kind: 'error', error: placed } });
-    leave(exitCode, { stdout: '', stderr: `${error.message}\n`, exitCode });
+    finish(exitCode, { stdout: '', stderr: `${error.message}\n`, exitCode });
   };
 
   const timeOut = (activity: Activity): void => {
     const doing = activityOf(activity);
     const tookMs = options.timeoutMs + (doing === 'simulating' ? Math.round(addedMs / 1000) * 1000 : 0);
-    const longerMs = Math.max(options.timeoutMs * LONGER, tookMs * 2);
+    const longerMs = Math.max(options.timeoutMs * RETRY_TIME_FACTOR, tookMs * 2);
     if (phase === 'timed out') state.run.isOutOfTime = doing !== 'looping' || entered !== undefined;
     fail({ ...timeoutError(tookMs, doing, entered, clusterTime), longerMs }, exitCodes.timedOut);
   };
@@ -133,7 +139,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     countdown.start(options.timeoutMs);
   };
 
-  const progressed = (now: number, events: number): void => {
+  const handleClock = (now: number, events: number): void => {
     [clusterTime, clusterTimeAt] = [now, performance.now()];
     options.onProgress?.(now);
     const tookMs = clusterTimeAt - beganAt;
@@ -143,26 +149,26 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     countdown.start(options.timeoutMs);
   };
 
-  const sent = async (request: CommandRequest, paced: Pace | undefined): Promise<CommandResult> => {
+  const sendCommand = async (request: CommandRequest, paced: Pace | undefined): Promise<CommandResult> => {
     await exit;
     if (phase !== 'alive') return killedResult;
     const id = ++commands;
     entered = undefined;
     pace = paced;
     return new Promise((resolve) => {
-      waiting.set(id, resolve);
+      pendingCommands.set(id, resolve);
       startLimit();
       controls.command(id, request);
     });
   };
   const command: RunningProgram['command'] = (request, paced) => {
-    const result = lastCommand.then(() => sent(request, paced));
+    const result = lastCommand.then(() => sendCommand(request, paced));
     lastCommand = result;
     return result;
   };
 
-  /** A command that reports progress isn't stuck, so each report restarts its time limit. */
-  const paced = async (id: number, progress: CommandProgress): Promise<void> => {
+  /** Passes a command's progress to `pace`, and sends back the reply. Each report restarts the time limit. */
+  const handleCommandProgress = async (id: number, progress: CommandProgress): Promise<void> => {
     countdown.stop();
     const verdict = (await pace?.(progress)) ?? (progress.streams ? 'interrupt' : 'go on');
     if (phase !== 'alive') return;
@@ -177,12 +183,13 @@ export function createRunState(program: Program, options: RunOptions, controls: 
       command,
       async complete(line, files) {
         await exit;
-        // The terminal moves the clock with short `sleep` commands, so one is often running.
+        // Wait for the running command. There often is one, because the terminal advances the clock with
+        // short `sleep`s.
         await lastCommand;
         if (phase !== 'alive') return noCompletions;
         const id = ++commands;
         return new Promise((resolve) => {
-          completing.set(id, resolve);
+          pendingCompletions.set(id, resolve);
           controls.command(id, { kind: 'complete', line, files });
         });
       },
@@ -192,13 +199,13 @@ export function createRunState(program: Program, options: RunOptions, controls: 
         if (phase !== 'alive') return undefined;
         const id = ++commands;
         return new Promise((resolve) => {
-          asked.set(id, resolve);
+          pendingQuestions.set(id, resolve);
           controls.command(id, { kind: 'trace', ...question });
         });
       },
       kill() {
         if (phase === 'gone') return;
-        leave(exitCodes.killed, killedResult);
+        finish(exitCodes.killed, killedResult);
         controls.stop(false);
       },
     },
@@ -212,7 +219,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
       if (phase === 'gone' || !message) return;
       if (message.type === 'entering') entered = message.name;
       if (message.type === 'trace') clusterTime = message.events.at(-1)?.at ?? clusterTime;
-      if (message.type === 'clock') return progressed(message.now, message.events);
+      if (message.type === 'clock') return handleClock(message.now, message.events);
       if (message.type === 'checkpoint') {
         if (ended || phase !== 'alive' || ++checkpoints > CHECKPOINTS_MAX) return;
         startLimit();
@@ -224,17 +231,17 @@ export function createRunState(program: Program, options: RunOptions, controls: 
         exited(message.exitCode);
       }
       if (message.type === 'answer') {
-        asked.get(message.id)?.(message.answer);
-        asked.delete(message.id);
+        pendingQuestions.get(message.id)?.(message.answer);
+        pendingQuestions.delete(message.id);
       }
-      if (message.type === 'command-progress') void paced(message.id, message.progress);
+      if (message.type === 'command-progress') void handleCommandProgress(message.id, message.progress);
       if (message.type === 'completions') {
-        completing.get(message.id)?.(message.completions);
-        completing.delete(message.id);
+        pendingCompletions.get(message.id)?.(message.completions);
+        pendingCompletions.delete(message.id);
       }
       if (message.type !== 'command-result') return;
-      waiting.get(message.id)?.(message.result);
-      waiting.delete(message.id);
+      pendingCommands.get(message.id)?.(message.result);
+      pendingCommands.delete(message.id);
     },
     stopped: timeOut,
     failed: (error) => fail(error, exitCodes.failed),
@@ -242,8 +249,11 @@ export function createRunState(program: Program, options: RunOptions, controls: 
   return state;
 }
 
-/** A slow loop looks like an endless one, so every run that times out is offered this many times as long. */
-const LONGER = 6;
+/**
+ * After a timeout, the page offers a retry with this multiple of the limit, since a slow loop looks like an
+ * endless one.
+ */
+const RETRY_TIME_FACTOR = 6;
 
 function timeoutError(
   timeoutMs: number,

@@ -1,4 +1,7 @@
-/** Only the frame's own script and blobs may load. Workers inherit this policy, also those from `data:` URLs. */
+/**
+ * The sandbox frame's Content-Security-Policy, which only allows inline scripts and blobs. Workers inherit
+ * it, even from `data:` URLs.
+ */
 const POLICY = "default-src 'none'; script-src 'unsafe-inline' blob:; worker-src blob: data:";
 
 /** The frame's HTML. The frame also inherits the page's policy, so that policy has the hash of this script. */

@@ -11,13 +11,13 @@ import type { Activity } from '../run/run-state.ts';
 export type PageToFrame =
   | { type: 'asset'; name: string; text: string }
   | { type: 'no-asset'; name: string; failure: SandboxFailure; message: string }
-  /** The reader is about to edit a program. */
+  /** Preloads the parser, because the reader is about to edit a program. */
   | { type: 'load-parser' }
   | { type: 'run'; run: number; program: SentProgram; past: Past; reusesWorker: boolean }
   | { type: 'command'; run: number; id: number; request: CommandRequest }
   /** Ends the run and answers with `stopped`, so that the page can say what the run was doing. */
   | { type: 'stop'; run: number; isTimedOut: boolean }
-  /** Ends the run. */
+  /** Ends the run at once, without a reply. */
   | { type: 'end'; run: number };
 
 /** An unedited program comes with the positions of its types, so the frame doesn't need the parser. */
@@ -38,12 +38,12 @@ export type FrameToPage =
   | { type: 'need'; name: string }
   /** The reader's code starts now, and so does its time limit. */
   | { type: 'started'; run: number }
-  /** Waiting for a part of the engine doesn't count toward the time limit. */
+  /** Pauses and resumes the time limit while the worker waits for a part of the engine. */
   | { type: 'loading' | 'loaded'; run: number }
   | { type: 'message'; run: number; message: RunMessage }
   | { type: 'trace'; run: number; json: string }
   | { type: 'stopped'; run: number; activity: Activity }
-  /** The run posted more than any program needs, and is gone. */
+  /** The run was ended because it posted too many messages. */
   | { type: 'flooded'; run: number };
 
 export type FrameToWorker =

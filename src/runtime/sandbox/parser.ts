@@ -7,9 +7,9 @@ import { linkWithNode } from './node/link-with-node.ts';
 export { scriptFormat } from './scripts/script-format.ts';
 export { placeSyntaxError } from './syntax-error-place.ts';
 
-/** Put in by the build. */
+/** The names that the engine exports. The build defines this constant. */
 declare const ENGINE_NAMES: EngineNames;
 
-/** @param urlOf loads a built file */
+/** Links a program for the sandbox. `urlOf` loads a built file and returns its URL. */
 export const link = (program: Program, urlOf: (name: string) => Promise<string>): Promise<LinkedModule[]> =>
   linkWithNode(program, ENGINE_NAMES, () => urlOf('simulated-node.js'));

@@ -4,7 +4,9 @@ import { rewind } from '../replay/rewind.ts';
 import { FORK_CLUSTERS, type ForkModules, type PastModules } from './messages.ts';
 import type { ImportModule } from './scripts/load-script.ts';
 
-/** @param url the program's entry. In a fork, that's the edited program. */
+/**
+ * Runs the program as a fork, a rewind, or both. `url` is its entry, which in a fork is the edited program.
+ */
 export function runPast(
   engine: ForkEngine,
   url: string,

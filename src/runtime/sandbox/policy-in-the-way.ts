@@ -8,8 +8,8 @@ export const PROBE = '0';
 
 const ANSWER_MS = 1_000;
 
-interface Refusal {
-  /** Such as `worker-src`. */
+interface Violation {
+  /** The violated directive, such as `worker-src`. */
   directive: string;
   /** The whole policy, if the browser reports it. */
   policy?: string;
@@ -17,28 +17,29 @@ interface Refusal {
 
 /** The directive that blocks the sandbox, such as `worker-src 'none'`, if there is one. */
 export async function policyInTheWay(needsDataWorker: boolean): Promise<string | undefined> {
-  const refusal = await firstRefusal(needsDataWorker);
-  if (!refusal) return undefined;
-  const directives = (refusal.policy ?? (await sentPolicy())).split(/\s*[;,]\s*/);
-  // `script-src-elem` falls back to `script-src`, `worker-src` by way of `script-src` as well, and all to `default-src`.
+  const violation = await findViolation(needsDataWorker);
+  if (!violation) return undefined;
+  const directives = (violation.policy ?? (await fetchPolicyHeader())).split(/\s*[;,]\s*/);
+  // Follow CSP's fallback order: `script-src-elem` and `worker-src` fall back to `script-src`, and all to
+  // `default-src`.
   const chain = [
-    refusal.directive,
-    refusal.directive.replace(/-(elem|attr)$/, ''),
+    violation.directive,
+    violation.directive.replace(/-(elem|attr)$/, ''),
     'script-src',
     'default-src',
   ];
   return (
     chain.map((name) => directives.find((one) => one.split(' ')[0] === name)).find(Boolean) ??
-    refusal.directive
+    violation.directive
   );
 }
 
-/** Tries in the page what the sandbox does in its frame. */
-async function firstRefusal(needsDataWorker: boolean): Promise<Refusal | undefined> {
+/** Tries scripts, workers and a fetch as the sandbox would, and returns the first violation of the policy. */
+async function findViolation(needsDataWorker: boolean): Promise<Violation | undefined> {
   const url = URL.createObjectURL(new Blob([PROBE], { type: 'text/javascript' }));
   const scripts = [document.createElement('script'), document.createElement('script')] as const;
   const workers: Worker[] = [];
-  const refusal = await new Promise<Refusal | undefined>((resolve) => {
+  const violation = await new Promise<Violation | undefined>((resolve) => {
     document.addEventListener(
       'securitypolicyviolation',
       ({ effectiveDirective, originalPolicy }) =>
@@ -62,11 +63,11 @@ async function firstRefusal(needsDataWorker: boolean): Promise<Refusal | undefin
   for (const worker of workers) worker.terminate();
   for (const script of scripts) script.remove();
   URL.revokeObjectURL(url);
-  return refusal;
+  return violation;
 }
 
-/** The policy in the header of this page. */
-async function sentPolicy(): Promise<string> {
+/** Fetches this page's Content-Security-Policy header. */
+async function fetchPolicyHeader(): Promise<string> {
   const response = await fetch(location.href, { method: 'HEAD' }).catch(() => undefined);
   return response?.headers.get('content-security-policy') ?? '';
 }

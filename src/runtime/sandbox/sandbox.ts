@@ -16,14 +16,17 @@ export interface SandboxOptions {
   load: LoadAsset;
   /** Where the hidden frame goes; the page's body by default. */
   parent?: HTMLElement;
-  /** Where the types are in a text of the book. Undefined for any other text. */
+  /**
+   * Returns the positions of the type annotations in one of the book's texts, or undefined for any other
+   * text.
+   */
   typesOf?: (text: string) => string | undefined;
 }
 
 export function createSandbox(options: SandboxOptions): CellRuntime {
   const states = new Map<number, RunState>();
   /** The runs that no frame has started yet, each with the function that sends it again. */
-  const unbegun = new Map<number, () => void>();
+  const pendingRuns = new Map<number, () => void>();
   let runs = 0;
   let frame: Promise<Frame> | undefined;
 
@@ -44,17 +47,17 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
     frame?.then((opened) => opened.close(), ignore);
     frame = undefined;
     for (const [id, state] of states) {
-      if (unbegun.has(id)) continue;
+      if (pendingRuns.has(id)) continue;
       state.failed(errorOf({ reason: 'frame-replaced' }));
       states.delete(id);
     }
-    for (const begin of unbegun.values()) begin();
+    for (const begin of pendingRuns.values()) begin();
   };
 
   const receive = (message: FrameToPage) => {
     const state = 'run' in message ? states.get(message.run) : undefined;
     if (!state || !('run' in message)) return;
-    unbegun.delete(message.run);
+    pendingRuns.delete(message.run);
     switch (message.type) {
       case 'started':
         state.started();
@@ -67,7 +70,7 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
         state.message(message.message);
         return;
       case 'trace':
-        state.message(parsed(message.json));
+        state.message(tryParseJson(message.json));
         return;
       case 'stopped':
         states.delete(message.run);
@@ -100,15 +103,15 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
     };
     const end = () => {
       states.delete(id);
-      unbegun.delete(id);
+      pendingRuns.delete(id);
       send({ type: 'end', run: id });
     };
     const state = createRunState(program, runOptions, {
       command: (command, request) => send({ type: 'command', run: id, id: command, request }),
       stop(isTimedOut) {
-        if (unbegun.has(id)) return end(); // There is nothing to wait for.
+        if (pendingRuns.has(id)) return end(); // There is nothing to wait for.
         send({ type: 'stop', run: id, isTimedOut });
-        // A frame that does not answer is flooded, or hangs.
+        // If the frame doesn't confirm the stop, it's flooded or hung, so replace it.
         const giveUp = (): void => {
           if (!states.has(id)) return;
           state.stopped('looping');
@@ -134,12 +137,12 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
         })
         .catch((error: Error) => {
           const failure = failureOf(error);
-          if (mayPass(failure) && unbegun.has(id) && --triesLeft > 0) return begin();
+          if (isTransient(failure) && pendingRuns.has(id) && --triesLeft > 0) return begin();
           end();
           state.failed(errorOf(failure));
         });
     };
-    unbegun.set(id, begin);
+    pendingRuns.set(id, begin);
     begin();
     return state.run;
   };
@@ -161,15 +164,15 @@ export function createSandbox(options: SandboxOptions): CellRuntime {
   };
 }
 
-/** A busy computer can cause these, so a new frame may start. */
-const mayPass = ({ reason }: SandboxFailure): boolean => reason === 'timeout' || reason === 'unexpected';
+/** Whether a failure may just come from a busy computer, so that it's worth retrying with a new frame. */
+const isTransient = ({ reason }: SandboxFailure): boolean => reason === 'timeout' || reason === 'unexpected';
 
 function errorOf(failure: SandboxFailure): CellError {
   return { name: 'BrowserError', message: failureMessage(failure), failure };
 }
 
-/** A program can post anything as its trace. */
-function parsed(json: string): unknown {
+/** Parses JSON, or returns undefined if it's invalid. A program can post anything. */
+function tryParseJson(json: string): unknown {
   try {
     return JSON.parse(json);
   } catch {
@@ -177,7 +180,7 @@ function parsed(json: string): unknown {
   }
 }
 
-/** For a frame that failed to open: `begin` or `boot` has reported that. */
+/** Swallows the error of a frame that failed to open, because `begin` or `boot` reports it. */
 function ignore(): void {}
 
 interface Frame {
@@ -187,15 +190,24 @@ interface Frame {
   close(): void;
 }
 
-/** The page downloads files for the frame, so it only accepts names in the runtime's folder. */
+/**
+ * The file names that the frame may ask the page to download. This keeps requests inside the runtime's
+ * folder.
+ */
 const BUILT_FILE = /^[\w-]+\.js$/;
 const BOOT_MS = 15_000;
 const START_TRIES = 2;
 /** If a new frame is silent for this long, a policy may have blocked its script. */
 const SILENT_MS = 1_500;
-/** This has to be shorter than `STOP_MS` in run-state.ts. */
+/**
+ * How long the frame has to confirm stopping a timed-out run. It must be shorter than `STOP_MS` in
+ * run-state.ts.
+ */
 const ANSWER_MS = 900;
-/** If no run has timed out, a late answer only means a busy computer. A new frame would end the run that has just begun. */
+/**
+ * How long the frame has to confirm any other stop. It's generous, because the computer is probably just
+ * busy, and replacing the frame would end the next run.
+ */
 const BUSY_ANSWER_MS = 15_000;
 
 async function openFrame(options: SandboxOptions, receive: (message: FrameToPage) => void): Promise<Frame> {
@@ -238,14 +250,14 @@ async function openFrame(options: SandboxOptions, receive: (message: FrameToPage
     addEventListener('message', connect);
     port.onmessage = ({ data }: MessageEvent<FrameToPage>) => {
       if (data.type === 'need') {
-        answerNeed(options.load, data.name, send);
+        sendAsset(options.load, data.name, send);
       } else if (data.type === 'broken') {
         void failByPolicy(data.failure);
       } else if (data.type === 'ready') {
         clearTimeout(timer);
         resolve();
       } else if (data.type === 'failed') {
-        // If the whole frame is broken, its failure names the cause better.
+        // Wait for `ready`. If the whole frame is broken, its own error explains the cause better.
         ready.then(() => receive(data), ignore);
       } else {
         receive(data);
@@ -263,11 +275,7 @@ async function policyFailure(symptom?: SandboxFailure): Promise<SandboxFailure |
   return directive ? { reason: 'policy', directive } : undefined;
 }
 
-async function answerNeed(
-  load: LoadAsset,
-  name: string,
-  send: (message: PageToFrame) => void,
-): Promise<void> {
+async function sendAsset(load: LoadAsset, name: string, send: (message: PageToFrame) => void): Promise<void> {
   try {
     if (!BUILT_FILE.test(name)) throw new Error(`There is no ${name}.`);
     send({ type: 'asset', name, text: await load(name) });

@@ -3,7 +3,7 @@
  * `globalThis.n = 1` or `Math.random = () => 0`.
  */
 
-// A program can replace these, too.
+// Save these functions now, because a program could replace them.
 const { defineProperty, deleteProperty, getOwnPropertyDescriptor, getPrototypeOf, isExtensible, ownKeys } =
   Reflect;
 const { is } = Object;
@@ -18,20 +18,20 @@ interface Saved {
 export interface Snapshot {
   /** Finds what has changed, so that `restore` needn't search. No program may run between the two. */
   prepare(): void;
-  /** Returns false if that's impossible, as after `Object.freeze(Math)`. */
+  /** Undoes all changes. Returns false if that's impossible, as after `Object.freeze(Math)`. */
   restore(): boolean;
 }
 
 /** Saves the properties of the roots, and of every object and class that their properties lead to. */
 export function snapshot(roots: readonly unknown[]): Snapshot {
-  const found = new Set(roots.filter((root): root is object => Object(root) === root));
+  const reachable = new Set(roots.filter((root): root is object => Object(root) === root));
   const saved: Saved[] = [];
-  for (const object of found) {
+  for (const object of reachable) {
     const properties = new Map(ownKeys(object).map((key) => [key, descriptorOf(object, key)]));
     const prototype = getPrototypeOf(object);
     saved.push({ object, prototype, properties, wasExtensible: isExtensible(object) });
-    if (prototype) found.add(prototype);
-    for (const { value } of properties.values()) if (isObjectOrClass(value)) found.add(value);
+    if (prototype) reachable.add(prototype);
+    for (const { value } of properties.values()) if (isObjectOrClass(value)) reachable.add(value);
   }
   let suspects = saved;
   return {
@@ -41,7 +41,7 @@ export function snapshot(roots: readonly unknown[]): Snapshot {
         for (const each of saved) if (hasChanged(each)) changed[changed.length] = each;
         suspects = changed;
       } catch {
-        // `restore` looks at everything, and fails in the same way.
+        // Ignore the error. `restore` then checks all objects, hits the same error, and returns false.
       }
     },
     restore() {
@@ -67,7 +67,10 @@ function hasChanged({ object, prototype, wasExtensible, properties }: Saved): bo
 const descriptorOf = (object: object, key: PropertyKey): PropertyDescriptor =>
   getOwnPropertyDescriptor(object, key) ?? {};
 
-/** A browser has thousands of methods, and looking inside each would make every key slower. */
+/**
+ * Whether to include a value's own properties. Methods are skipped, because checking thousands would slow
+ * down typing.
+ */
 const isObjectOrClass = (value: unknown): value is object =>
   typeof value === 'function' ? 'prototype' in value : typeof value === 'object' && value !== null;
 

@@ -25,7 +25,7 @@ export async function placeSyntaxError(
     if (!event?.lineno) continue;
     const { lineno: line, colno } = event;
     const column = Math.max(1, line === 1 ? colno - prefixLength : colno);
-    // `importScripts` hides the message, too.
+    // The original message is empty if the module was loaded with `importScripts`.
     const message = error.message || syntaxSentence(event.message);
     return originalPosition({ ...error, message, file, line, column }, modules);
   }

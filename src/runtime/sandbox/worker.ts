@@ -11,8 +11,8 @@ import { type ImportModule, PROGRAM_PREFIX, type ScriptScope, scriptLoader } fro
 import { type Snapshot, snapshot } from './snapshot.ts';
 
 /**
- * The names of the engine's public exports, which the build puts in. Its bundle also exports what its parts share.
- * That's the engine's own state, which programs can't import, and which must outlive them.
+ * The names of the engine's public exports, defined by the build. Only these are reset between programs. The
+ * bundle's other exports are internal state, which programs can't import and which must survive.
  */
 declare const ENGINE_EXPORTS: readonly string[];
 
@@ -21,15 +21,17 @@ const loadsScripts = location.protocol === 'data:';
 const importModule: ImportModule = loadsScripts
   ? scriptLoader(self as unknown as ScriptScope, scriptUrl)
   : (url) => import(url);
-/** Parts of the engine that were asked for, by their names. Some are used by every request, so each loads once. */
+/** Caches the engine's lazily loaded parts by name, because some are imported for every API request. */
 const chunks = new Map<string, Promise<unknown>>();
 const waiting = new Map<string, Waiting>();
 let cellHost: CellHost | undefined;
 let chunksLoading = 0;
 let wanted = false;
 let engine: typeof import('#engine');
-/** Puts the globals and the engine's exports back as they were before the first program. */
-let shared: Snapshot | undefined;
+/**
+ * A snapshot of the globals and the engine's exports from before the first program, for resetting the worker.
+ */
+let globalsSnapshot: Snapshot | undefined;
 let preparing: ReturnType<typeof setTimeout> | undefined;
 let files: Record<string, string> = {};
 
@@ -38,11 +40,17 @@ interface Waiting {
   reject(error: Error): void;
 }
 
-/** How often the worker runs the headline command to warm up. It would take about 30 to halve a run's time again. */
-const REHEARSALS = 2;
-/** Right after a program's end, the page may ask for more of its trace. */
-const PAGE_ASKS_MS = 20;
-/** The real one, saved before `forbidGlobals` replaces it. */
+/**
+ * How many times the worker runs `kubectl run nginx` to warm up. Halving a run's time again would take about
+ * 30.
+ */
+const WARM_UP_RUNS = 2;
+/**
+ * The delay before preparing a reset, because the page may ask for more of the trace right after a program
+ * ends.
+ */
+const PREPARE_DELAY_MS = 20;
+/** The real `setTimeout`, saved before `forbidGlobals` replaces it. */
 const { setTimeout } = globalThis;
 
 self.addEventListener('message', (event: MessageEvent<FrameToWorker>) => receive(event.data));
@@ -58,7 +66,7 @@ function receive(message: FrameToWorker): void {
       wanted = true;
       return;
     case 'run':
-      if (message.reusesWorker) shared ??= snapshot(sharedObjects());
+      if (message.reusesWorker) globalsSnapshot ??= snapshot(sharedObjects());
       post({ type: 'started' });
       files = message.files;
       cellHost = connect();
@@ -74,7 +82,7 @@ function receive(message: FrameToWorker): void {
       clearTimeout(preparing);
       cellHost
         ?.release()
-        .then((isIdle) => post({ type: 'reset', isClean: isIdle && shared?.restore() === true }));
+        .then((isIdle) => post({ type: 'reset', isClean: isIdle && globalsSnapshot?.restore() === true }));
       return;
     case 'command':
       cellHost?.command(message.id, message.request);
@@ -90,18 +98,21 @@ function receive(message: FrameToWorker): void {
   }
 }
 
-/** A program that waits for a part of the engine isn't stuck. */
+/**
+ * Reports what the program is doing. Waiting for a part of the engine counts as simulating, not as being
+ * stuck.
+ */
 function activity(): Activity {
-  const said = cellHost?.activity() ?? 'waiting';
-  return chunksLoading > 0 ? 'simulating' : said;
+  const reported = cellHost?.activity() ?? 'waiting';
+  return chunksLoading > 0 ? 'simulating' : reported;
 }
 
 async function loadEngine(url: string): Promise<void> {
   try {
     Object.assign(globalThis, { [CHUNK_LOADER]: loadChunk });
     engine = (await importModule(url)) as typeof engine;
-    await rehearse(engine.Cluster);
-    // The snapshot would otherwise include the rehearsal's whole cluster.
+    await warmUp(engine.Cluster);
+    // Drop the warm-up's cluster, which would otherwise be part of the snapshot.
     engine.host.simulation = undefined;
     Error.stackTraceLimit = 50; // V8's ten frames may all be the engine's.
     forbidGlobals();
@@ -135,18 +146,18 @@ function connect(): CellHost {
           ? { type: 'trace', json: JSON.stringify(message) }
           : { type: 'message', message },
       );
-      // The search takes milliseconds, which the next move of a control shouldn't wait for.
-      if (message.type === 'ended' && message.exitCode === 0 && shared)
-        preparing = setTimeout(shared.prepare, PAGE_ASKS_MS);
+      // Look for changed globals now. That takes milliseconds, which would otherwise delay the next run.
+      if (message.type === 'ended' && message.exitCode === 0 && globalsSnapshot)
+        preparing = setTimeout(globalsSnapshot.prepare, PREPARE_DELAY_MS);
     },
     now: () => performance.now(),
   });
 }
 
 /** Runs the headline command while the worker waits, because code is slow the first time that it runs. */
-async function rehearse(Cluster: typeof import('#engine').Cluster): Promise<void> {
+async function warmUp(Cluster: typeof import('#engine').Cluster): Promise<void> {
   try {
-    for (let count = 0; count < REHEARSALS && !wanted; count++) {
+    for (let count = 0; count < WARM_UP_RUNS && !wanted; count++) {
       const cluster = new Cluster();
       await cluster.kubectl('run nginx --image nginx');
       await cluster.until({ pod: 'nginx', phase: 'Running' });
@@ -171,12 +182,12 @@ async function scriptUrl(name: string): Promise<string> {
 }
 
 function loadChunk(name: string): Promise<unknown> {
-  const known = chunks.get(name);
-  if (known) return known;
+  const cached = chunks.get(name);
+  if (cached) return cached;
   const loading = askFrame('need', name).then(importModule);
   chunks.set(name, loading);
   chunksLoading++;
-  // A part that couldn't be loaded is asked for again.
+  // Don't cache a failure, so that the next import tries again.
   loading.catch(() => chunks.delete(name)).then(() => chunksLoading--);
   return loading;
 }

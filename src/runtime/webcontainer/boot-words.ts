@@ -2,19 +2,20 @@
 
 /** What the page knows about a boot. */
 export interface BootFacts {
-  /** StackBlitz's frame has answered. Without an answer, the frame was blocked, or the site's key was refused. */
+  /**
+   * Whether StackBlitz's frame has answered. If not, the frame was blocked, or the site's key was refused.
+   */
   readonly connected: boolean;
   /** The frame's warning, if it sent one. */
   readonly warning?: string | undefined;
-  /** The client has sent a key. On localhost, it needs none. */
+  /** Whether the client sent an API key. On localhost, it needs none. */
   readonly hasKey: boolean;
-  /** The page's own address. */
   readonly origin: string;
   readonly online: boolean;
   readonly browser: 'Brave' | 'iOS' | 'other';
 }
 
-const memory =
+const outOfMemoryMessage =
   'The browser ran out of memory. Close other tabs and reload this page, or open it on a computer with more memory.';
 
 export const fromFileWords =
@@ -33,17 +34,17 @@ export function likelyCause({ connected, hasKey, warning, origin, online, browse
       ? 'Brave’s Shields may be blocking it. Click the Shields icon in the address bar, allow third-party cookies, then reload the page.'
       : `Your browser${connected ? '' : ' or your network'} may be blocking StackBlitz. Allow third-party cookies for this page, then reload it.`;
   const keyIsFine = connected || (isLocal(origin) && !hasKey);
-  return keyIsFine ? blocked : `${blocked} ${keyWords(origin)}`;
+  return keyIsFine ? blocked : `${blocked} ${keyAdvice(origin)}`;
 }
 
-/** For an error that StackBlitz's client or its frame has thrown. */
+/** Explains an error from StackBlitz's client or its frame to the reader. */
 export function wordsOfError(message: string, facts: BootFacts): string {
-  if (/memory/i.test(message)) return memory;
+  if (/memory/i.test(message)) return outOfMemoryMessage;
   if (/SharedArrayBuffer|crossOriginIsolated/i.test(message)) return missingHeaders;
   if (/service ?worker|cookie|storage|insecure|denied permission/i.test(message))
     return likelyCause({ ...facts, connected: true, warning: undefined });
   if (/\bkey\b|client_id|unauthorized|forbidden|not allowed|licen[sc]e/i.test(message))
-    return `StackBlitz refused this site: ${quoted(message)} ${keyWords(facts.origin)}`;
+    return `StackBlitz refused this site: ${quoted(message)} ${keyAdvice(facts.origin)}`;
   return `StackBlitz says: ${quoted(message)}`;
 }
 
@@ -60,13 +61,13 @@ export async function whyImpossible(): Promise<string | undefined> {
     : missingHeaders;
 }
 
-/** Some browsers ignore the headers, such as those within other apps. */
+/** Whether the server sends the COOP and COEP headers. Some browsers ignore them, such as in-app browsers. */
 async function sendsHeaders(): Promise<boolean> {
   const { headers } = await fetch(location.href, { method: 'HEAD' }).catch(() => new Response());
   return ['opener', 'embedder'].every((kind) => headers.has(`cross-origin-${kind}-policy`));
 }
 
-const keyWords = (origin: string): string =>
+const keyAdvice = (origin: string): string =>
   `If this is your site, check that your StackBlitz key allows ${origin}.`;
 
 const quoted = (message: string): string => `“${message.trim().replace(/[.!?]?$/, (end) => end || '.')}”`;
@@ -74,7 +75,7 @@ const quoted = (message: string): string => `“${message.trim().replace(/[.!?]?
 const isLocal = (origin: string): boolean =>
   /^(localhost|127\.0\.0\.1|\[::1\])$|\.localhost$/.test(new URL(origin).hostname);
 
-/** Names the browsers that need other words. */
+/** Detects Brave and iOS, which get their own advice. */
 export async function browserOf({
   userAgent,
   maxTouchPoints,

@@ -7,7 +7,10 @@ export interface ClusterServer {
   /** The API server's address, or undefined if the process has ended without listening. */
   readonly url: Promise<string | undefined>;
   readonly exit: Promise<{ readonly exitCode: number; readonly isPortTaken: boolean }>;
-  /** Resolves with whether it has ended. A WebContainer can't always end a process that's in an endless loop. */
+  /**
+   * Kills the server, and resolves to whether it ended. A WebContainer can't always end a process in an
+   * endless loop.
+   */
   stop(): Promise<boolean>;
 }
 

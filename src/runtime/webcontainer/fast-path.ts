@@ -3,30 +3,35 @@ import type { WebContainer } from '@webcontainer/api';
 import { lineToNode } from './lines.ts';
 import { type AboutRun, type NodePath, readMessages } from './node-path.ts';
 
-/** @param onStuck called if the process shouldn't get any more runs. It's killed once its other runs are over. */
+/**
+ * Starts the process. Calls `onStuck` if one of its threads can't be ended. The process should then get no
+ * new runs, and is killed once its current ones are over.
+ */
 export function startFastPath(container: WebContainer, onStuck: () => void): NodePath {
   const process = container.spawn('node', ['engine/runner.js']);
   const kill = (): void => void process.then((started) => started.kill(), console.warn);
-  const followers = new Map<number, (message: AboutRun) => void>();
+  const listeners = new Map<number, (message: AboutRun) => void>();
   let isStuck = false;
-  let listens = (): void => {};
-  /** Nothing is sent until the process has made its terminal raw. */
+  let onReady = (): void => {};
+  /**
+   * The writer for the process's stdin. It only resolves once the process has put its terminal in raw mode.
+   */
   const input = new Promise<void>((resolve) => {
-    listens = resolve;
+    onReady = resolve;
   }).then(async () => (await process).input.getWriter());
   const exit = readMessages(process, (message) => {
-    if (message.type === 'ready') listens();
+    if (message.type === 'ready') onReady();
     else if (message.type === 'stuck') {
       isStuck = true;
       onStuck();
-    } else followers.get(message.run)?.(message);
+    } else listeners.get(message.run)?.(message);
   });
   return {
     name: 'fast',
-    follow: (run, receive) => void followers.set(run, receive),
+    follow: (run, receive) => void listeners.set(run, receive),
     forget(run) {
-      followers.delete(run);
-      if (isStuck && followers.size === 0) kill();
+      listeners.delete(run);
+      if (isStuck && listeners.size === 0) kill();
     },
     send: (message) => void input.then((writer) => writer.write(lineToNode(message))),
     kill,

@@ -19,33 +19,33 @@ import { type FromNode, folderOf, type ToNode } from './lines.ts';
 import { linkProgram, sourceOf } from './linked-program.ts';
 import { hideNodeGlobals, refuseNodeImports } from './without-node.ts';
 
-/** Put in by the build. */
+/** The names that the engine exports. The build defines this constant. */
 declare const ENGINE_NAMES: EngineNames;
 
-type Tell = (message: FromNode) => void;
+type Send = (message: FromNode) => void;
 
-/** Returns the function that takes the page's messages. */
-export function hostProgram(tell: Tell): (message: ToNode) => void {
+/** Returns the handler for the page's messages. Replies go to `send`. */
+export function hostProgram(send: Send): (message: ToNode) => void {
   let cellHost: CellHost | undefined;
   return (message) => {
-    if (message.type === 'run') cellHost = start(message, tell);
+    if (message.type === 'run') cellHost = start(message, send);
     else if (message.type === 'command') void cellHost?.command(message.id, message.request);
-    else if (cellHost) tell({ type: 'pong', run: message.run, activity: cellHost.activity() });
+    else if (cellHost) send({ type: 'pong', run: message.run, activity: cellHost.activity() });
   };
 }
 
 function start(
   { run, files, entry, isBeside, isLikeSandbox }: Extract<ToNode, { type: 'run' }>,
-  tell: Tell,
+  send: Send,
 ): CellHost {
   if (isBeside) useOwnPorts();
   const folder = resolve(folderOf(run));
   let modules: LinkedModule[] = [];
-  const tellRun = (message: RunMessage): void => tell({ type: 'message', run, message });
+  const sendRunMessage = (message: RunMessage): void => send({ type: 'message', run, message });
   const cellHost = startCellHost({
     host,
     locate: (url) => sourceOf(folder, url),
-    post: (message) => tellRun(withSyntaxErrorPlace(withOriginalPosition(message, modules), modules)),
+    post: (message) => sendRunMessage(withSyntaxErrorPlace(withOriginalPosition(message, modules), modules)),
     now: () => performance.now(),
   });
   if (isLikeSandbox) {
@@ -58,7 +58,7 @@ function start(
   process.removeAllListeners('warning');
   process.on('uncaughtException', cellHost.fail);
   process.on('unhandledRejection', cellHost.fail);
-  tell({ type: 'started', run });
+  send({ type: 'started', run });
   const texts = Object.fromEntries(files.map((file) => [file, readFileSync(join(folder, file), 'utf8')]));
   host.files = yamlFilesOf(texts);
   try {
@@ -68,8 +68,8 @@ function start(
     void cellHost.run(() => import(linked.entryUrl));
   } catch (error) {
     if (!(error instanceof CellException)) throw error;
-    tellRun({ type: 'output', output: { kind: 'error', error: error.cellError } });
-    tellRun({ type: 'ended', exitCode: exitCodes.failed });
+    sendRunMessage({ type: 'output', output: { kind: 'error', error: error.cellError } });
+    sendRunMessage({ type: 'ended', exitCode: exitCodes.failed });
   }
   return cellHost;
 }

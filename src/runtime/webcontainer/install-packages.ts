@@ -3,7 +3,7 @@ import type { WebContainer } from '@webcontainer/api';
 import { readUntilExit } from './process-output.ts';
 
 /** Node's own modules, which can also be imported without `node:`. */
-const ownModules = new Set(
+const builtinModules = new Set(
   [
     'assert async_hooks buffer child_process cluster console constants crypto dgram diagnostics_channel dns domain',
     'events fs http http2 https inspector module net os path perf_hooks process punycode querystring readline repl',
@@ -18,27 +18,27 @@ export function packagesOf(imports: readonly string[]): string[] {
   const names = imports
     .filter((specifier) => !specifier.includes(':'))
     .map((specifier) => /^(?:@[^/]+\/)?[^/]+/.exec(specifier)?.[0] ?? specifier);
-  return [...new Set(names)].filter((name) => !ownModules.has(name));
+  return [...new Set(names)].filter((name) => !builtinModules.has(name));
 }
 
 /**
- * Rejects with an Error for the reader.
- * @param say shows what they're waiting for
+ * Runs `npm install` for the imported packages that are missing. On failure, rejects with a message for the
+ * reader.
  */
 export async function installPackages(
   container: WebContainer,
   imports: readonly string[],
-  say: (words: string) => void,
-  wanted: AbortSignal,
+  onStatus: (message: string) => void,
+  signal: AbortSignal,
 ): Promise<void> {
   const known = installed.get(container) ?? new Set();
   installed.set(container, known);
   const missing = packagesOf(imports).filter((name) => !known.has(name));
   if (missing.length === 0) return;
   const listed = missing.join(' and ');
-  say(`Installing ${listed} from npm.`);
+  onStatus(`Installing ${listed} from npm.`);
   const process = await container.spawn('npm', ['install', '--no-audit', '--no-fund', ...missing]);
-  wanted.addEventListener('abort', () => process.kill(), { once: true });
+  signal.addEventListener('abort', () => process.kill(), { once: true });
   let printed = '';
   const exitCode = await readUntilExit(process, (text) => {
     printed = `${printed}${text}`.slice(-4_000);

@@ -6,20 +6,26 @@
 import type { CommandRequest, RunMessage } from '../protocol.ts';
 import type { Activity } from '../run/run-state.ts';
 
-/** Apart from `ready` and `stuck`, everything belongs to a run, which has a number. */
+/** A message from Node.js to the page. `run` is the ID of the run that it belongs to. */
 export type FromNode =
-  /** The process listens. */
+  /** The process is ready for messages. */
   | { type: 'ready' }
   /** A thread couldn't be ended. It keeps a processor busy until the process is killed. */
   | { type: 'stuck' }
   | { type: 'started'; run: number }
   | { type: 'pong'; run: number; activity: Activity }
   | { type: 'message'; run: number; message: RunMessage }
-  /** The program's thread or process is gone; `printed` is the end of what it wrote to stdout and stderr by itself. */
+  /**
+   * The program's thread or process has exited. `printed` is the tail of its direct writes to stdout and
+   * stderr.
+   */
   | { type: 'exited'; run: number; exitCode: number; printed: string };
 
 export type ToNode =
-  /** Runs the program in the run's folder, with ports of its own if it's beside another one. */
+  /**
+   * Runs the program in the run's folder. With `isBeside`, it gets virtual ports, because another program is
+   * running.
+   */
   | {
       type: 'run';
       run: number;
@@ -35,7 +41,9 @@ export type ToNode =
 /** Where the page puts a run's files. */
 export const folderOf = (run: number): string => `runs/${run}`;
 
-/** Without stdin, the page writes each of its messages to a file. They're numbered from 1. */
+/**
+ * The file for one message from the page, numbered from 1. plain-path.ts uses these files instead of stdin.
+ */
 export const messageFile = (run: number, number: number): string => `${folderOf(run)}/.message-${number}`;
 
 const FROM_NODE = '@one-pod ';
@@ -48,11 +56,11 @@ const CONTROLS = /\u001b\[[\d;?]*[A-Za-z]|[\u0000-\u0008\u000b-\u001f]/g;
 export const lineFromNode = (message: FromNode): string => toLine(FROM_NODE, message);
 export const lineToNode = (message: ToNode): string => toLine(TO_NODE, message);
 
-/** For the page: takes text in any pieces. `other` gets the lines that neither side has sent. */
+/** Creates the page's parser for chunks of terminal output. `other` gets the lines that aren't messages. */
 export const readFromNode = (receive: (message: FromNode) => void, other: (line: string) => void) =>
   readLines(FROM_NODE, receive, other);
 
-/** For Node.js. */
+/** Creates the parser with which Node.js reads the page's messages. */
 export const readToNode = (receive: (message: ToNode) => void) => readLines(TO_NODE, receive, () => {});
 
 function toLine(mark: string, message: FromNode | ToNode): string {
@@ -69,7 +77,7 @@ function readLines<Message>(
   other: (line: string) => void,
 ): (piece: string) => void {
   let rest = '';
-  /** The messages that have begun. An echo can interrupt a message. */
+  /** A stack of unfinished messages, because the terminal's echo of one message can interrupt another. */
   const open: { readonly mark: string; json: string }[] = [];
   const read = (line: string): void => {
     const mark = [FROM_NODE, TO_NODE].find((each) => line.startsWith(each));
@@ -80,7 +88,7 @@ function readLines<Message>(
     if (!line.endsWith(END)) return;
     open.pop();
     if (last.mark !== wanted) return;
-    const message = parsed<Message>(last.json.slice(0, -END.length));
+    const message = tryParseJson<Message>(last.json.slice(0, -END.length));
     if (message) receive(message);
     else other('The terminal has damaged a message.');
   };
@@ -92,7 +100,7 @@ function readLines<Message>(
   };
 }
 
-function parsed<Message>(json: string): Message | undefined {
+function tryParseJson<Message>(json: string): Message | undefined {
   try {
     return JSON.parse(json) as Message;
   } catch {

@@ -11,13 +11,13 @@ import { inWebContainer } from './in-webcontainer.ts';
 
 export interface LinkedProgram {
   readonly modules: LinkedModule[];
-  /** What to import to run it. */
+  /** The URL to import in order to run the program. */
   readonly entryUrl: string;
 }
 
 /** A WebContainer rewrites ES modules, which moves their lines. So there, each module reports where it starts. */
 const REPORT_START = 'globalThis.onePodModuleStarts(new Error());';
-/** By the URL of a script. */
+/** The line at which each module's own code starts, by the script's URL. */
 const firstLines = new Map<string, number>();
 
 function noteStart({ stack = '' }: Error): void {
@@ -25,7 +25,7 @@ function noteStart({ stack = '' }: Error): void {
   if (frame) firstLines.set(frame.url, frame.line);
 }
 
-/** Throws a CellException when it cannot be linked. */
+/** Links a program and writes its modules to disk. Throws a CellException if linking fails. */
 export function linkProgram(folder: string, program: Program, engine: EngineNames): LinkedProgram {
   const modules = link(program, { engine, allows });
   const urls = new Map(modules.map(({ file }) => [file, pathToFileURL(builtPath(folder, file)).href]));
@@ -51,7 +51,10 @@ export function sourceOf(folder: string, url: string): string | ShiftedFile | un
 
 const builtPath = (folder: string, file: string): string => join(folder, '.built', `${file}.js`);
 
-/** A WebContainer may lack `import.meta.resolve`, so an import is only refused if Node.js says that it doesn't exist. */
+/**
+ * Whether a package can be imported. A WebContainer may lack `import.meta.resolve`, so only a definite "not
+ * found" counts as no.
+ */
 function allows(specifier: string): boolean {
   if (isBuiltin(specifier)) return true;
   try {

@@ -1,4 +1,7 @@
-/** What the page needs from Node.js in a WebContainer, on either path, and how it reads a process's messages. */
+/**
+ * The common interface of the two ways to run programs in a WebContainer: in threads (fast-path.ts) or in
+ * separate processes (plain-path.ts).
+ */
 import type { WebContainerProcess } from '@webcontainer/api';
 import { type FromNode, readFromNode, type ToNode } from './lines.ts';
 import { readUntilExit } from './process-output.ts';
@@ -11,10 +14,9 @@ export interface Exit {
   readonly printed: string;
 }
 
-/** Runs programs: see fast-path.ts and plain-path.ts. */
 export interface NodePath {
   readonly name: 'fast' | 'plain';
-  /** `receive` gets what Node.js says about this run. */
+  /** Subscribes to the messages about one run. */
   follow(run: number, receive: (message: AboutRun) => void): void;
   forget(run: number): void;
   send(message: ToNode): void;
@@ -26,7 +28,7 @@ export interface NodePath {
 
 const PRINTED_MAX = 2_000;
 
-/** Resolves when the process has ended, or couldn't be spawned. */
+/** Passes a process's messages to `receive`. Resolves when the process has ended, or couldn't be spawned. */
 export async function readMessages(
   process: Promise<WebContainerProcess>,
   receive: (message: FromNode) => void,

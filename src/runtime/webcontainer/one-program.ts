@@ -1,6 +1,6 @@
 /**
- * The process of one program on the plain path: `node engine/one-program.js RUN`. It reads the page's messages from files,
- * and prints its own.
+ * The process that plain-path.ts starts for each program: `node engine/one-program.js RUN`. It polls files
+ * for the page's messages, and prints its replies.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { hostProgram } from './hosted-program.ts';

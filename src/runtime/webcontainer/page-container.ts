@@ -16,27 +16,27 @@ import { webContainerKey } from './webcontainer-key.ts';
 export interface ContainerOptions {
   /** How long to wait before `pageContainer` rejects. Default 60 s. */
   readonly bootTimeoutMs?: number;
-  /** `pageContainer` waits as long as it takes. The state still says when it's late. */
+  /** Makes `pageContainer` wait without a timeout. The state still changes to `late`. */
   readonly isPatient?: boolean;
   /** StackBlitz's key for the site, if it isn't the build's. */
   readonly apiKey?: string;
 }
 
-/** `words` are for the reader: whole sentences. */
+/** The container's status. `words` is a message for the reader. */
 export type ContainerState =
   | { readonly kind: 'off' }
   | { readonly kind: 'starting'; readonly words: string }
   | { readonly kind: 'running' }
-  /** It took too long, but it's still starting. If it gets there, `running` follows. */
+  /** The boot has timed out but continues. If it succeeds, `running` follows. */
   | { readonly kind: 'late'; readonly words: string }
-  /** It can't start. The next `pageContainer` tries again. */
+  /** The boot failed. The next call of `pageContainer` tries again. */
   | { readonly kind: 'failed'; readonly words: string }
-  /** It had an internal error. `restartContainer` replaces it. */
+  /** The container had an internal error. `restartContainer` replaces it. */
   | { readonly kind: 'broken'; readonly words: string };
 
 interface Boot {
   readonly container: Promise<WebContainer>;
-  /** The same, but rejects when the time is up. */
+  /** Like `container`, but rejects if the boot times out. */
   readonly inTime: Promise<WebContainer>;
 }
 
@@ -49,11 +49,11 @@ const SILENT_MS = 8_000;
 let state: ContainerState = { kind: 'off' };
 let current: Boot | undefined;
 let running: WebContainer | undefined;
-/** The client takes a key only before its first boot. */
+/** Whether a boot has been attempted. The client only accepts an API key before its first boot. */
 let hasBooted = false;
-/** StackBlitz's frame has answered. It stays in the page, and answers only once. */
+/** Whether StackBlitz's frame has answered. It only does so once, and stays in the page across restarts. */
 let isConnected = false;
-const followers = new Set<(state: ContainerState) => void>();
+const listeners = new Set<(state: ContainerState) => void>();
 
 /** Boots the container, or waits for the boot that's under way. Rejects with an Error for the reader. */
 export function pageContainer(options: ContainerOptions = {}): Promise<WebContainer> {
@@ -70,7 +70,7 @@ export function restartContainer(options: ContainerOptions = {}): Promise<WebCon
   return pageContainer(options);
 }
 
-/** Frees the container's memory and threads. One that's still booting is freed when it's there, if it's still unused. */
+/** Tears down the container if `isUnused` returns true. If it's still booting, waits for that first. */
 export function freeContainer(isUnused: () => boolean): void {
   current?.container.then(
     (container) => container === running && isUnused() && tearDown(),
@@ -83,14 +83,14 @@ function tearDown(): void {
   running.teardown();
   running = undefined;
   current = undefined;
-  tell({ kind: 'off' });
+  setState({ kind: 'off' });
 }
 
 /** Calls `show` with the state of the container, right away and whenever it changes. Never starts one. */
 export function followContainer(show: (state: ContainerState) => void, signal?: AbortSignal): void {
   if (signal?.aborted) return;
-  followers.add(show);
-  signal?.addEventListener('abort', () => followers.delete(show), { once: true });
+  listeners.add(show);
+  signal?.addEventListener('abort', () => listeners.delete(show), { once: true });
   show(state);
 }
 
@@ -113,20 +113,20 @@ export async function unlessLost<T>(work: Promise<T>): Promise<T> {
 
 export const restartedWords = 'The WebContainer was restarted, so this program stopped.';
 
-function tell(next: ContainerState): void {
+function setState(next: ContainerState): void {
   state = next;
-  for (const show of [...followers]) show(next);
+  for (const show of [...listeners]) show(next);
 }
 
 function start({ bootTimeoutMs = BOOT_TIMEOUT_MS, apiKey = webContainerKey }: ContainerOptions): Boot {
   const isCurrent = (): boolean => current === boot;
   const change = (next: ContainerState): void => {
-    if (isCurrent()) tell(next);
+    if (isCurrent()) setState(next);
   };
   const facts = new BootObserver(Boolean(apiKey), (words) => {
     if (state.kind !== 'late') change({ kind: 'starting', words });
   });
-  const container = boots(apiKey, facts).then(
+  const container = bootContainer(apiKey, facts).then(
     (booted) => {
       booted.on('error', ({ message }) =>
         change({
@@ -159,7 +159,7 @@ function start({ bootTimeoutMs = BOOT_TIMEOUT_MS, apiKey = webContainerKey }: Co
   return boot;
 }
 
-async function boots(apiKey: string | undefined, facts: BootObserver): Promise<WebContainer> {
+async function bootContainer(apiKey: string | undefined, facts: BootObserver): Promise<WebContainer> {
   // `start` has to return before any listener is called.
   await Promise.resolve();
   const impossible = await whyImpossible();
@@ -180,19 +180,19 @@ async function boots(apiKey: string | undefined, facts: BootObserver): Promise<W
 /** Follows a boot from outside: the client only says when it's done, but its frame sends messages to the page. */
 class BootObserver {
   readonly #hasKey: boolean;
-  readonly #say: (words: string) => void;
+  readonly #onStatus: (words: string) => void;
   readonly #stopped = new AbortController();
   #browser: BootFacts['browser'] = 'other';
   #warning: string | undefined;
-  #isSilent = (): void => {};
+  #resolveSilent = (): void => {};
   /** Resolves if StackBlitz's frame has loaded and doesn't answer. */
   readonly silent = new Promise<void>((resolve) => {
-    this.#isSilent = resolve;
+    this.#resolveSilent = resolve;
   });
 
-  constructor(hasKey: boolean, say: (words: string) => void) {
+  constructor(hasKey: boolean, onStatus: (words: string) => void) {
     this.#hasKey = hasKey;
-    this.#say = say;
+    this.#onStatus = onStatus;
   }
 
   async watch(): Promise<void> {
@@ -200,9 +200,9 @@ class BootObserver {
     addEventListener('message', (event) => this.#receive(event), { signal });
     document.addEventListener('load', ({ target }) => this.#loaded(target), { signal, capture: true });
     this.#browser = await browserOf(navigator);
-    this.#say('Starting a WebContainer. It’s downloaded first, which can take a while.');
+    this.#onStatus('Starting a WebContainer. It’s downloaded first, which can take a while.');
     const slow = setTimeout(
-      () => this.#say(`The WebContainer is taking longer than usual. ${this.cause}`),
+      () => this.#onStatus(`The WebContainer is taking longer than usual. ${this.cause}`),
       SLOW_MS,
     );
     signal.addEventListener('abort', () => clearTimeout(slow));
@@ -229,7 +229,7 @@ class BootObserver {
 
   #loaded(target: EventTarget | null): void {
     if (!(target instanceof HTMLIFrameElement && target.src.startsWith(`${frameOrigin()}/`))) return;
-    setTimeout(() => isConnected || this.#isSilent(), SILENT_MS);
+    setTimeout(() => isConnected || this.#resolveSilent(), SILENT_MS);
   }
 
   #receive({ origin, data }: MessageEvent): void {
@@ -237,7 +237,7 @@ class BootObserver {
     if (data?.type === 'warning' && typeof data.message === 'string') this.#warning = data.message;
     if (data?.type !== 'init') return;
     isConnected = true;
-    this.#say('Connected to StackBlitz. Node.js is starting.');
+    this.#onStatus('Connected to StackBlitz. Node.js is starting.');
   }
 }
 

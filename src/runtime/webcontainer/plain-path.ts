@@ -15,20 +15,20 @@ interface Spawned {
   messages: number;
 }
 
-/** @param onStuck called if a process doesn't end */
+/** Creates a runner that spawns one process per program. Calls `onStuck` if a killed process doesn't end. */
 export function startPlainPath(container: WebContainer, onStuck?: () => void): NodePath {
-  const followers = new Map<number, (message: AboutRun) => void>();
+  const listeners = new Map<number, (message: AboutRun) => void>();
   const spawned = new Map<number, Spawned>();
   /** Resolves when the processes that were killed are gone, and with them the ports that they listened on. */
   let gone: Promise<unknown> = Promise.resolve();
-  /** A process that didn't end may still have its ports. */
+  /** Whether a killed process failed to end. It may still hold its ports, so later runs get virtual ones. */
   let isStuck = false;
 
   const write = (message: ToNode, number: number): Promise<void> =>
     container.fs.writeFile(messageFile(message.run, number), lineToNode(message));
 
   const exited = (run: number, exit: Exit): void => {
-    if (spawned.delete(run)) followers.get(run)?.({ type: 'exited', run, ...exit });
+    if (spawned.delete(run)) listeners.get(run)?.({ type: 'exited', run, ...exit });
   };
 
   const start = (message: Extract<ToNode, { type: 'run' }>): void => {
@@ -36,7 +36,7 @@ export function startPlainPath(container: WebContainer, onStuck?: () => void): N
     const process = gone
       .then(() => write({ ...message, isBeside: message.isBeside || isStuck }, 1))
       .then(() => container.spawn('node', ['engine/one-program.js', String(run)]));
-    const receive = (said: FromNode): void => void ('run' in said && followers.get(run)?.(said));
+    const receive = (received: FromNode): void => void ('run' in received && listeners.get(run)?.(received));
     const exit = readMessages(process, receive).then((ended) => exited(run, ended));
     spawned.set(run, { process, exit, messages: 1 });
   };
@@ -54,13 +54,13 @@ export function startPlainPath(container: WebContainer, onStuck?: () => void): N
 
   return {
     name: 'plain',
-    follow: (run, receive) => void followers.set(run, receive),
-    forget: (run) => void followers.delete(run),
+    follow: (run, receive) => void listeners.set(run, receive),
+    forget: (run) => void listeners.delete(run),
     send(message) {
       const running = spawned.get(message.run);
       if (message.type === 'run') start(message);
       else if (message.type === 'kill') gone = Promise.all([gone, end(message.run)]);
-      // The folder is gone if the run has just ended.
+      // Ignore a failed write, since the run's folder is deleted when the run ends.
       else if (running) write(message, ++running.messages).catch(() => {});
     },
     kill() {

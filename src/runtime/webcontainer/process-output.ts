@@ -1,7 +1,7 @@
 /** Reads what a WebContainer's process prints. Its stream may never close, so only `exit` says that it has ended. */
 import type { WebContainerProcess } from '@webcontainer/api';
 
-/** The last output can arrive after the exit code. */
+/** How long to wait for output that arrives after the exit code. */
 const LAST_OUTPUT_MS = 200;
 
 /** Passes the output on. Resolves with the exit code, once the last output has had time to arrive. */

@@ -27,23 +27,29 @@ const manifest = {
 
 /** The files of a part: text by path. */
 export async function projectFiles(part: ProjectPart, load: LoadAsset): Promise<Record<string, string>> {
-  if (part === 'runner') return built(['runner.js', 'thread.js', 'one-program.js'], load);
+  if (part === 'runner') return loadBuiltFiles(['runner.js', 'thread.js', 'one-program.js'], load);
   if (part === 'commands') {
     const bin = Object.entries(commands).map(
       ([command, bundle]) =>
         [`bin/${command}`, `#!/usr/bin/env node\nimport '../engine/${bundle}';\n`] as const,
     );
     const scripts = [...new Set(Object.values(commands))];
-    return { ...Object.fromEntries(bin), ...(await built(scripts, load)) };
+    return { ...Object.fromEntries(bin), ...(await loadBuiltFiles(scripts, load)) };
   }
-  // One file has all parts. If it fails, each part is requested by itself.
+  // Preload the bundle with all of the engine's chunks. If that fails, they're fetched one by one.
   const [assets] = await Promise.all([load('assets.json'), load(ON_DEMAND).catch(() => {})]);
   const { engine } = JSON.parse(assets) as { engine: string[] };
-  return { 'package.json': `${JSON.stringify(manifest, undefined, 2)}\n`, ...(await built(engine, load)) };
+  return {
+    'package.json': `${JSON.stringify(manifest, undefined, 2)}\n`,
+    ...(await loadBuiltFiles(engine, load)),
+  };
 }
 
-/** Node refuses to strip types below node_modules, so the engine is JavaScript, in a folder of its own. */
-async function built(names: readonly string[], load: LoadAsset): Promise<Record<string, string>> {
+/**
+ * Loads built files, keyed by their path in `engine/`. They're JavaScript outside node_modules, where Node
+ * refuses to strip types.
+ */
+async function loadBuiltFiles(names: readonly string[], load: LoadAsset): Promise<Record<string, string>> {
   const texts = names.map(async (name) => [`engine/${name}`, await load(name)] as const);
   return Object.fromEntries(await Promise.all(texts));
 }
@@ -60,28 +66,28 @@ export async function projectContainer(
   { load, ...options }: ProjectOptions,
   parts: readonly ProjectPart[],
 ): Promise<WebContainer> {
-  // The files are on their way while the container boots.
+  // Download the files while the container boots.
   const files = parts.map((part) => [part, projectFiles(part, load)] as const);
   for (const [, loading] of files) loading.catch(() => {});
   const container = await pageContainer(options);
-  const has = mounted.get(container) ?? new Map<ProjectPart, Promise<void>>();
-  mounted.set(container, has);
+  const mountedParts = mounted.get(container) ?? new Map<ProjectPart, Promise<void>>();
+  mounted.set(container, mountedParts);
   for (const [part, loading] of files) {
-    if (has.has(part)) continue;
-    const mounting = loading.then((texts) => inTime(mount(container, part, texts)));
-    has.set(part, mounting);
-    mounting.catch(() => has.delete(part));
+    if (mountedParts.has(part)) continue;
+    const mounting = loading.then((texts) => withMountTimeout(mount(container, part, texts)));
+    mountedParts.set(part, mounting);
+    mounting.catch(() => mountedParts.delete(part));
   }
-  await Promise.all(parts.map((part) => has.get(part)));
+  await Promise.all(parts.map((part) => mountedParts.get(part)));
   return container;
 }
 
 const MOUNT_MS = 60_000;
 
-function inTime(mounting: Promise<void>): Promise<void> {
+function withMountTimeout(mounting: Promise<void>): Promise<void> {
   return new Promise((resolve, reject) => {
-    const words = `The WebContainer didn’t load the book’s files within ${MOUNT_MS / 1000} s.`;
-    const timer = setTimeout(() => reject(new Error(words)), MOUNT_MS);
+    const message = `The WebContainer didn’t load the book’s files within ${MOUNT_MS / 1000} s.`;
+    const timer = setTimeout(() => reject(new Error(message)), MOUNT_MS);
     mounting.then(resolve, reject).finally(() => clearTimeout(timer));
   });
 }
@@ -93,7 +99,7 @@ async function mount(
 ): Promise<void> {
   await container.mount(fileTree(texts));
   if (part !== 'commands') return;
-  // Mounted files have no mode of their own. If they don't need one, the command may fail.
+  // Mounting can't set a file's mode, so use chmod. Ignore a failure, since the files may run without it.
   await container
     .spawn('chmod', ['+x', ...Object.keys(commands).map((command) => `bin/${command}`)])
     .then(({ exit }) => exit)

@@ -1,8 +1,14 @@
-/** Runs are deterministic, so a WebContainer that works gives the same trace and output as the sandbox. */
+/**
+ * Checks that a WebContainer works. Runs are deterministic, so it must give the same trace and output as the
+ * sandbox.
+ */
 import { programOfText } from '../card-text.ts';
 import { type CellRuntime, NODE_RUN_TIMEOUT_MS, type Output, type RunOptions } from '../protocol.ts';
 
-/** A card with three files. Its hook awaits, because the engine needs microtasks to finish between tasks. */
+/**
+ * The test program, in three files. Its hook awaits, to check that microtasks finish between tasks, as the
+ * engine requires.
+ */
 const PROOF = `import { Cluster, display } from '#engine';
 import { webhook } from './webhook.ts';
 const cluster = new Cluster({ admission: { mutating: [webhook] } });
@@ -24,32 +30,32 @@ kind: Pod
 metadata: { name: nginx }
 spec: { containers: [{ name: nginx, image: nginx }] }`;
 
-/** Rejects with the first difference. */
+/** Runs the test program in both runtimes, and rejects with the first difference. */
 export async function prove(container: CellRuntime, sandbox: CellRuntime): Promise<void> {
   await expectSameRun(container, sandbox, PROOF, /Running.*team=web/);
 }
 
-/** Resolves with the number of events, or rejects with the first difference. */
+/** Runs a card in both runtimes. Resolves to the number of events, or rejects with the first difference. */
 export async function expectSameRun(
   container: CellRuntime,
   sandbox: CellRuntime,
   card: string,
   printed: RegExp,
 ): Promise<number> {
-  const theirs = await runToEnd(container, card, { isLikeSandbox: true });
-  const ours = await runToEnd(sandbox, card);
-  for (const run of [ours, theirs]) expectPrinted(run, printed);
-  const longer = ours.events.length > theirs.events.length ? ours : theirs;
-  const at = longer.events.findIndex((_event, index) => ours.events[index] !== theirs.events[index]);
-  if (at >= 0) throw new Error(`Event ${at + 1} is ${theirs.events[at]} instead of ${ours.events[at]}.`);
-  if (ours.printed !== theirs.printed)
-    throw new Error(`It printed ${theirs.printed} instead of ${ours.printed}`);
-  return ours.events.length;
+  const actual = await runToEnd(container, card, { isLikeSandbox: true });
+  const expected = await runToEnd(sandbox, card);
+  for (const run of [expected, actual]) expectPrinted(run, printed);
+  const longer = expected.events.length > actual.events.length ? expected : actual;
+  const at = longer.events.findIndex((_event, index) => expected.events[index] !== actual.events[index]);
+  if (at >= 0) throw new Error(`Event ${at + 1} is ${actual.events[at]} instead of ${expected.events[at]}.`);
+  if (expected.printed !== actual.printed)
+    throw new Error(`It printed ${actual.printed} instead of ${expected.printed}`);
+  return expected.events.length;
 }
 
-interface Ran {
+interface FinishedRun {
   readonly printed: string;
-  /** Each as JSON. */
+  /** The trace's events, each as JSON. */
   readonly events: readonly string[];
 }
 
@@ -57,7 +63,7 @@ export async function runToEnd(
   runtime: CellRuntime,
   card: string,
   options: Partial<RunOptions> = {},
-): Promise<Ran> {
+): Promise<FinishedRun> {
   const lines: string[] = [];
   const run = runtime.run(programOfText(card, 'check.ts'), {
     timeoutMs: NODE_RUN_TIMEOUT_MS,
@@ -65,7 +71,7 @@ export async function runToEnd(
     onMessage: (message) => message.type === 'output' && lines.push(textOf(message.output)),
   });
   await run.exit;
-  // A question has no time limit of its own.
+  // `ask` has no timeout, so kill the run if it doesn't answer.
   const timer = setTimeout(() => run.kill(), NODE_RUN_TIMEOUT_MS);
   const trace = await run.ask({ from: 0, to: Number.MAX_SAFE_INTEGER });
   clearTimeout(timer);
@@ -79,7 +85,7 @@ function textOf(output: Output): string {
   return line === undefined ? message : `${message} (line ${line})`;
 }
 
-export function expectPrinted({ printed }: Ran, pattern: RegExp): string {
+export function expectPrinted({ printed }: FinishedRun, pattern: RegExp): string {
   if (!pattern.test(printed)) throw new Error(`The program printed: ${printed || 'nothing'}`);
   return printed;
 }

@@ -15,11 +15,11 @@ const END_MS = 1_000;
 const threads = new Map<number, Worker>();
 /** Resolves when the threads that were killed are gone, and with them the ports that they listened on. */
 let gone: Promise<unknown> = Promise.resolve();
-/** A thread that didn't end may still have its ports. */
+/** Whether a killed thread failed to end. It may still hold its ports, so later runs get virtual ones. */
 let isStuck = false;
 let next: Worker | undefined = newThread();
 
-// A raw terminal passes lines on as they are: it doesn't repeat them, and they may be long.
+// Raw mode turns off the terminal's echo and its limit on line length.
 if (process.stdin.isTTY) process.stdin.setRawMode(true);
 process.stdin.setEncoding('utf8').on('data', readToNode(receive));
 process.stdout.write(lineFromNode({ type: 'ready' }));

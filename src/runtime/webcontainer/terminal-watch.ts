@@ -3,18 +3,21 @@ import type { Pace, RunMessage } from '../protocol.ts';
 import { createCountdown } from '../run/countdown.ts';
 
 export interface TerminalWatch {
-  /** Call this for each sign of life. */
+  /** Restarts the timeout. Call it for every message or other sign of life from the container. */
   heard(message?: RunMessage): void;
-  /** Counts silence until this answer arrives. */
+  /** Applies the timeout until `answer` settles. */
   until<Result>(answer: Promise<Result>): Promise<Result>;
-  /** Doesn't count the time that the page takes, as for `kubectl edit`. */
+  /** Wraps `pace` so that the timeout pauses while the page is responding, as during `kubectl edit`. */
   paced(pace: Pace): Pace;
 }
 
 export function watchTerminal(silentMs: number, onSilence: () => void): TerminalWatch {
   const countdown = createCountdown(onSilence);
   let waiting = 0;
-  /** The reader's hook may be what takes so long. The command's own time limit deals with that. */
+  /**
+   * Whether the command has called a reader's hook, which may be slow. If so, only the command's own time
+   * limit applies.
+   */
   let hasCalledHook = false;
   const restart = (): void => (waiting > 0 && !hasCalledHook ? countdown.start(silentMs) : countdown.stop());
   return {

@@ -1,12 +1,14 @@
-/** The thread of one program on the fast path. runner.ts passes its messages on. */
+/**
+ * The worker thread that runs one program in a WebContainer. runner.ts starts it, and relays its messages.
+ */
 import { parentPort } from 'node:worker_threads';
 import { hostProgram } from './hosted-program.ts';
 import { lineFromNode } from './lines.ts';
 
 export interface FromThread {
-  /** For the page. */
+  /** An encoded message, which runner.ts prints for the page to read. */
   readonly line: string;
-  /** The program has ended. */
+  /** Whether this message says that the program has ended. */
   readonly ended: boolean;
 }
 

@@ -1,6 +1,6 @@
 /**
- * The page's programs in Node.js: the same runtime as the sandbox, in the page's WebContainer. They take the fast path if
- * it passes a self-test, and otherwise the plain one.
+ * The runtime that runs programs with Node.js in the page's WebContainer. It uses threads (fast-path.ts) if
+ * they pass a self-test, and otherwise one process per program (plain-path.ts).
  */
 import type { WebContainer } from '@webcontainer/api';
 import { needsNode } from '../needs-node.ts';
@@ -22,7 +22,7 @@ import { startPlainPath } from './plain-path.ts';
 import { type ProjectOptions, projectContainer } from './project.ts';
 import { selfTest } from './self-test.ts';
 
-/** As in the sandbox's frame. */
+/** A run that posts more messages than this is stopped. The sandbox has the same limit. */
 const MESSAGES_MAX = 5_000;
 /** A program that isn't looping answers within this time. */
 const PING_MS = 500;
@@ -31,19 +31,22 @@ const SELF_TEST_MS = 10_000;
 /** How long Node.js may take to start a program. */
 const START_MS = 30_000;
 
-/** All runtimes of a page share its container, so each run needs a folder of its own. */
+/**
+ * The last run ID. It's shared by all runtimes on the page, because each run needs its own folder in the
+ * container.
+ */
 let runs = 0;
 
 export interface WebContainerRuntime extends CellRuntime {
-  /** Why programs take the plain path, if they do. Known after the boot. */
+  /** Why the fast path failed its self-test, if it did. It's set during the boot. */
   readonly whyPlain: string | undefined;
   /** Called if a program's endless loop can't be ended. */
   onStuck?: () => void;
 }
 
 export function createWebContainer(options: ProjectOptions): WebContainerRuntime {
-  /** What the page does if the container is lost. */
-  const live = new Map<RunningProgram, (words: string, always: boolean) => void>();
+  /** The active runs, each with a callback that fails it if the container is lost. */
+  const live = new Map<RunningProgram, (reason: string, evenIfStarted: boolean) => void>();
   let node: { readonly container: WebContainer; readonly path: Promise<NodePath> } | undefined;
   let whyPlain: string | undefined;
   /** Resolves when Node.js has been told to kill the runs that were stopped. */
@@ -112,22 +115,22 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
       clearTimeout(late);
       state.failed({ name: 'WebContainerError', message, ...(hint && { hint }) });
     };
-    live.set(state.run, (words, always) => {
-      if (always || !started) fail(words);
+    live.set(state.run, (reason, evenIfStarted) => {
+      if (evenIfStarted || !started) fail(reason);
     });
     const begin = async (): Promise<void> => {
       const { container, path } = await booted();
-      // The program before may still listen on the same ports.
+      // Wait for stopped programs to be killed, since they may still listen on the same ports.
       if (needsNode(program.files)) await stopping;
       if (over) return;
       process = path;
       late = setTimeout(() => {
         fail(`Node.js didn’t start your program within ${START_MS / 1000} s. Run it again.`);
-        // The next program gets another self-test.
+        // Discard this runner, so that the next run starts a new one with a self-test.
         path.kill();
         node = undefined;
       }, START_MS);
-      const receive = receiver(state, kill, (activity) => pong(activity));
+      const receive = createReceiver(state, kill, (activity) => pong(activity));
       process.follow(id, (message) => {
         started = true;
         clearTimeout(late);
@@ -157,12 +160,12 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
   };
 
   followContainer((state) => {
-    const tell = (words: string, always: boolean): void => {
-      for (const lose of [...live.values()]) lose(words, always);
+    const failRuns = (reason: string, evenIfStarted: boolean): void => {
+      for (const lose of [...live.values()]) lose(reason, evenIfStarted);
     };
-    // Without an answer, a program that hasn't started would wait forever.
-    if (state.kind === 'broken') tell(state.words, false);
-    if (state.kind === 'off') tell(restartedWords, true);
+    // After an internal error, only fail the runs that haven't started, since they'd wait forever.
+    if (state.kind === 'broken') failRuns(state.words, false);
+    if (state.kind === 'off') failRuns(restartedWords, true);
   });
 
   const runtime: WebContainerRuntime = {
@@ -187,8 +190,8 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
   return runtime;
 }
 
-/** Passes on what the process says about a run. */
-function receiver(
+/** Creates the handler that forwards a run's messages to its `RunState`, and enforces `MESSAGES_MAX`. */
+function createReceiver(
   state: RunState,
   kill: () => void,
   pong: (activity: Activity) => void,

@@ -1,6 +1,6 @@
 /**
- * A WebContainer that the reader doesn't depend on. If a run fails there or goes silent, the sandbox repeats it. The
- * page only gets the messages of the run that answers.
+ * Runs programs in a WebContainer, with the sandbox as a fallback. If a run fails or goes silent in the
+ * container, the sandbox repeats it. The page only gets the messages of one of the two attempts.
  */
 import {
   type CellRuntime,
@@ -15,17 +15,20 @@ import { watchTerminal } from './terminal-watch.ts';
 /** A simulation reports its progress several times a second. After this long without any, the sandbox starts too. */
 const SILENT_MS = 3_000;
 
-/** One slow run proves little, because each run loads up to 2 MB of code, which a WebContainer rewrites. */
+/**
+ * The container is abandoned after this many slow runs in a row. One proves little, because a WebContainer
+ * has to rewrite up to 2 MB of code per run.
+ */
 const SLOW_RUNS_MAX = 3;
 
 interface Attempt {
   readonly kind: CellRuntime['kind'];
   readonly run: RunningProgram;
-  /** Its messages, until it's clear which attempt answers. */
+  /** The attempt's messages, buffered until it's clear which attempt the page gets. */
   readonly held: RunMessage[];
 }
 
-/** @param health aborts when the page gives the container up. That ends every run in it. */
+/** Combines the two runtimes. Aborting `health` abandons the container, and ends every run in it. */
 export function withFallback(
   container: CellRuntime,
   sandbox: CellRuntime,
@@ -44,7 +47,8 @@ export function withFallback(
       exited = resolve;
     });
 
-    // The store then finds the realm gone, and repeats the run and its commands in the sandbox.
+    // Abandon the container if it stops answering the terminal. The store then replays the run in the
+    // sandbox.
     const terminal = watchTerminal(silentMs, () => answering === first && health.abort());
     const watch = (message?: RunMessage): void => {
       terminal.heard(message);
@@ -92,7 +96,7 @@ export function withFallback(
     void first.run.exit.then((exitCode) => {
       hasEnded = true;
       if (exitCode === exitCodes.ok && !second) slowRunsInARow = 0;
-      // A simulation that has used up its time would take as long again.
+      // Don't repeat a simulation that ran out of time, because it would take as long in the sandbox.
       return exitCode === exitCodes.ok || hasError(first, 'StillRunning') ? answerWith(first) : repeat();
     });
     const realm = exit.then(() => (answering ?? first).run);

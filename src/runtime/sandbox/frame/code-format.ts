@@ -2,9 +2,9 @@
 
 export interface CodeFormat {
   startWorker(script: string): Worker;
-  /** Stores one of the bundler's modules, whose imports are already URLs. */
+  /** Creates a blob URL for one of the engine's built modules, whose imports are already URLs. */
   builtFileUrl(js: string): string;
-  /** Stores a program's module, and keeps its lines in place. */
+  /** Creates a blob URL for one of the program's modules, preserving its line numbers. */
   programFileUrl(js: string): string;
 }
 

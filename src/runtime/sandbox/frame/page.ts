@@ -2,7 +2,7 @@
 import type { SandboxError } from '../../failure.ts';
 import type { FrameToPage, PageToFrame } from '../messages.ts';
 
-/** A `SandboxError` without its class, which would put the words for every failure into the frame's bundle. */
+/** The data of a `SandboxError`. Importing the class would add all its messages to the frame's bundle. */
 export type DownloadError = Pick<SandboxError, 'failure' | 'message'>;
 
 const downloads = new Map<string, { resolve(text: string): void; reject(error: DownloadError): void }>();
@@ -33,8 +33,8 @@ export function tellPage(message: FrameToPage): void {
 export function assetCache<T>(prepare: (text: string) => Promise<T>): (name: string) => Promise<T> {
   const cache = new Map<string, Promise<T>>();
   return (name) => {
-    const known = cache.get(name);
-    if (known) return known;
+    const cached = cache.get(name);
+    if (cached) return cached;
     const prepared = new Promise<string>((resolve, reject) => {
       downloads.set(name, { resolve, reject });
       tellPage({ type: 'need', name });

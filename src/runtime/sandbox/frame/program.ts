@@ -4,7 +4,9 @@ import { linkWithoutTypes } from '../../link/without-types.ts';
 import { CELL_SCHEME, FORK_CLUSTERS, type Past, type ProgramUrls, type SentProgram } from '../messages.ts';
 import { chunkUrl, codeFormat, loadParser } from './chunks.ts';
 
-/** The book's own programs say where their types are, so they don't need the parser. */
+/**
+ * Links a program. An unedited one comes with the positions of its types, so the parser needn't be loaded.
+ */
 export async function linkProgram(program: SentProgram): Promise<LinkedModule[]> {
   return program.types
     ? linkWithoutTypes(program, program.types)
@@ -17,7 +19,7 @@ export async function programUrls(
 ): Promise<ProgramUrls> {
   const engine = await chunkUrl('engine.js');
   const { programFileUrl } = await codeFormat();
-  /** Each module only imports those before it, and the last one is the entry. */
+  /** Creates a blob URL for each module. The modules must be in dependency order, with the entry last. */
   const blobsOf = (linked: readonly LinkedModule[], engineUrl: string): ProgramUrls => {
     const urls = new Map([['#engine', engineUrl]]);
     const files: Record<string, string> = {};

@@ -11,11 +11,17 @@ import { tellPage } from './page.ts';
 import { linkProgram, programUrls } from './program.ts';
 import { releaseWorker, sendChunk, takeWorker, tellWorker, warmSpare } from './workers.ts';
 
-/** More than any program needs, since the worker stops at a thousand outputs. */
+/**
+ * A run that posts more messages than this is stopped. No normal program does, because the worker limits
+ * output.
+ */
 const MESSAGES_MAX = 5_000;
 /** A worker that isn't busy answers within this time. */
 const PING_MS = 400;
-/** After a control's run, the page is busy drawing, and the next change often comes within this time. */
+/**
+ * How long to delay starting a spare worker after a run from typing or a control. The page is busy drawing
+ * then, and the next change often follows.
+ */
 const NEXT_CHANGE_MS = 300;
 
 interface WorkerRun {
@@ -29,7 +35,7 @@ interface WorkerRun {
   loading: number;
   /** Why a part of the engine is missing. If the program then fails, this is the real cause. */
   failure?: SandboxFailure;
-  /** The program has ended, and the worker stays for the terminal. */
+  /** Whether the program has ended. The worker then stays alive for the terminal. */
   hasEnded?: boolean;
   /** See `RunOptions.reusesWorker`. */
   isReusable: boolean;
@@ -66,11 +72,11 @@ export async function startRun(request: PageToFrame & { type: 'run' }): Promise<
     tellWorker(worker, { type: 'run', yaml: yamlFilesOf(program.files), ...urls, reusesWorker });
   } catch (thrown) {
     if (!starting.delete(id)) return;
-    // Only the parser's bundle has the class.
+    // Don't use `instanceof CellException`, because that class is only in the parser's bundle.
     const { cellError } = thrown as Partial<CellException>;
     if (!cellError) return tellPage({ type: 'failed', run: id, failure: failureOf(thrown) });
-    tellError(id, cellError);
-    tellRun(id, { type: 'ended', exitCode: exitCodes.failed });
+    postError(id, cellError);
+    postRunMessage(id, { type: 'ended', exitCode: exitCodes.failed });
   }
 }
 
@@ -115,9 +121,9 @@ function relay(run: WorkerRun, message: RunMessage): void {
     run.held = loadParser()
       .then(async ({ placeSyntaxError }) => placeSyntaxError(error, modules, await codeFormat()))
       .catch(() => error)
-      .then((placed) => tellError(id, placed));
+      .then((placed) => postError(id, placed));
   } else {
-    tellRun(id, withOriginalPosition(message, modules));
+    postRunMessage(id, withOriginalPosition(message, modules));
   }
   if (message.type === 'checkpoint' && ++run.checkpoints <= CHECKPOINTS_MAX) run.messages = 0;
   if (message.type !== 'ended') return;
@@ -125,12 +131,12 @@ function relay(run: WorkerRun, message: RunMessage): void {
   warmWhenIdle(run.isReusable ? NEXT_CHANGE_MS : 0);
 }
 
-function tellRun(run: number, message: RunMessage): void {
+function postRunMessage(run: number, message: RunMessage): void {
   tellPage({ type: 'message', run, message });
 }
 
-function tellError(run: number, error: CellError): void {
-  tellRun(run, { type: 'output', output: { kind: 'error', error } });
+function postError(run: number, error: CellError): void {
+  postRunMessage(run, { type: 'output', output: { kind: 'error', error } });
 }
 
 async function loadChunk(run: WorkerRun, name: string): Promise<void> {
@@ -144,7 +150,7 @@ export function sendCommand(command: PageToFrame & { type: 'command' }): void {
   const run = runs.get(command.run);
   if (!run) return;
   run.messages = 0;
-  // The command may still be running when the run ends.
+  // Don't reuse a worker that got a terminal command, because the command may outlast the run.
   if (command.request.kind !== 'trace') run.isReusable = false;
   tellWorker(run.worker, command);
 }
@@ -153,7 +159,8 @@ export function sendCommand(command: PageToFrame & { type: 'command' }): void {
 export async function stopRun(id: number, isTimedOut: boolean): Promise<void> {
   const run = runs.get(id);
   let activity: Activity = 'waiting';
-  // A reusable worker is freed at once, so that the run that replaces this one finds it.
+  // Ask the worker what it's doing, unless it's reusable. That one is freed at once, so the next run can have
+  // it.
   if (run && (isTimedOut || !canReuse(run))) {
     run.isReusable = false;
     activity = await new Promise<Activity>((resolve) => {
@@ -174,11 +181,13 @@ export function endRun(id: number): void {
   runs.delete(id);
 }
 
-/** A program that's still running can only be left behind at a checkpoint. */
+/**
+ * Whether the worker can run another program. An unfinished program can only be abandoned at a checkpoint.
+ */
 const canReuse = ({ isReusable, hasEnded, checkpoints, loading }: WorkerRun): boolean =>
   isReusable && loading === 0 && (hasEnded || checkpoints > 0);
 
-/** Starting a worker keeps a core busy, so it waits until no program is running. */
+/** Starts a spare worker after the delay, unless a program is running and would compete for the CPU. */
 function warmWhenIdle(delayMs = 0): void {
   clearTimeout(spareTimer);
   spareTimer = setTimeout(() => {

@@ -7,12 +7,14 @@ import type { DownloadError } from './page.ts';
 /** The bundle of worker.ts, which the build puts in. */
 declare const WORKER_SCRIPT: string;
 
-/** A worker keeps each program's module and its cluster, so it's replaced after this many programs. */
+/** A worker is replaced after this many programs, because it never frees their modules and clusters. */
 const PROGRAMS_PER_WORKER = 100;
 /** A worker that hasn't reset itself within this time is still busy. */
 const RESET_MS = 500;
 
-/** Each resolves once its worker is clean, or to undefined if it had to be ended. */
+/**
+ * The pool of used workers. Each promise resolves once its worker is reset, or to undefined if that failed.
+ */
 const reusable: Promise<Worker | undefined>[] = [];
 const programCounts = new WeakMap<Worker, number>();
 let spare: Promise<Worker> | undefined;
@@ -40,7 +42,7 @@ async function reset(worker: Worker): Promise<Worker | undefined> {
     setTimeout(() => resolve(false), RESET_MS);
     worker.onmessage = ({ data }: MessageEvent<WorkerToFrame>) => {
       if (data.type === 'reset') resolve(data.isClean);
-      // The worker would wait forever for this part of the engine, also in its next program.
+      // Nothing answers this request for a part of the engine, so the worker's next program could hang on it.
       else if (data.type === 'need') resolve(false);
     };
     tellWorker(worker, { type: 'reset' });

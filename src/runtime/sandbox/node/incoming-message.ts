@@ -7,7 +7,7 @@ export class IncomingMessage extends EventEmitter {
   readonly httpVersion = '1.1';
   readonly url: string;
   readonly headers: Record<string, string>;
-  /** Undefined once it has been read. */
+  /** The request's body, or undefined once it has been read. */
   #body: string | undefined;
 
   constructor({ host, pathname, search }: URL, body: string) {

@@ -5,10 +5,16 @@ import type { Program } from '../../protocol.ts';
 import { missingWords } from './missing.ts';
 import { simulatedExports, simulatedModule } from './module-names.ts';
 
-/** Each run evaluates this module again, so it starts with free ports, even in a used worker. */
+/**
+ * The generated module that sets up the simulated Node.js. Each run evaluates it anew, so its ports start out
+ * free.
+ */
 const SETUP = 'node:setup';
 
-/** @param loadNode gets the URL of simulated-node.ts */
+/**
+ * Links the program. `loadNode` resolves to the URL of simulated-node.ts, and is only called if that's
+ * needed.
+ */
 export async function linkWithNode(
   program: Program,
   engine: EngineNames,

@@ -7,7 +7,9 @@ export const simulatedExports = {
 
 export type SimulatedModule = keyof typeof simulatedExports;
 
-/** As in Node.js, the prefix `node:` is optional. */
+/**
+ * Returns the simulated module that a specifier names, with or without `node:`, or undefined if there's none.
+ */
 export function simulatedModule(specifier: string): SimulatedModule | undefined {
   const name = specifier.replace(/^node:/, '');
   return Object.hasOwn(simulatedExports, name) ? (name as SimulatedModule) : undefined;

@@ -40,7 +40,7 @@ export class ServerResponse extends EventEmitter {
     return this;
   }
 
-  /** A status message may come before the headers. */
+  /** Accepts `(status, headers)` or `(status, message, headers)`, as Node.js does. */
   writeHead(status: number, ...others: unknown[]): this {
     this.#refuseLateHeaders();
     const code = status | 0;
@@ -50,7 +50,7 @@ export class ServerResponse extends EventEmitter {
     return this;
   }
 
-  /** The last argument may be a callback, here and in `end`. */
+  /** Appends a chunk to the body. The last argument may be a callback. */
   write(chunk: unknown, ...others: unknown[]): boolean {
     if (typeof chunk !== 'string' && !(chunk instanceof Uint8Array))
       throw new TypeError('A response takes a string or bytes. For other values, use `JSON.stringify`.');
@@ -79,7 +79,10 @@ export class ServerResponse extends EventEmitter {
     return this;
   }
 
-  /** Node's client gives up on a body whose length isn't its Content-Length. */
+  /**
+   * Returns what the client receives. As in Node.js, a body that doesn't match its Content-Length is a
+   * failure.
+   */
   #received(status: number): HttpAnswer {
     if (WITHOUT_BODY.includes(status)) return { status, body: '' };
     const encoder = new TextEncoder();

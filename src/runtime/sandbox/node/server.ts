@@ -24,7 +24,7 @@ export class Server extends EventEmitter {
     return this.#port === undefined ? null : { address: '::', family: 'IPv6', port: this.#port };
   }
 
-  /** Takes a port or `{ port }`, and a callback at the end. It ignores a host. */
+  /** Starts listening. Takes a port or `{ port }`, and optionally a callback. A host is ignored. */
   listen(...values: unknown[]): this {
     if (this.listening) throw new Error('This server is already listening.');
     if (typeof values.at(-1) === 'function') this.once('listening', values.pop() as () => void);
@@ -52,7 +52,7 @@ export class Server extends EventEmitter {
     return this;
   }
 
-  /** A simulated server never keeps its program from ending. */
+  /** Does nothing, because a simulated server never keeps its program from ending. */
   unref(): this {
     return this;
   }

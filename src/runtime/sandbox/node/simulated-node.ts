@@ -1,4 +1,7 @@
-/** The little of Node.js that the sandbox has. A worker only loads this for a program that imports some of it. */
+/**
+ * The subset of Node.js that the sandbox simulates. A worker only loads it if the program imports a Node.js
+ * module.
+ */
 import type { Host } from '#engine';
 import type { HttpAnswer, HttpRequest } from '../../../engine/sim/http.ts';
 import { json, text } from './consumers.ts';
@@ -44,7 +47,7 @@ async function send(request: HttpRequest, ports: Ports, scope: EventTarget): Pro
   const answered = new AbortController();
   const { signal } = answered;
   return new Promise<HttpAnswer>((answer) => {
-    // A worker's `setTimeout` is forbidden by now.
+    // Use `AbortSignal.timeout`, because `forbidGlobals` has disabled `setTimeout`.
     const limit = AbortSignal.timeout(request.timeoutMs);
     limit.addEventListener('abort', () => answer({ failure: 'timeout' }), { signal });
     // An uncaught error would end a real server's process, and close its connections.

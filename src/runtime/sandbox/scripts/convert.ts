@@ -7,8 +7,9 @@ const builtExport = /\bexport\s*\{([^{}]*)\};?\s*$/;
 const renaming = /([\w$]+) as ([\w$]+)/g;
 
 /**
- * The engine is too large to parse, but the bundler only writes `import{a as b}from"…"` at the top, and one
- * `export{b as c}` at the end. Imports become constants, so the engine must not export a variable that changes.
+ * Converts one of the engine's built modules with regular expressions, since it's too large to parse. The
+ * bundler only writes `import{a as b}from"…"` at the top, and one `export{b as c}` at the end. Imports become
+ * constants, so the engine must not export a variable that changes.
  */
 export function builtScript(js: string): string {
   const body = js
@@ -20,7 +21,10 @@ export function builtScript(js: string): string {
   return `${SCRIPT_MODULE}=async $$load=>{"use strict";${body}\nreturn{}}`;
 }
 
-/** Imports are getters in a `with` scope, so they're hoisted and live, and the reader's text doesn't move. */
+/**
+ * Converts one of the program's modules. Imports become getters in a `with` scope, so they stay hoisted and
+ * live, and no line moves.
+ */
 export function programScript(js: string): string {
   const { body, specifiers, imports, exports, reExported } = moduleBody(js);
   const getters = (bindings: ReadonlyMap<string, string>): string =>

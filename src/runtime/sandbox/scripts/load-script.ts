@@ -13,9 +13,9 @@ export interface ScriptScope {
   [SCRIPT_MODULE]?: (importModule: ImportModule) => Promise<unknown>;
 }
 
-/** @param urlOf gets a new URL for a module from the frame */
+/** Creates the replacement for `import()`. `urlOf` asks the frame for a fresh URL for a module. */
 export function scriptLoader(scope: ScriptScope, urlOf: (name: string) => Promise<string>): ImportModule {
-  // The global is replaced before a program runs.
+  // Save the real `importScripts`, because `forbidGlobals` replaces it before a program runs.
   const importScripts = scope.importScripts.bind(scope);
   const modules = new Map<string, Promise<unknown>>();
   const evaluate: ImportModule = async (name) => {
