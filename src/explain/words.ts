@@ -1,4 +1,4 @@
-/** Numbers, lists and code in sentences: "3 nodes", "`a` and `b`". */
+/** Formats numbers, lists and code for use in sentences, such as "3 nodes" or "`a` and `b`". */
 
 export const code = (text: string | number = ''): string => `\`${text}\``;
 
@@ -7,7 +7,7 @@ export const count = (amount: number, noun: string): string =>
 
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** "a, b and c". After `most` items, it says how many more there are. */
+/** Joins items as "a, b and c". A long list is cut after `most` items, as in "a, b and 3 more". */
 export function series(items: readonly string[], conjunction = 'and', most = 4): string {
   const rest = items.length - most;
   const shown = rest > 1 ? [...items.slice(0, most), `${rest.toLocaleString('en-US')} more`] : items;
@@ -16,6 +16,6 @@ export function series(items: readonly string[], conjunction = 'and', most = 4):
     : `${shown.slice(0, -1).join(', ')} ${conjunction} ${shown.at(-1)}`;
 }
 
-/** "the label `a`" or "the labels `a` and `b`". */
+/** Formats a noun with names, such as "the label `a`" or "the labels `a` and `b`". */
 export const named = (noun: string, names: readonly string[]): string =>
   `the ${noun}${names.length === 1 ? '' : 's'} ${series(names.map(code))}`;

@@ -1,15 +1,18 @@
-/** The four workbenches. Each follows a step, and has a program of its own in content/cells/workbench. */
+/**
+ * The four workbenches: pages where readers test their own plugin, hook or policy. Each follows a step, and
+ * has a program in content/cells/workbench.
+ */
 
 export interface Workbench {
-  /** The end of its address: `/workbench/score/`. */
+  /** The last segment of the URL, as in `/workbench/score/`. */
   readonly name: 'score' | 'filter' | 'mutate' | 'validate';
-  /** The name of the step that leads to it, and whose picture it uses. */
+  /** The name of the step that links to the workbench, and whose picture the workbench reuses. */
   readonly step: string;
   readonly kind: 'scheduling' | 'admission';
-  /** Two workbenches share each title, and their labels tell them apart. */
+  /** The page's title. Two workbenches share each title, and `label` distinguishes them. */
   readonly title: string;
   readonly label: string;
-  /** The part of the reference that says what its function can read. */
+  /** The section of the API reference that documents this kind of plugin or hook. */
   readonly reference: string;
 }
 
@@ -23,21 +26,24 @@ export const workbenches: readonly Workbench[] = [
   { ...admission, name: 'validate', step: 'validating-admission', label: 'Validate' },
 ];
 
-/** Its address, from the book's root. */
+/** Returns a workbench's URL, relative to the book's root. */
 export const workbenchPath = ({ name }: Workbench): string => `workbench/${name}/`;
 
-/** Its program, which also names its text in saved work, links, handouts and submissions. */
+/**
+ * Returns the path of a workbench's program. It's also its key in saved work, links, handouts and
+ * submissions.
+ */
 export const workbenchKey = ({ name }: Workbench): string => `workbench/${name}.ts`;
 
 export const isWorkbench = (key: string): boolean => key.startsWith('workbench/');
 
-/** The same name for the lesson's text. */
+/** Returns the key of the program in the step that leads to a workbench. */
 export const lessonKey = ({ step }: Workbench): string => `steps/${step}.ts`;
 
-/** The workbench that a text belongs to, or whose lesson it belongs to. */
+/** Finds a workbench by its `workbenchKey` or its `lessonKey`. */
 export const workbenchOf = (key: string): Workbench | undefined =>
   workbenches.find((each) => key === workbenchKey(each) || key === lessonKey(each));
 
-/** The workbench that a lesson leads to. Undefined for any other key, also for a workbench's own. */
+/** Finds the workbench that a lesson leads to, by its `lessonKey` only. */
 export const workbenchAfter = (key: string): Workbench | undefined =>
   workbenches.find((each) => key === lessonKey(each));

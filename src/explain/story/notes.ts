@@ -1,4 +1,4 @@
-/** What a reader should know about a run besides its story: what didn't work, and what we only imitate. */
+/** Builds the notes that accompany a story: what didn't work, and what the simulation only imitates. */
 import { idleKinds, idleNote, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
 import { wantedBy } from '../manifest/workloads.ts';
 import { clueWords } from '../why/causes/words.ts';
@@ -19,7 +19,7 @@ export function notesOn(outcome: Outcome): string[] {
   });
   const isShort = family.pods.length > 0 && family.pods.length < wanted;
   return [
-    ...onSkippedKinds(outcome),
+    ...describeSkippedKinds(outcome),
     ...(isShort && refusal
       ? [`Only ${family.pods.length} of ${wanted} Pods could be created. ${code(refusal.last.message)}`]
       : []),
@@ -27,8 +27,11 @@ export function notesOn(outcome: Outcome): string[] {
   ];
 }
 
-/** A removed API is a mistake on any cluster, but the reader's own may have a custom resource's definition. */
-function onSkippedKinds(outcome: Outcome): string[] {
+/**
+ * Describes the documents that were skipped for an unknown kind. A mistake, such as a removed API, gets its
+ * own note. Custom resources share one, because the reader's cluster may define them.
+ */
+function describeSkippedKinds(outcome: Outcome): string[] {
   const skipped = new Map(
     outcome.attempts
       .filter((each) => each !== outcome.followed && each.outcome === 'unknown')

@@ -11,27 +11,30 @@ import { settle } from './settle.ts';
 import type { ServiceRequest } from './story.ts';
 
 /** A run in which kubectl has finished. */
-interface Applied {
+interface AppliedRun {
   readonly cluster: Cluster;
   readonly run: RunIndex;
   readonly attempts: readonly Attempt[];
   readonly mismatches: readonly Mismatch[];
 }
 
-/** How a run has ended for one document. */
-export interface Outcome extends Applied {
+/** The final state of a run, for one document of the manifest. */
+export interface Outcome extends AppliedRun {
   readonly followed: Attempt;
   readonly family: Family;
-  /** A controller's request for the followed Pod. */
+  /** The request with which a controller created the story's Pod, or tried to. */
   readonly podSent: Sent | undefined;
   readonly service: Service | undefined;
   readonly request: ServiceRequest | undefined;
-  /** A note if we had to start a CronJob by hand. */
+  /** Has a note for the reader if a CronJob had to be triggered manually. */
   readonly waited: readonly string[];
 }
 
-/** Waits for a document's Pods, and sends them a request. */
-export async function outcomeOf(applied: Applied, followed: Attempt): Promise<Outcome> {
+/**
+ * Runs the cluster until a document's Pods settle, and then sends a request to their Service, if they have
+ * one.
+ */
+export async function outcomeOf(applied: AppliedRun, followed: Attempt): Promise<Outcome> {
   const { cluster, run, attempts, mismatches } = applied;
   const root = followed.makesPods ? (followed.stored as Stored<Workload> | undefined) : undefined;
   const waited = root ? await settle(cluster, run, root) : [];
@@ -44,7 +47,10 @@ export async function outcomeOf(applied: Applied, followed: Attempt): Promise<Ou
   return { ...applied, followed, family, podSent: podRequest(run, family), service, request, waited };
 }
 
-/** A controller's request for the followed Pod, or its first one that was rejected. */
+/**
+ * Finds the controller's request that created the story's Pod. If there's no Pod, finds its first rejected
+ * request.
+ */
 function podRequest(run: RunIndex, { owners, pods: [pod] }: Family): Sent | undefined {
   const uid = owners.at(-1)?.last.metadata.uid;
   if (!uid) return undefined;

@@ -18,7 +18,7 @@ export const selects = ({ spec }: Service, { metadata }: PodTemplate): boolean =
 const tcpPort = ({ spec }: Service): number | undefined =>
   spec?.ports?.find(({ protocol }) => protocol === 'TCP')?.port;
 
-/** A Service that selects the Pod. Otherwise, one that seems to be meant for its workload. */
+/** Finds a Service that selects the Pod, or else one that seems to be meant for its workload. */
 export function serviceFor(
   attempts: readonly Attempt[],
   followed: Attempt,
@@ -37,40 +37,46 @@ export function serviceFor(
       ({ places: [place], workload = -1, isDeadEnd }) =>
         isDeadEnd && place.document === document && attempts[workload] === followed,
     );
-  const found =
+  const match =
     services.find(({ service }) => template && selects(service, template)) ??
     services.find(({ document }) => isMeant(document));
-  return found?.service;
+  return match?.service;
 }
 
-/** The seconds between tries, for a Pod that counts as ready before it listens. */
-const RETRIES = [1, 1, 2, 2, 4, 5, 5, 10, 15, 15, 30, 30];
-/** The rules pick an endpoint at random, so it can take a while to get one on the client's node. */
+/** The delays between retries, in seconds, for a Pod that's marked ready before it listens. */
+const RETRY_DELAYS = [1, 1, 2, 2, 4, 5, 5, 10, 15, 15, 30, 30];
+/**
+ * The maximum tries to reach a Pod on the client's own node. kube-proxy's rules pick an endpoint at random.
+ */
 const LOCAL_TRIES = 30;
 const NODES = ['node-2', 'node-1', 'node-3', 'control-plane'];
 
-/** `pods` are those of the followed workload, with the followed one first. */
+/**
+ * Sends a request to a Service, and retries if it's refused. `pods` are the workload's Pods, starting with
+ * the one that the story follows.
+ */
 export async function sendRequest(
   cluster: Cluster,
   run: RunIndex,
   service: Service,
   pods: readonly Pod[],
 ): Promise<ServiceRequest | undefined> {
-  const home = pods[0]?.spec.nodeName ?? '';
+  const podNode = pods[0]?.spec.nodeName ?? '';
   const isLocal = service.spec?.internalTrafficPolicy === 'Local';
   const send = (node: string) => connect(cluster, run, service, node);
-  let first = await send(isLocal ? home : (NODES.find((node) => node !== home) ?? ''));
+  let first = await send(isLocal ? podNode : (NODES.find((node) => node !== podNode) ?? ''));
   const policies = pods[0] && first?.targetPort ? policiesFor(run, pods[0], first.targetPort) : undefined;
   if (first && policies && policies.clients !== 'all') {
-    // A policy may be meant to let only certain Pods in. Then we ask from the Pod's own node, which it can't keep out.
+    // If the policies admit only certain clients, send from the Pod's own node, which is always allowed. If
+    // they admit none, send from a node without these Pods, to show the timeout.
     const isOpen = policies.clients === 'some';
-    const node = isOpen ? home : NODES.find((each) => !pods.some(({ spec }) => spec.nodeName === each));
+    const node = isOpen ? podNode : NODES.find((each) => !pods.some(({ spec }) => spec.nodeName === each));
     for (let tries = 0; node && !isLocal && tries < LOCAL_TRIES; tries++)
       if (first && (first.outcome === 'timed out') === isOpen) first = await send(node);
     first &&= { ...first, policy: policies.name };
   }
   if (first?.outcome !== 'refused') return first;
-  for (const seconds of RETRIES) {
+  for (const seconds of RETRY_DELAYS) {
     await cluster.sleep(`${seconds}s`);
     const later = await send(first.fromNode);
     if (later?.outcome === 'answered') return { ...first, ...later, refusedFor: later.sentAt - first.sentAt };
@@ -78,7 +84,10 @@ export async function sendRequest(
   return first;
 }
 
-/** The first of the NetworkPolicies that cover a Pod, and whom their rules let reach a port. */
+/**
+ * Returns the name of the first NetworkPolicy that selects a Pod, and which clients the policies let reach
+ * `port`.
+ */
 function policiesFor(
   run: RunIndex,
   pod: Pod,

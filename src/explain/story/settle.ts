@@ -1,4 +1,7 @@
-/** Lets time pass until a workload's Pods have arrived and stayed well, or until nothing new happens to them. */
+/**
+ * Runs the cluster until a workload's Pods have succeeded or stay ready, or until their status stops
+ * changing.
+ */
 
 import type { Cluster } from '#engine';
 import type { Pod, Probe } from '../../engine/api/generated/core-v1.ts';
@@ -9,19 +12,22 @@ import { type Family, familyOf, hasArrived, isComplete } from './read/family.ts'
 import { statusesOf } from './read/pods.ts';
 import type { RunIndex, Stored } from './read/run.ts';
 
-/** All in seconds. How long Pods have to stay ready, and how long they may be stuck without news. */
-const CALM = 3;
-const STUCK = 20;
-/** For a container that's running, but not done or not ready, or that has been restarted. */
-const PATIENCE = 90;
-const LONGEST = 600;
-/** A CronJob that isn't due within this time is started by hand. */
-const CRON_WAIT = 62;
+/** How long Pods must stay ready to count as settled. */
+const STABLE_SECONDS = 3;
+/** How long a Pod's status can stay unchanged before the Pod counts as stuck. */
+const STUCK_SECONDS = 20;
+/** The longer wait for a container that has restarted, or that's running but not yet ready or finished. */
+const SLOW_SECONDS = 90;
+const MAX_WAIT_SECONDS = 600;
+/** How long to wait for a CronJob's schedule before triggering it manually. */
+const CRON_WAIT_SECONDS = 62;
 
-/** Returns a note if it had to start a CronJob by hand. */
+/**
+ * Waits for a workload to settle. Returns a note for the reader if a CronJob had to be triggered manually.
+ */
 export async function settle(cluster: Cluster, run: RunIndex, root: Stored<Workload>): Promise<string[]> {
   const notes = root.last.kind === 'CronJob' ? await startCronJob(cluster, run, root) : [];
-  for (let waited = 0; waited < LONGEST; waited++) {
+  for (let waited = 0; waited < MAX_WAIT_SECONDS; waited++) {
     await cluster.sleep('1s');
     const family = familyOf(run, root);
     if (isSettled(family, run.since(cluster.now))) break;
@@ -36,7 +42,8 @@ async function startCronJob(
 ): Promise<string[]> {
   if (last.spec?.suspend) return [];
   const hasJob = (): boolean => run.childrenOf(last, 'Job').length > 0;
-  while (!hasJob() && (run.since(cluster.now) - first.at) / 1e6 < CRON_WAIT) await cluster.sleep('1s');
+  while (!hasJob() && (run.since(cluster.now) - first.at) / 1e6 < CRON_WAIT_SECONDS)
+    await cluster.sleep('1s');
   if (hasJob()) return [];
   const { name, namespace } = last.metadata;
   await cluster.kubectl(`create job ${name?.slice(0, 52)}-now --from cronjob/${name} -n ${namespace}`);
@@ -45,44 +52,46 @@ async function startCronJob(
   ];
 }
 
-/** When an object was last created, or a Pod last got a status that none of them had before. */
-function lastNews({ owners, pods }: Family): number {
-  const news = pods.flatMap((pod) =>
+/** Returns the last time that an owner was created, or a Pod reached a status that it hadn't had before. */
+function lastProgressTime({ owners, pods }: Family): number {
+  const newStatuses = pods.flatMap((pod) =>
     statusesOf(pod).filter(
       ({ status, ready }, index, all) =>
         all.findIndex((each) => each.status === status && each.ready === ready) === index,
     ),
   );
-  return Math.max(0, ...owners.map(({ first }) => first.at), ...news.map(({ at }) => at));
+  return Math.max(0, ...owners.map(({ first }) => first.at), ...newStatuses.map(({ at }) => at));
 }
 
 const restartsOf = ({ status }: Pod): number =>
   (status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
 
-/** A Pod can be ready between its restarts, so it only counts as healthy after a while without one. */
+/** Whether a Pod restarted too recently to count as healthy. It may be ready between restarts. */
 export function keepsRestarting({ last, versions }: Stored<Pod>, now: number): boolean {
   const restarts = restartsOf(last);
   if (restarts === 0 || last.status?.phase !== 'Running') return false;
   const { at = 0 } = versions.find(({ object }) => restartsOf(object) === restarts) ?? {};
-  return (now - at) / 1e6 < PATIENCE + probeTime(last, 'livenessProbe');
+  return (now - at) / 1e6 < SLOW_SECONDS + probeTime(last, 'livenessProbe');
 }
 
 function isSettled(family: Family, now: number): boolean {
   const { owners, pods: all } = family;
-  const quiet = (now - lastNews(family)) / 1e6;
+  const quiet = (now - lastProgressTime(family)) / 1e6;
   const owner = owners.at(-1)?.last;
   if (owner && isComplete(owner)) return true;
   const pods = all.map(({ last }) => last);
   const [pod] = pods;
-  if (!pod) return quiet >= STUCK;
+  if (!pod) return quiet >= STUCK_SECONDS;
   if (owner?.kind === 'Job' && pod.status?.phase === 'Failed' && pods.length > 1) return true;
   const statuses = containerStatusesOf(pod);
-  if (statuses.some(({ state }) => state?.waiting?.reason === 'CrashLoopBackOff')) return quiet >= STUCK / 2;
-  const isWhole = pods.every(hasArrived) && pods.length >= ((owner && wantedBy(owner)) ?? 1);
+  if (statuses.some(({ state }) => state?.waiting?.reason === 'CrashLoopBackOff'))
+    return quiet >= STUCK_SECONDS / 2;
+  const areAllReady = pods.every(hasArrived) && pods.length >= ((owner && wantedBy(owner)) ?? 1);
   const hasRestarted = statuses.some(({ restartCount }) => restartCount > 0);
-  if (hasRestarted) return isWhole && quiet >= PATIENCE && !all.some((each) => keepsRestarting(each, now));
+  if (hasRestarted)
+    return areAllReady && quiet >= SLOW_SECONDS && !all.some((each) => keepsRestarting(each, now));
   const mayFinish = pod.spec.restartPolicy !== 'Always' && pod.status?.phase === 'Running';
-  if (isWhole) return quiet >= (mayFinish ? PATIENCE : CALM + watchTime(pod));
+  if (areAllReady) return quiet >= (mayFinish ? SLOW_SECONDS : STABLE_SECONDS + watchTime(pod));
   // The kubelet doesn't report a container before its `postStart` hook has finished.
   const mayBeInHook = statuses.some(
     ({ name, state }) =>
@@ -94,28 +103,34 @@ function isSettled(family: Family, now: number): boolean {
   return (
     quiet >=
     (isWorking
-      ? PATIENCE + Math.max(probeTime(pod, 'readinessProbe'), probeTime(pod, 'startupProbe'))
-      : STUCK)
+      ? SLOW_SECONDS + Math.max(probeTime(pod, 'readinessProbe'), probeTime(pod, 'startupProbe'))
+      : STUCK_SECONDS)
   );
 }
 
-/** A probe that passes at first may fail later. Tutorials show that with a file that's removed after half a minute. */
+/**
+ * Returns how many extra seconds to watch a ready Pod, in case a probe fails later. Exec probes get 30 more,
+ * because tutorials often delete the probed file after that time.
+ */
 function watchTime(pod: Pod): number {
   const runsCommand = pod.spec.containers.some(
     (each) => each.livenessProbe?.exec ?? each.readinessProbe?.exec,
   );
   const liveness = probeTime(pod, 'livenessProbe');
   // A program that ignores SIGTERM stays ready until its grace period is over.
-  const grace = liveness > 0 ? Math.min(PATIENCE, pod.spec.terminationGracePeriodSeconds ?? 0) : 0;
+  const grace = liveness > 0 ? Math.min(SLOW_SECONDS, pod.spec.terminationGracePeriodSeconds ?? 0) : 0;
   return runsCommand ? 30 + Math.max(liveness + grace, probeTime(pod, 'readinessProbe')) : liveness + grace;
 }
 
-/** How long a Pod's slowest probe of a kind takes to give up. */
+/**
+ * Returns the seconds that a Pod's slowest probe of a kind takes to reach its failure threshold, up to a
+ * limit.
+ */
 function probeTime({ spec }: Pod, kind: 'livenessProbe' | 'readinessProbe' | 'startupProbe'): number {
   const timeOf = ({ initialDelaySeconds = 0, periodSeconds = 10, failureThreshold = 3 }: Probe): number =>
     initialDelaySeconds + periodSeconds * (failureThreshold + 1);
   return Math.min(
-    2 * PATIENCE,
+    2 * SLOW_SECONDS,
     Math.max(0, ...spec.containers.map((each) => (each[kind] ? timeOf(each[kind]) : 0))),
   );
 }

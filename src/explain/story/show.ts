@@ -1,4 +1,4 @@
-/** The entry of story.js, which tells a story in the sandbox and displays it for the page. */
+/** The entry point of story.js, which runs a story in the sandbox and sends the result to the page. */
 import { display } from '#engine';
 import { BadInput, type Problem } from '../manifest/bad-input.ts';
 import type { StoryInput } from './input.ts';

@@ -1,6 +1,7 @@
 /**
- * What a run says for the story on the title page. It's plain JSON, so the build can store it and a worker can send it.
- * The story follows one Pod. Times are microseconds after Enter, and a missing time means that it never happened.
+ * The data behind the story, the animation on the title page that follows one Pod. It's plain JSON, so the
+ * build can store it and a worker can send it. Times are in microseconds since the command started, and a
+ * missing time means that the event never happened.
  */
 
 import type { Call } from '../questions/calls.ts';
@@ -28,7 +29,7 @@ export const sceneKinds = [
 
 export type SceneKind = (typeof sceneKinds)[number];
 
-/** How often the points of the reader's scoring plugin count, unless its file exports a `weight`. */
+/** The weight of the reader's scoring plugin, unless its file exports a `weight`. */
 export const PLUGIN_WEIGHT = 5;
 
 export interface Story {
@@ -56,22 +57,26 @@ export interface Story {
   readonly writes: readonly Write[];
   /** Every line that the followed Pod's YAML has had. If there's no Pod, those of the followed document. */
   readonly lines: readonly Line[];
-  /** The same for the followed document until it was stored, if that's the Pod's owner. */
+  /**
+   * Every line that the followed document had until it was stored. Only set if that document is the Pod's
+   * owner.
+   */
   readonly ownerLines?: readonly Line[];
   readonly request?: ServiceRequest;
   /** The title of the web page that the running Pod serves, if it serves one. */
   readonly page?: string;
   /** The calls of the reader's webhook and plugin. */
   readonly calls?: readonly Call[];
-  /** What the reader did to the cluster, and the whole run as a program. */
+  /** What the reader did to the cluster, such as stopping a component. */
   readonly interventions?: readonly Intervention[];
+  /** The source of a program that reproduces the run. Only set if there are interventions. */
   readonly program?: string;
   readonly aftermath?: Aftermath;
   readonly olderPod?: OlderPod;
   readonly scenes: readonly StoryScene[];
   /** Why the story stops early. Missing if the Pod got all the way. */
   readonly verdict?: StoryVerdict;
-  /** Only for a manifest. */
+  /** The results for the whole manifest. Unset if the story started with a command. */
   readonly summary?: Summary;
   /** What `kubectl get pods` printed at the end. */
   readonly table: string;
@@ -81,12 +86,14 @@ export interface Story {
 }
 
 export interface StoryScene {
-  /** Unique in a story: the kind, or `owners-ReplicaSet`. */
+  /** An id that's unique in the story. It equals `kind`, except for ids such as `owners-ReplicaSet`. */
   readonly id: string;
   readonly kind: SceneKind;
-  /** For `owners`: the index of the owner whose controller acts. */
+  /** The index in `Story.owners` of the owner whose controller acts. Only set in `owners` scenes. */
   readonly owner?: number;
-  /** `stuck` is the verdict's scene, and all the later ones are `unreached`. Those have no length. */
+  /**
+   * `stuck` marks the scene in which the story stops. Later scenes are `unreached`, and have zero duration.
+   */
   readonly state: 'done' | 'stuck' | 'unreached';
   readonly from: number;
   readonly to: number;
@@ -110,7 +117,7 @@ export interface Passage {
   readonly name: string;
   readonly user: string;
   readonly sentAt: number;
-  /** Always five, in the order of `gateNames`. */
+  /** The outcome at each of the five checks, in the order of `gateNames`. */
   readonly gates: readonly {
     readonly name: GateName;
     readonly outcome: 'passed' | 'rejected' | 'unreached';
@@ -131,13 +138,14 @@ export interface Passage {
 export interface Owner {
   readonly kind: string;
   readonly name: string;
-  /** The name of the watcher that acts on it, such as `deployment-controller`. */
+  /** The name of the owner's controller, such as `deployment-controller`. */
   readonly controller: string;
   readonly storedAt: number;
-  /** How many Pods it asks for. */
+  /** The desired number of Pods. */
   readonly wants?: number;
-  /** The kind that its controller creates, and when the one that we follow was stored. */
+  /** The kind of object that the controller creates. */
   readonly makes: string;
+  /** When the next object on the way to the followed Pod was stored. */
   readonly madeAt?: number;
 }
 
@@ -146,28 +154,30 @@ export interface StoryNode {
   readonly isControlPlane: boolean;
   readonly cpu: string;
   readonly memory: string;
-  /** `NoSchedule` keeps Pods away, and `PreferNoSchedule` only costs points. */
+  /**
+   * The effect of the node's taint. `NoSchedule` keeps Pods away, and `PreferNoSchedule` only costs points.
+   */
   readonly taint?: 'NoSchedule' | 'PreferNoSchedule';
-  /** Why the scheduler ruled it out for the followed Pod. */
+  /** Why the scheduler ruled out this node for the followed Pod. */
   readonly refused?: { readonly plugin: string; readonly reason: string };
-  /** Each plugin's points, with its weight. Empty if the node wasn't scored. */
+  /** Each plugin's score, multiplied by its weight. Empty if the node wasn't scored. */
   readonly points: readonly {
     readonly plugin: string;
     readonly points: number;
     readonly isReaders: boolean;
-    /** Only for the reader's plugin. */
+    /** The plugin's weight. Only set for the reader's plugin. */
     readonly weight?: number;
   }[];
   readonly total?: number;
 }
 
 export interface Watcher {
-  /** `scheduler`, `deployment-controller`, `kubelet/node-1`. */
+  /** The component's name, such as `scheduler`, `deployment-controller` or `kubelet/node-1`. */
   readonly name: string;
   readonly role: 'scheduler' | 'controller' | 'kubelet';
-  /** What it asked for, such as `Pods on node-1`. */
+  /** What the component watches, such as `Pods on node-1`. */
   readonly watches: string;
-  /** The copies that it got of the objects in `writes`. `write` is an index there. */
+  /** The watch events that the component received. `write` is an index into `Story.writes`. */
   readonly copies: readonly { readonly at: number; readonly write: number }[];
 }
 
@@ -176,11 +186,11 @@ export type Author = Exclude<Role, 'defaults'>;
 
 export interface Write {
   readonly author: Author;
-  /** `kubectl`, or the name of a watcher. */
+  /** The sender: `kubectl`, or the name of a watcher. */
   readonly by: string;
   readonly kind: string;
   readonly name: string;
-  /** Whether it sends a whole new object, and not a change to a stored one. */
+  /** Whether the write creates the object, as opposed to updating it. */
   readonly creates: boolean;
   /** The one line that matters most, such as `nodeName: node-1` or `phase: Running`. */
   readonly says: string;
@@ -195,7 +205,7 @@ export interface Line {
   readonly at: number;
   /** When it was changed or removed. */
   readonly until?: number;
-  /** Whether it's one of the few lines that a small card shows. */
+  /** Whether the line is one of the few that the compact view shows. */
   readonly isKey: boolean;
 }
 
@@ -204,19 +214,20 @@ export interface StoryPod {
   readonly namespace: string;
   readonly storedAt: number;
   readonly node?: string;
-  /** When the scheduler picked the node or gave up, and when `nodeName` was stored. */
+  /** When the scheduler picked a node or gave up. */
   readonly decidedAt?: number;
+  /** When `nodeName` was stored. */
   readonly boundAt?: number;
-  /** When the kubelet got its copy. */
+  /** When the kubelet learned of the Pod. */
   readonly heardAt?: number;
   readonly volumes: readonly { readonly name: string; readonly type: string; readonly mountedAt?: number }[];
   /** When the kubelet asked for the sandbox, when it got its address, and when `pause` ran. */
   readonly sandbox: { readonly askedAt?: number; readonly cabledAt?: number; readonly readyAt?: number };
   readonly ip?: string;
   readonly usesHostNetwork: boolean;
-  /** The kind of its owner at the end. A ReplicaSet may have adopted it. */
+  /** The kind of the Pod's owner at the end of the run. Even a bare Pod may be adopted by a ReplicaSet. */
   readonly owner?: string;
-  /** Init containers first. */
+  /** All containers, with the init containers first. */
   readonly containers: readonly StoryContainer[];
   /** kubectl's STATUS and READY columns, each time that one of them changed. */
   readonly statuses: readonly { readonly at: number; readonly status: string; readonly ready: string }[];
@@ -229,16 +240,19 @@ export interface StoryContainer {
   /** Whether the reader's webhook added it. */
   readonly isReaders: boolean;
   readonly image: string;
-  /** We don't know what's in this image, so its layers are invented. Don't show their number or size. */
+  /**
+   * Whether the engine doesn't know the image. Its layers are then invented, so don't show their number or
+   * size.
+   */
   readonly isStandIn: boolean;
-  /** Missing if the kubelet didn't ask for a pull. `layers` has only those that the node didn't have yet. */
+  /** The image pull, if the kubelet requested one. `layers` only has those that the node didn't have yet. */
   readonly pull?: {
     readonly from: number;
     readonly to: number;
     readonly failed: boolean;
     readonly layers: readonly { readonly bytes: number; readonly at: number }[];
   };
-  /** The first few times that it ran. */
+  /** The container's first few runs. */
   readonly runs: readonly {
     readonly createdAt: number;
     readonly startedAt?: number;
@@ -260,19 +274,20 @@ export interface ServiceRequest {
   readonly service: string;
   readonly address: string;
   readonly port: number;
-  /** When a Pod's address was first listed as ready, and when the client's node had a rule for it. */
+  /** When an EndpointSlice first listed a Pod as ready. */
   readonly listedAt?: number;
+  /** When kube-proxy on the client's node first had a rule with an endpoint for the Service. */
   readonly ruleAt?: number;
   readonly fromNode: string;
   readonly sentAt: number;
   readonly endedAt: number;
   readonly outcome: 'answered' | 'refused' | 'no endpoints' | 'timed out' | 'unreachable';
-  /** The Pod that the rule picked. */
+  /** The Pod that kube-proxy's rule picked. */
   readonly pod?: string;
   readonly targetPort?: number;
-  /** How long before this request the first one was refused, because the Pod didn't listen yet. */
+  /** For how long earlier requests were refused, because the Pod wasn't listening yet. */
   readonly refusedFor?: number;
-  /** A NetworkPolicy that keeps our nodes out. It doesn't apply to a request from the Pod's own node. */
+  /** The name of a NetworkPolicy that blocks requests from every node but the Pod's own. */
   readonly policy?: string;
 }
 

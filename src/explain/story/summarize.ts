@@ -1,4 +1,4 @@
-/** Follows every workload of a manifest to its end, and puts the results into a Summary. */
+/** Runs every workload of a manifest until it settles, and summarizes the results. */
 import { isStandIn } from '../../engine/containerd/images/image-programs.ts';
 import { timeWords } from '../../runtime/time-words.ts';
 import type { AdaptedManifest } from '../manifest/adapt.ts';
@@ -31,13 +31,13 @@ type Result = {
   readonly place?: Place | undefined;
 };
 
-/** `endingOf` lets the cluster run until a document has come to its end. */
+/** Builds a manifest's summary. `runToEnd` runs the cluster until one document's Pods have settled. */
 export async function summarize(
   manifest: AdaptedManifest,
   { options, objects, assumptions }: Fit,
   { run, attempts, followed, mismatches }: Outcome,
   stderr: string,
-  endingOf: (attempt: Attempt) => Promise<Ending>,
+  runToEnd: (attempt: Attempt) => Promise<Ending>,
 ): Promise<Summary> {
   const lineAt = (text: string, place: Place | undefined, follow?: number, id = 'store'): SummaryLine =>
     definedOnly({
@@ -47,7 +47,7 @@ export async function summarize(
     });
   const answers = await exportedAnswers(manifest.objects);
   const results: Summary['results'][number][] = [];
-  // The reader's cluster probably has these definitions.
+  // Unknown custom resources only get a warning, because the reader's cluster probably defines them.
   const skipped = attempts.filter(
     (each) => each.outcome === 'unknown' && isCustom(each) && each !== followed,
   );
@@ -63,11 +63,11 @@ export async function summarize(
     const answer = answers.get(document);
     if (answer)
       results.push({
-        ...lineAt(exportedWords(answer), { document, path: ['status'] }),
+        ...lineAt(describeExportedPod(answer), { document, path: ['status'] }),
         subject,
         isWell: answer.isWell === true,
       });
-    const ending = await endingOf(attempt);
+    const ending = await runToEnd(attempt);
     const { text, isWell, scene, place = { document, path: ['kind'] } } = resultOf(ending);
     if (ending.outcome.request) requests.add(document);
     results.push({
@@ -85,13 +85,18 @@ export async function summarize(
           ? [...templatePath(object), 'spec']
           : ['kind'];
       return {
-        said: text,
-        line: lineAt(`${kind} ${code(name)}: ${quoted(text)}`, { document, path }, document, 'check'),
+        warning: text,
+        line: lineAt(
+          `${kind} ${code(name)}: ${replaceBackticks(text)}`,
+          { document, path },
+          document,
+          'check',
+        ),
       };
     }),
   );
   const others = [...stderr.matchAll(/^Warning: (.*)/gm)].flatMap(([, text = '']) =>
-    warned.some(({ said }) => said === text) ? [] : { text: quoted(text) },
+    warned.some(({ warning }) => warning === text) ? [] : { text: replaceBackticks(text) },
   );
   if (skipped[0])
     others.push(
@@ -121,10 +126,10 @@ export async function summarize(
   };
 }
 
-/** Kubernetes' own backticks would turn a part of its message into code. */
-const quoted = (message: string): string => message.replaceAll('`', '"');
+/** Replaces the backticks in a Kubernetes message with quotes, so that they aren't rendered as code. */
+const replaceBackticks = (message: string): string => message.replaceAll('`', '"');
 
-const exportedWords = ({ headline, notes = [], rows = [] }: Answer): string =>
+const describeExportedPod = ({ headline, notes = [], rows = [] }: Answer): string =>
   [`Its exported status says: ${headline}`, ...rows.map(rowSentence), ...notes.map(({ text }) => text)].join(
     ' ',
   );
@@ -161,7 +166,7 @@ function resultOf({ outcome, verdict }: Ending): Result {
       text: [
         start,
         text,
-        needsMessage && `Kubernetes says: ${quoted(quote).slice(0, 400).replace(/\.?$/, '.')}`,
+        needsMessage && `Kubernetes says: ${replaceBackticks(quote).slice(0, 400).replace(/\.?$/, '.')}`,
         fixes[0],
       ]
         .filter(Boolean)
@@ -177,7 +182,7 @@ function resultOf({ outcome, verdict }: Ending): Result {
     .find(({ last }) => last.reason === 'FailedCreate' && last.involvedObject?.uid === owner?.metadata.uid);
   if (!isDone && arrived < wanted)
     return {
-      text: `${state} ${quoted(refusal?.last.message ?? "The others hadn't been created when we stopped watching.")}`,
+      text: `${state} ${replaceBackticks(refusal?.last.message ?? "The others hadn't been created when we stopped watching.")}`,
       isWell: false,
       scene: `owners-${owner?.kind}`,
     };

@@ -3,11 +3,11 @@
  *
  * 1. ../manifest fits the cluster to the manifest, and then kubectl runs.
  * 2. settle.ts waits for the Pods of the followed document, and service.ts sends them a request.
- * 3. judge/ says why the story stops early, if it does. For a Pod that exists, it asks `why`.
+ * 3. judge/ says why the story stops early, if it does. For a Pod that exists, it uses ../why.
  * 4. read/ turns the trace into the fields of a Story.
  * 5. summarize.ts repeats steps 2 and 3 for a manifest's other workloads.
  *
- * interventions/ does what the reader asked for in the picture, before, between and after these.
+ * Along the way, interventions/ applies the reader's actions, such as stopping a component.
  */
 
 import { Cluster, host, type MutatingHook, type PluginOrFactory } from '#engine';
@@ -44,7 +44,10 @@ import { watchersOf, writesOf } from './read/writes.ts';
 import { PLUGIN_WEIGHT, type Story } from './story.ts';
 import { type Ending, summarize } from './summarize.ts';
 
-/** The two programs that a reader can switch on, and what they've done in the picture. */
+/**
+ * The reader's additions to a run: a webhook, a scheduler plugin, and interventions such as stopping a
+ * component.
+ */
 export interface ReaderCode {
   readonly webhook?: MutatingHook | undefined;
   readonly plugin?: PluginOrFactory | undefined;
@@ -57,27 +60,33 @@ const PODS_MAX = 60;
 const PODS_WITH_WRITES = 12;
 const GAPS_MAX = 3;
 
-/** Throws BadInput if kubectl doesn't get as far as an object. */
+/**
+ * Runs the input, and returns its story. Throws BadInput if the input is unusable, or kubectl sends no
+ * object.
+ */
 export async function tellStory(input: StoryInput, code: ReaderCode = {}): Promise<Story> {
   const { note = () => {} } = host;
   const gaps: string[] = [];
   host.note = (text) => void gaps.push(text);
   try {
-    return await tell(input, code, gaps);
+    return await runStory(input, code, gaps);
   } finally {
     host.note = note;
   }
 }
 
-/** @param gaps grows by a sentence whenever the engine meets something that it doesn't simulate */
-async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]): Promise<Story> {
-  const pullsAt = await timeOfPull(input, code);
+/**
+ * Does the work of `tellStory`. During the run, `gaps` collects the engine's notes about features that it
+ * doesn't simulate.
+ */
+async function runStory(input: StoryInput, code: ReaderCode, gaps: readonly string[]): Promise<Story> {
+  const pullsAt = await findPullTime(input, code);
   const manifest =
     input.manifest === undefined
       ? undefined
       : adapted(readManifest(input.manifest), { without: input.without, keepsTypos: true });
   const pasted = manifest?.objects;
-  // `apply` needs a name.
+  // Use `create` if an object only has a `generateName`, because `apply` needs a name.
   const verb = pasted?.some(({ metadata }) => !metadata.name && metadata.generateName) ? 'create' : 'apply';
   const command = pasted ? `kubectl ${verb} -f ${FILE}` : checkedCommand(input.command);
   checkReplicas(pasted ?? [], command);
@@ -91,51 +100,51 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   });
   const run = new RunIndex(cluster.trace);
   await prepare(cluster, fit);
-  const meddler = new Meddler(cluster, code.interventions);
+  const runner = new Meddler(cluster, code.interventions);
   const text = manifest ? withNewPods(manifest) : '';
-  const order = await meddler.changed({ command, file: text }, manifest !== undefined);
-  const olderIp = await startOlderPod(meddler, run);
-  await meddler.beforeEnter();
+  const invocation = await runner.changed({ command, file: text }, manifest !== undefined);
+  const olderIp = await startOlderPod(runner, run);
+  await runner.beforeEnter();
   run.enter(cluster.now);
-  const { stdout, stderr, exitCode } = await meddler.enter(order, pullsAt);
+  const { stdout, stderr, exitCode } = await runner.enter(invocation, pullsAt);
   const printed = { text: (stdout + stderr).trimEnd(), exitCode, at: run.since(cluster.now) };
   const gapsInFields = gaps.length;
-  const built = meddler.isApiDown && !pasted ? await objectsOfCommand(command) : builtObjects(run);
+  const built = runner.isApiDown && !pasted ? await objectsOfCommand(command) : builtObjects(run);
   const attempts = attemptsOf(run, pasted ?? built, stderr);
-  const followed = attempts[input.follow ?? -1] ?? mostTelling(attempts);
+  const followed = attempts[input.follow ?? -1] ?? pickDocumentToFollow(attempts);
   if (!followed) throw new BadInput("kubectl didn't send anything to the cluster.", printed.text);
 
-  if (followed.sent && followed.outcome === 'created' && !followed.stored && !meddler.isApiDown)
+  if (followed.sent && followed.outcome === 'created' && !followed.stored && !runner.isApiDown)
     throw new BadInput(
       "Nothing was stored, so there's no story to tell. If this is a dry run, leave out `--dry-run`.",
     );
 
-  const olderPod = olderIp ? await callOlderPod(meddler, run, olderIp) : undefined;
-  await meddler.resume(olderPod !== undefined);
+  const olderPod = olderIp ? await callOlderPod(runner, run, olderIp) : undefined;
+  await runner.resume(olderPod !== undefined);
   const applied = { cluster, run, attempts, mismatches: mismatchesOf(pasted ?? [], manifest?.guesses) };
-  const endingOf = async (attempt: Attempt): Promise<Ending & { table: string }> => {
+  const runToEnd = async (attempt: Attempt): Promise<Ending & { table: string }> => {
     const outcome = await outcomeOf(applied, attempt);
-    // Judging takes time on the cluster's clock, in which the Pods could change.
+    // Format the table first, because judging advances the clock, and the Pods could change.
     const table = tableOf(outcome.family.pods, cluster.now);
     const usual = () => judge(outcome, code.webhook?.name, gaps.slice(gapsInFields));
     return {
       outcome,
       table,
-      verdict: await verdictAfter(meddler, outcome, { printed, ...(olderPod && { olderPod }) }, usual),
+      verdict: await verdictAfter(runner, outcome, { printed, ...(olderPod && { olderPod }) }, usual),
     };
   };
-  const ending = await endingOf(followed);
+  const ending = await runToEnd(followed);
   const { outcome, table, verdict } = ending;
   const assumed = manifest ? [] : fit.assumptions.map(({ text }) => text);
   const notes = [...assumed, ...outcome.waited, ...notesOn(outcome), ...gaps.slice(0, GAPS_MAX)];
-  const facts = read(
+  const facts = readStory(
     outcome,
-    { command: order.command, printed, notes, ...(verdict && { verdict }), table },
+    { command: invocation.command, printed, notes, ...(verdict && { verdict }), table },
     code,
   );
-  const { interventions } = meddler;
-  const ended = { ...facts, ...(olderPod && { olderPod }), ...(await afterwards(meddler, outcome, facts)) };
-  const setting = {
+  const { interventions } = runner;
+  const ended = { ...facts, ...(olderPod && { olderPod }), ...(await afterwards(runner, outcome, facts)) };
+  const setup = {
     options,
     objects: fit.objects,
     hasWebhook: !!code.webhook,
@@ -144,12 +153,12 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   };
   const story =
     interventions.length > 0
-      ? { ...ended, interventions, program: programOf(meddler, setting, order, ended) }
+      ? { ...ended, interventions, program: programOf(runner, setup, invocation, ended) }
       : ended;
-  // A summary is about the manifest, and a cluster that the reader has broken says nothing about that.
+  // Skip the summary if the reader has broken the cluster, because the results wouldn't reflect the manifest.
   if (!manifest || !interventions.every(isLasting)) return story;
   const summary = await summarize(manifest, fit, outcome, stderr, async (attempt) =>
-    attempt === followed ? ending : endingOf(attempt),
+    attempt === followed ? ending : runToEnd(attempt),
   );
   return {
     ...story,
@@ -157,8 +166,10 @@ async function tell(input: StoryInput, code: ReaderCode, gaps: readonly string[]
   };
 }
 
-/** If the reader closes the registry, a run with an open one tells when to do it. */
-async function timeOfPull(input: StoryInput, code: ReaderCode): Promise<number | undefined> {
+/**
+ * Finds when to carry out `stop registry`, by running the story without it and timing the first image pull.
+ */
+async function findPullTime(input: StoryInput, code: ReaderCode): Promise<number | undefined> {
   if (!code.interventions?.includes('stop registry')) return undefined;
   const interventions = code.interventions.filter((each) => each !== 'stop registry');
   return (await tellStory(input, { ...code, interventions })).pods[0]?.containers[0]?.pull?.from ?? 0;
@@ -173,21 +184,21 @@ function checkReplicas(objects: readonly Workload[], command: string): void {
     );
 }
 
-const mostTelling = (attempts: readonly Attempt[]): Attempt | undefined =>
+const pickDocumentToFollow = (attempts: readonly Attempt[]): Attempt | undefined =>
   attempts.find(({ makesPods, object }) => makesPods && !isHelmHook(object)) ??
   attempts.find(({ makesPods }) => makesPods) ??
   attempts.find(({ outcome }) => outcome !== 'created') ??
   attempts[0];
 
-function read(
+function readStory(
   { run, attempts, followed, family, podSent, service, request }: Outcome,
-  told: Pick<Story, 'command' | 'printed' | 'notes' | 'verdict' | 'table'>,
+  baseFields: Pick<Story, 'command' | 'printed' | 'notes' | 'verdict' | 'table'>,
   code: ReaderCode,
 ): Story {
   const [pod] = family.pods;
   const webhook = code.webhook?.name;
   const arrivals = family.pods.map((each) => statusesOf(each).at(-1)?.at ?? 0);
-  const endsAt = told.verdict?.at ?? request?.endedAt ?? Math.max(told.printed.at, ...arrivals);
+  const endsAt = baseFields.verdict?.at ?? request?.endedAt ?? Math.max(baseFields.printed.at, ...arrivals);
   const passage = followed.sent && passageOf(run, followed.sent, followed.stored?.first, webhook);
   const podPassage = podSent && passageOf(run, podSent, pod?.first, webhook);
   const nodes = nodesOf(run, pod && objectKey(pod.last), code.plugin?.name);
@@ -198,12 +209,12 @@ function read(
     endsAt,
   );
   const versions = (stored: Stored | undefined) => stored?.versions.filter(({ at }) => at <= endsAt) ?? [];
-  const own =
+  const documentLines =
     followed.sent && cardLines(run, followed.sent, versions(followed.stored).slice(0, podSent && 1), webhook);
   const owners = ownersOf(family);
   const decisions = decisionsOf(run.trace);
   const facts = definedOnly({
-    ...told,
+    ...baseFields,
     documents: attempts.map(({ object, sent, stored, ...document }) => document),
     followed: attempts.indexOf(followed),
     passage,
@@ -223,8 +234,8 @@ function read(
         podOf(run, each, decisions.get(objectKey(each.last)), (podPassage ?? passage)?.webhook?.added ?? []),
       ),
     writes: writes.map(({ version, ...write }) => write),
-    lines: podSent ? cardLines(run, podSent, versions(pod), webhook) : (own ?? []),
-    ownerLines: podSent && own,
+    lines: podSent ? cardLines(run, podSent, versions(pod), webhook) : (documentLines ?? []),
+    ownerLines: podSent && documentLines,
     request,
     calls: (code.webhook ?? code.plugin) && callsOf(run.trace),
     endsAt,

@@ -13,7 +13,7 @@ export interface StoryVerdict extends Cause {
     | 'no kubelet'
     | NodeObstacle
     | 'service';
-  /** One of the reader's interventions stops the story. */
+  /** Whether the reader stopped the story on purpose, with an intervention. */
   readonly isIntended?: boolean;
   /** A word or two for a label, such as `ErrImagePull`. */
   readonly label: string;

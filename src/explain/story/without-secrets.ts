@@ -6,7 +6,9 @@ import { BadInput } from '../manifest/bad-input.ts';
 import { partsOf } from '../manifest/read.ts';
 import type { StoryInput } from './input.ts';
 
-/** Valid for every type of Secret, including those that have to be JSON. */
+/**
+ * The replacement for a Secret's values. It's valid for every type of Secret, including those that need JSON.
+ */
 const PLACEHOLDER = '{}';
 const PLACEHOLDER_BASE64 = 'e30=';
 
@@ -15,30 +17,36 @@ export interface Cleaned {
   readonly hadSecrets: boolean;
 }
 
-/** A manifest is written again from its values, so comments and anchors can't carry a secret along. */
+/**
+ * Redacts Secrets in a command or a manifest. A manifest is parsed and serialized again, so that comments and
+ * anchors can't leak a value.
+ */
 export function withoutSecrets(input: StoryInput): Cleaned {
   if (input.manifest === undefined) {
-    const command = cleanCommand(input.command);
+    const command = redactCommand(input.command);
     return { input: { ...input, command }, hadSecrets: command !== input.command };
   }
   const values = partsOf(input.manifest).parts.flatMap(({ value }) => (value === null ? [] : [value]));
   const secrets: unknown[] = [];
-  const manifest = values.map((value) => toYaml(clean(value, false, secrets))).join('---\n');
+  const manifest = values.map((value) => toYaml(redact(value, false, secrets))).join('---\n');
   return { input: { ...input, command: '', manifest }, hadSecrets: secrets.length > 0 };
 }
 
-/** Looks at every depth, because Lists and custom resources can hold Secrets. Adds those to `found`. */
-function clean(value: unknown, isSecret: boolean, found: unknown[]): unknown {
-  if (Array.isArray(value)) return value.map((item) => clean(item, isSecret, found));
+/**
+ * Redacts Secrets at any depth, because Lists and custom resources can contain them. Adds each one to
+ * `secrets`.
+ */
+function redact(value: unknown, isSecret: boolean, secrets: unknown[]): unknown {
+  if (Array.isArray(value)) return value.map((item) => redact(item, isSecret, secrets));
   if (!isJsonObject(value)) return value;
   const kind = String(value['kind']).toLowerCase();
   const holdsValues = kind === 'secret' || isSecret;
-  if (holdsValues) found.push(value);
+  if (holdsValues) secrets.push(value);
   const entries = Object.entries(value).map(([key, field]) => {
     if (key === 'annotations' && isJsonObject(field)) return [key, withoutCopies(field)];
     if (holdsValues && !['apiVersion', 'kind', 'type', 'immutable', 'metadata'].includes(key))
       return [key, blanked(field, key === 'data' ? PLACEHOLDER_BASE64 : PLACEHOLDER)];
-    return [key, clean(field, kind === 'secretlist' && key === 'items', found)];
+    return [key, redact(field, kind === 'secretlist' && key === 'items', secrets)];
   });
   return Object.fromEntries(entries);
 }
@@ -46,7 +54,7 @@ function clean(value: unknown, isSecret: boolean, found: unknown[]): unknown {
 const blanked = (field: unknown, placeholder: string): unknown =>
   isJsonObject(field) ? Object.fromEntries(Object.keys(field).map((key) => [key, placeholder])) : null;
 
-/** `kubectl apply` and other tools keep a copy of the whole object in an annotation. */
+/** Removes annotations in which `kubectl apply` or another tool stored a copy of the whole object. */
 const withoutCopies = (annotations: Record<string, unknown>): Record<string, unknown> =>
   Object.fromEntries(
     Object.entries(annotations).filter(
@@ -54,7 +62,7 @@ const withoutCopies = (annotations: Record<string, unknown>): Record<string, unk
     ),
   );
 
-function cleanCommand(command: string): string {
+function redactCommand(command: string): string {
   if (!/--from-literal|--docker-password/.test(command) || !/\bsecret\b/.test(command)) return command;
   const words = shellWords(command);
   if (!words)

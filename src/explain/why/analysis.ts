@@ -22,11 +22,11 @@ export interface ListedPod {
 export class Analysis {
   readonly cluster: ClusterExport;
   #run: DryRun | undefined;
-  #last: Promise<unknown> = Promise.resolve();
+  #queue: Promise<unknown> = Promise.resolve();
 
   constructor(cluster: ClusterExport) {
     this.cluster = cluster;
-    // In an export of events alone, they're all that shows which Pods there are.
+    // If the export has no Pods, infer them from its Events.
     if (cluster.lacks('pods'))
       for (const event of cluster.list('events')) {
         const { kind, name } = event.involvedObject;
@@ -36,8 +36,8 @@ export class Analysis {
   }
 
   /**
-   * Pods that are pending or not ready. Those without a node come first. If you paste only a few Pods, you're asking
-   * about them, so those with any other trouble count too.
+   * Lists the Pods that are pending or not ready, unscheduled ones first. If the user pasted only a few Pods,
+   * also lists those that have failed, restarted or are being deleted.
    */
   waiting(): ListedPod[] {
     const all = this.#pods();
@@ -45,9 +45,9 @@ export class Analysis {
       this.cluster.sources.has(objectKey(pod)) ||
       (all.length <= PICKED_MAX && !this.cluster.complete.has('pods'));
     const pods = all
-      .filter((pod) => isWaiting(pod) || (isPicked(pod) && hasTrouble(pod)))
+      .filter((pod) => isWaiting(pod) || (isPicked(pod) && hasProblem(pod)))
       .sort((a, b) => Number(isWaiting(b)) - Number(isWaiting(a)) || rankOf(a) - rankOf(b));
-    return [...groupBy(pods, requirementsOf).values()].map((group) => listed(group[0], group.length - 1));
+    return [...groupBy(pods, groupKeyOf).values()].map((group) => toListedPod(group[0], group.length - 1));
   }
 
   /** All Pods with this text in `namespace/name`. Those that are waiting come first. */
@@ -55,13 +55,13 @@ export class Analysis {
     return this.#pods()
       .filter((pod) => objectKey(pod).includes(text))
       .sort((a, b) => rankOf(a) - rankOf(b))
-      .map((pod) => listed(pod, 0));
+      .map((pod) => toListedPod(pod, 0));
   }
 
-  /** Answers take turns, because each one tries out changes on the same cluster. */
+  /** Diagnoses one Pod. Calls are queued, because each tries out changes on the same cluster. */
   explain({ namespace, name }: Omit<ListedPod, 'alike'>): Promise<Answer> {
-    const answer = this.#last.then(() => this.#explain(`${namespace}/${name}`));
-    this.#last = answer.catch(() => {});
+    const answer = this.#queue.then(() => this.#explain(`${namespace}/${name}`));
+    this.#queue = answer.catch(() => {});
     return answer;
   }
 
@@ -87,7 +87,7 @@ const PICKED_MAX = 5;
 const isWaiting = (pod: ReadonlyPod): boolean =>
   !hasFinished(pod) && !pod.metadata.deletionTimestamp && rankOf(pod) < READY;
 
-const hasTrouble = ({ metadata, status }: ReadonlyPod): boolean =>
+const hasProblem = ({ metadata, status }: ReadonlyPod): boolean =>
   metadata.deletionTimestamp !== undefined ||
   status?.phase === 'Failed' ||
   status?.phase === 'Unknown' ||
@@ -99,14 +99,17 @@ function rankOf(pod: ReadonlyPod): number {
   return conditionOf(pod, 'Ready')?.status === 'False' ? 2 : READY;
 }
 
-const listed = ({ metadata: { name = '', namespace = '' } }: ReadonlyPod, alike: number): ListedPod => ({
+const toListedPod = ({ metadata: { name = '', namespace = '' } }: ReadonlyPod, alike: number): ListedPod => ({
   name,
   namespace,
   alike,
 });
 
-/** The same text for replicas that get the same answer. The name of the token's volume is different in each. */
-function requirementsOf(pod: ReadonlyPod): string {
+/**
+ * Returns a grouping key that's equal for replicas that would get the same answer. Ignores volume names,
+ * because the token volume's differs in each Pod.
+ */
+function groupKeyOf(pod: ReadonlyPod): string {
   const { metadata, spec, status } = pod;
   const owner = controllerOf(pod);
   if (!owner || spec.nodeName || spec.volumes?.some(({ ephemeral }) => ephemeral)) return objectKey(pod);

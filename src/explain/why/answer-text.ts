@@ -1,4 +1,4 @@
-/** An answer as plain text, for the terminal and the clipboard. */
+/** Formats an answer of `one-pod why` as plain text, for the terminal and the clipboard. */
 
 import { count, series } from '../words.ts';
 import type { Answer, Note, Row, Suggestion } from './answer.ts';
@@ -8,12 +8,15 @@ const WIDTH = 100;
 /** How many nodes a row names. */
 export const NODES_SHOWN = 3;
 
-/** Text from a cluster could contain escape sequences for the terminal. */
+/**
+ * Replaces control characters with spaces, because text from a cluster could contain terminal escape
+ * sequences.
+ */
 export const printable = (text: string): string => text.replace(/(?!\n)[\p{Cc}\p{Cf}]/gu, ' ');
 
 export const plain = (text: string): string => printable(text.replaceAll('`', ''));
 
-/** @param book the full address of the book's title page, if it's known */
+/** Formats a whole answer. `book` is the URL of the book's title page, if it's known. */
 export function answerText(answer: Answer, book: string | undefined): string {
   const { headline, step, rows = [], notes = [], suggestions = [], timings = [], doubts = [] } = answer;
   const section = (title: string, lines: string[]): string[] =>
@@ -21,13 +24,13 @@ export function answerText(answer: Answer, book: string | undefined): string {
 
   const blocks = [
     [plain(headline)],
-    aligned(rows.flatMap(rowCells)),
+    alignColumns(rows.flatMap(rowCells)),
     ...notes.map(noteLines),
     section('What would help', suggestionLines(suggestions)),
     wrapped(plain(answer.whereToEdit ?? '')),
     section(
       'How long each step took',
-      aligned(timings.map(({ from, to, text, duration }) => [stepRange(from, to), text, duration])),
+      alignColumns(timings.map(({ from, to, text, duration }) => [stepRange(from, to), text, duration])),
     ),
     section("What's still uncertain", doubts.flatMap(noteLines)),
     [
@@ -64,9 +67,9 @@ const rowCells = (row: Row): string[][] => [
   ...[...nodeLines(row), ...wrapped(row.also ?? '')].map((line) => ['', `  ${plain(line)}`]),
 ];
 
-/** The outcomes are in a column of their own if there's room. */
+/** Formats the suggestions, with their outcomes in a second column if there's room. */
 function suggestionLines(suggestions: readonly Suggestion[]): string[] {
-  const table = aligned(suggestions.map(({ text, outcome }) => [plain(text), `→ ${plain(outcome)}`]));
+  const table = alignColumns(suggestions.map(({ text, outcome }) => [plain(text), `→ ${plain(outcome)}`]));
   const fits = table.every((line) => line.length < WIDTH);
   return suggestions.flatMap(({ text, outcome, caveat }, index) => [
     ...(fits ? table.slice(index, index + 1) : [...wrapped(plain(text)), `  → ${plain(outcome)}`]),
@@ -83,7 +86,7 @@ const noteLines = ({ text, quote, command }: Note): string[] => [
 export const wrapped = (text: string): string[] =>
   text.match(new RegExp(`\\S.{0,${WIDTH - 5}}(?=\\s|$)|\\S+`, 'g')) ?? [];
 
-function aligned(rows: readonly string[][]): string[] {
+function alignColumns(rows: readonly string[][]): string[] {
   const widthOf = (column: number): number => Math.max(...rows.map((cells) => cells[column]?.length ?? 0));
   return rows.map((cells) =>
     cells

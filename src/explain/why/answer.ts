@@ -6,7 +6,7 @@ import type { AnswerStep } from './steps.ts';
 
 export interface Answer extends Cause {
   readonly headline: string;
-  /** The step that the Pod is at. */
+  /** The step of the book that the Pod has reached. */
   readonly step: AnswerStep;
   /** Whether the Pod is ready without a restart, or has succeeded. */
   readonly isWell?: boolean;
@@ -14,7 +14,7 @@ export interface Answer extends Cause {
   readonly rows?: readonly Row[];
   /** The first sentence of the FailedScheduling event that our scheduler would write. */
   readonly message?: string;
-  /** The smallest change comes first. */
+  /** The changes that would let the Pod be scheduled, smallest first. */
   readonly suggestions?: readonly Suggestion[];
   /** Where to edit the Pod, if a suggestion changes it. */
   readonly whereToEdit?: string | undefined;
@@ -33,18 +33,18 @@ export interface Note {
 /** Nodes that can't run the Pod for the same reason. */
 export interface Row {
   readonly count: number;
-  /** What follows "3 nodes". */
+  /** The reason, as a phrase that can follow "3 nodes". */
   readonly text: string;
-  /** The same in the scheduler's words. */
+  /** The reasons as the scheduler words them. */
   readonly reasons: readonly string[];
-  /** Another problem that all of them have, which the scheduler didn't get to. */
+  /** A second problem that all these nodes have. The scheduler only reports the first. */
   readonly also?: string | undefined;
-  /** The one that's closest to fitting comes first. It's empty if the file doesn't have the nodes. */
+  /** The nodes, starting with the closest to fitting. Empty if the export has no nodes. */
   readonly nodes: readonly { readonly name: string; readonly detail?: string | undefined }[];
 }
 
 export interface Change {
-  /** The pending Pod afterward. */
+  /** The pending Pod after the change. */
   readonly pod: ReadonlyPod;
   /** Objects to create or replace. */
   readonly put?: readonly DeepReadonly<KubeObject>[];
@@ -54,7 +54,7 @@ export interface Change {
 
 export interface Suggestion {
   readonly text: string;
-  /** Such as "runs on node-1". */
+  /** The result of the change, such as "runs on node-1". */
   readonly outcome: string;
   /** What to know before you make the change. */
   readonly caveat: string;

@@ -14,7 +14,7 @@ import { kubectl } from './words.ts';
 export function beingDeleted(cluster: ClusterExport, pod: ReadonlyPod): Answer {
   const { name, finalizers = [] } = pod.metadata;
   const clues = [
-    ...onItsNode(cluster, pod),
+    ...findKubeletClues(cluster, pod),
     ...(finalizers.length > 0 ? [clue('finalizers', { value: finalizers.join() })] : []),
   ];
   const failure = cluster.eventsOf(pod).findLast(({ reason = '' }) => /^Failed(?:Kill|PreStop)/.test(reason));
@@ -34,8 +34,8 @@ export function beingDeleted(cluster: ClusterExport, pod: ReadonlyPod): Answer {
   return cause({ headline: `${code(name)} is being deleted.`, title: 'Being deleted', step, clues, notes });
 }
 
-/** The kubelet sets the grace period to 0 once it's done with the Pod. */
-function onItsNode(cluster: ClusterExport, pod: ReadonlyPod): Clue[] {
+/** Finds why the kubelet hasn't finished stopping a Pod. A grace period of 0 means that it has. */
+function findKubeletClues(cluster: ClusterExport, pod: ReadonlyPod): Clue[] {
   const { deletionGracePeriodSeconds: seconds, deletionTimestamp } = pod.metadata;
   const { nodeName: name } = pod.spec;
   if (!name || seconds === 0) return [];
@@ -43,7 +43,7 @@ function onItsNode(cluster: ClusterExport, pod: ReadonlyPod): Clue[] {
   const value = readinessOf(node);
   if (value === 'Unknown' || (!node && !cluster.lacks('nodes')))
     return [clue('unconfirmed', { object: 'Node', name, value })];
-  // The timestamp is the end of the grace period.
+  // `deletionTimestamp` is when the grace period ends.
   if (Date.parse(deletionTimestamp ?? '') / 1000 < exportTime(cluster)) return [clue('not stopped')];
   return hasFinished(pod) ? [] : [clue('grace period', { value: seconds?.toString() })];
 }

@@ -27,7 +27,10 @@ export const claimsOf = (pod: ReadonlyPod, cluster: ClusterExport): PodClaim[] =
 export const waitsForPod = ({ claim, storageClass }: PodClaim): boolean =>
   storageClass?.volumeBindingMode === 'WaitForFirstConsumer' && !claim?.spec?.volumeName;
 
-/** Labels that let a node reach the claim's volume, or the one that would be created for it. */
+/**
+ * Returns the label requirements that a node must meet to reach a claim's volume, or the one that would be
+ * created for it.
+ */
 export function placeOf({ volume, storageClass }: PodClaim): Requirement[] {
   if (!volume)
     return (storageClass?.allowedTopologies?.[0]?.matchLabelExpressions ?? []).map((label) => ({
@@ -46,7 +49,7 @@ export function placeOf({ volume, storageClass }: PodClaim): Requirement[] {
   return [...(volume.spec?.nodeAffinity?.required?.nodeSelectorTerms?.[0]?.matchExpressions ?? zones)];
 }
 
-/** Two volumes that no node can reach at once. */
+/** Returns a remark if the Pod has two volumes that no single node can reach, as in different zones. */
 export function distantVolumes(pod: ReadonlyPod, cluster: ClusterExport): Remark | undefined {
   const places = claimsOf(pod, cluster)
     .flatMap((claim) =>
@@ -62,7 +65,7 @@ export function distantVolumes(pod: ReadonlyPod, cluster: ClusterExport): Remark
   return undefined;
 }
 
-/** Why claims keep the Pod off every node. */
+/** Returns a remark for each claim that keeps the Pod off every node. */
 export const claimRemarks = (pod: ReadonlyPod, cluster: ClusterExport): Remark[] =>
   claimsOf(pod, cluster).flatMap((podClaim) => {
     const { name, claim } = podClaim;

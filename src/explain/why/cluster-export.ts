@@ -31,11 +31,14 @@ export type Stored<R extends Resource> = DeepReadonly<R extends keyof Types ? Ty
 export class ClusterExport {
   readonly kinds: Kinds = readKinds;
   configuration: ReadConfiguration | undefined;
-  /** Whether a List ended before its last line. */
+  /** Whether the input looks truncated, such as a List without its last lines. */
   isCutOff = false;
   /** Resources that kubectl listed in full. In a file, an empty list looks the same as one that was left out. */
   readonly complete = new Set<Resource>();
-  /** Pods that are only known from `describe pod`, from a row in `describe node`, or from their events. */
+  /**
+   * The source of each Pod that's only partly known, by `namespace/name`: `describe pod`, a row in `describe
+   * node`, or event messages.
+   */
   readonly sources = new Map<string, 'describe' | 'node' | 'message'>();
   readonly #stores = new Map<Resource, Map<string, DeepReadonly<KubeObject>>>();
 
@@ -70,7 +73,7 @@ export class ClusterExport {
     }
   }
 
-  /** Adds a Pod whose spec and status are unknown, unless the Pod itself is there. */
+  /** Adds a stub for a Pod whose spec and status are unknown, unless the export already has its spec. */
   addPartialPod(name: string, namespace: string, nodeName?: string): void {
     const key = `${namespace}/${name}`;
     if (this.#hasSpecOf(key)) return;
@@ -125,7 +128,7 @@ export class ClusterExport {
     return this.#stores.get(resource)?.get(key) as Stored<R> | undefined;
   }
 
-  /** Whether the resource may have been left out. */
+  /** Whether the export has no objects of a resource, and may simply have omitted them. */
   lacks(resource: Resource): boolean {
     return this.store(resource).size === 0 && !this.complete.has(resource);
   }
@@ -144,13 +147,15 @@ export class ClusterExport {
   }
 }
 
-/** Skipping `kind: node` like any unknown kind would give a wrong answer. */
+/**
+ * Throws for a misspelled kind such as `node`. Skipping it like any unknown kind would give a wrong answer.
+ */
 function rejectMisspelled(kind: string): void {
   const letters = kind.normalize('NFKC').replace(/\W/g, '').toLowerCase();
   const meant = [...readKinds.keys()].find((known) => known.toLowerCase() === letters);
   if (meant) throw new InputError(`The kind "${kind}" should be "${meant}".`);
 }
 
-/** Other API groups reuse the names of kinds. Longhorn has a Node, for example. */
+/** Whether an object is in a third-party API group. Such groups reuse kind names, such as Longhorn's Node. */
 const isCustomResource = ({ apiVersion }: Record<string, unknown>): boolean =>
   typeof apiVersion === 'string' && apiVersion.includes('.') && !apiVersion.includes('.k8s.io/');

@@ -12,7 +12,10 @@ export interface ReadConfiguration {
   readonly profiles: readonly CompleteProfile[];
   /** Plugins that aren't part of Kubernetes. They're left out of the profiles. */
   readonly unknownPlugins: readonly string[];
-  /** Extenders are never called, and their addresses and keys aren't kept. */
+  /**
+   * Whether the configuration has extenders. They're never called, and their addresses and keys are
+   * discarded.
+   */
   readonly hasExtenders: boolean;
 }
 
@@ -38,7 +41,8 @@ export function readConfiguration(value: object): ReadConfiguration {
           { ...set, enabled: set.enabled?.filter(isBuiltIn) ?? [] },
         ]),
       ),
-      // None of these decides where a Pod fits. But without a score, the search would stop at the first node.
+      // Use fixed plugins at the points that don't affect where a Pod fits. One Score plugin is needed, or
+      // the search would stop at the first feasible node.
       queueSort: only('PrioritySort'),
       score: only('ImageLocality'),
       bind: only('DefaultBinder'),

@@ -1,4 +1,7 @@
-/** The book's scheduler on a reader's cluster. It looks for nodes, but it doesn't bind or evict anything. */
+/**
+ * Runs the engine's scheduler against an export of the reader's cluster. It finds nodes, but never binds or
+ * evicts.
+ */
 import { ApiClient } from '../../engine/api/client/client.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../engine/api/object.ts';
 import { CycleState, type Handle, NodeToStatus } from '../../engine/plugin-api/scheduling/framework.ts';
@@ -66,7 +69,9 @@ export class DryRun {
     return this.#cache.updateSnapshot().list;
   }
 
-  /** A node as the Pod finds it, including the room that's kept for nominated Pods. */
+  /**
+   * Returns a node as the scheduler sees it for a Pod, including nominated Pods of equal or higher priority.
+   */
   nodeFor(pod: ReadonlyPod, name: string): NodeInfo {
     const node = this.#node(name);
     const nominated = this.#nominated.get(name);
@@ -96,27 +101,29 @@ export class DryRun {
       percentageOfNodesToScore: 100,
       nextStartNodeIndex: 0,
     };
-    const found =
+    const result =
       nodes.length === 0
         ? { error: Status.unresolvable('no nodes available to schedule pods') }
         : await findNodesThatFitPod(context, state, pod, nodes);
-    if ('error' in found) {
-      const statuses = Object.assign(new NodeToStatus(), { absent: found.error });
-      return { feasible: [], statuses, message: found.error.message, isRejected: true };
+    if ('error' in result) {
+      const statuses = Object.assign(new NodeToStatus(), { absent: result.error });
+      return { feasible: [], statuses, message: result.error.message, isRejected: true };
     }
     // A single node isn't scored, and the Pod's profile may not score by node affinity.
-    const mayFail = found.feasible.length > 1 && preferredNodeAffinityError(pod);
-    const scores = mayFail && (await prioritizeNodes(context, state, pod, found.feasible));
+    const mayFail = result.feasible.length > 1 && preferredNodeAffinityError(pod);
+    const scores = mayFail && (await prioritizeNodes(context, state, pod, result.feasible));
     return {
       ...(scores instanceof Status && { scoringError: scores.message }),
-      feasible: found.feasible.map(({ name }) => name),
-      statuses: found.diagnosis.nodeToStatus,
-      message: fitErrorMessage(nodes.length, found.diagnosis),
-      isRejected: found.diagnosis.preFilterMessage !== '',
+      feasible: result.feasible.map(({ name }) => name),
+      statuses: result.diagnosis.nodeToStatus,
+      message: fitErrorMessage(nodes.length, result.diagnosis),
+      isRejected: result.diagnosis.preFilterMessage !== '',
     };
   }
 
-  /** The reasons of all Filter plugins against each node. The scheduler itself stops at the first plugin that has one. */
+  /**
+   * Returns every Filter plugin's reasons to refuse each node. The real scheduler stops at the first refusal.
+   */
   async obstacles(pod: ReadonlyPod, names: readonly string[]): Promise<Map<string, readonly string[]>> {
     const framework = this.#frameworkOf(pod);
     const state = new CycleState();
@@ -127,7 +134,10 @@ export class DryRun {
     return obstacles;
   }
 
-  /** Returns a quick test of whether a problem goes away if some Pods leave the node. It works like preemption. */
+  /**
+   * Returns a function that quickly tests whether a problem goes away if some Pods leave the node, as
+   * preemption does.
+   */
   async withoutPods(
     pod: ReadonlyPod,
     name: string,
@@ -160,17 +170,17 @@ export class DryRun {
       if (candidates.nodes.size === PREEMPTION_CANDIDATES_MAX) break;
     }
     let eviction: Eviction | undefined;
-    this.#onPreempt = (found) => (eviction = found);
+    this.#onPreempt = (result) => (eviction = result);
     await this.#sim.call('preemption', () => framework.runPostFilter(pod, candidates, state));
     return eviction;
   }
 
-  /** Makes a change to the cluster, looks at the result, and takes the change back. */
-  async with<T>({ put = [], remove = [] }: Omit<Change, 'pod'>, look: () => Promise<T>): Promise<T> {
+  /** Applies a change to the cluster, calls `inspect`, and then undoes the change. */
+  async with<T>({ put = [], remove = [] }: Omit<Change, 'pod'>, inspect: () => Promise<T>): Promise<T> {
     const undo = put.map((object) => this.#put(object));
     for (const pod of remove) this.#cache.removePod(pod);
     try {
-      return await look();
+      return await inspect();
     } finally {
       for (const pod of remove) this.#cache.addPod(pod);
       for (const restore of undo.reverse()) restore();
@@ -183,7 +193,7 @@ export class DryRun {
     return node;
   }
 
-  /** Returns the function that undoes it. */
+  /** Adds or replaces an object. Returns a function that undoes this. */
   #put(object: DeepReadonly<KubeObject>): () => void {
     if (object.kind === 'Pod') {
       this.#cache.addPod(object as ReadonlyPod);
@@ -205,10 +215,10 @@ export class DryRun {
   }
 
   #frameworkOf(pod: ReadonlyPod): Framework {
-    const known = this.#frameworks.get(schedulerNameOf(pod));
-    if (known) return known;
+    const cached = this.#frameworks.get(schedulerNameOf(pod));
+    if (cached) return cached;
     const { snapshot } = this.#cache;
-    const handle = this.#handle(() => framework);
+    const handle = this.#createHandle(() => framework);
     const profiles = [this.profileOf(pod) ?? defaultProfile()];
     const [{ plugins, order }] = makeProfiles({ profiles }, {}, () => handle, snapshot) as [Profile];
     const framework: Framework = new Framework(this.#sim, plugins, handle.nominatedPods, snapshot, order);
@@ -216,7 +226,7 @@ export class DryRun {
     return framework;
   }
 
-  #handle(framework: () => Framework): Handle {
+  #createHandle(framework: () => Framework): Handle {
     const { snapshot } = this.#cache;
     const refuse = (): Promise<never> => Promise.reject(new Error('a dry run only reads'));
     const handle: Handle = {
@@ -242,7 +252,10 @@ export class DryRun {
   }
 }
 
-/** Runs Filter again and again, each time without the plugins that have already said no. */
+/**
+ * Collects all reasons to refuse a node, by rerunning Filter without the plugins that have already refused
+ * it.
+ */
 async function allReasons(
   framework: Framework,
   pod: ReadonlyPod,
@@ -263,7 +276,7 @@ async function allReasons(
   return reasons;
 }
 
-/** The reasons that are left if some Pods leave the node. The state ends up as it was. */
+/** Returns the reasons that remain if the Pods in `gone` leave the node. Restores `state` afterward. */
 async function reasonsWithout(
   gone: readonly PodInfo[],
   framework: Framework,

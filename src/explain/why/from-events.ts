@@ -14,20 +14,21 @@ import { argument, podName } from './words.ts';
 /** Whether a Pod can only get this event once it has a node. */
 export const showsNode = (event: EventText): boolean => stageAfter(event) !== undefined;
 
-/** Undefined if nothing shows that the Pod has a node. */
+/** Diagnoses a Pod from its events alone. Returns undefined if nothing shows that it has a node. */
 export function fromEvents(cluster: ClusterExport, pod: ReadonlyPod): Answer | undefined {
   const events = cluster.eventsOf(pod);
   const onNode = events.filter(showsNode);
   const event =
     openWarning(onNode) ?? onNode.findLast((each) => stageAfter(each) !== 'scheduled') ?? onNode.at(-1);
   const node = pod.spec.nodeName ?? assignmentIn(events).node;
-  // A StatefulSet's new Pod has the same name as the one before it, whose events are older.
+  // If FailedScheduling is the newest event, the others are from an earlier Pod with this name, as in a
+  // StatefulSet.
   const retry = events.findLast(({ reason }) => reason === 'FailedScheduling');
   const isReplaced = onNode.every((old) => timeOf(old) < timeOf(retry));
   if (!pod.spec.nodeName && isReplaced) return undefined;
-  const found: Diagnosis = { stage: stageAfter(event) ?? 'scheduled', clue: clueIn(event?.message) };
-  const cause = causeOnNode(found, pod);
-  const [state] = stageWords(found, pod);
+  const diagnosis: Diagnosis = { stage: stageAfter(event) ?? 'scheduled', clue: clueIn(event?.message) };
+  const cause = causeOnNode(diagnosis, pod);
+  const [state] = stageWords(diagnosis, pod);
   return {
     headline: `Going by its events, ${podName(pod)} is ${state}.`,
     ...cause,

@@ -1,4 +1,7 @@
-/** What an export doesn't show about a Pod without a node, and the commands that would show it. */
+/**
+ * Lists what a cluster export lacks for diagnosing an unscheduled Pod, with the commands that would supply
+ * it.
+ */
 import { objectKey } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { classOfClaim } from '../../engine/plugin-api/scheduling/volume-claims.ts';

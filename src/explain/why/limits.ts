@@ -1,4 +1,4 @@
-/** What no export can show. The page and the terminal both say so. */
+/** The general caveats about the answers of `one-pod why`, shown both on its page and in the terminal. */
 import { KUBERNETES_RELEASE } from '../../engine/api/kubernetes-version.ts';
 export const limits: readonly string[] = [
   `Your scheduler may have other rules. The answers use the Kubernetes ${KUBERNETES_RELEASE} defaults, unless you add your KubeSchedulerConfiguration.`,
@@ -7,5 +7,5 @@ export const limits: readonly string[] = [
   'Your cluster may have changed since the export, and other pending Pods may get to the free space first.',
 ];
 
-/** The page's limit for one file. The terminal doesn't have one. */
+/** The maximum size of a file in the browser. The command line has no limit. */
 export const FILE_MEGABYTES_MAX = 500;

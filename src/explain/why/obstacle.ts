@@ -10,11 +10,12 @@ import { findUntoleratedTaint } from '../../engine/plugin-api/scheduling/taints.
 import type { DryRun } from './dry-run.ts';
 import { nodeAffinityTerms, type Requirement } from './pods.ts';
 
+/** A pending Pod, and a node that the scheduler refuses for it. */
 export interface Obstacle {
   readonly run: DryRun;
   readonly pod: ReadonlyPod;
   readonly node: NodeInfo;
-  /** The scheduler's reasons. The first one is the obstacle. */
+  /** The scheduler's reasons to refuse the node. The first is the one to explain or fix. */
   readonly reasons: readonly string[];
 }
 
@@ -30,7 +31,7 @@ export const unmet = (
 ): Requirement[] =>
   requirements.filter((requirement) => !matchesNodeSelectorTerm({ matchExpressions: [requirement] }, node));
 
-/** What the node lacks for the term of the node affinity that it's closest to. */
+/** Returns the requirements that the node fails, in the node affinity term that it's closest to matching. */
 export function unmetAffinity({ pod, node }: Obstacle): Requirement[] {
   const terms = nodeAffinityTerms(pod)
     .filter(
@@ -52,7 +53,7 @@ export function portUsers({ pod, node }: Obstacle): ReadonlyPod[] {
 
 /** The Pods on `hosts` whose anti-affinity, or the pending Pod's, rules out the node. */
 export function repellingPods({ run, pod, node }: Obstacle, hosts: readonly NodeInfo[]): ReadonlyPod[] {
-  const own = affinityTermsOf(pod).requiredAntiAffinity;
+  const podTerms = affinityTermsOf(pod).requiredAntiAffinity;
   return hosts.flatMap((host) => {
     const repels = (terms: readonly AffinityTerm[], other: ReadonlyPod): boolean =>
       terms.some(
@@ -66,7 +67,7 @@ export function repellingPods({ run, pod, node }: Obstacle, hosts: readonly Node
           ),
       );
     return host.podInfos
-      .filter((other) => repels(own, other.pod) || repels(other.terms.requiredAntiAffinity, pod))
+      .filter((other) => repels(podTerms, other.pod) || repels(other.terms.requiredAntiAffinity, pod))
       .map((other) => other.pod);
   });
 }

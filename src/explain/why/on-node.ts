@@ -12,11 +12,11 @@ import { timingsOf } from './timings.ts';
 import { argument, kubectl } from './words.ts';
 
 export function onNode(cluster: ClusterExport, pod: ReadonlyPod): Answer {
-  const found = diagnose(cluster, pod);
-  const { stage, quote } = found;
-  const cause = causeOnNode(found, pod);
+  const diagnosis = diagnose(cluster, pod);
+  const { stage, quote } = diagnosis;
+  const cause = causeOnNode(diagnosis, pod);
   const { step } = cause;
-  const [state] = stageWords(found, pod);
+  const [state] = stageWords(diagnosis, pod);
   const isGuess = stage === 'before sandbox' || stage === 'before image';
   const isUp =
     ['ready', 'restarted', 'silent node', 'unready node'].includes(stage) && pod.status?.phase === 'Running';
@@ -30,13 +30,13 @@ export function onNode(cluster: ClusterExport, pod: ReadonlyPod): Answer {
     headline: `${code(pod.metadata.name)} is ${state}.`,
     ...cause,
     ...((stage === 'ready' || stage === 'succeeded') && { isWell: true }),
-    notes: [{ text: `${where} ${withBestFix(cause)}`, quote, command: commandFor(found, pod) }],
+    notes: [{ text: `${where} ${withBestFix(cause)}`, quote, command: commandFor(diagnosis, pod) }],
     timings: timingsOf(cluster, pod, cluster.eventsOf(pod), isDone ? undefined : step),
     doubts: isGuess ? [{ text, command: kubectl('describe pod', pod) }] : [],
   };
 }
 
-/** Where to look next. */
+/** Returns the kubectl command that the user should run next to learn more. */
 function commandFor({ stage, container }: Diagnosis, pod: ReadonlyPod): string | undefined {
   const logs = kubectl('logs', pod);
   if (hasFinished(pod)) return pod.status?.message ? undefined : logs;

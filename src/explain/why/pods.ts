@@ -6,7 +6,7 @@ import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-po
 export type Requirement = DeepReadonly<NodeSelectorRequirement>;
 
 export const DEFAULT_SCHEDULER = 'default-scheduler';
-/** The name of a Pod whose events were pasted without it. */
+/** The placeholder name for a Pod whose pasted events don't name it. */
 export const UNNAMED = 'your-pod';
 export const HOSTNAME = 'kubernetes.io/hostname';
 export const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';
@@ -27,7 +27,7 @@ export const containerOf = ({ spec }: ReadonlyPod, name: string | undefined) =>
 export const controllerOf = ({ metadata }: ReadonlyPod) =>
   metadata.ownerReferences?.find(({ controller }) => controller);
 
-/** A DaemonSet's Pods and static Pods belong to one node. */
+/** Whether a Pod belongs to one specific node, because it's a DaemonSet's Pod or a static Pod. */
 export const isTiedToNode = (pod: ReadonlyPod): boolean =>
   ['DaemonSet', 'Node'].includes(controllerOf(pod)?.kind ?? '');
 

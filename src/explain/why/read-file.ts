@@ -5,13 +5,16 @@ import { type Chunks, decodedChunks } from '../../runtime/bridge/decoded-text.ts
 import { ClusterExport } from './cluster-export.ts';
 import { DescribedObjects } from './described/described-objects.ts';
 
-/** Throws an InputError if the text isn't in any of the formats. */
+/** Parses text into `cluster`. Throws an InputError if the format isn't recognized. */
 export async function readCluster(chunks: Chunks, cluster = new ClusterExport()): Promise<ClusterExport> {
   await readExport(decodedChunks(chunks), cluster, new DescribedObjects(cluster));
   return cluster;
 }
 
-/** The same for a file, which has to contain something useful. Errors start with its name. */
+/**
+ * Reads a file with `readCluster`, and also throws if it has no usable objects. Errors mention the file's
+ * name.
+ */
 export async function readFile(name: string, chunks: Chunks): Promise<ClusterExport> {
   try {
     const cluster = await readCluster(chunks);

@@ -9,7 +9,7 @@ import { insufficientResources } from './messages/refusals.ts';
 export interface Shortage {
   readonly resource: string;
   readonly needed: number;
-  /** Negative if the node is overcommitted. */
+  /** The amount that's still available. Negative if the node is overcommitted. */
   readonly free: number;
 }
 
@@ -22,7 +22,7 @@ export const shortagesOf = (pod: ReadonlyPod, node: NodeInfo, reasons: readonly 
     free: amountIn(node.allocatable, resource) - amountIn(node.requested, resource),
   }));
 
-/** The largest share of a request that doesn't fit. */
+/** Returns the fraction of the request that doesn't fit, for the worst of the shortages. */
 export const missingShare = (shortages: readonly Shortage[]): number =>
   Math.max(0, ...shortages.map(({ needed, free }) => 1 - free / needed));
 
@@ -38,7 +38,7 @@ const isBytes = (resource: string): boolean => /^(?:memory$|ephemeral-storage$|h
 export const roundedDown = (resource: string, amount: number): number =>
   isBytes(resource) && amount > MEBIBYTE ? amount - (amount % MEBIBYTE) : Math.max(0, amount);
 
-/** An exact quantity, such as `1.2` or `1.5Gi`. */
+/** Formats an amount as an exact quantity, such as `1.2` or `1.5Gi`. */
 export function quantityText(resource: string, amount: number): string {
   if (resource === 'cpu') return String(amount / 1000);
   const units = isBytes(resource) ? Object.entries({ ...binaryMultiples, M: 1e6, G: 1e9 }) : [];
@@ -55,7 +55,7 @@ export function resourceName(resource: string): string {
     : code(resource);
 }
 
-/** "2 CPUs" or "1Gi of memory". */
+/** Formats an amount with its resource, such as "2 CPUs" or "1Gi of memory". */
 export function amountText(resource: string, amount: number): string {
   const quantity = quantityText(resource, amount);
   if (amount === 0) return `no ${resourceName(resource)}`;

@@ -40,7 +40,7 @@ const VARIANTS_MAX = 4;
 
 type ByRefusal<Found> = Partial<Record<Refusal, (obstacle: Obstacle) => Found | undefined>>;
 
-/** Objections that name the label, the taint or the rule. */
+/** For each kind of refusal, a function that builds an objection with the specific label, taint or rule. */
 const specifics: ByRefusal<Objection> = {
   taint(obstacle) {
     const taints = untoleratedTaints(obstacle);
@@ -108,7 +108,7 @@ const details: ByRefusal<NodeDetail> = {
   avoided: (obstacle) => ({ kind: 'runs', pods: repellingPods(obstacle, [obstacle.node]) }),
 };
 
-/** All that one plugin's reasons show without the node. */
+/** Builds a general objection from a plugin's reasons alone, without looking at the node. */
 function objectionIn(reasons: readonly string[]): Objection {
   const [refusal, resources] = [refusalOf(reasons[0]), insufficientResources(reasons)];
   const taint = taintIn(reasons[0]);
@@ -134,7 +134,7 @@ function nextProblem(obstacle: Obstacle, all: readonly string[]): Objection | un
 
 const byName = new Intl.Collator('en', { numeric: true }).compare;
 
-/** The rows are in the order of the scheduler's checks, so the nodes that got furthest come last. */
+/** Builds the rows, in the order of the scheduler's checks, so the nodes that got furthest come last. */
 export function rowsOf(
   run: DryRun,
   pod: ReadonlyPod,

@@ -25,7 +25,7 @@ export const stepPaths = {
 export type ExplainingStep = keyof typeof stepPaths;
 export type AnswerStep = keyof typeof stepTopics;
 
-/** What follows "Step 13 explains". */
+/** Each step's topic, as a phrase that can follow "Step 13 explains". */
 export const stepTopics = {
   12: 'how the scheduler learns about a Pod',
   13: 'how the scheduler rules out nodes',

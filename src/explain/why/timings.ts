@@ -9,10 +9,11 @@ import type { AnswerStep } from './steps.ts';
 
 const secondsOf = (time: string | null | undefined): number => Math.floor(Date.parse(time ?? '') / 1000);
 
-const durationText = (seconds: number): string => (seconds < 1 ? 'under 1s' : humanDuration(seconds));
+const formatDuration = (seconds: number): string => (seconds < 1 ? 'under 1s' : humanDuration(seconds));
 
 /**
- * Steps 19 to 21 are those of the first container. Steps that the export can't tell apart share a row.
+ * Computes how long each of the book's steps took for a Pod. Steps 19 to 21 refer to the first container, and
+ * steps that the export can't distinguish share a row.
  * @param current the step that the Pod is still at
  */
 export function timingsOf(
@@ -78,14 +79,15 @@ export function timingsOf(
     if (current !== undefined && to >= current) {
       const waited = exportTime(cluster) - start;
       if (waited > 0 && !hasRestarted)
-        timings.push({ ...row, duration: `at least ${durationText(waited)} so far` });
+        timings.push({ ...row, duration: `at least ${formatDuration(waited)} so far` });
       break;
     }
     const seconds = secondsOf(end) - start;
-    // The message has the exact time of the last try. It's the whole step unless earlier tries failed.
+    // The Pulled event has the exact duration of the last pull, which is the whole step unless earlier pulls
+    // failed.
     const isExact = to === 19 && pullTime && !event('Failed');
     if (isExact) timings.push({ from, to, text: 'Image pull', duration: pullTime });
-    else if (!Number.isNaN(seconds)) timings.push({ ...row, duration: durationText(seconds) });
+    else if (!Number.isNaN(seconds)) timings.push({ ...row, duration: formatDuration(seconds) });
     if (!end) continue;
     start = secondsOf(end);
     open = [];
@@ -93,7 +95,7 @@ export function timingsOf(
   return timings;
 }
 
-/** An export doesn't say when it was made, but it can't be older than the latest time in it. */
+/** Estimates when an export was made, in Unix seconds, from its latest event or node heartbeat. */
 export function exportTime(cluster: ClusterExport): number {
   const times = [
     ...cluster.list('events').map(({ lastTimestamp }) => lastTimestamp),

@@ -26,14 +26,14 @@ import {
 import { DEFAULT_SCHEDULER, isTiedToNode, REQUIRED } from './pods.ts';
 import { reportedRow, rowSentence, rowsOf } from './rows.ts';
 
-interface Found extends Pick<Answer, 'step' | 'message' | 'rows' | 'suggestions'> {
+interface SchedulingDiagnosis extends Pick<Answer, 'step' | 'message' | 'rows' | 'suggestions'> {
   readonly wait: Wait;
   readonly remarks?: readonly Remark[];
   readonly doubts?: readonly Remark[];
   readonly needsPodEdit?: boolean;
 }
 
-/** The events of Cluster Autoscaler and Karpenter. */
+/** Maps the event reasons of Cluster Autoscaler and Karpenter to kinds of remark. */
 const autoscalerEvents: ReadonlyMap<string, Scaling> = new Map([
   ['TriggeredScaleUp', 'scaling up'],
   ['Nominated', 'node picked'],
@@ -74,7 +74,7 @@ export async function withoutNode(run: DryRun, exported: ReadonlyPod): Promise<A
     headline,
     title,
     text: text || headline,
-    // Other nodes or volumes would solve all but these.
+    // These kinds would fail on any cluster. Different nodes or volumes could solve the rest.
     blame: ['conflict', 'claimInUse', 'disk', 'invalid preference'].includes(kind) ? 'mistake' : 'missing',
     fixes: rest.suggestions?.map((each) => `${each.text}.`) ?? [],
     fields: fields[kind] ?? [],
@@ -103,68 +103,76 @@ const fields: Partial<Record<Cause['kind'], readonly string[]>> = {
   antiAffinity: [`spec.affinity.podAntiAffinity.${REQUIRED}`],
 };
 
-/** A manifest that hasn't been through admission only has the name of its priority class. */
+/** Fills in a Pod's priority from its PriorityClass, for a manifest that hasn't been through admission. */
 function withPriority(cluster: ClusterExport, pod: ReadonlyPod): ReadonlyPod {
   const { priority, priorityClassName: name } = pod.spec;
-  const found = cluster
+  const priorityClass = cluster
     .list('priorityclasses')
     .find(({ metadata, globalDefault }) => (name ? metadata.name === name : globalDefault));
-  if (priority !== undefined || !found) return pod;
+  if (priority !== undefined || !priorityClass) return pod;
   return withSpec(pod, (spec) =>
-    Object.assign(spec, { priority: found.value, preemptionPolicy: found.preemptionPolicy }),
+    Object.assign(spec, { priority: priorityClass.value, preemptionPolicy: priorityClass.preemptionPolicy }),
   );
 }
 
-async function diagnose(run: DryRun, pod: ReadonlyPod, hasGaps: boolean): Promise<Found> {
+async function diagnose(run: DryRun, pod: ReadonlyPod, hasGaps: boolean): Promise<SchedulingDiagnosis> {
   const { cluster } = run;
   const reported = reportedMessage(pod, cluster);
-  if (pod.spec.schedulingGates?.length) return gated(run, pod);
+  if (pod.spec.schedulingGates?.length) return diagnoseGated(run, pod);
   if (reported && isAboutPreference(reported)) return invalidPreference(reported);
-  if (!reported && hasUnknownScheduler(run, pod)) return otherScheduler(run, pod);
+  if (!reported && hasUnknownScheduler(run, pod)) return diagnoseOtherScheduler(run, pod);
   if (cluster.sources.get(objectKey(pod)) === 'message')
-    return reported ? fromMessage(reported) : withoutDetails;
+    return reported ? diagnoseFromMessage(reported) : withoutDetails;
   const attempt = await run.attempt(pod);
   const differs = reported !== undefined && !agree(attempt.message, reported);
   const isDescribed = cluster.sources.has(objectKey(pod));
   if (isUnseen(cluster, pod) && (isDescribed || cluster.lacks('nodes')))
     return { ...unseen, ...(cluster.lacks('nodes') && { message: attempt.message }) };
-  if (isDescribed && isTiedToNode(pod) && (differs || !reported)) return tiedToNode(reported);
-  if (isDescribed && differs && hasHiddenRules(reported)) return fromMessage(reported);
+  if (isDescribed && isTiedToNode(pod) && (differs || !reported)) return diagnoseTiedPod(reported);
+  if (isDescribed && differs && hasHiddenRules(reported)) return diagnoseFromMessage(reported);
   if (cluster.lacks('nodes') && !reported)
     return { wait: { kind: 'no nodes exported' }, step: 13, message: attempt.message };
-  if (cluster.lacks('nodes') && differs) return fromMessage(reported);
-  if (!reported && conditionOf(pod, 'PodScheduled')?.status === 'False') return withoutMessage(run, pod);
+  if (cluster.lacks('nodes') && differs) return diagnoseFromMessage(reported);
+  if (!reported && conditionOf(pod, 'PodScheduled')?.status === 'False')
+    return diagnoseWithoutMessage(run, pod);
   if (differs && lacksVolumes(cluster, pod)) {
-    // If the volumes aren't the problem, the rest of the export still explains it.
+    // The export lacks the volumes. If a run without them reproduces the scheduler's message, use that
+    // result.
     const bare = withoutVolumes(pod);
     const second = await run.attempt(bare);
     return second.feasible.length === 0 && agree(second.message, reported)
-      ? unfit(run, bare, second)
-      : fromMessage(reported);
+      ? diagnoseNoFit(run, bare, second)
+      : diagnoseFromMessage(reported);
   }
   if (attempt.feasible.length === 0)
     return {
-      ...(await unfit(run, pod, attempt)),
+      ...(await diagnoseNoFit(run, pod, attempt)),
       doubts: differs ? [{ kind: 'disagreement', quote: reported }] : [],
     };
   const binding = waitingForVolume(cluster, pod);
   if (binding) return binding;
   if (attempt.scoringError) return invalidPreference(attempt.scoringError);
   if (!reported || !hasGaps) return fits(attempt, reported);
-  return { ...fromMessage(reported), doubts: [{ kind: 'would fit', nodes: attempt.feasible }] };
+  return { ...diagnoseFromMessage(reported), doubts: [{ kind: 'would fit', nodes: attempt.feasible }] };
 }
 
-/** A scheduler sets the `PodScheduled` condition after each failed attempt, and it stays when the events expire. */
+/**
+ * Whether no scheduler has tried the Pod. A failed attempt would have set `PodScheduled`, which outlasts
+ * events.
+ */
 const isUnseen = (cluster: ClusterExport, pod: ReadonlyPod): boolean =>
   pod.status?.phase === 'Pending' && !conditionOf(pod, 'PodScheduled') && !reportedMessage(pod, cluster);
 
-const unseen: Found = {
+const unseen: SchedulingDiagnosis = {
   wait: { kind: 'unseen' },
   step: 12,
   remarks: [{ kind: 'no condition' }, { kind: 'scheduler name' }],
 };
 
-/** Rules that `kubectl describe` leaves out. Advice that ignored them would name nodes that can't run the Pod. */
+/**
+ * The refusals that depend on rules that `kubectl describe` omits. Advice that ignored those rules would name
+ * nodes that can't run the Pod.
+ */
 const hidden: readonly Refusal[] = [
   'excluded',
   'labels',
@@ -180,24 +188,30 @@ const hidden: readonly Refusal[] = [
 const hasHiddenRules = (message: string): boolean =>
   parseMessage(message)?.rows.some(({ reasons }) => hidden.includes(refusalOf(reasons[0]))) ?? false;
 
-/** A DaemonSet's Pod names its node in an affinity, which `kubectl describe` leaves out. */
-function tiedToNode(reported: string | undefined): Found {
-  const found = reported ? fromMessage(reported) : withoutDetails;
-  return { ...found, remarks: [...(found.remarks ?? []), { kind: 'tied to a node' }] };
+/**
+ * Diagnoses a DaemonSet's Pod from the scheduler's message alone, because `kubectl describe` omits the
+ * affinity that names its node.
+ */
+function diagnoseTiedPod(reported: string | undefined): SchedulingDiagnosis {
+  const diagnosis = reported ? diagnoseFromMessage(reported) : withoutDetails;
+  return { ...diagnosis, remarks: [...(diagnosis.remarks ?? []), { kind: 'tied to a node' }] };
 }
 
 const withoutVolumes = (pod: ReadonlyPod): ReadonlyPod => withSpec(pod, (spec) => delete spec.volumes);
 
-/** The scheduler has said no, but not why. `kubectl describe` leaves out events if it describes several Pods. */
-async function withoutMessage(run: DryRun, whole: ReadonlyPod): Promise<Found> {
+/**
+ * Diagnoses a Pod that the scheduler refused, if the message is missing. `kubectl describe` omits events when
+ * it describes several Pods.
+ */
+async function diagnoseWithoutMessage(run: DryRun, whole: ReadonlyPod): Promise<SchedulingDiagnosis> {
   const pod = lacksVolumes(run.cluster, whole) ? withoutVolumes(whole) : whole;
   const attempt = await run.attempt(pod);
   return attempt.feasible.length === 0
-    ? unfit(run, pod, attempt)
+    ? diagnoseNoFit(run, pod, attempt)
     : { wait: { kind: 'unexplained' }, step: 13 };
 }
 
-const withoutDetails: Found = { wait: { kind: 'no message' }, step: 13 };
+const withoutDetails: SchedulingDiagnosis = { wait: { kind: 'no message' }, step: 13 };
 
 const obstaclesOf = (run: DryRun, pod: ReadonlyPod) =>
   run.obstacles(
@@ -205,7 +219,7 @@ const obstaclesOf = (run: DryRun, pod: ReadonlyPod) =>
     run.nodes.map(({ name }) => name),
   );
 
-async function unfit(run: DryRun, pod: ReadonlyPod, attempt: Attempt): Promise<Found> {
+async function diagnoseNoFit(run: DryRun, pod: ReadonlyPod, attempt: Attempt): Promise<SchedulingDiagnosis> {
   const obstacles = await obstaclesOf(run, pod);
   const rows = rowsOf(run, pod, attempt, obstacles);
   const suggestions = await suggest(run, pod, obstacles);
@@ -217,7 +231,7 @@ async function unfit(run: DryRun, pod: ReadonlyPod, attempt: Attempt): Promise<F
         quote: attempt.isRejected ? attempt.message : undefined,
       },
     );
-  // Nodes that the Pod doesn't ask for aren't the news, unless it's all of them.
+  // Take the main reason from the nodes that have the labels that the Pod asks for, if there are any.
   const isWanted = (name: string): boolean =>
     !obstacles.get(name)?.some((reason) => refusalOf(reason) === 'labels');
   const closest = rows.findLast(({ nodes }) => nodes.some(({ name }) => isWanted(name))) ?? rows.at(-1);
@@ -232,15 +246,22 @@ async function unfit(run: DryRun, pod: ReadonlyPod, attempt: Attempt): Promise<F
   };
 }
 
-/** `kubectl describe` shows neither a Pod's preemption policy nor the priorities of a node's Pods. */
-const isCertain = (cluster: ClusterExport, pod: ReadonlyPod, victims: readonly ReadonlyPod[]): boolean =>
+/**
+ * Whether a predicted preemption is reliable. It isn't if priorities or the preemption policy are unknown, as
+ * with `kubectl describe`, or if the real scheduler has already ruled it out.
+ */
+const isPreemptionCertain = (
+  cluster: ClusterExport,
+  pod: ReadonlyPod,
+  victims: readonly ReadonlyPod[],
+): boolean =>
   [pod, ...victims].every((each) => !cluster.sources.has(objectKey(each))) &&
   victims.every(({ spec }) => spec.priority !== undefined || !spec.priorityClassName) &&
   !hasTriedPreemption(reportedMessage(pod, cluster));
 
 async function preemptionRemarks(run: DryRun, pod: ReadonlyPod): Promise<Remark[]> {
   const eviction = await run.preemption(pod);
-  if (eviction && isCertain(run.cluster, pod, eviction.victims))
+  if (eviction && isPreemptionCertain(run.cluster, pod, eviction.victims))
     return [{ kind: 'can evict', node: eviction.node, pods: eviction.victims }];
   const nominated = run.nodes.find(({ name }) => name === pod.status?.nominatedNodeName);
   const leaving = nominated?.pods.filter(({ metadata }) => metadata.deletionTimestamp) ?? [];
@@ -249,7 +270,7 @@ async function preemptionRemarks(run: DryRun, pod: ReadonlyPod): Promise<Remark[
     : [];
 }
 
-function fromMessage(message: string): Found {
+function diagnoseFromMessage(message: string): SchedulingDiagnosis {
   const parsed = parseMessage(message);
   const { rows = [], nodeCount } = parsed ?? {};
   const surplus = nodeCount === undefined ? 0 : rows.reduce((sum, row) => sum + row.count, 0) - nodeCount;
@@ -264,19 +285,19 @@ function fromMessage(message: string): Found {
   };
 }
 
-const invalidPreference = (quote: string): Found => ({
+const invalidPreference = (quote: string): SchedulingDiagnosis => ({
   wait: { kind: 'invalid preference' },
   step: 14,
   remarks: [{ kind: 'invalid preference', quote }],
   needsPodEdit: true,
 });
 
-const fits = ({ feasible: nodes }: Attempt, reported: string | undefined): Found =>
+const fits = ({ feasible: nodes }: Attempt, reported: string | undefined): SchedulingDiagnosis =>
   reported
     ? { wait: { kind: 'fits now', nodes }, step: 13, doubts: [{ kind: 'disagreement', quote: reported }] }
     : { wait: { kind: 'fits', nodes }, step: 12, remarks: [{ kind: 'scheduler down' }] };
 
-function waitingForVolume(cluster: ClusterExport, pod: ReadonlyPod): Found | undefined {
+function waitingForVolume(cluster: ClusterExport, pod: ReadonlyPod): SchedulingDiagnosis | undefined {
   const { claim, storageClass } =
     claimsOf(pod, cluster).find(
       (each) => !each.claim?.spec?.volumeName && each.claim?.metadata.annotations?.[selectedNode],
@@ -294,7 +315,7 @@ function waitingForVolume(cluster: ClusterExport, pod: ReadonlyPod): Found | und
 const suggestAfter = async (run: DryRun, pod: ReadonlyPod, fix: Fix) =>
   run.cluster.lacks('nodes') ? [] : suggest(run, pod, await obstaclesOf(run, pod), fix);
 
-async function gated(run: DryRun, pod: ReadonlyPod): Promise<Found> {
+async function diagnoseGated(run: DryRun, pod: ReadonlyPod): Promise<SchedulingDiagnosis> {
   return {
     wait: { kind: 'gated' },
     step: 13,
@@ -307,7 +328,7 @@ async function gated(run: DryRun, pod: ReadonlyPod): Promise<Found> {
   };
 }
 
-async function otherScheduler(run: DryRun, pod: ReadonlyPod): Promise<Found> {
+async function diagnoseOtherScheduler(run: DryRun, pod: ReadonlyPod): Promise<SchedulingDiagnosis> {
   const changed = withSpec(pod, (spec) => (spec.schedulerName = DEFAULT_SCHEDULER));
   return {
     wait: { kind: 'other scheduler' },

@@ -1,4 +1,4 @@
-/** Pods, nodes, taints and commands, as the answers write them. */
+/** Formats Pods, nodes, taints and kubectl commands for the answers of `one-pod why`. */
 
 import type { NodeSelectorRequirement, Taint } from '../../engine/api/generated/core-v1.ts';
 import type { DeepReadonly, KubeObject } from '../../engine/api/object.ts';
@@ -10,7 +10,10 @@ export const EXPORTED = 'nodes,pods,events,pvc,pv,storageclasses,csinodes,priori
 export const exportCommand = (resources = EXPORTED, file = 'cluster'): string =>
   `kubectl get ${resources} -A -o yaml > ${file}.yaml`;
 
-/** A name for a command that readers copy. Anything that isn't a valid name could be shell code, so it's left out. */
+/**
+ * Makes a name safe for a command that readers copy. An invalid name could be shell code, so it becomes
+ * `NAME`.
+ */
 export const argument = (name = ''): string => (/^[a-z\d][a-z\d.-]*$/i.test(name) ? name : 'NAME');
 
 export const kubectl = (verb: string, { metadata }: DeepReadonly<KubeObject>): string =>
@@ -62,7 +65,7 @@ export function requirementText({
   return `${key}${signs[operator]}${values[0]}`;
 }
 
-/** What a topology key divides the cluster into. */
+/** Returns the noun for a topology key's domain, such as "node" or "zone". */
 export function domainName(topologyKey: string): string {
   const known = /kubernetes\.io\/(hostname|zone|region)$/.exec(topologyKey)?.[1];
   return known === 'hostname' ? 'node' : (known ?? code(topologyKey));

@@ -2,7 +2,7 @@
 import type * as z from 'zod';
 
 export interface FileFormat<Value = unknown> {
-  /** What a message calls such a file. */
+  /** The noun for such a file in error messages. */
   readonly name: 'mystery' | 'agenda';
   /** The newest value of the field `format` that this book reads. */
   readonly version: number;
@@ -10,13 +10,13 @@ export interface FileFormat<Value = unknown> {
   /** `bytesMax` in words, such as `64 kB`. */
   readonly sizeMax: string;
   readonly schema: z.ZodType<Value>;
-  /** Tells which fields there are, if one is misspelled. */
+  /** Returns the JSON Schema, which is used to suggest field names if one is misspelled. */
   jsonSchema(): object;
-  /** What to do about a second YAML document. */
+  /** The advice to show if the file has more than one YAML document. */
   readonly secondDocumentAdvice: string;
   /** Patterns in the text that explain why a file is refused, besides those that any YAML can have. */
   readonly likelyCauses?: readonly LikelyCause[];
-  /** What to say about a field of the wrong type, where the type's name wouldn't help. */
+  /** Returns a custom message for a field of the wrong type, where naming the expected type wouldn't help. */
   typeAdvice?(path: Path): string | undefined;
 }
 
@@ -33,13 +33,13 @@ export interface Mistake {
 /** A problem at an offset in the text. */
 export type Found = readonly [offset: number, message: string];
 
-/** A problem as its author gets it. */
+/** A problem with its position, as shown to the file's author. */
 export interface Problem {
-  /** Both count from 1. */
+  /** The line number. Lines and columns count from 1. */
   readonly line: number;
   readonly column: number;
   readonly message: string;
 }
 
-/** Starts a sentence about any file of this format. */
+/** Returns "A mystery" or "An agenda", to start a sentence. */
 export const anyFileOf = ({ name }: FileFormat): string => `${name === 'agenda' ? 'An' : 'A'} ${name}`;

@@ -1,35 +1,47 @@
-/** The text of a YAML file, however it was saved. */
+/** Decodes a YAML file that was saved as UTF-8 or UTF-16, with any style of line endings. */
 import { anyFileOf, type FileFormat } from './file-format.ts';
 
-/** A longer input is refused unread. A format's limit is for UTF-8, and UTF-16 with \r\n can take four times as much. */
+/**
+ * Returns the size above which an input is rejected without being decoded. `bytesMax` applies to UTF-8 with
+ * LF line endings. As UTF-16 with CRLF, the same text can be four times as large, plus a 2-byte byte order
+ * mark.
+ */
 export const readBytesMaxOf = ({ bytesMax }: FileFormat): number => 4 * bytesMax + 2;
 
-/** The text without a byte order mark, and with \n between its lines. Or else why the file can't be read, whatever it says. */
+/**
+ * Decodes a file, strips its byte order mark, and normalizes its line endings to LF. Returns `{ error }` if
+ * the file is too large or isn't text. Doesn't parse the YAML.
+ */
 export function textOfFile(
   input: Uint8Array | string,
   format: FileFormat,
 ): string | { readonly error: string } {
   const tooLarge = { error: `This file is too large. ${anyFileOf(format)} can have ${format.sizeMax}.` };
   if (input.length > readBytesMaxOf(format)) return tooLarge;
-  const text = decoded(input)
+  const text = decodeBytes(input)
     ?.replace(/^\uFEFF/, '')
     .replace(/\r\n?/g, '\n');
   if (text === undefined || text.includes('\0')) return { error: 'This file isn’t text. Save it as UTF-8.' };
   return new TextEncoder().encode(text).length > format.bytesMax ? tooLarge : text;
 }
 
-/** The same for a file that was picked or dropped in a browser. Only the start of a huge file is read. */
+/** Reads a file that the user picked or dropped in the browser, and decodes it with `decodeTextFile`. */
 export async function textOfPickedFile(
   file: Blob,
   format: FileFormat,
 ): Promise<ReturnType<typeof textOfFile>> {
+  // One byte past the limit is enough to detect an oversized file without loading all of it.
   const start = await file.slice(0, readBytesMaxOf(format) + 1).arrayBuffer();
   return textOfFile(new Uint8Array(start), format);
 }
 
-/** Windows PowerShell writes UTF-16, with a byte order mark. */
-function decoded(input: Uint8Array | string): string | undefined {
+/**
+ * Decodes bytes as UTF-8, or as UTF-16 if they start with its byte order mark. Returns undefined if they're
+ * invalid.
+ */
+function decodeBytes(input: Uint8Array | string): string | undefined {
   if (typeof input === 'string') return input;
+  // Windows PowerShell writes UTF-16 with a byte order mark: FF FE (little-endian). FE FF is big-endian.
   const encoding = input[0] === 0xff ? 'utf-16le' : input[0] === 0xfe ? 'utf-16be' : 'utf-8';
   try {
     return new TextDecoder(encoding, { fatal: true }).decode(input);

@@ -12,8 +12,8 @@ const causes: readonly LikelyCause[] = [
 ];
 
 /**
- * The usual reasons why a file that looks right is refused.
- * @param offset where the parser gave up. Nothing on a later line can be the reason.
+ * Looks for a common reason why a file that seems right is rejected, such as a tab in its indentation.
+ * @param offset where the parser gave up. Later lines aren't searched.
  */
 export function likelyCause(format: FileFormat, text: string, offset: number): Found | undefined {
   const read = text.slice(0, `${text}\n`.indexOf('\n', offset + 1) + 1);

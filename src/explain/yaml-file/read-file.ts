@@ -37,11 +37,14 @@ export interface ReadFile<Value> {
   readonly value: Value;
   readonly text: string;
   readonly document: Document;
-  /** Gives lines to what the caller finds wrong with the file. */
-  problemsOf(found: readonly (Found | Mistake)[]): Problem[];
+  /** Adds line and column numbers to problems that the caller finds in the file. */
+  problemsOf(problems: readonly (Found | Mistake)[]): Problem[];
 }
 
-/** @param prepare may change the document before the schema checks it */
+/**
+ * Parses a YAML file and validates it against its format. `prepare` may change the document before
+ * validation.
+ */
 export function readYamlFile<Value>(
   input: Uint8Array | string,
   format: FileFormat<Value>,
@@ -50,11 +53,11 @@ export function readYamlFile<Value>(
   const text = textOfFile(input, format);
   if (typeof text !== 'string') return { problems: [{ line: 1, column: 1, message: text.error }] };
   const lineCounter = new LineCounter();
-  const document = documentIn(text, format, lineCounter);
+  const document = parseSingleDocument(text, format, lineCounter);
   if (!('contents' in document)) return { problems: withLines([document], lineCounter) };
-  const problemsOf = (found: readonly (Found | Mistake)[]): Problem[] =>
+  const problemsOf = (problems: readonly (Found | Mistake)[]): Problem[] =>
     withLines(
-      found.map((each) => ('path' in each ? [offsetOf(document, each.path), each.message] : each)),
+      problems.map((each) => ('path' in each ? [offsetOf(document, each.path), each.message] : each)),
       lineCounter,
     );
 
@@ -69,13 +72,14 @@ export function readYamlFile<Value>(
   if (result.success) return { value: result.data, text, document, problemsOf };
   const mistakes = mistakesIn(format, result.error.issues);
   const cause = likelyCause(format, text, text.length);
-  // Inside a block of text, tabs and no-break spaces are allowed, so the cause only adds to what was found.
+  // Still report the schema's errors, because the likely cause may be wrong: block scalars can contain tabs
+  // and no-break spaces.
   const isNew = cause && !mistakes.some(({ message }) => message === cause[1]);
   return { problems: problemsOf(isNew ? [cause, ...mistakes] : mistakes) };
 }
 
-const withLines = (found: readonly Found[], lineCounter: LineCounter): Problem[] =>
-  [...new Map(found.map((each) => [each.join(), each])).values()]
+const withLines = (problems: readonly Found[], lineCounter: LineCounter): Problem[] =>
+  [...new Map(problems.map((each) => [each.join(), each])).values()]
     .sort(([a], [b]) => a - b)
     .slice(0, PROBLEMS_MAX)
     .map(([offset, message]) => {
@@ -83,7 +87,7 @@ const withLines = (found: readonly Found[], lineCounter: LineCounter): Problem[]
       return { line: Math.max(line, 1), column: Math.max(col, 1), message };
     });
 
-function documentIn(text: string, format: FileFormat, lineCounter: LineCounter): Document | Found {
+function parseSingleDocument(text: string, format: FileFormat, lineCounter: LineCounter): Document | Found {
   const anyFile = anyFileOf(format);
   const documents = parseAllDocuments(text, {
     lineCounter,
@@ -101,7 +105,7 @@ function documentIn(text: string, format: FileFormat, lineCounter: LineCounter):
   );
   if (!document) return [0, `This file is empty. ${anyFile} starts with “format: ${format.version}”.`];
   if (second) return [second.range[0], `${anyFile} is one YAML document. ${format.secondDocumentAdvice}`];
-  return excessIn(document, anyFile) ?? document;
+  return checkLimits(document, anyFile) ?? document;
 }
 
 function adviceOn(code: string, anyFile: string): string {
@@ -110,10 +114,13 @@ function adviceOn(code: string, anyFile: string): string {
   return needsQuotes ? ' If a text has a colon or starts with a symbol, put it in quotes.' : '';
 }
 
-/** An alias can't repeat another alias, so a small file can't stand for a huge one. */
-function excessIn(document: Document, anyFile: string): Found | undefined {
+/**
+ * Checks the limits on values, depth and aliases. Also rejects nested aliases, with which a small file could
+ * expand into a huge one.
+ */
+function checkLimits(document: Document, anyFile: string): Found | undefined {
   let [values, aliases] = [0, 0];
-  let found: Found | undefined;
+  let problem: Found | undefined;
   visit(document, {
     Node(_key, node, ancestors) {
       let message: string | undefined;
@@ -127,14 +134,14 @@ function excessIn(document: Document, anyFile: string): Found | undefined {
           message = 'A value with an anchor can’t contain an alias.';
       }
       if (message === undefined) return undefined;
-      found = [node.range?.[0] ?? 0, message];
+      problem = [node.range?.[0] ?? 0, message];
       return visit.BREAK;
     },
   });
-  return found;
+  return problem;
 }
 
-/** Where a field starts. For a missing one, it's where its parent starts. */
+/** Returns a field's offset in the text. For a missing field, returns that of its nearest ancestor. */
 function offsetOf(document: Document, path: Path): number {
   let node: unknown = document.contents;
   let offset = document.contents?.range?.[0] ?? 0;

@@ -1,4 +1,4 @@
-/** Puts what a schema has refused into words for the file's author. */
+/** Turns Zod's validation issues into messages for the file's author. */
 import type * as z from 'zod';
 import { nearest } from '../../engine/api/validation/spelling.ts';
 import { anyFileOf, type FileFormat, type Mistake, type Path } from './file-format.ts';
@@ -13,14 +13,14 @@ const kinds: Readonly<Record<string, string>> = {
   record: 'a set of fields',
 };
 
-function pathWords(path: Path): string {
+function formatPath(path: Path): string {
   const [field, last] = [path.findLast((key) => typeof key === 'string'), path.at(-1)];
   if (field === undefined) return 'The file';
   return typeof last === 'number' ? `Item ${last + 1} of “${field}”` : `“${field}”`;
 }
 
 /** A mistake whose message starts with the name of its field. */
-export const at = (path: Path, words: string): Mistake => ({ path, message: `${pathWords(path)} ${words}` });
+export const at = (path: Path, text: string): Mistake => ({ path, message: `${formatPath(path)} ${text}` });
 
 export const mistakesIn = (
   format: FileFormat,
@@ -28,7 +28,7 @@ export const mistakesIn = (
   parent: Path = [],
 ): Mistake[] =>
   issues
-    // A value of the wrong type can also be too long, which only confuses.
+    // Drop other issues for a value of the wrong type, such as "too long", which would only confuse.
     .filter((issue) => !issues.some((other) => other !== issue && isWrongTypeAt(other, issue.path)))
     .flatMap((issue) => mistakesOf(format, issue, [...parent, ...issue.path]));
 
@@ -91,7 +91,7 @@ function mistakesInUnion(
     if (first.code === 'invalid_union') return first.errors.flatMap(expectedBy);
     return first.code === 'invalid_type' ? [first.expected] : [];
   };
-  // A command with a colon and a space in it is read as a field.
+  // A key with a space is probably an unquoted command that contains ": ", which YAML reads as a map.
   if (Object.keys(Object(input)).some((key) => key.includes(' ')))
     return [wrongType(format, path, ['string'], input)];
   const [closest] = alternatives

@@ -9,7 +9,10 @@ import { beforeThePod } from './before-the-pod.ts';
 import { failedRequest } from './failed-request.ts';
 import { stuckPod } from './stuck-pod.ts';
 
-/** `webhook` is the name of the reader's. `gaps` says what the Pods' programs used, and the engine doesn't simulate. */
+/**
+ * Explains why a story stops early, or returns undefined if it doesn't. `webhook` is the name of the reader's
+ * webhook. The last argument lists features that the Pods' programs used, but the engine doesn't simulate.
+ */
 export async function judge(
   outcome: Outcome,
   webhook: string | undefined,
@@ -17,8 +20,8 @@ export async function judge(
 ): Promise<StoryVerdict | undefined> {
   const { cluster, run, family, attempts, followed, mismatches } = outcome;
   const [pod] = family.pods;
-  const isWell = pod && hasArrived(pod.last) && !keepsRestarting(pod, run.since(cluster.now));
-  const stuck = pod && (isWell ? failedRequest(outcome) : await stuckPod(outcome, pod));
+  const isHealthy = pod && hasArrived(pod.last) && !keepsRestarting(pod, run.since(cluster.now));
+  const stuck = pod && (isHealthy ? failedRequest(outcome) : await stuckPod(outcome, pod));
   const finding = pod ? stuck : beforeThePod(outcome, webhook);
   if (!finding) return undefined;
   const document = attempts.findIndex(
@@ -27,10 +30,18 @@ export async function judge(
       each !== followed &&
       finding.clues.some(({ object, name }) => object === each.kind && name === each.name),
   );
-  const needed = attempts[document];
-  if (needed) {
-    const blamed = { ...finding, text: '', quote: needed.message, places: [{ document, path: ['kind'] }] };
-    return withClue(blamed, clue('rejected object', { object: needed.kind, name: needed.name }));
+  const rejectedDependency = attempts[document];
+  if (rejectedDependency) {
+    const blamed = {
+      ...finding,
+      text: '',
+      quote: rejectedDependency.message,
+      places: [{ document, path: ['kind'] }],
+    };
+    return withClue(
+      blamed,
+      clue('rejected object', { object: rejectedDependency.kind, name: rejectedDependency.name }),
+    );
   }
   const objects = attempts.map(({ object }) => object);
   const { obstacle, kind, blame } = finding;

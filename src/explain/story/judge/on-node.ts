@@ -1,4 +1,7 @@
-/** Whose problem it is if a Pod is stuck on its node. `why` finds the cause, and this cluster may add to it. */
+/**
+ * Explains why the story's Pod is stuck on its node. Uses the diagnosis from explain/why, and then checks
+ * whether a limit of the simulation is to blame.
+ */
 import type { Container, Pod } from '../../../engine/api/generated/core-v1.ts';
 import { type KubeObject, objectKey } from '../../../engine/api/object.ts';
 import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
@@ -16,7 +19,7 @@ import { containerOf } from '../../why/pods.ts';
 import type { Outcome } from '../outcome.ts';
 import type { StoryVerdict } from '../verdict.ts';
 
-/** The other volumes need a driver, or a server outside the cluster. */
+/** The volume types that are simulated. The others need a driver, or a server outside the cluster. */
 const simulatedVolumes = ['configMap', 'secret', 'projected', 'downwardAPI', 'emptyDir', 'hostPath', 'image'];
 
 export async function onNode(
@@ -24,58 +27,73 @@ export async function onNode(
   cluster: ClusterExport,
   pod: Pod,
 ): Promise<Omit<StoryVerdict, 'label' | 'at'>> {
-  const found = diagnose(cluster, cluster.get('pods', objectKey(pod)) ?? pod);
-  const { stage, container, isInit, quote } = found;
+  const diagnosis = diagnose(cluster, cluster.get('pods', objectKey(pod)) ?? pod);
+  const { stage, container, isInit, quote } = diagnosis;
   const [, stuckOn = 'no kubelet' as const] = stages[stage];
-  const clues = onThisCluster(outcome, pod, found);
+  const clues = adjustCluesForSimulation(outcome, pod, diagnosis);
   const hasLog =
     !quote && (stuckOn === 'crash' || stuckOn === 'init') && clues.at(-1)?.blame !== 'not simulated';
-  const log = hasLog ? await lastWords(outcome, pod, found) : undefined;
+  const log = hasLog ? await readLogTail(outcome, pod, diagnosis) : undefined;
   return {
     obstacle: isInit && stuckOn === 'crash' ? 'init' : stuckOn,
-    ...causeOnNode(found, pod, log?.guess ? [...clues, log.guess] : clues),
+    ...causeOnNode(diagnosis, pod, log?.guess ? [...clues, log.guess] : clues),
     quote: (log?.message || (quote ?? statusMessage(pod, container))).trim(),
   };
 }
 
-/** This cluster has no drivers, no real registry, and stand-ins for most images. */
-function onThisCluster(outcome: Outcome, pod: Pod, found: Diagnosis): Clue[] {
-  const { stage, clue: first, exit } = found;
+/**
+ * Adjusts a diagnosis's clues for the simulation's limits: no volume drivers, no real registry, and stand-ins
+ * for most images.
+ */
+function adjustCluesForSimulation(outcome: Outcome, pod: Pod, diagnosis: Diagnosis): Clue[] {
+  const { stage, clue: first, exit } = diagnosis;
   const known = first ? [first] : [];
-  if (first?.kind === 'no object') return [first, ...makerOf(outcome, first.name ?? '')];
+  if (first?.kind === 'no object') return [first, ...findCreatorClues(outcome, first.name ?? '')];
   if (first?.kind === 'memory unit') return known;
   const volume = pod.spec.volumes?.find(({ name }) => first?.kind === 'mount failed' && name === first.value);
   const isForeign = volume ? !simulatedVolumes.some((type) => type in volume) : !first;
   if (stages[stage][1] === 'volume' && isForeign) return [clue('no driver', { value: volume?.name })];
-  const own = containerOf(pod, found.container) as Container | undefined;
-  if (!own) return known;
-  if (isStandIn(own.image ?? '')) return ofStandIn(outcome, pod, own.image ?? '', found) ?? known;
-  const empty = !first && exit?.exitCode && emptySourceOf(outcome, pod, own);
+  const container = containerOf(pod, diagnosis.container) as Container | undefined;
+  if (!container) return known;
+  if (isStandIn(container.image ?? ''))
+    return findStandInClues(outcome, pod, container.image ?? '', diagnosis) ?? known;
+  const empty = !first && exit?.exitCode && emptySourceOf(outcome, pod, container);
   return empty ? [clue('no values', { object: empty.kind, name: empty.metadata.name })] : known;
 }
 
-/** The document that would create a missing Secret or ConfigMap on a real cluster. */
-function makerOf({ attempts, followed }: Outcome, name: string): Clue[] {
+/**
+ * Returns a clue if a Certificate or a Job in the manifest would create the missing Secret or ConfigMap on a
+ * real cluster.
+ */
+function findCreatorClues({ attempts, followed }: Outcome, name: string): Clue[] {
   const certificate = attempts.find(
     ({ kind, object }) =>
       kind === 'Certificate' && (object as { spec?: { secretName?: string } }).spec?.secretName === name,
   );
   if (certificate) return [clue('no cert-manager', { object: 'Certificate', name: certificate.name })];
-  const isToldTheName = ({ image = '', command = [], args = [], env = [] }: Container): boolean =>
+  const mentionsName = ({ image = '', command = [], args = [], env = [] }: Container): boolean =>
     isStandIn(image) && [...command, ...args, ...env.map(({ value }) => value)].join(' ').includes(name);
   const job = attempts.find(
     (each) =>
       each !== followed &&
       each.stored &&
       each.kind === 'Job' &&
-      templateOf(each.stored.last)?.spec.containers.some(isToldTheName),
+      templateOf(each.stored.last)?.spec.containers.some(mentionsName),
   );
   return job ? [clue('stand-in job', { object: 'Job', name: job.name })] : [];
 }
 
-/** A stand-in doesn't have the real image's user, files or programs, so most of its failures prove nothing. */
-function ofStandIn({ run }: Outcome, pod: Pod, value: string, found: Diagnosis): Clue[] | undefined {
-  const { stage, container, isInit, clue: first } = found;
+/**
+ * Returns the clues for a failure that may be due to a stand-in, which lacks the real image's user, files and
+ * programs. Returns undefined for other failures.
+ */
+function findStandInClues(
+  { run }: Outcome,
+  pod: Pod,
+  value: string,
+  diagnosis: Diagnosis,
+): Clue[] | undefined {
+  const { stage, container, isInit, clue: first } = diagnosis;
   if ((first?.kind === 'no image' || first?.kind === 'pull denied') && !isMistyped(value))
     return [clue('own image', { value })];
   if (first?.kind === 'root image') return [clue('stand-in user', { value })];
@@ -87,7 +105,7 @@ function ofStandIn({ run }: Outcome, pod: Pod, value: string, found: Diagnosis):
   return [...(first ? [first] : []), clue('stand-in', { value, ...(field && { field }) })];
 }
 
-/** A ConfigMap or a Secret that the container reads, and that has no values. */
+/** Finds a ConfigMap or a Secret that the container reads, and that has no values. */
 function emptySourceOf({ run }: Outcome, pod: Pod, container: Container): KubeObject | undefined {
   const volumes = pod.spec.volumes?.filter(({ name }) =>
     container.volumeMounts?.some((mount) => mount.name === name),
@@ -115,18 +133,18 @@ function statusMessage({ status }: Pod, container: string | undefined): string {
   return state?.waiting?.message ?? state?.terminated?.message ?? exit ?? unmet?.message ?? '';
 }
 
-/** The end of the log of a container that has failed or hangs, and what it suggests. */
-async function lastWords(
+/** Reads the end of a failed or hanging container's log, and guesses the cause from it. */
+async function readLogTail(
   { cluster }: Outcome,
   { metadata: { name, namespace } }: Pod,
   { container, stage }: Diagnosis,
 ): Promise<{ message: string; guess: Clue | undefined }> {
   const { stdout } = await cluster.kubectl(`logs ${name} -n ${namespace} -c ${container} --tail 8`);
   const log = stdout.split('\n').filter((line) => line.trim() !== '');
-  const telling = log.findLast(guessFromLog);
+  const revealingLine = log.findLast(guessFromLog);
   const waits = stage === 'initializing' ? clue('needs a server', { isGuess: true }) : undefined;
   return {
-    message: (telling ?? log.slice(-2).join('\n')).slice(0, 300),
-    guess: guessFromLog(telling ?? '') ?? waits,
+    message: (revealingLine ?? log.slice(-2).join('\n')).slice(0, 300),
+    guess: guessFromLog(revealingLine ?? '') ?? waits,
   };
 }

@@ -1,4 +1,6 @@
-/** The verdict for a Pod that exists. `why` finds the cause, and this file says whose it is on this cluster. */
+/**
+ * Explains why the story's Pod is stuck, using the diagnosis from explain/why, and finds when it got stuck.
+ */
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
 import { objectKey } from '../../../engine/api/object.ts';
 import { causeOfPod, exportOf } from '../../manifest/diagnosis.ts';
@@ -12,17 +14,20 @@ import { onNode } from './on-node.ts';
 export async function stuckPod(outcome: Outcome, stored: Stored<Pod>): Promise<StoryVerdict> {
   const { run } = outcome;
   const { deletionTimestamp: _, ...metadata } = stored.last.metadata;
-  // A Job deletes a Pod that has failed too often, so the Pod may be gone.
+  // Add the Pod explicitly, because a Job may have deleted it after too many failures.
   const cluster = exportOf([...run.current(), { ...stored.last, metadata }]);
-  // Reading a log takes time, in which the Pod could change.
+  // Read the statuses first, because fetching a log advances the clock, and the Pod could change.
   const statuses = statusesOf(stored);
-  const found = stored.last.spec.nodeName ? await onNode(outcome, cluster, stored.last) : undefined;
-  const verdict = found ?? { ...(await causeOfPod(cluster, stored.last)), obstacle: 'no node' as const };
+  const nodeVerdict = stored.last.spec.nodeName ? await onNode(outcome, cluster, stored.last) : undefined;
+  const verdict = nodeVerdict ?? {
+    ...(await causeOfPod(cluster, stored.last)),
+    obstacle: 'no node' as const,
+  };
   const { status: label = '', ready } = statuses.at(-1) ?? {};
   const reached = statuses.find((each) =>
     verdict.obstacle === 'pull' ? /Image/.test(each.status) : each.status === label && each.ready === ready,
   );
-  const said = run
+  const quotedEvent = run
     .all<{ message?: string; involvedObject?: { uid?: string } }>('Event')
     .find(({ last }) => last.involvedObject?.uid === metadata.uid && last.message === verdict.quote);
   const refused = stored.versions.find(
@@ -36,7 +41,7 @@ export async function stuckPod(outcome: Outcome, stored: Stored<Pod>): Promise<S
         data.container === verdict.container &&
         data.state === 'running',
     );
-  const times = [reached?.at, said?.first.at, refused?.at, run.timeOf(started)];
+  const times = [reached?.at, quotedEvent?.first.at, refused?.at, run.timeOf(started)];
   const at = Math.max(...times.map((time) => time ?? 0));
   return { ...verdict, label, at };
 }

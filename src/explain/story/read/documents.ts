@@ -1,4 +1,4 @@
-/** What became of each object that kubectl tried to create. */
+/** Reads the result for each object that kubectl tried to create. */
 import type { KubeObject } from '../../../engine/api/object.ts';
 import { makesPods } from '../../manifest/workloads.ts';
 import type { SentDocument } from '../story.ts';
@@ -8,7 +8,9 @@ import type { RunIndex, Stored } from './run.ts';
 
 export interface Attempt extends SentDocument {
   readonly object: KubeObject;
-  /** Missing if kubectl never sent it, or only had to change an object that exists. */
+  /**
+   * The request to create the object. Unset if kubectl never sent one, or only updated an existing object.
+   */
   readonly sent?: Sent;
   readonly stored?: Stored;
 }
@@ -16,7 +18,9 @@ export interface Attempt extends SentDocument {
 const creations = (run: RunIndex): Sent[] =>
   run.ofKind('request.sent').filter(({ actor, data }) => actor === 'kubectl' && data.method === 'POST');
 
-/** The objects that a typed command has built. */
+/**
+ * Returns the objects that kubectl sent, which is how we learn what a command such as `kubectl run` built.
+ */
 export const builtObjects = (run: RunIndex): KubeObject[] =>
   creations(run).map((sent) => bodyOf(sent) as KubeObject);
 
@@ -62,11 +66,17 @@ const isSame = ({ apiVersion, kind, metadata }: Partial<KubeObject>, object: Kub
 
 type Metadata = KubeObject['metadata'] | undefined;
 
-/** kubectl fills in a namespace that's missing, and drops that of a cluster-wide object. */
+/**
+ * Whether two namespaces are equal, or either is unset. kubectl adds a missing namespace, and drops that of a
+ * cluster-scoped object.
+ */
 const mayShareNamespace = (a: Metadata, b: Metadata): boolean =>
   !a?.namespace || !b?.namespace || a.namespace === b.namespace;
 
-/** Why kubectl didn't create an object. Undefined if it's there anyway, such as the namespace `default`. */
+/**
+ * Returns kubectl's own error for an object that it didn't send. Returns undefined if the object already
+ * exists, as the namespace `default` does.
+ */
 function clientError(
   run: RunIndex,
   { kind, metadata }: KubeObject,
@@ -75,11 +85,11 @@ function clientError(
   const isThis = (each: KubeObject): boolean =>
     each.kind === kind && each.metadata?.name === metadata.name && mayShareNamespace(each.metadata, metadata);
   if (metadata?.name && run.current().some(isThis)) return undefined;
-  const own = errors.filter(
+  const clientErrors = errors.filter(
     (line) => line !== '' && !/^Error from server|^Warning|^ensure CRDs|no matches for/.test(line),
   );
   return (
-    own.find((line) => line.includes(`"${metadata?.name}"`)) ??
-    (own.slice(0, 4).join('\n') || "kubectl didn't send it.")
+    clientErrors.find((line) => line.includes(`"${metadata?.name}"`)) ??
+    (clientErrors.slice(0, 4).join('\n') || "kubectl didn't send it.")
   );
 }

@@ -1,4 +1,7 @@
-/** The followed document, the objects that controllers made from it, and its Pods. */
+/**
+ * Reads the "family" of the document that the story follows: its chain of owners, such as a Deployment and
+ * its ReplicaSet, and their Pods.
+ */
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
 import { ownerKinds, type Workload, wantedBy } from '../../manifest/workloads.ts';
 import { conditionOf, isReady } from '../../questions/pod-state.ts';
@@ -6,9 +9,9 @@ import type { Owner } from '../story.ts';
 import type { RunIndex, Stored } from './run.ts';
 
 export interface Family {
-  /** The outermost first. */
+  /** The Pods' owners, outermost first. */
   readonly owners: readonly Stored<Workload>[];
-  /** The one to follow comes first. */
+  /** The Pods, starting with the one that the story follows. */
   readonly pods: readonly Stored<Pod>[];
 }
 
@@ -25,13 +28,16 @@ export function familyOf(run: RunIndex, root: Stored<Workload> | undefined): Fam
   return { owners, pods: [] };
 }
 
-/** Whether a Pod has done what it's for: it's ready, or it has finished without an error. */
+/** Whether a Pod is ready, or has finished without an error. */
 export const hasArrived = (pod: Pod): boolean => pod.status?.phase === 'Succeeded' || isReady(pod);
 
 export const isComplete = (workload: Workload): boolean =>
   conditionOf(workload, 'Complete')?.status === 'True';
 
-/** A stuck Pod is the news, unless its Job has succeeded with another one. */
+/**
+ * Moves the Pod that the story should follow to the front, and drops other deleted Pods. Prefers a stuck Pod,
+ * or a successful one if the Job has completed.
+ */
 function inOrderOfInterest(pods: readonly Stored<Pod>[], owner: Stored<Workload>): Stored<Pod>[] {
   const rank = ({ last, isDeleted }: Stored<Pod>): number =>
     (isDeleted ? 2 : 0) + (hasArrived(last) === isComplete(owner.last) ? 0 : 1);
@@ -42,7 +48,7 @@ function inOrderOfInterest(pods: readonly Stored<Pod>[], owner: Stored<Workload>
 export function ownersOf({ owners, pods }: Family): Owner[] {
   return owners.map(({ last, first }, index) => {
     const wants = wantedBy(last);
-    const made = owners[index + 1] ?? pods[0];
+    const child = owners[index + 1] ?? pods[0];
     return {
       kind: last.kind,
       name: last.metadata.name ?? '',
@@ -50,7 +56,7 @@ export function ownersOf({ owners, pods }: Family): Owner[] {
       makes: ownerKinds[last.kind]?.makes ?? '',
       storedAt: first.at,
       ...(wants !== undefined && { wants }),
-      ...(made && { madeAt: made.first.at }),
+      ...(child && { madeAt: child.first.at }),
     };
   });
 }

@@ -1,4 +1,4 @@
-/** An object's YAML over time, as the story's card shows it. */
+/** Builds the lines of an object's YAML over time, for the story's picture. */
 import { byNaturalOrder } from '../../../engine/api/encoding/yaml.ts';
 import { isJsonObject } from '../../../engine/api/object.ts';
 import { everyLineOf } from '../../questions/lines.ts';
@@ -8,11 +8,14 @@ import type { Sent } from './passage.ts';
 import type { RunIndex, Version } from './run.ts';
 import { storyAuthor } from './writes.ts';
 
-/** Longer documents are cut off here. */
+/** The maximum number of lines per version. The rest is cut off. */
 const LINES_MAX = 600;
 const LINE_CHARS_MAX = 200;
 
-/** From the request that sent the object, through admission, to each of `stored`. */
+/**
+ * Returns every line that an object had, from the request `sent`, through admission, to the versions in
+ * `stored`.
+ */
 export function cardLines(
   run: RunIndex,
   sent: Sent,
@@ -20,7 +23,7 @@ export function cardLines(
   webhook: string | undefined,
 ): Line[] {
   const request = run.ofRequest(sent.data.request);
-  // The story starts when the request is sent, and the API server may fail to decode it.
+  // Start with the request's raw body, because the API server may fail to decode it.
   const versions = [
     { object: sent.data.body, author: clientOf(request), event: sent.id },
     ...admittedVersions(request),
@@ -35,10 +38,10 @@ export function cardLines(
     ...(until !== undefined && { until: timeOf(until) }),
     isKey: false,
   }));
-  return withKeys(lines.filter(({ at, until }) => at !== until));
+  return markKeyLines(lines.filter(({ at, until }) => at !== until));
 }
 
-/** With sorted keys, and without `apply`'s copy of the whole document. */
+/** Sorts an object's keys as kubectl does, and removes the last-applied-configuration annotation. */
 function asKubectlShowsIt(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(asKubectlShowsIt);
   if (!isJsonObject(value)) return value;
@@ -51,15 +54,19 @@ function asKubectlShowsIt(value: unknown): unknown {
   );
 }
 
-/** The first line that matches each of these is a key line, and so is each later value of the last three. */
+/**
+ * The patterns of key lines, which the compact view shows. Only the first match of each `firstOnly` pattern
+ * counts, but all matches of `everyValue` do.
+ */
 const firstOnly = [/^ {2}name: /, /^ {2}replicas: /, /^ +(?:- )?image: /, /^ +(?:- )?imagePullPolicy: /];
 const everyValue = /^ {2}(?:nodeName|phase|podIP): /;
 
-function withKeys(lines: readonly Line[]): Line[] {
-  const readers = lines.filter(({ author }) => author === 'reader');
+function markKeyLines(lines: readonly Line[]): Line[] {
+  const readerLines = lines.filter(({ author }) => author === 'reader');
   const keys = new Set([
     ...firstOnly.map((pattern) => lines.find(({ text }) => pattern.test(text))),
-    readers.find(({ text }) => /\bimage: /.test(text)) ?? readers.find(({ text }) => text.includes(': ')),
+    readerLines.find(({ text }) => /\bimage: /.test(text)) ??
+      readerLines.find(({ text }) => text.includes(': ')),
   ]);
   return lines.map((line) => ({ ...line, isKey: keys.has(line) || everyValue.test(line.text) }));
 }

@@ -1,12 +1,13 @@
-/** The nodes, and what the scheduler made of each one for a Pod. */
-
 import type { Node } from '../../../engine/api/generated/core-v1.ts';
 import { decidingCycleOf } from '../../questions/scheduling.ts';
 import { isControlPlaneTaint } from '../../why/messages/refusals.ts';
 import type { StoryNode } from '../story.ts';
 import type { RunIndex } from './run.ts';
 
-/** `pod` is `namespace/name`, and `plugin` is the name of the reader's. */
+/**
+ * Lists the nodes, with how the scheduler filtered and scored each for a Pod. `pod` is `namespace/name`, and
+ * `plugin` is the name of the reader's plugin.
+ */
 export function nodesOf(run: RunIndex, pod: string | undefined, plugin: string | undefined): StoryNode[] {
   const cycle = decidingCycleOf(run.trace, pod);
   const [filtered, scored] = [cycle?.filtered?.data, cycle?.scored?.data];

@@ -1,4 +1,4 @@
-/** One request's way through the API server's checks and into etcd. */
+/** Reads a request's "passage": its path through the API server's checks and into etcd. */
 
 import type { TraceEvent } from '#engine';
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
@@ -12,7 +12,7 @@ export type Sent = TraceEvent<'request.sent'>;
 
 export const bodyOf = ({ data }: Sent): Partial<KubeObject> => (data.body ?? {}) as Partial<KubeObject>;
 
-/** The request that wrote a version. */
+/** Returns the request that wrote a version of an object. */
 export const requestOf = (run: RunIndex, { put }: Version<unknown>): Sent | undefined =>
   run.causeOf(put, 'request.sent');
 
@@ -22,7 +22,7 @@ export const answerTo = (run: RunIndex, sent: Sent): TraceEvent<'response.sent'>
 export const isRejected = (run: RunIndex, sent: Sent): boolean =>
   (answerTo(run, sent)?.data.status ?? 0) >= 400;
 
-/** `webhook` is the name of the reader's. */
+/** Reads a request's passage from the trace. `webhook` is the name of the reader's webhook. */
 export function passageOf(
   run: RunIndex,
   sent: Sent,
@@ -72,7 +72,7 @@ function containerNames(object: unknown): string[] {
   return [...initContainers, ...containers].map(({ name }) => name);
 }
 
-/** When each member had the entry for a write on its disk. */
+/** Returns when each etcd member synced a write's Raft entry to disk. */
 export function savedByMembers(
   run: RunIndex,
   members: readonly string[],

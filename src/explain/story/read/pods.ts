@@ -17,7 +17,7 @@ const RUNS_MAX = 4;
 const PROBES_MAX = 6;
 const TABLE_ROWS = 6;
 
-/** `added` has the names of the containers that the reader's webhook added. */
+/** Reads a Pod's timeline. `added` has the names of the containers that the reader's webhook added. */
 export function podOf(
   run: RunIndex,
   stored: Stored<Pod>,
@@ -27,8 +27,8 @@ export function podOf(
   const { last: pod, first, versions } = stored;
   const isAbout = ({ data }: { readonly data: { readonly pod: string } }): boolean =>
     data.pod === objectKey(pod);
-  const asked = callsFor(run, pod, 'RunPodSandbox')[0];
-  const made = answerTo(run, asked);
+  const sandboxCall = callsFor(run, pod, 'RunPodSandbox')[0];
+  const sandboxAnswer = answerTo(run, sandboxCall);
   const { initContainers = [], containers, volumes = [], nodeName, hostNetwork = false } = pod.spec;
   return definedOnly({
     name: pod.metadata.name ?? '',
@@ -48,20 +48,20 @@ export function podOf(
       }),
     ),
     sandbox: definedOnly({
-      askedAt: run.timeOf(asked),
+      askedAt: run.timeOf(sandboxCall),
       cabledAt: run.timeOf(
         run
           .ofKind('cni.answered')
-          .findLast((each) => !each.data.error && run.causeOf(each, 'cri.called') === asked),
+          .findLast((each) => !each.data.error && run.causeOf(each, 'cri.called') === sandboxCall),
       ),
-      readyAt: made?.data.error ? undefined : run.timeOf(made),
+      readyAt: sandboxAnswer?.data.error ? undefined : run.timeOf(sandboxAnswer),
     }),
     ip: versions.find(({ object }) => object.status?.podIP)?.object.status?.podIP,
     usesHostNetwork: hostNetwork,
     owner: pod.metadata.ownerReferences?.[0]?.kind,
     containers: [...initContainers, ...containers].map(
       (container): StoryContainer => ({
-        ...containerOf(run, pod, container),
+        ...readContainer(run, pod, container),
         role: containers.includes(container)
           ? 'main'
           : container.restartPolicy === 'Always'
@@ -82,7 +82,10 @@ export function statusesOf({ versions }: Stored<Pod>): StoryPod['statuses'] {
     );
 }
 
-/** As `kubectl get pods` prints them. Running it would take time, in which a Pod could change. */
+/**
+ * Formats Pods like `kubectl get pods`. Running that command would advance the clock, and the Pods could
+ * change.
+ */
 export function tableOf(pods: readonly Stored<Pod>[], now: Micros): string {
   const rows = pods
     .flatMap(({ last, isDeleted }) => (isDeleted ? [] : [podTable.cells(last, now).slice(0, 3).map(String)]))
@@ -95,7 +98,7 @@ export function tableOf(pods: readonly Stored<Pod>[], now: Micros): string {
   return [...lines, ...(pods.length > TABLE_ROWS ? ['…'] : [])].join('\n');
 }
 
-function containerOf(
+function readContainer(
   run: RunIndex,
   pod: Pod,
   container: Container,

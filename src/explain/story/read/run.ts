@@ -1,4 +1,7 @@
-/** An index of a growing trace. The story asks about each object and request again and again, while its cluster runs. */
+/**
+ * Indexes a growing trace by object, request and event kind, because the story queries it repeatedly while
+ * the cluster runs.
+ */
 
 import type { EventKind, Trace, TraceEvent } from '#engine';
 import type { KubeObject } from '../../../engine/api/object.ts';
@@ -21,36 +24,39 @@ export interface Stored<T = KubeObject> {
 
 export class RunIndex {
   readonly trace: Trace;
-  /** By UID, in the order in which they were created. */
+  /** The objects by UID, in order of creation. */
   readonly #objects = new Map<string, Stored>();
   readonly #byKey = new Map<string, Stored>();
   readonly #children = new Map<string, Stored[]>();
   readonly #requests = new Map<number, TraceEvent[]>();
   readonly #kinds = new Map<EventKind, TraceEvent[]>();
-  #enteredAt = 0;
+  #commandStartedAt = 0;
 
-  /** Keeps up with the trace from now on. */
+  /** Subscribes to the trace, and indexes every event from now on. */
   constructor(trace: Trace) {
     this.trace = trace;
     trace.subscribe((event) => this.#add(event));
   }
 
-  /** Forgets the requests and events so far, and counts time from `now`. Objects stay. */
+  /**
+   * Marks the moment at which the reader's command starts. Times count from `now`, and `ofKind` forgets
+   * earlier events.
+   */
   enter(now: number): void {
-    this.#enteredAt = now;
+    this.#commandStartedAt = now;
     this.#kinds.clear();
   }
 
-  /** A time on the cluster's clock, as microseconds after Enter. */
+  /** Converts a time on the cluster's clock to microseconds since the command started. */
   since(at: number): number {
-    return at - this.#enteredAt;
+    return at - this.#commandStartedAt;
   }
 
   timeOf(event: TraceEvent | undefined): number | undefined {
     return event && this.since(event.at);
   }
 
-  /** The events of a kind since Enter. */
+  /** Returns the events of a kind since the command started. */
   ofKind<K extends EventKind>(kind: K): readonly TraceEvent<K>[] {
     return (this.#kinds.get(kind) ?? []) as TraceEvent<K>[];
   }
@@ -101,7 +107,7 @@ export class RunIndex {
     if (!uid) return;
     const version = { object, put, at: this.since(put.at) };
     const stored = this.#objects.get(uid) ?? { versions: [], first: version, last: object, isDeleted: false };
-    // A controller can also adopt an object later.
+    // Check for new owners in every version, because a controller can adopt an object later.
     const known = stored.versions.length > 0 ? (stored.last.metadata.ownerReferences ?? []) : [];
     for (const owner of object.metadata.ownerReferences ?? [])
       if (!known.some((each) => each.uid === owner.uid)) append(this.#children, owner.uid, stored);

@@ -24,9 +24,12 @@ export const sceneOfObstacle: Readonly<Record<StoryVerdict['obstacle'], SceneKin
   service: 'request',
 };
 
-/** `hasService` adds the request's scene, even if the Pod doesn't get that far. */
+/**
+ * Builds a story's scenes. With `hasService`, includes the scene `request` even if the Pod doesn't get that
+ * far.
+ */
 export function scenesOf(story: Facts, hasService: boolean): StoryScene[] {
-  const planned = plan(story, hasService);
+  const planned = planScenes(story, hasService);
   const kind = story.verdict && sceneOfObstacle[story.verdict.obstacle];
   const stuck = planned.findIndex(
     (scene) => scene.kind === kind && (kind !== 'owners' || scene.end === undefined),
@@ -44,7 +47,7 @@ interface Planned extends Pick<StoryScene, 'id' | 'kind' | 'owner'> {
   readonly end: number | undefined;
 }
 
-function plan(
+function planScenes(
   { documents, followed, passage, owners, pods: [pod], watchers, request, endsAt }: Facts,
   hasService: boolean,
 ): Planned[] {

@@ -1,4 +1,4 @@
-/** Who wrote each version of the story's objects, and who got a copy of it. */
+/** Reads who wrote each version of the story's objects, and which watchers were notified. */
 
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
@@ -13,7 +13,10 @@ export interface VersionWrite extends Write {
   readonly version: Version;
 }
 
-/** The story counts defaults, and hooks other than the reader's webhook, as the API server. */
+/**
+ * Maps an author to the role that the story shows. Defaults, and hooks other than the reader's webhook, count
+ * as the API server.
+ */
 export const storyAuthor = ({ name, role }: VersionAuthor, webhook?: string): Author =>
   role === 'defaults' || (role === 'reader' && name !== webhook) ? 'server' : role;
 
@@ -33,7 +36,7 @@ export const writesOf = (run: RunIndex, objects: readonly Stored[], until: numbe
           kind: version.object.kind,
           name: version.object.metadata.name ?? '',
           creates: index === 0,
-          says: newsIn(version.object, versions[index - 1]?.object),
+          says: summarizeChange(version.object, versions[index - 1]?.object),
           sentAt: run.timeOf(requestOf(run, version)) ?? version.at,
           storedAt: version.at,
           version,
@@ -41,8 +44,8 @@ export const writesOf = (run: RunIndex, objects: readonly Stored[], until: numbe
     )
     .sort((a, b) => a.version.put.id - b.version.put.id);
 
-/** The first of an object's key lines that the version before it didn't have. */
-function newsIn(object: KubeObject, before: KubeObject | undefined): string {
+/** Summarizes a write by its most important new line, such as `nodeName: node-1`. */
+function summarizeChange(object: KubeObject, before: KubeObject | undefined): string {
   if (!before) return `kind: ${object.kind}`;
   const known = keyLines(before);
   return (
@@ -83,7 +86,10 @@ function podLines(pod: Pod): [string, unknown][] {
   ];
 }
 
-/** The scheduler, the owners' controllers and the kubelets. Without owners, two controllers stand for all of them. */
+/**
+ * Lists the watchers to show: the scheduler, the owners' controllers and the kubelets. For a bare Pod, the
+ * Deployment and ReplicaSet controllers serve as examples.
+ */
 export function watchersOf(
   run: RunIndex,
   ownerKindNames: readonly string[],
@@ -104,7 +110,8 @@ export function watchersOf(
   const controller = (kind: string): Watcher => {
     const { controller: name = '', makes = '' } = ownerKinds[kind] ?? {};
     const copies = copiesFor('system:kube-controller-manager', [kind, makes]);
-    // The engine starts a controller with its first object, so that copy is part of a list, which isn't traced.
+    // The engine only starts a controller when its first object appears. That object arrives in an untraced
+    // list instead of a watch event, so add it here.
     const write = writes.findIndex((each) => each.kind === kind);
     const listed = write >= 0 && !copies.some((copy) => copy.write === write) && writes[write];
     return {

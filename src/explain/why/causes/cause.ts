@@ -1,4 +1,7 @@
-/** Why a Pod is stuck, or a reference doesn't match. `why`, the story and the rehearsal all show this value. */
+/**
+ * The diagnosis of a stuck Pod or a broken reference. `one-pod why`, the story and the rehearsal all display
+ * it.
+ */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { Place } from '../../manifest/lines.ts';
 import { capitalized } from '../../words.ts';
@@ -13,44 +16,49 @@ export interface Cause {
   readonly kind: ClueKind | Stage | Refusal | Wait['kind'];
   readonly blame: Blame;
   readonly step: ExplainingStep;
-  /** Without a period: "Not enough CPU". */
+  /** A short heading without a period, such as "Not enough CPU". */
   readonly title: string;
-  /** Sentences, with `code` in backticks. The best fix comes first. */
+  /** The explanation, with `code` in backticks. */
   readonly text: string;
+  /** The suggested fixes, best first. */
   readonly fixes: readonly string[];
   readonly clues: readonly Clue[];
   /** Kubernetes' own message. */
   readonly quote?: string | undefined;
   readonly container?: string | undefined;
-  /** The Pod's fields, such as `spec.volumes`, and the container's, such as `image`. */
+  /** The fields at fault: the Pod's, such as `spec.volumes`, or the container's, such as `image`. */
   readonly fields: readonly string[];
-  /** Where those are in the manifest, if there is one. */
+  /** The locations of `fields` in the manifest, if there is one. */
   readonly places: readonly Place[];
 }
 
-/** Fills in the defaults, and adds what each clue says. */
+/** Creates a Cause with defaults for missing fields, and adds each clue's text and fix. */
 export function cause<const T extends Pick<Cause, 'step' | 'title'> & Partial<Cause>>(known: T): T & Cause {
   const kind = known.clues?.[0]?.kind ?? 'unexplained';
   const defaults = { kind, blame: 'mistake', text: '', fixes: [], fields: [], places: [] } as const;
   return (known.clues ?? []).reduce<T & Cause>(withClue, { ...defaults, ...known, clues: [] });
 }
 
-/** The latest clue decides whose problem it is, and has the best fix. */
-export function withClue<T extends Cause>(found: T, clue: Clue): T {
+/** Returns a cause with one more clue. The new clue determines `blame`, and its fix goes first. */
+export function withClue<T extends Cause>(base: T, clue: Clue): T {
   const [text, fix] = clueWords(clue);
   return {
-    ...found,
-    clues: [...found.clues, clue],
+    ...base,
+    clues: [...base.clues, clue],
     blame: clue.blame,
-    text: `${found.text} ${text}`.trim(),
-    fixes: fix ? [fix, ...found.fixes] : found.fixes,
-    fields: clue.field ? [clue.field] : found.fields,
+    text: `${base.text} ${text}`.trim(),
+    fixes: fix ? [fix, ...base.fixes] : base.fixes,
+    fields: clue.field ? [clue.field] : base.fields,
   };
 }
 
-export function causeOnNode(found: Diagnosis, pod: ReadonlyPod, clues = found.clue ? [found.clue] : []) {
-  const { stage, quote, container, clue: { kind } = { kind: stage } } = found;
-  const [state, text, hint] = stageWords(found, pod);
+export function causeOnNode(
+  diagnosis: Diagnosis,
+  pod: ReadonlyPod,
+  clues = diagnosis.clue ? [diagnosis.clue] : [],
+) {
+  const { stage, quote, container, clue: { kind } = { kind: stage } } = diagnosis;
+  const [state, text, hint] = stageWords(diagnosis, pod);
   const title =
     kind === 'attached elsewhere' ? 'Its disk stays attached to another node' : capitalized(state);
   const fixes = hint ? [hint] : [];

@@ -1,6 +1,12 @@
-/** One fact about a stuck Pod, such as a missing Secret. ../messages reads clues, and words.ts describes them. */
+/**
+ * A clue is one fact about a stuck Pod, such as a missing Secret. ../messages extracts clues from Kubernetes'
+ * messages, and clue-text.ts describes them.
+ */
 
-/** A mistake on any cluster, something that another cluster may have, or a limit of the engine. */
+/**
+ * What's at fault: a mistake that fails on any cluster, something that this cluster lacks, or a limit of the
+ * engine.
+ */
 export type Blame = 'mistake' | 'missing' | 'not simulated';
 
 /** Each kind's blame and field. A field is the container's, unless it starts with `spec` or `metadata`. */
@@ -44,14 +50,14 @@ const kinds = {
   'disk limit': ['mistake', 'resources.limits.ephemeral-storage'],
   'node not ready': ['missing'],
   'no node': ['missing', 'spec.nodeName'],
-  // While the Pod is being deleted.
+  // Clues about a Pod that's being deleted.
   'grace period': ['mistake', 'spec.terminationGracePeriodSeconds'],
   'not stopped': ['missing'],
   unconfirmed: ['missing'],
   finalizers: ['missing', 'metadata.finalizers'],
-  // Before the Pod has a node.
+  // Clues about a Pod that has no node yet.
   'unusable claim': ['missing', 'spec.volumes'],
-  // Before there's a Pod.
+  // Clues about why no Pod was created.
   'invalid document': ['mistake'],
   'wrong version': ['mistake'],
   'custom kind': ['missing'],
@@ -80,14 +86,14 @@ const kinds = {
   rejected: ['mistake'],
   'no pod wanted': ['mistake'],
   'no node matches': ['missing', 'spec.nodeSelector'],
-  // A request to the Pod's Service.
+  // Clues about a failed request to the Pod's Service.
   'not selected': ['mistake', 'spec.selector'],
   'no server': ['mistake'],
   'no port name': ['mistake', 'spec.ports'],
   'wrong port': ['mistake', 'spec.ports'],
   'not listening': ['mistake', 'readinessProbe'],
   'network policy': ['mistake', 'spec.ingress'],
-  // Only on the book's cluster.
+  // Clues that only occur on the simulated cluster.
   'own image': ['missing', 'image'],
   'no values': ['missing'],
   'no cert-manager': ['missing'],
@@ -113,7 +119,7 @@ export interface Evidence {
   readonly field?: string | undefined;
   /** What's at fault, such as a key, a path or a quantity. */
   readonly value?: string | undefined;
-  /** What to write instead, if we can tell. */
+  /** The suggested replacement for `value`, if there is one. */
   readonly to?: string | undefined;
   readonly isGuess?: boolean;
 }

@@ -15,17 +15,24 @@ type Status = DeepReadonly<ContainerStatus>;
 
 export function diagnose(cluster: ClusterExport, pod: ReadonlyPod): Diagnosis {
   const events = cluster.eventsOf(pod);
-  const found = hasFinished(pod)
-    ? finished(pod, events)
-    : (ofNode(cluster, pod) ?? ofContainers(pod, events));
+  const diagnosis = hasFinished(pod)
+    ? diagnoseFinished(pod, events)
+    : (diagnoseNode(cluster, pod) ?? diagnoseContainers(pod, events));
   return {
-    ...found,
-    clue: found.clue ?? memoryUnit(pod, found) ?? clueIn(found.quote) ?? clueOfExit(found),
+    ...diagnosis,
+    clue:
+      diagnosis.clue ??
+      findMemoryUnitClue(pod, diagnosis) ??
+      clueIn(diagnosis.quote) ??
+      clueOfExit(diagnosis),
   };
 }
 
-/** `256m` is a quarter of a byte, and `256` is 256 bytes. The API server stores `2000m` as `2`. */
-function memoryUnit({ spec }: ReadonlyPod, { stage, container }: Diagnosis): Clue | undefined {
+/**
+ * Detects a memory limit with a wrong or missing unit: `256m` is a quarter of a byte, and `256` is 256 bytes.
+ * The API server stores `2000m` as `2`.
+ */
+function findMemoryUnitClue({ spec }: ReadonlyPod, { stage, container }: Diagnosis): Clue | undefined {
   if (!['sandbox', 'not created', 'not started', 'exited', 'backing off', 'failed'].includes(stage))
     return undefined;
   for (const { name, resources } of [...(spec.initContainers ?? []), ...spec.containers]) {
@@ -52,7 +59,7 @@ const lastFailure = (events: Events): string | undefined =>
     /Failed$|^ErrImage/,
   );
 
-function finished({ status = {} }: ReadonlyPod, events: Events): Diagnosis {
+function diagnoseFinished({ status = {} }: ReadonlyPod, events: Events): Diagnosis {
   const { initContainerStatuses = [], containerStatuses = [], phase, reason, message } = status;
   const failed = [...initContainerStatuses, ...containerStatuses].find(
     ({ state }) => state?.terminated?.exitCode,
@@ -67,7 +74,7 @@ function finished({ status = {} }: ReadonlyPod, events: Events): Diagnosis {
   };
 }
 
-function ofNode(cluster: ClusterExport, { status = {}, spec }: ReadonlyPod): Diagnosis | undefined {
+function diagnoseNode(cluster: ClusterExport, { status = {}, spec }: ReadonlyPod): Diagnosis | undefined {
   const node = cluster.get('nodes', spec.nodeName ?? '');
   const isReady = readinessOf(node);
   if (isReady === 'Unknown' || status.reason === 'NodeLost')
@@ -82,7 +89,7 @@ function ofNode(cluster: ClusterExport, { status = {}, spec }: ReadonlyPod): Dia
 const isStarting = ({ state }: Status): boolean =>
   ['ContainerCreating', 'PodInitializing'].includes(state?.waiting?.reason ?? '');
 
-function ofContainers(pod: ReadonlyPod, events: Events): Diagnosis {
+function diagnoseContainers(pod: ReadonlyPod, events: Events): Diagnosis {
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status ?? {};
   const isSidecar = ({ name }: Status): boolean =>
     pod.spec.initContainers?.find((each) => each.name === name)?.restartPolicy === 'Always';
@@ -93,21 +100,21 @@ function ofContainers(pod: ReadonlyPod, events: Events): Diagnosis {
     ({ ready }) => !ready,
   );
   const status = init ?? unready.find((each) => !each.state?.running && !isStarting(each)) ?? unready[0];
-  if (!status) return running(pod, events);
-  if (isStarting(status)) return starting(pod, events);
-  const own = events.filter(
+  if (!status) return diagnoseRunning(pod, events);
+  if (isStarting(status)) return diagnoseStarting(pod, events);
+  const relevantEvents = events.filter(
     ({ involvedObject: { fieldPath } }) => !fieldPath || fieldPath.endsWith(`{${status.name}}`),
   );
   const container = { container: status.name, isInit: init !== undefined };
-  if (!status.state?.running) return { ...container, ...notRunning(status, own) };
+  if (!status.state?.running) return { ...container, ...diagnoseNotRunning(status, relevantEvents) };
   if (init && !isSidecar(init)) return { ...container, stage: 'initializing' };
-  const quote = lastMessage(own, /Unhealthy/);
-  // `kubectl describe` doesn't show `started`.
+  const quote = lastMessage(relevantEvents, /Unhealthy/);
+  // Fall back to the event's message, because `kubectl describe` doesn't show `started`.
   const hasStarted = status.started ?? !quote?.startsWith('Startup');
   return { ...container, stage: hasStarted ? 'readiness probe' : 'startup probe', quote };
 }
 
-function running(pod: ReadonlyPod, events: Events): Diagnosis {
+function diagnoseRunning(pod: ReadonlyPod, events: Events): Diagnosis {
   const gate = pod.spec.readinessGates?.find(
     (each) => conditionOf(pod, each.conditionType)?.status !== 'True',
   );
@@ -118,7 +125,7 @@ function running(pod: ReadonlyPod, events: Events): Diagnosis {
       quote: ready?.message,
       clue: clue('readiness gate', { value: gate.conditionType }),
     };
-  // The kubelet gives a message for a Pod that isn't ready. The node controller doesn't.
+  // The kubelet adds a message when it marks a Pod as not ready. Without one, it was the node controller.
   if (ready?.status === 'False' && ready.message) return { stage: 'unready', quote: ready.message };
   if (ready?.status === 'False')
     return {
@@ -133,7 +140,7 @@ function running(pod: ReadonlyPod, events: Events): Diagnosis {
   return { stage: 'restarted', container: status.name, restarts: status.restartCount, exit, quote };
 }
 
-function notRunning({ state, lastState }: Status, events: Events): Diagnosis {
+function diagnoseNotRunning({ state, lastState }: Status, events: Events): Diagnosis {
   const { reason = '', message } = state?.waiting ?? {};
   const quote = lastFailure(events) ?? message;
   if (reason === 'ErrImageNeverPull') return { stage: 'not pulled', quote, clue: clue('never pulled') };
@@ -147,7 +154,7 @@ function notRunning({ state, lastState }: Status, events: Events): Diagnosis {
   return { stage: 'backing off', exit, quote: lastMessage(events, /Killing/) };
 }
 
-const onTheWay: readonly (Stage | undefined)[] = [
+const startupStages: readonly (Stage | undefined)[] = [
   'volume',
   'sandbox',
   'network',
@@ -157,14 +164,18 @@ const onTheWay: readonly (Stage | undefined)[] = [
   'past start',
 ];
 
-/** `ContainerCreating` covers steps 16 to 22. Only events tell them apart. */
-function starting(pod: ReadonlyPod, events: Events): Diagnosis {
+/**
+ * Finds the stage of a Pod that's still starting from its events, because the status is `ContainerCreating`
+ * for all of steps 16 to 22.
+ */
+function diagnoseStarting(pod: ReadonlyPod, events: Events): Diagnosis {
   const hasSandbox = conditionOf(pod, 'PodReadyToStartContainers')?.status === 'True';
-  const ahead = onTheWay.filter((stage) => !hasSandbox || stepOf(stage) >= 19);
-  const own = events.filter(
+  const ahead = startupStages.filter((stage) => !hasSandbox || stepOf(stage) >= 19);
+  const relevantEvents = events.filter(
     (each) => ahead.includes(stageAfter(each)) || each.reason === 'SuccessfulAttachVolume',
   );
-  const event = openWarning(own) ?? own.findLast((each) => stageAfter(each) !== 'scheduled');
+  const event =
+    openWarning(relevantEvents) ?? relevantEvents.findLast((each) => stageAfter(each) !== 'scheduled');
   const stage = stageAfter(event) ?? (hasSandbox ? 'before image' : 'before sandbox');
   return { stage: stage === 'past start' ? 'started' : stage, quote: event?.message };
 }

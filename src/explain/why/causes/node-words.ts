@@ -6,7 +6,7 @@ import { amountText, quantityText, resourceName, roundedDown } from '../resource
 import { agreeing, domainName, podNames, requirementText } from '../words.ts';
 import type { NodeDetail, Objection, PodGroup } from './unscheduled.ts';
 
-/** What follows "3 nodes", and the title. */
+/** For each reason to refuse a node, a phrase that can follow "3 nodes", and a title. */
 const refusals: Record<Refusal, readonly [text: string, title: string]> = {
   excluded: ["aren't among the nodes that the Pod asks for by name", 'Asks for a node by name'],
   cordoned: ['are cordoned', 'Cordoned nodes'],
@@ -48,7 +48,10 @@ const problems: Record<ProblemTaint, string> = {
   'node.cloudprovider.kubernetes.io/uninitialized': 'are waiting for the cloud provider',
 };
 
-/** What follows "3 nodes". Right after the nodes that lack a label, it helps to say that these have it. */
+/**
+ * Describes why nodes are ruled out, as a phrase that can follow "3 nodes". If the `previous` row was about a
+ * missing label, a resource shortage points out that these nodes have the label.
+ */
 export function objectionWords(objection: Objection, previous?: Objection): string {
   switch (objection.kind) {
     case 'general':
@@ -101,7 +104,7 @@ const neighbor = (group: PodGroup): string =>
 export const alsoWords = (nodes: number, next: Objection): string =>
   `On top of that, ${nodes === 1 ? 'it' : 'they'} ${agreeing(nodes, objectionWords(next))}.`;
 
-/** What follows a node's name. */
+/** Describes one node's problem, such as "1Gi free, 2Gi needed", for display after its name. */
 export function detailWords(detail: NodeDetail, pod: ReadonlyPod): string | undefined {
   if (detail.kind === 'runs')
     return detail.pods.length > 0 ? `runs ${podNames(detail.pods, pod)}` : undefined;

@@ -7,7 +7,10 @@ import { kubectl, podName, podNames, requirementText, someNode } from '../words.
 import { refusalTitle } from './node-words.ts';
 import type { ClaimProblem, Remark, Wait } from './unscheduled.ts';
 
-/** With `isPartial`, we only have messages about the Pod, which may not name it. */
+/**
+ * Returns the headline and title for an unscheduled Pod. `isPartial` means that the Pod is only known from
+ * messages, which may not name it.
+ */
 export function waitWords(
   wait: Wait,
   pod: ReadonlyPod,
@@ -65,13 +68,13 @@ function noNodeCanRun(nodeCount: number | undefined, name: string): string {
 
 export function noteOf(remark: Remark, pod: ReadonlyPod): Note {
   const { quote } = remark;
-  const [text, command] = remarkWords(remark, pod);
+  const [text, command] = describeRemark(remark, pod);
   return { text, ...(quote !== undefined && { quote }), ...(command && { command }) };
 }
 
 const SHOW_LEASE = 'kubectl get lease kube-scheduler -n kube-system -o yaml';
 
-function remarkWords(
+function describeRemark(
   remark: Remark,
   pod: ReadonlyPod,
 ): readonly [text: string, command?: string | undefined] {
@@ -147,7 +150,7 @@ function remarkWords(
       return ["The Pod can't run until it has its volume."];
     case 'claim':
       return [
-        `Its PersistentVolumeClaim ${code(remark.name)} ${claimWords(remark.problem)}.`,
+        `Its PersistentVolumeClaim ${code(remark.name)} ${describeClaimProblem(remark.problem)}.`,
         remark.claim && !remark.quote ? kubectl('describe pvc', remark.claim) : undefined,
       ];
     case 'provisioning':
@@ -166,8 +169,8 @@ function remarkWords(
   }
 }
 
-/** What follows the claim's name. */
-function claimWords(problem: ClaimProblem): string {
+/** Describes a claim's problem, as a phrase that follows the claim's name. */
+function describeClaimProblem(problem: ClaimProblem): string {
   const isMissing = 'isLeftOut' in problem && problem.isLeftOut ? "isn't in the export" : "doesn't exist";
   switch (problem.kind) {
     case 'missing':
@@ -191,7 +194,7 @@ function claimWords(problem: ClaimProblem): string {
   }
 }
 
-/** Most of a Pod's spec can't be changed after it's created. */
+/** Says how to change a Pod, by editing its owner or recreating it. Most of a Pod's spec is immutable. */
 export function whereToEdit(pod: ReadonlyPod): string {
   const { kind, name = '' } = controllerOf(pod) ?? {};
   const suffix = `-${pod.metadata.labels?.['pod-template-hash']}`;

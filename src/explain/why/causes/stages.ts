@@ -1,11 +1,11 @@
-/** Where a Pod that has a node can be. */
+/** The stages that a Pod can be in once it has a node. */
 import type { ContainerStateTerminated } from '../../../engine/api/generated/core-v1.ts';
 import type { AnswerStep } from '../steps.ts';
 import type { Clue } from './clue.ts';
 
 export type NodeObstacle = 'volume' | 'sandbox' | 'pull' | 'config' | 'init' | 'crash' | 'probe';
 
-/** Each stage's step, and what a Pod is stuck on if it stays there. */
+/** For each stage, the step of the book that explains it, and the obstacle if a Pod is stuck there. */
 export const stages = {
   'no node': [16],
   'silent node': [16],
@@ -34,7 +34,7 @@ export const stages = {
   unready: [23, 'probe'],
   restarted: [23, 'crash'],
   ready: [23],
-  // All that events show without the Pod's status.
+  // Coarser stages, used when only a Pod's events are known, and not its status.
   scheduled: [16],
   error: [20],
   'past start': [22],
@@ -47,7 +47,7 @@ export type Stage = keyof typeof stages;
 export interface Diagnosis {
   readonly stage: Stage;
   readonly clue?: Clue | undefined;
-  /** The message from the cluster that shows it. */
+  /** The cluster's message that supports the diagnosis. */
   readonly quote?: string | undefined;
   readonly container?: string | undefined;
   readonly isInit?: boolean;

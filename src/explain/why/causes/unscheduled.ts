@@ -1,4 +1,4 @@
-/** Why a Pod has no node, as data. scheduler-words.ts and node-words.ts describe it. */
+/** The data types for why a Pod has no node. scheduler-text.ts and node-text.ts turn them into sentences. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { Stored } from '../cluster-export.ts';
 import type { ProblemTaint, Refusal } from '../messages/refusals.ts';
@@ -22,7 +22,7 @@ export type Remark = { quote?: string | undefined; clue?: Clue } & (
   | { kind: Scaling }
   | { kind: 'no condition' | 'scheduler name' | 'scheduler down' | 'unknown scheduler' | 'gates' }
   | { kind: 'tied to a node' | 'needs its volume' | 'no usual fix' | 'disagreement' | 'invalid preference' }
-  // `surplus` is how many more nodes the message gives a reason for than there are.
+  // `surplus` is the sum of the message's per-reason node counts, minus its total number of nodes.
   | { kind: 'from message'; surplus: number }
   | { kind: 'would fit'; nodes: readonly string[] }
   | { kind: 'can evict' | 'making room'; node: string; pods: readonly ReadonlyPod[] }
@@ -33,7 +33,10 @@ export type Remark = { quote?: string | undefined; clue?: Clue } & (
 
 type Claim = Stored<'persistentvolumeclaims'>;
 
-/** With `isLeftOut`, the export has no objects of that kind, so the missing one may exist. */
+/**
+ * Why a claim is unusable. `isLeftOut` means that the export has no objects of the missing kind, so the
+ * object may exist after all.
+ */
 export type ClaimProblem =
   | { kind: 'being deleted' | 'no class' }
   | { kind: 'missing'; isLeftOut: boolean }
@@ -65,7 +68,7 @@ export interface PodGroup {
   readonly topologyKey: string;
 }
 
-/** One node's share of an objection. */
+/** The specifics of an objection for one node, such as how much CPU it lacks. */
 export type NodeDetail =
   | { kind: 'shortages'; shortages: readonly Shortage[]; nominated: readonly ReadonlyPod[] }
   | { kind: 'pod count'; pods: number; most: number }

@@ -1,4 +1,7 @@
-/** The sentences about stages and clues. They're made last, and no code reads them. */
+/**
+ * The sentences that describe stages and clues. They're only for display, so no code depends on their
+ * wording.
+ */
 import { KUBERNETES_RELEASE } from '../../../engine/api/kubernetes-version.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code, count, named } from '../../words.ts';
@@ -6,19 +9,21 @@ import { containerOf } from '../pods.ts';
 import type { Clue, ClueKind } from './clue.ts';
 import type { Diagnosis, Stage } from './stages.ts';
 
-/** What follows "The Pod is", what's going on, and what to try if the clue is unknown. */
-type StageWords = readonly [state: string, text: string, hint?: string];
+/**
+ * A stage's texts: a phrase that follows "The Pod is", an explanation, and a hint for when no clue has a fix.
+ */
+type StageText = readonly [state: string, text: string, hint?: string];
 
-export function stageWords(found: Diagnosis, pod: ReadonlyPod): StageWords {
-  const { stage, container, isInit, exit, restarts = 0 } = found;
-  const it = container ? `The ${isInit ? 'init ' : ''}container ${code(container)}` : 'A container';
+export function stageWords(diagnosis: Diagnosis, pod: ReadonlyPod): StageText {
+  const { stage, container, isInit, exit, restarts = 0 } = diagnosis;
+  const subject = container ? `The ${isInit ? 'init ' : ''}container ${code(container)}` : 'A container';
   const { image } = containerOf(pod, container) ?? {};
   const exited =
     exit?.reason === 'OOMKilled' ? 'ran out of memory' : `exited${exit ? ` with code ${exit.exitCode}` : ''}`;
   const [node, unready] = ['waiting for its node', 'running, but not ready'];
   const program = 'Its log may say why. Check its `command`, `args` and `env`.';
   const final = "and the Pod won't be restarted.";
-  const words: Record<Stage, StageWords> = {
+  const texts: Record<Stage, StageText> = {
     'no node': [node, 'No kubelet watches for this Pod.'],
     'silent node': [
       node,
@@ -46,28 +51,35 @@ export function stageWords(found: Diagnosis, pod: ReadonlyPod): StageWords {
       'Check the name and the tag, and whether the registry needs a password.',
     ],
     pulled: ['starting', 'The image is there, and the container is being created.'],
-    'not created': ['unable to create a container', `${it} can't be created, and the kubelet keeps trying.`],
+    'not created': [
+      'unable to create a container',
+      `${subject} can't be created, and the kubelet keeps trying.`,
+    ],
     created: ['starting', "The container has been created, but its program hasn't started."],
-    'not started': ['unable to start its program', `${it} failed to start.`],
+    'not started': ['unable to start its program', `${subject} failed to start.`],
     started: ['starting', "A container has started, but the kubelet hasn't reported that yet."],
     initializing: [
       'waiting for an init container',
-      `${it} is still running, and the others can't start until it's done.`,
+      `${subject} is still running, and the others can't start until it's done.`,
     ],
-    exited: ['not ready, because a container has exited', `${it} ${exited}.`, program],
+    exited: ['not ready, because a container has exited', `${subject} ${exited}.`, program],
     'backing off': [
       'waiting to restart a container',
-      `${it} ${exited}. The kubelet waits longer before each restart.`,
+      `${subject} ${exited}. The kubelet waits longer before each restart.`,
       program,
     ],
     succeeded: ['not running', 'All of its containers have finished.'],
-    failed: ['not running', `${exit ? `${it} ${exited}` : 'It failed'}, ${final}`, program],
-    'startup probe': [unready, `${it} isn't passing its startup probe.`, 'Check its `startupProbe`.'],
-    'readiness probe': [unready, `${it} isn't passing its readiness probe.`, 'Check its `readinessProbe`.'],
+    failed: ['not running', `${exit ? `${subject} ${exited}` : 'It failed'}, ${final}`, program],
+    'startup probe': [unready, `${subject} isn't passing its startup probe.`, 'Check its `startupProbe`.'],
+    'readiness probe': [
+      unready,
+      `${subject} isn't passing its readiness probe.`,
+      'Check its `readinessProbe`.',
+    ],
     unready: [unready, 'Its `Ready` condition is false.'],
     restarted: [
       'running, but has been restarted',
-      `${it} has been restarted ${count(restarts, 'time')}. Last time, it ${exited}.`,
+      `${subject} has been restarted ${count(restarts, 'time')}. Last time, it ${exited}.`,
       program,
     ],
     ready: ['running', 'The Pod has been through all 23 steps.'],
@@ -80,7 +92,7 @@ export function stageWords(found: Diagnosis, pod: ReadonlyPod): StageWords {
     unhealthy: ['failing a probe', 'A container has started, and has failed a probe at least once.'],
     stopped: ['being stopped or restarted', 'The kubelet has stopped a container.'],
   };
-  return words[stage];
+  return texts[stage];
 }
 
 export function clueWords(clue: Clue): readonly [text: string, fix: string | undefined] {
@@ -133,7 +145,7 @@ export function clueWords(clue: Clue): readonly [text: string, fix: string | und
     'not stopped': "Its grace period is over, but the kubelet hasn't finished stopping it.",
     unconfirmed: `Only the kubelet can confirm that its containers have stopped, and the node ${name} ${raw ? 'has stopped responding' : "isn't in the export"}.`,
     finalizers: `It's held by ${named('finalizer', raw?.split(',') ?? [])}. A Pod stays until it has none.`,
-    // scheduler-words.ts describes the claim.
+    // Empty, because scheduler-text.ts describes the claim.
     'unusable claim': '',
     'invalid document': "kubectl found a mistake in the document, and didn't send it.",
     'wrong version': `Kubernetes ${KUBERNETES_RELEASE} has no ${name} in ${value}.`,

@@ -1,11 +1,17 @@
-/** One thing that a reader could do about one obstacle. It's only suggested if the scheduler then finds a node. */
+/**
+ * A fix is a candidate change that removes one obstacle to scheduling a Pod. It's only suggested if the
+ * scheduler then finds a node.
+ */
 
 import type { Pod, PodSpec } from '../../../engine/api/generated/core-v1.ts';
 import { deepCopy } from '../../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { Change } from '../answer.ts';
 
-/** How big each kind of change is. Correcting a number is smaller than disturbing other Pods, or giving up a rule. */
+/**
+ * How disruptive each kind of fix is, for ranking. Correcting a number is smaller than moving Pods or
+ * dropping a rule.
+ */
 export const sizes = {
   wait: 1,
   gates: 1,
@@ -25,13 +31,13 @@ export const sizes = {
   label: 38,
 } as const;
 
-/** From this size on, a change isn't small. */
+/** The size from which a change counts as large, and is only suggested if there are few alternatives. */
 export const LARGE = 45;
 
 export interface Fix extends Partial<Change> {
-  /** An answer has at most one suggestion of each kind. */
+  /** The kind of fix. An answer has at most one suggestion of each kind. */
   readonly kind: keyof typeof sizes;
-  /** What's added to the size of its kind. */
+  /** A penalty that's added to the kind's base size. */
   readonly extra?: number;
   /** An instruction that starts in lowercase. */
   readonly text: string;

@@ -1,4 +1,4 @@
-/** Making room by taking other Pods off a node. */
+/** Fixes that make room for a pending Pod by taking other Pods off a node. */
 import { objectKey } from '../../../engine/api/object.ts';
 import { labelSelector } from '../../../engine/api/selectors.ts';
 import { podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
@@ -18,13 +18,16 @@ const MOVES_MAX = 3;
 
 const isLeaving = ({ metadata }: ReadonlyPod): boolean => metadata.deletionTimestamp !== undefined;
 
-/** `describe node` doesn't show which Pods belong to DaemonSets, but many in kube-system do. */
+/**
+ * Whether a Pod can be taken off its node. Excludes kube-system Pods that are only known from `describe
+ * node`, which doesn't show whether they belong to a DaemonSet.
+ */
 const canMove = ({ cluster }: DryRun, pod: ReadonlyPod): boolean =>
   Boolean(pod.spec.nodeName) &&
   (isLeaving(pod) || !isTiedToNode(pod)) &&
   !(pod.metadata.namespace === 'kube-system' && cluster.sources.get(objectKey(pod)) === 'node');
 
-/** A PodDisruptionBudget that doesn't allow evicting all of these Pods. */
+/** Finds a PodDisruptionBudget that doesn't allow evicting all of these Pods. */
 const violatedBudget = ({ cluster }: DryRun, pods: readonly ReadonlyPod[]) =>
   cluster.list('poddisruptionbudgets').find(({ metadata, spec, status }) => {
     const covered = pods.filter(
@@ -36,11 +39,11 @@ const violatedBudget = ({ cluster }: DryRun, pods: readonly ReadonlyPod[]) =>
     return covered.length > (status?.disruptionsAllowed ?? 0);
   });
 
-function removal({ run, pod }: Obstacle, remove: readonly ReadonlyPod[], text?: string): Fix[] {
+function buildRemovalFix({ run, pod }: Obstacle, remove: readonly ReadonlyPod[], text?: string): Fix[] {
   if (remove.length === 0 || !remove.every((other) => canMove(run, other))) return [];
   if (remove.every(isLeaving))
     return [{ kind: 'wait', text: `wait for ${podNames(remove, pod)} to shut down`, remove }];
-  // If it took the place of another replica, that one would be pending instead.
+  // Don't displace a replica of the same workload, which would then be pending instead.
   if (remove.length > MOVES_MAX || remove.some((other) => isReplicaOf(pod, other))) return [];
   const budget = violatedBudget(run, remove);
   const nodes = [...new Set(remove.map(({ spec }) => code(spec.nodeName)))];
@@ -62,7 +65,10 @@ const isReplicaOf = (pod: ReadonlyPod, other: ReadonlyPod): boolean =>
   other.metadata.namespace === pod.metadata.namespace &&
   controllerOf(other)?.name === controllerOf(pod)?.name;
 
-/** Takes all Pods off the node, and puts back as many as it can. The order decides which ones stay, so it tries several. */
+/**
+ * Finds small sets of Pods whose removal lets the pending Pod fit. Tries each Pod alone, and then removes all
+ * and puts back as many as possible, in two different orders.
+ */
 export async function makeRoom(obstacle: Obstacle): Promise<Fix[]> {
   const { run, pod, node, reasons } = obstacle;
   const clues = [refusalOf(reasons[0]), 'podCount', 'resources'];
@@ -83,21 +89,22 @@ export async function makeRoom(obstacle: Obstacle): Promise<Fix[]> {
     }))
     .sort((a, b) => a.size - b.size || (objectKey(a.other) < objectKey(b.other) ? -1 : 1));
   const fixes: Fix[] = [];
-  for (const { other } of smallFirst) if (await isEnough([other])) fixes.push(...removal(obstacle, [other]));
+  for (const { other } of smallFirst)
+    if (await isEnough([other])) fixes.push(...buildRemovalFix(obstacle, [other]));
   for (const order of [smallFirst.toSorted((a, b) => b.care - a.care), smallFirst]) {
     let gone = movable;
     for (const { other } of order) {
       const fewer = gone.filter((each) => each !== other);
       if (await isEnough(fewer)) gone = fewer;
     }
-    fixes.push(...removal(obstacle, gone));
+    fixes.push(...buildRemovalFix(obstacle, gone));
   }
   const waiting = fixes.find(({ kind }) => kind === 'wait');
   return waiting ? [waiting] : fixes.sort((a, b) => (a.extra ?? 0) - (b.extra ?? 0)).slice(0, 2);
 }
 
 export const moveRepelling = (obstacle: Obstacle): Fix[] =>
-  removal(obstacle, repellingPods(obstacle, obstacle.run.nodes));
+  buildRemovalFix(obstacle, repellingPods(obstacle, obstacle.run.nodes));
 
 export function stopClaimUsers(obstacle: Obstacle): Fix[] {
   const { run, pod } = obstacle;
@@ -111,7 +118,7 @@ export function stopClaimUsers(obstacle: Obstacle): Fix[] {
         other.metadata.namespace === pod.metadata.namespace &&
         exclusive.some(({ name }) => claimNames(other).includes(name)),
     );
-  return removal(obstacle, users, `stop ${podNames(users, pod)} to free the volume`);
+  return buildRemovalFix(obstacle, users, `stop ${podNames(users, pod)} to free the volume`);
 }
 
 /** The Pods that a change moves, and that wouldn't find a node once the pending Pod is on `nodeName`. */

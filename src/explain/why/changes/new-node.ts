@@ -1,4 +1,4 @@
-/** The kind of node that could run a Pod as it is. */
+/** Suggests adding a node, with the labels and resources that a pending Pod needs. */
 
 import type { Node } from '../../../engine/api/generated/core-v1.ts';
 import { ownValue } from '../../../engine/api/own-value.ts';
@@ -24,7 +24,7 @@ import {
 } from '../pods.ts';
 import { amountText, quantityText } from '../resources.ts';
 
-/** The name of the node, and of a zone that doesn't exist yet. */
+/** The placeholder name for the new node, and for a zone that doesn't exist yet. */
 const NEW = 'one-pod-new';
 /** How many existing zones, or other domains, are tried. */
 const PLACES_MAX = 6;
@@ -90,14 +90,21 @@ function* labelChoices(
     ...(args?.addedAffinity?.[REQUIRED]?.nodeSelectorTerms[0]?.matchExpressions ?? []),
   ];
   const terms = nodeAffinityTerms(pod).map(({ matchExpressions = [] }) => matchExpressions);
-  for (const place of places(run, pod, obstacles))
+  for (const place of topologyChoices(run, pod, obstacles))
     for (const term of terms.length > 0 ? terms.slice(0, PLACES_MAX) : [[]])
-      yield satisfying([...always, ...term], place);
+      yield satisfyRequirements([...always, ...term], place);
 }
 
-/** Values for the topology keys in the Pod's rules: those of existing nodes, and then new ones. */
-function places(run: DryRun, pod: ReadonlyPod, obstacles: ReadonlyMap<string, readonly string[]>): Labels[] {
-  // A real node has a zone, so other Pods' anti-affinity would apply to it.
+/**
+ * Lists the topology labels, such as zones, to try on the new node: those of existing nodes, and then new
+ * values.
+ */
+function topologyChoices(
+  run: DryRun,
+  pod: ReadonlyPod,
+  obstacles: ReadonlyMap<string, readonly string[]>,
+): Labels[] {
+  // Include the topology keys of other Pods' anti-affinity, because a real node would have those labels.
   const isAvoided = [...obstacles.values()].some((reasons) =>
     reasons.some((reason) => refusalOf(reason) === 'avoided'),
   );
@@ -125,7 +132,7 @@ function places(run: DryRun, pod: ReadonlyPod, obstacles: ReadonlyMap<string, re
   return [...distinct.slice(0, PLACES_MAX), placeIn({})];
 }
 
-function satisfying(requirements: readonly Requirement[], place: Labels): Labels {
+function satisfyRequirements(requirements: readonly Requirement[], place: Labels): Labels {
   const labels = { ...place };
   for (const [key, forKey] of groupBy(requirements, (requirement) => requirement.key)) {
     if (unmet(forKey, { name: NEW, labels }).length === 0) continue;

@@ -8,7 +8,7 @@ import { isTiedToNode, nodeAffinityTerms, REQUIRED } from '../pods.ts';
 import { agreeing, requirementText, taintText } from '../words.ts';
 import { type Fix, LARGE, withSpec } from './fix.ts';
 
-/** Autoscalers put these on a node that they're about to delete. */
+/** The taints that autoscalers put on a node that they're about to delete. */
 const removalTaints = ['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'];
 
 export function uncordon({ node: { name, node, taints } }: Obstacle): Fix[] {
@@ -125,7 +125,10 @@ function dropRule(obstacle: Obstacle): Fix[] {
   ];
 }
 
-/** It never overwrites a label, and leaves those alone that Kubernetes sets. */
+/**
+ * Suggests adding the missing labels to the node, unless that would overwrite a label or set one that
+ * Kubernetes manages.
+ */
 function labelNode(obstacle: Obstacle): Fix[] {
   const { pod, node } = obstacle;
   const missing = [...unmet(selectorRequirements(pod), node), ...unmetAffinity(obstacle)];

@@ -1,4 +1,4 @@
-/** Asking for no more than a node has free. */
+/** A fix that lowers a Pod's resource requests to what a node has free. */
 
 import type { PodSpec, ResourceRequirements } from '../../../engine/api/generated/core-v1.ts';
 import { quantityMillis, quantityValue } from '../../../engine/api/quantities.ts';
@@ -9,7 +9,7 @@ import type { Obstacle } from '../obstacle.ts';
 import { amountText, missingShare, quantityText, roundedDown, shortagesOf } from '../resources.ts';
 import { type Fix, LARGE, withSpec } from './fix.ts';
 
-/** Cutting a request by more than half is a large change, and by more than this, it's no longer the same Pod. */
+/** The largest fraction by which a request may be cut. Beyond that, it would hardly be the same Pod. */
 const CUT_MAX = 0.9;
 
 export function lowerRequests({ pod, node, reasons }: Obstacle): Fix[] {
@@ -22,7 +22,7 @@ export function lowerRequests({ pod, node, reasons }: Obstacle): Fix[] {
     const overhead = parse(resource, pod.spec.overhead?.[resource]);
     const room = roundedDown(resource, free - overhead);
     if (room === 0) return [];
-    lowered = capped(lowered, resource, room + overhead);
+    lowered = capRequests(lowered, resource, room + overhead);
     texts.push(`${amountText(resource, room)} instead of ${quantityText(resource, needed - overhead)}`);
   }
   const isShared =
@@ -47,7 +47,7 @@ const requirementsOf = (spec: PodSpec): ResourceRequirements[] =>
   [spec, ...spec.containers, ...(spec.initContainers ?? [])].flatMap(({ resources }) => resources ?? []);
 
 /** Lowers the largest requests until the Pod needs no more than `total`. */
-function capped(pod: ReadonlyPod, resource: string, total: number): ReadonlyPod {
+function capRequests(pod: ReadonlyPod, resource: string, total: number): ReadonlyPod {
   const withCap = (cap: number): ReadonlyPod =>
     withSpec(pod, (spec) => {
       for (const { requests, limits } of requirementsOf(spec)) {

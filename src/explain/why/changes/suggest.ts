@@ -20,11 +20,11 @@ import { lowerRequests } from './requests.ts';
 import { provideVolume } from './volumes.ts';
 
 const SUGGESTIONS_MAX = 4;
-/** These bound the search, so that its time doesn't depend on how many nodes are alike. */
+/** The next three limits bound the search, so that its time doesn't grow with the number of similar nodes. */
 const FIXES_MAX = 3;
 const ALIKE_NODES_MAX = 4;
 const PLANS_MAX = 24;
-/** What's added to the size of a move if the moved Pod has nowhere to go. */
+/** The size penalty for moving a Pod that then has no node to go to. */
 const STRANDED = 20;
 
 const fixers: Partial<Record<Refusal, readonly ((obstacle: Obstacle) => Fix[] | Promise<Fix[]>)[]>> = {
@@ -48,7 +48,7 @@ const fixers: Partial<Record<Refusal, readonly ((obstacle: Obstacle) => Fix[] | 
   avoided: [moveRepelling],
 };
 
-/** Fixes that are meant to get the Pod onto one node, and the reasons that are left against it. */
+/** A set of fixes aimed at one node, and the scheduler's remaining reasons to refuse that node. */
 interface Plan {
   readonly node: string;
   readonly fixes: readonly Fix[];
@@ -56,13 +56,17 @@ interface Plan {
   readonly reasons: readonly string[];
 }
 
-interface Tested {
+interface TestedPlan {
   readonly fixes: readonly Fix[];
   readonly size: number;
   readonly suggestion: Suggestion;
 }
 
-/** @param first a fix that `pod` already has, and that every suggestion starts with */
+/**
+ * Returns the best suggestions for a pending Pod.
+ * @param obstacles the scheduler's reasons to refuse each node, by node name
+ * @param first a fix that's already applied to `pod`, and that every suggestion starts with
+ */
 export async function suggest(
   run: DryRun,
   pod: ReadonlyPod,
@@ -70,28 +74,31 @@ export async function suggest(
   first?: Fix,
 ): Promise<Suggestion[]> {
   const start = { fixes: first ? [first] : [], change: { pod } };
-  const alone = first && (await test(run, start));
+  const alone = first && (await testPlan(run, start));
   if (alone) return [alone.suggestion];
   let plans: Plan[] = closestNodes(run, pod, obstacles).map((node) => ({ ...node, ...start }));
-  const results = new Map<string, Tested | undefined>();
-  const found = (): Tested[] => [...results.values()].filter((tested) => tested !== undefined);
-  const hasSmall = (): boolean => found().some(({ size }) => size < LARGE);
+  const results = new Map<string, TestedPlan | undefined>();
+  const workingPlans = (): TestedPlan[] => [...results.values()].filter((tested) => tested !== undefined);
+  const hasSmall = (): boolean => workingPlans().some(({ size }) => size < LARGE);
   for (let round = 0; round < FIXES_MAX && !hasSmall(); round++) {
     const open: Plan[] = [];
     for (const plan of plans.slice(0, PLANS_MAX))
-      for (const next of await extend(run, plan)) {
+      for (const next of await extendPlan(run, plan)) {
         const text = textOf(next.fixes);
-        if (!results.has(text)) results.set(text, await test(run, next));
+        if (!results.has(text)) results.set(text, await testPlan(run, next));
         if (!results.get(text)) open.push(next);
       }
     plans = open.sort((a, b) => a.reasons.length - b.reasons.length || sizeOf(a.fixes) - sizeOf(b.fixes));
   }
-  const best = smallest(found());
+  const best = pickSmallest(workingPlans());
   const node = hasSmall() ? undefined : await newNode(run, pod, obstacles);
   return node ? [...best, { ...node, text: textOf([...start.fixes, node]) }] : best;
 }
 
-/** A few nodes for each combination of problems. The best node of each combination comes before any second best. */
+/**
+ * Picks the nodes that are closest to fitting, a few for each combination of problems. Nodes with fewer
+ * problems and smaller shortages come first.
+ */
 function closestNodes(
   run: DryRun,
   pod: ReadonlyPod,
@@ -124,8 +131,8 @@ function closestNodes(
     .sort((a, b) => a.rank - b.rank);
 }
 
-/** The plan with one more fix, for each fix of the first problem that's left. */
-function extend(run: DryRun, { node, fixes, change, reasons }: Plan): Promise<Plan[]> {
+/** Returns one extended plan for each way to fix the plan's first remaining problem. */
+function extendPlan(run: DryRun, { node, fixes, change, reasons }: Plan): Promise<Plan[]> {
   return run.with(change, async () => {
     const obstacle = { run, pod: change.pod, node: run.nodeFor(change.pod, node), reasons };
     const plans: Plan[] = [];
@@ -134,7 +141,7 @@ function extend(run: DryRun, { node, fixes, change, reasons }: Plan): Promise<Pl
         if (fix.kind === 'move' && fixes.some(({ kind }) => kind === 'move')) continue;
         const { pod = change.pod, put = [], remove = [] } = fix;
         const left = (await run.with(fix, () => run.obstacles(pod, [node]))).get(node) ?? [];
-        // A higher skew that isn't high enough is no progress.
+        // Skip a raised `maxSkew` that still isn't high enough.
         if (fix.kind === 'skew' && left.includes(reasons[0] ?? '')) continue;
         const both = {
           pod,
@@ -147,11 +154,14 @@ function extend(run: DryRun, { node, fixes, change, reasons }: Plan): Promise<Pl
   });
 }
 
-/** Runs the scheduler on the whole cluster with just this change. */
-async function test(
+/**
+ * Runs the scheduler on the whole cluster with a plan's change. Returns undefined if the Pod still doesn't
+ * fit.
+ */
+async function testPlan(
   run: DryRun,
   { fixes, change }: Pick<Plan, 'fixes' | 'change'>,
-): Promise<Tested | undefined> {
+): Promise<TestedPlan | undefined> {
   const { feasible: nodes, scoringError } = await run.with(change, () => run.attempt(change.pod));
   if (nodes[0] === undefined) return undefined;
   const stranded = await strandedPods(run, change, nodes[0]);
@@ -171,15 +181,18 @@ async function test(
   };
 }
 
-/** The smallest of each kind, without those that only add to a smaller one. Large ones only fill a short list. */
-function smallest(found: readonly Tested[]): Suggestion[] {
-  const kept: Tested[] = [];
-  for (const tested of found.toSorted((a, b) => a.size - b.size)) {
-    if (tested.size >= LARGE && kept.length >= 2) break;
+/**
+ * Picks the smallest plan of each kind, skipping plans that only add to a smaller one. Large plans are only
+ * used to reach two suggestions.
+ */
+function pickSmallest(workingPlans: readonly TestedPlan[]): Suggestion[] {
+  const picked: TestedPlan[] = [];
+  for (const tested of workingPlans.toSorted((a, b) => a.size - b.size)) {
+    if (tested.size >= LARGE && picked.length >= 2) break;
     const kinds = tested.fixes.map(({ kind }) => kind);
-    if (!kept.some(({ fixes }) => fixes.every(({ kind }) => kinds.includes(kind)))) kept.push(tested);
+    if (!picked.some(({ fixes }) => fixes.every(({ kind }) => kinds.includes(kind)))) picked.push(tested);
   }
-  return kept.slice(0, SUGGESTIONS_MAX).map(({ suggestion }) => suggestion);
+  return picked.slice(0, SUGGESTIONS_MAX).map(({ suggestion }) => suggestion);
 }
 
 const sizeOf = (fixes: readonly Fix[]): number =>

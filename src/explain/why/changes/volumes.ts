@@ -18,7 +18,10 @@ export function provideVolume(obstacle: Obstacle): Fix[] {
     .flatMap((each) => [...useExistingClass(obstacle, each), createVolume(obstacle, each)]);
 }
 
-/** Only a class that waits for the Pod can be tested. With any other, the scheduler waits for the provisioner. */
+/**
+ * Suggests recreating a claim with an existing StorageClass. Only WaitForFirstConsumer classes can be tested,
+ * because with others the scheduler waits for the provisioner.
+ */
 function useExistingClass({ run }: Obstacle, { name, claim, storageClass }: PodClaim): Fix[] {
   if (!claim || storageClass || claim.spec?.volumeName) return [];
   return run.cluster
@@ -34,7 +37,10 @@ function useExistingClass({ run }: Obstacle, { name, claim, storageClass }: PodC
     });
 }
 
-/** The claim and a new volume, as they are after the volume controller has bound them. */
+/**
+ * Suggests creating a volume for a claim. Builds both objects as they'd be after the volume controller bound
+ * them.
+ */
 function createVolume({ pod }: Obstacle, { name, claim: existing }: PodClaim): Fix {
   const { namespace = '' } = pod.metadata;
   const claim = deepCopy<PersistentVolumeClaim>(

@@ -11,13 +11,13 @@ import { Description } from './description.ts';
 import { type EventRow, eventRows, quotedEvents } from './event-rows.ts';
 import { asOneLine, unwrap } from './wrapped-lines.ts';
 
-/** A century, in seconds. */
+/** The largest event age that's converted to a timestamp, in seconds. That's about a century. */
 const AGE_MAX = 3e9;
 
 export class DescribedObjects {
   readonly #cluster: ClusterExport;
   #lines: string[] = [];
-  /** Where the last line with text is. */
+  /** The index in `#lines` of the last non-blank line. */
   #last = -1;
 
   constructor(cluster: ClusterExport) {
@@ -30,7 +30,7 @@ export class DescribedObjects {
       if (startsObject(this.#lines[this.#last] ?? '', line)) {
         const name = this.#lines.splice(this.#last)[0] ?? '';
         this.end();
-        // A selection often starts at the first letter, without that line's indentation.
+        // Restore the `Name:` line's indentation, which is often lost when text is selected and copied.
         this.#lines = [' '.repeat(indentOf(line)) + name.trimStart()];
       }
       this.#last = this.#lines.length;
@@ -51,13 +51,16 @@ export class DescribedObjects {
   }
 }
 
-/** A volume has a `Name`, too, but it's indented, and other fields follow it. */
+/**
+ * Whether two consecutive lines start an object's description. A volume also has a `Name:`, but that's
+ * indented or followed by `Optional:`.
+ */
 const startsObject = (first: string, second: string): boolean =>
   /^\s*Name:/.test(first) &&
   (/^\s*(?:Namespace|Roles?|Labels):/.test(second) ||
     (first.startsWith('Name:') && !/^Optional:/.test(second)));
 
-/** Removes the indentation that all lines got, and the empty lines of double spacing. */
+/** Removes the indentation common to all lines, and the blank lines of double-spaced text. */
 function withoutMargin(lines: readonly string[]): string[] {
   const filled = lines.filter((line) => line.trim() !== '');
   const isDoubleSpaced =
@@ -67,7 +70,10 @@ function withoutMargin(lines: readonly string[]): string[] {
   return (isDoubleSpaced ? filled : lines).map((line) => (isDescription ? line.replace(margin, '') : line));
 }
 
-/** Without its containers' statuses or its tolerations, an answer would rest on what was cut out. */
+/**
+ * Whether a Pod's description is complete enough to diagnose. It needs container states if the Pod has a
+ * node, or else its tolerations.
+ */
 function isWholePod(pod: Description, events: readonly EventRow[]): boolean {
   const containers = pod.part('Containers').parts;
   if (pod.text('Node') ?? assignmentIn(events).node)
@@ -75,7 +81,10 @@ function isWholePod(pod: Description, events: readonly EventRow[]): boolean {
   return containers.length > 0 && pod.has('Node') && pod.has('Tolerations');
 }
 
-/** For events without their Pod, and for a description that lost lines or its indentation. */
+/**
+ * Adds stub Pods for events pasted without their Pod, or for a description that lost lines or its
+ * indentation.
+ */
 function addPartialPods(description: Description, rows: readonly EventRow[], cluster: ClusterExport): void {
   const ofPods = rows.filter(({ kind = 'pod' }) => kind.toLowerCase() === 'pod');
   const groups = [...groupBy(ofPods, ({ namespace, name }) => `${namespace}/${name}`).values()];
@@ -94,7 +103,10 @@ function addPartialPods(description: Description, rows: readonly EventRow[], clu
 const isAboutPlacement = (event: EventRow): boolean =>
   showsNode(event) || /^(?:FailedScheduling|Nominated|\w+ScaleUp)$/.test(event.reason);
 
-/** Ages don't say when the events were listed, so their times count back from zero and only give an order. */
+/**
+ * Adds rows as Event objects. Only ages are known, so the timestamps count back from the Unix epoch, and are
+ * only good for ordering.
+ */
 function addEvents(
   events: readonly EventRow[],
   name: string,
@@ -120,7 +132,8 @@ function addPod(pod: Description, events: readonly EventRow[], cluster: ClusterE
   const [containers, initContainers] = [pod.part('Containers').parts, pod.part('Init Containers').parts];
   const [kind, owner] = pod.text('Controlled By')?.split('/') ?? [];
   const isTerminating = pod.text('Status')?.startsWith('Terminating');
-  // "lasts" counts from the end of the grace period, and is `<invalid>` before it.
+  // In "Terminating (lasts 5m)", the time counts from the end of the grace period, and is `<invalid>` before
+  // it.
   const isOverdue = /lasts \d/.test(pod.text('Status') ?? '');
   const grace = /^\d+/.exec(pod.text('Termination Grace Period') ?? '')?.[0];
   cluster.add({
@@ -183,7 +196,7 @@ function statusOf(container: Description): object[] {
   const stateOf = (state: Description) => ({
     [state.value.toLowerCase()]: {
       reason: state.text('Reason'),
-      // Only a waiting container's is kept, because a program writes the other one.
+      // `cluster.add` drops this message for a terminated container, because the user's program wrote it.
       message: state.text('Message'),
       exitCode: Number(state.text('Exit Code') ?? 0),
     },
@@ -204,7 +217,9 @@ const conditionsOf = (object: Description): object[] =>
     .table('Conditions')
     .flatMap(([type, status = '']) => (/^(?:True|False|Unknown)$/.test(status) ? [{ type, status }] : []));
 
-/** A taint or a toleration: `key=value:NoSchedule`, `key:NoExecute op=Exists for 300s` or `op=Exists`. */
+/**
+ * Parses a taint or a toleration: `key=value:NoSchedule`, `key:NoExecute op=Exists for 300s` or `op=Exists`.
+ */
 function taintOf(text: string): object {
   const rest = text.replace(/(?:^| )op=Exists/, '');
   const [, key, value, effect] = /^([^=: ]+)?(?:=([^: ]*))?(?::(\w+))?/.exec(rest) ?? [];
@@ -213,7 +228,7 @@ function taintOf(text: string): object {
 
 function addNode(node: Description, cluster: ClusterExport): void {
   const nodeName = node.text('Name');
-  // Without its indentation, the node would seem to have no room at all.
+  // Skip a description that lost its indentation, because the node would seem to have no capacity.
   if (node.part('Allocatable').parts.length === 0) return;
   cluster.add({
     kind: 'Node',

@@ -1,4 +1,6 @@
-/** The layout of `kubectl describe`: lines of `Name: value`, each with indented lines below it. */
+/**
+ * Parses the layout of `kubectl describe`: a tree of `Name: value` lines, each with indented lines below it.
+ */
 import { indentOf } from '../../../engine/workbench/export/kubectl-yaml.ts';
 
 export class Description {
@@ -32,7 +34,7 @@ export class Description {
     return this.parts.some((part) => part.name === name);
   }
 
-  /** A part that's missing is empty. */
+  /** Returns the child with this name, or an empty Description if there's none. */
   part(name: string): Description {
     return this.parts.find((part) => part.name === name) ?? new Description('');
   }
@@ -41,23 +43,23 @@ export class Description {
     return this.part(name).value || undefined;
   }
 
-  /** A list with one entry on each line. */
+  /** Reads a child as a list with one entry per line. */
   list(name: string): string[] {
     const part = this.part(name);
     return [part.value, ...part.#below.map((line) => line.trim())].filter((entry) => entry !== '');
   }
 
-  /** The cells of a table, including its heading. */
+  /** Reads a child as the cells of a table, including the heading row. */
   table(name: string): string[][] {
     return this.part(name).#below.map((line) => line.trim().split(/\s{2,}/));
   }
 
-  /** Lines such as `cpu: 2`. */
+  /** Reads a child's lines such as `cpu: 2` into a map. */
   values(name: string): Record<string, string> {
     return Object.fromEntries(this.part(name).parts.map((part) => [part.name, part.value]));
   }
 
-  /** Lines such as `app=web`. */
+  /** Reads a child's lines such as `app=web` into a map. */
   labels(name: string): Record<string, string> {
     return Object.fromEntries(this.list(name).map((label) => label.split('=')));
   }

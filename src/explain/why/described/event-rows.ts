@@ -5,27 +5,36 @@ export interface EventRow {
   readonly type: string;
   readonly reason: string;
   readonly message: string;
-  /** Seconds since it last happened. */
+  /** The seconds since the event last occurred. */
   readonly age?: number | undefined;
-  /** The component that reported it. */
+  /** The component that reported the event. */
   readonly from?: string | undefined;
   readonly fieldPath?: string | undefined;
-  /** Only a list of several objects' events has these. */
+  /**
+   * The involved object's kind. Like `name` and `namespace`, it's only in listings that cover several
+   * objects.
+   */
   readonly kind?: string | undefined;
   readonly name?: string | undefined;
   readonly namespace?: string | undefined;
 }
 
-/** Every format has the type next to the reason. The other columns come before or after them. */
+/**
+ * Matches an event row by its type and reason, which are adjacent in every format. Also captures the text
+ * before and after them.
+ */
 const row = /^(.{0,250}?)\b(Normal|Warning):? +([A-Z][a-z]+[A-Za-z]*):?(?: +(.*)|$)/;
 const AGE = String.raw`(?:(?:\d+[smhdy])+|<unknown>|<invalid>)`;
 const ageColumn = new RegExp(String.raw`^(${AGE})?(?: ?\(x\d+ over ?${AGE}?\))?(?: +|$)`);
 const objectColumn = /^([A-Za-z]+)\/([a-z\d][\w.:-]*) +|^(Pod|Node|ReplicaSet|Deployment) {2,}/;
 const fieldPathColumn = /^(spec\.\w+\{.*?\}):? +/;
-/** Where the columns' spaces are lost, only the name shows that a word is a component. */
+/**
+ * Matches the From column: a known component's name, or any name followed by two spaces. Pasting may collapse
+ * those spaces.
+ */
 const fromColumn =
   /^([\w./-]*(?:scheduler|kubelet|karpenter|controller|autoscaler|multus)[\w./-]*)(?:, \S+)? +|^([a-z][\w./-]*)(?:, \S+)? {2,}/;
-/** `-o wide` adds the first time, the count and the event's name. */
+/** Matches the trailing columns of `-o wide`: the time first seen, the count and the event's name. */
 const wideColumns = new RegExp(String.raw` ${AGE} +\d+ +\S+\.[\da-f]{16}$`);
 
 const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d: 86_400, y: 31_536_000 };
@@ -34,15 +43,15 @@ export const isEventRow = (line: string): boolean => row.test(line);
 
 /** The events in these lines, with the latest one last. */
 export function eventRows(lines: readonly string[]): EventRow[] {
-  const rows = lines.flatMap((line) => eventRow(line) ?? []);
+  const rows = lines.flatMap((line) => parseEventRow(line) ?? []);
   return rows.every(({ age }) => age !== undefined) ? rows.sort((a, b) => (b.age ?? 0) - (a.age ?? 0)) : rows;
 }
 
-function eventRow(line: string): EventRow | undefined {
+function parseEventRow(line: string): EventRow | undefined {
   const [, before = '', type, reason, after = ''] = row.exec(line.replaceAll(' | ', '   ').trim()) ?? [];
   if (!type || !reason) return undefined;
   let rest = after;
-  const take = (column: RegExp): (string | undefined)[] => {
+  const consume = (column: RegExp): (string | undefined)[] => {
     const [whole = '', ...groups] = column.exec(rest) ?? [];
     rest = rest.slice(whole.length);
     return groups;
@@ -52,11 +61,11 @@ function eventRow(line: string): EventRow | undefined {
     .trim()
     .split(/ +/);
   const ages = cells.filter((cell) => /^(?:\d+[smhdy])+$/.test(cell)).map(secondsOf);
-  const [age] = take(ageColumn);
-  const [kind, name, kindAlone] = take(objectColumn);
-  const [subobject] = take(fieldPathColumn);
-  const [component, otherComponent] = take(fromColumn);
-  const [fieldPath = subobject] = take(fieldPathColumn);
+  const [age] = consume(ageColumn);
+  const [kind, name, kindAlone] = consume(objectColumn);
+  const [subobject] = consume(fieldPathColumn);
+  const [component, otherComponent] = consume(fromColumn);
+  const [fieldPath = subobject] = consume(fieldPathColumn);
   return {
     type,
     reason,
@@ -76,19 +85,21 @@ const secondsOf = (age: string): number =>
     0,
   );
 
-/** The events whose messages are somewhere in a text, such as a sentence, a log or a piece of YAML. */
+/**
+ * Extracts scheduling events from messages quoted in free text, such as a sentence, a log or a piece of YAML.
+ */
 export function quotedEvents(text: string): EventRow[] {
   const events: EventRow[] = [];
   let rest = text.replace(/\s+/g, ' ').replaceAll("''", "'").replaceAll('\\"', '"');
-  for (let found = messageStart.exec(rest); found; found = messageStart.exec(rest)) {
-    const quote = /["'`]/.exec(rest[found.index - 1] ?? '')?.[0];
-    rest = rest.slice(found.index);
+  for (let match = messageStart.exec(rest); match; match = messageStart.exec(rest)) {
+    const quote = /["'`]/.exec(rest[match.index - 1] ?? '')?.[0];
+    rest = rest.slice(match.index);
     // A quote after a name, as in `claim "data" not found`, doesn't end the message.
     const end = new RegExp(`\\.(?=[ "'\`]|$)|${quote ? `${quote}(?<! .|claim "[^"]*.)(?!\\w)|` : ''}$`).exec(
       rest,
     );
     const message = rest.slice(0, (end?.index ?? 0) + (end?.[0] === '.' ? 1 : 0));
-    rest = rest.slice(Math.max(message.length, found[0].length));
+    rest = rest.slice(Math.max(message.length, match[0].length));
     if (message.startsWith('Successfully')) events.push({ type: 'Normal', reason: 'Scheduled', message });
     else
       events.push({

@@ -4,10 +4,10 @@ import { indentOf } from '../../../engine/workbench/export/kubectl-yaml.ts';
 import { WIDTH_MIN, widthOf } from '../../../engine/workbench/export/pasted-text.ts';
 import { isEventRow } from './event-rows.ts';
 
-/** Text after this many characters isn't the rest of a line, but something else, such as a log. */
+/** The length at which joining stops. Longer text isn't a wrapped line, but something else, such as a log. */
 const LENGTH_MAX = 20_000;
 
-/** The words of the scheduler's messages. They show whether a break is inside a word. */
+/** The vocabulary of the scheduler's messages, used to decide whether a line break split a word. */
 const words = new Set(
   `a affinity affinity/selector allocate anti-affinity are available bind bound claims conflict constraints cpu deallocate
   didn't ephemeral-storage exceed existing find for found free had has have helpful immediate incoming insufficient is many
@@ -21,7 +21,10 @@ const isField = (line: string): boolean => /^\s*[A-Z][\w -]*:(?:\s|$)/.test(line
 const isHeading = (line: string): boolean =>
   /^\s*(?:Type +Reason|LAST SEEN|NAMESPACE|NAME )|^ {2,}-{4}/.test(line);
 
-/** For a description or a table of events, whose outermost lines aren't indented. */
+/**
+ * Joins the wrapped lines in `kubectl describe` output or a table of events. Top-level lines must not be
+ * indented.
+ */
 export function unwrap(lines: readonly string[]): string[] {
   const width = widthOf(lines);
   const hasIndents = lines.some((line) => line.startsWith('  '));
@@ -45,7 +48,7 @@ export function unwrap(lines: readonly string[]): string[] {
   return joined;
 }
 
-/** The same for a message that's pasted by itself. */
+/** Joins all the lines of a single wrapped message. */
 export function asOneLine(lines: readonly string[]): string {
   const width = widthOf(lines);
   const gapBefore = (line: string, previous = ''): string =>

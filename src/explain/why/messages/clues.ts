@@ -1,12 +1,15 @@
-/** Reads clues from Kubernetes' messages, and guesses them from a container's log. A named group is evidence. */
+/**
+ * Extracts clues from Kubernetes' messages, and guesses them from a container's log. A pattern's named groups
+ * become the clue's fields.
+ */
 import { unsimulated } from '../../../engine/userland/unsimulated.ts';
 import { type Clue, type ClueKind, clue } from '../causes/clue.ts';
 import { FULL_QUOTA } from './refusals.ts';
 
-/** The first pattern that matches wins. */
+/** A pattern for each kind of clue. The first one that matches wins. */
 type Patterns = Partial<Record<ClueKind, RegExp>>;
 
-const onNodes: Patterns = {
+const kubeletMessages: Patterns = {
   'no object': /(?<object>configmap|secret)s? "(?<name>.+?)" not found/i,
   'no key':
     /couldn't find key (?<value>\S+) in (?<object>\w+) (?:\S+\/)?(?<name>\S+)|non-existent \w+ key: (?<value2>\S+)/,
@@ -71,7 +74,10 @@ const rejections: Patterns = {
   invalid: / is invalid(?:: \[?(?<field>\S+): )?(?:.*?supported values: (?<value>"[^"]*"(?:, "[^"]*")*))?/,
 };
 
-/** A program can print anything, so these are whole messages of well-known tools. */
+/**
+ * Patterns for a container's log. They only match specific errors of well-known tools, because a program can
+ * print anything.
+ */
 const logLines: Patterns = {
   'needs a server':
     /bad address '|: NXDOMAIN|resolve host|host not found in|or service not known|no such host|connect to remote host|Failed to connect to \S+ port|dial tcp \S+: /,
@@ -88,10 +94,10 @@ const spellings: Readonly<Record<string, string>> = {
 
 function match(patterns: Patterns, message: string): Clue | undefined {
   for (const [kind, pattern] of Object.entries(patterns)) {
-    const found = pattern.exec(message);
-    if (!found) continue;
+    const result = pattern.exec(message);
+    if (!result) continue;
     // Older browsers don't allow two groups with one name, so the second has a digit.
-    const groups = Object.entries(found.groups ?? {}).filter(([, text]) => text);
+    const groups = Object.entries(result.groups ?? {}).filter(([, text]) => text);
     const { object, probe, ...rest } = Object.fromEntries(
       groups.map(([key, text]) => [key.replace(/\d/, ''), text]),
     );
@@ -104,12 +110,15 @@ function match(patterns: Patterns, message: string): Clue | undefined {
   return undefined;
 }
 
-/** For the message of an event or a status. */
-export const clueIn = (message = ''): Clue | undefined => match(onNodes, message);
+/** Extracts a clue from the message of an Event or a Pod's status. */
+export const clueIn = (message = ''): Clue | undefined => match(kubeletMessages, message);
 
 export const clueOfRejection = (message: string): Clue => match(rejections, message) ?? clue('rejected');
 
-/** kubectl's errors, without its warnings and its advice. A list of invalid fields goes on one line, as the API server sent it. */
+/**
+ * Returns kubectl's errors, without warnings and advice. Rejoins a list of invalid fields into one line, as
+ * the API server sent it.
+ */
 export const errorsIn = (stderr: string): string[] =>
   stderr
     .replaceAll(': \n* ', ': ')
@@ -124,11 +133,11 @@ export function unknownKindIn(error: string): { kind: string; apiVersion: string
 
 export const isFromAdmission = (message: string): boolean => /is forbidden: |webhook "/.test(message);
 
-/** The resource that an autoscaler can't measure, such as `cpu`. */
+/** Extracts the resource, such as `cpu`, from a HorizontalPodAutoscaler's "missing request" message. */
 export const missingRequestIn = (message = ''): string | undefined =>
   /missing request for (\w+)/.exec(message)?.[1];
 
 export function guessFromLog(line: string): Clue | undefined {
-  const found = match(logLines, line);
-  return found && { ...found, isGuess: true };
+  const result = match(logLines, line);
+  return result && { ...result, isGuess: true };
 }

@@ -7,7 +7,7 @@ export interface EventText {
   readonly message?: string | undefined;
 }
 
-/** For `reason: message`. The first pattern that matches wins. */
+/** For each stage, a pattern that's tested against an event's `reason: message`. The first match wins. */
 const patterns: Partial<Record<Stage, RegExp>> = {
   scheduled: /^(?:Scheduled|SuccessfulAttachVolume|SuccessfulMountVolume):/,
   'unready node': /^NodeNotReady:/,
@@ -27,7 +27,9 @@ const patterns: Partial<Record<Stage, RegExp>> = {
   stopped: /^(?:Killing|Evicted):/,
 };
 
-/** Undefined for an event that a Pod can also get without a node. */
+/**
+ * Returns the stage that an event indicates, or undefined if the event doesn't show that the Pod has a node.
+ */
 export const stageAfter = ({ reason = '', message = '' }: EventText = {}): Stage | undefined =>
   (Object.keys(patterns) as Stage[]).find((stage) => patterns[stage]?.test(`${reason}: ${message}`));
 
@@ -40,14 +42,17 @@ const vague = [
 
 const isVague = ({ message = '' }: EventText): boolean => vague.some((pattern) => pattern.test(message));
 
-/** The last event. If that one is vague, the last that says more, unless it's about a later step. */
+/**
+ * Returns the last event that's neither vague nor about a later step than the final event. Falls back to the
+ * final event.
+ */
 export function mostTelling<E extends EventText>(events: readonly E[]): E | undefined {
   const last = events.at(-1);
   const step = stepOf(stageAfter(last)) || Infinity;
   return events.findLast((event) => !isVague(event) && stepOf(stageAfter(event)) <= step) ?? last;
 }
 
-/** The most telling warning among those that the Pod hasn't gotten past. */
+/** Returns the most informative warning that no later event has resolved. */
 export function openWarning<E extends EventText>(events: readonly E[]): E | undefined {
   const volumeOf = ({ message = '' }: E) => /for volume "(.+?)"/.exec(message)?.[1];
   const ends = (warning: E, later: E): boolean =>
@@ -62,7 +67,7 @@ export function openWarning<E extends EventText>(events: readonly E[]): E | unde
   );
 }
 
-/** What the `Scheduled` event says. Old versions leave out the namespace. */
+/** Parses the Pod and the node from the `Scheduled` event. Old versions of Kubernetes omit the namespace. */
 export function assignmentIn(
   events: readonly EventText[],
 ): Partial<Record<'namespace' | 'name' | 'node', string>> {

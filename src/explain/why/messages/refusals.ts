@@ -1,6 +1,9 @@
-/** Reads the scheduler's reasons. The patterns also match the wording of older versions of Kubernetes. */
+/**
+ * Classifies the scheduler's reasons for refusing a node. The patterns also match older versions of
+ * Kubernetes.
+ */
 
-/** In the order of the Filter plugins. */
+/** A pattern for each kind of refusal, in the order of the Filter plugins. */
 const refusals = {
   excluded: /didn't satisfy plugin/,
   cordoned: /were unschedulable|^NodeUnschedulable/,

@@ -1,4 +1,4 @@
-/** What the reader's own scheduler said about a Pod. */
+/** Finds and parses the messages that the reader's real scheduler wrote about a Pod. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../../questions/pod-state.ts';
 import type { ClusterExport } from '../cluster-export.ts';
@@ -11,18 +11,21 @@ interface Reported {
   readonly source?: { readonly component?: string | undefined } | undefined;
 }
 
-/** Karpenter gives its own events the reason `FailedScheduling`, too. */
+/** Whether an event is from the Karpenter autoscaler, which also uses the reason `FailedScheduling`. */
 export const isFromKarpenter = ({ message = '', reportingComponent, source }: Reported): boolean =>
   /karpenter|eks-auto-mode/.test(reportingComponent || source?.component || '') ||
   message.startsWith('Failed to schedule pod, ');
 
-/** The condition comes first, because events expire and long ones are cut off. */
+/**
+ * Returns the scheduler's last message about a Pod. Prefers the `PodScheduled` condition, because events
+ * expire and long ones are truncated.
+ */
 export const reportedMessage = (pod: ReadonlyPod, cluster: ClusterExport): string | undefined =>
   conditionOf(pod, 'PodScheduled')?.message ??
   cluster.eventsOf(pod).findLast((event) => event.reason === 'FailedScheduling' && !isFromKarpenter(event))
     ?.message;
 
-/** How the messages of the scheduler and Karpenter begin. */
+/** Matches the start of a message from the scheduler or Karpenter. */
 export const messageStart =
   /(?<!preemption: ?|\d)0\/\d+ nodes (?:are )?available|no nodes available to schedule pods|No nodes are available that match|pod has unbound (?:immediate )?PersistentVolumeClaims|persistentvolumeclaim "[^"]*" not found|running PreScore plugin "NodeAffinity"|Failed to schedule pod, |Successfully assigned \S+ to /;
 
@@ -37,7 +40,7 @@ export const hasTriedPreemption = (message = ''): boolean =>
   /preemption: (?:0\/|not eligible due to preemptionPolicy)/.test(message);
 
 interface Counts {
-  /** Old versions don't say how many nodes there are. */
+  /** The total number of nodes. Undefined for old versions of Kubernetes, which don't report it. */
   readonly nodeCount: number | undefined;
   readonly rows: CountedReason[];
 }
@@ -73,9 +76,10 @@ export function parseMessage(message: string): Counts | undefined {
 const rowOf = (count: number, reason: string): CountedReason => ({ count, reasons: [reason] });
 
 /** Whether two messages have the same counts and reasons, even if they're from different versions of Kubernetes. */
-export const agree = (ours: string, theirs: string): boolean => gist(ours) === gist(theirs);
+export const agree = (ours: string, theirs: string): boolean =>
+  normalizeMessage(ours) === normalizeMessage(theirs);
 
-function gist(message: string): string {
+function normalizeMessage(message: string): string {
   const rows = parseMessage(message)?.rows;
   if (!rows?.length) return message;
   const groups = groupBy(rows, ({ reasons: [reason = ''] }) =>
