@@ -1,4 +1,4 @@
-/** Checks for the values on a command line. They throw a UsageError. */
+/** Parsers for command-line values. Each throws a UsageError if the value is invalid. */
 import { UsageError } from './user-error.ts';
 
 export function oneFile([file, ...others]: readonly string[]): string {

@@ -5,7 +5,10 @@ import { UsageError, UserError } from './user-error.ts';
 
 interface Command {
   readonly summary: string;
-  /** `run` rejects with a UserError for a problem that the user can fix. It may resolve to an exit code. */
+  /**
+   * Imports the subcommand. Its `run` may resolve to an exit code, and rejects with a UserError for a problem
+   * that the user can fix.
+   */
   load(): Promise<{ readonly help: string; run(args: string[]): Promise<unknown> }>;
 }
 
@@ -90,7 +93,7 @@ process.stdout.on('error', (error: NodeJS.ErrnoException) => {
 });
 
 const exitCode = await main(process.argv.slice(2));
-// The user's program may have left a timer or a server behind, which would keep Node running.
+// Flush and exit explicitly, because the user's program may have left a timer or a server running.
 for (const stream of [process.stdout, process.stderr])
   await new Promise((flushed) => stream.write('', flushed));
 process.exit(exitCode);

@@ -1,6 +1,6 @@
 /**
- * Runs a program from the book in Node, in any folder. As in the book, it's an ES module whatever the nearest
- * package.json says, and `#engine` is the engine that runs the command. So is `one-pod`.
+ * Runs a program from the book in Node, in any folder. It's always loaded as an ES module, whatever the
+ * nearest package.json says. Imports of `#engine` and `one-pod` resolve to this CLI's engine.
  */
 
 import { once } from 'node:events';
@@ -19,38 +19,38 @@ import { UserError } from './user-error.ts';
 
 export interface ProgramRun {
   readonly exports: Readonly<Record<string, unknown>>;
-  /** In the order the program created them. */
+  /** The clusters that the program created, in order. */
   readonly clusters: readonly Cluster[];
-  /** What the program passed to each of them. */
+  /** The constructor options of each cluster in `clusters`. */
   readonly options: readonly ClusterOptions[];
-  /** Why the program didn't get to its end, with the file and line. */
+  /** The error that stopped the program, with its file and line. */
   readonly failure?: UserError;
 }
 
 export interface ProgramFile {
-  /** Relative to the current folder. */
+  /** The path, relative to the current folder. */
   readonly file: string;
   readonly source: string;
 }
 
 /** Marks the URLs of the program's own files. */
-const OWN = '?program';
+const PROGRAM_URL_SUFFIX = '?program';
 const modules = new Map<string, LinkedModule>();
 
 /** Runs a program to its end. Call it once in a process or thread. Throws a UserError if there's no such file. */
 export async function runProgram(file: string): Promise<ProgramRun> {
   if (!statSync(file, { throwIfNoEntry: false })?.isFile()) throw new UserError(`There's no file ${file}.`);
-  loadAsInTheBook();
+  registerModuleHooks();
   host.files = filesNextTo(realpathSync(file));
   const clusters: Cluster[] = [];
   const options: ClusterOptions[] = [];
-  host.clusterCreated = (cluster, given = {}) => {
+  host.clusterCreated = (cluster, clusterOptions = {}) => {
     clusters.push(cluster);
-    options.push(given);
+    options.push(clusterOptions);
   };
   try {
-    const running = import(`${pathToFileURL(realpathSync(file))}${OWN}`);
-    return { exports: await Promise.race([running, nothingLeftToDo()]), clusters, options };
+    const running = import(`${pathToFileURL(realpathSync(file))}${PROGRAM_URL_SUFFIX}`);
+    return { exports: await Promise.race([running, rejectWhenEventLoopEmpties()]), clusters, options };
   } catch (cause) {
     return { exports: {}, clusters, options, failure: new UserError(describeError(cause), { cause }) };
   } finally {
@@ -58,18 +58,18 @@ export async function runProgram(file: string): Promise<ProgramRun> {
   }
 }
 
-async function nothingLeftToDo(): Promise<never> {
+async function rejectWhenEventLoopEmpties(): Promise<never> {
   await once(process, 'beforeExit');
   throw new Error('The program waits for a promise that never settles.');
 }
 
-/** An error from the program's code: `my-hook.ts:7:12: TypeError: …`. */
+/** Formats an error from the program's code with its source position: `my-hook.ts:7:12: TypeError: …`. */
 export function describeError(error: unknown): string {
-  const found = originalPosition(
+  const cellError = originalPosition(
     cellErrorFrom(error, (url) => modules.get(url)?.file),
     [...modules.values()],
   );
-  const { file, line, column, name, message, hint = isFrozenWrite(found) && FROZEN_HINT } = found;
+  const { file, line, column, name, message, hint = isFrozenWrite(cellError) && FROZEN_HINT } = cellError;
   const place = [file, line, column].filter((part) => part !== undefined).join(':');
   return `${place && `${place}: `}${name}: ${message}${hint ? `\n${hint}` : ''}`;
 }
@@ -78,17 +78,17 @@ export function describeError(error: unknown): string {
 export const programFiles = (): ProgramFile[] =>
   [...modules.values()].map(({ file, source }) => ({ file, source }));
 
-function loadAsInTheBook(): void {
+function registerModuleHooks(): void {
   const engine = import.meta.resolve('#engine');
   registerHooks({
     resolve(specifier, context, next) {
-      if (!context.parentURL?.endsWith(OWN)) return next(specifier, context);
+      if (!context.parentURL?.endsWith(PROGRAM_URL_SUFFIX)) return next(specifier, context);
       if (specifier === '#engine' || specifier === 'one-pod') return { url: engine, shortCircuit: true };
       const resolved = next(specifier, context);
-      return /^\..*\.m?[jt]s$/.test(specifier) ? { url: `${resolved.url}${OWN}` } : resolved;
+      return /^\..*\.m?[jt]s$/.test(specifier) ? { url: `${resolved.url}${PROGRAM_URL_SUFFIX}` } : resolved;
     },
     load(url, context, next) {
-      if (!url.endsWith(OWN)) return next(url, context);
+      if (!url.endsWith(PROGRAM_URL_SUFFIX)) return next(url, context);
       const path = fileURLToPath(url);
       const module = readSource(fileText(readFileSync(path)), relative('.', path));
       modules.set(url, module);

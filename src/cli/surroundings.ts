@@ -1,26 +1,24 @@
 /**
- * What the build may be told of the world around the book. All of it may be left out: then the pages know no address of
- * their own, and nothing asks for one.
- *
- * - `ONE_POD_SITE`: where the book will stand, such as `https://example.org/one-pod/`. Gives canonical links, the
- *   sitemap, and the images that other sites show beside a link.
- * - `ONE_POD_REPOSITORY`: the project on GitHub, such as `https://github.com/someone/one-pod`. Gives each section its
- *   "Edit this page" and "Report a mistake".
+ * The URLs that the build reads from environment variables. Both are optional.
+ * - `ONE_POD_SITE`: where the book will be hosted, such as `https://example.org/one-pod/`. Enables canonical
+ * links, the sitemap, and link preview images.
+ * - `ONE_POD_REPOSITORY`: the project on GitHub, such as `https://github.com/someone/one-pod`. Enables the
+ * links "Edit this page" and "Report a mistake".
  */
 export interface Surroundings {
   readonly site?: string | undefined;
   readonly repository?: string | undefined;
 }
 
-/** Both addresses, each with a slash at its end. Throws where one is no `http:` or `https:` address. */
+/** Reads both URLs, and gives each a trailing slash. Throws if one isn't an `http:` or `https:` URL. */
 export function surroundingsIn(environment: Readonly<Record<string, string | undefined>>): Surroundings {
   return {
-    site: address('ONE_POD_SITE', environment['ONE_POD_SITE']),
-    repository: address('ONE_POD_REPOSITORY', environment['ONE_POD_REPOSITORY']),
+    site: parseUrl('ONE_POD_SITE', environment['ONE_POD_SITE']),
+    repository: parseUrl('ONE_POD_REPOSITORY', environment['ONE_POD_REPOSITORY']),
   };
 }
 
-function address(variable: string, value = ''): string | undefined {
+function parseUrl(variable: string, value = ''): string | undefined {
   if (value === '') return undefined;
   if (!/^https?:\/\/[^/?#]+[^?#]*$/.test(value))
     throw new Error(`${variable} is '${value}'; write a whole address, such as https://example.org/one-pod/`);

@@ -1,4 +1,7 @@
-/** What a rollout, a drain and a node's loss do to a cluster. The rehearsal and the Playground share these. */
+/**
+ * The command lines for a rollout, a drain and the loss of a node. The rehearsal and the Playground share
+ * them.
+ */
 import type { KubeObject } from '#engine';
 import type { Fleet } from './questions/fleet.ts';
 
@@ -8,14 +11,20 @@ export const targetOf = ({ kind, metadata: { name, namespace = 'default' } }: Ku
 export const rolloutCommand = (workload: KubeObject): string =>
   `kubectl rollout restart ${targetOf(workload)}`;
 
-/** Each of a fleet's nodes gets this turn, without a pause. A node that can't be emptied ends the drain. */
+/**
+ * Returns the commands that drain and uncordon one node. Callers run them for each node in turn, without a
+ * pause, and stop at a node that can't be drained.
+ */
 export const drainTurn = (node: string): { empty(seconds: number): string; reopen: string } => ({
   empty: (seconds) =>
     `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --timeout ${seconds}s`,
   reopen: `kubectl uncordon ${node}`,
 });
 
-/** Does what the rehearsal's `cluster.stop` does. `fleet` has the Pods of one workload. */
+/**
+ * Returns the command that stops the node with the most Pods, like the rehearsal's `cluster.stop`. `fleet`
+ * has the Pods of one workload.
+ */
 export const nodeLossCommand = (fleet: Fleet): string => `minikube node stop ${busiestNode(fleet)}`;
 
 /** The first of the nodes that have the most Pods. */

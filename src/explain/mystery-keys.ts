@@ -1,6 +1,6 @@
-/** The name under which a solved mystery is saved: in the browser, in work files, and in class.sqlite. */
+/** The keys under which solved mysteries are saved: in the browser, in work files, and in class.sqlite. */
 
-/** Saved work knows these mysteries by the name of a program. */
+/** Legacy keys, by mystery ID. Existing saved work identifies these mysteries by a program's path. */
 export const formerPrograms: ReadonlyMap<string, string> = new Map([
   ['forbidden', 'gate/forbidden.ts'],
   ['kubectl-hangs', 'gate/lost-quorum.ts'],
@@ -15,9 +15,9 @@ export const formerPrograms: ReadonlyMap<string, string> = new Map([
 
 export const progressKey = (id: string): string => formerPrograms.get(id) ?? `mysteries/${id}`;
 
-/** For a mystery from a link, which has no ID. */
+/** Returns the key for a mystery that came in a link. It has no ID, so the key uses a hash of its text. */
 export const linkedProgressKey = (hash: string): string => `linked-mysteries/${hash}`;
 
-/** Everything else that can be solved is an exercise. */
+/** Whether a progress key belongs to a mystery rather than an exercise. */
 export const isMysteryKey = (key: string): boolean =>
   /^(?:linked-)?mysteries\//.test(key) || [...formerPrograms.values()].includes(key);

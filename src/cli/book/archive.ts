@@ -1,12 +1,13 @@
 /**
- * The book in the package is one brotli stream. Its first line lists all files' paths and sizes as JSON, and the files
- * follow in that order. The server keeps them in memory, so it never writes to node_modules.
+ * Packs and unpacks the built book for the npm package. The archive is one brotli stream: a line of JSON with
+ * every file's path and size, then the files in that order. It's unpacked in memory, so the server never
+ * writes to node_modules.
  */
 import { brotliCompressSync, brotliDecompressSync, constants, crc32 } from 'node:zlib';
 import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
 import type { BookFiles } from '../site/book-files.ts';
 
-/** Next to the command's code. */
+/** The archive's file name. It's in the same folder as the bundled CLI. */
 export const ARCHIVE = 'book.br';
 
 export function archiveOf(files: ReadonlyMap<string, Uint8Array>): Buffer {
@@ -15,7 +16,7 @@ export function archiveOf(files: ReadonlyMap<string, Uint8Array>): Buffer {
     params: {
       // Quality 9 makes the file about a tenth larger, and 11 takes much longer.
       [constants.BROTLI_PARAM_QUALITY]: 10,
-      // 64 MB, so that the whole book fits.
+      // A 64 MB compression window, so that the whole book fits.
       [constants.BROTLI_PARAM_LGWIN]: 26,
       [constants.BROTLI_PARAM_LARGE_WINDOW]: true,
     },
@@ -32,7 +33,7 @@ export function filesInArchive(archive: Uint8Array): BookFiles {
     files.set(path, all.subarray(start, start + bytes));
     start += bytes;
   }
-  // As unpack-parts.ts does for the workshop pack.
+  // Split the engine's on-demand parts into separate files, as unpack-parts.ts does for the workshop pack.
   for (const [name, text] of Object.entries(partsIn(String(files.get(`runtime/${ON_DEMAND}`) ?? '{}'))))
     files.set(`runtime/${name}`, Buffer.from(text));
   const version = crc32(archive).toString(36);

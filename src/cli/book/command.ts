@@ -1,4 +1,4 @@
-/** `one-pod book`: the workshop's server, with the book from the package. */
+/** `one-pod book`: runs the workshop server with the copy of the book that's in the npm package. */
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseOptions } from '../../workshop/pack/options.ts';
@@ -41,14 +41,14 @@ function openBook(): Pick<Workshop, 'book' | 'zip'> {
   const archive = new URL(ARCHIVE, import.meta.url);
   const root = fileURLToPath(new URL('../', archive));
   if (existsSync(archive))
-    return { book: withTarball(filesInArchive(readFileSync(archive)), root), zip: () => zipOfPackage(root) };
+    return { book: withTarball(filesInArchive(readFileSync(archive)), root), zip: () => zipPackage(root) };
   throw new UserError(
     'This package was built without the book. Use the workshop pack, or pack it again without ONE_POD_BOOK=none.',
   );
 }
 
-/** The package, with a script that starts it the same way as the workshop pack. */
-const zipOfPackage = async (root: string): Promise<Buffer> =>
+/** Zips the installed package, and adds a `serve.mjs` so that it starts the same way as the workshop pack. */
+const zipPackage = async (root: string): Promise<Buffer> =>
   zipOf({
     ...(await contentsOf(root, ['LICENSE', 'package.json', 'lib'])),
     'serve.mjs': Buffer.from("process.argv.splice(2, 0, 'book');\nawait import('./lib/one-pod.js');\n"),

@@ -1,4 +1,7 @@
-/** The package without its book and docs. Every copy of the book serves it, so that `npx` can run it from there. */
+/**
+ * Builds an npm tarball of this package, without the book and the docs. Every copy of the book serves the
+ * tarball, so that `npx` can run the CLI from its URL.
+ */
 import { readdir, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
@@ -6,13 +9,13 @@ import { packTar } from 'modern-tar';
 import { type BookFiles, withMadeFile } from '../site/book-files.ts';
 import { ARCHIVE } from './archive.ts';
 
-/** Next to the book's title page. */
+/** The tarball's file name, at the root of the site. */
 export const PACKAGE_FILE = 'one-pod.tgz';
 
-/** npm's own date for packed files. With it, the same source gives the same checksum in a lockfile. */
+/** The fixed timestamp that npm gives packed files, so that the same source has the same checksum. */
 const PACKED_AT = new Date('1985-10-26T08:15:00Z');
 
-/** `root` has package.json and LICENSE, and `lib` has the bundled code. */
+/** Builds the tarball from package.json and LICENSE in `root`, and the bundled code in `lib`. */
 export async function tarballOf(root: string, lib = join(root, 'lib')): Promise<Buffer> {
   const { scripts, allowScripts, devDependencies, imports, ...published } = JSON.parse(
     await readFile(join(root, 'package.json'), 'utf8'),
@@ -30,6 +33,9 @@ export async function tarballOf(root: string, lib = join(root, 'lib')): Promise<
   return gzipSync(await packTar(entries));
 }
 
-/** The installed package packs itself on the first request, so it doesn't have to carry its code twice. */
+/**
+ * Adds the tarball to the book's files. It's built on the first request, so that the installed package
+ * doesn't contain its code twice.
+ */
 export const withTarball = (book: BookFiles, root: string): BookFiles =>
   withMadeFile(book, PACKAGE_FILE, () => tarballOf(root));

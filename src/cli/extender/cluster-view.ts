@@ -28,7 +28,7 @@ export class ClusterView {
   readonly #nominated = new Map<string, readonly ReadonlyPod[]>();
   readonly #changes = new EventEmitter();
 
-  /** Watches all that a plugin can look up with its handle. Only nodes and Pods have to be readable. */
+  /** Starts watching every resource that a plugin can look up. Only nodes and Pods have to be readable. */
   async watch(connection: Connection): Promise<void> {
     this.connection = connection;
     const start = async <T extends KubeObject>(
@@ -41,7 +41,7 @@ export class ClusterView {
         const message = `Couldn't list ${resource} at ${connection.server}: ${error.message || String(error)}`;
         const status = !collection.changed && error instanceof RequestError && error.status;
         if (status === 403) this.#forbidden.set(resource, message);
-        // An older cluster doesn't have all of the other resources.
+        // Ignore a 404, because an older cluster lacks some of the optional resources.
         else if (status !== 404) throw new UserError(message);
       });
     };
@@ -61,12 +61,12 @@ export class ClusterView {
       });
   }
 
-  /** Without a cluster to watch, the nodes in a request are all we know. */
+  /** Replaces the cached nodes with the ones from a request. Used when there's no cluster to watch. */
   useNodes(nodes: readonly Node[]): void {
     try {
-      // A malformed node would leave the real cache half updated.
-      const trial = new SchedulerCache();
-      for (const node of nodes) trial.addNode(node);
+      // Try a scratch cache first, because a malformed node would leave the real cache half updated.
+      const scratchCache = new SchedulerCache();
+      for (const node of nodes) scratchCache.addNode(node);
     } catch (error) {
       throw new RequestError(400, `One of the nodes isn't valid: ${(error as Error).message}`);
     }
@@ -78,7 +78,10 @@ export class ClusterView {
     return [...this.#reflectors.values()].every(({ connected }) => connected);
   }
 
-  /** Throws a UserError for a forbidden resource, so that a plugin doesn't take it for empty. */
+  /**
+   * Returns the watched objects of a resource. Throws a UserError if we may not list the resource, so that a
+   * plugin doesn't mistake it for empty.
+   */
   store(resource: ListedResource): ReadonlyMap<string, KubeObject> | undefined {
     if (this.#forbidden.has(resource)) throw new UserError(this.#forbidden.get(resource));
     return this.#reflectors.get(resource)?.store;
@@ -87,29 +90,30 @@ export class ClusterView {
   readonly nominatedPods = (nodeName: string): readonly ReadonlyPod[] => this.#nominated.get(nodeName) ?? [];
 
   /**
-   * The scheduler goes on to the next Pod while it's still binding the last one. A plugin in the book already sees that
-   * Pod on its node, so we wait until we do, too.
+   * Waits briefly until the Pod is bound or nominated to a node. kube-scheduler starts on the next Pod while
+   * it's still binding this one, and plugins expect to see this one on its node, as they do in the book.
    */
   async untilPlaced(pod: ReadonlyPod): Promise<void> {
     const stored = (): Pod | undefined => {
-      const found = this.store('pods')?.get(objectKey(pod)) as Pod | undefined;
-      return found?.metadata.uid === pod.metadata.uid ? found : undefined;
+      const current = this.store('pods')?.get(objectKey(pod)) as Pod | undefined;
+      return current?.metadata.uid === pod.metadata.uid ? current : undefined;
     };
-    const isWaiting = (found?: Pod): boolean => !!found && !found.spec.nodeName && !nominatedNodeOf(found);
-    await this.#until(() => stored() !== undefined, WATCH_LAG_MS);
-    await this.#until(() => !isWaiting(stored()), BINDING_MS);
+    const isWaiting = (current?: Pod): boolean =>
+      !!current && !current.spec.nodeName && !nominatedNodeOf(current);
+    await this.#waitUntil(() => stored() !== undefined, WATCH_LAG_MS);
+    await this.#waitUntil(() => !isWaiting(stored()), BINDING_MS);
   }
 
-  /** The scheduler may hear of a new node before we do. */
+  /** Waits briefly until our watch has all these nodes. The scheduler may see a new node before we do. */
   untilKnown(nodeNames: readonly string[]): Promise<void> {
     const nodes = this.store('nodes');
-    return this.#until(() => nodeNames.every((name) => nodes?.has(name)), WATCH_LAG_MS);
+    return this.#waitUntil(() => nodeNames.every((name) => nodes?.has(name)), WATCH_LAG_MS);
   }
 
-  async #until(holds: () => boolean, ms: number): Promise<void> {
-    if (!this.connection || holds()) return;
+  async #waitUntil(condition: () => boolean, ms: number): Promise<void> {
+    if (!this.connection || condition()) return;
     const signal = AbortSignal.timeout(ms);
-    while (!signal.aborted && !holds()) await once(this.#changes, 'change', { signal }).catch(() => {});
+    while (!signal.aborted && !condition()) await once(this.#changes, 'change', { signal }).catch(() => {});
   }
 
   readonly #nodeChanged = (before: Node | undefined, after: Node | undefined): void => {

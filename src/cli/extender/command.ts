@@ -67,8 +67,11 @@ export async function run(args: string[]): Promise<void> {
   const thread: Thread = new ProgramThread(new URL('./thread.ts', import.meta.url), options);
   const plugins = await thread.start<PluginProgram>();
   const watches = Boolean(image || credentials);
-  const lost = losses(plugins, watches);
-  const comments = [`This scheduler only places Pods with schedulerName: ${installation.name}.`, ...lost];
+  const limitations = losses(plugins, watches);
+  const comments = [
+    `This scheduler only places Pods with schedulerName: ${installation.name}.`,
+    ...limitations,
+  ];
   if (image) {
     process.stdout.write(
       toYaml(comments, schedulerManifests(plugins, installation, schedulerImage, { image, weight })),
@@ -76,7 +79,7 @@ export async function run(args: string[]): Promise<void> {
     return;
   }
   const address = await addressOf(values, { port: PORT, tlsOnLoopback: Boolean(values.manifests) });
-  for (const loss of lost) log('warn', loss);
+  for (const limitation of limitations) log('warn', limitation);
   await runService({
     name: 'extender',
     address,
@@ -96,7 +99,10 @@ export async function run(args: string[]): Promise<void> {
   });
 }
 
-/** Looks where kubectl does. */
+/**
+ * Finds credentials where kubectl does: --kubeconfig, KUBECONFIG, ~/.kube/config, or the Pod's service
+ * account.
+ */
 function findCredentials(flag: string | undefined): Credentials | undefined {
   if (flag) return [resolve(flag)];
   const { KUBECONFIG, KUBERNETES_SERVICE_HOST } = process.env;
@@ -113,7 +119,8 @@ const verbRoute =
     const outcome = await thread.call({ verb, body }, TIMEOUT_MS);
     if ('output' in outcome) return outcome.output;
     const { error } = outcome;
-    // A filter's error ends up in the Pod's events, but only with status 200. A list of scores has no place for one.
+    // The scheduler copies a filter's error into the Pod's events, but only if the status is 200. The
+    // response to `prioritize` has no error field, so it gets a 500.
     return {
       status: verb === 'filter' ? 200 : 500,
       json: JSON.stringify({ Error: error }),

@@ -1,4 +1,7 @@
-/** The configuration for a kube-scheduler that calls the extender, and what gets lost compared to the book. */
+/**
+ * Builds the configuration for a kube-scheduler that calls the extender, and lists the extender's
+ * limitations.
+ */
 import { base64 } from '../../engine/api/encoding/base64.ts';
 import type { PluginSettings } from './plugins.ts';
 
@@ -9,13 +12,16 @@ export const TIMEOUT_SECONDS = 5;
 
 export interface Endpoint {
   readonly url: string;
-  /** As PEM, if the extender uses TLS. */
+  /** The CA certificate as PEM, if the extender uses TLS. */
   readonly ca?: string | undefined;
-  /** Whether the extender watches the cluster, so that the nodes' names are enough. */
+  /** Whether the extender watches the cluster. If so, the scheduler only has to send node names. */
   readonly watches: boolean;
 }
 
-/** For a second scheduler, which only places the Pods that ask for it. In a Pod, it doesn't need a kubeconfig. */
+/**
+ * Builds the configuration for a second scheduler, which only places Pods with this `schedulerName`. Omit
+ * `kubeconfig` if the scheduler runs in a Pod.
+ */
 export function schedulerConfiguration(
   {
     filters,
@@ -53,7 +59,7 @@ export function schedulerConfiguration(
   };
 }
 
-/** How these plugins will behave differently than in the book. */
+/** Lists the ways in which the plugins behave differently in an extender than in the book. */
 export function losses({ filters, weight, configured }: PluginSettings, watches: boolean): string[] {
   return [
     !watches && "There's no kubeconfig, so your plugins won't see any Pods on the nodes. Add --kubeconfig.",
@@ -65,5 +71,5 @@ export function losses({ filters, weight, configured }: PluginSettings, watches:
     filters && 'In a cluster with more than 100 nodes, your filter may only be asked about some of them.',
     configured &&
       "From the program's scheduler configuration, only the settings for your own plugins are used.",
-  ].filter((loss) => loss !== false);
+  ].filter((limitation) => limitation !== false);
 }

@@ -18,11 +18,11 @@ export interface Connection {
   get(path: string, query: Readonly<Record<string, string>>): Promise<IncomingMessage>;
 }
 
-/** How long the server may be silent. A watch also gets its `timeoutSeconds`. */
-const SILENCE_SECONDS = 30;
+/** The idle timeout of a request. For a watch, its `timeoutSeconds` is added. */
+const IDLE_TIMEOUT_SECONDS = 30;
 
 export function connect(credentials: Credentials): Connection {
-  const context = credentials === 'in-cluster' ? serviceAccount() : currentContext(credentials);
+  const context = credentials === 'in-cluster' ? serviceAccountContext() : currentContext(credentials);
   const login = new Login(context);
   const server = context.cluster.server.replace(/\/$/, '');
   const secure = server.startsWith('https:');
@@ -34,7 +34,7 @@ export function connect(credentials: Credentials): Connection {
       };
       // Tokens expire, so they're looked up for each request. Like kubectl, we only send them over TLS.
       if (secure) await login.applyTo(options);
-      const seconds = SILENCE_SECONDS + Number(query['timeoutSeconds'] ?? 0);
+      const seconds = IDLE_TIMEOUT_SECONDS + Number(query['timeoutSeconds'] ?? 0);
       const response = await new Promise<IncomingMessage>((resolve, reject) => {
         const url = `${server}${path}?${new URLSearchParams(query)}`;
         const request = (secure ? httpsRequest : httpRequest)(
@@ -57,7 +57,7 @@ export function connect(credentials: Credentials): Connection {
   };
 }
 
-function serviceAccount(): CurrentContext {
+function serviceAccountContext(): CurrentContext {
   const { KUBERNETES_SERVICE_HOST: host = '', KUBERNETES_SERVICE_PORT: port = '443' } = process.env;
   const folder = '/var/run/secrets/kubernetes.io/serviceaccount';
   return {

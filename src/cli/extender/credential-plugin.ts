@@ -25,7 +25,7 @@ export async function runCredentialPlugin(exec: ExecEntry, cluster: ClusterEntry
     ...Object.fromEntries((exec.env ?? []).map(({ name, value }) => [name, value])),
     KUBERNETES_EXEC_INFO: JSON.stringify({ kind: 'ExecCredential', apiVersion, spec }),
   };
-  // A login prints its address and its code on stderr.
+  // Inherit stderr, where an interactive login prints the URL to open and the code to enter.
   const plugin = spawn(command, exec.args ?? [], {
     env,
     stdio: [interactive ? 'inherit' : 'ignore', 'pipe', 'inherit'],
@@ -38,12 +38,12 @@ export async function runCredentialPlugin(exec: ExecEntry, cluster: ClusterEntry
     },
   );
   if (exitCode !== 0) throw new Error(`the credential plugin ${command} exited with code ${exitCode}`);
-  const credential = statusIn(output);
+  const credential = parseCredential(output);
   if (credential?.token || credential?.clientCertificateData) return credential;
   throw new Error(`the credential plugin ${command} didn't print a token or a certificate`);
 }
 
-function statusIn(output: string): Credential | undefined {
+function parseCredential(output: string): Credential | undefined {
   try {
     return JSON.parse(output).status;
   } catch {

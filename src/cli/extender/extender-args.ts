@@ -7,22 +7,24 @@ import { isObject, isStringList, type JsonObject, parseObject } from '../service
 export interface Args {
   readonly pod: Pod;
   readonly nodeNames: readonly string[];
-  /** The same nodes as objects, if the extender isn't configured as `nodeCacheCapable`. */
+  /** The full Node objects. They're only sent if the extender isn't configured as `nodeCacheCapable`. */
   readonly nodes?: readonly Node[];
 }
 
-/** Throws a RequestError. Like Go, it ignores the case of the three fields' names. */
+/**
+ * Parses a request body, or throws a RequestError. Like Go, it ignores the case of the top-level field names.
+ */
 export function readArgs(body: string): Args {
   const fields = new Map(
     Object.entries(parseObject(body)).map(([name, value]) => [name.toLowerCase(), value]),
   );
-  const [sent, nodeNames, list] = ['pod', 'nodenames', 'nodes'].map((name) => fields.get(name));
-  if (!hasName(sent) || !isObject(sent['spec']))
+  const [rawPod, nodeNames, list] = ['pod', 'nodenames', 'nodes'].map((name) => fields.get(name));
+  if (!hasName(rawPod) || !isObject(rawPod['spec']))
     throw new RequestError(400, 'The body needs a Pod with a name and a spec.');
-  const pod = typed<Pod>('Pod', sent);
+  const pod = withTypeMeta<Pod>('Pod', rawPod);
   const items = isObject(list) ? (list['items'] ?? []) : undefined;
   if (Array.isArray(items) && items.every(hasName)) {
-    const nodes = items.map((item) => typed<Node>('Node', item));
+    const nodes = items.map((item) => withTypeMeta<Node>('Node', item));
     return { pod, nodes, nodeNames: nodes.map(({ metadata }) => metadata.name ?? '') };
   }
   if (isStringList(nodeNames)) return { pod, nodeNames };
@@ -32,8 +34,8 @@ export function readArgs(body: string): Args {
 const hasName = (value: unknown): value is JsonObject =>
   isObject(value) && isObject(value['metadata']) && typeof value['metadata']['name'] === 'string';
 
-/** The scheduler's copies don't say what kind of object they are. */
-function typed<T>(kind: string, object: JsonObject): T {
+/** Adds `kind` and `apiVersion`, which the scheduler leaves out, and freezes the object. */
+function withTypeMeta<T>(kind: string, object: JsonObject): T {
   try {
     return deepFreeze({ kind, apiVersion: 'v1', ...object }) as T;
   } catch {

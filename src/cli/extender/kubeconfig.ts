@@ -55,7 +55,7 @@ export interface CurrentContext {
   readonly user: UserEntry;
   readonly userName: string | undefined;
   readonly userFile: string | undefined;
-  /** The files that the context's name and its three entries come from. */
+  /** The files that supplied `current-context` and the context, cluster and user entries. */
   readonly files: readonly string[];
 }
 
@@ -67,25 +67,28 @@ export function readKubeconfig(file: string): KubeconfigFile {
       if (!Array.isArray(content[list] ?? [])) throw new Error(`${list} should be a list`);
     return content;
   } catch (error) {
-    // The rest of a YAML error quotes the file, which has secrets.
+    // Only show the first line. The rest of a YAML error quotes the file, which has secrets.
     throw new UserError(`Couldn't read the kubeconfig ${file}: ${(error as Error).message.split('\n')[0]}`);
   }
 }
 
-/** The first file that sets something wins. Paths are relative to the file that has them. */
+/**
+ * Loads the current context from a list of kubeconfig files. The first file that defines an entry wins, and
+ * relative paths are resolved against that file.
+ */
 export function currentContext(paths: readonly string[]): CurrentContext {
   const files = paths.map((path) => ({ path, content: readKubeconfig(path) }));
-  const first = <T>(find: (content: KubeconfigFile) => T | undefined): { path?: string; found?: T } =>
+  const findFirst = <T>(find: (content: KubeconfigFile) => T | undefined): { path?: string; found?: T } =>
     files.flatMap(({ path, content }) => {
       const found = find(content);
       return found ? [{ path, found }] : [];
     })[0] ?? {};
   const named = <T extends { name: string }>(list: T[] | undefined, name: string | undefined) =>
     list?.find((entry) => entry?.name === name);
-  const name = first((content) => content['current-context']);
-  const context = first(({ contexts }) => named(contexts, name.found)?.context);
-  const cluster = first(({ clusters }) => named(clusters, context.found?.cluster)?.cluster);
-  const user = first(({ users }) => named(users, context.found?.user)?.user);
+  const name = findFirst((content) => content['current-context']);
+  const context = findFirst(({ contexts }) => named(contexts, name.found)?.context);
+  const cluster = findFirst(({ clusters }) => named(clusters, context.found?.cluster)?.cluster);
+  const user = findFirst(({ users }) => named(users, context.found?.user)?.user);
   const server = cluster.found?.server;
   if (!cluster.found || !server)
     throw new UserError(
@@ -113,7 +116,10 @@ function makeAbsolute<Field extends string>(
   for (const field of fields) if (entry[field]) entry[field] = resolve(dirname(file), entry[field]);
 }
 
-/** kube-scheduler reads only one kubeconfig. If the context is spread over several, it gets a private copy until we exit. */
+/**
+ * Returns the path of one kubeconfig with the whole current context, because kube-scheduler only reads one. A
+ * context that spans several files is merged into a private temporary file, which is deleted on exit.
+ */
 export function singleKubeconfig(paths: readonly string[]): string | undefined {
   const { cluster, user, files } = currentContext(paths);
   if (files.length === 1) return files[0];
@@ -127,7 +133,7 @@ export function singleKubeconfig(paths: readonly string[]): string | undefined {
     users: [{ name, user }],
   };
   const path = join(folder, 'kubeconfig');
-  // Go reads YAML 1.1, in which `off` without quotes is a boolean. JSON means the same in every version.
+  // Write JSON, because Go reads YAML 1.1, in which an unquoted `off` is a boolean.
   writeFileSync(path, JSON.stringify({ apiVersion: 'v1', kind: 'Config', ...merged }), { mode: 0o600 });
   return path;
 }

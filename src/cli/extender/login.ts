@@ -10,23 +10,24 @@ import { proxyFor } from './proxy.ts';
 export class Login {
   readonly #context: CurrentContext;
   #credential: Credential | undefined;
-  /** Requests share a renewal, so that the user only logs in once. */
+  /** The renewal in progress. Concurrent requests share it, so that the user only logs in once. */
   #renewal: Promise<Credential> | undefined;
 
   constructor(context: CurrentContext) {
     this.#context = context;
   }
 
-  /** Call it when the server has rejected the credential. */
+  /** Clears the cached credential. Call this when the server has rejected it. */
   forget(): void {
     this.#credential = undefined;
   }
 
   async applyTo(options: RequestOptions): Promise<void> {
     const { cluster, user } = this.#context;
-    const { token, clientCertificateData: cert, clientKeyData: key } = await this.#current();
+    const { token, clientCertificateData: cert, clientKeyData: key } = await this.#getCredential();
     const provider = user['auth-provider'];
-    // A KubeConfig keeps its agent, and the agent keeps its certificate. So each request gets a new one.
+    // Create a new KubeConfig for each request, because it caches its HTTPS agent, and with it an old
+    // certificate.
     const config = new KubeConfig();
     config.loadFromOptions({
       currentContext: 'current',
@@ -57,10 +58,10 @@ export class Login {
       ],
     });
     await config.applyToHTTPSOptions(options);
-    options.headers = { ...options.headers, ...impersonation(user) };
+    options.headers = { ...options.headers, ...impersonationHeaders(user) };
   }
 
-  async #current(): Promise<Credential> {
+  async #getCredential(): Promise<Credential> {
     const hasExpired = Date.parse(this.#credential?.expirationTimestamp ?? '') <= Date.now();
     if (this.#credential && !hasExpired) return this.#credential;
     this.#renewal ??= this.#renew().finally(() => {
@@ -78,7 +79,7 @@ export class Login {
   }
 }
 
-function impersonation(user: UserEntry): Record<string, string | string[]> {
+function impersonationHeaders(user: UserEntry): Record<string, string | string[]> {
   const extras = Object.entries(user['as-user-extra'] ?? {});
   return {
     ...(user.as && { 'impersonate-user': user.as }),

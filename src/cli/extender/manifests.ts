@@ -19,7 +19,10 @@ export const SCHEDULER_IMAGE: string = `registry.k8s.io/kube-scheduler:v${KUBERN
 
 const SIDECAR: Endpoint = { url: `http://127.0.0.1:${PORT}`, watches: true };
 
-/** There's no memory limit, because both programs need more in a larger cluster. */
+/**
+ * The resources of both the scheduler and the extender. There's no memory limit, because they need more in a
+ * larger cluster.
+ */
 const resources = { requests: { cpu: '100m', memory: '128Mi' } };
 
 interface Sidecar {
@@ -28,7 +31,10 @@ interface Sidecar {
   readonly weight?: number | undefined;
 }
 
-/** @param extender where it runs outside the cluster, or the image that runs it in the scheduler's Pod */
+/**
+ * Builds the scheduler's Deployment, configuration and RBAC objects.
+ * @param extender the endpoint of an extender outside the cluster, or the image to run as a sidecar
+ */
 export function schedulerManifests(
   plugins: PluginProgram,
   installation: Installation,
@@ -36,7 +42,7 @@ export function schedulerManifests(
   extender: Endpoint | Sidecar,
 ): object[] {
   const { name } = installation;
-  const sidecar = 'image' in extender ? sidecarOf(plugins, installation, extender) : undefined;
+  const sidecar = 'image' in extender ? buildSidecar(plugins, installation, extender) : undefined;
   const configuration = schedulerConfiguration(plugins, name, 'image' in extender ? SIDECAR : extender);
   const configMaps = [
     {
@@ -68,17 +74,20 @@ export function schedulerManifests(
   return [
     ...ownNamespace(installation),
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: installation },
-    binding(installation, 'system:kube-scheduler'),
-    binding(installation, 'system:volume-scheduler'),
-    binding(installation, 'extension-apiserver-authentication-reader', 'kube-system'),
+    roleBinding(installation, 'system:kube-scheduler'),
+    roleBinding(installation, 'system:volume-scheduler'),
+    roleBinding(installation, 'extension-apiserver-authentication-reader', 'kube-system'),
     ...configMaps,
     // Without leader election, the old scheduler has to stop before the new one starts.
     deployment(installation, { replicas: 1, strategy: { type: 'Recreate' } }, pod, configMaps),
   ];
 }
 
-/** The scheduler only starts once this sidecar is ready. Otherwise, it would place Pods without the extender's scores. */
-function sidecarOf({ files }: PluginProgram, installation: Installation, { image, weight }: Sidecar) {
+/**
+ * Builds the extender's sidecar container, with its ConfigMap and volume. The scheduler only starts once the
+ * sidecar is ready. Otherwise, it would place Pods without the extender's scores.
+ */
+function buildSidecar({ files }: PluginProgram, installation: Installation, { image, weight }: Sidecar) {
   const { configMap, volume, mount, entry } = mountedProgram(installation, files);
   // The kubelet can't reach the Pod's loopback address with httpGet.
   const probe = (path: string) => ({
@@ -101,8 +110,8 @@ function sidecarOf({ files }: PluginProgram, installation: Installation, { image
   return { configMap, volume, container };
 }
 
-/** Gives the service account a ClusterRole, or a Role from a namespace. */
-function binding(installation: Installation, role: string, namespace?: string): object {
+/** Binds the service account to a ClusterRole, or to a Role if there's a `namespace`. */
+function roleBinding(installation: Installation, role: string, namespace?: string): object {
   const kind = namespace ? 'Role' : 'ClusterRole';
   return {
     apiVersion: 'rbac.authorization.k8s.io/v1',

@@ -1,4 +1,4 @@
-/** The ID token of a user with `auth-provider: oidc`. */
+/** Loads and refreshes the ID token of a kubeconfig user with `auth-provider: oidc`. */
 import { readFileSync, writeFileSync } from 'node:fs';
 import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
@@ -12,10 +12,13 @@ import { proxiedAgent } from './proxy.ts';
 type Settings = Readonly<Record<string, string | undefined>>;
 
 /** A token is refreshed this long before it expires. */
-const EARLY_MS = 10_000;
+const REFRESH_MARGIN_MS = 10_000;
 const TIMEOUT_MS = 30_000;
 
-/** Reads the file each time, because kubectl may have refreshed the token. */
+/**
+ * Returns the user's ID token, and refreshes it if needed. Reads the kubeconfig each time, because kubectl
+ * may have refreshed the token.
+ */
 export async function oidcCredential(file: string, userName: string): Promise<Credential> {
   const users = readKubeconfig(file).users ?? [];
   const index = users.findIndex(({ name }) => name === userName);
@@ -36,7 +39,7 @@ export async function oidcCredential(file: string, userName: string): Promise<Cr
 
 function expiryOf(token = ''): number {
   const claims = Buffer.from(token.split('.')[1] ?? '', 'base64url').toString();
-  return Number(/"exp": ?(\d{1,12})/.exec(claims)?.[1] ?? 0) * 1_000 - EARLY_MS;
+  return Number(/"exp": ?(\d{1,12})/.exec(claims)?.[1] ?? 0) * 1_000 - REFRESH_MARGIN_MS;
 }
 
 async function refresh(settings: Settings): Promise<Settings> {
@@ -48,16 +51,16 @@ async function refresh(settings: Settings): Promise<Settings> {
   } = settings;
   if (!issuer || !refreshToken)
     throw new Error('your OIDC token has expired, and the kubeconfig has no way to refresh it. Log in again');
-  const { token_endpoint: endpoint = '' } = await ask(
+  const { token_endpoint: endpoint = '' } = await requestJson(
     `${issuer.replace(/\/$/, '')}/.well-known/openid-configuration`,
     settings,
   );
   const form = { grant_type: 'refresh_token', refresh_token: refreshToken };
   // Providers take the client's secret either in a header or in the form.
   const basic = secret && `${encodeURIComponent(id)}:${encodeURIComponent(secret)}`;
-  let tokens = basic ? await ask(endpoint, settings, form, basic) : {};
+  let tokens = basic ? await requestJson(endpoint, settings, form, basic) : {};
   if (!tokens['id_token'])
-    tokens = await ask(endpoint, settings, {
+    tokens = await requestJson(endpoint, settings, {
       ...form,
       client_id: id,
       ...(secret && { client_secret: secret }),
@@ -68,7 +71,7 @@ async function refresh(settings: Settings): Promise<Settings> {
   );
 }
 
-async function ask(
+async function requestJson(
   url: string,
   settings: Settings,
   form?: Record<string, string>,

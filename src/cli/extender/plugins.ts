@@ -26,12 +26,12 @@ import type { ClusterView } from './cluster-view.ts';
 
 type SchedulerOptions = NonNullable<ClusterOptions['scheduler']>;
 
-/** What kube-scheduler's configuration has to say about the plugins. */
+/** The facts about the program's plugins that are needed to configure kube-scheduler. */
 export interface PluginSettings {
   readonly filters: boolean;
   /** The sum of the scoring plugins' weights. It's 0 if none scores. */
   readonly weight: number;
-  /** The built-in plugins with the same names. */
+  /** The built-in plugins to disable, because the program has plugins with the same names. */
   readonly replaces: readonly string[];
   /** Whether the program has a scheduler configuration of its own. */
   readonly configured: boolean;
@@ -39,7 +39,7 @@ export interface PluginSettings {
   readonly kept?: SchedulerConfiguration | undefined;
 }
 
-/** What the command line says about the plugins. */
+/** The command-line options that select and configure the plugins. */
 export interface PluginFlags {
   readonly file: string;
   /** The path of a configuration that replaces the program's. */
@@ -48,22 +48,29 @@ export interface PluginFlags {
   readonly weight?: number | undefined;
 }
 
-/** Throws a UserError if the program has no plugins, or they use other extension points. */
+/**
+ * Sets up a scheduler framework with only the program's plugins. Throws a UserError if there are none, or if
+ * they use extension points that an extender can't serve.
+ */
 export function pluginsIn(
   program: ProgramRun,
   { file, config: configFile, weight }: PluginFlags,
   view: ClusterView,
 ): { framework: Framework; handle: Handle; settings: PluginSettings } {
-  const found = schedulerOptionsIn(program, file);
+  const programOptions = findSchedulerOptions(program, file);
   const options = weight
-    ? { ...found, score: [], plugins: ownPlugins(found).map((plugin) => ({ plugin, weight })) }
-    : found;
-  const given = configFile === undefined ? undefined : readConfiguration(configFile);
-  const config = given ?? options.config;
+    ? {
+        ...programOptions,
+        score: [],
+        plugins: customPlugins(programOptions).map((plugin) => ({ plugin, weight })),
+      }
+    : programOptions;
+  const fileConfig = configFile === undefined ? undefined : readConfiguration(configFile);
+  const config = fileConfig ?? options.config;
   const configuration =
     typeof config === 'string' ? loadConfigurationText(config) : loadConfiguration(config);
   const framework = new Framework(new Simulation(), [], view.nominatedPods);
-  const handle = handleOn(view, framework);
+  const handle = createHandle(view, framework);
   const profile = makeProfiles(configuration, options, () => handle).find(({ plugins }) =>
     plugins.some(({ builtIn }) => !builtIn),
   );
@@ -75,8 +82,8 @@ export function pluginsIn(
     filters: framework.has('preFilter') || framework.has('filter'),
     weight: framework.pluginsAt('score').reduce((sum, name) => sum + framework.weightOf(name), 0),
     replaces: names.filter((name) => defaultReferences().some((builtIn) => builtIn.name === name)),
-    configured: !given && config !== undefined,
-    kept: given && withoutPlugins(given, names),
+    configured: !fileConfig && config !== undefined,
+    kept: fileConfig && withoutPlugins(fileConfig, names),
   };
   return { framework, handle, settings };
 }
@@ -92,13 +99,18 @@ function readConfiguration(file: string): SchedulerConfiguration {
   }
 }
 
-const ownPlugins = ({ plugins = [], score = [] }: SchedulerOptions): PluginOrFactory[] =>
+const customPlugins = ({ plugins = [], score = [] }: SchedulerOptions): PluginOrFactory[] =>
   [...plugins, ...score].map(({ plugin }) => plugin);
 
-/** Those of the last cluster that has plugins, or else the exported plugins. */
-function schedulerOptionsIn(program: ProgramRun, file: string): SchedulerOptions {
-  const found = program.options.findLast(({ scheduler = {} }) => ownPlugins(scheduler).length > 0);
-  if (found?.scheduler) return found.scheduler;
+/**
+ * Returns the scheduler options of the program's last cluster that has custom plugins. Falls back to the
+ * exported plugins.
+ */
+function findSchedulerOptions(program: ProgramRun, file: string): SchedulerOptions {
+  const clusterOptions = program.options.findLast(
+    ({ scheduler = {} }) => customPlugins(scheduler).length > 0,
+  );
+  if (clusterOptions?.scheduler) return clusterOptions.scheduler;
   const plugins = exported(program, 'plugin', isPlugin);
   const { weight } = program.exports;
   if (weight === undefined) return { plugins: plugins.map((plugin) => ({ plugin })) };
@@ -111,11 +123,11 @@ const isPlugin = (value: unknown): value is PluginOrFactory =>
   'name' in value &&
   ['create', ...points.map(([, , method]) => method)].some((method) => typeof value[method] === 'function');
 
-function unavailable(what: string): never {
+function throwUnavailable(what: string): never {
   throw new Error(`${what} isn't available in an extender.`);
 }
 
-function handleOn(view: ClusterView, framework: Framework): Handle {
+function createHandle(view: ClusterView, framework: Framework): Handle {
   const { snapshot } = view.cache;
   return {
     client: readOnlyClient(view),
@@ -131,10 +143,10 @@ function handleOn(view: ClusterView, framework: Framework): Handle {
     runAddPod: (...args) => framework.runAddPod(...args),
     runRemovePod: (...args) => framework.runRemovePod(...args),
     nominatedPods: view.nominatedPods,
-    volumeBinder: () => unavailable('handle.volumeBinder'),
-    waitingPod: () => unavailable('handle.waitingPod'),
-    isPreempting: () => unavailable('handle.isPreempting'),
-    preempt: () => unavailable('handle.preempt'),
+    volumeBinder: () => throwUnavailable('handle.volumeBinder'),
+    waitingPod: () => throwUnavailable('handle.waitingPod'),
+    isPreempting: () => throwUnavailable('handle.isPreempting'),
+    preempt: () => throwUnavailable('handle.preempt'),
   };
 }
 
@@ -142,7 +154,7 @@ const readOnlyClient = (view: ClusterView): ApiClient =>
   new ApiClient(
     {
       async roundTrip({ method, path, query = {} }) {
-        if (method !== 'GET' || !view.connection) unavailable(`${method} with handle.client`);
+        if (method !== 'GET' || !view.connection) throwUnavailable(`${method} with handle.client`);
         try {
           return { status: 200, headers: {}, body: await json(await view.connection.get(path, query)) };
         } catch (error) {
@@ -150,7 +162,7 @@ const readOnlyClient = (view: ClusterView): ApiClient =>
           return { status: error.status, headers: {}, body: { code: error.status, message: error.message } };
         }
       },
-      watch: () => unavailable('handle.client.watch'),
+      watch: () => throwUnavailable('handle.client.watch'),
     },
     'one-pod-extender',
   );

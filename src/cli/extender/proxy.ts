@@ -15,12 +15,15 @@ export function proxyFor(server: string, env: NodeJS.ProcessEnv = process.env): 
     ...(env['NO_PROXY'] || env['no_proxy'] || '').toLowerCase().split(/[\s,]+/),
   ];
   const host = hostname.replace(/^\[|\]$/g, '');
-  if (exceptions.some((exception) => covers(exception, host, port || '443'))) return undefined;
+  if (exceptions.some((exception) => matchesNoProxy(exception, host, port || '443'))) return undefined;
   return proxy.includes('://') ? proxy : `http://${proxy}`;
 }
 
-/** An exception is `*`, a range of addresses, or a host with its subdomains. After a leading dot, only they count. */
-function covers(exception: string, host: string, port: string): boolean {
+/**
+ * Whether a NO_PROXY entry matches the host. An entry is `*`, a CIDR range, or a domain with its subdomains.
+ * With a leading dot (`.example.com`), only the subdomains match.
+ */
+function matchesNoProxy(exception: string, host: string, port: string): boolean {
   if (exception === '*' || exception === host) return true;
   const [, network = '', bits] = /^(.*)\/(\d+)$/.exec(exception) ?? [];
   if (isIP(network)) {
@@ -38,7 +41,7 @@ function covers(exception: string, host: string, port: string): boolean {
   );
 }
 
-/** An agent for an HTTPS server that needs no client certificate. */
+/** Creates an HTTPS agent that follows the proxy settings, for a server that needs no client certificate. */
 export async function proxiedAgent(server: {
   server: string;
   caData?: string | undefined;

@@ -21,13 +21,13 @@ const WATCH_SECONDS = '300';
 const RETRY_MS = { first: 100, max: 10_000 };
 
 export class Reflector<T extends KubeObject> {
-  /** By `namespace/name`. */
+  /** The objects, keyed by `namespace/name`. */
   readonly store = new Map<string, T>();
   /** False while the API server can't be watched, so the copy may be out of date. */
   connected = true;
   readonly #connection: Connection;
   readonly #collection: Collection<T>;
-  /** Undefined if the next step is a list. */
+  /** The version to resume watching from, or undefined if the collection has to be listed first. */
   #resourceVersion: string | undefined;
 
   constructor(connection: Connection, collection: Collection<T>) {
@@ -38,10 +38,10 @@ export class Reflector<T extends KubeObject> {
   /** Resolves after the first list, and rejects if that fails. Later errors are logged and retried. */
   async start(): Promise<void> {
     await this.#list();
-    void this.#follow();
+    void this.#watchForever();
   }
 
-  async #follow(): Promise<never> {
+  async #watchForever(): Promise<never> {
     for (let delay = RETRY_MS.first; ; await sleep(delay)) {
       try {
         await this.#watch(this.#resourceVersion ?? (await this.#list()));
@@ -110,7 +110,7 @@ export class Reflector<T extends KubeObject> {
   }
 }
 
-/** They take a lot of memory, and kube-scheduler drops them from its Pods, too. */
+/** Strips `managedFields` to save memory. kube-scheduler does the same with its Pods. */
 function withoutManagedFields<T extends KubeObject>(object: T): T {
   const { managedFields: _, ...metadata } = object.metadata;
   return { ...object, metadata };

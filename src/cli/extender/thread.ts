@@ -13,7 +13,7 @@ import { type PluginFlags, type PluginSettings, pluginsIn } from './plugins.ts';
 import { Verbs } from './verbs.ts';
 
 export interface PluginOptions extends PluginFlags {
-  /** Without them, no cluster is watched. */
+  /** The credentials for the cluster to watch, or undefined to watch none. */
   readonly credentials: Credentials | undefined;
   readonly timeoutMs: number;
 }
@@ -28,7 +28,7 @@ export interface VerbCall {
   readonly body: string;
 }
 
-/** `ready` asks whether the view of the cluster is up to date. The answer's result is then `ok`. */
+/** A call to this thread. `ready` gets the result `ok` if the view of the cluster is up to date. */
 export type PluginCall = VerbCall | 'ready';
 
 await answerCalls<PluginOptions, PluginCall>(async (program, { credentials, timeoutMs, ...flags }) => {
@@ -46,13 +46,13 @@ await answerCalls<PluginOptions, PluginCall>(async (program, { credentials, time
   host.readerError = (plugin, error) =>
     log('error', 'plugin failed', { plugin, error: describeError(error) });
   const verbs = new Verbs(framework, handle, view, settings.weight);
-  const inTurn = takingTurns(timeoutMs);
+  const enqueue = createSerialQueue(timeoutMs);
   return {
     description: { ...settings, files: programFiles() } satisfies PluginProgram,
     answer: async (call): Promise<RouteResponse> =>
       call === 'ready'
         ? { json: '', result: view.upToDate ? 'ok' : 'failed', details: {} }
-        : inTurn(() => answerVerb(verbs, call)),
+        : enqueue(() => answerVerb(verbs, call)),
   };
 });
 
@@ -60,14 +60,14 @@ async function answerVerb(verbs: Verbs, { verb, body }: VerbCall): Promise<Route
   try {
     const args = readArgs(body);
     const { namespace, name } = args.pod.metadata;
-    const about = { namespace: forLog(namespace), pod: forLog(name), nodes: args.nodeNames.length };
+    const logFields = { namespace: forLog(namespace), pod: forLog(name), nodes: args.nodeNames.length };
     if (verb === 'prioritize') {
       const { list, tiedByRounding } = await verbs.prioritize(args);
-      return { json: JSON.stringify(list), result: 'ok', details: { ...about, tiedByRounding } };
+      return { json: JSON.stringify(list), result: 'ok', details: { ...logFields, tiedByRounding } };
     }
     const result = await verbs.filter(args);
     const passed = (result.NodeNames ?? result.Nodes?.items)?.length;
-    return { json: JSON.stringify(result), result: 'ok', details: { ...about, passed } };
+    return { json: JSON.stringify(result), result: 'ok', details: { ...logFields, passed } };
   } catch (error) {
     if (!(error instanceof RequestError)) throw error;
     const { status, message } = error;
@@ -80,19 +80,22 @@ async function answerVerb(verbs: Verbs, { verb, body }: VerbCall): Promise<Route
   }
 }
 
-/** Runs one task at a time. A task that's out of time gives up its turn, or doesn't start. */
-function takingTurns(timeoutMs: number): <T>(task: () => Promise<T>) => Promise<T> {
+/**
+ * Creates a queue that runs one task at a time. After `timeoutMs`, a running task stops blocking the queue,
+ * and a waiting task is rejected instead of started.
+ */
+function createSerialQueue(timeoutMs: number): <T>(task: () => Promise<T>) => Promise<T> {
   let previous: Promise<unknown> = Promise.resolve();
   return (task) => {
     const deadline = performance.now() + timeoutMs;
     const result = previous.then(() =>
       performance.now() < deadline ? task() : Promise.reject(new Error('The request timed out.')),
     );
-    let late: NodeJS.Timeout;
+    let timer: NodeJS.Timeout;
     previous = new Promise((next) => {
-      late = setTimeout(next, timeoutMs);
+      timer = setTimeout(next, timeoutMs);
       result.then(next, next);
-    }).finally(() => clearTimeout(late));
+    }).finally(() => clearTimeout(timer));
     return result;
   };
 }

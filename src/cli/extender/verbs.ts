@@ -1,4 +1,7 @@
-/** An extender's two verbs, answered by plugins: `filter` runs PreFilter and Filter, and `prioritize` runs the rest. */
+/**
+ * Implements an extender's two verbs with plugins: `filter` runs PreFilter and Filter, and `prioritize` runs
+ * PreScore and Score.
+ */
 import {
   CycleState,
   type ExtenderFilterResult,
@@ -30,13 +33,16 @@ export interface Priorities {
   readonly tiedByRounding: number;
 }
 
-/** Both verbs reject with a UserError if a plugin fails. Call one at a time, as a scheduler does. */
+/**
+ * Handles `filter` and `prioritize` requests. Both reject with a UserError if a plugin fails. Make one call
+ * at a time, as a scheduler does.
+ */
 export class Verbs {
   readonly #framework: Framework;
   readonly #handle: Handle;
   readonly #view: ClusterView;
   readonly #weight: number;
-  /** The last cycle, unless it left no node for its Pod. */
+  /** The previous scheduling cycle, or undefined if no node passed its filter. */
   #last: Cycle | undefined;
 
   /** @param weight the extender's weight in the scheduler's configuration */
@@ -48,7 +54,7 @@ export class Verbs {
   }
 
   async filter(args: Args): Promise<ExtenderFilterResult> {
-    const cycle = await this.#begin(args);
+    const cycle = await this.#beginCycle(args);
     const filter = this.#framework.filtering(args.pod, cycle.state);
     const passed = new Set<string>();
     const [failed, unresolvable] = [new Map<string, string>(), new Map<string, string>()];
@@ -72,9 +78,9 @@ export class Verbs {
 
   async prioritize(args: Args): Promise<Priorities> {
     const { pod, nodeNames } = args;
-    // Score can read what Filter has written for the same Pod.
+    // Reuse the cycle from `filter` for the same Pod, so that Score can read the state that Filter wrote.
     const last = this.#last;
-    const cycle = last && !last.scored && isSamePod(last.pod, pod) ? last : await this.#begin(args);
+    const cycle = last && !last.scored && isSamePod(last.pod, pod) ? last : await this.#beginCycle(args);
     this.#last = { ...cycle, scored: true };
     const nodes = nodeNames
       .map((name) => this.#view.cache.snapshot.get(name))
@@ -83,7 +89,8 @@ export class Verbs {
       (await this.#framework.runPreScore(pod, nodes, cycle.state)) ??
       (await this.#framework.runScore(pod, nodes, cycle.state));
     if (scores instanceof Status) throw new UserError(scores.message);
-    // The scheduler multiplies by 10 and by the weight again, which restores the book's total except for rounding.
+    // Scale the total to 0–10. The scheduler multiplies it by 10 and by the weight, which restores it except
+    // for rounding.
     const scaled = (total: number): number =>
       total && Math.round((total * MAX_EXTENDER_PRIORITY) / (MAX_NODE_SCORE * this.#weight));
     const totals = Array.from(scores.totals);
@@ -94,7 +101,7 @@ export class Verbs {
     };
   }
 
-  async #begin({ pod, nodes, nodeNames }: Args): Promise<Cycle> {
+  async #beginCycle({ pod, nodes, nodeNames }: Args): Promise<Cycle> {
     const view = this.#view;
     const previous = this.#last?.pod;
     this.#last = undefined;

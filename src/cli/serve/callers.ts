@@ -1,4 +1,4 @@
-/** Who is calling: the subject of the client's certificate, or the user of a static token. */
+/** Authenticates callers by their client certificate or a static token. */
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { TLSSocket } from 'node:tls';
@@ -11,8 +11,11 @@ export type StaticTokens = ReadonlyMap<string, ClientCertificate>;
 
 const hashOf = (token: string): string => createHash('sha256').update(token).digest('hex');
 
-/** The fields of a line of CSV. A field in quotes may contain commas, and `""` for a quote. None if a quote is misplaced. */
-function fieldsOf(line: string): string[] {
+/**
+ * Splits a line of CSV into fields. A quoted field may contain commas, and `""` for a quote. Returns `[]` if
+ * a quote is misplaced.
+ */
+function parseCsvLine(line: string): string[] {
   const matches = [...`${line},`.matchAll(/(?:"((?:[^"]|"")*)"|([^",]*)),/gy)];
   if (matches.map(([all]) => all).join('') !== `${line},`) return [];
   return matches.map(([, quoted, plain = '']) => quoted?.replaceAll('""', '"') ?? plain);
@@ -25,7 +28,7 @@ export function readTokenFile(path: string): StaticTokens {
     .split(/\r\n?|\n/)
     .entries()) {
     if (line.trim() === '') continue;
-    const [token, commonName, uid, groups = '', ...more] = fieldsOf(line.trim());
+    const [token, commonName, uid, groups = '', ...more] = parseCsvLine(line.trim());
     if (!token || !commonName || uid === undefined || more.some(Boolean))
       throw new UserError(`${path}:${index + 1}: A line must look like token,user,uid,"group1,group2".`);
     tokens.set(hashOf(token), { commonName, organizations: groups.split(',').filter(Boolean) });
@@ -33,7 +36,10 @@ export function readTokenFile(path: string): StaticTokens {
   return tokens;
 }
 
-/** The API server checks all other tokens itself, and a request without credentials is anonymous. */
+/**
+ * Returns a function that identifies a caller by client certificate or static token. It never rejects a
+ * request: the API server checks other tokens itself, and treats a request without credentials as anonymous.
+ */
 export function tlsCallers(tokens: StaticTokens = new Map()): IdentifyCaller {
   const subjects = new WeakMap<object, ClientCertificate | undefined>();
   return (request) => {

@@ -38,7 +38,7 @@ ${options.data ? `The cluster is saved in ${options.data}.` : "The cluster isn't
 
 To use it, run this in another terminal:
 
-  export KUBECONFIG=${quoted(resolve(options.kubeconfig))}
+  export KUBECONFIG=${shellQuote(resolve(options.kubeconfig))}
   kubectl run nginx --image nginx
 
 Press Ctrl+C to stop.`);
@@ -47,5 +47,5 @@ Press Ctrl+C to stop.`);
   if (error) throw new UserError(`Stopped because the cluster couldn't be saved: ${error.message}`);
 }
 
-const quoted = (path: string): string =>
+const shellQuote = (path: string): string =>
   /^[\w./-]+$/.test(path) ? path : `'${path.replaceAll("'", "'\\''")}'`;

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { UserError } from '../user-error.ts';
 
 /**
- * Creates the folder if needed, and returns the function that unlocks it. Each server leaves its mark before it looks
- * for others, so two that start together can't both miss each other.
+ * Locks the folder, creating it if needed, and returns the function that unlocks it. Each server writes its
+ * lock file before it looks for others, so two that start together can't both miss each other.
  */
 export function lockFolder(folder: string): () => void {
   mkdirSync(folder, { recursive: true, mode: 0o700 });
@@ -29,7 +29,7 @@ export function lockFolder(folder: string): () => void {
 function isRunning(pid: number): boolean {
   try {
     process.kill(pid, 0);
-    // A killed process stays in the table, as a zombie, until its parent notices.
+    // A killed process still accepts signals as a zombie, until its parent reaps it.
     const status = `/proc/${pid}/status`;
     return !existsSync(status) || !/^State:\s+Z/m.test(readFileSync(status, 'utf8'));
   } catch (error) {

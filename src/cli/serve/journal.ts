@@ -33,19 +33,22 @@ export interface SavedCluster extends SavedState {
 interface Header extends Omit<SavedCluster, 'writes'> {
   readonly format: string;
   readonly version: number;
-  /** How many records were written together with the header. Not all files have it. */
+  /**
+   * How many records were written together with the header, to detect truncation. Not all journals have this
+   * field.
+   */
   readonly objects?: number;
 }
 
 const checksumOf = (data: string | Buffer): string => crc32(data).toString(16).padStart(8, '0');
 
-function lineOf(record: Header | SavedWrite): string {
+function formatRecord(record: Header | SavedWrite): string {
   const json = JSON.stringify(record);
   return `${checksumOf(json)} ${json}\n`;
 }
 
-/** Leaves out a last line that has no newline. */
-function* recordsIn(bytes: Buffer, path: string): Generator<unknown> {
+/** Parses the records and verifies their checksums. Skips a last line that has no newline. */
+function* parseRecords(bytes: Buffer, path: string): Generator<unknown> {
   for (let start = 0, number = 1; ; number++) {
     const end = bytes.indexOf(NEWLINE, start);
     if (end < 0) return;
@@ -59,18 +62,21 @@ function* recordsIn(bytes: Buffer, path: string): Generator<unknown> {
   }
 }
 
-/** Undefined if there's no such file. Throws a UserError if it can't be used. */
+/**
+ * Loads a saved cluster, or returns undefined if there's no such file. Throws a UserError if the file is
+ * unusable.
+ */
 export function readJournal(path: string, warn: (text: string) => void = () => {}): SavedCluster | undefined {
   if (!existsSync(path)) return undefined;
   const bytes = readFileSync(path);
-  const records = recordsIn(bytes, path);
+  const records = parseRecords(bytes, path);
   const header = records.next().value as Header | undefined;
   if (header?.format !== FORMAT) throw new UserError(`${path} isn't a saved cluster. Use another folder.`);
   if (header.version !== VERSION)
     throw new UserError(
       `${path} has format version ${header.version}, but this one-pod only reads version ${VERSION}. Update one-pod.`,
     );
-  const contents = new Contents({ revision: header.revision, writes: [] });
+  const contents = new EtcdContents({ revision: header.revision, writes: [] });
   let count = 0;
   for (const write of records) {
     contents.apply(write as SavedWrite);
@@ -83,20 +89,23 @@ export function readJournal(path: string, warn: (text: string) => void = () => {
         missing > 0
           ? `At least ${missing} of its objects are missing.`
           : 'After a crash, no acknowledged write is lost. If the file was copied, objects may be missing.'
-      } The cluster starts with ${contents.writes.size} objects, and the original file is kept as ${keepCopy(path, bytes)}.`,
+      } The cluster starts with ${contents.writes.size} objects, and the original file is kept as ${saveBackup(path, bytes)}.`,
     );
   return { kubelets: header.kubelets, revision: contents.revision, writes: [...contents.writes.values()] };
 }
 
-/** The copy is named after its contents, so it doesn't replace the copy of another file. Returns its path. */
-function keepCopy(path: string, bytes: Buffer): string {
+/**
+ * Backs up a truncated journal, and returns the backup's path. The name includes a checksum, so different
+ * backups don't overwrite each other.
+ */
+function saveBackup(path: string, bytes: Buffer): string {
   const copy = `${path}.cut-${checksumOf(bytes)}`;
   writeFileSync(copy, bytes, { mode: 0o600, flush: true });
   return copy;
 }
 
-/** What the writes so far add up to. */
-class Contents {
+/** The current state of etcd: its revision, and the latest write for each key that still exists. */
+class EtcdContents {
   revision: number;
   readonly writes: Map<string, SavedWrite>;
 
@@ -115,11 +124,13 @@ class Contents {
 export class Journal {
   readonly #path: string;
   readonly #kubelets: readonly string[];
-  readonly #contents: Contents;
+  readonly #contents: EtcdContents;
   readonly #failed: (error: Error) => void;
   #file: number;
   #bytesUntilRewrite = 0;
-  /** Once it has rejected, it always does: after a failed write, nothing more is acknowledged. */
+  /**
+   * The latest sync to disk. After one fails, all later ones reject too, so no more writes are acknowledged.
+   */
   #synced: Promise<void> = Promise.resolve();
   #isSyncQueued = false;
   #error: unknown;
@@ -128,16 +139,16 @@ export class Journal {
   constructor(path: string, cluster: SavedCluster, failed: (error: Error) => void) {
     this.#path = path;
     this.#kubelets = cluster.kubelets;
-    this.#contents = new Contents(cluster);
+    this.#contents = new EtcdContents(cluster);
     this.#failed = failed;
     this.#file = this.#rewrite();
   }
 
-  /** When this returns, the write survives a kill. After `saved`, it also survives a power failure. */
+  /** Appends a write. It survives a kill once this returns, and a power failure once `saved()` resolves. */
   append(write: SavedWrite): void {
     if (this.#error) return;
     try {
-      const line = lineOf(write);
+      const line = formatRecord(write);
       appendFileSync(this.#file, line);
       this.#contents.apply(write);
       this.#bytesUntilRewrite -= line.length;
@@ -169,7 +180,10 @@ export class Journal {
     closeSync(old);
   }
 
-  /** The new file replaces the old one in one step, so a crash leaves one or the other. Returns it, still open. */
+  /**
+   * Compacts the journal into a new file, and returns its open descriptor. The new file replaces the old one
+   * atomically, so a crash leaves one or the other.
+   */
   #rewrite(): number {
     const { revision, writes } = this.#contents;
     const header: Header = {
@@ -182,7 +196,7 @@ export class Journal {
     const file = openSync(`${this.#path}.new`, 'w', 0o600);
     let bytes = 0;
     for (const record of [header, ...writes.values()]) {
-      const line = lineOf(record);
+      const line = formatRecord(record);
       appendFileSync(file, line);
       bytes += line.length;
     }

@@ -1,4 +1,4 @@
-/** The kubeconfig for a server, with the certificates inside. */
+/** Writes the kubeconfig for `one-pod serve`, with embedded certificates. */
 import { existsSync, mkdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { parseDocument, stringify } from 'yaml';
@@ -26,16 +26,19 @@ export const kubeconfigText = (server: string, authority: KeyPair, client: KeyPa
     { version: '1.1' },
   );
 
-/** Only its owner can read the file. Throws a UserError rather than replace a file that one-pod didn't write. */
+/**
+ * Writes a kubeconfig that only its owner can read. Throws a UserError rather than replace a file that
+ * one-pod didn't write.
+ */
 export function writeKubeconfig(path: string, text: string): void {
   if (existsSync(path) && !(statSync(path).isFile() && isReplaceable(readFileSync(path, 'utf8'))))
     throw new UserError(
       `${path} already exists and isn't only for one-pod. Choose another file with --kubeconfig.`,
     );
   mkdirSync(dirname(path), { recursive: true });
-  const draft = `${path}.${process.pid}`;
-  writeFileSync(draft, text, { mode: 0o600 });
-  renameSync(draft, path);
+  const tempPath = `${path}.${process.pid}`;
+  writeFileSync(tempPath, text, { mode: 0o600 });
+  renameSync(tempPath, path);
 }
 
 function isReplaceable(text: string): boolean {

@@ -25,9 +25,9 @@ import type { ServeOptions } from './options.ts';
 import { systemTime } from './system-clock.ts';
 
 export interface Surroundings {
-  /** Gets errors that the server survives. */
+  /** Called for non-fatal errors. */
   report(error: unknown): void;
-  /** Gets warnings, and the components' log. */
+  /** Called for warnings and for the components' log lines. */
   log?(line: string): void;
   /** Called if the disk refuses a write. From then on, no write is acknowledged. */
   cannotSave(error: Error): void;
@@ -39,23 +39,26 @@ export interface RunningServer {
   close(): Promise<void>;
 }
 
-/** The components start in virtual time. They begin this much earlier, so they don't get ahead of the system's clock. */
+/**
+ * How far behind the system clock the simulated clock starts. The components start up in virtual time, and
+ * would otherwise get ahead of the system clock.
+ */
 const START_UP = seconds(2);
 
-/** As kubeadm calls it. */
+/** The CA's common name, which is the same as kubeadm's. */
 const CA_NAME = 'kubernetes';
 
 const randomSeed = (): number => randomInt(2 ** 32);
 
 /** Resolves when the server listens and the kubeconfig is written. */
-export async function startServer(options: ServeOptions, surroundings: Surroundings): Promise<RunningServer> {
+export async function startServer(options: ServeOptions, environment: Surroundings): Promise<RunningServer> {
   const { host, port, data, tokenFile } = options;
-  const { report, limits = {} } = surroundings;
+  const { report, limits = {} } = environment;
   const identify = tlsCallers(tokenFile ? readTokenFile(tokenFile) : undefined);
   const authority = await (data ? authorityIn(data, CA_NAME) : createAuthority(CA_NAME));
-  const own = await serverCertificate(authority, [...LOOPBACK_NAMES, host, ...options.names]);
+  const serverKeyPair = await serverCertificate(authority, [...LOOPBACK_NAMES, host, ...options.names]);
   const administrator = await clientCertificate(authority, 'kubernetes-admin', ['system:masters']);
-  const { clients, journal } = await startCluster(options, authority, surroundings);
+  const { clients, journal } = await startCluster(options, authority, environment);
   const backend: Backend = {
     clients,
     identify,
@@ -63,7 +66,7 @@ export async function startServer(options: ServeOptions, surroundings: Surroundi
     ...(journal && { saved: () => journal.saved() }),
   };
   // A certificate that's missing or not valid doesn't end the handshake: the client may have a token.
-  const tls = { ...own, ca: authority.cert, requestCert: true, rejectUnauthorized: false };
+  const tls = { ...serverKeyPair, ca: authority.cert, requestCert: true, rejectUnauthorized: false };
   const listener = await listen({ host, port, tls, limits, onError: report }, (request, response) =>
     answer(request, response, backend),
   );
@@ -78,8 +81,8 @@ export async function startServer(options: ServeOptions, surroundings: Surroundi
   };
 }
 
-async function startCluster(options: ServeOptions, authority: KeyPair, surroundings: Surroundings) {
-  const { report, cannotSave, log = () => {} } = surroundings;
+async function startCluster(options: ServeOptions, authority: KeyPair, environment: Surroundings) {
+  const { report, cannotSave, log = () => {} } = environment;
   const { data, without, disabledAdmissionPlugins } = options;
   const time = systemTime();
   const now = micros(Math.max(0, time() - START_UP));

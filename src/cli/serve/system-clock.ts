@@ -1,4 +1,4 @@
-/** The system's time, on the engine's scale. */
+/** Converts the system time to the engine's time, in microseconds since EPOCH_SECONDS. */
 import { EPOCH_SECONDS, type Micros, millis } from '../../engine/sim/time.ts';
 
 /**

@@ -20,14 +20,17 @@ const ALGORITHM = { name: 'ECDSA', namedCurve: 'P-256', hash: 'SHA-256' };
 const HOUR_MS = 3_600_000;
 const YEAR_MS = 365 * 24 * HOUR_MS;
 
-/** A new CA that's valid for ten years, like kubeadm's. */
+/** Creates a CA that's valid for ten years, like kubeadm's. */
 export const createAuthority = (commonName = 'one-pod-ca'): Promise<KeyPair> =>
   issue([{ CN: [commonName] }], 10 * YEAR_MS, [
     new x509.BasicConstraintsExtension(true, 0, true),
     new x509.KeyUsagesExtension(x509.KeyUsageFlags.keyCertSign | x509.KeyUsageFlags.digitalSignature, true),
   ]);
 
-/** The CA in a folder's `ca.crt` and `ca.key`. It's created the first time, so clients still trust a restarted server. */
+/**
+ * Loads the CA from a folder's `ca.crt` and `ca.key`, or creates and saves one. That way, clients still trust
+ * a restarted server.
+ */
 export async function authorityIn(folder: string, commonName?: string): Promise<KeyPair> {
   const [certFile, keyFile] = [join(folder, 'ca.crt'), join(folder, 'ca.key')];
   try {
@@ -38,7 +41,7 @@ export async function authorityIn(folder: string, commonName?: string): Promise<
   }
   const authority = await createAuthority(commonName);
   await mkdir(folder, { recursive: true, mode: 0o700 });
-  // The certificate appears last and all at once, so a kill can't leave half a CA behind.
+  // Write the certificate last and atomically, so a kill can't leave half a CA behind.
   await writeFile(keyFile, authority.key, { mode: 0o600, flush: true });
   await writeFile(`${certFile}.new`, authority.cert, { flush: true });
   await rename(`${certFile}.new`, certFile);
@@ -57,27 +60,27 @@ export async function readKeyPair(certFile: string, keyFile: string): Promise<Ke
   throw new UserError(`The key in ${keyFile} doesn't belong to the certificate in ${certFile}.`);
 }
 
-/** A certificate for a server with these DNS names and IP addresses. It's valid for a year. */
+/** Issues a server certificate for these DNS names and IP addresses. It's valid for a year. */
 export function serverCertificate(authority: KeyPair, hosts: readonly string[]): Promise<KeyPair> {
   const names = [...new Set(hosts)].map((value) => ({ type: isIP(value) ? 'ip' : 'dns', value }) as const);
   const extensions = [
-    ...usage(x509.ExtendedKeyUsage.serverAuth),
+    ...usageExtensions(x509.ExtendedKeyUsage.serverAuth),
     new x509.SubjectAlternativeNameExtension(names),
   ];
   return issue([{ CN: ['one-pod'] }], YEAR_MS, extensions, authority);
 }
 
-/** A certificate that tells an API server a user's name and groups. It's valid for a year. */
+/** Issues a client certificate with a user's name and groups. It's valid for a year. */
 export function clientCertificate(
   authority: KeyPair,
   user: string,
   groups: readonly string[] = [],
 ): Promise<KeyPair> {
   const subject = [...groups.map((group) => ({ O: [group] })), { CN: [user] }];
-  return issue(subject, YEAR_MS, usage(x509.ExtendedKeyUsage.clientAuth), authority);
+  return issue(subject, YEAR_MS, usageExtensions(x509.ExtendedKeyUsage.clientAuth), authority);
 }
 
-/** The same certificate, but issued by this authority. Both are PEM. */
+/** Returns a copy of a certificate, signed by `authority`. The input and the result are PEM. */
 export async function reissued(authority: KeyPair, pem: string): Promise<string> {
   const { subjectName, notBefore, notAfter, publicKey, extensions } = new x509.X509Certificate(pem);
   const certificate = await x509.X509CertificateGenerator.create({
@@ -93,13 +96,13 @@ export async function reissued(authority: KeyPair, pem: string): Promise<string>
   return `${certificate.toString('pem')}\n`;
 }
 
-const usage = (purpose: x509.ExtendedKeyUsage): x509.Extension[] => [
+const usageExtensions = (purpose: x509.ExtendedKeyUsage): x509.Extension[] => [
   new x509.BasicConstraintsExtension(false, undefined, true),
   new x509.KeyUsagesExtension(x509.KeyUsageFlags.digitalSignature, true),
   new x509.ExtendedKeyUsageExtension([purpose]),
 ];
 
-/** Without an authority, the certificate is self-signed. */
+/** Generates a key and a certificate, which is signed by `authority` or else self-signed. */
 async function issue(
   subject: x509.JsonName,
   lifetimeMs: number,

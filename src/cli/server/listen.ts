@@ -1,4 +1,7 @@
-/** How the servers listen: on loopback unless told otherwise, with TLS anywhere else, and with limits on slow clients. */
+/**
+ * Starts the CLI's HTTP servers. They listen on loopback by default, require TLS on any other address, and
+ * time out slow clients.
+ */
 import { once } from 'node:events';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import {
@@ -17,16 +20,19 @@ export type Response = ServerResponse | Http2ServerResponse;
 export type Handler = (request: Request, response: Response) => void | Promise<void>;
 
 export const defaultLimits = {
-  /** For the TLS handshake, and again for a request's headers. */
+  /** The timeout for the TLS handshake, and separately for a request's headers. */
   headersMs: 10_000,
-  /** For a whole request to arrive, and for a client that has stopped reading its response. */
+  /** The timeout for receiving a whole request, and for a client that has stopped reading its response. */
   requestMs: 30_000,
-  /** For a connection without requests. Go's clients close theirs after 90 seconds, so they never hit a closed one. */
+  /**
+   * The timeout for an idle connection. It's longer than Go's 90 seconds, so Go clients never reuse a closed
+   * one.
+   */
   idleMs: 120_000,
-  /** For requests to finish when the server shuts down. */
+  /** How long open requests get to finish when the server shuts down. */
   shutdownMs: 5_000,
   connections: 10_000,
-  /** Requests at the same time on one HTTP/2 connection. */
+  /** The maximum number of concurrent requests on one HTTP/2 connection. */
   streams: 1_000,
 };
 
@@ -40,15 +46,18 @@ export interface ListenOptions {
   /** With TLS, the server speaks HTTP/2 as well as HTTP/1.1. */
   readonly tls?: TlsOptions | undefined;
   readonly limits?: Partial<Limits>;
-  /** Gets what the handler throws. The client's request is then aborted. */
+  /** Called with server errors and with whatever the handler throws. If it throws, the request is aborted. */
   readonly onError?: (error: unknown) => void;
 }
 
 export interface Listener {
-  /** Such as `https://127.0.0.1:6443`. If the server listens on all addresses, this is the loopback one. */
+  /**
+   * The server's URL, such as `https://127.0.0.1:6443`. It has the loopback address if the server listens on
+   * all.
+   */
   readonly url: string;
   readonly port: number;
-  /** For events such as `upgrade`. */
+  /** The underlying Node server, for events such as `upgrade`. */
   readonly server: Server;
   /** Stops listening, gives open requests time to finish, and closes all connections. */
   close(): Promise<void>;
@@ -63,13 +72,15 @@ export const interrupted = (): Promise<void> =>
     for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => resolve());
   });
 
-/** Rejects with a UserError if the address is taken, or needs TLS. */
+/**
+ * Starts a server. Rejects with a UserError if the port is in use, or if a non-loopback address has no TLS.
+ */
 export async function listen(options: ListenOptions, handler: Handler): Promise<Listener> {
   const { host = '127.0.0.1', tls, onError = console.error } = options;
   if (!tls && !isLoopback(host))
     throw new UserError(`Other machines can reach ${host}, so the server needs TLS to listen there.`);
   const limits = { ...defaultLimits, ...options.limits };
-  const server = serverWith(tls, limits);
+  const server = createLimitedServer(tls, limits);
   const sockets = new Set<Socket>();
   let openRequests = 0;
   server.on('connection', (socket) => {
@@ -116,7 +127,7 @@ export async function listen(options: ListenOptions, handler: Handler): Promise<
   };
 }
 
-function serverWith(tls: TlsOptions | undefined, limits: Limits): Server {
+function createLimitedServer(tls: TlsOptions | undefined, limits: Limits): Server {
   const server = tls
     ? createSecureServer({
         ...tls,
@@ -137,19 +148,22 @@ function serverWith(tls: TlsOptions | undefined, limits: Limits): Server {
   });
 }
 
-/** Node's time limits only cover HTTP/1.1. */
+/** Applies the idle and request timeouts to an HTTP/2 session, because Node's own only cover HTTP/1.1. */
 function closeWhenIdle(session: ServerHttp2Session, limits: Limits): void {
   const closeIn = (ms: number) => setTimeout(() => session.destroy(), ms).unref();
-  let idle = closeIn(limits.headersMs);
+  let idleTimer = closeIn(limits.headersMs);
   let streams = 0;
-  session.once('close', () => clearTimeout(idle));
+  session.once('close', () => clearTimeout(idleTimer));
   session.on('stream', (stream) => {
     streams++;
-    clearTimeout(idle);
-    const late = setTimeout(() => stream.state.remoteClose || stream.destroy(), limits.requestMs).unref();
+    clearTimeout(idleTimer);
+    const requestTimer = setTimeout(
+      () => stream.state.remoteClose || stream.destroy(),
+      limits.requestMs,
+    ).unref();
     stream.once('close', () => {
-      clearTimeout(late);
-      if (--streams === 0 && !session.destroyed) idle = closeIn(limits.idleMs);
+      clearTimeout(requestTimer);
+      if (--streams === 0 && !session.destroyed) idleTimer = closeIn(limits.idleMs);
     });
   });
 }

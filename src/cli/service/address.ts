@@ -38,12 +38,14 @@ type Flags = Readonly<
 export interface Address {
   readonly host: string;
   readonly port: number;
-  /** Without a slash at the end. */
+  /** The URL at which the cluster reaches the server (`--url`), without a trailing slash. */
   readonly url: string | undefined;
   readonly tls?: {
-    /** What clients have to trust, as PEM. */
+    /** The CA certificate that clients have to trust, as PEM. */
     readonly ca: string;
-    /** The current certificate. The user's files may change, and our own certificates expire. */
+    /**
+     * Reloads or reissues the certificate on each call, because the user's files may change and ours expire.
+     */
     keyPair(): Promise<KeyPair>;
   };
 }
@@ -54,13 +56,13 @@ export async function addressOf(
 ): Promise<Address> {
   const { host, 'tls-cert': certFile, 'tls-key': keyFile, 'tls-ca': caFile } = flags;
   if (host === '') throw new UsageError("--host is empty. Give it one of this machine's IP addresses.");
-  const url = flags.url === undefined ? undefined : httpsUrl(flags.url);
+  const url = flags.url === undefined ? undefined : parseHttpsUrl(flags.url);
   const port = flags.port === undefined ? defaults.port : parsePort(flags.port);
   const address = { host, port, url: url?.href.replace(/\/$/, '') };
   if (certFile || keyFile || caFile) {
     if (!certFile || !keyFile)
       throw new UsageError('To use your own certificate, add both --tls-cert and --tls-key.');
-    const ca = await certificatesIn(caFile ?? certFile);
+    const ca = await readCertificates(caFile ?? certFile);
     return { ...address, tls: { ca, keyPair: () => readKeyPair(certFile, keyFile) } };
   }
   if (!defaults.tlsOnLoopback && isLoopback(host) && !url) return address;
@@ -73,17 +75,20 @@ export async function addressOf(
   return { ...address, tls: { ca: authority.cert, keyPair: () => serverCertificate(authority, names) } };
 }
 
-function httpsUrl(text: string): URL {
+function parseHttpsUrl(text: string): URL {
   const url = URL.parse(text);
   if (url?.protocol === 'https:' && url.href === url.origin + url.pathname) return url;
   throw new UsageError(`--url must look like https://HOST:PORT, not "${text}".`);
 }
 
-/** The file may also have a private key, which must not end up in a manifest. */
-async function certificatesIn(file: string): Promise<string> {
-  const found = fileText(await readFile(file)).match(
+/**
+ * Reads only the certificates from a PEM file. It may also have a private key, which must not end up in a
+ * manifest.
+ */
+async function readCertificates(file: string): Promise<string> {
+  const certificates = fileText(await readFile(file)).match(
     /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----/g,
   );
-  if (!found) throw new UsageError(`There's no PEM certificate in ${file}.`);
-  return `${found.join('\n')}\n`;
+  if (!certificates) throw new UsageError(`There's no PEM certificate in ${file}.`);
+  return `${certificates.join('\n')}\n`;
 }

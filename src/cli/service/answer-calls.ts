@@ -1,4 +1,4 @@
-/** The inside of a ProgramThread: runs the user's program, and then answers the server's calls. */
+/** The worker side of a ProgramThread: runs the user's program, and then answers the server's calls. */
 import { Console } from 'node:console';
 import { parentPort, workerData } from 'node:worker_threads';
 import { host } from '#engine';
@@ -29,7 +29,10 @@ export async function answerCalls<Options extends { readonly file: string }, Inp
   });
 }
 
-/** A program from the book tries its hooks and plugins on a simulated cluster. They're usable even if that fails. */
+/**
+ * Runs the program with the engine's output muted. A failure after the program has created a cluster is only
+ * logged, because its hooks and plugins can still be served.
+ */
 async function runQuietly(file: string): Promise<ProgramRun> {
   const { output, readerError } = host;
   const errors = new Map<string, unknown>();

@@ -2,15 +2,18 @@
 import type { ProgramRun } from '../program.ts';
 import { log } from './log.ts';
 
-/** All exports that fit. The one called `name` replaces others with its plugin's or hook's name, such as its drafts. */
+/**
+ * Returns all exports that pass `fits`. If the export called `name` has the same `.name` as another one, such
+ * as an earlier draft, the other one is left out.
+ */
 export function exported<T extends { readonly name: string }>(
   { exports }: ProgramRun,
   name: 'plugin' | 'webhook',
   fits: (value: unknown) => value is T,
 ): T[] {
-  const among = (values: unknown[]): T[] => [...new Set(values.flat())].filter(fits);
-  const named = among([exports[name]]);
-  const served = among(Object.values(exports)).filter(
+  const filterFitting = (values: unknown[]): T[] => [...new Set(values.flat())].filter(fits);
+  const named = filterFitting([exports[name]]);
+  const served = filterFitting(Object.values(exports)).filter(
     (each) => named.includes(each) || !named.some((other) => other.name === each.name),
   );
   if (named.length > 0 && served.length > named.length)

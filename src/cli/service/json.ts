@@ -1,4 +1,4 @@
-/** JSON that comes from a client, and could be anything. */
+/** Helpers for checking untrusted JSON from a client. */
 import { RequestError } from '../server/body.ts';
 
 export type JsonObject = Readonly<Record<string, unknown>>;
@@ -21,6 +21,6 @@ export function parseObject(body: string): JsonObject {
   throw new RequestError(400, "The request's body must be a JSON object.");
 }
 
-/** A client's value for the log: a short string, or nothing. */
+/** Truncates a client's string for the log. Returns undefined for any other type. */
 export const forLog = (value: unknown): string | undefined =>
   typeof value === 'string' ? value.slice(0, 253) : undefined;

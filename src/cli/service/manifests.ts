@@ -44,10 +44,15 @@ export function installationOf(
   return { name, namespace };
 }
 
-/** For objects without a namespace, which must not replace somebody else's. */
+/**
+ * Returns the name for cluster-scoped objects. It has a prefix, so that they don't replace somebody else's.
+ */
 export const clusterWideName = ({ name }: Installation): string => PREFIX + name;
 
-/** The Namespace, unless it's one of the user's: `kubectl delete -f` would delete everything in it. */
+/**
+ * Returns the Namespace to create, or `[]` if the user chose an existing one. That one stays out of the
+ * manifests, because `kubectl delete -f` would delete everything in it.
+ */
 export const ownNamespace = ({ name, namespace }: Installation): object[] =>
   namespace === PREFIX + name ? [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }] : [];
 
@@ -56,7 +61,10 @@ export const labelsOf = ({ name }: Installation): object => ({
   'app.kubernetes.io/part-of': 'one-pod',
 });
 
-/** Kubernetes reads YAML 1.1, in which a plain `yes` isn't a string. */
+/**
+ * Formats objects as YAML documents below a comment header. Uses YAML 1.1, as Kubernetes does, so that a
+ * string such as `yes` gets quotes.
+ */
 export function toYaml(comments: readonly string[], objects: readonly object[]): string {
   const documents = objects.map((object) =>
     stringify(object, { version: '1.1', lineWidth: 0, aliasDuplicateObjects: false }),
@@ -77,7 +85,10 @@ export const securityContext = {
   seccompProfile: { type: 'RuntimeDefault' },
 };
 
-/** The program as a ConfigMap, so one image can run any program. `entry` is the main file's path in the container. */
+/**
+ * Builds a ConfigMap, volume and mount for the program's files, so that one image can run any program.
+ * `entry` is the main file's path in the container.
+ */
 export function mountedProgram({ name, namespace }: Installation, files: readonly ProgramFile[]) {
   let folder = dirname(resolve(files[0]?.file ?? ''));
   while (files.some(({ file }) => relative(folder, file).startsWith(`..${sep}`))) folder = dirname(folder);
@@ -101,7 +112,7 @@ export function mountedProgram({ name, namespace }: Installation, files: readonl
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
-/** The control plane is allowed, because it may be the only node. */
+/** Pod settings that prefer worker nodes, but tolerate the control plane, which may be the only node. */
 const preferWorkers = {
   tolerations: [{ key: CONTROL_PLANE, effect: 'NoSchedule' }],
   affinity: {
@@ -113,7 +124,10 @@ const preferWorkers = {
   },
 };
 
-/** @param mounted what the Pods only read when they start. If it changes, they're replaced. */
+/**
+ * Builds a Deployment.
+ * @param mounted data that the Pods only read at startup. Its checksum makes a change trigger a rollout.
+ */
 export function deployment(
   installation: Installation,
   spec: object,

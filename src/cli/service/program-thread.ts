@@ -1,6 +1,6 @@
 /**
- * The user's program, in a thread of its own. That's what makes time limits work: the server still answers while a hook
- * is in an endless loop, and it replaces a thread that's stuck or has crashed.
+ * Runs the user's program in a worker thread, so that timeouts work: the server still answers while a hook is
+ * in an endless loop. A thread that's stuck or has crashed is replaced.
  */
 import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
@@ -25,10 +25,10 @@ export class ProgramThread<Input, Output> {
   #fail: (error: unknown) => void = () => {};
   /** Undefined while a thread is starting. */
   #worker: Worker | undefined;
-  #stuck: NodeJS.Timeout | undefined;
+  #stuckTimer: NodeJS.Timeout | undefined;
   #lastId = STARTUP;
 
-  /** @param script calls `answerCalls`, and gets the options */
+  /** @param script the worker's entry point. It has to call `answerCalls`, which passes `options` on. */
   constructor(script: URL, options: unknown) {
     this.#script = script;
     this.#data = { options, lastStarted: new Float64Array(new SharedArrayBuffer(8)) };
@@ -39,7 +39,10 @@ export class ProgramThread<Input, Output> {
     return this.#worker !== undefined;
   }
 
-  /** Resolves with the script's description of the program. Rejects with a UserError if the program can't be used. */
+  /**
+   * Starts the worker, and resolves with its description of the program. Rejects with a UserError if the
+   * program can't be used.
+   */
   start<Description>(): Promise<Description> {
     const worker = new Worker(this.#script, { workerData: this.#data, stdout: true });
     createInterface(worker.stdout).on('line', (text) => log('info', 'program output', { text }));
@@ -49,7 +52,7 @@ export class ProgramThread<Input, Output> {
       worker.on('error', (error) => ended(`The program crashed: ${String(error)}`));
       worker.on('exit', (code) => ended(`The program exited with code ${code}.`));
       worker.on('message', (reply: Reply<Output & Description>) => {
-        this.#responded();
+        this.#clearStuckTimer();
         if (reply.id !== STARTUP) return this.#calls.get(reply.id)?.settle(reply);
         if ('error' in reply) return ended(reply.error);
         this.#worker = worker;
@@ -59,17 +62,17 @@ export class ProgramThread<Input, Output> {
     });
   }
 
-  /** Always resolves within the time limit. */
+  /** Sends a call to the worker. Always resolves within `timeoutMs`, with the output or an error. */
   async call(input: Input, timeoutMs: number): Promise<OutputOrError<Output>> {
     if (this.#calls.size >= CALLS_MAX) return { error: `${CALLS_MAX} other requests are already waiting.` };
     const id = ++this.#lastId;
     return new Promise((resolve) => {
       const settle = (outcome: OutputOrError<Output>): void => {
-        clearTimeout(late);
+        clearTimeout(timer);
         this.#calls.delete(id);
         resolve(outcome);
       };
-      const late = setTimeout(() => {
+      const timer = setTimeout(() => {
         settle({ error: `The program didn't answer within ${timeoutMs} ms.` });
         this.#checkIfStuck();
       }, timeoutMs);
@@ -79,25 +82,28 @@ export class ProgramThread<Input, Output> {
   }
 
   #checkIfStuck(): void {
-    if (!this.#worker || this.#stuck) return;
+    if (!this.#worker || this.#stuckTimer) return;
     this.#worker.postMessage({ id: ++this.#lastId });
-    this.#stuck = setTimeout(
+    this.#stuckTimer = setTimeout(
       () => this.#replace('The program is stuck, perhaps in an endless loop.'),
       STUCK_MS,
     );
   }
 
-  #responded(): void {
-    clearTimeout(this.#stuck);
-    this.#stuck = undefined;
+  #clearStuckTimer(): void {
+    clearTimeout(this.#stuckTimer);
+    this.#stuckTimer = undefined;
   }
 
-  /** Calls that the old thread has started fail, so none runs twice. The others go to the new thread. */
+  /**
+   * Restarts the worker. Calls that the old one had started fail, so none runs twice. The rest go to the new
+   * one.
+   */
   #replace(error: string): void {
     log('error', 'restarting the program', { error });
     const old = this.#worker;
     this.#worker = undefined;
-    this.#responded();
+    this.#clearStuckTimer();
     old
       ?.terminate()
       .then(() => {

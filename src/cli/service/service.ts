@@ -9,9 +9,9 @@ import { log } from './log.ts';
 export interface RouteResponse {
   readonly status?: number;
   readonly json: string;
-  /** For the log and the metrics, such as `allowed`. */
+  /** A label for the outcome in the log and the metrics, such as `allowed`. */
   readonly result: string;
-  /** For the log. */
+  /** Extra fields for the request's log entry. */
   readonly details: { readonly error?: string | undefined; readonly [field: string]: unknown };
 }
 
@@ -38,7 +38,7 @@ const BUCKET_SECONDS = [0.001, 0.0025, 0.005, 0.01, 0.025, 0.05, 0.1, 0.25, 0.5,
 /** Serves until the user interrupts it. */
 export async function runService(service: Service): Promise<void> {
   const { host, port, url, tls } = service.address;
-  const answer = answering(service);
+  const answer = createRequestHandler(service);
   const onError = (error: unknown): void => log('error', 'server error', { error: String(error) });
   const listener = await listen(
     { host, port, tls: await tls?.keyPair(), onError },
@@ -66,7 +66,7 @@ export async function runService(service: Service): Promise<void> {
   }
 }
 
-function answering({
+function createRequestHandler({
   name,
   routes,
   bodyBytesMax,
@@ -102,7 +102,8 @@ function answering({
       log(details.error ? 'error' : 'info', 'request', { path, result, ...details, ms });
     };
     try {
-      // Web pages can't send this type to another site, so they can't call a server on your machine.
+      // Require JSON. Web pages can't send it cross-origin without CORS, so they can't call a server on your
+      // machine.
       if (!/^application\/json\b/i.test(request.headers['content-type'] ?? ''))
         throw new RequestError(415, 'The Content-Type must be application/json.');
       const {

@@ -6,7 +6,7 @@ export interface ThreadData<Options> {
   readonly lastStarted: Float64Array;
 }
 
-/** A call without input only checks that the thread still responds. */
+/** A request to the thread. One without `input` is a ping, which checks that the thread still responds. */
 export interface Call<Input> {
   readonly id: number;
   readonly input?: Input;

@@ -10,28 +10,28 @@ export interface AboutFile {
 }
 
 export interface BookFiles {
-  /** Undefined if there's no such file. */
+  /** Returns a file's size and version, or undefined if there's no such file. */
   about(path: string): Promise<AboutFile | undefined>;
   read(path: string): Promise<Buffer>;
 }
 
 export const filesIn = (folder: string): BookFiles => ({
   async about(path) {
-    const found = await stat(join(folder, path)).catch(() => undefined);
-    if (!found?.isFile()) return undefined;
+    const stats = await stat(join(folder, path)).catch(() => undefined);
+    if (!stats?.isFile()) return undefined;
     return {
-      bytes: found.size,
-      version: `${found.size.toString(36)}-${Math.floor(found.mtimeMs).toString(36)}`,
+      bytes: stats.size,
+      version: `${stats.size.toString(36)}-${Math.floor(stats.mtimeMs).toString(36)}`,
     };
   },
   read: (path) => readFile(join(folder, path)),
 });
 
-/** Adds a file that's made when it's first requested. */
-export function withMadeFile(book: BookFiles, name: string, make: () => Promise<Buffer>): BookFiles {
-  let making: Promise<AboutFile & { readonly content: Buffer }> | undefined;
-  const made = () =>
-    (making ??= make().then((content) => ({
+/** Adds a file that's generated on the first request, and then cached. */
+export function withMadeFile(book: BookFiles, name: string, generate: () => Promise<Buffer>): BookFiles {
+  let cached: Promise<AboutFile & { readonly content: Buffer }> | undefined;
+  const getFile = () =>
+    (cached ??= generate().then((content) => ({
       content,
       bytes: content.length,
       version: createHash('sha256').update(content).digest('hex'),
@@ -39,9 +39,9 @@ export function withMadeFile(book: BookFiles, name: string, make: () => Promise<
   return {
     async about(path) {
       if (path !== name) return book.about(path);
-      const { bytes, version } = await made();
+      const { bytes, version } = await getFile();
       return { bytes, version };
     },
-    read: async (path) => (path === name ? (await made()).content : book.read(path)),
+    read: async (path) => (path === name ? (await getFile()).content : book.read(path)),
   };
 }

@@ -20,7 +20,7 @@ export const contentTypes: Readonly<Record<string, string>> = {
   '.xml': 'application/xml; charset=utf-8',
 };
 
-/** What gets smaller when it is compressed. */
+/** Whether files with this extension are worth compressing. */
 export const isText = (extension: string): boolean =>
   /^(?:text|application\/(?:json|manifest|wasm|xml)|image\/(?:svg|x-icon)|font\/ttf)/.test(
     contentTypes[extension] ?? '',

@@ -1,4 +1,4 @@
-/** What the server says in the terminal when it has started. `serve.py` says the same. */
+/** The messages that the book's server prints at startup. `serve.py` prints the same ones. */
 import { renderUnicodeCompact } from 'uqr';
 import type { Reach } from './lan-addresses.ts';
 
@@ -37,7 +37,9 @@ Browsers save work separately for each address, so work from port ${wanted} won�
 To get it back, stop the program that uses that port, and start this server again.
 The page “Your work” can also move work from one address to another, as a file.`;
 
-/** Two rows of modules a line of text, black on white whatever the terminal's colors are. */
+/**
+ * Draws a QR code with two rows per line of text. It's black on white, whatever the terminal's colors are.
+ */
 const qrCode = (text: string): string =>
   renderUnicodeCompact(text, { border: 2 })
     .split('\n')

@@ -1,6 +1,6 @@
 /**
- * What makes a page cross-origin isolated, which WebContainers need and nothing else of the book does. The files for
- * public hosts (public/_headers, public/.htaccess) say the same; a test compares them.
+ * The headers that make a page cross-origin isolated, which only WebContainers need. They're repeated for
+ * public hosts in public/_headers and public/.htaccess, and a test compares them.
  */
 export const isolationHeaders = {
   'Cross-Origin-Opener-Policy': 'same-origin',

@@ -1,13 +1,18 @@
-/** The addresses by which others in the network reach this machine; those of virtual networks last. */
+/** Finds this machine's addresses on the local network. Addresses of virtual interfaces come last. */
 import { networkInterfaces } from 'node:os';
 
-/** Networks of containers, virtual machines and tunnels, which nobody in the room is in. */
-const virtual =
+/**
+ * Matches the interfaces of containers, virtual machines and tunnels, which others in the room can't reach.
+ */
+const VIRTUAL_INTERFACE =
   /^(?:docker|br-|cni|veth|virbr|vmnet|vboxnet|vEthernet|VirtualBox|VMware|utun|tun|tap|wg|tailscale)/i;
 
 export function lanAddresses(interfaces = networkInterfaces()): string[] {
   const names = Object.keys(interfaces);
-  return [...names.filter((name) => !virtual.test(name)), ...names.filter((name) => virtual.test(name))]
+  return [
+    ...names.filter((name) => !VIRTUAL_INTERFACE.test(name)),
+    ...names.filter((name) => VIRTUAL_INTERFACE.test(name)),
+  ]
     .flatMap((name) => interfaces[name] ?? [])
     .filter(
       ({ family, internal, address }) => family === 'IPv4' && !internal && !address.startsWith('169.254.'),
@@ -15,17 +20,17 @@ export function lanAddresses(interfaces = networkInterfaces()): string[] {
     .map(({ address }) => address);
 }
 
-/** Who can reach a server. IPv6 addresses are in brackets, as in a URL. */
+/** The addresses at which a server can be reached. IPv6 addresses are in brackets, as in a URL. */
 export interface Reach {
-  /** Undefined if the server listens on every address. */
+  /** The one address that the server listens on, or undefined if it listens on all. */
   readonly only: string | undefined;
-  /** For a browser on this computer. */
+  /** The host for a browser on this computer. */
   readonly own: string;
-  /** For others in the network. */
+  /** The addresses for other computers on the network. */
   readonly others: readonly string[];
 }
 
-/** `address` is the one that the server's socket has. */
+/** Returns where a server can be reached, given the address that its socket is bound to. */
 export function reachOf(address: string): Reach {
   if (address === '::' || address === '0.0.0.0')
     return { only: undefined, own: 'localhost', others: lanAddresses() };

@@ -1,7 +1,6 @@
 /**
- * Answers GET with the files of the book and with nothing else. Text is compressed once, when it is first asked
- * for, and kept: a room of thirty then costs a laptop no more than one reader. It is gzip, since browsers take no brotli
- * over plain http.
+ * Serves the book's static files. Each is compressed on its first request and then cached, so a laptop can
+ * serve a whole class. Uses gzip, because browsers don't accept brotli over plain HTTP.
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { posix } from 'node:path';
@@ -13,16 +12,16 @@ import { isolationHeaders } from './isolation-headers.ts';
 
 export interface SiteOptions {
   readonly files: BookFiles;
-  /** The path of the book; begins and ends with a slash. */
+  /** The book's base path in URLs, with a leading and a trailing slash. */
   readonly base: string;
   readonly isolation: boolean;
-  /** Sent with each page. */
+  /** Extra headers to send with each HTML page. */
   readonly pageHeaders: Readonly<Record<string, string>>;
 }
 
-/** The files whose names change with their content. */
-const HASHED = '_astro/';
-/** Below this, a file fits into a packet or two anyway. */
+/** The folder of files with a content hash in their names, which browsers may cache forever. */
+const HASHED_FOLDER = '_astro/';
+/** Smaller files aren't compressed, because they fit into a packet or two anyway. */
 const COMPRESSED_BYTES_MIN = 1_000;
 
 export class SiteFiles {
@@ -38,29 +37,30 @@ export class SiteFiles {
       response.writeHead(405, { allow: 'GET, HEAD', 'content-length': 0 }).end();
       return;
     }
-    const found = await findFile(request.url ?? '/', this.#site);
-    if ('redirect' in found) {
-      response.writeHead(308, { location: found.redirect, 'content-length': 0 }).end();
+    const lookup = await findFile(request.url ?? '/', this.#site);
+    if ('redirect' in lookup) {
+      response.writeHead(308, { location: lookup.redirect, 'content-length': 0 }).end();
       return;
     }
-    const { status, file, version } = found;
+    const { status, file, version } = lookup;
     const extension = posix.extname(file);
     const etag = `"${version}"`;
-    // A page from the offline copy has none of the server's headers, but the browser asks for this script with each one.
+    // The service worker gets the page headers too. A page from the offline cache doesn't reach the server,
+    // but the browser still requests this script for it.
     const isPage = extension === '.html' || file === 'service-worker.js';
     const headers = {
       'content-type': contentTypes[extension] ?? 'application/octet-stream',
-      'cache-control': file.startsWith(HASHED) ? 'public, max-age=31536000, immutable' : 'no-cache',
+      'cache-control': file.startsWith(HASHED_FOLDER) ? 'public, max-age=31536000, immutable' : 'no-cache',
       'x-content-type-options': 'nosniff',
       ...(status === 200 && { etag }),
-      ...(this.#site.isolation && isHeeded(request) && isolationHeaders),
+      ...(this.#site.isolation && isSecureOrigin(request) && isolationHeaders),
       ...(isPage && this.#site.pageHeaders),
     };
     if (status === 200 && request.headers['if-none-match'] === etag) {
       response.writeHead(304, headers).end();
       return;
     }
-    const isCompressed = isText(extension) && found.bytes >= COMPRESSED_BYTES_MIN;
+    const isCompressed = isText(extension) && lookup.bytes >= COMPRESSED_BYTES_MIN;
     const vary = isCompressed ? { vary: 'accept-encoding' } : {};
     if (isCompressed && acceptsGzip(request)) {
       const body = await this.#gzipped(file, version);
@@ -70,15 +70,15 @@ export class SiteFiles {
       return;
     }
     const body =
-      request.method === 'HEAD' || found.bytes === 0 ? undefined : await this.#site.files.read(file);
-    response.writeHead(status, { ...headers, ...vary, 'content-length': body?.length ?? found.bytes });
+      request.method === 'HEAD' || lookup.bytes === 0 ? undefined : await this.#site.files.read(file);
+    response.writeHead(status, { ...headers, ...vary, 'content-length': body?.length ?? lookup.bytes });
     response.end(body);
   }
 
   #gzipped(file: string, version: string): Promise<Buffer> {
     const key = `${version} ${file}`;
-    const known = this.#compressed.get(key);
-    if (known) return known;
+    const cached = this.#compressed.get(key);
+    if (cached) return cached;
     const compressing = this.#site.files.read(file).then((content) => promisify(gzip)(content));
     compressing.catch(() => this.#compressed.delete(key));
     this.#compressed.set(key, compressing);
@@ -86,8 +86,11 @@ export class SiteFiles {
   }
 }
 
-/** A browser isolates pages of https and of the machine itself; at any other address it only complains of the headers. */
-function isHeeded({ headers }: IncomingMessage): boolean {
+/**
+ * Whether the request is over HTTPS or to localhost. Elsewhere, browsers ignore the isolation headers and
+ * warn.
+ */
+function isSecureOrigin({ headers }: IncomingMessage): boolean {
   return (
     headers['x-forwarded-proto'] === 'https' ||
     /^(?:localhost|[\w.-]+\.localhost|127(?:\.\d+){3}|\[::1\])(?::\d+)?$/i.test(headers.host ?? '')
@@ -97,12 +100,14 @@ function isHeeded({ headers }: IncomingMessage): boolean {
 const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
   /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/.test(String(headers['accept-encoding'] ?? ''));
 
-type Found = ({ status: 200 | 404; file: string } & AboutFile) | { redirect: string };
+type FileLookup = ({ status: 200 | 404; file: string } & AboutFile) | { redirect: string };
 
-/** The file that a URL means: itself, a folder's index.html, or else the page that says there is none. */
-async function findFile(url: string, { files, base }: SiteOptions): Promise<Found> {
+/**
+ * Resolves a URL to a file, a folder's index.html, a redirect that adds a trailing slash, or the 404 page.
+ */
+async function findFile(url: string, { files, base }: SiteOptions): Promise<FileLookup> {
   const [pathname = '/', query] = url.split('?', 2);
-  const path = decoded(pathname);
+  const path = decodePath(pathname);
   if (`${pathname}/` === base) return { redirect: base };
   const file = posix.join('.', path?.slice(base.length) ?? '');
   if (path?.startsWith(base) && file.split('/')[0] !== '..') {
@@ -122,12 +127,12 @@ async function findFile(url: string, { files, base }: SiteOptions): Promise<Foun
     : { status: 404, file: 'not found', bytes: 0, version: '' };
 }
 
-/** The path with its escapes resolved; undefined if it cannot be one of ours. */
-function decoded(pathname: string): string | undefined {
+/** Percent-decodes a path. Returns undefined if it's malformed, or contains a NUL or a backslash. */
+function decodePath(pathname: string): string | undefined {
   try {
     const path = decodeURIComponent(pathname);
     return path.includes('\0') || path.includes('\\') ? undefined : path;
   } catch {
-    return undefined; // an escape that is none: answered like any other path that does not exist
+    return undefined; // A malformed escape gets a 404.
   }
 }

@@ -9,33 +9,35 @@ import { type BookFiles, filesIn } from './book-files.ts';
 import { SiteFiles } from './site-files.ts';
 
 export interface ServeOptions {
-  /** Its path, or its files. */
+  /** The built book, as a folder's path or as a set of files. */
   folder: string | BookFiles;
   port: number;
   /** The name or address to listen at; undefined is every address of the machine. */
   host: string | undefined;
-  /** The path under which the book lies, as it may on a server that has other things too. */
+  /** The base path in URLs, such as `/one-pod/`. */
   base: string;
-  /** Whether the pages are cross-origin isolated, where a browser heeds it. */
+  /** Whether to send the cross-origin isolation headers. They only go to HTTPS and localhost origins. */
   isolation: boolean;
-  /** Whether a taken port is an error; otherwise the next free one is taken. */
+  /** Whether to fail if the port is in use, instead of trying the next one. */
   strictPort: boolean;
-  /** Sent with each page. */
+  /** Extra headers to send with each HTML page. */
   pageHeaders?: Readonly<Record<string, string>>;
-  /** What answers beside the files. */
   beside?: Beside;
 }
 
-/** More than files, below the book's path. */
+/** A handler that sees each request under the base path before the static files do. */
 export interface Beside {
-  /** Sent with each page. */
+  /** Extra headers to send with each HTML page. */
   readonly pageHeaders: Readonly<Record<string, string>>;
-  /** Answers a request that is its own, and says so; `path` is below the book's, without a slash before it. */
+  /**
+   * Resolves to true if it has handled the request. `path` is relative to the base path, with no leading
+   * slash.
+   */
   answer(request: IncomingMessage, response: ServerResponse, path: string): Promise<boolean>;
 }
 
 export interface RunningServer {
-  /** The address of the first page. */
+  /** The URL of the title page. */
   url: string;
   /** The IP address that it listens on. */
   address: string;
@@ -44,7 +46,7 @@ export interface RunningServer {
 }
 
 const PORTS_TRIED_MAX = 50;
-/** Who is slower than this at asking only holds a connection. */
+/** The timeout for receiving a request, so that a slow client can't hold a connection forever. */
 const REQUEST_MS_MAX = 20_000;
 
 export async function serve(options: ServeOptions): Promise<RunningServer> {
@@ -58,12 +60,12 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   });
   const server = createServer({ requestTimeout: REQUEST_MS_MAX }, (request, response) => {
     const path = (request.url ?? '/').split('?', 1)[0] ?? '/';
-    const answered = async (): Promise<void> => {
-      const isBesides =
+    const handleRequest = async (): Promise<void> => {
+      const isHandled =
         path.startsWith(base) && (await beside?.answer(request, response, path.slice(base.length)));
-      if (!isBesides) await files.answer(request, response);
+      if (!isHandled) await files.answer(request, response);
     };
-    answered().catch((error: unknown) => {
+    handleRequest().catch((error: unknown) => {
       console.error(error);
       if (!response.headersSent) response.writeHead(500);
       response.end();
@@ -95,8 +97,8 @@ async function listen(server: Server, { port, host, strictPort }: ServeOptions):
       });
       return;
     } catch (error) {
-      const taken = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
-      if (!taken || strictPort || tried === PORTS_TRIED_MAX) throw error;
+      const isInUse = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
+      if (!isInUse || strictPort || tried === PORTS_TRIED_MAX) throw error;
     }
   }
 }

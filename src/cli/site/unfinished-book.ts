@@ -1,6 +1,6 @@
 /**
- * Stands before the files of a book that's still being built. A page that isn't ready says so, and opens when it is;
- * whatever else isn't there yet, such as a script, is answered when it is.
+ * Middleware for a book that's still being built. A page that isn't ready gets a placeholder that reloads
+ * itself. Requests for other files, such as scripts, wait until the file is ready.
  */
 import { EventEmitter, once } from 'node:events';
 import { readdirSync } from 'node:fs';
@@ -53,7 +53,7 @@ export class UnfinishedBook implements Beside {
       'cache-control': 'no-store',
       'retry-after': '1',
     });
-    response.end(notReady);
+    response.end(placeholderPage);
     return true;
   }
 
@@ -62,7 +62,7 @@ export class UnfinishedBook implements Beside {
   }
 }
 
-const notReady = `<!doctype html>
+const placeholderPage = `<!doctype html>
 <html lang="en">
   <meta charset="utf-8">
   <meta name="viewport" content="width=device-width">

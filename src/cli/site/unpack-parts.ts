@@ -1,6 +1,6 @@
 /**
- * Gives each part of the engine a file of its own. The pack has them all in one file, but on a bad network, a program
- * shouldn't have to wait for parts that it doesn't need.
+ * Splits the engine's on-demand parts into separate files. The workshop pack has them all in one file, but on
+ * a bad network, a program shouldn't have to wait for parts that it doesn't need.
  */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

@@ -46,7 +46,7 @@ export async function run(args: string[]): Promise<void> {
     );
   if (clusters.length > 1)
     console.error(`${file} created ${clusters.length} clusters. This trace is from the last one.`);
-  // The trace of a program that failed shows how far it got.
+  // Print the trace even if the program failed, to show how far it got.
   const parts = format([...cluster.trace]);
   if (values.output) await pipeline(parts, createWriteStream(values.output));
   else for (const part of parts) process.stdout.write(part);

@@ -1,4 +1,7 @@
-/** The formats of a trace. Each one comes in parts, because a long trace doesn't fit into one string. */
+/**
+ * The output formats of `one-pod trace`. Each yields chunks, because a long trace doesn't fit into one
+ * string.
+ */
 import { formatEvent, steps, type TraceEvent } from '#engine';
 
 type Format = (events: readonly TraceEvent[]) => Iterable<string>;
@@ -55,7 +58,7 @@ function* perfettoEvents(events: readonly TraceEvent[]): Iterable<object> {
       dur: durations.get(id) ?? 0,
       args: { id, step, cause, data },
     };
-    // An arrow belongs to the slice that comes right before it.
+    // Perfetto attaches an arrow's start (`s`) or finish (`f`) to the slice that comes right before it.
     if (isArrowEnd(event)) yield { ph: 'f', bp: 'e', id, ...arrow };
     for (const effect of effects.get(id) ?? []) yield { ph: 's', id: effect, ...arrow };
   }

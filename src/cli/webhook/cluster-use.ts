@@ -11,7 +11,10 @@ const errorFor = (hook: string, call: string): UserError =>
     `The hook "${hook}" calls ${call}. That's the book's simulated cluster, so the hook wouldn't see your real objects. Decide from the request alone, or look them up with a Kubernetes client.`,
   );
 
-/** Throws a UserError if a hook used a cluster while the program ran. From now on, doing so fails the review. */
+/**
+ * Throws a UserError if a hook called a simulated cluster while the program ran. Also patches the clusters'
+ * methods, so that calling one during a real admission review fails that review.
+ */
 export function refuseClusterUse({ clusters }: ProgramRun): void {
   const [use] = clusters.flatMap(({ trace }) => trace.ofKind('hook.queried'));
   if (use) throw errorFor(use.data.hook, use.data.call);

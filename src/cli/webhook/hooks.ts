@@ -10,10 +10,10 @@ import { UserError } from '../user-error.ts';
 
 type Hook = MutatingHook<KubeObject>;
 
-/** A hook without its code, and with its defaults. */
+/** A hook's configuration, with defaults filled in. */
 export interface HookSettings extends Pick<Hook, 'name' | 'rules'> {
   readonly mutates: boolean;
-  /** Where the server answers for it. */
+  /** The URL path that serves the hook, such as `/mutate/add-team.example.com`. */
   readonly path: string;
   readonly failurePolicy: 'Fail' | 'Ignore';
   readonly timeoutSeconds: number;
@@ -31,7 +31,9 @@ export interface FoundHook {
 
 export interface HookOptions {
   readonly file: string;
-  /** Whether exported hooks are validating ones. Their types are gone when the program runs. */
+  /**
+   * Whether to treat exported hooks as validating. Only their TypeScript types say so, and those are erased.
+   */
   readonly validating: boolean;
 }
 
@@ -41,31 +43,38 @@ export interface WireResponse extends Omit<ReviewResponse, 'patch'> {
   readonly patchType?: 'JSONPatch';
 }
 
-/** The hooks of the last cluster that has any, or else the exported ones. Throws a UserError if there are none. */
+/**
+ * Returns the hooks of the program's last cluster that has any, or else the exported hooks. Throws a
+ * UserError if there are none.
+ */
 export function hooksIn(program: ProgramRun, { file, validating }: HookOptions): FoundHook[] {
-  const among = (values: readonly unknown[] = [], mutates: boolean): FoundHook[] =>
+  const collectHooks = (values: readonly unknown[] = [], mutates: boolean): FoundHook[] =>
     [...new Set(values)].filter(isHook).map((hook) => ({ hook, settings: settingsOf(hook, mutates) }));
-  const found =
+  const servedHooks =
     program.options
-      .map(({ admission }) => [...among(admission?.mutating, true), ...among(admission?.validating, false)])
-      .findLast((hooks) => hooks.length > 0) ?? among(exported(program, 'webhook', isHook), !validating);
-  if (found.length === 0)
+      .map(({ admission }) => [
+        ...collectHooks(admission?.mutating, true),
+        ...collectHooks(admission?.validating, false),
+      ])
+      .findLast((hooks) => hooks.length > 0) ??
+    collectHooks(exported(program, 'webhook', isHook), !validating);
+  if (servedHooks.length === 0)
     throw new UserError(
       `${file} has no hook with a review function. Export one: export const webhook = { name, rules, review(request) { … } }.`,
     );
-  const paths = found.map(({ settings }) => settings.path);
-  const twice = found.find(({ settings }, index) => paths.indexOf(settings.path) < index);
-  if (twice)
-    throw new UserError(`There are two hooks called ${twice.hook.name}. Give each hook its own name.`);
-  return found;
+  const paths = servedHooks.map(({ settings }) => settings.path);
+  const duplicate = servedHooks.find(({ settings }, index) => paths.indexOf(settings.path) < index);
+  if (duplicate)
+    throw new UserError(`There are two hooks called ${duplicate.hook.name}. Give each hook its own name.`);
+  return servedHooks;
 }
 
 const isHook = (value: unknown): value is Hook => isObject(value) && typeof value['review'] === 'function';
 
 function settingsOf(hook: Hook, mutates: boolean): HookSettings {
   const { name, rules, failurePolicy = 'Fail', timeoutSeconds = 10, sideEffects = 'None' } = hook;
-  const need = (holds: boolean, what: string): void => {
-    if (!holds) throw new UserError(`The hook "${name}" needs ${what}.`);
+  const need = (condition: boolean, what: string): void => {
+    if (!condition) throw new UserError(`The hook "${name}" needs ${what}.`);
   };
   need(
     /^[a-z\d-]+(?:\.[a-z\d-]+){2,}$/.test(name),
@@ -93,22 +102,25 @@ function settingsOf(hook: Hook, mutates: boolean): HookSettings {
   };
 }
 
-/** Rejects if the hook throws, or returns something that an API server couldn't read. */
+/**
+ * Calls a hook, and converts its response to the wire format. Rejects if the hook throws, or returns
+ * something that an API server couldn't read.
+ */
 export async function callHook(
   { hook, settings }: FoundHook,
-  sent: Partial<AdmissionRequest<KubeObject>>,
+  wireRequest: Partial<AdmissionRequest<KubeObject>>,
 ): Promise<WireResponse> {
-  if (sent.dryRun && (hook.sideEffects === 'Some' || hook.sideEffects === 'Unknown'))
+  if (wireRequest.dryRun && (hook.sideEffects === 'Some' || hook.sideEffects === 'Unknown'))
     return { allowed: false, status: { code: 400, message: 'it does not support dry run' } };
   // Go leaves out empty fields, but in the book a hook always gets them.
-  const userInfo = { username: '', groups: [], ...sent.userInfo };
+  const userInfo = { username: '', groups: [], ...wireRequest.userInfo };
   const request = {
     name: '',
     namespace: '',
     object: null,
     oldObject: null,
     dryRun: false,
-    ...sent,
+    ...wireRequest,
     userInfo,
   };
   const response: unknown = await hook.review(deepFreeze(request) as AdmissionRequest<KubeObject>);

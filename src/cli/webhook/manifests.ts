@@ -16,10 +16,13 @@ import type { HookProgram } from './thread.ts';
 
 export const PORT = 9443;
 
-/** The cluster's own Pods, and the nodes' heartbeats. If a hook blocked them, the webhook might never come back. */
+/**
+ * The namespaces that hooks skip. They hold the cluster's own Pods and the nodes' heartbeats, and if a hook
+ * blocked those, the webhook might never come back.
+ */
 const SYSTEM_NAMESPACES = ['kube-system', 'kube-node-lease'];
 
-/** For a server that runs outside the cluster. */
+/** Returns the YAML that registers a webhook server that runs outside the cluster. */
 export function manifestsForUrl(
   hooks: readonly HookSettings[],
   installation: Installation,
@@ -31,14 +34,14 @@ export function manifestsForUrl(
       'Install this with kubectl apply -f. Remove it with kubectl delete -f before you stop the server.',
       exemptNote(SYSTEM_NAMESPACES),
     ],
-    configurations(hooks, installation, SYSTEM_NAMESPACES, (path) => ({
+    buildWebhookConfigurations(hooks, installation, SYSTEM_NAMESPACES, (path) => ({
       url: url + path,
       caBundle: base64(ca),
     })),
   );
 }
 
-/** For two replicas in the cluster. They run on different nodes if there's more than one. */
+/** Returns the YAML that runs the webhook in the cluster, as two replicas that prefer different nodes. */
 export async function manifestsForImage(
   { hooks, files }: HookProgram,
   installation: Installation,
@@ -120,7 +123,7 @@ export async function manifestsForImage(
         metadata,
         spec: { selector, maxUnavailable: 1, unhealthyPodEvictionPolicy: 'AlwaysAllow' },
       },
-      ...configurations(hooks, installation, exempt, (path) => ({
+      ...buildWebhookConfigurations(hooks, installation, exempt, (path) => ({
         service: { ...installation, path },
         caBundle,
       })),
@@ -131,7 +134,7 @@ export async function manifestsForImage(
 const exemptNote = (namespaces: readonly string[]): string =>
   `The hooks skip these namespaces, so the cluster can recover if the webhook is down: ${namespaces.join(', ')}.`;
 
-function configurations(
+function buildWebhookConfigurations(
   hooks: readonly HookSettings[],
   installation: Installation,
   exempt: readonly string[],

@@ -24,17 +24,20 @@ export const reviewRoute =
       hook.timeoutSeconds * 1_000 - ANSWER_MARGIN_MS,
     );
     const error = 'error' in outcome ? outcome.error : undefined;
-    const response = 'error' in outcome ? byFailurePolicy(hook, outcome.error) : outcome.output;
+    const response = 'error' in outcome ? applyFailurePolicy(hook, outcome.error) : outcome.output;
     // Objects stay out of the log, because they can be Secrets.
-    const about = ['uid', 'operation', 'namespace', 'name'].map((field) => [field, forLog(request[field])]);
+    const logFields = ['uid', 'operation', 'namespace', 'name'].map((field) => [
+      field,
+      forLog(request[field]),
+    ]);
     return {
       json: JSON.stringify({ apiVersion, kind, response: { uid: request['uid'], ...response } }),
       result: resultOf(response, error !== undefined),
-      details: { ...Object.fromEntries(about), error },
+      details: { ...Object.fromEntries(logFields), error },
     };
   };
 
-function byFailurePolicy({ name, failurePolicy }: HookSettings, error: string): WireResponse {
+function applyFailurePolicy({ name, failurePolicy }: HookSettings, error: string): WireResponse {
   if (failurePolicy === 'Fail')
     return {
       allowed: false,

@@ -25,9 +25,9 @@ await answerCalls<HookOptions, HookCall>(async (program, options) => {
       files: programFiles(),
     } satisfies HookProgram,
     async answer({ path, body }) {
-      const found = hooks.find(({ settings }) => settings.path === path);
-      if (!found) throw new UserError(`${options.file} has changed, and no longer has this hook.`);
-      return withoutCluster(found.hook.name, () => callHook(found, JSON.parse(body).request));
+      const served = hooks.find(({ settings }) => settings.path === path);
+      if (!served) throw new UserError(`${options.file} has changed, and no longer has this hook.`);
+      return withoutCluster(served.hook.name, () => callHook(served, JSON.parse(body).request));
     },
   };
 });

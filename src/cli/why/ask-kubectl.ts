@@ -25,7 +25,7 @@ const resources: readonly Resource[] = [
 export interface Question {
   readonly name: string | undefined;
   readonly namespace: string | undefined;
-  /** Such as `--context=staging`. */
+  /** Extra flags for kubectl, such as `--context=staging`. */
   readonly flags: readonly string[];
 }
 
@@ -34,33 +34,36 @@ interface Listing {
   readonly forbidden: readonly Resource[];
 }
 
-/** Asks for everything, and then for less, as far as the user's permissions require. */
+/**
+ * Lists the resources in all namespaces. Where that's forbidden, it falls back to one namespace, and then to
+ * the named Pod.
+ */
 export async function askKubectl({ name, namespace, flags }: Question): Promise<Listing> {
-  const all = await get([resources.join(), '--all-namespaces', ...flags]);
+  const all = await kubectlGet([resources.join(), '--all-namespaces', ...flags]);
   for (const resource of resources) if (!all.forbidden.includes(resource)) all.cluster.complete.add(resource);
-  const again = namespaced.filter((resource) => all.forbidden.includes(resource));
-  if (again.length === 0) return all;
+  const toRetry = namespaced.filter((resource) => all.forbidden.includes(resource));
+  if (toRetry.length === 0) return all;
   const scope = [...(namespace ? [`--namespace=${namespace}`] : []), ...flags];
-  let own = await get([again.join(), ...scope]);
-  all.cluster.merge(own.cluster);
-  if (name && own.forbidden.includes('pods')) {
-    own = await get([`pods/${name}`, ...scope]);
-    all.cluster.merge(own.cluster);
+  let scoped = await kubectlGet([toRetry.join(), ...scope]);
+  all.cluster.merge(scoped.cluster);
+  if (name && scoped.forbidden.includes('pods')) {
+    scoped = await kubectlGet([`pods/${name}`, ...scope]);
+    all.cluster.merge(scoped.cluster);
   }
-  if (own.forbidden.includes('pods'))
+  if (scoped.forbidden.includes('pods'))
     throw new UserError(
       `You aren't allowed to read Pods in ${namespace ?? 'your current namespace'}. Choose a namespace with -n.`,
     );
   return all;
 }
 
-/** kubectl prints what it's allowed to read, and an error for each other resource. */
-async function get(args: readonly string[]): Promise<Listing> {
+/** Runs `kubectl get`. Returns the objects that it could read, and the resources that were forbidden. */
+async function kubectlGet(args: readonly string[]): Promise<Listing> {
   const child = spawn('kubectl', ['get', ...args, '-o', 'json'], { stdio: ['inherit', 'pipe', 'pipe'] });
   try {
     const [cluster, stderr, [exitCode]] = await Promise.all([
       readCluster(child.stdout),
-      relay(child.stderr),
+      forwardStderr(child.stderr),
       once(child, 'close'),
     ]);
     const forbidden = resources.filter((resource) =>
@@ -77,8 +80,11 @@ async function get(args: readonly string[]): Promise<Listing> {
   }
 }
 
-/** Shows kubectl's messages right away, because a login plugin may be asking for something. Refusals are expected. */
-async function relay(input: NodeJS.ReadableStream): Promise<string> {
+/**
+ * Forwards kubectl's stderr live, because a login plugin may be prompting, and returns all of it. Forbidden
+ * errors are expected, so they aren't shown.
+ */
+async function forwardStderr(input: NodeJS.ReadableStream): Promise<string> {
   const lines: string[] = [];
   for await (const line of createInterface({ input })) {
     lines.push(line);

@@ -12,7 +12,7 @@ import { surroundings } from '../surroundings.ts';
 import { UsageError, UserError } from '../user-error.ts';
 import { askKubectl, type Question } from './ask-kubectl.ts';
 
-/** Without a name, this many Pods get an answer. */
+/** How many pending Pods to explain if the user doesn't name one. */
 const ANSWERS_MAX = 5;
 
 export const help = `Usage: one-pod why [POD] [OPTIONS]
@@ -80,8 +80,8 @@ function choosePods(analysis: Analysis, { name, namespace }: Question): ListedPo
   const isInScope = (pod: ListedPod): boolean => !namespace || pod.namespace === namespace;
   if (!name) return analysis.waiting().filter(isInScope);
   const similar = analysis.search(name);
-  const found = similar.filter((pod) => pod.name === name && isInScope(pod));
-  if (found.length > 0) return found;
+  const matches = similar.filter((pod) => pod.name === name && isInScope(pod));
+  if (matches.length > 0) return matches;
   const hint =
     similar.length > 0 ? ` Did you mean ${series(similar.slice(0, 3).map(argumentsFor), 'or')}?` : '';
   throw new InputError(

@@ -1,2 +1,4 @@
-/** Whether the book comes from the server of a class. Only that server sets this cookie (class-requests.ts). */
+/**
+ * Whether the book is served by a classroom server. Only that server sets this cookie (class-requests.ts).
+ */
 export const hasClass = (): boolean => document.cookie.includes('one-pod-class=');

@@ -20,8 +20,8 @@ Options:
   --seed NUMBER  play only this seed, and show each command with its output
   --schema       print the JSON Schema of the format instead`;
 
-/** The file may be someone else's, so it doesn't get to control the terminal. */
-const plain = (text: string): string =>
+/** Strips control characters, so that an untrusted file can't control the terminal. */
+const sanitize = (text: string): string =>
   stripVTControlCharacters(text)
     .replace(/(?![\n\t])\p{Cc}/gu, '')
     .trimEnd();
@@ -35,19 +35,21 @@ export async function run(args: string[]): Promise<void> {
   if (values.schema) return console.log(JSON.stringify(mysteryJsonSchema(), null, 2));
   if (positionals.length === 0) throw new UsageError('Specify the file that contains your mystery.');
   const file = oneFile(positionals);
-  const only = values.seed === undefined ? undefined : wholeNumber('--seed', values.seed, 1, 2 ** 31 - 1);
+  const onlySeed = values.seed === undefined ? undefined : wholeNumber('--seed', values.seed, 1, 2 ** 31 - 1);
 
   const parsed = parseMystery(await buffer(createReadStream(file, { end: READ_BYTES_MAX })));
-  const tell = (problems: readonly Problem[], label = ''): void => {
+  const printProblems = (problems: readonly Problem[], label = ''): void => {
     for (const { line, column, message } of problems)
-      console.error(plain(`${file}:${line}:${column}: ${label}${message}`));
+      console.error(sanitize(`${file}:${line}:${column}: ${label}${message}`));
   };
   if ('problems' in parsed) {
-    tell(parsed.problems);
+    printProblems(parsed.problems);
     throw new UserError(`${file} isn't a valid mystery.`);
   }
-  tell(parsed.warnings, 'Warning: ');
-  const seeds = only ? [only] : Array.from({ length: seedsToCover(parsed.mystery) }, (_, index) => index + 1);
+  printProblems(parsed.warnings, 'Warning: ');
+  const seeds = onlySeed
+    ? [onlySeed]
+    : Array.from({ length: seedsToCover(parsed.mystery) }, (_, index) => index + 1);
   let works = true;
   const thread = startThread();
   try {
@@ -55,9 +57,9 @@ export async function run(args: string[]): Promise<void> {
       const played = await play(thread, variantOf(parsed.mystery, seed), (stage) =>
         console.error(`Seed ${seed}: ${stage}…`),
       );
-      if (only) showCommands(played);
-      for (const words of played.flaws.length > 0 ? played.flaws : ['It works.'])
-        console.log(plain(`Seed ${seed}: ${words}`));
+      if (onlySeed) showCommands(played);
+      for (const message of played.flaws.length > 0 ? played.flaws : ['It works.'])
+        console.log(sanitize(`Seed ${seed}: ${message}`));
       works &&= played.flaws.length === 0;
     }
   } finally {
@@ -67,7 +69,7 @@ export async function run(args: string[]): Promise<void> {
 }
 
 function showCommands({ transcript, rejected }: Played): void {
-  for (const { line, output } of transcript) console.log(plain(`$ ${line}\n${output}`));
+  for (const { line, output } of transcript) console.log(sanitize(`$ ${line}\n${output}`));
   for (const { lines, misses } of rejected)
-    console.log(plain([`The wrong fix “${lines.join('; ')}” misses:`, ...misses].join('\n  ')));
+    console.log(sanitize([`The wrong fix “${lines.join('; ')}” misses:`, ...misses].join('\n  ')));
 }

@@ -7,7 +7,10 @@ import type { Played, Report } from './thread.ts';
 
 export const startThread = (): Worker => new Worker(new URL('./thread.ts', import.meta.url));
 
-/** Rejects with a UserError if one stage takes too long. The thread is then still busy, so terminate it. */
+/**
+ * Plays one variant in the thread. Rejects with a UserError if a stage takes too long. The thread is then
+ * still busy, so terminate it.
+ */
 export function play(
   thread: Worker,
   variant: Variant,

@@ -14,48 +14,55 @@ import type { Variant } from './variant.ts';
 export interface GoalVerdict {
   readonly says: string;
   readonly met: boolean;
-  /** Nothing that the reader does can meet it anymore. */
+  /** Set if the goal can no longer be met, whatever the reader does. */
   readonly isLost?: true;
 }
 
 export interface MysteryVerdict {
   readonly solved: boolean;
-  /** In the order of the file. */
+  /** One verdict per goal, in the order of the mystery's file. */
   readonly goals: readonly GoalVerdict[];
   /** How long the copy took to reach the goal. The reader's cluster will take about as long. */
   readonly waited: Micros;
 }
 
-/** The last time that a goal was checked. */
-interface Look {
+/** The result of checking a goal once. */
+interface GoalCheck {
   readonly met: boolean;
   readonly ran: Ran;
   /** What's missing, if the goal isn't met. */
   readonly why?: string;
+  /** Whether the failure is permanent. */
   readonly isForGood?: boolean;
 }
 
-export interface ExplainedGoal extends Look, GoalVerdict {
+export interface ExplainedGoal extends GoalCheck, GoalVerdict {
   readonly after: readonly Ran[];
 }
 
-/** For the mystery's author. The goals' commands would give the cause away to a reader. */
+/**
+ * A verdict with each goal's commands and output. It's only for the author, because they give the cause away.
+ */
 export interface ExplainedVerdict extends MysteryVerdict {
   readonly goals: readonly ExplainedGoal[];
 }
 
-/** A container that's about to fail its liveness probe looks healthy for half a minute. */
+/**
+ * How long the goals have to stay met. A container that's about to fail its liveness probe looks healthy for
+ * half a minute.
+ */
 const HOLDS_FOR = '45s';
 const FIRST_PAUSE = parseDuration('5s');
-/** The fields that can't get an old value again. */
-const NEVER_COMES_BACK = /\.(uid|containerID)$/;
+/** Matches the fields that never return to an earlier value once they've changed. */
+const IRREVERSIBLE_FIELD = /\.(uid|containerID)$/;
 
 export async function checkMystery(
   variant: Variant,
   typed: readonly TypedCommand[],
 ): Promise<MysteryVerdict> {
   const started = await startMystery(variant);
-  // The prompt sends a file from its editor along with each command, and the goal's commands need it too.
+  // Track the files from the terminal's editor. They only come attached to commands, so they're written to
+  // disk below for the goal's commands.
   const edited = new Map<string, string>();
   for (const command of typed) {
     for (const [name, text] of Object.entries(command.files ?? {})) edited.set(name, text);
@@ -71,37 +78,41 @@ export async function checkMystery(
   };
 }
 
-/** Changes the cluster, so it's only for one that isn't needed afterward. */
+/**
+ * Checks all goals, waiting up to the mystery's `patience`. This changes the cluster, so only use it on a
+ * disposable one.
+ */
 export async function verdictOn(started: Started, variant: Variant): Promise<ExplainedVerdict> {
   const { cluster } = started;
   if (!isAboutSettings(variant)) await restoreSettings(started);
-  const looks = new Map<Goal, Look>();
+  const latestChecks = new Map<Goal, GoalCheck>();
   const lost = new Set<Goal>();
-  const unmetAmong = async (goals: readonly Goal[]): Promise<Goal[]> => {
+  const findUnmet = async (goals: readonly Goal[]): Promise<Goal[]> => {
     for (const goal of goals) {
-      const look = await lookAt(goal, started, variant);
-      // A later look sees a future that the reader can still prevent.
-      if (look.isForGood && !looks.has(goal) && !goal.after) lost.add(goal);
-      looks.set(goal, look);
+      const check = await checkGoalOnce(goal, started, variant);
+      // Only the first check can mark a goal as lost. Later ones see a future that the reader can still
+      // prevent.
+      if (check.isForGood && !latestChecks.has(goal) && !goal.after) lost.add(goal);
+      latestChecks.set(goal, check);
     }
-    return goals.filter((goal) => !looks.get(goal)?.met);
+    return goals.filter((goal) => !latestChecks.get(goal)?.met);
   };
   const waitFor = async (goals: readonly Goal[]): Promise<Goal[]> => {
     const deadline = cluster.now + parseDuration(variant.patience as Duration);
-    let unmet = await unmetAmong(goals);
+    let unmet = await findUnmet(goals);
     for (let pause: number = FIRST_PAUSE; unmet.length > 0 && cluster.now < deadline; pause *= 3) {
       await cluster.sleep(Math.min(pause, deadline - cluster.now) as Micros);
-      unmet = await unmetAmong(unmet);
+      unmet = await findUnmet(unmet);
     }
     return unmet;
   };
 
   const startedAt = cluster.now;
-  const plain = variant.goal.filter(({ after }) => !after);
-  const unmet = await waitFor(plain);
+  const immediateGoals = variant.goal.filter(({ after }) => !after);
+  const unmet = await waitFor(immediateGoals);
   const waited = (cluster.now - startedAt) as Micros;
   if (unmet.length === 0) await cluster.sleep(HOLDS_FOR);
-  await unmetAmong(plain.filter((goal) => !unmet.includes(goal)));
+  await findUnmet(immediateGoals.filter((goal) => !unmet.includes(goal)));
   const goals: ExplainedGoal[] = [];
   for (const goal of variant.goal) {
     const after: Ran[] = [];
@@ -110,14 +121,14 @@ export async function verdictOn(started: Started, variant: Variant): Promise<Exp
     goals.push({
       says: goal.says,
       after,
-      ...(looks.get(goal) as Look),
+      ...(latestChecks.get(goal) as GoalCheck),
       ...(lost.has(goal) && { isLost: true }),
     });
   }
   return { solved: goals.every(({ met }) => met), goals, waited };
 }
 
-async function lookAt(goal: Goal, started: Started, variant: Variant): Promise<Look> {
+async function checkGoalOnce(goal: Goal, started: Started, variant: Variant): Promise<GoalCheck> {
   const { cluster, before, handedOverAt } = started;
   if (goal.request !== undefined) {
     const ran = await runLine(cluster, goal.request);
@@ -143,7 +154,7 @@ async function lookAt(goal: Goal, started: Started, variant: Variant): Promise<L
     const [was, is] = [before[variant.goal.indexOf(goal)], await unchangedFields(cluster, goal)];
     if (was === undefined) why = '“unchanged” can’t read these fields after the setup.';
     else if (was !== is) why = `The fields were ${was}, and now they’re ${is}.`;
-    isForGood ||= was !== undefined && goal.unchanged.every((path) => NEVER_COMES_BACK.test(path));
+    isForGood ||= was !== undefined && goal.unchanged.every((path) => IRREVERSIBLE_FIELD.test(path));
   }
   return why ? { met: false, ran, why, isForGood } : { met: true, ran };
 }

@@ -1,11 +1,14 @@
-/** A goal's conditions on objects. Like run.ts, this file runs in the sandbox. */
+/**
+ * Checks Kubernetes objects against the conditions of a mystery's goal. Like run.ts, this file runs in the
+ * sandbox.
+ */
 import { quantityMillis, type TraceEvent } from '#engine';
 import type { Goal } from './format.ts';
 
 /** The fields that say whether a Pod, a node or a workload is ready. */
-interface Found {
+interface CheckedObject {
   readonly kind: string;
-  readonly items?: readonly Found[];
+  readonly items?: readonly CheckedObject[];
   readonly metadata: {
     readonly name?: string;
     readonly uid?: string;
@@ -25,31 +28,37 @@ interface Found {
   };
 }
 
-/** @param json what `kubectl get --ignore-not-found -o json` has printed */
-export function objectsIn(json: string): readonly Found[] {
-  const printed = json.startsWith('{') ? (JSON.parse(json) as Found) : undefined;
+/** Parses the output of `kubectl get --ignore-not-found -o json` into a list of objects. */
+export function objectsIn(json: string): readonly CheckedObject[] {
+  const printed = json.startsWith('{') ? (JSON.parse(json) as CheckedObject) : undefined;
   return printed ? (printed.items ?? [printed]) : [];
 }
 
-/** What's wrong with the objects, in words for the mystery's author. Undefined if they meet the conditions. */
-export function unmetCondition(objects: readonly Found[], goal: Goal): string | undefined {
+/**
+ * Describes the first condition that the objects don't meet, for the mystery's author. Returns undefined if
+ * they meet all.
+ */
+export function unmetCondition(objects: readonly CheckedObject[], goal: Goal): string | undefined {
   const { count, ready = 0, has = {} } = goal;
   if (count === undefined && objects.length === 0) return 'There’s no such object.';
   if (count !== undefined && objects.length !== count) return `The count is ${objects.length}, not ${count}.`;
-  const readyNow = objects.reduce((sum, object) => sum + readyIn(object), 0);
+  const readyNow = objects.reduce((sum, object) => sum + countReady(object), 0);
   if (readyNow < ready) return `Only ${readyNow} of ${ready} are ready.`;
   return objects.map((object) => mismatch(object, has)).find(Boolean);
 }
 
-/** Checks every version of an object that etcd has stored in these events. Undefined if each has the fields. */
+/**
+ * Checks a goal's `always` fields against every version of an object that these events wrote to etcd.
+ * Describes a mismatch or a deletion, or returns undefined.
+ */
 export function lapseOf(
-  { metadata }: Found,
+  { metadata }: CheckedObject,
   always: Goal['always'],
   events: readonly TraceEvent[],
 ): string | undefined {
   const writes = events.filter((event) => event.kind === 'etcd.put');
-  const key = writes.find(({ data }) => (data.value as Partial<Found>).metadata?.uid === metadata.uid)?.data
-    .key;
+  const key = writes.find(({ data }) => (data.value as Partial<CheckedObject>).metadata?.uid === metadata.uid)
+    ?.data.key;
   if (events.some((event) => event.kind === 'etcd.deleted' && event.data.key === key))
     return `${metadata.name} was deleted on the way.`;
   const lapse = writes.map(({ data }) => data.key === key && mismatch(data.value, always)).find(Boolean);
@@ -59,12 +68,16 @@ export function lapseOf(
 /** Whether these events have deleted the object that a goal names, such as `pod/web`. */
 export function wasDeleted({ object = '' }: Goal, events: readonly TraceEvent[]): boolean {
   const [, kind, name] = /^(\w+)\w[ /]([\w.][\w.-]*)(?: |$)/.exec(object) ?? [];
-  const isOwn = (key: string): boolean => key.startsWith(`/registry/${kind}`) && key.endsWith(`/${name}`);
-  return events.some((event) => event.kind === 'etcd.deleted' && isOwn(event.data.key));
+  const isGoalObject = (key: string): boolean =>
+    key.startsWith(`/registry/${kind}`) && key.endsWith(`/${name}`);
+  return events.some((event) => event.kind === 'etcd.deleted' && isGoalObject(event.data.key));
 }
 
-/** A workload counts only when its rollout is complete. Until then, its ready Pods may be the old ones. */
-function readyIn({ kind, metadata, spec, status = {} }: Found): number {
+/**
+ * Counts the ready replicas of a workload, or 1 for a ready Pod or node. A workload counts as 0 until its
+ * rollout is complete, because its ready Pods may be the old ones.
+ */
+function countReady({ kind, metadata, spec, status = {} }: CheckedObject): number {
   if (metadata.deletionTimestamp) return 0;
   const isDaemonSet = kind === 'DaemonSet';
   const wanted = isDaemonSet ? status.desiredNumberScheduled : spec?.replicas;
@@ -79,8 +92,8 @@ function readyIn({ kind, metadata, spec, status = {} }: Found): number {
 }
 
 /**
- * The first field that differs. Fields that aren't mentioned don't matter, and each item of a wanted list has to match
- * one of the actual items.
+ * Describes the first field of `actual` that differs from `wanted`, or returns undefined. Fields that
+ * `wanted` omits don't matter, and each item of a wanted list has to match one of the actual items.
  */
 export function mismatch(actual: unknown, wanted: unknown, path = ''): string | undefined {
   const differs = (): string =>
@@ -91,13 +104,14 @@ export function mismatch(actual: unknown, wanted: unknown, path = ''): string | 
     const missing = wanted.findIndex((item) => actual.every((each) => mismatch(each, item)));
     return missing < 0 ? undefined : (mismatch(actual[0], wanted[missing], `${path}[0]`) ?? differs());
   }
-  if (typeof wanted !== 'object') return isValue(actual, wanted) ? undefined : differs();
+  if (typeof wanted !== 'object') return matchesScalar(actual, wanted) ? undefined : differs();
   return Object.entries(wanted)
     .map(([key, value]) => mismatch(Object(actual)[key], value, `${path}.${key}`))
     .find(Boolean);
 }
 
-function isValue(actual: unknown, wanted: unknown): boolean {
+/** Whether a scalar equals `wanted`, or satisfies a comparison such as `>= 256Mi`. */
+function matchesScalar(actual: unknown, wanted: unknown): boolean {
   if (actual === undefined || typeof actual === 'object') return false;
   const [, comparison, limit = ''] = /^([<>]=) *(\d\S*)$/.exec(String(wanted)) ?? [];
   if (!comparison) return String(actual) === String(wanted);

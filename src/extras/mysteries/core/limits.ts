@@ -1,9 +1,9 @@
 /** How large a mystery may be. */
 
 export const MYSTERY_BYTES_MAX = 65_536;
-/** Clusters take longer to simulate with every node. */
+/** The maximum number of nodes. Each one makes the simulation slower. */
 export const NODES_MAX = 10;
-/** The length of a name's value, after the names in it have been filled in. */
+/** The maximum length of a `<name>` placeholder's value, after the placeholders within it are filled in. */
 export const NAME_CHARS_MAX = 1_000;
 
 /** How long setting up or checking a mystery may take, in real time. */

@@ -1,4 +1,4 @@
-/** What can be wrong with a mystery that fits the schema, in words for its author. */
+/** Validates the rules for a mystery's file that its schema can't express. */
 import type { Mistake, Path } from '../../../explain/yaml-file/file-format.ts';
 import { at } from '../../../explain/yaml-file/schema-mistakes.ts';
 import type { Goal, Mystery } from './format.ts';
@@ -7,15 +7,15 @@ import { placeholder } from './variant.ts';
 
 export function mistakesBetweenFields(mystery: Mystery): Mistake[] {
   return [
-    ...mystery.goal.flatMap((goal, index) => mistakesInGoal(goal, ['goal', index])),
-    ...mistakesInNames(mystery),
+    ...mystery.goal.flatMap((goal, index) => validateGoal(goal, ['goal', index])),
+    ...validateNames(mystery),
     ...(mystery.title.match(placeholder)?.some((name) => Object.hasOwn(mystery.names, name.slice(1, -1)))
       ? [at(['title'], 'is the same for every seed, so it can’t use a name.')]
       : []),
   ];
 }
 
-function mistakesInGoal(goal: Goal, path: Path): Mistake[] {
+function validateGoal(goal: Goal, path: Path): Mistake[] {
   if ((goal.object === undefined) === (goal.request === undefined))
     return [at(path, 'needs either “object” or “request”.')];
   const [fields, needed] = goal.object
@@ -26,23 +26,26 @@ function mistakesInGoal(goal: Goal, path: Path): Mistake[] {
     .map((field) => at([...path, field], `only works with “${needed}”.`));
 }
 
-/** A cause only replaces values, and a value only uses earlier names. So every seed has a value for every name. */
-function mistakesInNames({ names, causes, ...others }: Mystery): Mistake[] {
+/**
+ * Checks `names`, the values for `<name>` placeholders. A cause may only override declared names, and a value
+ * may only use earlier ones. That way, every seed has a value for every name.
+ */
+function validateNames({ names, causes, ...others }: Mystery): Mistake[] {
   const mistakes: Mistake[] = [];
   const declared = Object.keys(names);
   const sources = [
     { names, path: ['names'] },
     ...causes.map((cause, index) => ({ names: cause.names, path: ['causes', index, 'names'] })),
   ];
-  for (const { names: own, path } of sources)
-    for (const name of Object.keys(own).filter((each) => !declared.includes(each)))
+  for (const { names: sourceNames, path } of sources)
+    for (const name of Object.keys(sourceNames).filter((each) => !declared.includes(each)))
       mistakes.push(at([...path, name], 'also needs a value in the mystery’s own “names”.'));
 
   const longest = new Map<string, number>();
   for (const name of declared) {
     let length = 0;
-    for (const { names: own, path } of sources)
-      for (const value of Object.hasOwn(own, name) ? [own[name]].flat().map(String) : []) {
+    for (const { names: sourceNames, path } of sources)
+      for (const value of Object.hasOwn(sourceNames, name) ? [sourceNames[name]].flat().map(String) : []) {
         const used = [...value.matchAll(placeholder)].map(([, each = '']) => each);
         const later = used.find((each) => declared.includes(each) && !longest.has(each));
         const filled = used.reduce((sum, each) => sum + (longest.get(each) ?? 0), value.length);
@@ -54,14 +57,17 @@ function mistakesInNames({ names, causes, ...others }: Mystery): Mistake[] {
       }
     longest.set(name, length);
   }
-  return mistakes.length > 0 ? mistakes : misspelledNames({ ...others, causes }, declared, []);
+  return mistakes.length > 0 ? mistakes : findMisspelledNames({ ...others, causes }, declared, []);
 }
 
-/** Other words in angle brackets stay as they are, since kubectl prints `<none>` and pages have HTML. */
-function misspelledNames(value: unknown, declared: readonly string[], path: Path): Mistake[] {
+/**
+ * Finds placeholders that differ from a declared name only in case or letter order. Other unknown ones are
+ * allowed, since kubectl prints `<none>` and pages have HTML.
+ */
+function findMisspelledNames(value: unknown, declared: readonly string[], path: Path): Mistake[] {
   if (typeof value === 'object' && value !== null)
     return Object.entries(value).flatMap(([key, item]) =>
-      misspelledNames(item, declared, [...path, Array.isArray(value) ? Number(key) : key]),
+      findMisspelledNames(item, declared, [...path, Array.isArray(value) ? Number(key) : key]),
     );
   const used = new Set([...String(value).matchAll(placeholder)].map(([, name = '']) => name));
   const sorted = (name: string): string => [...name.toLowerCase()].sort().join('');

@@ -17,7 +17,7 @@ export interface Valid {
 
 export type Parsed = Valid | Refused;
 
-const AS_TEXT = 'should be text. Write “manifests: |”, and indent them below it.';
+const MANIFESTS_TYPE_ADVICE = 'should be text. Write “manifests: |”, and indent them below it.';
 
 export const mysteryFormat: FileFormat<Mystery> = {
   name: 'mystery',
@@ -27,9 +27,9 @@ export const mysteryFormat: FileFormat<Mystery> = {
   schema: mysterySchema,
   jsonSchema: mysteryJsonSchema,
   secondDocumentAdvice: 'Indent your manifests below “manifests: |”.',
-  likelyCauses: [[/^[ -]*manifests: *\n/m, `“manifests” ${AS_TEXT}`]],
+  likelyCauses: [[/^[ -]*manifests: *\n/m, `“manifests” ${MANIFESTS_TYPE_ADVICE}`]],
   typeAdvice(path) {
-    if (path.at(-1) === 'manifests') return AS_TEXT;
+    if (path.at(-1) === 'manifests') return MANIFESTS_TYPE_ADVICE;
     return path.length === 1 && (path[0] === 'wait' || path[0] === 'patience') ? `${A_DURATION}.` : undefined;
   },
 };

@@ -1,4 +1,7 @@
-/** A mystery and its check as programs for the sandbox. The mystery is in them as JSON, so its text stays data. */
+/**
+ * Builds the sandbox programs that set up and check a mystery. The mystery is embedded as JSON, so its text
+ * can't run as code.
+ */
 import { shellWords } from '../../../engine/kubectl/command-line/shell-words.ts';
 import type { Output, Program } from '../../../runtime/protocol.ts';
 import rewind from '../../../runtime/replay/rewind.ts?raw';
@@ -18,7 +21,10 @@ const VERDICT = 'verdict ';
 
 const asCode = (value: unknown): string => `JSON.parse(${JSON.stringify(JSON.stringify(value))})`;
 
-/** Sets the cluster up, and repeats what was typed. `transcriptIn` reads its output, and then the prompt can talk to it. */
+/**
+ * Builds the program that sets up the terminal's cluster and replays the reader's commands. Read its output
+ * with `parseTranscript`.
+ */
 export const mysteryProgram = (variant: Variant, typed: readonly TypedCommand[] = []): Program => ({
   entry: ENTRY,
   files: {
@@ -32,19 +38,22 @@ await showMystery(${asCode(variant)}, ${asCode(typed.map(withShownLine))});
   },
 });
 
-/** The prompt leaves out the word kubectl, unless the line needs a shell. Then it may add a semicolon. */
+/**
+ * Adds the line as the reader typed it. The terminal stores a plain command without the word `kubectl`, and
+ * may append a semicolon to one that needs a shell.
+ */
 const withShownLine = (command: TypedCommand): Repeated => ({
   ...command,
   shown: shellWords(command.line) ? `kubectl ${command.line}` : command.line.replace(/(?<![\\;]);$/, ''),
 });
 
-/** The symptom's commands and the repeated ones, with their output. */
+/** Extracts the symptom's commands and the replayed ones, with their output, from the program's log. */
 export const transcriptIn = (outputs: readonly Output[]): Ran[] =>
   outputs.flatMap((output) =>
     output.kind === 'log' && /^\{.*\}$/s.test(output.text) ? [JSON.parse(output.text) as Ran] : [],
   );
 
-/** A run of its own, beside the reader's. `verdictIn` reads its output. */
+/** Builds the program that checks the goals on a separate cluster. Read its output with `parseVerdict`. */
 export const checkProgram = (variant: Variant, typed: readonly TypedCommand[]): Program => ({
   entry: ENTRY,
   files: {
@@ -61,7 +70,7 @@ console.log('${VERDICT}' + JSON.stringify(verdict));
   },
 });
 
-/** Undefined if the check didn't finish. */
+/** Extracts the verdict from the check's log. Returns undefined if the check didn't finish. */
 export function verdictIn(outputs: readonly Output[]): MysteryVerdict | undefined {
   const last = outputs.findLast((output) => output.kind === 'log' && output.text.startsWith(VERDICT));
   return last?.kind === 'log' ? (JSON.parse(last.text.slice(VERDICT.length)) as MysteryVerdict) : undefined;

@@ -6,10 +6,10 @@ import { typosInGoal, typosInSymptom } from './typos.ts';
 import type { Variant } from './variant.ts';
 
 export interface Rehearsal {
-  /** The symptom, the shortest way, the fix and the goal's commands, with their output. */
+  /** The commands from `symptom`, `find`, `fix` and the goals, with their output. */
   readonly transcript: readonly Ran[];
   readonly flaws: readonly string[];
-  /** Each wrong fix that doesn't count, with what the goals say that it misses. */
+  /** The wrong fixes that were rightly rejected, each with the goals that it misses. */
   readonly rejected: readonly { readonly lines: readonly string[]; readonly misses: readonly string[] }[];
   /** The trace before the reader's first command. */
   readonly untilSymptom: {
@@ -19,8 +19,9 @@ export interface Rehearsal {
 }
 
 /**
- * Rejects with an Error if the setup fails.
- * @param onStage is told what comes next, such as "trying the fix"
+ * Checks that a variant starts unsolved, that its fix solves it, and that its wrong fixes don't. Rejects if
+ * the setup fails.
+ * @param onStage called before each stage, such as "trying the fix"
  */
 export async function rehearse(variant: Variant, onStage?: (stage: string) => void): Promise<Rehearsal> {
   const { causes } = variant;
@@ -59,7 +60,9 @@ export async function rehearse(variant: Variant, onStage?: (stage: string) => vo
     for (const [index, goal] of variant.goal.entries()) {
       const checked = goals[index] as ExplainedGoal;
       transcript.push(...checked.after, checked.ran);
-      flaws.push(...(checked.met ? await typosInGoal(cluster, goal, checked) : [missed(checked)]));
+      flaws.push(
+        ...(checked.met ? await typosInGoal(cluster, goal, checked) : [describeMissedGoal(checked)]),
+      );
     }
     if (solved) flaws.push(...(await typosInSymptom(cluster, started.symptom)));
   }
@@ -77,7 +80,7 @@ export async function rehearse(variant: Variant, onStage?: (stage: string) => vo
   return { transcript, flaws: [...new Set(flaws)], rejected, untilSymptom };
 }
 
-function missed({ says, after, ran, why }: ExplainedGoal): string {
+function describeMissedGoal({ says, after, ran, why }: ExplainedGoal): string {
   const shown = [...after, ran].map(({ line, output }) => `$ ${line}\n${output}`.trimEnd());
   return [`The fix doesn’t reach the goal “${says}”`, ...shown, why].join('\n');
 }

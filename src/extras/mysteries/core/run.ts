@@ -29,7 +29,10 @@ export interface Workstation {
   readonly env: Record<string, string>;
 }
 
-/** Rejects with an Error for the mystery's author if a command of the setup fails. */
+/**
+ * Creates the cluster, and runs the mystery's setup and symptom. If the setup fails, rejects with a message
+ * for the author.
+ */
 export async function startMystery(variant: Variant): Promise<Started> {
   // A webhook in a mystery must never reach a server on this machine.
   host.send = null;
@@ -40,7 +43,7 @@ export async function startMystery(variant: Variant): Promise<Started> {
       const { stderr, exitCode } = await cluster.kubectl('apply -f -', { stdin: manifests });
       if (exitCode !== 0) throw new Error(`The mystery’s manifests couldn’t be applied:\n${stderr}`);
     }
-    for (const step of setup) await takeStep(cluster, step, workstation, variant);
+    for (const step of setup) await runSetupStep(cluster, step, workstation, variant);
   }
   await cluster.sleep(variant.wait as Duration);
   const before: (string | undefined)[] = [];
@@ -50,14 +53,17 @@ export async function startMystery(variant: Variant): Promise<Started> {
   return { cluster, symptom, before, workstation, handedOverAt: cluster.trace.events.length };
 }
 
-/** Runs a line as the prompt does. The files and variables that it sets are also noted in `workstation`. */
+/**
+ * Runs a command line as the reader's terminal does. Records the files and variables that it sets in
+ * `workstation`.
+ */
 export async function runLine(cluster: Cluster, line: string, workstation?: Workstation): Promise<Ran> {
   const [, amount, unit] = /^sleep (\d+)([smh]?)$/.exec(line) ?? [];
   if (amount) {
     await cluster.sleep(`${amount}${unit || 's'}` as Duration);
     return { line, output: '', exitCode: 0 };
   }
-  // The prompt leaves out the word kubectl. Only a shell knows the other programs.
+  // `cluster.kubectl` treats a plain line as kubectl's arguments. `true &&` makes it use the shell instead.
   const isKubectl = /^kubectl\s/.test(line);
   const { stdout, stderr, exitCode, files, env } = await cluster.kubectl(
     isKubectl ? line : `true && ${line}`,
@@ -69,6 +75,9 @@ export async function runLine(cluster: Cluster, line: string, workstation?: Work
   return { line, output: stdout + stderr, exitCode };
 }
 
+/**
+ * Reads a goal's `unchanged` fields as one string. Returns undefined if there are none, or if kubectl fails.
+ */
 export async function unchangedFields(
   cluster: Cluster,
   { object, unchanged }: Goal,
@@ -79,7 +88,7 @@ export async function unchangedFields(
   return exitCode === 0 ? stdout : undefined;
 }
 
-async function takeStep(
+async function runSetupStep(
   cluster: Cluster,
   step: SetupStep,
   workstation: Workstation,
@@ -106,7 +115,10 @@ function activeFaults({ trace }: Cluster): Fault[] {
 
 const CONTROL_PLANE = 'node-role.kubernetes.io/control-plane';
 
-/** With `kubeSystem`, the first node runs the control plane. */
+/**
+ * Puts the `control-plane` node first, adding it if needed. With `kubeSystem`, the first node runs the
+ * control plane.
+ */
 function withControlPlane(nodes: readonly NodeOptions[]): NodeOptions[] {
   const name = 'control-plane';
   const first = nodes.find((node) => node.name === name) ?? {

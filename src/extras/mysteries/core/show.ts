@@ -9,7 +9,7 @@ export interface Repeated extends TypedCommand {
   readonly shown: string;
 }
 
-/** A program's output is limited, so only the end of a long attempt is printed. */
+/** How many of the latest commands to print. A program's output is limited. */
 const PRINTED_MAX = 60;
 const CHARS_MAX = 8_000;
 
@@ -27,8 +27,8 @@ export async function showMystery(variant: Variant, commands: readonly Repeated[
       });
   }
   for (const { line, output, exitCode } of [...symptom, ...repeated.slice(-PRINTED_MAX)])
-    console.log(JSON.stringify({ line: shortened(line), output: shortened(output), exitCode }));
+    console.log(JSON.stringify({ line: truncate(line), output: truncate(output), exitCode }));
 }
 
-const shortened = (text: string): string =>
+const truncate = (text: string): string =>
   text.length > CHARS_MAX ? `${text.slice(0, CHARS_MAX)}\n…` : text;

@@ -1,4 +1,4 @@
-/** How mysteries are sorted. */
+/** The difficulties and topics by which mysteries are grouped. */
 
 export const difficulties = ['easy', 'medium', 'hard'] as const;
 

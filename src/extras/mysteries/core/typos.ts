@@ -13,49 +13,55 @@ const NO_SUCH_OBJECT = '(NotFound)';
 const isMistyped = ({ output }: Ran): boolean =>
   NOT_UNDERSTOOD.test(output) || output.includes(NO_SUCH_OBJECT);
 
-const typoIn = (field: string, { line, output }: Ran): string =>
+const describeTypo = (field: string, { line, output }: Ran): string =>
   `“${line}” in “${field}” fails even after the fix. Is there a typo in it?\n${output}`;
 
-/** A missing object or kind can be the symptom, so these commands get a second try after the fix. */
+/**
+ * Reports symptom commands that still look mistyped after the fix. Before the fix, a missing object or kind
+ * may be the symptom itself.
+ */
 export async function typosInSymptom(fixed: Cluster, symptom: readonly Ran[]): Promise<string[]> {
   const typos: string[] = [];
   for (const { line } of symptom.filter(isMistyped)) {
     const ran = await runLine(fixed, line);
-    if (isMistyped(ran)) typos.push(typoIn('symptom', ran));
+    if (isMistyped(ran)) typos.push(describeTypo('symptom', ran));
   }
   return typos;
 }
 
-/** @param checked the goal as it was checked after the fix */
+/**
+ * Reports mistyped commands and field paths in a goal.
+ * @param checked the result of checking the goal after the fix
+ */
 export async function typosInGoal(fixed: Cluster, goal: Goal, checked: ExplainedGoal): Promise<string[]> {
   const { after, ran } = checked;
-  const typos = after.filter(isMistyped).map((each) => typoIn('after', each));
+  const typos = after.filter(isMistyped).map((each) => describeTypo('after', each));
   // `kubectl get` may be meant to find nothing, but `kubectl exec` needs its Pod.
   const failsByMistake = /\bexec\b/.test(ran.line) ? isMistyped(ran) : NOT_UNDERSTOOD.test(ran.output);
   if (goal.fails && !goal.prints && failsByMistake)
     typos.push(`“${ran.line}” fails for the wrong reason, so its goal is always met:\n${ran.output}`);
 
-  const paths = [...(goal.unchanged ?? []), ...absentIn(goal.has), ...absentIn(goal.always)];
+  const paths = [...(goal.unchanged ?? []), ...findNullPaths(goal.has), ...findNullPaths(goal.always)];
   if (paths.length === 0) return typos;
   const [object] = objectsIn((await fixed.kubectl(`get ${goal.object} -o json`)).stdout);
   for (const path of paths) {
-    const field = object && (await unknownField(fixed, object, path));
+    const field = object && (await findUnknownField(fixed, object, path));
     if (field) typos.push(`A ${object.kind} has no field “${field}”, so ${path} guards nothing.`);
   }
   return typos;
 }
 
-/** The paths of the fields that are `null`. */
-function absentIn(wanted: unknown, path = ''): string[] {
+/** Returns the paths of the fields that are `null`, which in a goal means that they must be absent. */
+function findNullPaths(wanted: unknown, path = ''): string[] {
   if (wanted === null) return [path];
   if (typeof wanted !== 'object') return [];
   return Object.entries(wanted).flatMap(([key, value]) =>
-    absentIn(value, Array.isArray(wanted) ? path : `${path}.${key}`),
+    findNullPaths(value, Array.isArray(wanted) ? path : `${path}.${key}`),
   );
 }
 
 /** The first field in the path that the kind doesn't have. The keys of a map, such as labels, can be anything. */
-async function unknownField(
+async function findUnknownField(
   cluster: Cluster,
   object: { kind: string },
   path: string,

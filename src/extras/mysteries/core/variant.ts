@@ -1,11 +1,11 @@
-/** One seed's version of a mystery: its causes are picked, and its names are filled in. */
+/** Builds a mystery's variant for a seed: picks its causes, and fills in its `<name>` placeholders. */
 import type { Mystery, MysteryCause } from './format.ts';
 
 export type PickedCause = Omit<MysteryCause, 'names' | 'hints' | 'group'>;
 
 export interface Variant extends Omit<Mystery, 'names' | 'causes'> {
   readonly seed: number;
-  /** One from each group. Their hints follow the mystery's own, in `hints`. */
+  /** One cause from each group. Their hints are appended to the variant's `hints`. */
   readonly causes: readonly PickedCause[];
 }
 
@@ -13,8 +13,8 @@ export const placeholder = /<([a-zA-Z][\w-]*)>/g;
 
 /** @param seed a whole number from 1. The first seeds pick the causes in the order of the file. */
 export function variantOf({ names, causes, ...mystery }: Mystery, seed: number): Variant {
-  const picked = groupsOf(causes).map((group, index) => causeIn(group, index, seed));
-  const values = valuesOf(Object.assign({}, names, ...picked.map((cause) => cause.names)), seed);
+  const picked = groupsOf(causes).map((group, index) => pickCause(group, index, seed));
+  const values = pickValues(Object.assign({}, names, ...picked.map((cause) => cause.names)), seed);
   const variant: Variant = {
     ...mystery,
     seed,
@@ -22,7 +22,7 @@ export function variantOf({ names, causes, ...mystery }: Mystery, seed: number):
     hints: [...mystery.hints, ...picked.flatMap((cause) => cause.hints)],
     causes: picked.map(({ names: _names, hints: _hints, group: _group, ...cause }) => cause),
   };
-  return filledIn(variant, values);
+  return fillPlaceholders(variant, values);
 }
 
 /** How many seeds it takes, from 1, to see every cause. */
@@ -32,19 +32,22 @@ export const seedsToCover = ({ causes }: Mystery): number =>
 const groupsOf = (causes: readonly MysteryCause[]): MysteryCause[][] =>
   [...new Set(causes.map(({ group }) => group))].map((name) => causes.filter(({ group }) => group === name));
 
-/** Each group is shifted by its own digit of the seed, so that every combination comes up. */
-function causeIn(group: readonly MysteryCause[], groupIndex: number, seed: number): MysteryCause {
+/**
+ * Picks a group's cause for a seed. Each group is offset by a different digit of the seed (in base
+ * `group.length`), so that the combinations vary.
+ */
+function pickCause(group: readonly MysteryCause[], groupIndex: number, seed: number): MysteryCause {
   const turn = Math.abs(seed - 1);
   const shift = groupIndex === 0 ? 0 : Math.floor(turn / group.length ** groupIndex);
   return group[(turn + shift) % group.length] as MysteryCause;
 }
 
-/** A value can use the names that come before it. */
-function valuesOf(names: Mystery['names'], seed: number): Map<string, string> {
+/** Picks a value for each placeholder. A value can use the placeholders that are declared before it. */
+function pickValues(names: Mystery['names'], seed: number): Map<string, string> {
   const values = new Map<string, string>();
-  for (const [name, given] of Object.entries(names)) {
-    const choices = [given].flat();
-    values.set(name, filledIn(String(choices[hash(`${seed} ${name}`) % choices.length]), values));
+  for (const [name, declared] of Object.entries(names)) {
+    const choices = [declared].flat();
+    values.set(name, fillPlaceholders(String(choices[hash(`${seed} ${name}`) % choices.length]), values));
   }
   return values;
 }
@@ -56,10 +59,10 @@ function hash(text: string): number {
   return sum >>> 8;
 }
 
-function filledIn<T>(value: T, values: ReadonlyMap<string, string>): T {
+function fillPlaceholders<T>(value: T, values: ReadonlyMap<string, string>): T {
   if (typeof value === 'string')
     return value.replace(placeholder, (whole, name: string) => values.get(name) ?? whole) as T;
-  if (Array.isArray(value)) return value.map((item) => filledIn(item, values)) as T;
+  if (Array.isArray(value)) return value.map((item) => fillPlaceholders(item, values)) as T;
   if (typeof value !== 'object' || value === null) return value;
-  return Object.fromEntries(filledIn(Object.entries(value), values)) as T;
+  return Object.fromEntries(fillPlaceholders(Object.entries(value), values)) as T;
 }

@@ -6,7 +6,10 @@ import type { Found } from '../../../explain/yaml-file/file-format.ts';
 import type { Mystery } from './format.ts';
 import { seedsToCover, variantOf } from './variant.ts';
 
-/** Names go into text, so they keep their spelling. As numbers, 1.30 would become 1.3, and 0644 would become 644. */
+/**
+ * Turns the numbers and booleans under `names` back into their source text. Otherwise, a placeholder would
+ * show 1.30 as 1.3, and 0644 as 644.
+ */
 export function keepSpellingOfNames(document: Document): void {
   visit(document, {
     Pair(_key, { key, value }, ancestors) {
@@ -23,31 +26,37 @@ export function keepSpellingOfNames(document: Document): void {
 
 const PROSE = ['title', 'story', 'hints', 'says', 'explanation', 'prints', 'shows'];
 
-/** A space and a # end a text without quotes. That's seldom meant in prose, or when a word follows the # directly. */
+/**
+ * Finds unquoted text that ` #` probably cuts off by accident: in a prose field, or where no space follows
+ * the #.
+ */
 export function cutByComments(document: Document, text: string): Found[] {
-  const found: Found[] = [];
+  const warnings: Found[] = [];
   visit(document, {
     Scalar(key, { type, value, range }, ancestors) {
       if (key === 'key' || type !== Scalar.PLAIN || typeof value !== 'string' || !range) return;
       const [comment] = /^[ \t]+#.{0,40}/.exec(text.slice(range[1])) ?? [];
       if (comment && (PROSE.includes(String(ancestors.findLast(isPair)?.key)) || /^\s+#\S/.test(comment)))
-        found.push([
+        warnings.push([
           range[1],
           `YAML drops “${comment.trim()}” as a comment. If it’s part of the text, put the text in quotes.`,
         ]);
     },
   });
-  return found;
+  return warnings;
 }
 
-/** For each seed that it takes to see every cause, the first syntax error that kubectl would find in the manifests. */
+/**
+ * Returns the first YAML syntax error in the manifests (or undefined) for each seed, until all causes are
+ * covered.
+ */
 export function errorsInManifests(mystery: Mystery, document: Document, text: string): (Found | undefined)[] {
-  // The explanation isn't needed here, so it carries each cause's place in the file into the variant.
+  // Store each cause's index in `explanation`, which isn't needed here, to find the cause in the file later.
   const numbered = mystery.causes.map((cause, index) => ({ ...cause, explanation: String(index) }));
   return Array.from({ length: seedsToCover(mystery) }, (_, index) => {
     const variant = variantOf({ ...mystery, causes: numbered }, index + 1);
     for (const part of [variant, ...variant.causes]) {
-      const error = syntaxError(part.manifests ?? '');
+      const error = findSyntaxError(part.manifests ?? '');
       if (!error) continue;
       const path = 'explanation' in part ? ['causes', Number(part.explanation)] : [];
       const node = document.getIn([...path, 'manifests'], true);
@@ -60,8 +69,11 @@ export function errorsInManifests(mystery: Mystery, document: Document, text: st
   });
 }
 
-/** kubectl counts lines from the start of each manifest. This counts them from the start of the first. */
-function syntaxError(manifests: string): { line: number; message: string } | undefined {
+/**
+ * Finds the first syntax error. Its line counts from the start of `manifests`, whereas kubectl counts per
+ * document.
+ */
+function findSyntaxError(manifests: string): { line: number; message: string } | undefined {
   // Several JSON objects in a row are fine for kubectl, but they aren't YAML.
   if (/^\s*\{/.test(manifests)) return undefined;
   let linesBefore = 0;

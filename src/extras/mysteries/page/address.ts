@@ -1,6 +1,6 @@
 /**
- * The hash of the page where a mystery is played: `#stuck-pending/2` has an ID and a seed. An instructor's file can take
- * the ID's place, as in `#m1.d.…/2`. Links of version 1 are read forever.
+ * The URL hash of the page that plays a mystery: `#stuck-pending/2` has an ID and a seed. A compressed file
+ * can replace the ID, as in `#m1.d.…/2`. Links in the `m1` format must keep working.
  */
 
 import {
@@ -13,19 +13,21 @@ import {
 import { MYSTERY_BYTES_MAX } from '../core/limits.ts';
 
 export interface Address {
-  /** An ID, or a packed file. */
+  /** A mystery's ID, a file encoded by `packFile`, or DRAFT. */
   readonly name: string;
   readonly seed: number;
 }
 
-/** The name for the file that the reader is writing. Such an address holds none of its text. */
+/**
+ * The name that refers to the mystery in the author's editor. Its text is in browser storage, not in the URL.
+ */
 export const DRAFT = 'your.draft';
 
 export const SEED_MAX = 999_999_999;
 
 export const hashOf = ({ name, seed }: Address): string => `#${name}/${seed}`;
 
-/** Email programs wrap long lines, and some include the period or bracket after a link. */
+/** Parses a URL hash. Ignores the whitespace and trailing punctuation that email programs add to links. */
 export function addressIn(hash: string): Address {
   const [, name = '', seed] =
     /^#?([\w.-]*[\w-])?(?:\/(\d{1,9})(?!\d))?/.exec(hash.replace(/%(?:20|0D|0A)/gi, '')) ?? [];
@@ -34,7 +36,7 @@ export function addressIn(hash: string): Address {
 
 export const isPackedFile = (name: string): boolean => /^m\d+\./.test(name);
 
-/** Rejects with a LinkError. */
+/** Encodes a mystery's file for a URL hash. Rejects with a LinkError if it's too long. */
 export async function packFile(text: string): Promise<string> {
   const name = `m1.${await pack(text)}`;
   if (name.length > LINK_CHARS_MAX)
@@ -42,7 +44,10 @@ export async function packFile(text: string): Promise<string> {
   return name;
 }
 
-/** Rejects with a LinkError. */
+/**
+ * Decodes the result of `packFile`. Rejects with a LinkError if it's damaged, too long, or from a newer
+ * version.
+ */
 export async function unpackFile(name: string): Promise<string> {
   if (!name.startsWith('m1.'))
     throw new LinkError(

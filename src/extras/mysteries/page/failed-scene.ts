@@ -10,22 +10,26 @@ import { objectsOf, writesOf } from '../../../explain/questions/versions.ts';
 import type { Variant } from '../core/variant.ts';
 import { showsFault } from './shows-fault.ts';
 
-/** The variant whose run ends with one of its faults showing. One fault can hide the next, so the earlier ones are fixed. */
+/**
+ * Returns a variant whose run shows the cause at `index`. It fixes the earlier causes first, because one
+ * fault can hide the next.
+ */
 export const showingFault = (variant: Variant, index: number): Variant => ({
   ...variant,
   symptom: [...variant.causes.slice(0, index).flatMap(({ fix }) => fix), ...variant.symptom],
 });
 
 /**
- * Undefined if the step's picture wouldn't show anything wrong.
+ * Finds the close-up scene that shows the failure, or undefined if the step's picture wouldn't show anything
+ * wrong.
  * @param step the step's name, such as `filter`
- * @param named the start of the Pod's name, if the mystery says which one
+ * @param podPrefix the start of the Pod's name, if the mystery says which one
  */
 export function failedScene(
   step: string,
   closeUp: CloseUp,
   run: Run,
-  named: string | undefined,
+  podPrefix: string | undefined,
 ): Scene | undefined {
   const pods = podsOf(run);
   const subjects = closeUp.subjects?.(run) ?? pods;
@@ -42,14 +46,18 @@ export function failedScene(
   };
   const candidates = subjects.filter((subject) => {
     const isPod = pods.includes(subject);
-    if (isPod && !nameOf(subject).startsWith(named ?? '')) return false;
+    if (isPod && !nameOf(subject).startsWith(podPrefix ?? '')) return false;
     const facts = closeUp.read(run, subject);
-    return facts !== undefined && showsFault(step, facts, { hasFailed: isPod && hasFailed(subject), named });
+    return (
+      facts !== undefined &&
+      showsFault(step, facts, { hasFailed: isPod && hasFailed(subject), named: podPrefix })
+    );
   });
   const ranks = candidates.map((subject) =>
     pods.includes(subject) ? 2 * Number(hasFailed(subject)) + Number(live.has(subject)) : 0,
   );
-  // The symptom's commands come last, so the last of equals is the one that the reader saw.
+  // On a tie, pick the last candidate. The symptom's commands run last, so that's the one that the reader
+  // saw.
   const subject = candidates[ranks.lastIndexOf(Math.max(...ranks))];
   return subject === undefined ? undefined : sceneOf(closeUp, run, subject);
 }

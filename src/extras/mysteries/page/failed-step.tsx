@@ -21,7 +21,7 @@ interface Props {
   readonly index: number;
 }
 
-async function drawingOf({ store, name, variant, index }: Props): Promise<StageProps | undefined> {
+async function loadDrawing({ store, name, variant, index }: Props): Promise<StageProps | undefined> {
   const [run, closeUp] = await Promise.all([
     runUntilSymptom(store, showingFault(variant, index)),
     loadCloseUp(name),
@@ -35,9 +35,9 @@ async function drawingOf({ store, name, variant, index }: Props): Promise<StageP
 
 export function FailedStep({ store, name, variant, index }: Props): ComponentChildren {
   const [drawing, setDrawing] = useState<StageProps>();
-  // Without the picture, the explanation is still there.
+  // A failure is only logged, because the explanation works without the picture.
   useEffect(
-    () => void drawingOf({ store, name, variant, index }).then(setDrawing, console.warn),
+    () => void loadDrawing({ store, name, variant, index }).then(setDrawing, console.warn),
     [name, variant, index],
   );
   if (!drawing) return null;

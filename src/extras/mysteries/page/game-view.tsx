@@ -12,7 +12,7 @@ interface Props {
   /** The address of the list of mysteries. */
   readonly list: URL;
   readonly nextVariant: string;
-  /** It has replaced another mystery on this page. */
+  /** Whether to focus the heading, because this mystery has replaced another one on the page. */
   readonly takesFocus: boolean;
 }
 
@@ -49,7 +49,7 @@ export function GameView({ game, steps, list, nextVariant, takesFocus }: Props):
         {state.trouble}
       </p>
       <p class="buttons">
-        <Start game={game} />
+        <StartButtons game={game} />
         <a class="button" href={nextVariant}>
           Another variant
         </a>
@@ -105,8 +105,11 @@ function Goal({ game: { variant, state } }: { readonly game: Game }): ComponentC
   );
 }
 
-/** The first button stays the same element, so that it keeps the focus. */
-function Start({ game }: { readonly game: Game }): ComponentChildren {
+/**
+ * The Start, Continue and Start over buttons. The first is the same element in every state, so it keeps the
+ * focus.
+ */
+function StartButtons({ game }: { readonly game: Game }): ComponentChildren {
   const { cluster, attempt, undone } = game.state.value;
   const hasCommands = (attempt.commands?.length ?? 0) > 0;
   const label = {

@@ -1,4 +1,7 @@
-/** One variant of a mystery while it's played: starts its cluster, checks the goal after each command, and saves both. */
+/**
+ * The state of a mystery that's being played. Starts the cluster, checks the goals after each command, and
+ * saves the attempt.
+ */
 import { type Signal, signal } from '@preact/signals';
 import { counted } from '../../../browser/base/words/count-words.ts';
 import type { PageStore } from '../../../browser/state/run/page-store.ts';
@@ -23,12 +26,12 @@ import type { OpenedMystery } from './open-mystery.ts';
 export interface GameState {
   readonly attempt: Attempt;
   readonly cluster: 'none' | 'starting' | 'running';
-  /** Undefined until the first check has finished. */
+  /** The result of the latest check, or undefined until the first has finished. */
   readonly verdict?: MysteryVerdict | undefined;
   readonly isChecking: boolean;
   /** The mystery was solved or given up on this visit. */
   readonly hasJustEnded: boolean;
-  /** What went wrong, for the reader. */
+  /** An error message for the reader. */
   readonly trouble?: string | undefined;
   /** The attempt from before "Start over", until there are new commands. */
   readonly undone?: Attempt | undefined;
@@ -44,14 +47,17 @@ export class Game {
   readonly variant: Variant;
   readonly store: PageStore;
   readonly state: Signal<GameState>;
-  /** Each start has a terminal of its own. Undefined while there's no cluster to talk to. */
+  /** The terminal, or undefined while no cluster is running. Each start creates a new one. */
   readonly terminal: Signal<Terminal | undefined> = signal();
   /** Whether the terminal covers the text, in a narrow window. */
   readonly isDrawerOpen: Signal<boolean> = signal(false);
   #hasLeft = false;
   /** Stops listening to the terminal. */
   #unsubscribe = (): void => {};
-  /** The commands that the cluster was started with. Each start has its own array. */
+  /**
+   * The commands that were replayed when the cluster started. Each start makes a new array, so comparing
+   * references detects a restart.
+   */
   #repeated: readonly TypedCommand[] = [];
   /** A cluster that's being set up before the reader has pressed Start. */
   #prepared: Promise<Ran[]> | undefined;
@@ -64,7 +70,7 @@ export class Game {
     this.state = signal({ attempt, cluster: 'none', isChecking: false, hasJustEnded: false });
   }
 
-  /** The reader goes to another mystery or variant. */
+  /** Shuts the game down when the reader goes to another mystery or variant. */
   leave(): void {
     this.#hasLeft = true;
     this.#closeTerminal();
@@ -74,11 +80,11 @@ export class Game {
   /** Sets a new cluster up while the reader reads the story. Its clock only runs from their first command. */
   prepare(): void {
     this.#prepared = startCluster(this.store, this.variant, []);
-    // Start tries again, and says what's wrong.
+    // Ignore a failure here. `start` tries again, and reports the error.
     this.#prepared.catch(() => (this.#prepared = undefined));
   }
 
-  /** Continues where the reader was, if they've been here before. */
+  /** Starts the cluster, replays any saved commands, and opens the terminal. */
   async start(): Promise<void> {
     const { commands = [] } = this.state.value.attempt;
     const repeated = (this.#repeated = [...commands]);
@@ -88,13 +94,14 @@ export class Game {
     try {
       const prepared = this.#prepared;
       this.#prepared = undefined;
-      const transcript = await (prepared ?? startCluster(this.store, this.#played(), commands));
+      const transcript = await (prepared ?? startCluster(this.store, this.#variantForAttempt(), commands));
       if (!isCurrent()) return;
       this.#openTerminal(transcript);
       this.#set({ cluster: 'running' });
       this.#save({ commands: repeated });
       void this.#check();
-      // Commands such as ssh need more of the engine, and a workshop's server may be gone by then.
+      // Preload the rest of the engine. Commands such as ssh need it, and a workshop's server may be gone by
+      // then.
       this.store.runtimes.warmEngine().catch(console.warn);
     } catch (error) {
       if (isCurrent()) this.#set({ cluster: 'none', trouble: (error as Error).message });
@@ -125,7 +132,7 @@ export class Game {
     this.#end('gave up');
   }
 
-  #played(): Variant {
+  #variantForAttempt(): Variant {
     return variantFor(this.state.value.attempt, this.variant);
   }
 
@@ -158,8 +165,8 @@ export class Game {
     this.terminal.value = undefined;
   }
 
-  #note(words: string): void {
-    this.terminal.value?.log.note(words.replaceAll('`', ''));
+  #note(message: string): void {
+    this.terminal.value?.log.note(message.replaceAll('`', ''));
   }
 
   #end(ending: NonNullable<Attempt['ending']>): void {
@@ -183,7 +190,9 @@ export class Game {
     this.#save({ commands: [...this.#repeated, ...(this.store.run.value?.typed ?? [])] });
   }
 
-  /** One check at a time. Commands that come meanwhile are checked together afterward. */
+  /**
+   * Checks the goals. Only one check runs at a time, and commands that finish meanwhile share the next one.
+   */
   async #check(): Promise<void> {
     if (this.state.value.isChecking) return;
     this.#set({ isChecking: true });
@@ -191,18 +200,21 @@ export class Game {
     while (checked !== this.state.value.attempt.commands && !this.#hasLeft) {
       checked = this.state.value.attempt.commands;
       const repeated = this.#repeated;
-      const verdict = await checkGoal(this.store, this.#played(), checked ?? []);
+      const verdict = await checkGoal(this.store, this.#variantForAttempt(), checked ?? []);
       if (repeated === this.#repeated && this.state.value.cluster === 'running' && !this.#hasLeft)
-        await this.#judge(verdict, checked === this.state.value.attempt.commands);
+        await this.#applyVerdict(verdict, checked === this.state.value.attempt.commands);
     }
     this.#set({ isChecking: false });
   }
 
-  /** @param isLatest no command has ended since the check began */
-  async #judge(verdict: MysteryVerdict | undefined, isLatest: boolean): Promise<void> {
+  /**
+   * Shows a verdict, and ends the game if the mystery is solved.
+   * @param isLatest whether no command has finished since the check began
+   */
+  async #applyVerdict(verdict: MysteryVerdict | undefined, isLatest: boolean): Promise<void> {
     if (!verdict) return this.#set({ trouble: NOT_CHECKED });
     const before = this.state.value.verdict;
-    // A newer command may have changed it, and the next check is about to begin.
+    // Skip a stale verdict, because the next check is about to begin.
     if (before && !isLatest && !verdict.solved) return;
     this.#set({ verdict, ...(this.state.value.trouble === NOT_CHECKED && { trouble: undefined }) });
     for (const [index, { says, met, isLost }] of verdict.goals.entries()) {
@@ -220,7 +232,7 @@ export class Game {
         ? `✓ Solved. The cluster needs about ${counted(seconds, 'second')} more to settle.`
         : '✓ Solved.',
     );
-    // The check looked ahead, so the reader's cluster catches up.
+    // The check let time pass on a copy, so advance the reader's cluster by the same amount.
     if (seconds > 0 && isLatest) await this.store.command({ kind: 'sleep', span: `${seconds}s` });
   }
 

@@ -5,7 +5,7 @@ import { parseMystery } from '../core/parse.ts';
 import { variantOf } from '../core/variant.ts';
 import { type Summary, summaryOf } from './card.tsx';
 
-/** Leaves out those that have a mistake, or can't be loaded. */
+/** Loads a summary of each mystery, skipping any that are invalid or can't be loaded. */
 export async function instructorsMysteries(mysteries: Lesson['mysteries']): Promise<Summary[]> {
   const summaries = await Promise.all(
     mysteries.map(async ({ id }) => {

@@ -1,4 +1,7 @@
-/** `<one-pod-mysteries>`: adds the reader's progress and the instructor's choice to the list that the build drew. */
+/**
+ * `<one-pod-mysteries>`: hydrates the prerendered list with the reader's progress and the instructor's
+ * selection.
+ */
 import { signal } from '@preact/signals';
 import { type ComponentChildren, hydrate } from 'preact';
 import { unfinishedSeeds } from '../../../browser/state/saved-work/mystery-attempts.ts';

@@ -39,7 +39,7 @@ export function ListView({ book, instructors = [], progressOf }: Props): Compone
           class="button main-button"
           id="surprise-me"
           disabled={!progressOf || groups.length === 0}
-          onClick={() => location.assign(surprise(all.filter(isShown), isSolved))}
+          onClick={() => location.assign(pickRandomUrl(all.filter(isShown), isSolved))}
         >
           Surprise me
         </button>
@@ -78,8 +78,10 @@ export function ListView({ book, instructors = [], progressOf }: Props): Compone
   );
 }
 
-/** The address of a random variant. It prefers a mystery that isn't solved, and keeps the book's last one for the end. */
-function surprise(mysteries: readonly Summary[], isSolved: (mystery: Summary) => boolean): string {
+/**
+ * Returns the URL of a random variant. Prefers unsolved mysteries, and saves any marked `last` for the end.
+ */
+function pickRandomUrl(mysteries: readonly Summary[], isSolved: (mystery: Summary) => boolean): string {
   const unsolved = mysteries.filter((mystery) => !isSolved(mystery));
   const choices =
     [unsolved.filter(({ last }) => !last), unsolved].find(({ length }) => length > 0) ?? mysteries;

@@ -3,12 +3,15 @@ import { MYSTERY_KEY, mirrorOf } from '../../../browser/state/saved-work/mirrors
 
 const KEY = 'one-pod.own-mystery';
 
-/** Keeps the text for "Try it" in this tab. The text may be the unchanged example, which isn't saved. */
+/**
+ * Saves the text for "Try it" in session storage. The editor's own draft isn't enough, because an unchanged
+ * example isn't saved.
+ */
 export function keepToTry(text: string): void {
   try {
     sessionStorage.setItem(KEY, text);
   } catch {
-    // The saved draft is played instead.
+    // Storage is unavailable, so `loadDraftToTry` can only fall back to the editor's saved draft.
   }
 }
 

@@ -1,4 +1,7 @@
-/** A mystery in the sandbox: the reader's cluster, which the terminal talks to, and the runs beside it. */
+/**
+ * Runs a mystery in the sandbox: the cluster for the reader's terminal, and background runs for checks and
+ * pictures.
+ */
 
 import type { PageStore } from '../../../browser/state/run/page-store.ts';
 import type { Run } from '../../../explain/questions/run.ts';
@@ -10,7 +13,10 @@ import { checkProgram, mysteryProgram, transcriptIn, verdictIn } from '../core/p
 import type { Ran } from '../core/run.ts';
 import type { Variant } from '../core/variant.ts';
 
-/** Sets the cluster up, and repeats the commands. Rejects with an Error for the reader. */
+/**
+ * Sets the cluster up, replays the commands, and returns the transcript. Rejects with a message for the
+ * reader.
+ */
 export async function startCluster(
   store: PageStore,
   variant: Variant,
@@ -20,7 +26,7 @@ export async function startCluster(
     program: mysteryProgram(variant, commands),
     trigger: 'page',
     title: 'the mystery',
-    // The store doesn't save a run with a runtime of its own. The attempt has the commands.
+    // Passing a runtime stops the store from saving this run. The saved attempt already has the commands.
     runtime: store.runtimes.sandbox,
     timeoutMs: MYSTERY_TIMEOUT_MS,
   });
@@ -31,31 +37,35 @@ export async function startCluster(
   throw new Error(failure?.error.message ?? 'The cluster didn’t start.');
 }
 
-/** Undefined if the check didn't finish. */
+/** Checks the goals in a background run. Returns undefined if the check didn't finish. */
 export async function checkGoal(
   store: PageStore,
   variant: Variant,
   commands: readonly TypedCommand[],
 ): Promise<MysteryVerdict | undefined> {
   const outputs: Output[] = [];
-  const run = runBeside(store, checkProgram(variant, commands), outputs);
+  const run = runInBackground(store, checkProgram(variant, commands), outputs);
   await run.exit;
   run.kill();
   return verdictIn(outputs);
 }
 
-/** The reader's run up to their first command, when the fault was still there. Runs are deterministic, so this repeats it. */
+/**
+ * Returns the trace up to the reader's first command, while the fault was still there. Runs are
+ * deterministic, so it just runs the setup again.
+ */
 export async function runUntilSymptom(store: PageStore, variant: Variant): Promise<Run | undefined> {
-  const run = runBeside(store, mysteryProgram(variant), []);
+  const run = runInBackground(store, mysteryProgram(variant), []);
   const trace = await run.ask({ from: 0, to: Number.MAX_SAFE_INTEGER, untraced: true });
   run.kill();
   return trace && { events: trace.events, untraced: trace.untraced ?? [] };
 }
 
-const runBeside = ({ runtimes }: PageStore, program: Program, outputs: Output[]): RunningProgram =>
+const runInBackground = ({ runtimes }: PageStore, program: Program, outputs: Output[]): RunningProgram =>
   runtimes.sandbox.run(program, {
     timeoutMs: MYSTERY_TIMEOUT_MS,
-    // A mystery and the reader's commands are data. In a new worker, each check would take several times as long.
+    // Reuse is safe, because a mystery and its commands are only data. A new worker would take several times
+    // as long.
     reusesWorker: true,
     onMessage: (message) => message.type === 'output' && outputs.push(message.output),
   });

@@ -18,11 +18,14 @@ export interface OpenedMystery {
 
 export interface Shelf {
   readonly ids: readonly string[];
-  /** The address of the list. The book's mysteries are in `files` below it. */
+  /** The URL of the list page. The book's mysteries are at `files/ID.json` below it. */
   readonly list: URL;
 }
 
-/** Rejects with a LinkError if there's no such mystery, or with another Error if something couldn't be loaded. */
+/**
+ * Loads a mystery. Rejects with a LinkError if it's missing or invalid, or with another Error if a download
+ * fails.
+ */
 export async function openMystery(name: string, { ids, list }: Shelf): Promise<OpenedMystery> {
   if (isPackedFile(name) || name === DRAFT) {
     const text = name === DRAFT ? draftToTry() : await unpackFile(name);
@@ -32,7 +35,7 @@ export async function openMystery(name: string, { ids, list }: Shelf): Promise<O
           ? 'From a file, Firefox keeps your draft on its own page. Go back, press “Copy link”, and open that link.'
           : 'This address only works for the mystery’s author. Ask them to press “Copy link”.',
       );
-    return { mystery: await parsed(text), origin: 'link', key: linkedProgressKey(shortHash(text)) };
+    return { mystery: await parseOrThrow(text), origin: 'link', key: linkedProgressKey(shortHash(text)) };
   }
   const key = progressKey(name);
   if (ids.includes(name)) {
@@ -41,10 +44,10 @@ export async function openMystery(name: string, { ids, list }: Shelf): Promise<O
   }
   const text = name !== '' && hasClass() ? await folderMysteryText(name) : undefined;
   if (text === undefined) throw new LinkError('There’s no mystery at this address.');
-  return { mystery: await parsed(text), origin: 'instructor', key };
+  return { mystery: await parseOrThrow(text), origin: 'instructor', key };
 }
 
-async function parsed(text: string): Promise<Mystery> {
+async function parseOrThrow(text: string): Promise<Mystery> {
   const { parseMystery } = await import('../core/parse.ts');
   const result = parseMystery(text);
   if ('mystery' in result) return result.mystery;

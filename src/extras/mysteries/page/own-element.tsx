@@ -56,17 +56,17 @@ function OwnView({ own, play }: Props): ComponentChildren {
 
 function Link({ own, play }: Props): ComponentChildren {
   const field = useRef<HTMLInputElement>(null);
-  const [made, setMade] = useState<{ readonly text: string; readonly href: string }>();
-  useLayoutEffect(() => field.current?.select(), [made]);
+  const [link, setLink] = useState<{ readonly text: string; readonly href: string }>();
+  useLayoutEffect(() => field.current?.select(), [link]);
   const [checked, text] = [own.checked.value, own.text.value];
   if (!checked?.isPlayable) return null;
   const copy = async (): Promise<string> => {
-    const making = own.link().then((hash) => {
+    const pendingHref = own.link().then((hash) => {
       if (!hash) throw new Error('Nothing was copied.');
       return new URL(hash, play).href;
     });
-    const copied = `${(await copyText(making)) ? 'Copied the link.' : 'Copy the selected link.'} It holds the whole file, with its commands and its answer.`;
-    setMade({ text, href: await making });
+    const copied = `${(await copyText(pendingHref)) ? 'Copied the link.' : 'Copy the selected link.'} It holds the whole file, with its commands and its answer.`;
+    setLink({ text, href: await pendingHref });
     const isLocal =
       location.protocol === 'file:' || /^(?:localhost|127\.0\.0\.1|\[::1\])$/.test(location.hostname);
     return isLocal
@@ -77,7 +77,7 @@ function Link({ own, play }: Props): ComponentChildren {
     own.status.value = await copy().catch(({ message }: Error) => message);
   };
   return (
-    // The new text may have mistakes.
+    // Disable the buttons until the edited text has been validated.
     <p class="buttons" inert={checked.text !== text}>
       <a
         class="button main-button"
@@ -89,8 +89,8 @@ function Link({ own, play }: Props): ComponentChildren {
       <button type="button" class="button" onClick={press}>
         Copy link
       </button>
-      {made?.text === text && (
-        <input type="text" aria-label="Link to this mystery" readOnly value={made.href} ref={field} />
+      {link?.text === text && (
+        <input type="text" aria-label="Link to this mystery" readOnly value={link.href} ref={field} />
       )}
     </p>
   );

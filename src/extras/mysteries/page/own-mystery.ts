@@ -46,14 +46,17 @@ export class OwnMystery {
     this.draft.write(text.replace(/\r\n?/g, '\n'), 'restored', FROM_OUTSIDE);
   }
 
-  /** Refuses the files that `one-pod mystery` can't read either. */
+  /** Loads a file into the editor. Like `one-pod mystery`, it refuses one that's too large or isn't text. */
   async open(file: File): Promise<void> {
     const text = await textOfPickedFile(file, mysteryFormat);
     if (typeof text === 'string') this.replace(text);
     else this.status.value = `${file.name} wasn’t opened. ${text.error}`;
   }
 
-  /** The hash that plays this mystery. Undefined if the reader canceled. Rejects with a LinkError. */
+  /**
+   * Creates the URL hash for sharing this mystery, or returns undefined if the user cancels. Rejects with a
+   * LinkError if it's too long.
+   */
   link(): Promise<string | undefined> {
     const text = this.text.value;
     return sendOut({ way: 'link', files: { 'mystery.yaml': text }, known: [this.#example] }, async () =>

@@ -22,14 +22,14 @@ export class PlayElement extends HTMLElement {
     render(<PlayView play={play} list={list} steps={JSON.parse(this.dataset['steps'] ?? '{}')} />, this);
     addEventListener('hashchange', () => {
       const address = play.address.value;
-      // The skip link leads to a place on this page.
+      // An in-page link, such as the skip link, has changed the hash. Restore the mystery's hash.
       if (address && document.getElementById(location.hash.slice(1)))
         history.replaceState(null, '', hashOf(address));
       else void whileOpening(play.open(addressIn(location.hash)));
     });
     followLesson(({ hiddenMysteries }) => play.hide(hiddenMysteries));
     void whileOpening(play.open(addressIn(location.hash)));
-    // A failure is reported when the reader presses Start.
+    // Warm up the sandbox. A failure is ignored here, and reported when the reader presses Start.
     void Promise.allSettled([
       store.runtimes.sandbox.boot(new AbortController().signal),
       store.runtimes.warmParser(),
@@ -44,7 +44,7 @@ interface Props {
 }
 
 function PlayView({ play, list, steps }: Props): ComponentChildren {
-  const [game, address, trouble] = [play.game.value, play.address.value, play.trouble.value];
+  const [game, address, error] = [play.game.value, play.address.value, play.trouble.value];
   useLayoutEffect(() => {
     if (!game || !address) return;
     history.replaceState(null, '', hashOf(address));
@@ -66,11 +66,11 @@ function PlayView({ play, list, steps }: Props): ComponentChildren {
             takesFocus={play.visits > 1}
           />
         )}
-        {trouble && (
+        {error && (
           <>
             <h1>Can’t open this mystery</h1>
             <p class="trouble" role="alert">
-              {trouble}
+              {error}
             </p>
           </>
         )}
@@ -85,7 +85,7 @@ function GameTerminal({ game }: { readonly game: Game }): ComponentChildren {
   return (
     <Drawer place="pane" isOpen={game.isDrawerOpen}>
       {terminal ? (
-        // On a phone, the keyboard would cover the symptom.
+        // Don't focus on a touch screen, where the keyboard would cover the symptom.
         <TerminalView
           key={terminal}
           terminal={terminal}

@@ -1,4 +1,6 @@
-/** The page where mysteries are played: opens the one that the address names, and leaves the one before. */
+/**
+ * The state of the page that plays mysteries. Opens the mystery in the URL, and shuts down the previous one.
+ */
 import { type Signal, signal } from '@preact/signals';
 import type { PageStore } from '../../../browser/state/run/page-store.ts';
 import { LinkError } from '../../../browser/widgets/permalink/packing.ts';
@@ -14,13 +16,13 @@ export class Play {
   /** How many addresses this page has opened. */
   visits = 0;
   readonly #store: PageStore;
-  readonly #shelf: Shelf;
-  /** The IDs that the instructor has left out. */
+  readonly #catalog: Shelf;
+  /** The IDs of the mysteries that the instructor has hidden. */
   #hidden: readonly string[] = [];
 
-  constructor(store: PageStore, shelf: Shelf) {
+  constructor(store: PageStore, catalog: Shelf) {
     this.#store = store;
-    this.#shelf = shelf;
+    this.#catalog = catalog;
   }
 
   async open(address: Address): Promise<void> {
@@ -30,12 +32,12 @@ export class Play {
     try {
       if (this.#hidden.includes(address.name))
         throw new LinkError('Your instructor hasn’t chosen this mystery for the class.');
-      const opened = await openMystery(address.name, this.#shelf);
+      const opened = await openMystery(address.name, this.#catalog);
       if (visit !== this.visits) return;
       const game = new Game(this.#store, opened, address.seed);
       this.trouble.value = undefined;
       this.game.value = game;
-      // Someone else's commands wait for a click.
+      // Only the book's own mysteries start automatically. Someone else's commands wait for a click.
       if (opened.origin !== 'book') return;
       if (game.state.value.attempt.commands) await game.start();
       else game.prepare();
@@ -49,7 +51,7 @@ export class Play {
     }
   }
 
-  /** The instructor has changed which mysteries the class sees. */
+  /** Sets which mysteries the instructor has hidden, and reopens the current one if that affects it. */
   hide(ids: readonly string[]): void {
     const address = this.address.peek();
     const hasChanged = address && ids.includes(address.name) !== this.#hidden.includes(address.name);

@@ -1,4 +1,7 @@
-/** Whether a step's close-up has a fault in it. A picture in which all is well would contradict a mystery's explanation. */
+/**
+ * Decides whether a step's close-up shows a fault. A healthy picture would contradict a mystery's
+ * explanation.
+ */
 import type { Facts as Authentication } from '../../../browser/pictures/close-ups/steps/authentication/facts.ts';
 import type { Facts as Authorization } from '../../../browser/pictures/close-ups/steps/authorization/facts.ts';
 import type { Facts as CniAdd } from '../../../browser/pictures/close-ups/steps/cni-add/facts.ts';
@@ -22,14 +25,14 @@ import type { Facts as Tls } from '../../../browser/pictures/close-ups/steps/tcp
 import type { Facts as Validating } from '../../../browser/pictures/close-ups/steps/validating-admission/facts.ts';
 
 interface Subject {
-  /** It's a Pod that was rejected, isn't ready, or is being deleted. */
+  /** Whether the close-up's subject is a Pod that was rejected, isn't ready, or is being deleted. */
   readonly hasFailed: boolean;
-  /** The cause's `pod`. */
+  /** The start of the Pod's name, from the `pod` field of the mystery's cause. */
   readonly named: string | undefined;
 }
 
 /** These admission plugins change every Pod. */
-const routine = ['ServiceAccount', 'Priority', 'DefaultTolerationSeconds'];
+const routineMutators = ['ServiceAccount', 'Priority', 'DefaultTolerationSeconds'];
 
 const rules: Readonly<Record<string, (facts: never, subject: Subject) => boolean>> = {
   kubeconfig: ({ hasFailed }: Kubeconfig) => hasFailed,
@@ -38,7 +41,9 @@ const rules: Readonly<Record<string, (facts: never, subject: Subject) => boolean
   authorization: ({ asked }: Authorization) => !asked.isAllowed,
   'mutating-admission': ({ mutators = [] }: Partial<Mutating>) =>
     mutators.some(({ name, outcome }) =>
-      outcome === 'changed' ? !routine.includes(name) : outcome === 'rejected' || outcome === 'failed',
+      outcome === 'changed'
+        ? !routineMutators.includes(name)
+        : outcome === 'rejected' || outcome === 'failed',
     ),
   'validating-admission': ({ rejection }: Validating) => rejection !== undefined,
   'etcd-and-raft': ({ storedAt }: Etcd) => storedAt === undefined,
@@ -65,6 +70,6 @@ const rules: Readonly<Record<string, (facts: never, subject: Subject) => boolean
   'logs-and-exec': ({ trips }: Logs) => trips.some(({ failure }) => failure !== undefined),
 };
 
-/** @param facts what the close-up of this step has read */
+/** Whether a step's close-up would show a fault. `facts` is the result of that close-up's `read`. */
 export const showsFault = (step: string, facts: unknown, subject: Subject): boolean =>
   rules[step]?.(facts as never, subject) ?? subject.hasFailed;

@@ -1,4 +1,7 @@
-/** What's shown when a mystery is over: for each cause, the explanation, the step's close-up, and the shortest way. */
+/**
+ * The solution of a finished mystery. For each cause, it has the explanation, a close-up, and how to find and
+ * fix it.
+ */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { CodeText } from '../../../browser/base/code/code-text.tsx';
@@ -20,9 +23,11 @@ interface Props {
   readonly variant: Variant;
   readonly isSolved: boolean;
   readonly steps: StepLinks;
-  /** Nothing of a mystery runs before the reader has started it. */
+  /**
+   * Whether the reader has started the cluster. Close-ups run the mystery's commands, so they wait for that.
+   */
   readonly isStarted: boolean;
-  /** The mystery has ended just now, so the page moves here. */
+  /** Whether the mystery has just ended, in which case the page scrolls to the solution. */
   readonly isNew: boolean;
 }
 
@@ -32,7 +37,7 @@ export function Solution({ store, variant, isSolved, steps, isStarted, isNew }: 
   useLayoutEffect(() => {
     if (!isNew) return;
     heading.current?.scrollIntoView();
-    // The reader may be typing the next command.
+    // Don't take the focus from the terminal, where the reader may be typing.
     if (document.activeElement === document.body) heading.current?.focus({ preventScroll: true });
   }, []);
   return (

@@ -11,7 +11,7 @@ import { STDIN } from './files.ts';
 
 export interface Annotation {
   readonly rule: string;
-  /** What the rule is about, whatever the workload. */
+  /** A general description of the rule, not specific to a workload. */
   readonly description: string;
   readonly level: 'error' | 'warning' | 'note';
   readonly title: string;
@@ -20,7 +20,7 @@ export interface Annotation {
   readonly isAccepted?: boolean | undefined;
 }
 
-/** @param fails whether a finding fails the command, which makes it an error */
+/** Converts a report's findings to annotations. Those for which `fails` is true get the level `error`. */
 export function annotationsOf(
   report: Report,
   { locate }: Sources,
@@ -58,7 +58,7 @@ export const annotationOfError = (error: BadInput, sources: Sources | undefined)
   at: error instanceof BadFile ? error.at : sources?.locate(error.line ?? 1),
 });
 
-/** A pull request knows its files by their paths from the repository's root. */
+/** Returns a file's path relative to the repository's root, as pull requests expect. */
 const repositoryPath = (file: string): string =>
   relative(process.env['GITHUB_WORKSPACE'] || '.', file).replaceAll(sep, '/');
 
@@ -70,9 +70,10 @@ function uriOf(file: string): string {
 }
 
 export function sarifOf(annotations: readonly Annotation[], assumptions: readonly string[]): string {
-  // In SARIF's plain text, brackets make a link.
+  // Escape brackets, which make a link in SARIF's plain text.
   const messageOf = (text: string): object => ({ text: text.trim().replace(/[[\]]/g, '\\$&') });
-  // GitHub ignores SARIF's `suppressions`. It only closes an alert whose result is gone.
+  // Omit accepted findings. GitHub ignores SARIF's `suppressions`, and only closes an alert whose result is
+  // gone.
   const open = annotations.filter(({ isAccepted }) => !isAccepted);
   const accepted = annotations.filter(({ isAccepted }) => isAccepted).map(({ title }) => title);
   const described = [...new Map(open.map(({ rule, description }) => [rule, description]))].map(
@@ -104,18 +105,21 @@ export function sarifOf(annotations: readonly Annotation[], assumptions: readonl
   );
 }
 
-/** Line breaks are escaped, so a manifest's text can't start a command of its own. */
+/**
+ * Formats annotations as GitHub workflow commands. Escapes line breaks, so a manifest can't inject a command.
+ */
 export function workflowCommandsOf(
   annotations: readonly Annotation[],
   assumptions: readonly string[],
 ): string {
-  const data = (text: string): string => text.replace(/[%\r\n]/g, encodeURIComponent);
-  const property = (text: string): string => data(text).replace(/[:,]/g, encodeURIComponent);
+  const escapeData = (text: string): string => text.replace(/[%\r\n]/g, encodeURIComponent);
+  const escapeProperty = (text: string): string => escapeData(text).replace(/[:,]/g, encodeURIComponent);
   const commands = annotations.map(({ rule, level, title, text, at }) => {
-    const place = at && at.file !== STDIN ? `file=${property(repositoryPath(at.file))},line=${at.line},` : '';
-    return `::${level === 'note' ? 'notice' : level} ${place}title=${property(`Rehearsal (${rule})`)}::${data(`${title}\n\n${text}`.trim())}`;
+    const place =
+      at && at.file !== STDIN ? `file=${escapeProperty(repositoryPath(at.file))},line=${at.line},` : '';
+    return `::${level === 'note' ? 'notice' : level} ${place}title=${escapeProperty(`Rehearsal (${rule})`)}::${escapeData(`${title}\n\n${text}`.trim())}`;
   });
   if (assumptions.length > 0)
-    commands.push(`::notice title=What the rehearsal assumed::${data(assumptions.join('\n'))}`);
+    commands.push(`::notice title=What the rehearsal assumed::${escapeData(assumptions.join('\n'))}`);
   return commands.join('\n');
 }

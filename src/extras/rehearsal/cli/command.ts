@@ -87,7 +87,7 @@ export async function run(args: string[]): Promise<number> {
   const fails = (finding: Finding): boolean =>
     !finding.isAccepted && urgencyOf(finding) <= ranks.indexOf(level);
   const annotate = format === 'sarif' ? sarifOf : format === 'github' ? workflowCommandsOf : undefined;
-  const inert = format === 'sarif' ? inertJson : printable;
+  const sanitize = format === 'sarif' ? inertJson : printable;
   let sources: Sources | undefined;
   try {
     sources = await readArguments(positionals);
@@ -96,15 +96,16 @@ export async function run(args: string[]): Promise<number> {
       sources,
     );
     const nameLine = lineNamer(sources);
-    if (annotate) console.log(inert(annotate(annotationsOf(report, sources, fails), caveatsOf(report))));
-    else if (format === 'json') console.log(inertJson(JSON.stringify(jsonOf(report, nameLine), null, 2)));
+    if (annotate) console.log(sanitize(annotate(annotationsOf(report, sources, fails), caveatsOf(report))));
+    else if (format === 'json')
+      console.log(inertJson(JSON.stringify(buildJsonOutput(report, nameLine), null, 2)));
     else console.log(inertText(reportText(report, { site: surroundings.site, nameLine })));
     return report.workloads.some(({ findings }) => findings.some(fails)) ? 1 : 0;
   } catch (thrown) {
     const error = withFileNames(asBadInput(thrown), sources);
     const place = sources && error.line ? `${lineNamer(sources)(error.line)}: ` : '';
-    if (annotate) console.log(inert(annotate([annotationOfError(error, sources)], [])));
-    // GitHub also reads commands from stderr, and the quote may have the manifest's own lines.
+    if (annotate) console.log(sanitize(annotate([annotationOfError(error, sources)], [])));
+    // Skip stderr for GitHub, which also reads workflow commands there. The error may quote the manifest.
     if (format !== 'github')
       console.error(
         inertText(`one-pod rehearse: ${place}${error.message}${error.quote ? `\n${error.quote}` : ''}`),
@@ -113,7 +114,7 @@ export async function run(args: string[]): Promise<number> {
   }
 }
 
-/** Throws the error again unless it's about the reader's files. */
+/** Converts a file system error to BadInput. Rethrows any error that isn't about the user's input. */
 function asBadInput(error: unknown): BadInput {
   if (error instanceof BadInput) return error;
   const { syscall, code, path, message } = error as NodeJS.ErrnoException;
@@ -121,7 +122,9 @@ function asBadInput(error: unknown): BadInput {
   return new BadInput(code === 'ENOENT' ? `There's no file or folder ${path}.` : message);
 }
 
-/** The rehearsal gets all files as one text, so only the command knows their names. */
+/**
+ * Adds the real file names to an error. `rehearse` doesn't know them, because it gets all files as one text.
+ */
 function withFileNames(error: BadInput, sources: Sources | undefined): BadInput {
   const { message, quote, line } = error;
   if (!sources) return error;
@@ -149,14 +152,16 @@ const withOverlays = (report: Report, { overlays }: Sources): Report => ({
   ],
 });
 
-/** The assumptions, and what we didn't check. The text says the latter under each workload. */
+/** Lists the assumptions and each workload's unchecked parts, for the machine-readable formats. */
 const caveatsOf = ({ assumptions, workloads }: Report): string[] => [
   ...assumptions,
   ...workloads.flatMap(({ kind, name, unchecked }) => (unchecked ? `${kind} \`${name}\`: ${unchecked}` : [])),
 ];
 
-/** Version 1 is released, so it names each of its fields. */
-function jsonOf(report: Report, nameLine: (number: number) => string): object {
+/**
+ * Builds the `--json` output. The format is released, so each field is listed explicitly to keep it stable.
+ */
+function buildJsonOutput(report: Report, nameLine: (number: number) => string): object {
   const workloads = worstFirst(report).map(({ key, kind, name, results, findings }) => ({
     kind,
     namespace: key.split('/')[1],

@@ -10,23 +10,23 @@ import { filesOfFolder, readSources, type SourceFile, type Sources } from '../co
 
 export const STDIN = 'stdin';
 
-/** On Windows, `C:\shop` becomes `/C:/shop`. */
+/** Converts a path to the absolute POSIX form that `Disk` uses. On Windows, `C:\shop` becomes `/C:/shop`. */
 const diskPath = (name: string): string => resolve(name).replaceAll(sep, '/').replace(/^\/?/, '/');
 const systemPath = (path: string): string => resolve(path.replace(/^\/(?=[a-z]:\/)/i, ''));
 
-/** Rejects with BadInput, or with the system's error. */
+/** Reads the named files and folders, with `-` for stdin. Rejects with BadInput or a file system error. */
 export async function readArguments(names: readonly string[]): Promise<Sources> {
   const files: SourceFile[] = [];
   for (const name of names)
     if (name === '-') files.push({ path: STDIN, isFromFolder: false });
     else if ((await stat(name)).isDirectory())
-      files.push(...filesOfFolder(diskPath(name), (await filesBelow(name)).map(diskPath)));
+      files.push(...filesOfFolder(diskPath(name), (await listFilesRecursively(name)).map(diskPath)));
     else files.push({ path: diskPath(name), isFromFolder: false });
   const disk: Disk = {
     async read(path) {
-      if (path === STDIN) return textOf(process.stdin);
-      const found = await stat(systemPath(path)).catch(() => undefined);
-      return found && !found.isDirectory() ? textOf(createReadStream(systemPath(path))) : undefined;
+      if (path === STDIN) return readText(process.stdin);
+      const stats = await stat(systemPath(path)).catch(() => undefined);
+      return stats && !stats.isDirectory() ? readText(createReadStream(systemPath(path))) : undefined;
     },
     nameOf(path) {
       if (path === STDIN) return STDIN;
@@ -37,22 +37,22 @@ export async function readArguments(names: readonly string[]): Promise<Sources> 
   return readSources(disk, files);
 }
 
-async function filesBelow(folder: string): Promise<string[]> {
+async function listFilesRecursively(folder: string): Promise<string[]> {
   const entries = await readdir(folder, { withFileTypes: true });
-  const found: string[] = [];
+  const paths: string[] = [];
   for (const entry of entries.sort((a, b) => (a.name < b.name ? -1 : 1))) {
     if (entry.name.startsWith('.') || entry.name === 'node_modules') continue;
     const path = join(folder, entry.name);
-    found.push(...(entry.isDirectory() ? await filesBelow(path) : [path]));
+    paths.push(...(entry.isDirectory() ? await listFilesRecursively(path) : [path]));
   }
-  return found;
+  return paths;
 }
 
-async function textOf(stream: Readable): Promise<string> {
+async function readText(stream: Readable): Promise<string> {
   const chunks: Buffer<ArrayBuffer>[] = [];
   let size = 0;
   for await (const chunk of stream) {
-    // In UTF-16, a character takes two bytes.
+    // The limit is in characters, and in UTF-16, a character takes two bytes.
     checkSize((size += chunk.length) / 2);
     chunks.push(chunk);
   }

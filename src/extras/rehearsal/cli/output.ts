@@ -1,15 +1,21 @@
-/** Keeps a manifest's own text from acting as a command, and shows that a long rehearsal is still going. */
+/** Sanitizes output, so that text from a manifest can't control the terminal or CI. Also prints progress. */
 
 /** Replaces the control characters that a terminal would obey. */
 export const printable = (text: string): string => text.replace(/[^\P{Cc}\n\t]/gu, '\ufffd');
 
-/** GitHub's runner obeys a line that starts with `::`, and one that has `##[` anywhere. */
+/**
+ * Sanitizes text for a terminal and for GitHub's runner, which obeys lines that start with `::` or contain
+ * `##[`.
+ */
 export const inertText = (text: string): string =>
   printable(text)
     .replace(/^([^\S\n]*)::/gm, '$1\\::')
     .replaceAll('##[', '##\\[');
 
-/** The same for JSON, whose values stay as they are. Its strings have no line breaks. */
+/**
+ * Sanitizes JSON with `\u` escapes, so its values don't change. Its strings have no line breaks, so `::` is
+ * safe.
+ */
 export const inertJson = (json: string): string =>
   json.replace(/[\x7f-\x9f]|(?<=##)\[/g, (each) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`);
 

@@ -1,4 +1,7 @@
-/** kubectl applies a second copy of an object over the first, so one in `staging/` would hide a fault in `prod/`. */
+/**
+ * Detects conflicting definitions of one object. kubectl applies the second over the first, so a copy in
+ * `staging/` would hide a fault in `prod/`.
+ */
 import { deepEqual } from '../../../engine/api/object.ts';
 import { BadInput } from '../../../explain/manifest/bad-input.ts';
 import { builtInType, groupVersionOf } from '../../../explain/manifest/kinds.ts';
@@ -8,7 +11,7 @@ import { isHelmHook } from '../../../explain/manifest/workloads.ts';
 import { code } from '../../../explain/words.ts';
 
 export class DifferentCopies extends BadInput {
-  /** Where the first copy is. `line` has the second. */
+  /** The line of the first copy. `line` is that of the second. */
   readonly firstLine: number;
 
   constructor(what: string, firstLine: number, line: number) {
@@ -21,7 +24,10 @@ export class DifferentCopies extends BadInput {
   }
 }
 
-/** Throws DifferentCopies. Equal copies are fine, and so are Helm's hooks, which exist at different times. */
+/**
+ * Throws DifferentCopiesError if two copies of an object differ. Skips Helm hooks, which exist at different
+ * times.
+ */
 export function checkCopies(manifest: Manifest, defaultNamespace: string): void {
   const seen = new Map<string, { readonly document: number; readonly copy: object }>();
   const lineAt = (document: number): number => lineOf(manifest, { document, path: ['kind'] }) ?? 1;
