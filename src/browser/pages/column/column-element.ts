@@ -1,6 +1,6 @@
 /**
- * `<one-pod-column>`: the map's place on a page. On a step, "Full map" opens it over the close-up. On a page without a
- * close-up, it's always open. The player only exists while the map is open.
+ * `<one-pod-column>`: holds the cluster map and its player. On a step's page, the "Full map" button opens the
+ * map over the close-up. On other pages, it's always open. The player is only mounted while the map is open.
  */
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import { whileReading } from '../../base/dom/first-interaction.ts';
@@ -15,7 +15,7 @@ export class ColumnElement extends HTMLElement {
   connectedCallback(): void {
     const store = storeOf(this);
     const { opensWith } = this.dataset;
-    if (opensWith === 'close-up') return this.#coverCloseUp(store);
+    if (opensWith === 'close-up') return this.#connectAsOverlay(store);
     store.isMapOpen.value = true;
     const hasRun = new Promise((resolve) => store.latest.subscribe((run) => run && resolve(run)));
     void Promise.race([whileReading(), hasRun]).then(() => this.#show(store));
@@ -30,20 +30,21 @@ export class ColumnElement extends HTMLElement {
     });
   }
 
-  #coverCloseUp(store: PageStore): void {
+  #connectAsOverlay(store: PageStore): void {
     const close = (): void => {
       store.isMapOpen.value = false;
-      // The close-up shows the end of the reader's run, so commands go there again.
+      // Point the terminal's commands back at the end of the reader's run, which is what the close-up shows.
       store.moment.value = undefined;
       store.side.value = 'yours';
-      // On a phone, the menu is behind the picture's one button.
+      // Return focus to the opener, or else to a visible button. Phones show `.open-picture` instead of the
+      // menu.
       const buttons = document.querySelectorAll<HTMLElement>('.close-up-menu > button, .open-picture');
       (this.#opener ?? [...buttons].find(({ offsetWidth }) => offsetWidth))?.focus({ preventScroll: true });
       this.#opener = null;
     };
     this.addEventListener('keydown', (event) => {
       if (event.key !== 'Escape' || event.defaultPrevented) return;
-      // Escape only closes the map. Without this, it would also leave the projector.
+      // Mark Escape as handled, so that it closes the map without also leaving projector mode.
       event.preventDefault();
       close();
     });
@@ -77,7 +78,7 @@ export class ColumnElement extends HTMLElement {
         document.querySelector('one-pod-playground')
           ? import('../../widgets/player/run-fleet.tsx').then(({ RunFleet }) => RunFleet)
           : import('../../widgets/player/run-world.tsx').then(({ WholeWorld }) => WholeWorld),
-        store.run.peek() ? undefined : this.#opening(root),
+        store.run.peek() ? undefined : this.#fetchOpening(root),
       ]);
       const step = Number(this.dataset['opensAtStep']);
       if (store.isMapOpen.peek())
@@ -88,17 +89,20 @@ export class ColumnElement extends HTMLElement {
     }
   }
 
-  /** The headline run for a chapter, its empty cluster for a step, or the end of the Playground's first run. */
-  async #opening(root: string): Promise<Opening> {
+  /**
+   * Fetches the prebuilt trace that the map shows until there's a run: the headline run on a chapter's page,
+   * its empty cluster on a step, or the end of the sample app's run in the Playground.
+   */
+  async #fetchOpening(root: string): Promise<Opening> {
     const { position } = this.dataset;
-    const fetched = async (name: string) => (await fetch(`${root}traces/${name}.json`)).json();
+    const fetchTrace = async (name: string) => (await fetch(`${root}traces/${name}.json`)).json();
     if (this.dataset['opensWith'] === 'sample') {
-      const run = await fetched('playground');
+      const run = await fetchTrace('playground');
       return { ...run, position: run.events.length };
     }
     const [{ untraced }, events] = await Promise.all([
-      fetched('headline-beginning'),
-      position ? fetched('headline') : [],
+      fetchTrace('headline-beginning'),
+      position ? fetchTrace('headline') : [],
     ]);
     return { events, untraced, position: Number(position ?? 0) };
   }

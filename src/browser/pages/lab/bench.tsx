@@ -41,7 +41,7 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
           onChange: (text) => session.save(file, text),
           onRun: () => void session.run(),
         });
-        // Another tab can change the text, too.
+        // Keep the editor in sync with the draft, which another browser tab can change.
         unsubscribe = session.drafts.get(file)?.text.subscribe((text) => {
           if (editor.current?.value !== text) editor.current?.setValue(text);
         });
@@ -59,7 +59,7 @@ export function Programs({ session }: { readonly session: LabSession }): VNode {
     session.file.value = name;
     setFailed(false);
   };
-  /** This goes through the editor, so that its undo can take it back. */
+  /** Restores the book's program. The change goes through the editor, so that the reader can undo it. */
   const reset = (): void => {
     editor.current?.setValue(programs[file] ?? '');
     editor.current?.focus();

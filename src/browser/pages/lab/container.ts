@@ -1,4 +1,4 @@
-/** The Lab's programs in the page's WebContainer, and the control plane that runs there. */
+/** Mounts the Lab's programs in the page's WebContainer, and runs them there. */
 import type { WebContainer } from '@webcontainer/api';
 import { type ClusterServer, serveCluster } from '../../../runtime/webcontainer/cluster-server.ts';
 import { fileTree } from '../../../runtime/webcontainer/file-tree.ts';
@@ -16,7 +16,10 @@ export class Lab {
     this.container = container;
   }
 
-  /** Waits as long as it takes. Rejects with an Error for the reader. */
+  /**
+   * Boots the WebContainer, with no timeout, and mounts the programs. Error messages are meant for the
+   * reader.
+   */
   static async boot({ programs, ...options }: LabOptions): Promise<Lab> {
     const container = await projectContainer({ ...options, isPatient: true }, ['engine', 'commands']);
     await container.mount(fileTree(programs));

@@ -17,14 +17,17 @@ const NEEDS_HEADERS =
   'The Lab needs two headers that this server doesn’t send (Cross-Origin-Opener-Policy and Cross-Origin-Embedder-Policy). A service worker can add them in your browser. It doesn’t store anything, and you can remove it here.';
 const ESCAPE = String.fromCharCode(27);
 
-/** The container's code is large, so it loads when the reader starts the Lab. */
-const pageContainer = () => import('../../../runtime/webcontainer/page-container.ts');
+/** Imports the WebContainer code. It's large, so it only loads when the reader starts the Lab. */
+const importPageContainer = () => import('../../../runtime/webcontainer/page-container.ts');
 
 export class LabSession {
   readonly isolation: Signal<Isolation | undefined> = signal(undefined);
-  /** `late` and `broken` are the container's own states. After `failed`, the reader can try again. */
+  /**
+   * The Lab's lifecycle phase. `late` (slow to start) and `broken` (needs a restart) come from
+   * `ContainerState`. After `failed`, the reader can try again.
+   */
   readonly phase: Signal<'closed' | 'starting' | 'late' | 'failed' | 'open' | 'broken'> = signal('closed');
-  /** It stays while the Lab restarts, and is then replaced. */
+  /** The running Lab. During a restart, this holds the old one until the new one has booted. */
   readonly lab: Signal<Lab | undefined> = signal(undefined);
   readonly status: Signal<string> = signal('Start the Lab, and try these commands.');
   /** The program in the editor. */
@@ -34,24 +37,26 @@ export class LabSession {
     Object.entries(programs).map(([file, original]) => [file, new Draft({ key: labKey(file), original })]),
   );
   readonly log: Signal<string> = signal('');
-  #container = new AbortController();
+  #containerAbort = new AbortController();
   #controlPlane: ClusterServer | undefined;
   #writing: Promise<void> = Promise.resolve();
-  #runs = 0;
+  #latestRunId = 0;
 
   constructor() {
     for (const [file, draft] of this.drafts) {
       computed(() => this.#allowedText(file)).subscribe((text) => this.#write(file, text));
-      draft.trouble.subscribe((trouble) => trouble && (this.status.value = trouble));
+      draft.trouble.subscribe((error) => error && (this.status.value = error));
     }
   }
 
-  /** Aborts when the current container is given up. */
+  /** A signal that aborts when the current container fails to start or is restarted. */
   get containerSignal(): AbortSignal {
-    return this.#container.signal;
+    return this.#containerAbort.signal;
   }
 
-  /** Whether this program came from a file, and the reader hasn't allowed it to use the internet. */
+  /**
+   * Whether the program was imported from a file, and the reader hasn't yet allowed it to use the internet.
+   */
   needsConsent(file: string): boolean {
     return !this.drafts.get(file)?.origin.value.mayUseNetwork;
   }
@@ -60,16 +65,19 @@ export class LabSession {
     return this.drafts.get(file)?.text.value ?? '';
   }
 
-  /** The terminal can run any file, so the container gets the book's version until the reader allows an imported one. */
+  /**
+   * Returns the text to write to the container. The terminal can run any file there, so an imported program
+   * is replaced with the book's version until the reader allows it.
+   */
   #allowedText(file: string): string {
     return this.needsConsent(file) ? (programs[file] ?? '') : this.textOf(file);
   }
 
   async checkIsolation(): Promise<void> {
-    const found = await isolation();
-    this.isolation.value = found;
-    if (found.kind === 'impossible') this.status.value = `The Lab can’t start here. ${found.why}`;
-    if (found.kind === 'possible') this.status.value = NEEDS_HEADERS;
+    const result = await isolation();
+    this.isolation.value = result;
+    if (result.kind === 'impossible') this.status.value = `The Lab can’t start here. ${result.why}`;
+    if (result.kind === 'possible') this.status.value = NEEDS_HEADERS;
   }
 
   async changeIsolation(change: () => Promise<void>): Promise<void> {
@@ -83,20 +91,20 @@ export class LabSession {
 
   async start(): Promise<void> {
     this.phase.value = 'starting';
-    this.#container = new AbortController();
+    this.#containerAbort = new AbortController();
     try {
       const [{ Lab }, { followContainer }] = await Promise.all([
         import('./container.ts'),
-        pageContainer(),
+        importPageContainer(),
         this.#openDrafts(),
       ]);
-      followContainer((state) => this.#report(state), this.#container.signal);
+      followContainer((state) => this.#handleContainerState(state), this.#containerAbort.signal);
       const mounted = Object.fromEntries(
         Object.keys(programs).map((file) => [file, this.#allowedText(file)]),
       );
       this.lab.value = await Lab.boot({ load: fetchAssets(ASSETS), programs: mounted });
     } catch (error) {
-      this.#container.abort();
+      this.#containerAbort.abort();
       this.phase.value = 'failed';
       this.status.value = `${messageOf(error)} ${NOT_NEEDED}`;
       return;
@@ -110,14 +118,14 @@ export class LabSession {
     await Promise.all([...this.drafts.values()].map((draft) => draft.open(work)));
   }
 
-  /** The reader's programs survive this. Everything else in the container is lost. */
+  /** Restarts the container. The reader's programs are preserved, and everything else in it is lost. */
   async restart(): Promise<void> {
-    this.#runs++; // Ignores the old container's program from now on.
+    this.#latestRunId++; // Ignores the old container's program from now on.
     this.#controlPlane = undefined;
-    this.#container.abort();
+    this.#containerAbort.abort();
     this.phase.value = 'starting';
     this.status.value = 'The Lab is restarting.';
-    (await pageContainer()).restartContainer().catch(() => {}); // `start` waits for it, and reports a failure.
+    (await importPageContainer()).restartContainer().catch(() => {}); // `start` waits for it, and reports a failure.
     await this.start();
   }
 
@@ -148,8 +156,8 @@ export class LabSession {
       this.status.value = `${file} didn’t run. Read it, and then press “Allow and run”, or Reset.`;
       return;
     }
-    const run = ++this.#runs;
-    const isCurrent = (): boolean => run === this.#runs;
+    const run = ++this.#latestRunId;
+    const isCurrent = (): boolean => run === this.#latestRunId;
     this.status.value = `${file} is starting.`;
     const isStuck = (await this.#controlPlane?.stop()) === false;
     await this.#writing;
@@ -171,7 +179,7 @@ export class LabSession {
     this.log.value = (this.log.peek() + withoutColors(text)).slice(-LOG_CHARACTERS_MAX);
   }
 
-  #report(state: ContainerState): void {
+  #handleContainerState(state: ContainerState): void {
     if (state.kind === 'starting' || state.kind === 'broken') this.status.value = state.words;
     if (state.kind === 'late')
       this.status.value = `${state.words} If it starts after all, the Lab opens. ${NOT_NEEDED}`;

@@ -1,4 +1,4 @@
-/** The Lab: first what it needs to start, and then its programs and a terminal. */
+/** Renders the Lab: the controls that start it, and, once it's running, its programs and a terminal. */
 
 import { render, type VNode } from 'preact';
 import { whileOpening } from '../../base/dom/opening.ts';
@@ -86,7 +86,7 @@ const suggestions = [
   ['Install a package for your program', 'npm install lodash-es'],
 ];
 
-/** What's in the terminal's place until the Lab has started. */
+/** Shows example commands in place of the terminal until the Lab has started. */
 function Suggestions(): VNode {
   return (
     <div class="terminal">

@@ -3,7 +3,7 @@ import addTeam from '../../../../content/cells/gate/add-team.ts?raw';
 import quietNodes from '../../../../content/cells/handoff/prefer-quiet-nodes.ts?raw';
 import cluster from '../../../../content/cells/lab/cluster.ts?raw';
 
-/** Text by file name. */
+/** Each program's source code, by file name. */
 export const programs: Readonly<Record<string, string>> = {
   'cluster.ts': cluster.trimEnd(),
   'add-team.ts': addTeam.trimEnd(),

@@ -1,6 +1,7 @@
 /**
- * Brings a lesson's rule to its workbench. The lesson's link asks for that with `#from-lesson`. It fills a workbench that
- * the reader hasn't touched, and otherwise only offers the rule.
+ * Imports the rule (a plugin, hook or policy) that the reader wrote in a lesson into the matching workbench,
+ * when the URL has `#from-lesson`. If the reader has edited the workbench, a notice offers the import
+ * instead.
  */
 
 import { effect } from '@preact/signals';
@@ -23,72 +24,82 @@ export async function bringLessonAlong(hash: string): Promise<void> {
   const workbench = cell && workbenchOf(cell.source.key);
   if (!cell || !workbench || !isWorkbench(cell.source.key)) return;
   const { key, original } = cell.source;
-  const [saved, closeUp] = await Promise.all([cell.keep(), loadCloseUpOf(key)]);
-  const revisions = (await saved?.history(lessonKey(workbench))) ?? [];
+  const [savedWork, closeUp] = await Promise.all([cell.keep(), loadCloseUpOf(key)]);
+  const revisions = (await savedWork?.history(lessonKey(workbench))) ?? [];
   const stored = revisions.at(-1)?.text;
   const lesson = carriedBy(hash) ?? stored;
-  const say = (notice: Notice): void => cell.notices.show('lesson', notice);
+  const showNotice = (notice: Notice): void => cell.notices.show('lesson', notice);
   const program = fileNameOf(lessonKey(workbench));
   const step = `step ${cell.step}`;
   if (lesson === undefined)
-    return say({ tone: 'warning', words: `Couldn’t read your work on ${step}. Copy your code from there.` });
+    return showNotice({
+      tone: 'warning',
+      words: `Couldn’t read your work on ${step}. Copy your code from there.`,
+    });
   const book = { ...cell.source, places: closeUp?.settings };
-  const work = (): LessonWork => lessonWork(workbench, book, { lesson, current: cell.text.peek() });
-  const take = async (): Promise<void> => {
-    const found = work();
-    if (typeof found === 'string') return;
-    cell.tabs.pick(found.tab);
+  const mergeLesson = (): LessonWork => lessonWork(workbench, book, { lesson, current: cell.text.peek() });
+  const importLesson = async (): Promise<void> => {
+    const merged = mergeLesson();
+    if (typeof merged === 'string') return;
+    cell.tabs.pick(merged.tab);
     const before = cell.text.peek();
-    if (lesson === stored) await cell.write(found.text, 'restored', savedOrigins(revisions).at(-1));
-    else showUntilRun(cell, found.text);
-    const rest = found.tab ? ` Any changes to ${program} stay on ${step}.` : '';
-    const words = `Your ${found.tab ?? program} from ${step} came along.${rest}`;
-    say({
+    if (lesson === stored) await cell.write(merged.text, 'restored', savedOrigins(revisions).at(-1));
+    else showUntilRun(cell, merged.text);
+    const rest = merged.tab ? ` Any changes to ${program} stay on ${step}.` : '';
+    const words = `Your ${merged.tab ?? program} from ${step} came along.${rest}`;
+    showNotice({
       tone: 'plain',
       get words() {
         const { kind, waitsForRun } = cell.origin.value;
         return kind === 'link' && waitsForRun ? `${words} Press Run to try it.` : words;
       },
     });
-    // Closing it while the reader types would move their code.
+    // Close the notice when the import is undone or replaced. Closing it on typing would shift the editor.
     cell.notices.closeWhen('lesson', () => {
       const [text, reason] = [cell.text.value, cell.draft.history.value.at(-1)?.reason];
       const isReplaced =
-        reason !== 'typed' && reason !== 'link' && fileIn(text, found.tab) !== fileIn(found.text, found.tab);
+        reason !== 'typed' &&
+        reason !== 'link' &&
+        fileIn(text, merged.tab) !== fileIn(merged.text, merged.tab);
       return text === before || text === original || isReplaced;
     });
   };
-  const found = work();
-  if (found === 'nothing new') {
+  const merged = mergeLesson();
+  if (merged === 'nothing new') {
     const { kind, ruleFile } = parseCard(lesson);
     if (kind === 'mixed')
-      say({
+      showNotice({
         tone: 'plain',
         words: `Your code in ${program} stays on ${step}. To try it here, move it to ${ruleFile}.`,
       });
     return;
   }
-  if (found === 'unreadable')
-    return say({
+  if (merged === 'unreadable')
+    return showNotice({
       tone: 'warning',
       words: `Your code on ${step} didn’t come along. It may have an error, so check it there.`,
     });
   const isUntouched = cell.text.peek() === original;
-  // A program in one file may still have the book's rule, and would take the workbench's own tab away.
-  if (isUntouched && (found.tab || found.text === lesson)) return take().then(() => cell.runs.settled());
-  let words = `This is your work from the workbench. Your ${found.tab ?? program} on ${step} is different.`;
+  // Import without asking, except for a single-file program: that may still contain the book's rule, and it
+  // would remove the workbench's rule tab.
+  if (isUntouched && (merged.tab || merged.text === lesson))
+    return importLesson().then(() => cell.runs.settled());
+  let words = `This is your work from the workbench. Your ${merged.tab ?? program} on ${step} is different.`;
   if (isUntouched)
     words = `Your code on ${step} is a program in one file. It can run here in place of this one.`;
-  else if (!found.tab || parseCard(cell.text.peek()).kind !== 'rule')
+  else if (!merged.tab || parseCard(cell.text.peek()).kind !== 'rule')
     words += ' It replaces this whole program, and you can undo that.';
-  say({
+  showNotice({
     tone: 'plain',
     words,
-    actions: [{ label: `Use the code from ${step}`, press: () => void take() }],
+    actions: [{ label: `Use the code from ${step}`, press: () => void importLesson() }],
   });
 }
 
-/** Anyone can write a link, so code that only the link has isn't run or saved until the reader presses Run. */
+/**
+ * Shows `text` in the editor, but doesn't run or save it until the reader presses Run. It comes from a link,
+ * which anyone could have written.
+ */
 function showUntilRun(cell: Cell, text: string): void {
   cell.draft.show(text, FROM_LINK);
   const stop = effect(() => {

@@ -1,6 +1,6 @@
 /**
- * The hash of a lesson's link to its workbench. From a file, Firefox gives each page its own storage, so there the hash
- * holds the lesson's text.
+ * Builds and parses the URL hash of the link from a lesson to its workbench. On `file:` URLs, Firefox gives
+ * each page separate storage, so there the hash also carries the lesson's code.
  */
 
 const FROM_LESSON = '#from-lesson';

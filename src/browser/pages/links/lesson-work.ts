@@ -1,4 +1,6 @@
-/** What a lesson's link brings along to its workbench. */
+/**
+ * Merges the rule (a plugin, hook or policy) that the reader wrote in a lesson into the workbench's files.
+ */
 
 import { lessonKey, type Workbench, workbenchKey } from '../../../explain/workbenches.ts';
 import { fileIn, isRule, joinFiles, withFile } from '../../../runtime/card-text.ts';
@@ -9,22 +11,25 @@ import { homeOf } from '../../state/saved-work/home.ts';
 import { asWorkbenchProgram } from '../workbench/files/one-file-program.ts';
 import { type BookCard, readersFiles, withInputsOf, withRule } from '../workbench/files/with-rule.ts';
 
-/** The texts of the lesson's card and the workbench's, each with all of its files. */
+/** The text of the lesson's card, and the workbench's `current` text. Each holds all of the card's files. */
 export interface Texts {
   readonly lesson: string;
   readonly current: string;
 }
 
-/** The workbench's text with the lesson's rule, or why there's none. A program in one file has no `tab`. */
+/**
+ * The workbench's merged text and the `tab` that holds the rule, or the reason why nothing was merged. A
+ * single-file program has no `tab`.
+ */
 export type LessonWork = { readonly text: string; readonly tab?: string } | 'nothing new' | 'unreadable';
 
 export function lessonWork(workbench: Workbench, book: BookCard, { lesson, current }: Texts): LessonWork {
-  // A lesson's text with its busy day on is a whole workbench.
+  // A lesson that was saved with "Busy day" turned on is already a complete workbench program.
   if (homeOf(lessonKey(workbench), lesson) === workbenchKey(workbench)) return { text: lesson };
   const { others, kind, ruleFile } = parseCard(lesson);
   const tab = workbench.name === 'validate' ? policyFileOf(lesson) : kind !== 'program' && ruleFile;
-  if (!tab) return oneFileWork(workbench, book, { lesson, current });
-  // Older work may have changed the workbench's files in the lesson.
+  if (!tab) return mergeSingleFileProgram(workbench, book, { lesson, current });
+  // Lessons saved by older releases can contain edited workbench files, so carry those over too.
   const inputs = Object.entries(readersFiles(lesson, book)).filter(([name]) =>
     WORKBENCH_FILES.includes(name),
   );
@@ -41,7 +46,7 @@ export function lessonWork(workbench: Workbench, book: BookCard, { lesson, curre
   return text === current ? 'nothing new' : { text, tab };
 }
 
-/** Undefined if step 9's program has the policy or a hook in it. */
+/** Returns 'policy.yaml', or undefined if the lesson lacks that file or its program defines a hook inline. */
 function policyFileOf(lesson: string): string | undefined {
   const { first, others } = parseCard(lesson);
   return 'policy.yaml' in others && !/\b(?:validating|mutating)\s*[:,}]/.test(scanCode(first).bare)
@@ -49,21 +54,28 @@ function policyFileOf(lesson: string): string | undefined {
     : undefined;
 }
 
-/** The program stays in one file, next to the workbench's YAML and figures. */
-function oneFileWork(workbench: Workbench, book: BookCard, { lesson, current }: Texts): LessonWork {
+/**
+ * Merges a lesson whose rule is inside its main program. The program stays in one file, and the workbench
+ * keeps its YAML files and custom figures.
+ */
+function mergeSingleFileProgram(
+  workbench: Workbench,
+  book: BookCard,
+  { lesson, current }: Texts,
+): LessonWork {
   const first = asWorkbenchProgram(workbench, fileIn(lesson) ?? '');
   if (first === undefined) return 'unreadable';
-  const own = readersFiles(current, book);
+  const editedFiles = readersFiles(current, book);
   const policy = fileIn(lesson, 'policy.yaml');
   const others = {
     ...parseCard(book.original).others,
     ...readersFiles(lesson, book),
-    ...own,
+    ...editedFiles,
     ...(policy !== undefined && { 'policy.yaml': policy }),
   };
   const { used } = parseCard(joinFiles({ first, others }));
   const files = Object.entries(others).filter(
-    ([name]) => used.includes(name) || (name in own && !isRule(name)),
+    ([name]) => used.includes(name) || (name in editedFiles && !isRule(name)),
   );
   const text = withInputsOf(current, joinFiles({ first, others: Object.fromEntries(files) }), book.places);
   return text === current ? 'nothing new' : { text };

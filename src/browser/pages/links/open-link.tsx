@@ -1,6 +1,6 @@
 /**
- * Opens a permalink. The card shows the link's text without saving it, and waits for the reader to press Run. After
- * that run, the map goes to the link's moment.
+ * Opens a permalink. The card shows the link's code without saving it, and waits for the reader to press Run.
+ * After that run, the map jumps to the point in the trace that the link refers to.
  */
 
 import { effect } from '@preact/signals';
@@ -22,7 +22,7 @@ import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
 import { decodeLink, type Link, LinkError, leftOutWords, type Place } from '../../widgets/permalink/link.ts';
 import { findPlace } from '../../widgets/permalink/place.ts';
 
-/** A broken link gets a message at the top of the text. */
+/** Opens the permalink in `hash`. If the link is invalid, shows an error at the top of the page. */
 export async function openLink(hash: string): Promise<void> {
   try {
     const link = await decodeLink(hash);
@@ -31,7 +31,7 @@ export async function openLink(hash: string): Promise<void> {
     if (!card && (await leadToCell(key))) return;
     if (!card)
       throw new LinkError(`This page no longer has the program ${link.cell}, which this link belongs to.`);
-    await show(card.cell, link);
+    await showLinkInCell(card.cell, link);
     reveal(card);
     card.scrollIntoView({ block: 'start' });
   } catch (error) {
@@ -40,11 +40,12 @@ export async function openLink(hash: string): Promise<void> {
   }
 }
 
-async function show(cell: Cell, link: Link): Promise<void> {
+async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
   await cell.keep();
-  const own = cell.draft.savedText;
+  const savedText = cell.draft.savedText;
   if (link.seed !== undefined) cell.runs.useSeed(link.seed);
-  const code = link.code ?? (link.leftOut ? cell.source.original : await formerOpening(cell, link));
+  const code =
+    link.code ?? (link.leftOut ? cell.source.original : await loadLegacyDefaultProgram(cell, link));
   if (code !== undefined && code !== cell.text.value) {
     cell.draft.show(code, FROM_LINK);
     // The card opens on the first file that differs from the book's, so the reader sees what Run would run.
@@ -54,17 +55,17 @@ async function show(cell: Cell, link: Link): Promise<void> {
   const earlierRun = cell.runs.result.peek()?.run;
   cell.notices.show('link', {
     tone: 'warning',
-    // The card reads this again when one of these signals changes.
+    // A getter, so that the notice updates when one of these signals changes.
     get words() {
       const waits = cell.origin.value.waitsForRun || cell.runs.result.value?.run === earlierRun;
-      return wordsOf(link, own !== undefined, waits);
+      return describeLink(link, savedText !== undefined, waits);
     },
     actions: [
       ...(isForeign(cell.origin.value)
         ? [
             {
-              label: own === undefined ? 'Show the book’s program' : 'Show my own program',
-              press: () => leaveLink(cell, own),
+              label: savedText === undefined ? 'Show the book’s program' : 'Show my own program',
+              press: () => leaveLink(cell, savedText),
             },
           ]
         : []),
@@ -74,7 +75,8 @@ async function show(cell: Cell, link: Link): Promise<void> {
               label: 'Use a WebContainer',
               stays: true,
               press() {
-                // A link without code says nothing about the text that's saved here.
+                // Only allow network access for the link's code, never for a program that was already saved
+                // here.
                 if (link.code !== undefined) cell.draft.allowNetwork();
                 chooseRuntime(cell.store, 'webcontainer');
               },
@@ -83,13 +85,14 @@ async function show(cell: Cell, link: Link): Promise<void> {
         : []),
     ],
   });
-  // The notice is about this code, and its button mustn't allow anything for the next.
+  // Close the notice when other code replaces the link's, so that its button can't give that code network
+  // access.
   const before = cell.draft.history.peek().at(-1);
   cell.notices.closeWhen('link', () => {
     const newest = cell.draft.history.value.at(-1);
     return newest?.began !== before?.began && newest?.reason !== 'link' && newest?.reason !== 'typed';
   });
-  // Once the reader has changed the text or turned it down, a reload doesn't bring the link back.
+  // Remove the hash once the reader edits or dismisses the link's code, so that a reload doesn't reopen it.
   const [shown, { hash }] = [cell.text.value, location];
   const stop = effect(() => {
     if (cell.text.value === shown) return;
@@ -99,21 +102,34 @@ async function show(cell: Cell, link: Link): Promise<void> {
   if (link.place) goToAfterRun(cell, link.place);
 }
 
-/** Once a link's text has been edited, it's the saved one, so the earlier text has to be written again. */
-function leaveLink(cell: Cell, own: string | undefined): void {
+/**
+ * Goes back to the reader's program, or to the book's. If the reader has edited the link's code, that code
+ * has been saved, so the earlier text has to be written again.
+ */
+function leaveLink(cell: Cell, savedText: string | undefined): void {
   if (isForeign(cell.origin.peek())) cell.draft.showSaved();
-  else void cell.write(own ?? cell.source.original, own === undefined ? 'reset' : 'restored');
+  else void cell.write(savedText ?? cell.source.original, savedText === undefined ? 'reset' : 'restored');
 }
 
-/** An older link to a step's unchanged program means the run that the step opened on in that release. */
-async function formerOpening({ source }: Cell, { cell, defaults }: Link): Promise<string | undefined> {
+/**
+ * Returns the program for a link that an older release made to an unedited step: the step's program with that
+ * release's default settings. Returns undefined for other links.
+ */
+async function loadLegacyDefaultProgram(
+  { source }: Cell,
+  { cell, defaults }: Link,
+): Promise<string | undefined> {
   if (defaults !== undefined || !cell.startsWith('steps/')) return undefined;
   const step = fileNameOf(source.key).replace('.ts', '');
   const closeUp = await loadCloseUp(step);
   return closeUp && programOfFragment('', source.original, 2, closeUp.settings, version2[step]);
 }
 
-function wordsOf({ code, leftOut, seed, runtime, place }: Link, hasOwn: boolean, waits: boolean): string {
+function describeLink(
+  { code, leftOut, seed, runtime, place }: Link,
+  hasSavedText: boolean,
+  waits: boolean,
+): string {
   const what = [
     code === undefined ? 'the book’s program' : 'a program that someone else wrote',
     ...(seed === undefined ? [] : [`the seed ${seed}`]),
@@ -121,7 +137,7 @@ function wordsOf({ code, leftOut, seed, runtime, place }: Link, hasOwn: boolean,
     ...(runtime === 'webcontainer' ? ['a run in a WebContainer'] : []),
   ];
   const list = what.length === 1 ? what[0] : `${what.slice(0, -1).join(', ')} and ${what.at(-1)}`;
-  const saved = code !== undefined && hasOwn ? ' Your own program is saved.' : '';
+  const saved = code !== undefined && hasSavedText ? ' Your own program is saved.' : '';
   const missing = leftOut ? ` ${leftOutWords(leftOut, 'the sender’s')}` : '';
   const network =
     code !== undefined && runtime === 'webcontainer' ? ' A WebContainer lets it use the internet.' : '';
@@ -134,7 +150,7 @@ function goToAfterRun(cell: Cell, place: Place): void {
   const before = store.latest.value?.id ?? 0;
   const stop = effect(() => {
     const run = store.run.value;
-    // The result comes after the store has shown the run, which resets the moment.
+    // Wait for the cell's result. It arrives after the store has shown the run, which resets `store.moment`.
     if (!run || run.id <= before || cell.runs.result.value?.run !== run.id) return;
     stop();
     const { position, how } = findPlace(run.events, place);
@@ -157,11 +173,11 @@ function goToAfterRun(cell: Cell, place: Place): void {
   });
 }
 
-export function showError(words: string): void {
+export function showError(text: string): void {
   document.querySelector('.link-error')?.parentElement?.remove();
   const message = (
     <p class="link-error" role="alert">
-      {words}
+      {text}
     </p>
   );
   mount(message, (host) => document.querySelector('main')?.prepend(host));

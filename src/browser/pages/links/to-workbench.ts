@@ -12,7 +12,8 @@ import { hashFor } from './lesson-link.ts';
 
 export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void> {
   const address = leadToPage(new URL(link.href)).href;
-  // The anchors of folds that went to the workbench are next to this link (retired.yaml).
+  // Redirects old URLs of sections that moved to the workbench. Their anchors (see retired.yaml) are siblings
+  // of this link.
   const forward = (): void => {
     const target = document.getElementById(location.hash.slice(1));
     if (target?.matches('.old-anchor') && target.parentElement === link.parentElement)
@@ -37,7 +38,7 @@ async function pointToMovedWork(cell: Cell, address: string): Promise<void> {
   const work = await cell.keep();
   const workbench = workbenchAfter(cell.source.key);
   if (!workbench || !(await work?.hasMoved(cell.source.key))) return;
-  // The workbench may not be able to read this page's storage.
+  // On `file:` URLs, the workbench may not share this page's storage, so pass the code in the hash.
   const moved = location.protocol === 'file:' && (await work?.history(workbenchKey(workbench)))?.at(-1);
   cell.notices.show('moved', {
     tone: 'plain',
@@ -51,7 +52,10 @@ async function pointToMovedWork(cell: Cell, address: string): Promise<void> {
   });
 }
 
-/** A lesson only has a tab for such a file if older work has changed it. */
+/**
+ * Shows a notice while the reader views a file that only the workbench uses. A lesson only has such a tab if
+ * the reader edited the file in an older release.
+ */
 function explainFiles(cell: Cell): void {
   computed(() => WORKBENCH_FILES.find((name) => name === cell.tabs.open.value)).subscribe((name) => {
     if (name)

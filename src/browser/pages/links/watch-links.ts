@@ -11,7 +11,7 @@ export function watchLinks(openView: ViewOpener): void {
   const open = async (): Promise<void> => {
     const { hash } = location;
     closeView?.();
-    // The cards have to be live first.
+    // Wait until the cards are initialized, because links open in them.
     if (document.querySelector('one-pod-cell')) await customElements.whenDefined('one-pod-cell');
     if (/^#v\d+\./.test(hash)) await (await import('./open-link.tsx')).openLink(hash);
     if (hash.startsWith('#from-lesson')) await (await import('./from-lesson.ts')).bringLessonAlong(hash);
@@ -22,7 +22,10 @@ export function watchLinks(openView: ViewOpener): void {
   watchWorkbenchLink().catch(console.warn);
 }
 
-/** On a first visit, a lesson's link to its workbench is a plain link until someone is reading. */
+/**
+ * Connects a lesson's link to its workbench. On a first visit, the code for that only loads once
+ * `whileReading` resolves, and until then the link is a plain link.
+ */
 async function watchWorkbenchLink(): Promise<void> {
   const link = document.querySelector<HTMLAnchorElement>('.to-workbench');
   if (!link) return;

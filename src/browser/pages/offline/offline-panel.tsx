@@ -36,7 +36,7 @@ function OfflinePanel(): VNode {
             This site’s server changes or blocks the files below, so they can’t be saved. They only work with
             a network.
           </p>
-          <ul>{missing.map(missingItem)}</ul>
+          <ul>{missing.map(renderMissingFile)}</ul>
         </div>
       )}
       <p class="buttons">
@@ -65,8 +65,8 @@ function OfflinePanel(): VNode {
   );
 }
 
-/** A page is a link, and any other file is just its name. */
-function missingItem(file: string): VNode {
+/** Renders a file that couldn't be saved: a link if it's a page, or else just its name. */
+function renderMissingFile(file: string): VNode {
   const path = file.replace(/index\.html$/, '');
   return (
     <li key={file}>

@@ -1,4 +1,7 @@
-/** The Playground's YAML, and what its buttons do. Everything goes through the terminal, where the reader can see it. */
+/**
+ * Holds the Playground's YAML file, and implements its buttons. They run their commands in the terminal,
+ * where the reader can see them.
+ */
 import { effect, type Signal, signal } from '@preact/signals';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
@@ -9,22 +12,22 @@ import { firstManifest, MANIFEST_NAME } from './manifest.ts';
 const FOLLOWED_MS = 60_000;
 
 export class Bench {
-  /** The file's name. */
+  /** The name of the YAML file. */
   readonly name: string;
   readonly text: Signal<string> = signal(firstManifest);
-  /** What went wrong, until the next button is pressed. */
+  /** The error message to show. It's cleared by the next edit or button press. */
   readonly problem: Signal<string> = signal('');
   readonly #terminal: Terminal;
-  /** An experiment applies the YAML first if it differs from this. */
+  /** The YAML that was last applied successfully. If the text differs, an experiment applies it first. */
   #applied: string = firstManifest;
-  #turn: Promise<void> = Promise.resolve();
+  #experimentQueue: Promise<void> = Promise.resolve();
 
   constructor(terminal: Terminal, file = { name: MANIFEST_NAME, text: firstManifest }) {
     this.name = file.name;
     this.#terminal = terminal;
     terminal.followedMs = FOLLOWED_MS;
     terminal.files.addExample(file.name, file.text);
-    // The terminal's editor and its commands can change the file, too.
+    // Reload the file whenever the terminal's editor or a command may have changed it.
     effect(() => {
       void [terminal.file.value?.text.value, terminal.file.value, terminal.running.value];
       this.reload();
@@ -37,9 +40,9 @@ export class Bench {
 
   write(text: string): void {
     this.text.value = text;
-    const isKept = this.#terminal.files.write(this.name, text);
+    const isSaved = this.#terminal.files.write(this.name, text);
     this.#terminal.reloadFile();
-    this.problem.value = isKept ? '' : "Your browser won't keep this file. Copy its text before you leave.";
+    this.problem.value = isSaved ? '' : "Your browser won't keep this file. Copy its text before you leave.";
   }
 
   async apply(): Promise<void> {
@@ -51,12 +54,14 @@ export class Bench {
     else this.problem.value = stderr.trim().split('\n')[0] ?? '';
   }
 
-  /** Waits for the experiment before it, because its commands depend on the cluster. */
+  /**
+   * Queues an experiment. They run one at a time, because each one's commands depend on the cluster's state.
+   */
   try(experiment: Experiment): Promise<void> {
-    return (this.#turn = this.#turn.then(() => this.#try(experiment)));
+    return (this.#experimentQueue = this.#experimentQueue.then(() => this.#runExperiment(experiment)));
   }
 
-  async #try(experiment: Experiment): Promise<void> {
+  async #runExperiment(experiment: Experiment): Promise<void> {
     const { store, login } = this.#terminal;
     this.problem.value = '';
     if (login.value) await this.#terminal.submit('exit');

@@ -1,4 +1,7 @@
-/** `<one-pod-built-ins>`: opens a file of the control plane, by its name, in a cell that swaps it in. */
+/**
+ * `<one-pod-built-ins>`: opens the source of a built-in plugin in a cell. When the cell runs, the reader's
+ * version replaces the built-in one.
+ */
 
 import type { TypesByFile } from '../../../runtime/link/without-types.ts';
 import type { Program } from '../../../runtime/protocol.ts';

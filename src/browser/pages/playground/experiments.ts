@@ -1,4 +1,7 @@
-/** The Playground's "Try" buttons. Each one is a few commands that fit the reader's cluster, mostly the rehearsal's. */
+/**
+ * Builds the terminal commands for the Playground's "Try" buttons, to suit the reader's cluster. Most of the
+ * commands are shared with the rehearsal feature.
+ */
 
 import type { KubeObject } from '#engine';
 import type { Deployment } from '../../../engine/api/types/apps-v1.ts';
@@ -25,7 +28,7 @@ export type Experiment = keyof typeof experiments;
 const BUDGET = 'keep-all';
 const [FEW_REPLICAS, MANY_REPLICAS] = [2, 6];
 
-/** The reader's newest Deployment. Experiments need one. */
+/** Finds the Deployment that experiments act on: the newest one, not counting CoreDNS. */
 export const deploymentIn = (objects: readonly KubeObject[]): Deployment | undefined =>
   objects
     .filter((object): object is Deployment => object.kind === 'Deployment')
@@ -33,7 +36,7 @@ export const deploymentIn = (objects: readonly KubeObject[]): Deployment | undef
     .sort((a, b) => (a.metadata.creationTimestamp ?? '').localeCompare(b.metadata.creationTimestamp ?? ''))
     .at(-1);
 
-/** @param objects everything in the cluster */
+/** Returns an experiment's commands, given all `objects` in the cluster. Empty if there's no Deployment. */
 export function commandsFor(experiment: Experiment, objects: readonly KubeObject[], fleet: Fleet): string[] {
   const deployment = deploymentIn(objects);
   if (!deployment) return [];
@@ -51,24 +54,30 @@ export function commandsFor(experiment: Experiment, objects: readonly KubeObject
   const selector = labels.map((pair) => pair.join('=')).join(',');
   const pods = fleet.pods.filter(({ workload }) => workload === workloadKey(deployment));
   const commands = {
-    drain: [drainLoop(fleet, 60)],
+    drain: [buildDrainLoop(fleet, 60)],
     budget: [
       `kubectl create pdb ${BUDGET}${inNamespace} --selector ${selector} --min-available 100%`,
-      drainLoop(fleet, 12),
+      buildDrainLoop(fleet, 12),
     ],
     dead: [nodeLossCommand({ ...fleet, pods }), 'sleep 6m'],
   };
-  return [...repairs(fleet, objects), ...commands[experiment]];
+  return [...buildRepairCommands(fleet, objects), ...commands[experiment]];
 }
 
-/** It's one line, so that it stops at a node that can't be emptied, and plays as one film. */
-function drainLoop({ nodes }: Fleet, seconds: number): string {
+/**
+ * Builds a shell loop that drains and uncordons each node. It's a single command, so that it stops at a node
+ * that can't be drained, and plays as one animation.
+ */
+function buildDrainLoop({ nodes }: Fleet, seconds: number): string {
   const { empty, reopen } = drainTurn('$node');
   return `for node in ${nodes.map(({ name }) => name).join(' ')}; do ${empty(seconds)} || break; ${reopen}; done`;
 }
 
-/** Undoes what has happened to the nodes, so that the Pods have somewhere to go. */
-function repairs({ nodes }: Fleet, objects: readonly KubeObject[]): string[] {
+/**
+ * Returns commands that undo earlier experiments, so that Pods can be rescheduled. They delete the disruption
+ * budget, and uncordon and restart nodes.
+ */
+function buildRepairCommands({ nodes }: Fleet, objects: readonly KubeObject[]): string[] {
   const starts = nodes.flatMap(({ name, isDown, lacksKubelet }) => [
     ...(isDown ? [`minikube node start ${name}`] : []),
     ...(lacksKubelet ? [`ssh ${name} systemctl start kubelet`] : []),
@@ -82,7 +91,7 @@ function repairs({ nodes }: Fleet, objects: readonly KubeObject[]): string[] {
   ];
 }
 
-/** The cluster at the moment on the screen. */
+/** Returns the cluster's state at the point in the run that's on screen. */
 export function shownCluster({ run, moment }: Pick<PageStore, 'run' | 'moment'>): {
   objects: KubeObject[];
   fleet: Fleet;

@@ -9,8 +9,11 @@ const cluster = new Cluster({ kubeSystem: true });
 await cluster.sleep('0s');
 `;
 
-/** The same with what the story has assumed. It's in the program as JSON, so it stays data. */
-function fittedProgram({ options, objects }: Brought): string {
+/**
+ * Builds a program that creates a cluster with the options and objects that the story assumed for the
+ * reader's manifest. They're embedded as JSON, so they can't inject code.
+ */
+function buildProgramWithAssumptions({ options, objects }: Brought): string {
   const files = { 'assumed.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }) };
   return `import { Cluster } from '#engine';
 
@@ -28,10 +31,16 @@ const runOf = (text: string): RunRequest => ({
   timeoutMs: BOOK_RUN_TIMEOUT_MS,
 });
 
-/** The cluster for "New cluster". Unlike the ones in the book's steps, it has what kubeadm puts in kube-system. */
+/**
+ * Returns the run for the "New cluster" button. Unlike the clusters in the book's steps, this one has the
+ * objects that kubeadm puts in kube-system.
+ */
 export const emptyRun = (brought?: Brought | null): RunRequest =>
-  runOf(brought ? fittedProgram(brought) : EMPTY_CLUSTER);
+  runOf(brought ? buildProgramWithAssumptions(brought) : EMPTY_CLUSTER);
 
-/** The first cluster runs a sample app, unless the reader has brought a manifest from the story. */
+/**
+ * Returns the Playground's first run. It deploys a sample app, unless the reader brought a manifest from the
+ * story.
+ */
 export const playgroundRun = (brought?: Brought | null): RunRequest =>
   brought ? emptyRun(brought) : runOf(sampleApp);

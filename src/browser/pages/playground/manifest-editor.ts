@@ -7,7 +7,7 @@ import { editorGround } from '../../widgets/editor/codemirror-ground.ts';
 import { manifestSupport } from '../../widgets/editor/yaml.ts';
 import type { Bench } from './bench.ts';
 
-/** Replaces what's in `parent`. */
+/** Replaces the contents of `parent` with an editor that stays in sync with `bench.text`. */
 export function showManifestEditor(bench: Bench, parent: HTMLElement): EditorView {
   const apply = (): boolean => {
     void bench.apply();

@@ -1,4 +1,4 @@
-/** `<one-pod-playground>`: connects the tabs, and loads the YAML's editor and what the buttons do. */
+/** `<one-pod-playground>`: connects the Playground's tabs and buttons, and loads its YAML editor. */
 
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
@@ -17,7 +17,7 @@ import { connectTabs } from './tabs.ts';
 export class PlaygroundElement extends HTMLElement {
   connectedCallback(): void {
     connectTabs(this.#part('[role="tablist"]'));
-    // A reader who has only written a program here comes back to it.
+    // Open the TypeScript tab if the reader has saved a program here, but no YAML.
     const program = this.#part('one-pod-cell');
     const hasProgram = readMarker().texts.includes(program.dataset['file'] ?? '');
     if (!location.hash && hasProgram && !(MANIFEST_NAME in keptFiles(browserStorage()))) reveal(program);
@@ -25,7 +25,8 @@ export class PlaygroundElement extends HTMLElement {
     const brought = broughtManifest();
     store.startWith({ firstRun: () => playgroundRun(brought) });
     store.runtimes.rememberTypes(playgroundRun(brought).program.files['cluster.ts'] ?? '', '');
-    // After a reload, the map shows the cluster that the next command will talk to.
+    // Restore the terminal's session after a reload, so that the map shows the cluster that commands will
+    // use.
     if (sessionShelf(location.pathname).read()) void whileOpening(store.open());
     whileOpening(this.#start(brought)).catch((error: unknown) => {
       console.warn(error);
@@ -46,7 +47,7 @@ export class PlaygroundElement extends HTMLElement {
     this.#part('#yaml .label code').textContent = bench.name;
     showManifestEditor(bench, this.#part('.manifest'));
     addEventListener('storage', () => bench.reload());
-    bench.problem.subscribe((words) => (this.#part('.problem').textContent = words));
+    bench.problem.subscribe((message) => (this.#part('.problem').textContent = message));
     const onPress = (selector: string, press: (button: HTMLElement) => Promise<void>): void => {
       for (const button of document.querySelectorAll<HTMLButtonElement>(selector)) {
         button.disabled = false;

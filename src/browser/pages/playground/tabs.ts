@@ -1,7 +1,7 @@
-/** The Playground's tabs. The address remembers the open one, as `#yaml` or `#typescript`. */
+/** The Playground's tabs. The open tab is stored in the URL hash, as `#yaml` or `#typescript`. */
 import { reveal } from '../../base/dom/reveal.ts';
 
-/** Makes the tabs work, and opens the one that has the element that the address names. */
+/** Handles clicks and arrow keys on the tabs, and opens the tab that contains the URL hash's target. */
 export function connectTabs(list: HTMLElement): void {
   const tabs = [...list.querySelectorAll<HTMLButtonElement>('[role="tab"]')];
   const panelOf = (tab: Element): string => tab.getAttribute('aria-controls') ?? '';
@@ -11,7 +11,7 @@ export function connectTabs(list: HTMLElement): void {
       tab.tabIndex = tab === chosen ? 0 : -1;
       document.getElementById(panelOf(tab))?.toggleAttribute('hidden', tab !== chosen);
     }
-    // A permalink stays in the address.
+    // Don't overwrite any other hash, such as a permalink.
     if (['', ...tabs.map(panelOf)].includes(location.hash.slice(1)))
       history.replaceState(history.state, '', `#${panelOf(chosen)}`);
   };
@@ -26,10 +26,10 @@ export function connectTabs(list: HTMLElement): void {
       next.focus();
     });
   }
-  const followAddress = (): void => {
+  const revealHashTarget = (): void => {
     const target = document.getElementById(location.hash.slice(1));
     if (reveal(target) && target?.role !== 'tabpanel') target?.scrollIntoView();
   };
-  addEventListener('hashchange', followAddress);
-  followAddress();
+  addEventListener('hashchange', revealHashTarget);
+  revealHashTarget();
 }

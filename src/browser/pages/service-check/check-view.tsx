@@ -76,21 +76,23 @@ function ResultItem({ result }: { readonly result: CheckResult }): VNode {
 }
 
 function Report({ results }: { readonly results: readonly CheckResult[] }): VNode {
-  const [said, say] = useState('');
+  const [copyStatus, setCopyStatus] = useState('');
   const version = document.querySelector<HTMLMetaElement>('meta[name="runtime"]')?.content;
   const text = reportOf(
     results,
     `Checked on ${new Date().toISOString().slice(0, 10)} at ${new URL('..', location.href)}, ${webContainerKey ? 'with' : 'without'} a key, runtime ${version}, in ${navigator.userAgent}.`,
   );
   const copy = async (): Promise<void> =>
-    say((await copyText(text)) ? 'Copied the text below.' : 'Couldn’t copy. Select the text below instead.');
+    setCopyStatus(
+      (await copyText(text)) ? 'Copied the text below.' : 'Couldn’t copy. Select the text below instead.',
+    );
   return (
     <>
       <p class="go">
         <button type="button" onClick={copy}>
           Copy the result
         </button>
-        <span role="status">{said}</span>
+        <span role="status">{copyStatus}</span>
       </p>
       <pre data-part="report">{text}</pre>
     </>

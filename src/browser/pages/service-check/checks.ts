@@ -1,4 +1,7 @@
-/** What the book needs from StackBlitz's service, as checks that run one after another. Each says what to do if it fails. */
+/**
+ * Defines the checks that StackBlitz's WebContainer service does what the book needs. They run in order, and
+ * each has advice for when it fails.
+ */
 import headline from '../../../../content/cells/prologue/headline.ts?raw';
 import type { LoadAsset } from '../../../runtime/assets.ts';
 import { withFile } from '../../../runtime/card-text.ts';
@@ -13,10 +16,12 @@ import { LabTerminal } from './lab-terminal.ts';
 
 export interface Check {
   readonly name: string;
-  /** Rejects if it fails. It may resolve with what it saw, such as Node's version. */
+  /**
+   * Runs the check, and rejects if it fails. May resolve with a detail to show, such as the Node.js version.
+   */
   run(signal: AbortSignal): Promise<string | void>;
   readonly advice: string;
-  /** If it fails, the later checks can't work. */
+  /** Whether later checks depend on this one, and are skipped if it fails. */
   readonly isNeeded?: true;
 }
 
@@ -85,8 +90,8 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
     {
       name: 'Steps 9 and 14 run with their YAML files',
       async run() {
-        const policy = await sameAsInSandbox(cardOf('validating-admission'), /pod\/nginx created/);
-        return `${policy} and ${await sameAsInSandbox(cardOf('score'), /nodes in use/)}`;
+        const policy = await sameAsInSandbox(buildCardText('validating-admission'), /pod\/nginx created/);
+        return `${policy} and ${await sameAsInSandbox(buildCardText('score'), /nodes in use/)}`;
       },
       advice: `Build with PUBLIC_DEFAULT_RUNTIME=sandbox, because files or long messages get lost. ${REPORT}`,
     },
@@ -150,8 +155,8 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
   ];
 }
 
-/** A program and its other files as one text. */
-const cardOf = (step: string): string =>
+/** Joins a step's program and its other files into the single text that a card holds. */
+const buildCardText = (step: string): string =>
   Object.entries(cellFiles).reduce((card, [path, text]) => {
     const [, owner, file] = /cells\/\w+\/([\w-]+)(?:\.ts|\/(.+))$/.exec(path) ?? [];
     return owner === step ? withFile(card, file, withoutImportFolder(text, `./${step}/`)) : card;

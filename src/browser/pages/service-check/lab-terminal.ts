@@ -1,16 +1,18 @@
-/** The Lab without its page: the same project, server and shell, which a check types into. */
+/**
+ * A headless Lab that the service checks type commands into. It has the real Lab's project, server and shell.
+ */
 import type { LoadAsset } from '../../../runtime/assets.ts';
 import { type Shell, shellState, startShell } from '../../widgets/shell/start-shell.ts';
 import { Lab } from '../lab/container.ts';
 import { programs } from '../lab/programs.ts';
 
-const ANSWER_MS = 30_000;
+const ANSWER_TIMEOUT_MS = 30_000;
 const POLL_MS = 100;
 
 export class LabTerminal {
   readonly #load: LoadAsset;
   #shell: Shell | undefined;
-  /** Since the last command. */
+  /** The output that `#waitFor` hasn't consumed yet. */
   #printed = '';
 
   constructor(load: LoadAsset) {
@@ -21,8 +23,8 @@ export class LabTerminal {
     const print = (text: string): void => void (this.#printed += text);
     const lab = await Lab.boot({ load: this.#load, programs });
     const server = await lab.serve('cluster.ts', print);
-    const url = await Promise.race([server.url, pause(ANSWER_MS)]);
-    if (!url) throw this.#noAnswer();
+    const url = await Promise.race([server.url, pause(ANSWER_TIMEOUT_MS)]);
+    if (!url) throw this.#createNoAnswerError();
     this.#shell = await startShell(lab.container, { cols: 120, rows: 24 }, print);
     await this.#waitFor(shellState('interactive'));
   }
@@ -33,17 +35,19 @@ export class LabTerminal {
     await this.#waitFor(shellState('prompt'));
   }
 
-  /** Forgets what was printed up to the match. */
+  /**
+   * Waits until the output matches `pattern`, and consumes it up to the end of the match. Throws on timeout.
+   */
   async #waitFor(pattern: RegExp): Promise<void> {
-    for (let waited = 0; waited < ANSWER_MS; waited += POLL_MS) {
-      const found = pattern.exec(this.#printed);
-      if (found) return void (this.#printed = this.#printed.slice(found.index + found[0].length));
+    for (let waited = 0; waited < ANSWER_TIMEOUT_MS; waited += POLL_MS) {
+      const match = pattern.exec(this.#printed);
+      if (match) return void (this.#printed = this.#printed.slice(match.index + match[0].length));
       await pause(POLL_MS);
     }
-    throw this.#noAnswer();
+    throw this.#createNoAnswerError();
   }
 
-  #noAnswer(): Error {
+  #createNoAnswerError(): Error {
     return new Error(
       `The Lab didn’t answer as expected. It printed: ${this.#printed.slice(-500) || 'nothing'}`,
     );

@@ -1,4 +1,4 @@
-/** Runs the checks, and writes their results down for a bug report. */
+/** Runs the checks of StackBlitz's service, and formats their results for a bug report. */
 import { abortable } from '../../../runtime/run/run-state.ts';
 import { unlessLost } from '../../../runtime/webcontainer/page-container.ts';
 import type { Check } from './checks.ts';
@@ -9,10 +9,15 @@ export type CheckResult = { readonly name: string } & (
   | { readonly state: 'fails'; readonly seconds: number; readonly failure: string; readonly advice: string }
 );
 
-/** Longer than any wait within a check, whose own message says more. */
-const CHECK_MS = 120_000;
+/**
+ * The time limit for one check. It's longer than the timeouts inside the checks, which have better messages.
+ */
+const CHECK_TIMEOUT_MS = 120_000;
 
-/** Calls `show` with all results whenever one changes. After `stopped` aborts, the rest is skipped. */
+/**
+ * Runs the checks in order, and calls `show` with all results whenever one changes. Once `stopped` aborts,
+ * the remaining checks are skipped.
+ */
 export async function runChecks(
   checks: readonly Check[],
   stopped: AbortSignal,
@@ -25,24 +30,24 @@ export async function runChecks(
     results[index] = { name, state: 'running' };
     show([...results]);
     const result: CheckResult =
-      skips || stopped.aborted ? { name, state: 'skipped' } : await resultOf(check, stopped);
+      skips || stopped.aborted ? { name, state: 'skipped' } : await runCheck(check, stopped);
     skips ||= result.state === 'fails' && check.isNeeded === true;
     results[index] = result;
   }
   show(results);
 }
 
-async function resultOf({ name, run, advice }: Check, stopped: AbortSignal): Promise<CheckResult> {
-  const over = new AbortController();
-  stopped.addEventListener('abort', () => over.abort(), over);
+async function runCheck({ name, run, advice }: Check, stopped: AbortSignal): Promise<CheckResult> {
+  const controller = new AbortController();
+  stopped.addEventListener('abort', () => controller.abort(), controller);
   const timer = setTimeout(
-    () => over.abort(new Error(`Nothing happened for ${CHECK_MS / 1000} s.`)),
-    CHECK_MS,
+    () => controller.abort(new Error(`Nothing happened for ${CHECK_TIMEOUT_MS / 1000} s.`)),
+    CHECK_TIMEOUT_MS,
   );
   const startedAt = performance.now();
   const seconds = (): number => Math.round((performance.now() - startedAt) / 100) / 10;
   try {
-    const seen = await abortable(unlessLost(run(over.signal)), over.signal);
+    const seen = await abortable(unlessLost(run(controller.signal)), controller.signal);
     return { name, state: 'works', seconds: seconds(), seen: seen ?? undefined };
   } catch (error) {
     if (stopped.aborted) return { name, state: 'skipped' };
@@ -53,13 +58,13 @@ async function resultOf({ name, run, advice }: Check, stopped: AbortSignal): Pro
   }
 }
 
-/** As Markdown. */
-export function reportOf(results: readonly CheckResult[], facts: string): string {
+/** Formats the results as a Markdown list, below `header`. */
+export function reportOf(results: readonly CheckResult[], header: string): string {
   const lines = results.map((result) => {
     if (result.state === 'fails')
       return `- **fails**: ${result.name}, ${result.seconds} s. ${result.failure}\n  What to do: ${result.advice}`;
     if (result.state !== 'works') return `- ${result.state}: ${result.name}`;
     return `- works: ${result.name}, ${result.seconds} s${result.seen ? ` (${result.seen})` : ''}`;
   });
-  return `${facts}\n\n${lines.join('\n')}`;
+  return `${header}\n\n${lines.join('\n')}`;
 }

@@ -1,19 +1,22 @@
-/** How the answers to the exercises get into the tabs of "Your cluster", and whose each tab is. */
+/**
+ * Copies the reader's exercise answers into the tabs of the "Your cluster" page, and works out where each
+ * tab's code came from.
+ */
 import type { Files } from '../../../runtime/card-text.ts';
 import { tabsIn, withTabs } from './cluster-text.ts';
 
-/** Each is by the tabs' names. */
+/** The texts that a tab's code can come from. Each field is keyed by tab name. */
 export interface Sources {
   readonly book: Files;
-  /** The texts with which the reader last passed. */
+  /** The reader's latest passing answer to each exercise. */
   readonly passed: Files;
-  /** The answer that each tab got last. */
+  /** The answer that was last imported into each tab. */
   readonly taken: Files;
 }
 
 export type Whose = 'book' | 'answer' | 'edited';
 
-/** What a tab says below its name. */
+/** The label that's shown below a tab's name. */
 export const whoseWords: Readonly<Record<Whose, string>> = {
   book: 'the book’s',
   answer: 'your answer',
@@ -26,7 +29,7 @@ export function whose(text: string, tab: string, { book, passed, taken }: Source
   return content === passed[tab] || content === taken[tab] ? 'answer' : 'edited';
 }
 
-/** The new answers whose tabs the reader hasn't edited. They're taken without asking. */
+/** Finds the new answers that can be imported without asking, because the reader hasn't edited their tabs. */
 export function answersToTake(text: string, { book, passed, taken }: Sources): Files {
   const tabs = tabsIn(text);
   return Object.fromEntries(
@@ -39,7 +42,10 @@ export function answersToTake(text: string, { book, passed, taken }: Sources): F
 export const withAnswers = (text: string, sources: Sources): string =>
   withTabs(text, answersToTake(text, sources));
 
-/** The tabs that have a newer answer, or that have the book's text again, as after a handout. */
+/**
+ * Finds the tabs for which an import is offered instead of automatic: edited tabs with a newer answer, and
+ * tabs that are back at the book's text, such as after a class handout.
+ */
 export function offeredAnswers(text: string, sources: Sources): string[] {
   const [tabs, { book, passed, taken }] = [tabsIn(withAnswers(text, sources)), sources];
   return Object.keys(passed).filter(

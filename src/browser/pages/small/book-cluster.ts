@@ -1,4 +1,4 @@
-/** The book's text of "Your cluster". */
+/** The default files and commands of the "Your cluster" page, joined into one text. */
 import admission from '../../../../content/cells/small/admission.ts?raw';
 import web from '../../../../content/cells/small/controller/web.yaml?raw';
 import custom from '../../../../content/cells/small/custom.ts?raw';

@@ -1,4 +1,7 @@
-/** A challenge's check or its solution, or the ending. It lies over the reader's commands, which stay as they are. */
+/**
+ * An overlay that shows a challenge's check, its solution, or the screen for solving all challenges. It
+ * covers the reader's command log without changing it.
+ */
 import type { ComponentChildren, ComponentProps, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Challenge } from '../../../../content/cells/small/challenges/texts.ts';
@@ -13,19 +16,19 @@ import { challengeVerdict } from './words.ts';
 
 export type Sheet = {
   readonly challenge: Challenge;
-  /** It takes the place of the log. */
+  /** The component that's shown instead of the log once all challenges are solved. */
   readonly Ending?: typeof Ending | undefined;
 } & (
   | { readonly kind: 'ending' }
   | { readonly kind: 'solution'; readonly bookText: string }
-  /** It has no outcome while it runs. */
+  /** `outcome` is undefined while the check is running. */
   | { readonly kind: 'check'; readonly text: string; readonly outcome?: LogOrError }
 );
 
 interface Props extends ComponentProps<typeof Ending> {
   readonly sheet: Sheet;
   readonly onLine: ClusterActions['goToLine'];
-  /** On a phone, the card and its buttons are on another tab. */
+  /** The card's classroom buttons. They're repeated here because, on a phone, the card is on another tab. */
   readonly classButtons: ComponentChildren;
   onClose(): void;
 }
@@ -34,22 +37,22 @@ export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onD
   const { challenge } = sheet;
   const outcome = sheet.kind === 'check' ? sheet.outcome : undefined;
   const verdict = outcome && challengeVerdict(outcome);
-  const isOld = sheet.kind === 'check' && sheet.text !== cell.text.value;
+  const isStale = sheet.kind === 'check' && sheet.text !== cell.text.value;
   const scroller = useRef<HTMLElement>(null);
-  useLayoutEffect(() => showProblem(scroller.current), [outcome]);
+  useLayoutEffect(() => scrollToProblem(scroller.current), [outcome]);
   let headline = sheet.kind === 'check' ? 'Checking…' : `Our solution changes ${challenge.solutionFile}.`;
   if (sheet.kind === 'ending') headline = 'You’ve solved all three challenges.';
   let footer =
     sheet.kind === 'check'
       ? 'The check types its own commands, on a new cluster.'
       : 'Your code stays as it is.';
-  if (isOld) footer = 'This is from before your last edit. Check again.';
+  if (isStale) footer = 'This is from before your last edit. Check again.';
   if (verdict) headline = verdict.isSolved ? verdict.words : 'Not solved yet.';
   return (
     <>
       <header>
         <div role="status">
-          <h2 data-solved={isOld ? undefined : verdict?.isSolved}>
+          <h2 data-solved={isStale ? undefined : verdict?.isSolved}>
             <Words of={headline} />
           </h2>
           {verdict?.isSolved === false && (
@@ -66,7 +69,7 @@ export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onD
         </div>
       </header>
       {verdict && classButtons && <div class="class-buttons">{classButtons}</div>}
-      <div class="store-log" data-old={(isOld && !sheet.Ending) || undefined}>
+      <div class="store-log" data-old={(isStale && !sheet.Ending) || undefined}>
         {sheet.Ending && <sheet.Ending cell={cell} onDownload={onDownload} />}
         {sheet.kind === 'solution' && (
           <Solution key={challenge.id} id={challenge.id} bookText={sheet.bookText} />
@@ -91,13 +94,16 @@ export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onD
 }
 
 /** Scrolls to the write that failed the check, or else to the last command. */
-function showProblem(log: HTMLElement | null): void {
+function scrollToProblem(log: HTMLElement | null): void {
   if (!log) return;
   const row = log.querySelector('[data-wrong]')?.getBoundingClientRect();
   log.scrollBy(0, row ? row.top - log.getBoundingClientRect().top - log.clientHeight / 2 : log.scrollHeight);
 }
 
-/** The build has colored the solution, in a template. */
+/**
+ * Shows the book's solution, and marks the changed lines. The build puts the highlighted code in a
+ * `<template>`.
+ */
 function Solution({ id, bookText }: { readonly id: string; readonly bookText: string }): VNode {
   const box = useRef<HTMLElement>(null);
   useLayoutEffect(() => {

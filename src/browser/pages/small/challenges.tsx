@@ -1,4 +1,7 @@
-/** One challenge at a time: a symptom to type, a check, hints, and a solution to read. */
+/**
+ * The challenges panel of the "Your cluster" page. It shows one challenge at a time: the commands that
+ * reproduce its problem, a check, hints and a solution.
+ */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Challenge, challenges } from '../../../../content/cells/small/challenges/texts.ts';
@@ -14,12 +17,15 @@ export interface ChallengeActions {
 
 interface Props {
   readonly solved?: readonly Challenge[];
-  /** Those whose last check failed. */
+  /** The challenges whose last check failed. */
   readonly failing?: readonly Challenge[];
-  /** The build has none. */
+  /** Undefined when the panel is prerendered at build time. */
   readonly actions?: ChallengeActions;
   readonly canRun?: boolean;
-  /** The reader's commands could hide a symptom, so its button starts over, and says so. */
+  /**
+   * Whether the reader has typed commands. They could hide the challenge's problem, so the button that types
+   * the challenge's commands removes them, and its label warns of that.
+   */
   readonly hasCommands?: boolean;
 }
 

@@ -1,4 +1,7 @@
-/** The card of "Your cluster". It takes the reader's answers into its tabs, and keeps their commands. */
+/**
+ * Controls the editor card of the "Your cluster" page. It imports the reader's exercise answers into the
+ * tabs, and saves the commands that they type.
+ */
 import { computed, signal } from '@preact/signals';
 import type { TaskVerdict } from '../../../explain/exercise/task-verdict.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
@@ -11,14 +14,16 @@ import { answersToTake, offeredAnswers, type Sources, whose, whoseWords } from '
 import { commandsIn, tabsIn, withCommands, withTabs } from './cluster-text.ts';
 import { ClusterWork, mayLackOtherPages, whenWorkChanges } from './cluster-work.ts';
 
-/** A run that's stopped loses its warm worker, so the next one waits this long for it to end. */
-const PATIENCE_MS = 600;
-/** Runs take turns, so there's no need to wait for the end of a word. */
-const PAUSE_MS = 20;
+/**
+ * How long a new run waits for the previous one to end before stopping it, which would lose its warm worker.
+ */
+const PREVIOUS_RUN_WAIT_MS = 600;
+/** The debounce delay between a keystroke and a rerun. It can be short, because runs never overlap. */
+const DEBOUNCE_MS = 20;
 
 export class ClusterCard {
   readonly cell: Cell;
-  /** The last check of a challenge, and the text that it checked. */
+  /** The result of the last challenge check, with the card's text at that time. */
   readonly checked = signal<(TaskVerdict & { readonly text: string }) | undefined>(undefined);
   /** Resolves when the check that's under way has set `checked`. */
   checking: Promise<void> | undefined;
@@ -27,12 +32,12 @@ export class ClusterCard {
   constructor(cell: Cell) {
     this.cell = cell;
     cell.extensions.add({
-      noteOn: (tab) => this.#noteOn(tab),
+      noteOn: (tab) => this.#labelFor(tab),
       resetAction: () => this.#resetAction(),
-      readWork: (work) => this.#open(work),
+      readWork: (work) => this.#loadWork(work),
       lastVerdict: () => this.#lastVerdict(),
-      pauseMs: PAUSE_MS,
-      patienceMs: PATIENCE_MS,
+      pauseMs: DEBOUNCE_MS,
+      patienceMs: PREVIOUS_RUN_WAIT_MS,
     });
   }
 
@@ -40,13 +45,16 @@ export class ClusterCard {
     return this.#work.value?.sources ?? { book: tabsIn(this.cell.source.original), passed: {}, taken: {} };
   }
 
-  /** What's in the tabs, unless that's someone else's code that hasn't run. */
+  /**
+   * The card's text. If that's someone else's code that the reader hasn't run yet, the last trusted text
+   * instead.
+   */
   get trustedText(): string {
     if (!this.cell.origin.value.waitsForRun) return this.cell.text.value;
     return this.#work.value?.trustedTextIn(this.cell.draft.history.value) ?? this.cell.source.original;
   }
 
-  #noteOn(tab: string): string {
+  #labelFor(tab: string): string {
     const owner = whose(this.cell.text.value, tab, this.sources);
     if (owner !== 'edited' || !isForeign(this.cell.origin.value)) return whoseWords[owner];
     return this.cell.origin.value.kind === 'link' ? 'from the link' : 'sent in';
@@ -59,7 +67,10 @@ export class ClusterCard {
     return isCurrent ? { task: checked.task, verdict: checked.verdict } : undefined;
   }
 
-  /** With the reason `restored`, Undo brings the old commands back. */
+  /**
+   * Updates the list of commands, and reruns the cluster. With the reason `restored`, the change can be
+   * undone.
+   */
   async changeCommands(change: (old: string[]) => string[], reason: 'typed' | 'restored'): Promise<void> {
     await this.cell.keep();
     await this.cell.write(
@@ -69,28 +80,31 @@ export class ClusterCard {
     await this.cell.run({ trigger: 'typing' });
   }
 
-  /** Gives a tab the reader's last passing answer, or else the book's text. */
+  /** Resets a tab to the reader's last passing answer, or to the book's text if there's none. */
   async startTabOver(tab: string): Promise<void> {
-    await this.cell.change(withTabs(this.cell.text.peek(), { [tab]: this.#startOf(tab) }), 'restored');
-    this.#takeAnswers();
+    await this.cell.change(withTabs(this.cell.text.peek(), { [tab]: this.#initialTextOf(tab) }), 'restored');
+    this.#importAnswers();
   }
 
-  /** Reset only affects the open tab. */
+  /** Returns the card's Undo or "Reset tab" button, if either applies. Reset only affects the open tab. */
   #resetAction(): Action | undefined {
     const { origin, draft, tabs } = this.cell;
     if (isForeign(origin.value)) return undefined;
     if (draft.undoable) return { label: 'Undo', press: () => undo(this.cell) };
     const tab = fileNameOf(tabs.file);
-    if (tabs.openText.value === this.#startOf(tab)) return undefined;
+    if (tabs.openText.value === this.#initialTextOf(tab)) return undefined;
     return { label: 'Reset tab', press: () => this.startTabOver(tab) };
   }
 
-  #startOf(tab: string): string {
+  #initialTextOf(tab: string): string {
     return this.sources.passed[tab] ?? this.sources.book[tab] ?? '';
   }
 
-  /** Links and handouts wait for this, so the answers never end up in their text. */
-  async #open(saved: PageWork): Promise<void> {
+  /**
+   * Loads the reader's saved work, imports their answers, and watches for changes. Links and handouts only
+   * open afterward, so the answers never end up in their text.
+   */
+  async #loadWork(saved: PageWork): Promise<void> {
     const { draft } = this.cell;
     const work = new ClusterWork(saved, this.cell.source.original);
     const read = async (): Promise<void> => {
@@ -98,7 +112,7 @@ export class ClusterCard {
       this.#work.value = work;
       for (const [tab, answer] of Object.entries(work.sources.passed))
         draft.expect(answer, work.originOfAnswer(tab));
-      // For a text from an earlier release, the notes say whether it waits for Run.
+      // Revisions from earlier releases lack `waitsForRun`. They're untrusted if the notes have `beforeLink`.
       if (
         draft.savedText &&
         draft.history.peek().at(-1)?.waitsForRun === undefined &&
@@ -107,7 +121,7 @@ export class ClusterCard {
         if (work.notes.beforeLink === undefined) draft.allowRuns();
         else draft.distrust();
       }
-      this.#takeAnswers();
+      this.#importAnswers();
       if (this.#isStale) this.cell.runs.rerunAfterPause();
     };
     await read();
@@ -119,7 +133,7 @@ export class ClusterCard {
           'Opened from a file, Firefox doesn’t let this page read your answers. Paste them into their tabs.',
       });
     this.cell.origin.subscribe(() => {
-      // After a link or a submission, the reader's own text runs again.
+      // Rerun the reader's own code when they come back from viewing a link or a submission.
       queueMicrotask(
         () => this.#isStale && !this.cell.runs.running.peek() && this.cell.runs.rerunAfterPause(),
       );
@@ -127,7 +141,7 @@ export class ClusterCard {
     computed(() => this.offered.join()).subscribe(() => this.#offerAnswers());
   }
 
-  get #takesAnswers(): boolean {
+  get #canImportAnswers(): boolean {
     return !isForeign(this.cell.origin.value) && !this.cell.origin.value.waitsForRun;
   }
 
@@ -135,14 +149,14 @@ export class ClusterCard {
     return this.cell.text.peek() !== (this.cell.store.latest.peek()?.cell?.code ?? this.cell.source.original);
   }
 
-  /** The tabs for which the reader has another answer. */
+  /** The tabs for which the page offers to import the reader's passing answer. */
   get offered(): string[] {
-    return this.#takesAnswers ? offeredAnswers(this.cell.text.value, this.sources) : [];
+    return this.#canImportAnswers ? offeredAnswers(this.cell.text.value, this.sources) : [];
   }
 
-  #takeAnswers(): void {
+  #importAnswers(): void {
     const answers = answersToTake(this.cell.text.peek(), this.sources);
-    if (!this.#takesAnswers || Object.keys(answers).length === 0) return;
+    if (!this.#canImportAnswers || Object.keys(answers).length === 0) return;
     const text = withTabs(this.cell.text.peek(), answers);
     if (text !== this.cell.text.peek()) void this.cell.write(text, 'typed');
     this.#work.peek()?.noteTaken(answers);

@@ -1,4 +1,7 @@
-/** What the reader can do on "Your cluster", apart from editing. */
+/**
+ * Implements the actions on the "Your cluster" page other than editing, such as typing commands and checking
+ * challenges.
+ */
 import { computed, type ReadonlySignal, signal } from '@preact/signals';
 import { type Challenge, challenges } from '../../../../content/cells/small/challenges/texts.ts';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
@@ -25,24 +28,24 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
   readonly solved = computed(() =>
     challenges.filter(({ id }) => challengeKey(id) in pageProgress().marker.value.solved),
   );
-  /** The challenges whose last check failed. Their ticks stay. */
+  /** The challenges whose last check failed. One that was solved earlier keeps its check mark. */
   readonly failing = signal<readonly Challenge[]>([]);
   readonly #card: ClusterCard;
   readonly #cell: Cell;
 
-  /** @param built the log of the book's text */
+  /** @param built The log of the book's unedited cluster, generated at build time. */
   constructor(card: ClusterCard, built: StoreLog) {
     const { cell } = card;
     this.#card = card;
     this.#cell = cell;
     const shown = followLog(cell, built);
-    this.shown = computed(() => ({ ...shown.value, log: this.#withOwners(shown.value.log) }));
+    this.shown = computed(() => ({ ...shown.value, log: this.#markEditedColumns(shown.value.log) }));
     cell.runs.result.subscribe((result) => {
       if (result?.wasAskedFor) this.backToCommands();
     });
     shown.subscribe(({ error }) => {
       const sheet = this.sheet.peek();
-      // An old check mustn't cover a new error.
+      // Close an outdated check's overlay, so that it doesn't hide a new error.
       if (error && sheet?.kind === 'check' && sheet.text !== cell.text.peek()) this.backToCommands();
     });
     cell.origin.subscribe(({ waitsForRun }) => {
@@ -52,8 +55,8 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     });
   }
 
-  /** A writer is amber if its tab isn't the book's. */
-  #withOwners(log: StoreLog): StoreLog {
+  /** Relabels and highlights the log's column for each component whose tab differs from the book's. */
+  #markEditedColumns(log: StoreLog): StoreLog {
     const [tabs, book] = [tabsIn(this.#cell.text.peek()), tabsIn(this.#cell.source.original)];
     const your = isForeign(this.#cell.origin.peek()) ? '' : 'your ';
     const columns = log.columns.map(({ file = '', title, tone }) =>
@@ -162,6 +165,6 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     if (isSolved && !isForeign(origin)) noteSolved(task, 0);
     const Ending = this.#isAllSolved && !wasAllSolved ? await this.#loadEnding() : undefined;
     if (this.sheet.peek() === pending)
-      this.sheet.value = { ...pending, Ending, outcome: { log: log && this.#withOwners(log), error } };
+      this.sheet.value = { ...pending, Ending, outcome: { log: log && this.#markEditedColumns(log), error } };
   }
 }

@@ -1,11 +1,14 @@
-/** The text of "Your cluster": its tabs, and the commands that the reader has typed. */
+/**
+ * Reads and writes the single text in which the "Your cluster" page stores its tabs and the reader's
+ * commands.
+ */
 import { YOUR_CLUSTER } from '../../../explain/course.ts';
 import { type Files, fileIn, programOfText, withFile } from '../../../runtime/card-text.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 
 export const COMMANDS_FILE = 'commands.yaml';
 export const FIRST_COMMAND = 'kubectl run nginx --image nginx';
-/** Each edit runs all the commands again. */
+/** The maximum number of commands. It's limited because each edit runs all of them again. */
 export const COMMANDS_MAX = 100;
 
 const FIRST_TAB = fileNameOf(YOUR_CLUSTER.firstFile);
@@ -21,7 +24,10 @@ export const withTabs = (text: string, tabs: Files): string =>
     text,
   );
 
-/** The commands in typed or pasted lines, without a list's dash, a prompt's `$`, or lines that are comments. */
+/**
+ * Splits typed or pasted text into commands. Joins continued lines, strips a leading `-` or `$`, and drops
+ * comment lines.
+ */
 export const commandLines = (lines: string): string[] =>
   lines
     .replace(/ ?\\\r?\n\s*/g, ' ')

@@ -1,4 +1,4 @@
-/** Makes the log and the challenges of "Your cluster" live. */
+/** Makes the prerendered log and challenges of the "Your cluster" page interactive. */
 import { computed, effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
@@ -11,21 +11,24 @@ import { RunningCluster } from './running-cluster.tsx';
 
 const part = (selector: string): HTMLElement => document.querySelector(selector) as HTMLElement;
 
-/** Preact reuses the build's elements, so the prompt keeps its text and the focus. */
-const takeOver = (still: HTMLElement, View: () => VNode | undefined): void => render(<View />, still);
+/**
+ * Renders `View` over prerendered HTML. Preact reuses the elements, so the prompt keeps its text and focus.
+ */
+const renderOver = (prerendered: HTMLElement, View: () => VNode | undefined): void =>
+  render(<View />, prerendered);
 
-/** @param built the log of the book's text */
+/** Renders the log, the challenges and their overlay. `built` is the prebuilt log of the book's cluster. */
 export function connectViews(card: ClusterCard, built: StoreLog, openDownload: () => void): void {
   const { cell } = card;
   const page = new ClusterPage(card, built);
-  const [own, sheet] = [part('.own-run'), part('.challenge-sheet')];
+  const [runPanel, sheet] = [part('.own-run'), part('.challenge-sheet')];
   const canUndo = computed(() => page.canUndo);
   const hasCommands = computed(() => commandsIn(cell.text.value).some((line) => line !== FIRST_COMMAND));
   const close = (): void => {
     page.backToCommands();
     part('.own-run .scroller').focus();
   };
-  takeOver(own, () => (
+  renderOver(runPanel, () => (
     <RunningCluster
       {...page.shown.value}
       canUndo={canUndo.value}
@@ -33,7 +36,7 @@ export function connectViews(card: ClusterCard, built: StoreLog, openDownload: (
       actions={page}
     />
   ));
-  takeOver(
+  renderOver(
     sheet,
     () =>
       page.sheet.value && (
@@ -47,7 +50,7 @@ export function connectViews(card: ClusterCard, built: StoreLog, openDownload: (
         />
       ),
   );
-  takeOver(part('.challenges'), () => (
+  renderOver(part('.challenges'), () => (
     <Challenges
       solved={page.solved.value}
       failing={page.failing.value}

@@ -1,4 +1,6 @@
-/** The reader's saved cluster and their answers. "Your cluster" and the download both read them here. */
+/**
+ * Loads and saves the reader's cluster and exercise answers, for the "Your cluster" page and its download.
+ */
 import { signal } from '@preact/signals';
 import { courseExercises, YOUR_CLUSTER } from '../../../explain/course.ts';
 import { type Files, splitFiles } from '../../../runtime/card-text.ts';
@@ -20,13 +22,13 @@ export class ClusterWork {
   readonly #original: string;
   readonly #saved = signal<{
     readonly passed: Files;
-    /** The origin of each tab's answer. */
+    /** Where each tab's answer came from, such as the reader or a link. */
     readonly origins: Readonly<Record<string, Origin>>;
     readonly cluster: readonly Revision[];
     readonly notes: readonly Revision[];
   }>({ passed: {}, origins: {}, cluster: [], notes: [] });
 
-  /** @param original the book's text of the card */
+  /** @param original The book's unedited text for the card. */
   constructor(work: DraftStorage, original: string) {
     this.#work = work;
     this.#original = original;
@@ -44,14 +46,17 @@ export class ClusterWork {
     return this.#saved.value.origins[tab] ?? OWN;
   }
 
-  /** The newest text in the card's history that doesn't wait for Run. */
+  /** Returns the newest text in `history` that may run without the reader pressing Run first. */
   trustedTextIn(history: readonly Revision[]): string {
     const trusted = history.findLast(({ waitsForRun }) => !waitsForRun);
     if (!trusted) return this.#original;
     return trusted.waitsForRun === undefined ? (this.notes.beforeLink ?? trusted.text) : trusted.text;
   }
 
-  /** What "Your cluster" opens on, without any code that waits for Run. */
+  /**
+   * The saved cluster with new answers imported, leaving out code from elsewhere that the reader hasn't run
+   * yet.
+   */
   get ownText(): string {
     const { cluster, passed } = this.#saved.value;
     const ran = Object.entries(passed).filter(([tab]) => !this.originOfAnswer(tab).waitsForRun);
@@ -93,7 +98,10 @@ export class ClusterWork {
     this.note({ taken: { ...this.notes.taken, ...answers } });
   }
 
-  /** For a page without the card. The tab's old text stays in the card's history. */
+  /**
+   * Imports the reader's answer into a tab of the saved cluster, from a page that doesn't have the card. The
+   * tab's old text stays in the card's history.
+   */
   async takeAnswer(tab: string): Promise<void> {
     const answer = { [tab]: this.sources.passed[tab] ?? '' };
     const text = withTabs(this.ownText, answer);
@@ -110,12 +118,17 @@ export class ClusterWork {
   }
 }
 
-/** The reader may work in another tab, or go to another page and come back. */
+/**
+ * Calls `read` whenever the saved work may have changed, such as in another browser tab or on another page.
+ */
 export function whenWorkChanges(work: PageWork, read: () => Promise<void>): void {
   work.listen(() => void read());
   addEventListener('pageshow', ({ persisted }) => persisted && void read());
   document.addEventListener('visibilitychange', () => document.hidden || void read());
 }
 
-/** A setting can turn Firefox's storage per page off, and then this page knows of the texts that others have saved. */
+/**
+ * Whether this page may be unable to read other pages' work, as in Firefox on `file:` URLs. A Firefox setting
+ * turns that isolation off, so this is false if the page can see any saved texts.
+ */
 export const mayLackOtherPages = (): boolean => hasStoragePerPage() && readMarker().texts.length === 0;

@@ -31,7 +31,7 @@ export function connectCluster(): void {
   followKeyboard();
   const views = loadViews(card, element);
   part('#picture').setAttribute('data-ready', '');
-  // A first visit has no answers to wait for.
+  // Only wait for saved work while the page opens if the reader has any.
   if (pageProgress().marker.peek().texts.length > 0)
     void whileOpening(Promise.all([cell.keep(), views]).then(() => cell.runs.settled()));
   void whileReading()
@@ -46,7 +46,10 @@ export function connectCluster(): void {
     );
 }
 
-/** The build has drawn the book's cluster, so the views only load once something may change. */
+/**
+ * Lazily loads the interactive log and challenges. The book's cluster is prerendered, so they aren't needed
+ * until the reader uses the page or has saved work.
+ */
 async function loadViews(card: ClusterCard, element: HTMLElement): Promise<void> {
   const { cell } = card;
   const presses = holdPresses([part('.own-run'), part('.challenges')]);
@@ -95,7 +98,7 @@ async function openDownload(card: ClusterCard): Promise<void> {
     />
   );
   render(<Download />, box);
-  // Otherwise, it would try nginx after every key.
+  // Unmount on close, or the hidden dialog would rerun its nginx test after every keystroke.
   dialog.addEventListener('close', () => render(null, box), { once: true });
   dialog.showModal();
 }

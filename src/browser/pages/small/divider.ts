@@ -1,6 +1,11 @@
-/** The line between the editor and the challenges. Dragging it, or the arrow keys, share out their height. */
+/**
+ * The splitter between the editor and the challenges. Dragging it or pressing the arrow keys resizes them.
+ */
 
-/** The editor's share of the column, in percent. The style sheet keeps both parts usable. */
+/**
+ * The limits and the arrow-key step for the editor's height, in percent of the column. The style sheet also
+ * enforces minimum heights.
+ */
 const SHARE = { min: 25, max: 90, perKey: 5 } as const;
 
 export function connectDivider(divider: HTMLElement): void {

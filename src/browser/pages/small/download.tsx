@@ -1,4 +1,7 @@
-/** Says whose each file of the reader's cluster is, tries nginx on it, and downloads exactly those files. */
+/**
+ * The download panel for the reader's cluster. It lists where each file came from, tests that the cluster can
+ * run nginx, and downloads those files as a zip.
+ */
 import { render, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { downloadAs } from '../../base/dom/download.ts';
@@ -10,14 +13,16 @@ import { tabsIn, withCommands } from './cluster-text.ts';
 import { ClusterWork, mayLackOtherPages, whenWorkChanges } from './cluster-work.ts';
 
 interface Props {
-  /** A text that the reader has written or run. */
+  /** The cluster's files as one text. It must be code that the reader has written or chosen to run. */
   readonly text: string;
   readonly sources: Sources;
-  /** The text is a link's or a submission's. */
+  /** Whether the text came from a link or a classroom submission. */
   readonly isForeign?: boolean;
+  /** Whether code from a link, a handout or a file was left out, because the reader hasn't run it yet. */
   readonly lacksLink: boolean;
-  /** Why this page doesn't have the reader's work. */
-  readonly trouble?: string | undefined;
+  /** The reason why this page can't read the reader's work, if it can't. */
+  readonly storageError?: string | undefined;
+  /** The tabs that get a "Use my latest answer" button. */
   readonly offered: readonly string[];
   onTake(tab: string): void;
 }
@@ -30,9 +35,17 @@ const labels = {
 
 export const loadZip = () => import('./zip.ts');
 
-export function Download({ text, sources, isForeign, lacksLink, trouble, offered, onTake }: Props): VNode {
+export function Download({
+  text,
+  sources,
+  isForeign,
+  lacksLink,
+  storageError,
+  offered,
+  onTake,
+}: Props): VNode {
   const trial = useNginxTrial(withCommands(text, []));
-  // A link can hold other files too, such as a serve.ts, which never runs in the page.
+  // Only include the known tabs. A link could add other files, such as a serve.ts, which the page never runs.
   const tabs = Object.fromEntries(Object.entries(tabsIn(text)).filter(([name]) => name in sources.book));
   const [hasFailed, setHasFailed] = useState(false);
   const save = (): void =>
@@ -45,10 +58,10 @@ export function Download({ text, sources, isForeign, lacksLink, trouble, offered
       <div role="status">
         {trial?.warning && <p class="warning">{trial.warning}</p>}
         {hasFailed && <p class="warning">Couldn’t load the files. Check your connection and reload.</p>}
-        {trouble && (
+        {storageError && (
           <p class="warning">
-            {trouble}, so this download has the book’s files. To get yours, press Download on the page “Your
-            cluster”.
+            {storageError}, so this download has the book’s files. To get yours, press Download on the page
+            “Your cluster”.
           </p>
         )}
         {lacksLink && (
@@ -83,7 +96,10 @@ export function Download({ text, sources, isForeign, lacksLink, trouble, offered
   );
 }
 
-/** Undefined until nginx has been tried on this text. */
+/**
+ * Tests whether the cluster in `text` runs nginx, and caches the result. Returns undefined until the test
+ * ends.
+ */
 function useNginxTrial(text: string): { readonly warning?: string | undefined } | undefined {
   const [warnings, setWarnings] = useState(
     () => new Map<string, string | undefined>([[withCommands(bookCluster, []), undefined]]),
@@ -98,7 +114,9 @@ function useNginxTrial(text: string): { readonly warning?: string | undefined } 
   return warnings.has(text) ? { warning: warnings.get(text) } : undefined;
 }
 
-/** For a page that doesn't have the card. */
+/**
+ * Renders the download panel from the reader's saved work, on a page that doesn't have the cluster's card.
+ */
 export async function offerDownload(box: HTMLElement): Promise<void> {
   const saved = await pageWork();
   const work = new ClusterWork(saved, bookCluster);
@@ -112,7 +130,7 @@ export async function offerDownload(box: HTMLElement): Promise<void> {
       text={work.ownText}
       sources={work.sources}
       lacksLink={work.hasWaitingCode}
-      trouble={saved.trouble ? 'This page can’t read your saved work' : perPage}
+      storageError={saved.trouble ? 'This page can’t read your saved work' : perPage}
       offered={offeredAnswers(work.ownText, work.sources)}
       onTake={(tab) => void work.takeAnswer(tab)}
     />

@@ -1,4 +1,7 @@
-/** What follows the last challenge: what the reader has built, its link and download, and ideas for going on. */
+/**
+ * The screen after the last challenge: a summary of what the reader built, buttons to share and download it,
+ * and more ideas.
+ */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { Words } from '../../base/code/words.tsx';

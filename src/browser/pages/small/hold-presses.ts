@@ -1,9 +1,11 @@
-/** Lets the reader use the build's buttons and forms before their code has loaded. */
+/**
+ * Queues clicks and submits on prerendered buttons and forms, and replays them once their code has loaded.
+ */
 
 interface HeldPresses {
-  /** Resolves when the reader turns to one of them. */
+  /** Resolves when the reader first focuses or clicks one of the controls. */
   readonly isWanted: Promise<unknown>;
-  /** Repeats the presses so far, and lets later ones through. */
+  /** Replays the queued clicks and submits, and stops intercepting new ones. */
   release(): void;
 }
 

@@ -1,8 +1,11 @@
-/** Finds TypeScript that runs in the page, and not in the download. Node.js only removes types. */
+/**
+ * Detects TypeScript syntax that works in the page but not in the download, because Node.js only strips
+ * types.
+ */
 import type { Files } from '../../../runtime/card-text.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
 
-const refused = [
+const unsupportedSyntax = [
   [/\benum(?<!declare (?:const )?enum)\s+[\w$]+\s*\{/, 'an enum. Use strings or a plain object'],
   [
     /\bconstructor\s*\((?:[^{]*?,)?\s*(?:public|private|protected|readonly)\s+\w/,
@@ -14,7 +17,7 @@ const refused = [
 export function syntaxWarning(tabs: Files): string | undefined {
   for (const [name, text] of Object.entries(tabs).filter(([name]) => name.endsWith('.ts'))) {
     const code = scanCode(text).bare;
-    for (const [pattern, what] of refused) {
+    for (const [pattern, what] of unsupportedSyntax) {
       const at = code.search(pattern);
       if (at < 0) continue;
       const line = code.slice(0, at).split('\n').length;

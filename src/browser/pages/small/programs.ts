@@ -1,4 +1,4 @@
-/** The programs that try out a reader's cluster. */
+/** Builds the programs that test a reader's cluster: the nginx test and the challenge checks. */
 import type { ChallengeId } from '../../../../content/cells/small/challenges/texts.ts';
 import { YOUR_CLUSTER } from '../../../explain/course.ts';
 import { type Files, programOfText } from '../../../runtime/card-text.ts';
@@ -30,7 +30,7 @@ const filesWith = (text: string): Files => ({
   ...programOfText(text, `content/cells/${YOUR_CLUSTER.firstFile}`).files,
 });
 
-/** Runs plain nginx on the cluster in this text. */
+/** Builds a program that runs only `kubectl run nginx` on the cluster whose files are in `text`. */
 export const nginxProgram = (text: string): Program => ({
   files: filesWith(withCommands(text, [FIRST_COMMAND])),
   entry: CLUSTER_DRIVER,

@@ -1,4 +1,4 @@
-/** The prompt below the log, with a few commands to click. */
+/** The command prompt below the log on the "Your cluster" page, with suggested commands to click. */
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
@@ -6,21 +6,21 @@ import { COMMANDS_MAX, commandLines } from './cluster-text.ts';
 
 interface Props {
   readonly log: StoreLog;
-  /** Undefined while no command can run. */
+  /** Called with the entered commands. Leave it undefined to disable the prompt. */
   readonly onType: ((lines: string[]) => void) | undefined;
 }
 
-/** What's worth typing next in this cluster, without the word `kubectl`. */
+/** Suggests commands to type next in this cluster, without the leading `kubectl`. */
 function suggestionsFor({ commands, nodes }: StoreLog): string[] {
-  const isNew = (words: string): boolean => !commands.some(({ line }) => line.includes(words));
+  const isNew = (command: string): boolean => !commands.some(({ line }) => line.includes(command));
   const pod = nodes.flatMap(({ pods }) => pods).at(-1)?.name;
   const forWeb = ['apply -f web.yaml', 'scale rs web --replicas 4'].find(isNew);
-  return [forWeb, 'get pods', pod ? `delete pod ${pod}` : 'get nodes'].flatMap((words) => words ?? []);
+  return [forWeb, 'get pods', pod ? `delete pod ${pod}` : 'get nodes'].flatMap((command) => command ?? []);
 }
 
 export function Prompt({ log, onType }: Props): VNode {
   const field = useRef<HTMLInputElement>(null);
-  /** How far Up has gone back, and what the field had before that. */
+  /** The position in the command history (ArrowUp goes back), and the text that was in the field before. */
   const recall = useRef({ back: 0, draft: '' }).current;
 
   const type = (text: string): boolean => {
@@ -37,14 +37,14 @@ export function Prompt({ log, onType }: Props): VNode {
     event.preventDefault();
     if (field.current && type(field.current.value)) [field.current.value, recall.back] = ['', 0];
   };
-  // A field would join several lines into one.
+  // Runs a multi-line paste directly, because the input would join its lines into one.
   const paste = (event: ClipboardEvent): void => {
     const text = event.clipboardData?.getData('text/plain').trim() ?? '';
     if (!text.includes('\n')) return;
     event.preventDefault();
     type(text);
   };
-  const goThroughCommands = (event: KeyboardEvent): void => {
+  const browseHistory = (event: KeyboardEvent): void => {
     const step = { ArrowUp: 1, ArrowDown: -1 }[event.key];
     if (!step || !field.current) return;
     event.preventDefault();
@@ -67,14 +67,14 @@ export function Prompt({ log, onType }: Props): VNode {
           autoCorrect="off"
           spellcheck={false}
           enterkeyhint="send"
-          onKeyDown={goThroughCommands}
+          onKeyDown={browseHistory}
           onPaste={paste}
         />
       </label>
       <fieldset aria-label="Commands to try">
-        {suggestionsFor(log).map((words, at) => (
-          <button key={at} type="button" disabled={!onType} onClick={() => type(`kubectl ${words}`)}>
-            {words}
+        {suggestionsFor(log).map((command, at) => (
+          <button key={at} type="button" disabled={!onType} onClick={() => type(`kubectl ${command}`)}>
+            {command}
           </button>
         ))}
       </fieldset>

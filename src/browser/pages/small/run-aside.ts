@@ -1,4 +1,7 @@
-/** Runs the reader's cluster on commands of ours, and leaves the page's own run alone. */
+/**
+ * Runs a test program on the reader's cluster in the background, without affecting the run that the page
+ * shows.
+ */
 
 import { storeLogIn } from '../../../../content/cells/small/driver/check.ts';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
@@ -18,7 +21,7 @@ export const outcomeOf = (outputs: readonly Output[]): LogOrError => ({
 export async function runAside(sandbox: CellRuntime, program: Program): Promise<LogOrError> {
   const outputs: Output[] = [];
   const run = sandbox.run(program, {
-    // No button offers more time for these runs.
+    // Double the time limit, because the reader has no button to retry these runs with more time.
     timeoutMs: 2 * runLimitMs(),
     reusesWorker: true,
     onMessage: (message) => message.type === 'output' && outputs.push(message.output),

@@ -23,7 +23,7 @@ export interface ClusterActions {
 interface Props extends Shown {
   readonly waitsForRun?: boolean;
   readonly canUndo?: boolean;
-  /** The build has none. */
+  /** Undefined when the view is prerendered at build time. */
   readonly actions?: ClusterActions;
 }
 
@@ -43,7 +43,7 @@ export function RunningCluster({
   const lines = log.commands.map(({ line }) => line).join('\n');
   const lastCount = useRef(count);
   const hasGrown = useMemo(() => count > lastCount.current, [lines]);
-  // Only a new command scrolls the log. After an edit, the reader is watching the rows in view.
+  // Scroll to the end only for a new command. After a code edit, the reader is watching the visible rows.
   useLayoutEffect(() => {
     if (hasGrown) scroller.current?.scrollTo(0, scroller.current.scrollHeight);
     lastCount.current = count;

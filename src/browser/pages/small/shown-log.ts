@@ -1,4 +1,7 @@
-/** Which log "Your cluster" shows. Half-typed code has errors too, so those wait for a pause in the typing. */
+/**
+ * Decides which log the "Your cluster" page shows. Errors are delayed until the reader pauses, because
+ * half-typed code usually has some.
+ */
 import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
@@ -10,29 +13,38 @@ import { outcomeOf } from './run-aside.ts';
 
 export interface Shown {
   readonly log: StoreLog;
-  /** The same commands before the reader's edit. */
+  /** The log of the same commands before the reader's edit, for comparison. */
   readonly before?: StoreLog | undefined;
   readonly error?: CellError | undefined;
-  /** The log isn't from the code in the tabs. */
+  /** Whether the log is stale, meaning that it didn't come from the code that's now in the tabs. */
   readonly isOld?: boolean;
-  /** The page's first run hasn't ended. */
+  /** Whether the page's first run is still in progress. */
   readonly isStarting?: boolean;
 }
 
-/** The commands that the log doesn't have yet are listed without a result. */
-function listing(log: StoreLog, lines: readonly string[]): StoreLog {
+/**
+ * Returns `log` with `lines` as its commands. From the first one that differs, they're listed without
+ * results.
+ */
+function withPendingCommands(log: StoreLog, lines: readonly string[]): StoreLog {
   const differs = lines.findIndex((line, at) => line !== log.commands[at]?.line);
-  const kept = log.commands.slice(0, differs < 0 ? lines.length : differs);
-  const rest = lines.slice(kept.length).map((line) => ({ line, printed: '', rows: [], more: 0 }));
-  return { ...log, commands: [...kept, ...rest], folded: Math.min(log.folded, kept.length) };
+  const unchanged = log.commands.slice(0, differs < 0 ? lines.length : differs);
+  const rest = lines.slice(unchanged.length).map((line) => ({ line, printed: '', rows: [], more: 0 }));
+  return { ...log, commands: [...unchanged, ...rest], folded: Math.min(log.folded, unchanged.length) };
 }
 
-/** @param built the log of the book's text */
+/**
+ * Returns a signal with the log to show for the cell. It starts as `built`, the prebuilt log of the book's
+ * cluster.
+ */
 export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
   const shown = signal<Shown>({ log: built });
   let [shownCode, shownAt] = [cell.source.original, Number.NEGATIVE_INFINITY];
-  /** The last log without an error that was there long enough to be read. */
-  let seen: StoreLog | undefined;
+  /**
+   * The log that edits are compared with: the last error-free one that stayed on screen long enough to be
+   * read.
+   */
+  let baseline: StoreLog | undefined;
 
   function show({ code, outputs, wasAskedFor }: Result): (() => void) | undefined {
     const { log } = outcomeOf(cell.store.latest.value?.outputs ?? []);
@@ -40,22 +52,22 @@ export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
     const isEdit = commandsIn(code).join('\n') === commandsIn(shownCode).join('\n');
     const draw = (): undefined => {
       const last = shown.peek();
-      if (!isEdit) seen = undefined;
+      if (!isEdit) baseline = undefined;
       else if (
         !last.error &&
         !last.isOld &&
         code !== shownCode &&
-        (!seen || performance.now() - shownAt > SETTLED_MS)
+        (!baseline || performance.now() - shownAt > SETTLED_MS)
       )
-        seen = last.log;
+        baseline = last.log;
       [shownCode, shownAt] = [code, performance.now()];
       shown.value = log
         ? {
             log,
             error: error && { ...error, message: log.bug?.message ?? error.message },
-            before: error ? undefined : seen,
+            before: error ? undefined : baseline,
           }
-        : { log: listing(last.log, commandsIn(code)), error, isOld: true };
+        : { log: withPendingCommands(last.log, commandsIn(code)), error, isOld: true };
     };
     if (!error || wasAskedFor || !isEdit) return draw();
     const timer = setTimeout(draw, SETTLED_MS);
@@ -69,7 +81,10 @@ export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
     if (cell.origin.value.waitsForRun) {
       const nodes = built.nodes.map((node) => ({ ...node, pods: [] }));
       shownCode = '';
-      shown.value = { log: listing({ ...built, commands: [], nodes }, commandsIn(text)), isOld: true };
+      shown.value = {
+        log: withPendingCommands({ ...built, commands: [], nodes }, commandsIn(text)),
+        isOld: true,
+      };
     } else if (!cell.store.latest.peek()) {
       if (text === cell.source.original) shown.value = { log: built };
       else if (result?.run === undefined && !cell.editors.current.peek())

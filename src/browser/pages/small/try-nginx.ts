@@ -1,4 +1,4 @@
-/** Tries plain nginx on a reader's cluster, before they download it. */
+/** Tests that a reader's cluster can run an nginx Pod, before they download it. */
 import { storeOf } from '../../state/run/store-of.ts';
 import { tabsIn } from './cluster-text.ts';
 import { syntaxWarning } from './node-syntax.ts';

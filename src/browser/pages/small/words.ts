@@ -1,14 +1,16 @@
-/** What "Your cluster" and its download say about a run. */
+/** Builds the messages about a run for the "Your cluster" page and its download. */
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { podsIn } from '../../pictures/output/trays.tsx';
 import { fileNameOf } from '../../widgets/cell/source.ts';
 import type { LogOrError } from './run-aside.ts';
 
-const errorWords = ({ file, line, message }: CellError): string =>
+const formatError = ({ file, line, message }: CellError): string =>
   file && line ? `${fileNameOf(file)}, line ${line}: ${message}` : message;
 
-/** Compares the same commands before and after an edit. */
+/**
+ * Describes how an edit changed where the Pods end up, given logs of the same commands before and after it.
+ */
 export function editWords(before: StoreLog, after: StoreLog): string {
   const nodesIn = (log: StoreLog) => new Map(podsIn(log).map(({ name, node }) => [name, node]));
   const [old, now] = [nodesIn(before), nodesIn(after)];
@@ -43,13 +45,13 @@ export function challengeVerdict({ log, error }: LogOrError): ChallengeVerdict {
   if (failed || error || checks.length === 0)
     return {
       isSolved: false,
-      words: failed?.words ?? (error ? errorWords(error) : 'The check didn’t run to its end.'),
+      words: failed?.words ?? (error ? formatError(error) : 'The check didn’t run to its end.'),
     };
   const outcome = checks.findLast((check) => check.outcome)?.outcome;
   return { isSolved: true, words: outcome ? `Solved: ${outcome.replaceAll('**', '')}` : 'Solved.' };
 }
 
-/** For a run of nothing but `kubectl run nginx`. Undefined if nginx runs. */
+/** Explains why nginx didn't start in a run of only `kubectl run nginx`. Returns undefined if it started. */
 export function nginxWarning({ log, error }: LogOrError): string | undefined {
   if (error?.failure) return `Couldn’t try nginx on this cluster. ${error.message}`;
   const pods = log ? podsIn(log) : [];
@@ -57,7 +59,7 @@ export function nginxWarning({ log, error }: LogOrError): string | undefined {
   const [[command], [pod]] = [log?.commands ?? [], pods];
   const refusal = command?.rows.find(({ kind }) => kind === 'refusal')?.detail;
   let why = pod ? `It stays ${pod.phase}${pod.node ? '' : ', without a node'}.` : 'Its Pod is deleted.';
-  if (error) why = errorWords(error);
+  if (error) why = formatError(error);
   else if (command?.failed) why = command.printed;
   else if (refusal) why = `A write is refused: ${refusal}`;
   return `Plain nginx wouldn’t start on this cluster. ${why}`;

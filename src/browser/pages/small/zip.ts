@@ -1,4 +1,4 @@
-/** The small control plane as a folder that plain Node.js can run. */
+/** Packs the reader's small control plane into a zip file, as a project that plain Node.js can run. */
 import { strToU8, zipSync } from 'fflate';
 import type { Files } from '../../../runtime/card-text.ts';
 import { withoutImportFolder } from '../../../runtime/scan-code.ts';
@@ -24,7 +24,7 @@ const PACKAGE = {
   devDependencies: { '@types/node': '^24', typescript: '^6' },
 };
 
-/** It only accepts the TypeScript that Node.js can run. */
+/** The project's tsconfig.json. It only allows the TypeScript syntax that Node.js can run. */
 const TSCONFIG = {
   compilerOptions: {
     target: 'es2023',
@@ -48,7 +48,7 @@ const sources = import.meta.glob<string>(
   { query: '?raw', import: 'default', eager: true },
 );
 
-/** The download has them all in one folder. */
+/** The book's source files, flattened into one folder, with their imports adjusted to match. */
 const bookFiles: Files = Object.fromEntries(
   Object.entries(sources).map(([path, text]) => [
     path.replace(/.*\//, ''),
@@ -56,7 +56,7 @@ const bookFiles: Files = Object.fromEntries(
   ]),
 );
 
-/** @param tabs the files that take the place of the book's, by their names */
+/** Creates the zip file. Each file in `tabs` replaces the book's file of the same name. */
 export function zipOf(tabs: Files): Uint8Array<ArrayBuffer> {
   const files = Object.entries({
     ...bookFiles,

@@ -1,4 +1,4 @@
-/** "Show as code": the run with the reader's interventions, as a program in a card. */
+/** The "Show as code" dialog. It shows the story's run, with the reader's changes, as an editable program. */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { switchNames } from './examples.ts';
@@ -8,13 +8,13 @@ export function AsCode({ page }: PageProps): ComponentChildren {
   const { telling } = page;
   const [isMissing, setMissing] = useState(false);
   const { programs } = telling.premise.peek();
-  const own = switchNames.flatMap((name) =>
+  const extraFiles = switchNames.flatMap((name) =>
     programs[name] ? [[`${name}.ts`, programs[name].trimEnd()]] : [],
   );
   const text = telling.shown.peek().program ?? '';
   useEffect(() => {
-    const program = { files: { 'story.ts': text, ...Object.fromEntries(own) }, entry: 'story.ts' };
-    // An edited program may have come with a link.
+    const program = { files: { 'story.ts': text, ...Object.fromEntries(extraFiles) }, entry: 'story.ts' };
+    // Treat an edited webhook or plugin as untrusted, because it may have come from a link.
     const isFromOutside = switchNames.some(
       (name) => ![undefined, telling.originals[name]].includes(programs[name]),
     );

@@ -1,4 +1,7 @@
-/** The title page's address, for the poster. Undefined if it would only work on this computer. */
+/**
+ * Returns the title page's URL, which is printed on the story's poster. Undefined for a file or localhost
+ * URL.
+ */
 export function bookAddress(): string | undefined {
   const address = new URL(
     '.',

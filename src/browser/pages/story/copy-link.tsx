@@ -4,48 +4,48 @@ import { useEffect, useState } from 'preact/hooks';
 import { copyText } from '../../base/dom/copy-text.ts';
 import type { PageProps } from './page.ts';
 
-interface Said {
-  readonly words: string;
-  /** The address, if the reader has to copy it by hand. */
+interface CopyStatus {
+  readonly message: string;
+  /** The link's URL. It's only set if copying failed, so that the reader can copy it by hand. */
   readonly address?: string;
 }
 
 export function CopyLink({ page: { telling } }: PageProps): ComponentChildren {
-  const [said, setSaid] = useState<Said | undefined>(undefined);
+  const [status, setStatus] = useState<CopyStatus | undefined>(undefined);
   const [premise, scene] = [telling.shownPremise.value, telling.scene.value];
-  useEffect(() => setSaid(undefined), [premise, scene]);
+  useEffect(() => setStatus(undefined), [premise, scene]);
   const makeLink = async () => {
     const { sendStory, contentsOf } = await import('./link.ts');
-    const made = await sendStory({ ...premise, scene }, telling.originals);
-    if (!made) throw new Error('Nothing was copied.');
+    const encoded = await sendStory({ ...premise, scene }, telling.originals);
+    if (!encoded) throw new Error('Nothing was copied.');
     return {
-      address: location.href.replace(/#.*|$/, made.fragment),
-      contents: contentsOf(premise, telling.originals, made.hadSecrets),
+      address: location.href.replace(/#.*|$/, encoded.fragment),
+      contents: contentsOf(premise, telling.originals, encoded.hadSecrets),
     };
   };
-  const copy = async (): Promise<Said> => {
+  const copy = async (): Promise<CopyStatus> => {
     const link = makeLink();
     const isCopied = await copyText(link.then(({ address }) => address));
     const { address, contents } = await link;
     return isCopied
-      ? { words: `Link copied. ${contents}` }
-      : { words: `Copy this link. ${contents}`, address };
+      ? { message: `Link copied. ${contents}` }
+      : { message: `Copy this link. ${contents}`, address };
   };
   return (
     <span class="copy-link">
       <button
         type="button"
-        onClick={() => copy().then(setSaid, ({ message }: Error) => setSaid({ words: message }))}
+        onClick={() => copy().then(setStatus, ({ message }: Error) => setStatus({ message }))}
       >
         Copy link
       </button>
       <output>
-        {said?.words}
-        {said?.address && (
+        {status?.message}
+        {status?.address && (
           <input
             readOnly
             aria-label="Link"
-            value={said.address}
+            value={status.address}
             onFocus={({ currentTarget }) => currentTarget.select()}
           />
         )}

@@ -1,4 +1,7 @@
-/** The dialog, which takes a manifest, or shows the followed document or the run as code. */
+/**
+ * The story's modal dialog. It asks for a manifest, shows the YAML of the object that the story follows, or
+ * shows the run as code.
+ */
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { BadInput, checkSize, MANIFEST_CHARS_MAX } from '../../../explain/manifest/bad-input.ts';
@@ -28,8 +31,8 @@ export function Dialogs({ page }: PageProps): ComponentChildren {
   );
 }
 
-/** Shows a problem with the input in the manifest's dialog. */
-async function orProblem(page: StoryPage, work: () => Promise<void>): Promise<void> {
+/** Runs `work`, and shows any error from it in the manifest dialog. */
+async function catchInputError(page: StoryPage, work: () => Promise<void>): Promise<void> {
   try {
     await work();
   } catch (error) {
@@ -39,7 +42,7 @@ async function orProblem(page: StoryPage, work: () => Promise<void>): Promise<vo
 
 export function runFiles(page: StoryPage, files: readonly File[]): Promise<void> {
   openManifest(page);
-  return orProblem(page, async () => {
+  return catchInputError(page, async () => {
     const manifest = await textOfFiles(files);
     page.manifest.set(manifest);
     await begin(page, { command: '', manifest });
@@ -58,7 +61,7 @@ function Manifest({ page }: PageProps): ComponentChildren {
   }, []);
   const run = (event: Event): void => {
     event.preventDefault();
-    void orProblem(page, async () => {
+    void catchInputError(page, async () => {
       checkSize(text.length);
       await begin(page, { command: '', manifest: text });
     });
@@ -66,7 +69,7 @@ function Manifest({ page }: PageProps): ComponentChildren {
   return (
     <form onSubmit={run}>
       <h2 id="story-dialog">Your own YAML</h2>
-      {isLarge && line && <pre>{excerpt(text, line)}</pre>}
+      {isLarge && line && <pre>{formatExcerpt(text, line)}</pre>}
       <textarea
         ref={field}
         aria-labelledby="story-dialog"
@@ -127,8 +130,8 @@ function selectLine(field: HTMLTextAreaElement, line: number): void {
   );
 }
 
-/** A line and its neighbors, with their numbers. */
-function excerpt(text: string, line: number): string {
+/** Formats a line and the three lines on either side of it, with line numbers. */
+function formatExcerpt(text: string, line: number): string {
   const first = Math.max(1, line - 3);
   const lines = text.split(/\r\n?|\n/).slice(first - 1, line + 3);
   return lines

@@ -1,6 +1,12 @@
-/** Keeps what the reader typed or pressed on the first screen before the page's script came. Story.astro notes the press. */
+/**
+ * Preserves what the reader typed or clicked on the first screen before the page's script loaded. Story.astro
+ * records the click in `data-pressed`.
+ */
 
-/** Call this before the first screen is drawn again, and its result afterward. */
+/**
+ * Captures the early input. Call this before rerendering `screen`, and call the returned function afterward
+ * to replay the input.
+ */
 export function takeEarlyInput(screen: HTMLElement): () => void {
   const before = screen.querySelector('textarea');
   const hadFocus = before === document.activeElement;

@@ -1,4 +1,7 @@
-/** The end of the story: the scenes that a stuck run never reached, and the poster's text. */
+/**
+ * The end of the story: the scenes that a stuck run never reached, and a summary that can be saved as a
+ * poster.
+ */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { posterLinesOf } from '../../pictures/world/story/poster-lines.ts';

@@ -1,11 +1,14 @@
-/** The examples on the first screen. The build runs each one with every setting of the two switches. */
+/**
+ * The examples on the story's first screen. The build runs each with every combination of the webhook and
+ * plugin switches.
+ */
 import type { StoryInput } from '../../../explain/story/input.ts';
 
 export interface Example {
   readonly id: string;
   readonly label: string;
   readonly input: StoryInput;
-  /** For one that gets stuck: the button that goes back to the plain Pod. */
+  /** The label of the button that goes back to the plain Pod. Only examples that get stuck have one. */
   readonly mend?: string;
 }
 
@@ -85,5 +88,7 @@ export const switchNames = ['webhook', 'plugin'] as const;
 
 export type SwitchName = (typeof switchNames)[number];
 
-/** The name of a story that the build has run, such as `pod-webhook`. */
+/**
+ * Returns the name of the prebuilt story for an example and the switches that are on, such as `pod-webhook`.
+ */
 export const builtName = ({ id }: Example, on: readonly SwitchName[]): string => [id, ...on].join('-');

@@ -1,4 +1,4 @@
-/** The command and the examples on the first screen. */
+/** The command field and the examples on the story's first screen. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { StoryInput } from '../../../explain/story/input.ts';
@@ -7,7 +7,7 @@ import type { StoryLink } from './link.ts';
 import { follow, type PageProps, type StoryPage } from './page.ts';
 import { ProblemNote } from './words.tsx';
 
-/** Tells the story for an input, and goes to its first scene. */
+/** Runs the story for `input`, and scrolls to its first scene if that succeeds. */
 export async function begin(page: StoryPage, input: StoryInput): Promise<void> {
   const { telling } = page;
   if (input === telling.premise.peek().input || (await telling.retell({ input }))) {
@@ -27,7 +27,7 @@ export function FirstScreen({ page }: PageProps): ComponentChildren {
   };
   return (
     <>
-      {offer.value ? <Offer page={page} link={offer.value} /> : <Command page={page} />}
+      {offer.value ? <LinkPreview page={page} link={offer.value} /> : <Command page={page} />}
       <ProblemNote problem={page.dialog.value ? undefined : (telling.problem.value ?? brokenProblem)} />
       <Examples page={page} />
     </>
@@ -75,7 +75,7 @@ function Examples({ page }: PageProps): ComponentChildren {
   );
 }
 
-/** Without `text`, the dialog has what the reader typed there last. */
+/** Opens the manifest dialog with `text`, or by default with what the reader last typed there. */
 export function openManifest(page: StoryPage, text?: string): void {
   if (text !== undefined) page.manifest.text.value = text;
   page.telling.problem.value = undefined;
@@ -130,8 +130,8 @@ function Command({ page }: PageProps): ComponentChildren {
   );
 }
 
-/** What a link has brought, to look at before it runs. */
-function Offer({ page, link }: PageProps & { readonly link: StoryLink }): ComponentChildren {
+/** Previews the command, manifest and code from a shared link, and asks the reader before running them. */
+function LinkPreview({ page, link }: PageProps & { readonly link: StoryLink }): ComponentChildren {
   const { telling } = page;
   const { input, programs } = link;
   const edited = switchNames.filter((name) => ![undefined, telling.originals[name]].includes(programs[name]));

@@ -1,4 +1,7 @@
-/** A scene's one thing to do, and right under it, what came of it. */
+/**
+ * A scene's button that invites the reader to intervene in the run, such as by stopping the scheduler, and
+ * the result below it.
+ */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { isLasting } from '../../../explain/story/interventions/intervention.ts';
@@ -16,23 +19,24 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
   const scene = story.scenes.find((each) => each.id === id);
   const handles = useMemo(() => (scene ? handlesOf(script, scene) : []), [script, scene]);
   const done = story.interventions ?? [];
-  // In the scene about watches, the reader starts the scheduler again. Elsewhere, there may be a second thing to try.
+  // Offer the first intervention that isn't on yet. The `watch` scene always offers its first, which stops
+  // and restarts the scheduler.
   const next = (scene?.kind !== 'watch' && handles.find(({ isOn }) => !isOn)) || handles[0];
   const isTouched = handles.some(({ isOn }) => isOn) || !done.every(isLasting);
   const box = useRef<HTMLDivElement>(null);
   const button = useRef<HTMLButtonElement>(null);
-  // Brings the result into view. If the heading doesn't fit on a phone with all of it, the heading wins.
+  // Scroll the result into view, and then the heading, which takes priority if both don't fit.
   useLayoutEffect(() => {
     if (!isTouched || !isHere) return;
     for (const part of [box.current, document.querySelector(`#scene-${id} > h2`)])
       part?.scrollIntoView({ block: 'nearest', behavior: 'instant' });
   }, [String(done)]);
   if (!scene || (!next && !isTouched)) return null;
-  // An invitation that's been taken up heads its result. One for a second thing to try comes after it.
+  // The button goes above the result if its intervention is done, and below it if it offers another one.
   const isDone = next?.isOn === true && scene.kind !== 'watch';
   const isRunning = isHere && telling.pending.value !== undefined;
   const undo = (): void => {
-    // Undo is about to disappear, and would take the focus with it.
+    // Move the focus off the Undo button, which is about to be removed.
     button.current?.focus({ preventScroll: true });
     void telling.intervene(
       done.filter(

@@ -1,7 +1,7 @@
 /**
- * A link to a story: `#story1.`, and then packed JSON with the input, the programs and the scene. The number is the
- * version. A program that the reader hasn't edited is `true`, so it follows the book. Version 2 adds
- * `interventions`, and a link without any stays at version 1.
+ * Encodes and decodes links to a story. The fragment is `#story<version>.` and then packed JSON with the
+ * input, the programs and the scene. An unedited program is stored as `true`, meaning the book's current one.
+ * Version 2 adds `interventions`, and a link without any stays at version 1.
  */
 import type { StoryInput } from '../../../explain/story/input.ts';
 import { isIntervention } from '../../../explain/story/interventions/intervention.ts';
@@ -12,7 +12,10 @@ import type { Premise, Sources } from './telling.ts';
 
 const VERSION = 2;
 const UNPACKED_BYTES_MAX = 2_000_000;
-/** A longer manifest wouldn't fit, and finding its Secrets would take seconds. */
+/**
+ * The largest manifest to try to encode. A longer one wouldn't fit in a link, and finding its Secrets would
+ * take seconds.
+ */
 const MANIFEST_CHARS_MAX = 600_000;
 const TOO_LARGE = 'This manifest is too large for a link. Send the file instead.';
 
@@ -20,16 +23,22 @@ export interface StoryLink extends Premise {
   readonly scene: string;
 }
 
-interface Made {
+interface EncodedLink {
   readonly fragment: string;
   readonly hadSecrets: boolean;
 }
 
-/** Undefined if the reader canceled. Rejects with a LinkError if the link would be too long. */
-export async function sendStory(link: StoryLink, originals: Sources['originals']): Promise<Made | undefined> {
+/**
+ * Encodes a link for sharing, after the check for sensitive content, which may ask the reader to confirm.
+ * Resolves to undefined if they cancel. Rejects with a LinkError if the link would be too long.
+ */
+export async function sendStory(
+  link: StoryLink,
+  originals: Sources['originals'],
+): Promise<EncodedLink | undefined> {
   const [{ sendOut }, { input }] = await Promise.all([
     import('../../base/dom/way-out.ts'),
-    cleaned(link.input),
+    sanitizeInput(link.input),
   ]);
   const isExample = !!exampleOf(link.input);
   const { command, manifest } = input;
@@ -39,8 +48,10 @@ export async function sendStory(link: StoryLink, originals: Sources['originals']
     ...Object.fromEntries(Object.entries(link.programs).map(([name, text = '']) => [`${name}.ts`, text])),
   };
   const manifests = isExample ? [] : examples.flatMap((example) => example.input.manifest ?? []);
-  // A changed example has been written again, so it's compared with examples that were too.
-  const rewritten = await Promise.all(manifests.map((text) => rewrite({ command: '', manifest: text })));
+  // Removing Secrets reformats a manifest, so reformat the examples too before they're compared with it.
+  const rewritten = await Promise.all(
+    manifests.map((text) => removeSecrets({ command: '', manifest: text })),
+  );
   const known = [...Object.values(originals), ...rewritten.map((each) => each.input.manifest ?? '')];
   return sendOut({ way: 'link', files, known, isCleaned: !isExample }, () => fragmentOf(link, originals));
 }
@@ -48,7 +59,7 @@ export async function sendStory(link: StoryLink, originals: Sources['originals']
 const hasOwnCommand = ({ command }: StoryInput): boolean =>
   command !== '' && !examples.some(({ input }) => input.command === command);
 
-/** Tells the reader what a link to this story holds. */
+/** Describes what a link to this story contains. */
 export function contentsOf(
   { input, programs, interventions = [] }: Premise,
   originals: Sources['originals'],
@@ -64,25 +75,30 @@ export function contentsOf(
   return `It holds ${new Intl.ListFormat('en').format(parts)}${hadSecrets ? ', without the values of Secrets' : ''}. Nothing was sent to a server.`;
 }
 
-const rewrite = async (input: StoryInput): Promise<Cleaned> =>
+const removeSecrets = async (input: StoryInput): Promise<Cleaned> =>
   (await import('../../../explain/story/without-secrets.ts')).withoutSecrets(input);
 
-async function cleaned(input: StoryInput): Promise<Cleaned> {
+async function sanitizeInput(input: StoryInput): Promise<Cleaned> {
   if ((input.manifest?.length ?? 0) > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
-  return exampleOf(input) ? { input, hadSecrets: false } : rewrite(input);
+  return exampleOf(input) ? { input, hadSecrets: false } : removeSecrets(input);
 }
 
-/** Rejects with a LinkError if the link would be too long. */
+/**
+ * Encodes a story as a URL fragment, without Secret values. Rejects with a LinkError if it would be too long.
+ */
 export async function fragmentOf(
   { input: whole, programs, interventions = [], scene }: StoryLink,
   originals: Sources['originals'],
-): Promise<Made> {
-  const { input, hadSecrets } = await cleaned(whole);
-  const own = switchNames.map((name) => [name, programs[name] === originals[name] || programs[name]]);
+): Promise<EncodedLink> {
+  const { input, hadSecrets } = await sanitizeInput(whole);
+  const programFields = switchNames.map((name) => [
+    name,
+    programs[name] === originals[name] || programs[name],
+  ]);
   const isTouched = interventions.length > 0;
   const json = JSON.stringify({
     ...input,
-    ...Object.fromEntries(own),
+    ...Object.fromEntries(programFields),
     ...(isTouched && { interventions }),
     scene,
   });
@@ -92,12 +108,12 @@ export async function fragmentOf(
   return { fragment, hadSecrets };
 }
 
-/** Rejects with a LinkError. */
+/** Decodes a story's URL fragment. Rejects with a LinkError if it's invalid or from a newer version. */
 export async function linkIn(fragment: string, originals: Sources['originals']): Promise<StoryLink> {
   const [, version, packed = ''] = /^#story(\d+)\.(.*)$/.exec(fragment) ?? [];
   if (Number(version) > VERSION)
     throw new LinkError('This link is from a newer version of the book. Reload the page.');
-  const fields = parsed(await unpack(packed, UNPACKED_BYTES_MAX, 'manifest'));
+  const fields = parseFields(await unpack(packed, UNPACKED_BYTES_MAX, 'manifest'));
   const { command, manifest, follow, without, interventions = [], scene } = fields;
   if (typeof command !== 'string' || typeof scene !== 'string') throw new LinkError(broken);
   if (!Array.isArray(interventions) || !interventions.every(isIntervention)) throw new LinkError(broken);
@@ -119,7 +135,7 @@ export async function linkIn(fragment: string, originals: Sources['originals']):
   };
 }
 
-function parsed(json: string): Record<string, unknown> {
+function parseFields(json: string): Record<string, unknown> {
   try {
     return { ...JSON.parse(json) };
   } catch {

@@ -1,4 +1,4 @@
-/** What every part of the title page gets: the story, and the state of the controls around it. */
+/** The state that all components of the title page share: the story, and the controls around it. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { isLasting } from '../../../explain/story/interventions/intervention.ts';
 import { type Clock, createClock } from '../../pictures/clock/clock.ts';
@@ -13,48 +13,55 @@ import type { Telling } from './telling.ts';
 
 export interface StoryPage {
   readonly telling: Telling;
-  /** For the story in the picture, and for the one that the other scenes go on with. */
+  /**
+   * The animation script of the story in the picture, including any intervention that only lasts for this
+   * scene.
+   */
   readonly script: ReadonlySignal<Script>;
+  /** The animation script without such temporary interventions, which the other scenes use. */
   readonly lastingScript: ReadonlySignal<Script>;
   readonly clock: Clock;
   readonly dialog: Signal<'manifest' | 'document' | 'code' | undefined>;
   /** The text in the manifest's dialog. */
   readonly manifest: TypedManifest;
-  /** The line that this dialog selects when it opens. */
+  /** The line number that the manifest dialog selects when it opens. */
   readonly line: Signal<number | undefined>;
-  /** The reader's own versions of the two programs. */
+  /** The reader's drafts of the webhook and the scoring plugin. */
   readonly drafts: Readonly<Record<SwitchName, Draft>>;
-  /** What a link has brought. It waits for a click. */
+  /** The story from a shared link, while it waits for the reader to agree to run it. */
   readonly offer: Signal<StoryLink | undefined>;
   /** Each scene's heading, by its id. */
   readonly titles: Readonly<Record<string, string>>;
-  /** Scrolls to a scene. With `begins`, the keyboard's focus moves to Next. */
-  goTo(scene: string, begins?: boolean): void;
-  /** Whether the scene's text goes on below the window. */
+  /** Scrolls to a scene. If `focusesNext` is true, also moves the focus to the Next button. */
+  goTo(scene: string, focusesNext?: boolean): void;
+  /** Whether the current scene's text continues below the viewport. */
   readonly hasMoreText: ReadonlySignal<boolean>;
-  /** Scrolls to the rest of that text. False if there's none. */
+  /** Scrolls further through the current scene's text. Returns false if its end is already visible. */
   readOn(): boolean;
   /** Starts loading the engine. */
   warmUp(): void;
 }
 
-/** A manifest may have Secrets, so it's only kept until the tab closes, and isn't part of the reader's saved work. */
+/**
+ * The manifest that the reader entered. It may contain Secrets, so it's only stored in sessionStorage, and
+ * not with their saved work.
+ */
 interface TypedManifest {
   readonly text: Signal<string>;
-  /** False if the storage is full or forbidden. */
+  /** Whether the text was saved. False if sessionStorage is full or blocked. */
   readonly isSaved: Signal<boolean>;
   set(text: string): void;
 }
 
 const MANIFEST_KEY = 'one-pod.story.manifest';
 
-function typedManifest(): TypedManifest {
+function createTypedManifest(): TypedManifest {
   const text = signal('');
   const isSaved = signal(true);
   try {
     text.value = sessionStorage.getItem(MANIFEST_KEY) ?? '';
   } catch {
-    // The storage is forbidden.
+    // sessionStorage is blocked, so start with an empty manifest.
   }
   return {
     text,
@@ -75,7 +82,7 @@ export function pageOf(
   telling: Telling,
   rest: Pick<StoryPage, 'titles' | 'goTo' | 'hasMoreText' | 'readOn' | 'warmUp'>,
 ): StoryPage {
-  const program = (name: SwitchName): Draft =>
+  const createDraft = (name: SwitchName): Draft =>
     new Draft({ key: storyKey(name), original: textOfStoryFile(telling.originals[name]) });
   const lastingScript = computed(() => scriptOf(telling.story.value));
   return {
@@ -86,37 +93,45 @@ export function pageOf(
     lastingScript,
     clock: createClock([]),
     dialog: signal(undefined),
-    manifest: typedManifest(),
+    manifest: createTypedManifest(),
     line: signal(undefined),
-    drafts: { webhook: program('webhook'), plugin: program('plugin') },
+    drafts: { webhook: createDraft('webhook'), plugin: createDraft('plugin') },
     offer: signal(undefined),
     ...rest,
   };
 }
 
-/** A draft starts with the reader's own text. The database only loads if it may have a newer one. */
+/**
+ * Loads the webhook and plugin drafts from the saved-work database. Skips loading it if neither was ever
+ * saved.
+ */
 export async function openDrafts({ drafts }: StoryPage): Promise<void> {
   if (!switchNames.some((name) => readMarker().texts.includes(storyKey(name)))) return;
   const work = await (await import('../../state/saved-work/page-work.ts')).pageWork();
   await Promise.all(switchNames.map((name) => drafts[name].open(work)));
 }
 
-/** Shows a program that the reader has run from a link, without saving it. Undefined goes back to the saved text. */
+/**
+ * Shows a link's program in `draft` without saving it. If `file` is undefined, goes back to the saved text.
+ */
 export function showLinked(draft: Draft, file: string | undefined): void {
   if (draft.origin.peek().kind === 'link') draft.showSaved();
   if (file !== undefined && file !== storyFileOf(draft.text.peek()))
     draft.show(textOfStoryFile(file), afterRun(FROM_LINK));
 }
 
-/** Tells a link's story, goes to its scene, and repeats its interventions there. False if the story fails. */
+/**
+ * Runs a link's story, scrolls to its scene, and replays its interventions there. Returns false if the run
+ * fails.
+ */
 export async function follow(
   { telling, drafts, goTo }: StoryPage,
   { scene, interventions = [], ...premise }: StoryLink,
-  begins = false,
+  focusesNext = false,
 ): Promise<boolean> {
   if (!(await telling.retell({ ...premise, interventions: interventions.filter(isLasting) }))) return false;
   for (const name of switchNames) showLinked(drafts[name], premise.programs[name]);
-  goTo(scene, begins);
+  goTo(scene, focusesNext);
   if (!interventions.every(isLasting)) void telling.intervene(interventions, scene);
   return true;
 }

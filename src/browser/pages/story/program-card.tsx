@@ -1,4 +1,6 @@
-/** The card of a switch's program. Its run is the story, told again. */
+/**
+ * The editor card for the story's webhook or scoring plugin. Running the card reruns the story with its code.
+ */
 import { computed, effect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
@@ -15,7 +17,7 @@ import type { PageProps, StoryPage } from './page.ts';
 function createCell(page: StoryPage, name: SwitchName, element: Element): Cell {
   const { telling } = page;
   const source = { key: storyKey(name), original: textOfStoryFile(telling.originals[name]) };
-  const cell = new Cell(source, storeOf(element), (edited) => retell(edited, page, name), {
+  const cell = new Cell(source, storeOf(element), (edited) => rerunStory(edited, page, name), {
     draft: page.drafts[name],
   });
   cell.extensions.add({
@@ -28,35 +30,41 @@ function createCell(page: StoryPage, name: SwitchName, element: Element): Cell {
   return cell;
 }
 
-/** While the card has someone else's code, it offers the way back to the reader's own. */
+/**
+ * While the card has someone else's code, shows a notice that restores the reader's. Returns a cleanup
+ * function.
+ */
 function offerOwnProgram(cell: Cell, name: SwitchName): () => void {
   const { draft, origin, notices } = cell;
   const replaced = computed(() => (origin.value.kind === 'own' ? undefined : draft.ownText));
-  return replaced.subscribe((own) => {
-    if (own === undefined || own === cell.source.original) return notices.show('own', undefined);
+  return replaced.subscribe((ownText) => {
+    if (ownText === undefined || ownText === cell.source.original) return notices.show('own', undefined);
     notices.show('own', {
       tone: 'plain',
       words: `This ${name} came from a link or a file. Your own is saved.`,
-      actions: [{ label: 'Show my own program', press: () => void cell.write(own, 'undone') }],
+      actions: [{ label: 'Show my own program', press: () => void cell.write(ownText, 'undone') }],
     });
   });
 }
 
-async function retell(cell: Cell, page: StoryPage, name: SwitchName): Promise<void> {
+async function rerunStory(cell: Cell, page: StoryPage, name: SwitchName): Promise<void> {
   const { telling } = page;
   const text = cell.text.peek();
   cell.say('Running…', 'running');
-  const isTold = await telling.setProgram(name, storyFileOf(text));
+  const hasSucceeded = await telling.setProgram(name, storyFileOf(text));
   if (text !== cell.text.peek()) return;
   const error = telling.errors.peek().find(({ program }) => program === name);
-  const words = `Your ${name} ${error?.trouble}${error?.line ? ` in line ${error.line}` : ''}. ${error?.message}`;
-  cell.runs.showPanel(error && <p role="alert">{words}</p>);
-  if (error || !isTold) cell.say('Failed', 'failed');
+  const message = `Your ${name} ${error?.trouble}${error?.line ? ` in line ${error.line}` : ''}. ${error?.message}`;
+  cell.runs.showPanel(error && <p role="alert">{message}</p>);
+  if (error || !hasSucceeded) cell.say('Failed', 'failed');
   else cell.say('Done', 'done');
 }
 
-/** Keeps the list of calls in step with the story, and lights the one that the picture is playing. */
-function followStory(cell: Cell, page: StoryPage, name: SwitchName): () => void {
+/**
+ * Syncs the card's list of webhook or plugin calls with the story, and highlights the call that the picture
+ * is playing. Returns a cleanup function.
+ */
+function syncCallsWithStory(cell: Cell, page: StoryPage, name: SwitchName): () => void {
   const { telling, script, clock } = page;
   const kinds: readonly Call['kind'][] = name === 'webhook' ? ['webhook'] : ['filter', 'score'];
   const stopListing = effect(() => {
@@ -71,8 +79,8 @@ function followStory(cell: Cell, page: StoryPage, name: SwitchName): () => void 
     const share = instantOf(timeline, telling.scene.value, clock.time.value).share(
       name === 'plugin' ? 'score' : 'hook',
     );
-    const own = cell.playback.calls.value.filter(({ object }) => object === pod?.name);
-    cell.playback.playCall(share > 0 ? own[Math.floor(share * own.length)]?.id : undefined);
+    const podCalls = cell.playback.calls.value.filter(({ object }) => object === pod?.name);
+    cell.playback.playCall(share > 0 ? podCalls[Math.floor(share * podCalls.length)]?.id : undefined);
   });
   return () => {
     stopListing();
@@ -91,7 +99,7 @@ export function ProgramCard({ page, name }: Props): ComponentChildren {
     const created = createCell(page, name, element.current as Element);
     void created.keep();
     setCell(created);
-    return followStory(created, page, name);
+    return syncCallsWithStory(created, page, name);
   }, []);
   useLayoutEffect(() => cell && offerOwnProgram(cell, name), [cell]);
   return (

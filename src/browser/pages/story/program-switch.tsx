@@ -1,4 +1,7 @@
-/** A switch that adds one of the reader's programs to the cluster. The program's card loads when it's opened. */
+/**
+ * A switch that adds the webhook or the scoring plugin to the story's cluster. Its editor card loads on
+ * demand.
+ */
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { storyFileOf } from '../../state/saved-work/mirrors.ts';
@@ -26,7 +29,7 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
     import('./program-card.tsx').then(setCards, () => setCards('missing'));
   };
   const toggle = (input: HTMLInputElement): void => {
-    // Someone else's code is shown first, and waits for the card's Run button.
+    // Don't run someone else's code unseen. Open its card instead, where the reader can press Run.
     if (input.checked && draft.origin.peek().waitsForRun) {
       input.checked = false;
       return open();

@@ -1,4 +1,7 @@
-/** What came of an intervention. A sentence is pale until the picture gets there. */
+/**
+ * Describes the result of the reader's intervention, such as stopping the scheduler. Each sentence is dimmed
+ * until the animation reaches it.
+ */
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { StoryScene } from '../../../explain/story/story.ts';
@@ -15,7 +18,7 @@ interface Props extends PageProps {
 
 export function Result({ page, script: { story, timeline }, scene }: Props): ComponentChildren {
   const stop = useComputed(() => Math.floor(page.clock.time.value)).value;
-  const isEarly = (beat: string): boolean =>
+  const isUpcoming = (beat: string): boolean =>
     page.telling.scene.value === scene.id && beat !== 'start' && stop < stopAfter(timeline, scene.id, beat);
   const quote = story.verdict?.isIntended && story.verdict.quote;
   return (
@@ -24,14 +27,14 @@ export function Result({ page, script: { story, timeline }, scene }: Props): Com
         {Object.entries(resultIn(story, scene)).map(
           ([beat, text]) =>
             text && (
-              <span key={text} class={isEarly(beat) ? 'upcoming' : undefined}>
+              <span key={text} class={isUpcoming(beat) ? 'upcoming' : undefined}>
                 <Words text={`${text} `} />
               </span>
             ),
         )}
       </p>
       {quote && (
-        <pre tabIndex={0} class={isEarly('end') ? 'upcoming' : undefined}>
+        <pre tabIndex={0} class={isUpcoming('end') ? 'upcoming' : undefined}>
           {quote}
         </pre>
       )}

@@ -1,4 +1,4 @@
-/** Runs a story that the build hasn't run. This file loads when a reader first asks for one. */
+/** Runs a story in the sandbox when there's no prebuilt result for it. This module is loaded on demand. */
 
 import type { Told } from '../../../explain/story/show.ts';
 import { STORY } from '../../../runtime/assets.ts';
@@ -14,7 +14,9 @@ import { storeOf } from '../../state/run/store-of.ts';
 import { type SwitchName, switchNames } from './examples.ts';
 import type { Premise, ProgramError, Result } from './telling.ts';
 
-/** Reading YAML takes a slow computer about five seconds for each megabyte. */
+/**
+ * The extra time allowed for each character of a manifest. A slow computer parses 1 MB of YAML in about 5 s.
+ */
 const EXTRA_MS_PER_CHAR = 0.01;
 
 export async function runInSandbox(element: Element, premise: Premise): Promise<Result> {
@@ -22,16 +24,16 @@ export async function runInSandbox(element: Element, premise: Premise): Promise<
   const timeoutMs = BOOK_RUN_TIMEOUT_MS + (premise.input.manifest?.length ?? 0) * EXTRA_MS_PER_CHAR;
   await Promise.all([store.runtimes.load(STORY), store.runtimes.warmEngine()]);
   const { outputs, exitCode } = await store.start({
-    program: programOf(premise),
+    program: buildProgram(premise),
     trigger: 'page',
     title: 'the story',
     runtime: store.runtimes.sandbox,
     timeoutMs,
   });
   const errors = outputs.flatMap((output) =>
-    output.kind === 'error' ? [errorOf(output.error, premise)] : [],
+    output.kind === 'error' ? [toProgramError(output.error, premise)] : [],
   );
-  const told = toldIn(outputs);
+  const told = readStoryOutput(outputs);
   if (told || errors.some(({ program }) => program)) return { told, errors };
   const quote = errors[0]?.message;
   const isTimeout = exitCode === exitCodes.timedOut;
@@ -51,8 +53,8 @@ export async function warmUp(element: Element): Promise<void> {
   ]);
 }
 
-/** The input is in the program as JSON, so a manifest stays data. */
-function programOf({ input, programs, interventions = [] }: Premise): Program {
+/** Builds the program that runs the story. The input is embedded as JSON, so a manifest can't inject code. */
+function buildProgram({ input, programs, interventions = [] }: Premise): Program {
   const on = switchNames.filter((name) => programs[name] !== undefined);
   const hasPlugin = on.includes('plugin');
   const code = hasPlugin ? [...on, 'weight: yours.weight'] : on;
@@ -62,16 +64,16 @@ function programOf({ input, programs, interventions = [] }: Premise): Program {
     `const { showStory } = await ${CHUNK_LOADER}('${STORY}');`,
     `await showStory(${JSON.stringify(input)}, { interventions: ${JSON.stringify(interventions)}, ${code.join(', ')} });`,
   ];
-  const own = Object.fromEntries(on.map((name) => [`${name}.ts`, programs[name] ?? '']));
-  return { entry: 'main.js', files: { 'main.js': main.join('\n'), ...own } };
+  const readerFiles = Object.fromEntries(on.map((name) => [`${name}.ts`, programs[name] ?? '']));
+  return { entry: 'main.js', files: { 'main.js': main.join('\n'), ...readerFiles } };
 }
 
-function toldIn(outputs: readonly Output[]): Told | undefined {
+function readStoryOutput(outputs: readonly Output[]): Told | undefined {
   const last = outputs.findLast((output) => output.kind === 'view');
   return last?.view.kind === 'object' ? (last.view.value as { told?: Told }).told : undefined;
 }
 
-function errorOf(
+function toProgramError(
   { file, message, hint, line, column, readerCode, longerMs }: CellError,
   { programs }: Premise,
 ): ProgramError {

@@ -1,4 +1,4 @@
-/** The part of a scene that's about this run: what happened, or why it stops here. */
+/** The part of a scene's text that depends on the reader's run: what happened, or why the run stops here. */
 import type { ComponentChildren } from 'preact';
 import type { Story, StoryScene } from '../../../explain/story/story.ts';
 import type { StoryVerdict } from '../../../explain/story/verdict.ts';
@@ -20,16 +20,16 @@ export function RunNote({ page, id }: PageProps & { readonly id: string }): Comp
   const scene = story.scenes.find((each) => each.id === id && each.state !== 'unreached');
   if (!scene) return null;
   const verdict = scene.state === 'stuck' ? story.verdict : undefined;
-  const printed = printedIn(story, scene);
-  const words = verdict ? '' : runWords(story, scene);
+  const printed = readKubectlOutput(story, scene);
+  const description = verdict ? '' : runWords(story, scene);
   return (
     <>
       <p class="visually-hidden">The picture: {descriptionOf(story, scene)}</p>
       <div class="run" data-tone={verdict && 'bad'}>
         {verdict && <Stuck page={page} verdict={verdict} />}
-        {words && (
+        {description && (
           <p>
-            <Words text={words} />
+            <Words text={description} />
           </p>
         )}
         {printed && (
@@ -47,7 +47,7 @@ export function RunNote({ page, id }: PageProps & { readonly id: string }): Comp
   );
 }
 
-function printedIn(
+function readKubectlOutput(
   { printed, table, documents, followed }: Story,
   { kind, state }: StoryScene,
 ): string | undefined {
@@ -56,8 +56,10 @@ function printedIn(
   const { kind: followedKind = '', name } = documents[followed] ?? {};
   const lines = printed.text.split('\n');
   if (lines.length <= PRINTED_LINES && printed.exitCode === 0) return printed.text;
-  const own = lines.find((line) => line.startsWith(followedKind.toLowerCase()) && line.includes(`/${name} `));
-  return own && `${own}\n…`;
+  const followedLine = lines.find(
+    (line) => line.startsWith(followedKind.toLowerCase()) && line.includes(`/${name} `),
+  );
+  return followedLine && `${followedLine}\n…`;
 }
 
 function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }): ComponentChildren {
@@ -89,7 +91,10 @@ function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }
   );
 }
 
-/** The story's notes, and what became of each document. */
+/**
+ * Shows the story's notes, and lists the manifest's documents with their outcomes, so the reader can pick one
+ * to follow.
+ */
 function Documents({ page: { telling } }: PageProps): ComponentChildren {
   const { documents, followed, notes } = telling.story.value;
   const failed = documents.filter(({ outcome }) => outcome !== 'created').length;

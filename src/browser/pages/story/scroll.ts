@@ -1,70 +1,85 @@
-/** Ties the scene to the scroll position. The page scrolls as usual, and the scene is the section that's being read. */
+/**
+ * Keeps the story's current scene in sync with the scroll position. The page scrolls normally, and the
+ * current scene is the section that's being read.
+ */
 import { type Signal, signal as signalOf } from '@preact/signals';
 
-/** How long a scroll that we started may take. Meanwhile, the sections that fly by don't count. */
-const TRIP_MS = 900;
-/** The reading line, as a share of the height that the text has. */
+/**
+ * How long a scroll started by `goTo` may take. Until then, the sections that pass by don't change the scene.
+ */
+const AUTO_SCROLL_MS = 900;
+/** A section becomes the current scene when its top passes this fraction of the text area's height. */
 const READING_LINE = 0.5;
 
-/** How much of the text that's in view stays there when the reader pages on, in px. */
+/** How much of the visible text stays on screen after `scrollToMoreText`, in px. */
 const OVERLAP = 48;
 /** The empty space at the end of a scene's text, in px. */
 const MARGIN = 12;
 
 export class SceneScroller {
-  /** Whether the scene's text goes on below the window. */
+  /** Whether the current scene's text continues below the viewport. */
   readonly hasMoreText = signalOf(false);
   readonly #root: HTMLElement;
   readonly #scene: Signal<string>;
-  #trip: ReturnType<typeof setTimeout> | undefined;
+  #autoScrollTimer: ReturnType<typeof setTimeout> | undefined;
   #destination = '';
-  /** The current scene's section, and where it began on the page when we last looked. */
+  /**
+   * The current scene's section and its last measured offset, used to hold it in place when the layout
+   * shifts.
+   */
   #anchor: { readonly section: HTMLElement; readonly top: number } | undefined;
 
-  /** Follows the sections in `root` that have `data-scene`. */
+  /** Watches the sections in `root` that have `data-scene`, and updates `scene` until `signal` aborts. */
   constructor(root: HTMLElement, scene: Signal<string>, signal: AbortSignal) {
     this.#root = root;
     this.#scene = scene;
-    addEventListener('scroll', () => this.#trip === undefined && this.#look(), { passive: true, signal });
+    addEventListener('scroll', () => this.#autoScrollTimer === undefined && this.#updateCurrentScene(), {
+      passive: true,
+      signal,
+    });
     const sizes = new ResizeObserver(() =>
-      // Leaving a scene can undo its intervention, which shortens its text and moves the scenes below.
-      this.#trip === undefined ? this.#stayInPlace() : this.goTo(this.#destination),
+      // Correct the scroll position when a scene's height changes, such as when leaving it undoes an
+      // intervention.
+      this.#autoScrollTimer === undefined ? this.#stayInPlace() : this.goTo(this.#destination),
     );
     for (const part of root.querySelectorAll('.scene, [data-part="run"]')) sizes.observe(part);
     signal.addEventListener('abort', () => sizes.disconnect());
-    this.#look();
+    this.#updateCurrentScene();
   }
 
-  /** `id` is a scene's, or that of another element with an id of the form `scene-ID`. */
+  /** Scrolls to the element `#scene-<id>`, and makes it the current scene if it is one. */
   goTo(id: string): void {
     const section = document.getElementById(`scene-${id}`);
     if (!section) return;
     const isNear = Math.abs(section.getBoundingClientRect().top) < 2 * innerHeight;
     if (section.dataset['scene']) this.#scene.value = id;
     this.#destination = id;
-    clearTimeout(this.#trip);
-    this.#trip = setTimeout(() => {
-      this.#trip = undefined;
-      this.#look();
-    }, TRIP_MS);
+    clearTimeout(this.#autoScrollTimer);
+    this.#autoScrollTimer = setTimeout(() => {
+      this.#autoScrollTimer = undefined;
+      this.#updateCurrentScene();
+    }, AUTO_SCROLL_MS);
     section.scrollIntoView({ block: 'start', behavior: isNear ? behavior() : 'instant' });
     this.#measure();
   }
 
-  /** Scrolls on through the scene's text. False if it's all been in view. */
+  /** Scrolls further through the current scene's text. Returns false if its end is already visible. */
   readOn(): boolean {
-    const { hidden, room } = this.#unread();
+    const { hidden, room } = this.#measureUnreadText();
     if (hidden <= 0) return false;
     const section = document.getElementById(`scene-${this.#scene.peek()}`);
-    if (this.#trip !== undefined) section?.scrollIntoView({ block: 'start', behavior: 'instant' });
-    clearTimeout(this.#trip);
-    this.#trip = undefined;
+    if (this.#autoScrollTimer !== undefined) section?.scrollIntoView({ block: 'start', behavior: 'instant' });
+    clearTimeout(this.#autoScrollTimer);
+    this.#autoScrollTimer = undefined;
     scrollBy({ top: Math.min(hidden + OVERLAP / 2, room - OVERLAP), behavior: behavior() });
     return true;
   }
 
-  /** The height of the scene's text that's still below the window, and of the room that the text has. */
-  #unread(): { hidden: number; room: number } {
+  /**
+   * Measures how much of the scene's text is below the viewport (`hidden`), and the text area's height
+   * (`room`).
+   */
+  #measureUnreadText(): { hidden: number; room: number } {
     const section = document.getElementById(`scene-${this.#scene.peek()}`);
     const end = section?.querySelector('[data-part="run"]');
     if (!section || !end) return { hidden: 0, room: 0 };
@@ -73,8 +88,8 @@ export class SceneScroller {
     const top =
       paddingOf(section, 'scrollMarginTop') + paddingOf(document.documentElement, 'scrollPaddingTop');
     const bottom = innerHeight - (this.#root.querySelector('.ruler')?.clientHeight ?? 0);
-    // During a trip, the section counts as being where it will end up.
-    const ahead = this.#trip === undefined ? 0 : section.getBoundingClientRect().top - top;
+    // While `goTo` is scrolling, measure as if the section had already arrived.
+    const ahead = this.#autoScrollTimer === undefined ? 0 : section.getBoundingClientRect().top - top;
     return {
       hidden: Math.floor(end.getBoundingClientRect().bottom - ahead - bottom - MARGIN),
       room: bottom - top,
@@ -91,10 +106,10 @@ export class SceneScroller {
   #measure(): void {
     const section = this.#root.querySelector<HTMLElement>(`.scene#scene-${this.#scene.peek()}`);
     this.#anchor = section ? { section, top: section.offsetTop } : undefined;
-    this.hasMoreText.value = this.#unread().hidden > 0;
+    this.hasMoreText.value = this.#measureUnreadText().hidden > 0;
   }
 
-  #look(): void {
+  #updateCurrentScene(): void {
     const sections = [...this.#root.querySelectorAll<HTMLElement>('section[data-scene]:not([hidden])')];
     // On a phone, the picture covers the top of the window.
     const covered = Number.parseFloat(getComputedStyle(sections[1] ?? this.#root).scrollMarginTop) || 0;

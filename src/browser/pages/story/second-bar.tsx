@@ -1,4 +1,7 @@
-/** The whole run on one scale, in every scene: who has the Pod when, where the story is, and kubectl's STATUS. */
+/**
+ * A timeline of the story's whole run, which usually takes about a second. It shows which component handles
+ * the Pod when, the playback position, and the Pod's STATUS in kubectl.
+ */
 
 import { computed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
@@ -15,22 +18,27 @@ import { statusOf } from '../../pictures/world/story/cast.ts';
 import type { Script } from '../../pictures/world/story/frame.ts';
 import { type Instant, instantOf } from '../../pictures/world/story/timeline.ts';
 
-/** A story that's stuck keeps at least this scale, so that it shows how little of the second it got through. */
+/**
+ * The timeline's minimum length for a stuck run, which shows how early it stopped compared with a normal run.
+ */
 const SHORTEST_MICROS = 1_100_000;
-/** The shares of the bar that a name and a time need. */
-const ROOM_FOR_NAME = 0.055;
-const ROOM_FOR_TIME = 0.6;
-/** New text needs a layout, so the time and STATUS aren't written in every frame. */
+/** A segment only gets a label if it's wider than this fraction of the timeline. */
+const LABELED_WIDTH_MIN = 0.055;
+/** The "scheduled at" label is only shown if it starts before this fraction of the timeline. */
+const SCHEDULED_LABEL_START_MAX = 0.6;
+/**
+ * How often the time and STATUS are updated. Changing the text in every frame would force too many layouts.
+ */
 const READINGS_PER_SECOND = 10;
 
-interface Stretch {
+interface Segment {
   readonly tone: Tone;
   readonly name: string;
   readonly from: number;
   readonly to: number;
 }
 
-function stretchesOf(story: Story): Stretch[] {
+function buildSegments(story: Story): Segment[] {
   const { scenes, passage, endsAt, interventions, owners, olderPod, aftermath } = story;
   const [pod] = story.pods;
   const end = (kind: SceneKind): number | undefined => scenes.findLast((each) => each.kind === kind)?.to;
@@ -57,7 +65,7 @@ function stretchesOf(story: Story): Stretch[] {
 const lastTimeOf = ({ endsAt, aftermath }: Story): number =>
   aftermath?.evictedAt ?? aftermath?.noticedAt ?? aftermath?.at ?? endsAt;
 
-/** The time at the bar's right end. */
+/** Returns the time at the timeline's right end, in microseconds. */
 export const lengthOf = (story: Story): number =>
   story.verdict ? Math.max(SHORTEST_MICROS, lastTimeOf(story) * 1.3) : lastTimeOf(story);
 
@@ -69,13 +77,13 @@ const Scale = memo<{ story: Story }>(({ story }) => {
   const boundAt = pods[0]?.boundAt;
   return (
     <>
-      {stretchesOf(story).map(({ tone, name, from, to }) => (
+      {buildSegments(story).map(({ tone, name, from, to }) => (
         <i
           key={from}
           data-tone={tone}
           style={{ left: percent(from / length), width: percent((to - from) / length) }}
         >
-          {(to - from) / length > ROOM_FOR_NAME && <b>{name}</b>}
+          {(to - from) / length > LABELED_WIDTH_MIN && <b>{name}</b>}
         </i>
       ))}
       {verdict && (
@@ -87,7 +95,7 @@ const Scale = memo<{ story: Story }>(({ story }) => {
           <b>stuck</b>
         </i>
       )}
-      {boundAt !== undefined && boundAt / length < ROOM_FOR_TIME && (
+      {boundAt !== undefined && boundAt / length < SCHEDULED_LABEL_START_MAX && (
         <small data-tone="scheduler" style={{ left: percent(boundAt / length) }}>
           scheduled at {timeWords(boundAt)}
         </small>
@@ -97,7 +105,10 @@ const Scale = memo<{ story: Story }>(({ story }) => {
   );
 });
 
-/** The time and the STATUS. After a `kill` or a `cut`, they go on beyond the story's end. */
+/**
+ * Returns the time and the Pod's STATUS at a point in the animation. If the reader killed the process
+ * (`kill`) or disconnected the node (`cut`), they continue past the story's normal end.
+ */
 export function readingOf(
   { pods: [pod], aftermath }: Story,
   { now, share }: Instant,

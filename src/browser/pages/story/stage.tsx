@@ -1,4 +1,7 @@
-/** What stays in view: the picture with its scene's stops, and the bar below the whole page. */
+/**
+ * The parts of the story that stay in view while the text scrolls: the picture with its controls, and the
+ * bottom bar.
+ */
 import type { ComponentChildren } from 'preact';
 import { useCallback } from 'preact/hooks';
 import { PlayButton, StopBar } from '../../pictures/clock/clock-bar.tsx';
@@ -8,7 +11,10 @@ import { CopyLink } from './copy-link.tsx';
 import type { PageProps, StoryPage } from './page.ts';
 import { SecondBar } from './second-bar.tsx';
 
-/** Goes forward or back by one scene, or first through the rest of its text. Returns the id of the scene that it shows. */
+/**
+ * Goes forward or back by one scene. Going forward first scrolls through any of the scene's text that's still
+ * hidden. Returns the id of the scene that's then shown.
+ */
 export function step({ telling, goTo, readOn }: StoryPage, by: 1 | -1): string {
   const [route, here] = [telling.route.peek(), telling.scene.peek()];
   const index = route.indexOf(here) + by;
@@ -18,8 +24,11 @@ export function step({ telling, goTo, readOn }: StoryPage, by: 1 | -1): string {
   return next;
 }
 
-/** An intervention can stop the story before it gets to the reader's scene. Then the picture shows where. */
-function pictured({ telling }: StoryPage): string {
+/**
+ * Returns the id of the scene to draw: the current one, or the one where an intervention stopped the run
+ * earlier.
+ */
+function findSceneToDraw({ telling }: StoryPage): string {
   const { scenes } = telling.shown.value;
   const id = telling.scene.value;
   const isUnreached = scenes.some((each) => each.id === id && each.state === 'unreached');
@@ -36,7 +45,7 @@ export function Stage({ page }: PageProps): ComponentChildren {
       <div class="picture">
         <StoryWorld
           script={page.script.value}
-          scene={pictured(page)}
+          scene={findSceneToDraw(page)}
           clock={clock}
           onOpenDocument={openDocument}
           onTouch={touch}
@@ -58,7 +67,7 @@ export function Ruler({ page }: PageProps): ComponentChildren {
   return (
     <>
       <PlayButton clock={page.clock} />
-      <SecondBar script={page.script.value} scene={pictured(page)} clock={page.clock} />
+      <SecondBar script={page.script.value} scene={findSceneToDraw(page)} clock={page.clock} />
       <button type="button" hidden={isTitle} onClick={() => step(page, -1)}>
         Back
       </button>

@@ -1,6 +1,6 @@
 /**
- * `<one-pod-story>`: the title page. The build has written the general text, and the plain Pod's story into it.
- * This element draws the parts that depend on the run, and connects scrolling, keys, dropped files and links.
+ * `<one-pod-story>`: the title page. Its HTML already contains the static text and the default story. This
+ * element renders the parts that depend on the run, and handles scrolling, keys, dropped files and links.
  */
 
 import { computed, effect } from '@preact/signals';
@@ -19,7 +19,10 @@ import { Ruler, Stage, step } from './stage.tsx';
 import { SummarySlot } from './summary-slot.tsx';
 import { type Sources, Telling } from './telling.ts';
 
-/** What the build puts into the page. */
+/**
+ * The JSON that the build embeds in the page: the default story, and the source of the book's webhook and
+ * plugin.
+ */
 export interface BuiltStory {
   readonly story: Story;
   readonly originals: Sources['originals'];
@@ -44,11 +47,11 @@ export class StoryElement extends HTMLElement {
       titles: Object.fromEntries(
         sections.map((each) => [each.dataset['scene'], each.querySelector('h2')?.textContent]),
       ),
-      // Waits until the new story has been drawn.
-      goTo: (scene, begins) =>
+      // The timeout lets the new story render before the page scrolls.
+      goTo: (scene, focusesNext) =>
         setTimeout(() => {
           scroller.goTo(telling.route.peek().includes(scene) || scene === 'onward' ? scene : 'send');
-          if (begins)
+          if (focusesNext)
             setTimeout(() => this.querySelector<HTMLElement>('[data-next]')?.focus({ preventScroll: true }));
         }),
       hasMoreText: scroller.hasMoreText,
@@ -68,7 +71,7 @@ export class StoryElement extends HTMLElement {
       'abort',
       effect(() => this.setAttribute('data-at', telling.scene.value)),
     );
-    // The first scene has something to touch, and that takes the engine.
+    // Preload the engine once the reader leaves the title, because the first scene's intervention needs it.
     const hasBegun = computed(() => telling.scene.value !== 'title');
     signal.addEventListener(
       'abort',
@@ -118,7 +121,10 @@ export class StoryElement extends HTMLElement {
     addEventListener('hashchange', () => whileOpening(openLink(page)), { signal });
   }
 
-  /** Enter runs the command from anywhere on the first screen, and the arrow keys turn scenes. */
+  /**
+   * Handles shortcuts: Enter on the first screen runs the command, and the left and right arrows change the
+   * scene.
+   */
   #onKey(page: StoryPage, event: KeyboardEvent): void {
     const { key, target, altKey, ctrlKey, metaKey, shiftKey, defaultPrevented } = event;
     if (altKey || ctrlKey || metaKey || shiftKey || defaultPrevented || !(target instanceof Element)) return;
@@ -146,7 +152,7 @@ export class StoryElement extends HTMLElement {
   }
 }
 
-/** Makes Tab go on from this scene, and not from the one that the reader has left. */
+/** Focuses a scene's heading, so that Tab continues from there and not from the previous scene. */
 function focusHeading(scene: string): void {
   const heading = document.querySelector<HTMLElement>(`#scene-${scene} :is(h1, h2)`);
   heading?.setAttribute('tabindex', '-1');
@@ -169,7 +175,10 @@ function showSections({ scenes }: Story, sections: readonly HTMLElement[]): void
   }
 }
 
-/** An example opens at once, because it has no one else's code or text. Anything else waits for a click. */
+/**
+ * Opens the story link in the URL, if any. A built-in example runs at once. Other links contain someone
+ * else's code or text, so the reader has to confirm them.
+ */
 async function openLink(page: StoryPage): Promise<void> {
   const { telling } = page;
   if (!/^#story\d+\./.test(location.hash)) return;

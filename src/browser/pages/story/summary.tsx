@@ -1,4 +1,7 @@
-/** What became of a pasted manifest, before the first scene. This file loads with the first story that has one. */
+/**
+ * Summarizes what happened to a pasted manifest, above the story's first scene. This module is loaded on
+ * demand.
+ */
 import './summary.css';
 import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
@@ -11,8 +14,8 @@ import { openManifest } from './first-screen.tsx';
 import type { PageProps } from './page.ts';
 import { Words } from './words.tsx';
 
-/** A longer list of workloads that are well is folded. */
-const WELL_MAX = 4;
+/** If there are more healthy workloads than this, their list is collapsed. */
+const HEALTHY_SHOWN_MAX = 4;
 const REHEARSAL_PAGE = /\/rehearsal\/(?:index\.html)?$/;
 
 export function ManifestSummary({ page }: PageProps): ComponentChildren {
@@ -23,7 +26,7 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
   const text = exampleOf(input) ? undefined : input.manifest;
   useEffect(() => {
     if (!summary || text === undefined) return;
-    const takeAlong = ({ target }: Event): void => {
+    const passManifestToLinkedPage = ({ target }: Event): void => {
       const link = target instanceof Element && target.closest('a');
       if (link instanceof HTMLAnchorElement && /\/playground\/(?:index\.html)?$/.test(link.pathname))
         bring(link, { text, ...summary.cluster });
@@ -31,8 +34,8 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
       if (hasStoragePerPage()) link.hash ||= WITHOUT_MANIFEST;
       else keepForRehearsal(text);
     };
-    addEventListener('click', takeAlong);
-    return () => removeEventListener('click', takeAlong);
+    addEventListener('click', passManifestToLinkedPage);
+    return () => removeEventListener('click', passManifestToLinkedPage);
   }, [summary]);
   if (!summary || text === undefined) return null;
 
@@ -42,28 +45,28 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
     const rest = without.filter((each) => each !== id);
     void telling.retell({ input: { ...input, without: without.includes(id) ? rest : [...rest, id] } });
   };
-  const well = results.filter(({ isWell }) => isWell);
-  const folded = well.length > WELL_MAX ? well : [];
-  const rows = (shown: typeof results): ComponentChildren => (
+  const healthy = results.filter(({ isWell }) => isWell);
+  const folded = healthy.length > HEALTHY_SHOWN_MAX ? healthy : [];
+  const renderResults = (shown: typeof results): ComponentChildren => (
     <ul>
       {shown.map((result, index) => (
         <li key={index} data-tone={result.isWell ? 'good' : 'bad'}>
           <b>
             <Words text={result.subject} />:
           </b>{' '}
-          <Words text={result.text} /> <Ways page={page} of={result} />
+          <Words text={result.text} /> <JumpButtons page={page} of={result} />
         </li>
       ))}
     </ul>
   );
-  const list = (title: string, lines: readonly SummaryLine[]): ComponentChildren =>
+  const renderList = (title: string, lines: readonly SummaryLine[]): ComponentChildren =>
     lines.length > 0 && (
       <>
         <h3>{title}</h3>
         <ul>
           {lines.map((line, index) => (
             <li key={index} data-tone="reader">
-              <Words text={line.text} /> <Ways page={page} of={line} />
+              <Words text={line.text} /> <JumpButtons page={page} of={line} />
             </li>
           ))}
         </ul>
@@ -74,19 +77,19 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
       <h2>What happened to your manifest</h2>
       <div aria-live="polite">
         {results.length === 0 && <p>Nothing in it makes Pods on this cluster.</p>}
-        {rows(results.filter((result) => !folded.includes(result)))}
+        {renderResults(results.filter((result) => !folded.includes(result)))}
         {folded.length > 0 && (
           <details data-tone="good">
             <summary>
               {folded.length === results.length ? 'All' : 'The other'} {folded.length} workloads got to their
               end.
             </summary>
-            {rows(folded)}
+            {renderResults(folded)}
           </details>
         )}
       </div>
-      {list('kubectl’s warnings', warnings)}
-      {list('References that don’t match', mismatches)}
+      {renderList('kubectl’s warnings', warnings)}
+      {renderList('References that don’t match', mismatches)}
       {assumptions.length > 0 && (
         <fieldset>
           <legend>
@@ -102,7 +105,7 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
                 />
                 <Words text={assumption.text} />
               </label>{' '}
-              <Ways page={page} of={assumption} />
+              <JumpButtons page={page} of={assumption} />
             </p>
           ))}
         </fieldset>
@@ -121,8 +124,11 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
   );
 }
 
-/** The ways from a line of the summary to its scene, and to its line in the YAML. */
-function Ways({ page, of: { scene, line } }: PageProps & { readonly of: SummaryLine }): ComponentChildren {
+/** Renders the buttons that jump from a line of the summary to its scene, and to its line in the YAML. */
+function JumpButtons({
+  page,
+  of: { scene, line },
+}: PageProps & { readonly of: SummaryLine }): ComponentChildren {
   const { telling } = page;
   const { input } = telling.premise.value;
   const show = async ({ follow, id }: NonNullable<typeof scene>): Promise<void> => {

@@ -1,4 +1,4 @@
-/** The title page's state: what the story is about, the story itself, and the scene on the screen. */
+/** The title page's state: the story's inputs, the story that they produced, and the current scene. */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Problem } from '../../../explain/manifest/bad-input.ts';
 import type { StoryInput } from '../../../explain/story/input.ts';
@@ -10,6 +10,9 @@ import { builtName, exampleOf, plainPod, type SwitchName, switchNames } from './
 /** The source of each program that's switched on. */
 export type Programs = { readonly [name in SwitchName]?: string | undefined };
 
+/**
+ * Everything that determines a story: the command or manifest, the reader's code, and their interventions.
+ */
 export interface Premise {
   readonly input: StoryInput;
   readonly programs: Programs;
@@ -24,21 +27,24 @@ export interface ProgramError {
   readonly column?: number | undefined;
 }
 
-/** A story can come with errors, because the cluster goes on if a reader's program throws. */
+/**
+ * The result of running a story. It can have both a story and errors, because the cluster keeps going if a
+ * reader's program throws.
+ */
 export interface Result {
   readonly told: Told | undefined;
   readonly errors: readonly ProgramError[];
 }
 
 export interface Sources {
-  /** The two programs as the book has them. */
+  /** The book's source code for the webhook and the plugin. */
   readonly originals: Readonly<Record<SwitchName, string>>;
-  /** Gets a story that the build has run. */
+  /** Fetches a story that was generated at build time. */
   built(name: string): Promise<Story>;
   run(premise: Premise): Promise<Result>;
 }
 
-interface Tale {
+interface StoryRun {
   readonly story: Story;
   readonly premise: Premise;
 }
@@ -46,65 +52,74 @@ interface Tale {
 export class Telling {
   readonly originals: Sources['originals'];
   readonly #sources: Sources;
-  readonly #told;
+  readonly #lastingRun;
   /** A run with an intervention that only lasts while the reader stays in its scene. */
-  readonly #trial = signal<(Tale & { readonly scene: string }) | undefined>(undefined);
-  /** What the reader asked for last, while it runs. */
+  readonly #temporaryRun = signal<(StoryRun & { readonly scene: string }) | undefined>(undefined);
+  /** The inputs of the most recently requested run, until that run ends. */
   readonly pending = signal<Premise | undefined>(undefined);
   readonly problem = signal<Problem | undefined>(undefined);
   readonly errors = signal<readonly ProgramError[]>([]);
-  /** The id of a scene, or `title` or `poster`. */
+  /** The current scene's id, or `title` or `poster`. */
   readonly scene = signal('title');
-  readonly story: ReadonlySignal<Story> = computed(() => this.#told.value.story);
-  /** What `story` is about. */
-  readonly premise: ReadonlySignal<Premise> = computed(() => this.#told.value.premise);
+  readonly story: ReadonlySignal<Story> = computed(() => this.#lastingRun.value.story);
+  /** The inputs that produced `story`. */
+  readonly premise: ReadonlySignal<Premise> = computed(() => this.#lastingRun.value.premise);
   readonly #current = computed(() =>
-    this.#trial.value?.scene === this.scene.value ? this.#trial.value : this.#told.value,
+    this.#temporaryRun.value?.scene === this.scene.value ? this.#temporaryRun.value : this.#lastingRun.value,
   );
-  /** The story in the picture, and what it's about. They differ from the two above during a trial. */
+  /**
+   * The story in the picture. It differs from `story` while an intervention applies only to the current
+   * scene.
+   */
   readonly shown: ReadonlySignal<Story> = computed(() => this.#current.value.story);
   readonly shownPremise: ReadonlySignal<Premise> = computed(() => this.#current.value.premise);
-  /** What Back and Next go through. */
+  /** The ids of the scenes that Back and Next step through, in order. */
   readonly route: ReadonlySignal<readonly string[]> = computed(() => [
     'title',
     ...this.story.value.scenes.flatMap(({ id, state }) => (state === 'unreached' ? [] : id)),
     'poster',
   ]);
 
-  /** @param story the plain Pod's */
+  /** @param story The prebuilt story of the `plainPod` example, which is shown first. */
   constructor(story: Story, sources: Sources) {
     this.#sources = sources;
     this.originals = sources.originals;
-    this.#told = signal<Tale>({
+    this.#lastingRun = signal<StoryRun>({
       story,
       premise: { input: plainPod.input, programs: {} },
     });
     this.scene.subscribe((scene) => {
-      if (scene !== this.#trial.peek()?.scene) this.#trial.value = undefined;
+      if (scene !== this.#temporaryRun.peek()?.scene) this.#temporaryRun.value = undefined;
     });
   }
 
-  /** Tells the story again with a change. False if that fails, and then the old story stays. */
+  /**
+   * Reruns the story with some inputs changed. Returns false, and keeps the old story, if the run fails or is
+   * superseded.
+   */
   retell(change: Partial<Premise>): Promise<boolean> {
     const { input, programs } = this.pending.peek() ?? this.premise.peek();
-    // Interventions name the nodes and containers of one input's story.
+    // A new input drops the interventions, because they name nodes and containers of the old one.
     const interventions = change.input ? undefined : this.premise.peek().interventions;
     return this.#run({ input, programs, interventions, ...change });
   }
 
-  /** Tells the story again with these interventions in the place of the current ones. */
+  /** Reruns the story with `interventions` instead of the current ones. */
   async intervene(interventions: readonly Intervention[], scene = this.scene.peek()): Promise<boolean> {
     const premise = this.premise.peek();
     if (String(interventions) !== String(premise.interventions ?? []))
       return this.#run({ ...premise, interventions }, scene);
-    this.pending.value = this.#trial.value = undefined;
+    this.pending.value = this.#temporaryRun.value = undefined;
     return true;
   }
 
-  /** With `scene`, a story that can't go on is only a trial in that scene. */
+  /**
+   * Runs a story and stores the result. If `scene` is given and the interventions are temporary or stop the
+   * run, the result is only shown in that scene.
+   */
   async #run(premise: Premise, scene?: string): Promise<boolean> {
     this.pending.value = premise;
-    const { told, errors } = await this.#tell(premise).catch(
+    const { told, errors } = await this.#fetchOrRun(premise).catch(
       ({ message }: Error): Result => ({ told: { problem: { message } }, errors: [] }),
     );
     if (this.pending.peek() !== premise) return false;
@@ -113,26 +128,28 @@ export class Telling {
       this.errors.value = errors;
       this.problem.value = told && 'problem' in told ? told.problem : undefined;
       if (!told || 'problem' in told) return;
-      const tale = { story: told.story, premise };
+      const run = { story: told.story, premise };
       if (scene && (told.story.verdict?.isIntended || !premise.interventions?.every(isLasting))) {
-        this.#trial.value = scene === this.scene.peek() ? { ...tale, scene } : undefined;
+        this.#temporaryRun.value = scene === this.scene.peek() ? { ...run, scene } : undefined;
         return;
       }
-      this.#trial.value = undefined;
-      this.#told.value = tale;
+      this.#temporaryRun.value = undefined;
+      this.#lastingRun.value = run;
       if (!this.route.peek().includes(this.scene.peek()))
         this.scene.value = this.route.peek().at(-2) ?? 'title';
     });
     return told !== undefined && 'story' in told;
   }
 
-  /** Switches a program on with this source, or off. */
+  /** Reruns the story with the webhook or plugin set to `source`, or switched off if that's undefined. */
   setProgram(name: SwitchName, source: string | undefined): Promise<boolean> {
     const { programs } = this.pending.peek() ?? this.premise.peek();
     return this.retell({ programs: { ...programs, [name]: source } });
   }
 
-  /** The name of the story if the build has run it. Then nothing has to run here. */
+  /**
+   * Returns the name of the prebuilt story for these inputs, or undefined if it has to run in the browser.
+   */
   builtNameOf({ input, programs, interventions = [] }: Premise): string | undefined {
     const example = exampleOf(input);
     const on = switchNames.filter((name) => programs[name] !== undefined);
@@ -143,7 +160,7 @@ export class Telling {
       : undefined;
   }
 
-  async #tell(premise: Premise): Promise<Result> {
+  async #fetchOrRun(premise: Premise): Promise<Result> {
     const name = this.builtNameOf(premise);
     return name
       ? { told: { story: await this.#sources.built(name) }, errors: [] }

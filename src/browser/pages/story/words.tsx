@@ -1,8 +1,14 @@
-/** A sentence with `code` in backticks. It may quote a reader's text, so nothing else in it is markup. */
+/**
+ * Renders text in which backticks mark code. Nothing else is markup, because the text may quote the reader's
+ * input.
+ */
 import type { ComponentChildren } from 'preact';
 import type { Problem } from '../../../explain/manifest/bad-input.ts';
 
-/** Browsers would break `--image` after its dashes. A longer word has to break on a phone. */
+/**
+ * Renders inline code, and keeps words such as `--image` from wrapping at their dashes. Words over 24
+ * characters may still wrap, so that they fit on a phone.
+ */
 export const Code = ({ text }: { readonly text: string }): ComponentChildren => (
   <code>
     {text.split(/(\S+)/).map((word, index) =>

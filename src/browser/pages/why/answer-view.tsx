@@ -1,4 +1,4 @@
-/** Draws the answer for one Pod. */
+/** Renders the explanation of why one Pod is pending, with the changes that would help. */
 import type { VNode } from 'preact';
 import type { Answer, Note, Row } from '../../../explain/why/answer.ts';
 import { NODES_SHOWN, nodeLines } from '../../../explain/why/answer-text.ts';
@@ -7,7 +7,10 @@ import { count } from '../../../explain/words.ts';
 import { Command } from './command.tsx';
 import { Sentence } from './sentence.tsx';
 
-/** The largest row has at most this many boxes. If it has more nodes, each box stands for several. */
+/**
+ * The most boxes in a row, where a box normally stands for one node. With more nodes, each stands for
+ * several.
+ */
 const BOXES_MAX = 15;
 
 interface AnswerViewProps {

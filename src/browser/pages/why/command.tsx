@@ -10,10 +10,10 @@ export function Command({ command }: { readonly command: string }): VNode {
   // A command may wrap after a comma, but not inside a flag or a redirect.
   const pieces = command.split(/(?<= )(-\S+|> \S+)/).map((piece, index) =>
     index % 2 === 0 ? (
-      breakingAfterCommas(piece)
+      addBreaksAfterCommas(piece)
     ) : (
       <span key={index} class="unbroken">
-        {breakingAfterCommas(piece)}
+        {addBreaksAfterCommas(piece)}
       </span>
     ),
   );
@@ -25,7 +25,7 @@ export function Command({ command }: { readonly command: string }): VNode {
   );
 }
 
-const breakingAfterCommas = (text: string): ComponentChild =>
+const addBreaksAfterCommas = (text: string): ComponentChild =>
   text.split(/(?<=,)/).map((part, index) => (
     <Fragment key={index}>
       {index > 0 && <wbr />}
@@ -36,7 +36,7 @@ const breakingAfterCommas = (text: string): ComponentChild =>
 interface CopyButtonProps {
   readonly label: string;
   readonly text: string;
-  /** Over plain HTTP, a page can't write to the clipboard, so the button selects this element instead. */
+  /** The element that shows the text. The button selects it if copying fails, as it does over plain HTTP. */
   readonly shownIn: { readonly current: HTMLElement | null };
 }
 

@@ -1,4 +1,7 @@
-/** Takes the reader's files: chosen, dropped, or pasted. The build draws it without a store, so its buttons are disabled. */
+/**
+ * Lets the reader pick, drop or paste a cluster export. The build prerenders it without a `store`, which
+ * disables the buttons.
+ */
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { FILE_MEGABYTES_MAX } from '../../../explain/why/limits.ts';
@@ -22,7 +25,7 @@ export function FileDrop({ store }: { readonly store?: WhyStore }): VNode {
   useEffect(() => {
     if (error) alert.current?.scrollIntoView({ block: 'nearest' });
   }, [error]);
-  // "Start over" disappears with the results, so the focus comes back here.
+  // When the results are cleared, their "Start over" button disappears, so move the focus to "Choose a file".
   useLayoutEffect(() => (hasResults ? () => chooseButton.current?.focus() : undefined), [hasResults]);
 
   const readPicked = ({ currentTarget: input }: { currentTarget: HTMLInputElement }): void => {
@@ -91,7 +94,10 @@ export function FileDrop({ store }: { readonly store?: WhyStore }): VNode {
   );
 }
 
-/** This works anywhere on the page. Pasted text never gets into the field, where a browser could save it or choke on it. */
+/**
+ * Handles drops and pastes anywhere on the page, and returns a cleanup function. Pasted text bypasses the
+ * text field, where the browser could save it or freeze on a large export.
+ */
 function acceptDropAndPaste(
   store: WhyStore,
   readText: (text: string) => void,
@@ -99,7 +105,7 @@ function acceptDropAndPaste(
 ): () => void {
   const listening = new AbortController();
   const { signal } = listening;
-  const take = (event: Event, data: DataTransfer | null): void => {
+  const handleTransfer = (event: Event, data: DataTransfer | null): void => {
     setDragging(false);
     if (!data || (event.target instanceof HTMLInputElement && data.files.length === 0)) return;
     event.preventDefault();
@@ -110,8 +116,8 @@ function acceptDropAndPaste(
     event.preventDefault();
     setDragging(true);
   };
-  document.addEventListener('paste', (event) => take(event, event.clipboardData), { signal });
-  document.addEventListener('drop', (event) => take(event, event.dataTransfer), { signal });
+  document.addEventListener('paste', (event) => handleTransfer(event, event.clipboardData), { signal });
+  document.addEventListener('drop', (event) => handleTransfer(event, event.dataTransfer), { signal });
   document.addEventListener('dragleave', () => setDragging(false), { signal });
   document.addEventListener('dragover', allowDrop, { signal });
   return () => listening.abort();

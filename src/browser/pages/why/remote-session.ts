@@ -1,4 +1,7 @@
-/** The page's end of the worker. The worker is made from a blob, so it also starts if the book is opened from a file. */
+/**
+ * Calls the methods of a `Session` that runs in a web worker. The worker is created from a blob, so that it
+ * also starts if the book is opened from a file.
+ */
 import type { Session } from './session.ts';
 import type { Call, Reply } from './worker.ts';
 import SessionWorker from './worker.ts?worker&inline';
@@ -31,7 +34,7 @@ export class RemoteSession {
     return new Promise((resolve, reject) => this.#calls.push({ resolve, reject }));
   }
 
-  /** Forgets the cluster. Open calls never finish. */
+  /** Terminates the worker, which discards the cluster. Pending calls never settle. */
   close(): void {
     this.#worker.onmessage = null;
     this.#worker.terminate();

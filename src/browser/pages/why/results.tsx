@@ -1,4 +1,4 @@
-/** The Pods in the reader's files, and the answer for the chosen one. */
+/** Lists the Pods in the reader's cluster export, and explains why the selected one is pending. */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { answerText } from '../../../explain/why/answer-text.ts';
@@ -47,7 +47,7 @@ export function Results({ store }: { readonly store: WhyStore }): VNode | null {
         </button>
       </div>
       <p class="label" data-part="source">
-        {sourceOf(overview)}
+        {describeSource(overview)}
       </p>
       <div data-part="pods">
         {list.entries.map((entry, index) => (
@@ -60,7 +60,7 @@ export function Results({ store }: { readonly store: WhyStore }): VNode | null {
         ))}
       </div>
       <p class="label" data-part="more" role="status">
-        {restOf(list)}
+        {describeUnlistedPods(list)}
       </p>
       <div ref={answerArea} class="answer" data-part="answer" aria-live="polite">
         {answer ? (
@@ -103,16 +103,16 @@ function titleOf({ pods, waiting }: Overview): string {
     : `${count(waiting, 'Pod')} ${waiting === 1 ? 'is' : 'are'} waiting`;
 }
 
-function sourceOf({ isCutOff, files, nodes, pods, hasConfiguration }: Overview): string {
-  const found = [
+function describeSource({ isCutOff, files, nodes, pods, hasConfiguration }: Overview): string {
+  const contents = [
     count(nodes, 'node'),
     count(pods, 'Pod'),
     ...(hasConfiguration ? ['your scheduler’s configuration'] : []),
   ];
-  return `Found ${series(found)} in ${series(files) || 'the example'}.${isCutOff ? ' The file seems to be cut off.' : ''}`;
+  return `Found ${series(contents)} in ${series(files) || 'the example'}.${isCutOff ? ' The file seems to be cut off.' : ''}`;
 }
 
-function restOf({ search, entries, more }: PodList): string | undefined {
+function describeUnlistedPods({ search, entries, more }: PodList): string | undefined {
   if (more > 0) return `And ${count(more, 'more Pod')}, which you can find by name.`;
   return search !== '' && entries.length === 0 ? 'No Pod has that name.' : undefined;
 }

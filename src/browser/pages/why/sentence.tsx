@@ -1,6 +1,6 @@
 import type { VNode } from 'preact';
 
-/** Text in which `backticks` mark code. It gets curly apostrophes. */
+/** Renders text in which backticks mark code, and makes its apostrophes curly. */
 export function Sentence({ text }: { readonly text: string }): VNode {
   const pieces = text.replace(/(?<=\w)'(?=\w)/g, '’').split(/`([^`]*)`/);
   return <>{pieces.map((piece, index) => (index % 2 === 0 ? piece : <code key={index}>{piece}</code>))}</>;

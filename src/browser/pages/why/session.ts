@@ -1,4 +1,7 @@
-/** What the page can ask its worker. The reader's cluster only exists here, in memory. */
+/**
+ * Parses the reader's cluster export and explains its pending Pods. This runs in a web worker, and the
+ * cluster only exists in that worker's memory.
+ */
 
 import { InputError } from '../../../engine/workbench/export/shape.ts';
 import { Analysis, type ListedPod } from '../../../explain/why/analysis.ts';
@@ -9,7 +12,7 @@ import { readFile } from '../../../explain/why/read-file.ts';
 import { exampleCluster } from './example.ts';
 
 export interface Overview {
-  /** It's empty for the example. */
+  /** The names of the files that were read. Empty for the built-in example. */
   readonly files: readonly string[];
   readonly nodes: number;
   readonly pods: number;
@@ -31,7 +34,10 @@ export class Session {
     this.#onProgress = onProgress;
   }
 
-  /** An export with nodes and Pods replaces the last one. Anything else is added to it. */
+  /**
+   * Parses `files`. If they have both nodes and Pods, they replace the current cluster. Otherwise, they're
+   * merged into it.
+   */
   async read(files: readonly File[]): Promise<Overview> {
     const large = files.find(({ size }) => size > FILE_MEGABYTES_MAX * 1e6);
     if (large)
@@ -39,21 +45,24 @@ export class Session {
         `This page reads files of up to ${FILE_MEGABYTES_MAX} MB, and ${large.name} is larger. In a terminal, \`one-pod why -f FILE\` can read it.`,
       );
     const added = new ClusterExport();
-    for (const file of files) added.merge(await readFile(file.name, this.#chunks(file)));
+    for (const file of files) added.merge(await readFile(file.name, this.#readChunks(file)));
     const before = this.#analysis.cluster;
     const isWhole = !added.lacks('nodes') && added.store('pods').size > added.sources.size;
-    const keeps = this.#files.length > 0 && !isWhole;
-    const cluster = keeps ? before : new ClusterExport();
+    const shouldMerge = this.#files.length > 0 && !isWhole;
+    const cluster = shouldMerge ? before : new ClusterExport();
     cluster.configuration = before.configuration;
     cluster.merge(added);
-    return this.#open(cluster, [...(keeps ? this.#files : []), ...files.map(({ name }) => name)]);
+    return this.#open(cluster, [...(shouldMerge ? this.#files : []), ...files.map(({ name }) => name)]);
   }
 
   example(): Overview {
     return this.#open(exampleCluster(), []);
   }
 
-  /** Without a search, these are the waiting Pods, or all Pods if none is waiting. */
+  /**
+   * Lists the Pods that match `search`. An empty search lists the waiting Pods, or all Pods if none is
+   * waiting.
+   */
   list(search: string): { pods: ListedPod[]; more: number } {
     const waiting = search === '' ? this.#analysis.waiting() : [];
     const pods = waiting.length > 0 ? waiting : this.#analysis.search(search);
@@ -77,7 +86,7 @@ export class Session {
     };
   }
 
-  async *#chunks(file: File): AsyncIterable<Uint8Array> {
+  async *#readChunks(file: File): AsyncIterable<Uint8Array> {
     for (let start = 0; start < file.size; start += CHUNK_BYTES) {
       this.#onProgress(start / file.size);
       const bytes = await file

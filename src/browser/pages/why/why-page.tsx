@@ -1,4 +1,4 @@
-/** Brings the page to life: Preact takes over the parts that the build drew with the same components. */
+/** Hydrates the prerendered page that explains why a Pod is pending. */
 import { hydrate, render } from 'preact';
 import { Command } from './command.tsx';
 import { FileDrop } from './file-drop.tsx';

@@ -1,4 +1,7 @@
-/** The state of the page: the reader's files, their Pods, and the answers. Nothing here is saved. */
+/**
+ * The state of the page that explains pending Pods: the reader's files, their Pods, and the answers. None of
+ * it is saved.
+ */
 import { batch, type Signal, signal } from '@preact/signals';
 import type { ListedPod } from '../../../explain/why/analysis.ts';
 import type { Answer } from '../../../explain/why/answer.ts';
@@ -7,7 +10,7 @@ import type { Overview } from './session.ts';
 
 export interface PodEntry {
   readonly pod: ListedPod;
-  /** Undefined until the scheduler has run for this Pod. */
+  /** The explanation for this Pod. Undefined until `explain` has finished. */
   readonly answer: Signal<Answer | undefined>;
   explain(): Promise<void>;
 }
@@ -20,10 +23,10 @@ export interface PodList {
 }
 
 export class WhyStore {
-  /** Set while files are being read. `share` goes from 0 to 1, once it's known. */
+  /** Set while files are being read. `share` is the progress from 0 to 1, once that's known. */
   readonly reading: Signal<{ readonly share?: number } | undefined> = signal(undefined);
   readonly error: Signal<string> = signal('');
-  /** What the files contain. Undefined until there are any. */
+  /** A summary of what the files contain. Undefined until some have been read. */
   readonly overview: Signal<Overview | undefined> = signal(undefined);
   readonly search: Signal<string> = signal('');
   readonly list: Signal<PodList | undefined> = signal(undefined);
@@ -87,7 +90,10 @@ export class WhyStore {
     void this.#explainAll(list);
   }
 
-  /** One Pod at a time, so that a click never waits for the whole list. */
+  /**
+   * Explains the listed Pods one at a time, so that a Pod that the reader clicks isn't queued behind all of
+   * them.
+   */
   async #explainAll(list: PodList): Promise<void> {
     for (const entry of list.entries) if (this.list.peek() === list) await entry.explain();
   }

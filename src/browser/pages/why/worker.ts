@@ -7,7 +7,10 @@ export interface Call {
   readonly args: unknown[];
 }
 
-/** Each call gets one result or error, in order. */
+/**
+ * A message from the worker to the page. Each call gets exactly one result or error, in the order of the
+ * calls.
+ */
 export type Reply = { readonly progress: number } | { readonly result: unknown } | { readonly error: string };
 
 const reply = (message: Reply): void => postMessage(message);

@@ -1,4 +1,7 @@
-/** What happened in this run, in the scenes up to the kubelet's copy. */
+/**
+ * Describes what happened in the reader's run in each control plane scene, from kubectl's request to the
+ * binding.
+ */
 import type { Passage, Story, StoryNode, StoryScene } from '../../../../explain/story/story.ts';
 import { timeWords } from '../../../../runtime/time-words.ts';
 import { code, count, followedKind, list, number, sentences } from './phrases.ts';
@@ -17,12 +20,12 @@ export function check(story: Story): string {
   const { passage, podPassage } = story;
   if (!passage) return `The ${followedKind(story)} was already stored.`;
   return sentences(
-    webhook(passage),
+    describeWebhook(passage),
     !passage.webhook && podPassage?.webhook && "Your webhook wasn't asked, so its turn comes with the Pod.",
   );
 }
 
-function webhook(passage: Passage | undefined): string | undefined {
+function describeWebhook(passage: Passage | undefined): string | undefined {
   const { outcome, added = [] } = passage?.webhook ?? {};
   if (added.length > 0)
     return `Your webhook added the container${added.length > 1 ? 's' : ''} ${list(added.map(code))}.`;
@@ -37,7 +40,7 @@ export function store(story: Story): string {
     : `Nothing does, because no controller here makes Pods from this ${followedKind(story)}. Its story ends here.`;
 }
 
-/** A Pod that's created with a `nodeName` is bound from the start. */
+/** Whether the Pod was created with a `nodeName`, and so was bound from the start. */
 const cameWithNode = ({ pods: [pod] }: Story): boolean =>
   pod?.node !== undefined && pod.boundAt === pod.storedAt;
 
@@ -52,14 +55,14 @@ export function owners(story: Story, scene: StoryScene): string {
   const owner = story.owners[scene.owner ?? 0];
   if (!owner) return '';
   const { kind, makes, madeAt, wants } = owner;
-  const made = story.owners[(scene.owner ?? 0) + 1];
-  if (made) {
+  const child = story.owners[(scene.owner ?? 0) + 1];
+  if (child) {
     const byHand = story.writes.some(
       (write) => write.creates && write.kind === makes && write.author === 'kubectl',
     );
     return byHand
-      ? `The CronJob wasn't due within a minute, so we skipped ahead, and created the Job ${code(made.name)} with kubectl.`
-      : `The controller wrote the ${makes} ${code(made.name)}${kind === 'CronJob' ? ` when it was due, after ${timeWords(madeAt ?? 0)}` : ''}.`;
+      ? `The CronJob wasn't due within a minute, so we skipped ahead, and created the Job ${code(child.name)} with kubectl.`
+      : `The controller wrote the ${makes} ${code(child.name)}${kind === 'CronJob' ? ` when it was due, after ${timeWords(madeAt ?? 0)}` : ''}.`;
   }
   const [pod, ...others] = story.pods;
   const isFirst = others.every(({ storedAt }) => storedAt >= (pod?.storedAt ?? 0));
@@ -68,11 +71,13 @@ export function owners(story: Story, scene: StoryScene): string {
     wants !== undefined &&
       `The ${kind} asks for ${count(wants, 'Pod')}${kind === 'Job' && wants > 1 ? ' at a time' : ''}.`,
     `The story follows ${code(pod?.name)}${stuck}.`,
-    webhook(story.podPassage),
+    describeWebhook(story.podPassage),
   );
 }
 
-/** What a plugin's points are for, after "because". */
+/**
+ * The reason why each scoring plugin favors a node. It completes "node-1 beat node-2 by 5 points, because …".
+ */
 const advantages: Readonly<Record<string, string>> = {
   NodeResourcesFit: 'more of its CPU and memory stay free',
   NodeResourcesBalancedAllocation: 'the Pod uses its CPU and memory more evenly',
@@ -93,11 +98,11 @@ export function schedule(story: Story): string {
     .filter((node) => node !== winner && node.total !== undefined)
     .sort((a, b) => (b.total ?? 0) - (a.total ?? 0));
   return winner && second
-    ? victory(winner, second)
+    ? describeWin(winner, second)
     : `${pod?.node} was the only choice, so there was nothing to score.`;
 }
 
-function victory(winner: StoryNode, second: StoryNode): string {
+function describeWin(winner: StoryNode, second: StoryNode): string {
   const lead = (winner.total ?? 0) - (second.total ?? 0);
   if (lead <= 0)
     return `${winner.name} and ${second.name} had the same total, and the Pod went to ${winner.name}.`;

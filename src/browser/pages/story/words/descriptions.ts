@@ -5,7 +5,7 @@ import { count, followedKind, list, sentences } from './phrases.ts';
 export const worldDescription =
   'A cluster. The API server is in the middle, with etcd behind it, the scheduler and the controllers on one side, and the nodes on the other. Roads carry writes to the API server, and pipes carry copies out. Nothing connects the scheduler to a node.';
 
-const gateWords = {
+const gateLabels = {
   authentication: 'who you are',
   authorization: 'what you may do',
   mutation: 'defaults and webhooks',
@@ -13,15 +13,15 @@ const gateWords = {
   policy: 'policies',
 } as const;
 
-const pictures: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => string>> = {
+const pictureDescribers: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => string>> = {
   send: (story) =>
     `A laptop with the ${followedKind(story)} as a sheet of paper. A road leads from it to the API server.`,
   check: ({ passage }) =>
     sentences(
-      `Inside the API server are five checks, drawn as gates: for ${list(Object.values(gateWords))}.`,
+      `Inside the API server are five checks, drawn as gates: for ${list(Object.values(gateLabels))}.`,
       passage?.webhook && 'Your webhook is attached to the third.',
       passage?.storedAt === undefined
-        ? `The object fails the check for ${gateWords[passage?.gates.find(({ outcome }) => outcome === 'rejected')?.name ?? 'validation']}.`
+        ? `The object fails the check for ${gateLabels[passage?.gates.find(({ outcome }) => outcome === 'rejected')?.name ?? 'validation']}.`
         : 'The object passes them all.',
     ),
   store: ({ etcd }) =>
@@ -51,6 +51,6 @@ const pictures: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => 
 
 export const descriptionOf = (story: Story, scene: StoryScene): string =>
   sentences(
-    pictures[scene.kind](story, scene),
+    pictureDescribers[scene.kind](story, scene),
     scene.state === 'stuck' && `A red mark says: ${story.verdict?.label}.`,
   );

@@ -1,10 +1,15 @@
-/** What happened in the run with the reader's intervention. Each sentence is pale until the picture shows it. */
+/**
+ * Describes what happened after the reader intervened in the story's run, such as by stopping the scheduler.
+ */
 import { CONTROLLERS, SCHEDULER, targetsOf } from '../../../../explain/story/interventions/intervention.ts';
 import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
 import { timeWords } from '../../../../runtime/time-words.ts';
 import { code, followedKind, list, sentences } from './phrases.ts';
 
-/** Sentences in their order, by when they happen: at the scene's `start`, after a beat of beats.ts, or at its `end`. */
+/**
+ * Sentences in display order, keyed by when the animation reaches them: at the scene's `start`, after a named
+ * phase (a "beat" in beats.ts), or at its `end`.
+ */
 export type TimedWords = {
   readonly [when in 'start' | 'copy 0' | 'relist' | 'notice' | 'end']?: string | false | undefined;
 };
@@ -12,12 +17,12 @@ export type TimedWords = {
 export function resultIn(story: Story, scene: StoryScene): TimedWords {
   return scene.state === 'unreached'
     ? { start: `Now the story stops before it gets here, with ${code(story.verdict?.label)}.` }
-    : (results[scene.kind]?.(story) ?? {});
+    : (resultDescribers[scene.kind]?.(story) ?? {});
 }
 
 const statusOf = ({ pods: [pod] }: Story): string => code(pod?.statuses.at(-1)?.status);
 
-const results: Partial<Record<SceneKind, (story: Story) => TimedWords>> = {
+const resultDescribers: Partial<Record<SceneKind, (story: Story) => TimedWords>> = {
   send: (story) => ({
     start: 'kubectl has no other way into the cluster.',
     end: `Your ${followedKind(story)} stays on the laptop.`,
@@ -35,7 +40,7 @@ const results: Partial<Record<SceneKind, (story: Story) => TimedWords>> = {
           end: `kubectl waits for ${timeWords(printed.at)}, and gives up.`,
         }
       : { start: 'Two of three members are still a majority.', end: 'Your object is stored as before.' },
-  watch,
+  watch: describeWatchResult,
   schedule: (story) => {
     const node = story.pods[0]?.node;
     return {
@@ -96,8 +101,11 @@ const results: Partial<Record<SceneKind, (story: Story) => TimedWords>> = {
   },
 };
 
-/** With a stopped component, this scene's picture runs on to the end of the story. */
-function watch(story: Story): TimedWords {
+/**
+ * Describes the `watch` scene. If a component was stopped, its animation plays to the end of the story, so
+ * the text includes the final outcome.
+ */
+function describeWatchResult(story: Story): TimedWords {
   const { interventions, verdict, olderPod } = story;
   const [pod] = story.pods;
   const [paused] = targetsOf(interventions, 'pause');

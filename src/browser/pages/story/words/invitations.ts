@@ -1,4 +1,6 @@
-/** What each scene invites the reader to do next. */
+/**
+ * The label of the button that invites the reader to intervene in each scene, such as "Stop the scheduler."
+ */
 import { SCHEDULER, targetsOf } from '../../../../explain/story/interventions/intervention.ts';
 import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
 

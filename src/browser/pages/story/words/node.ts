@@ -1,4 +1,7 @@
-/** What happened in this run, in the scenes on the node. */
+/**
+ * Describes what happened in the reader's run in each scene on the node, from the sandbox to the first
+ * request.
+ */
 import type { Story, StoryContainer } from '../../../../explain/story/story.ts';
 import { timeWords } from '../../../../runtime/time-words.ts';
 import { code, list, sentences } from './phrases.ts';
@@ -14,13 +17,13 @@ export function image({ pods: [pod] }: Story): string {
   if (!first) return '';
   const others = new Set(later.map((each) => each.image).filter((each) => each !== first.image)).size;
   return sentences(
-    pulled(first),
+    describePull(first),
     others > 0 &&
       `The Pod's other image${others > 1 ? 's come' : ' comes'} later, when ${others > 1 ? 'their containers are' : 'its container is'} due.`,
   );
 }
 
-function pulled({ image, isStandIn, pull }: StoryContainer): string {
+function describePull({ image, isStandIn, pull }: StoryContainer): string {
   if (isStandIn)
     return `This page can't download ${code(image)}, so a stand-in takes its place. We haven't checked that the real image exists.`;
   if (!pull?.layers.length)

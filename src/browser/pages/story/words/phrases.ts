@@ -1,4 +1,4 @@
-/** Numbers and names, as the story's sentences write them. Sentences have `code` in backticks. */
+/** Formats numbers, lists and names for the story's sentences, in which backticks mark code. */
 import type { Story } from '../../../../explain/story/story.ts';
 
 export const code = (text: string | number = ''): string => `\`${text}\``;

@@ -1,10 +1,13 @@
-/** The sentences about this run, for each scene. The general text is in content/story/story.mdx. */
+/**
+ * Generates the story's sentences that depend on the reader's run. The text that is the same for every run is
+ * in content/story/story.mdx.
+ */
 import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
 import type { StoryVerdict } from '../../../../explain/story/verdict.ts';
 import { bind, check, owners, schedule, send, store, watch } from './control-plane.ts';
 import { image, process, report, request, sandbox } from './node.ts';
 
-const tellers: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => string>> = {
+const sceneDescribers: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => string>> = {
   send,
   check,
   store,
@@ -19,20 +22,27 @@ const tellers: Readonly<Record<SceneKind, (story: Story, scene: StoryScene) => s
   request,
 };
 
-/** For a scene that the run got through. */
-export const runWords = (story: Story, scene: StoryScene): string => tellers[scene.kind](story, scene);
+/** Describes what happened in a scene. Only call this for a scene that the run completed. */
+export const runWords = (story: Story, scene: StoryScene): string =>
+  sceneDescribers[scene.kind](story, scene);
 
-/** Whose problem it is. */
+/**
+ * Says why the run stopped: a mistake by the reader, something missing from the cluster, or a feature that
+ * isn't simulated. If the cause is only a guess, says that instead.
+ */
 export const blameWords = ({ blame, clues }: StoryVerdict): string =>
-  clues.at(-1)?.isGuess ? 'Your run stops here, and we can only guess why.' : byBlame[blame];
+  clues.at(-1)?.isGuess ? 'Your run stops here, and we can only guess why.' : failureMessages[blame];
 
-const byBlame: Readonly<Record<StoryVerdict['blame'], string>> = {
+const failureMessages: Readonly<Record<StoryVerdict['blame'], string>> = {
   mistake: 'Your run stops here. The cause is in what you wrote.',
   missing: 'Your run stops here. This cluster lacks something.',
   'not simulated': "Your run stops here, at something that we don't simulate.",
 };
 
-/** The poster's last words. */
+/**
+ * Returns the closing sentences of the story's summary: what became of the Pod if the run failed, or the main
+ * lesson about Kubernetes otherwise.
+ */
 export function moral({ verdict, pods, table, owners: [owner] }: Story): string {
   if (verdict && verdict.obstacle !== 'service') {
     if (pods.length === 0)
