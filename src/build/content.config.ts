@@ -4,11 +4,13 @@ import { z } from 'astro/zod';
 import { guides } from './book/guides.ts';
 import { openingFrontmatter } from './book/openings.ts';
 
-/** A chapter's frontmatter. Which steps belong to it, the engine's list of steps says. */
+/**
+ * The schema of a chapter's frontmatter. src/explain/step-titles.ts determines which steps belong to the
+ * chapter.
+ */
 const chapter = z.strictObject({
-  /** Gives its place in the book, and its color. */
+  /** Determines the chapter's position in the book, and its color. */
   number: z.int().min(0),
-  /** As the title of the page. */
   title: z.string().min(1),
   /** One or two words, for the navigation. */
   short: z.string().min(1).max(16),
@@ -17,7 +19,9 @@ const chapter = z.strictObject({
   /** Whether each fact in it, and in its steps, has to be a `<Claim>`. */
   needsEvidence: z.boolean().default(false),
   opening: openingFrontmatter.optional(),
-  /** False for a text without the map and the terminal, because its programs don't use the book's cluster. */
+  /**
+   * Whether the page has the map and the terminal. Turn it off if its programs don't use the book's cluster.
+   */
   map: z.boolean().default(true),
 });
 

@@ -5,13 +5,13 @@ declare module 'virtual:emit-calls' {
 }
 
 declare module 'virtual:headline' {
-  /** The program of the headline command. */
+  /** The source code of the headline run's program. */
   export const text: string;
-  /** Where its types are (src/runtime/link/types-in-text.ts). */
+  /** The positions of the type annotations in `text` (see src/runtime/link/types-in-text.ts). */
   export const types: string | undefined;
 }
 
-/** The parser within the stripper; the package has the types of these files elsewhere. */
+/** Types for Sucrase's internal parser. The package ships them in a different folder from the code. */
 declare module 'sucrase/dist/parser/index.js' {
   export * from 'sucrase/dist/types/parser/index';
 }
@@ -35,7 +35,10 @@ declare module 'virtual:book-scripts' {
   export const scripts: Readonly<Record<string, () => Promise<unknown>>>;
 }
 
-/** What the native TypeScript compiler knows of a component. `astro check` reads the component itself. */
+/**
+ * A fallback type for Astro components, for the native TypeScript compiler. `astro check` uses their real
+ * props.
+ */
 declare module '*.astro' {
   const component: (props: Record<string, unknown>) => unknown;
   export default component;

@@ -1,6 +1,6 @@
 /**
- * What is compiled into the control plane and can be swapped by name: scheduler plugins, admission plugins, authorizers.
- * Each has a program below content/cells that imports its file and swaps it in; that is where they are listed.
+ * Lists the built-in scheduler plugins, admission plugins and authorizers that readers can replace. The list
+ * comes from content/cells, where each has a program that imports it and swaps it in.
  */
 import { readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
@@ -11,9 +11,9 @@ import { untilFilesChange } from './until-files-change.ts';
 export interface BuiltIn {
   readonly name: string;
   readonly kind: (typeof kinds)[keyof typeof kinds];
-  /** Below src/engine. */
+  /** The plugin's source file, relative to src/engine. */
   readonly file: string;
-  /** Below content/cells. */
+  /** The program that swaps it in, relative to content/cells. */
   readonly program: string;
 }
 
@@ -29,11 +29,11 @@ export const builtIns = untilFilesChange((): BuiltIn[] => {
   return Object.entries(kinds).flatMap(([folder, kind]) =>
     readdirSync(join(cells, folder))
       .sort()
-      .map((name) => builtIn(`${folder}/${name}`, kind)),
+      .map((name) => readBuiltIn(`${folder}/${name}`, kind)),
   );
 });
 
-function builtIn(program: string, kind: BuiltIn['kind']): BuiltIn {
+function readBuiltIn(program: string, kind: BuiltIn['kind']): BuiltIn {
   const text = readText(join(cells, program));
   const swapped = relativeImports(text).find(({ path, isType }) => !isType && path.includes('/src/engine/'));
   const name = swapped && /\{ (\w+) \}/.exec(text.slice(swapped.start, swapped.at))?.[1];
@@ -42,7 +42,10 @@ function builtIn(program: string, kind: BuiltIn['kind']): BuiltIn {
   return { name, kind, file, program };
 }
 
-/** The program of a cell that opens it: its own program, its file, and what of the engine that imports by its place. */
+/**
+ * Returns the files that a cell needs to edit a built-in: its program, its source, and the source's static
+ * relative imports.
+ */
 export function programOf({ file, program }: BuiltIn): { files: Record<string, string>; entry: string } {
   const entry = `content/cells/${program}`;
   const files: Record<string, string> = { [entry]: readText(join(process.cwd(), entry)) };

@@ -1,4 +1,6 @@
-/** Reads a card's files. The other files of `NAME.ts` are in the folder `NAME`, next to its starters and answers. */
+/**
+ * Reads a card's files. A program `NAME.ts` has its extra files, starters and answers in the folder `NAME`.
+ */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, resolve } from 'node:path';
 import { type CellSource, programWith } from '../../browser/widgets/cell/source.ts';
@@ -11,18 +13,23 @@ import { driverOf, filesBeside, isSmallExercise, isSmallPart, smallStarter } fro
 
 const STARTER_OR_ANSWER = /^(?:starter-|solution\.|other-solution\.|near-miss-)/;
 
-/** Where a program's file is, below content/cells. A retired program keeps the name that it was released under. */
+/**
+ * Returns the path of a cell's file, relative to content/cells. Falls back to `retired/`, because a program
+ * that moves there keeps its key.
+ */
 export function fileOfCell(key: string): string {
   if (isAbsolute(key)) return key;
-  const found = [key, `retired/${basename(key)}`].find((file) => existsSync(resolve('content/cells', file)));
-  return found ?? key;
+  const existing = [key, `retired/${basename(key)}`].find((file) =>
+    existsSync(resolve('content/cells', file)),
+  );
+  return existing ?? key;
 }
 
 const folderOf = (file: string): string => resolve('content/cells', fileOfCell(file).replace(/\.ts$/, ''));
 
 /**
- * A program, the files that it imports from its folder, and its YAML files, as one text. A card has no folders, so
- * `./score/plugin.ts` becomes `./plugin.ts`. `file` is below content/cells, or absolute.
+ * Joins a program, the files that it imports from its folder, and its YAML files into one string. A card has
+ * no folders, so `./score/plugin.ts` becomes `./plugin.ts`. `file` is relative to content/cells, or absolute.
  */
 export function readCardText(file: string): string {
   const path = relative('.', resolve('content/cells', fileOfCell(file))).replaceAll('\\', '/');
@@ -46,8 +53,9 @@ export function readCardText(file: string): string {
 const hasYamlAnswers = (file: string): boolean => existsSync(join(folderOf(file), 'solution.yaml'));
 
 /**
- * What the reader sees of a program. An exercise whose answers are YAML hides its TypeScript.
- * @param opens a file below src/engine that the reader edits instead
+ * Reads a program's editable text and its hidden supporting files. An exercise that's answered in YAML hides
+ * its TypeScript.
+ * @param opens a file that the reader edits instead, relative to src/engine
  */
 export function readCard(key: string, opens?: string): CellSource {
   const text = readCardText(key);
@@ -65,15 +73,16 @@ export function readCard(key: string, opens?: string): CellSource {
   return { key, original: file[1], yaml: { name: file[0], program } };
 }
 
+/** Finds the type annotations in each file, so that the browser can strip them without loading a parser. */
 export const typesOf = (card: CellSource): CellSource['types'] =>
   Object.fromEntries(
     Object.entries(programWith(card, card.original).files).flatMap(([path, code]) =>
-      // Only the parser can link an import from Node.js.
+      // Skip files that import Node.js modules, because linking them needs the full parser anyway.
       isYaml(path) || needsNode({ [path]: code }) ? [] : [[path, typesInText(code)]],
     ),
   );
 
-/** The file of one of an exercise's answers, such as `solution`. Both paths are below content/cells. */
+/** Returns the path of an exercise's answer, such as `solution`. Both paths are relative to content/cells. */
 export const answerFile = (exercise: string, which: string): string =>
   isSmallExercise(`content/cells/${exercise}`) && which === 'solution'
     ? exercise

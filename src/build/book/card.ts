@@ -1,8 +1,9 @@
 /**
- * The picture that other sites show beside a link to a chapter: its title, and where it stands among the steps.
- * resvg draws it, because sharp would use the system's fonts and a build shouldn't need a browser. resvg can't set a
- * variable font's weight, so the fonts come from packages with fixed weights. It doesn't support `oklch()` either, so
- * the colors repeat the light theme in src/browser/base/styles/tokens.css. Change both together.
+ * Draws the preview images that other sites show beside a link to the book: a title, and a ruler of the
+ * steps.
+ *
+ * It uses resvg, because sharp would use the system's fonts and a build shouldn't need a browser. resvg can't
+ * set a variable font's weight, so the fonts come from packages with fixed weights.
  */
 
 import { readFile } from 'node:fs/promises';
@@ -20,7 +21,7 @@ import { escapeHtml } from './escape-html.ts';
 
 export interface Card {
   readonly title: string;
-  /** The steps that it tells; none for the prologue and epilogue. */
+  /** The steps to highlight on the ruler. Empty for the prologue and the epilogue. */
   readonly steps: readonly { readonly number: number }[];
   /** The chapter's number, which gives the color. */
   readonly phase?: number;
@@ -30,31 +31,34 @@ export const WIDTH = 1200;
 export const HEIGHT = 630;
 const MARGIN = 80;
 
-/** The light scheme of src/browser/base/styles/tokens.css. */
+/**
+ * A copy of the light theme in src/browser/base/styles/tokens.css, because resvg doesn't support `oklch()`.
+ * Change both together.
+ */
 const paper = '#fbfaf7';
 const ink = '#192029';
 const soft = '#4e5661';
 const rule = '#d8d8d2';
 const accents = ['#1f5596', '#2e5297', '#6b3e85', '#00694d', '#834200', '#8c3436', '#1f5596', '#006380'];
 
-const faces = [
+const fontFiles = [
   '@fontsource/literata/files/literata-latin-600-normal.woff2',
   '@fontsource/source-code-pro/files/source-code-pro-latin-500-normal.woff2',
   '@fontsource/source-sans-3/files/source-sans-3-latin-400-normal.woff2',
   '@fontsource/source-sans-3/files/source-sans-3-latin-600-normal.woff2',
 ];
-/** As the files themselves call them. */
+/** The family names that the font files declare, whatever their weight. */
 const mono = 'Source Code Pro ExtraLight';
 const sans = 'Source Sans 3 ExtraLight';
 
-const drawn = new BuildCache('cards');
-let ready: Promise<Uint8Array[]> | undefined;
+const pngCache = new BuildCache('cards');
+let fontsLoaded: Promise<Uint8Array[]> | undefined;
 
-export const drawCard = (card: Card): Promise<Uint8Array> => draw(svgOf(card));
+export const drawCard = (card: Card): Promise<Uint8Array> => renderPng(buildSvg(card));
 
-/** The title page's picture is the story's poster. */
+/** Draws the title page's preview image, which is the story's summary poster. */
 export const drawPosterCard = (story: Story): Promise<Uint8Array> =>
-  draw(
+  renderPng(
     posterSvg(story, surroundings.site, (POSTER_WIDTH * HEIGHT) / WIDTH)
       .replace('<svg ', `<svg width="${WIDTH}" height="${HEIGHT}" `)
       .replace(/oklch\([^)]*\)/g, (color) => formatRgb(color) ?? color)
@@ -62,31 +66,31 @@ export const drawPosterCard = (story: Story): Promise<Uint8Array> =>
       .replaceAll('Source Sans 3', sans),
   );
 
-async function draw(svg: string): Promise<Uint8Array> {
-  const known = drawn.read(svg);
-  if (known) return known;
-  ready ??= load();
-  const fontBuffers = await ready;
+async function renderPng(svg: string): Promise<Uint8Array> {
+  const cached = pngCache.read(svg);
+  if (cached) return cached;
+  fontsLoaded ??= loadRendererAndFonts();
+  const fontBuffers = await fontsLoaded;
   const picture = new Resvg(svg, { font: { fontBuffers, defaultFontFamily: 'Literata' } }).render().asPng();
-  return drawn.write(svg, picture);
+  return pngCache.write(svg, picture);
 }
 
-async function load(): Promise<Uint8Array[]> {
+async function loadRendererAndFonts(): Promise<Uint8Array[]> {
   const { resolve } = createRequire(`${process.cwd()}/package.json`);
   await initWasm(await readFile(resolve('@resvg/resvg-wasm/index_bg.wasm')));
-  return Promise.all(faces.map((face) => readFile(resolve(face))));
+  return Promise.all(fontFiles.map((face) => readFile(resolve(face))));
 }
 
-function svgOf({ title, steps: told, phase = 0 }: Card): string {
+function buildSvg({ title, steps: highlightedSteps, phase = 0 }: Card): string {
   const accent = accents[phase] ?? accents[0];
   const width = (WIDTH - 2 * MARGIN) / stepTitles.length;
   const ruler = stepTitles.map(({ number }, at) => {
-    const here = told.some((step) => step.number === number);
+    const isHighlighted = highlightedSteps.some((step) => step.number === number);
     const x = MARGIN + at * width;
-    return `<rect x="${x}" y="${here ? 500 : 504}" width="${width - 4}" height="${here ? 10 : 2}" fill="${here ? accent : soft}"/>
-      <text x="${x + width / 2 - 2}" y="546" text-anchor="middle" font-family="${mono}" font-size="19" fill="${here ? accent : soft}">${number}</text>`;
+    return `<rect x="${x}" y="${isHighlighted ? 500 : 504}" width="${width - 4}" height="${isHighlighted ? 10 : 2}" fill="${isHighlighted ? accent : soft}"/>
+      <text x="${x + width / 2 - 2}" y="546" text-anchor="middle" font-family="${mono}" font-size="19" fill="${isHighlighted ? accent : soft}">${number}</text>`;
   });
-  const lines = linesOf(title);
+  const lines = wrapTitle(title);
   const text = lines.map(
     (line, at) =>
       `<text x="${MARGIN - 4}" y="${240 + at * 98}" font-size="88" letter-spacing="-1.8">${escapeHtml(line)}</text>`,
@@ -100,13 +104,13 @@ function svgOf({ title, steps: told, phase = 0 }: Card): string {
   </svg>`;
 }
 
-const LETTERS_MAX = 23;
+const MAX_LINE_LENGTH = 23;
 
-/** The title in lines that fit, broken between words. */
-function linesOf(title: string): string[] {
+/** Word-wraps the title to `MAX_LINE_LENGTH` characters. */
+function wrapTitle(title: string): string[] {
   return title.split(' ').reduce<string[]>((lines, word) => {
     const last = lines.at(-1);
-    if (last !== undefined && `${last} ${word}`.length <= LETTERS_MAX)
+    if (last !== undefined && `${last} ${word}`.length <= MAX_LINE_LENGTH)
       lines[lines.length - 1] = `${last} ${word}`;
     else lines.push(word);
     return lines;

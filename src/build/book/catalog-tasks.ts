@@ -1,4 +1,7 @@
-/** The tasks that an agenda can name. Their texts, hints and answers are the ones on their own pages. */
+/**
+ * Lists the tasks that a workshop agenda can refer to. Their texts, hints and answers come from the book's
+ * pages.
+ */
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { challenges } from '../../../content/cells/small/challenges/texts.ts';
@@ -33,13 +36,16 @@ const hintsOf = (file: string): string[] => (existsSync(file) ? hintsIn(file, re
 
 export const contestHints = (): string[] => hintsOf('content/workshop/hints/contest.md');
 
-/** A step's goals, and then its workbench's. The workbench's first goal has the workbench's name as its ID. */
+/**
+ * Returns a task for each goal of a step and of its workbench. A workbench's first goal gets the ID
+ * `workbench/NAME`.
+ */
 async function goalTasks(step: BookStep): Promise<CatalogTask[]> {
   const goals = await goalsOf(step.name);
   return goals.map((goal): CatalogTask => {
     const inCard = goals.filter(({ program }) => program === goal.program);
     const index = inCard.indexOf(goal);
-    const next = inCard[index + 1]?.text ?? furtherTask(step);
+    const next = inCard[index + 1]?.text ?? suggestExercise(step);
     const task = {
       id: goal.key,
       key: goal.key,
@@ -64,8 +70,8 @@ async function goalTasks(step: BookStep): Promise<CatalogTask[]> {
   });
 }
 
-/** After a card's last goal comes its step's exercise. */
-function furtherTask(step: BookStep): string | undefined {
+/** Suggests the step's exercise, if it has one, to participants who have reached a card's last goal. */
+function suggestExercise(step: BookStep): string | undefined {
   const exercise = [...placedThings().cells.values()].find(
     (cell) => cell.path === step.path && cell.exercise,
   );
@@ -90,7 +96,7 @@ function exerciseTasks(): CatalogTask[] {
     const following = exercises[index + 1];
     return {
       id,
-      // A class doesn't count the optional exercise.
+      // The optional exercise gets no progress key, so a class doesn't count it.
       ...(file !== LOOP_EXERCISE && { key: file }),
       title: exercise.charAt(0).toUpperCase() + exercise.slice(1),
       text: task,
@@ -134,7 +140,9 @@ function clusterTasks(): CatalogTask[] {
   return [together, ...solvable];
 }
 
-/** Everyone plays the first variant, so that the hints and the answer fit. */
+/**
+ * Returns a task for each mystery. Everyone plays the first variant, so that the hints and the answer fit.
+ */
 const mysteryTasks = (): CatalogTask[] =>
   bookMysteries().map(({ id, mystery }) => {
     const { title, story, hints, causes } = variantOf(mystery, 1);

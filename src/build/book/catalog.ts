@@ -1,4 +1,7 @@
-/** Collects everything that an agenda can name, and reads the book's agendas. */
+/**
+ * Builds the catalog of scenes, steps, questions and tasks that an agenda can refer to, and reads the book's
+ * agendas.
+ */
 import { parse } from 'yaml';
 import { surroundings } from '../../cli/surroundings.ts';
 import type { Agenda } from '../../workshop/agenda/agenda.ts';
@@ -26,19 +29,19 @@ export const bookCatalog = untilFilesChange(
     steps: await catalogSteps(),
     questions: await catalogQuestions(),
     tasks: await catalogTasks(),
-    agendas: AGENDA_IDS.map(agendaFile),
+    agendas: AGENDA_IDS.map(readAgendaFile),
     ...(surroundings.site && { publicAddress: surroundings.site }),
   }),
 );
 
-/** Throws an Error with the file and the line of each mistake. */
+/** Reads and parses one of the book's agendas. Throws an error with the file and line of each mistake. */
 export async function bookAgenda(id: string): Promise<Agenda> {
   const result = parseAgenda(readText(fileOf(id)), await bookCatalog());
   if ('agenda' in result) return result.agenda;
   throw new Error(result.problems.map(({ line, message }) => `${fileOf(id)}:${line}: ${message}`).join('\n'));
 }
 
-function agendaFile(id: string): BookAgenda {
+function readAgendaFile(id: string): BookAgenda {
   const text = readText(fileOf(id));
   return { id, title: (parse(text) as { title: string }).title, text };
 }

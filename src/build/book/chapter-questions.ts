@@ -11,7 +11,7 @@ const line = z.union([
   z.string(),
   /** A command that may fail if `shows` is given. Its output has to contain that text, with any spacing. */
   z.strictObject({ run: z.string(), shows: z.string().optional() }),
-  /** What's broken from now on. Readers don't see this line. */
+  /** Faults to inject into the cluster from this point on. Readers don't see this line. */
   z.strictObject({ faults: z.array(z.looseObject({})) }),
 ]);
 
@@ -23,18 +23,18 @@ const choice = z.strictObject({
 });
 
 const question = z.strictObject({
-  /** Saved work names it, so it never changes. */
+  /** Never change an ID, because readers' saved answers refer to it. */
   id: z.string().regex(/^[a-z-]+$/),
   title: z.string().endsWith('?'),
-  /** Commands find it as `app.yaml`. */
+  /** YAML that the commands can read as `app.yaml`. */
   manifests: z.string().default(''),
-  /** Runs first, out of sight. */
+  /** Commands that run first, and that readers don't see. */
   setup: z.array(line).default([]),
   commands: z.array(line).min(1),
   choices: z
     .array(choice)
     .refine((all) => all.filter(({ reread }) => !reread).length === 1, 'Give all choices but one a `reread`'),
-  /** Runs last, and appears with the right answer. */
+  /** Commands that run last, and are shown with the right answer. */
   proof: z.array(line).min(1),
 });
 
@@ -46,7 +46,7 @@ const questionsFile = z.strictObject({
 export type QuestionLine = z.infer<typeof line>;
 
 export interface Question extends z.infer<typeof question> {
-  /** The name under which it's saved. */
+  /** The key under which the reader's answer is saved. */
   readonly key: string;
 }
 
@@ -54,11 +54,11 @@ export interface ChapterQuestions {
   readonly path: string;
   readonly file: string;
   readonly questions: readonly Question[];
-  /** An ID in content/mysteries. */
+  /** The ID of the mystery that the page recommends, from content/mysteries. */
   readonly mystery: string;
 }
 
-/** Undefined if the chapter has none. Throws an Error with the file and what's wrong in it. */
+/** Reads a chapter's questions. Returns undefined if it has none, and throws if the file is invalid. */
 export function chapterQuestions(slug: string): ChapterQuestions | undefined {
   const file = `content/questions/${slug}.yaml`;
   if (!existsSync(file)) return undefined;

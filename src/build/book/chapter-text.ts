@@ -1,4 +1,7 @@
-/** What an author can get wrong in the MDX of a chapter or a step. Pure, for tests. */
+/**
+ * Checks the source paths, images and links in a chapter's or step's MDX. It does no I/O, so it's easy to
+ * test.
+ */
 
 import { posix } from 'node:path';
 import { coursePages } from '../../explain/course.ts';
@@ -9,15 +12,15 @@ const sourceTag = /<EngineSource\s+path="([^"]*)"/g;
 const pageLink = /\]\((\/[^)]*|\.\.?\/[^)]*)\)/g;
 const image = /!\[[^\]]*\]\((?:<([^>]*)>|([^\s)]*))[^)]*\)/g;
 
-/** `file:line: what is wrong, and what to write instead`, for each mistake in one file. */
+/** Returns a `file:line: message` string for each broken source path, image or link in one file. */
 export function mistakesIn(file: string, text: string, exists: (path: string) => boolean): string[] {
   return text.split('\n').flatMap((line, at) => {
-    const paths = [...line.matchAll(sourceTag)].map(([, path = '']) => mistakeInPath(path, exists));
+    const paths = [...line.matchAll(sourceTag)].map(([, path = '']) => checkSourcePath(path, exists));
     const images = [...line.matchAll(image)].map(([, spaced, path = '']) =>
-      mistakeInImage(file, spaced ?? path, exists),
+      checkImage(file, spaced ?? path, exists),
     );
     const links = [...line.replace(image, '').matchAll(pageLink)].map(([, link = '']) =>
-      mistakeInLink(link, exists),
+      checkLink(link, exists),
     );
     return [...paths, ...images, ...links].flatMap((mistake) =>
       mistake ? `${file}:${at + 1}: ${mistake}` : [],
@@ -25,22 +28,25 @@ export function mistakesIn(file: string, text: string, exists: (path: string) =>
   });
 }
 
-function mistakeInPath(path: string, exists: (path: string) => boolean): string | undefined {
+function checkSourcePath(path: string, exists: (path: string) => boolean): string | undefined {
   if (!path.startsWith('src/engine/'))
     return `"${path}" is not under src/engine/; write the path from the root`;
   return exists(path) ? undefined : `there is no ${path}; name the file or folder that does this step`;
 }
 
-/** The book works offline, so an image is a file next to its text. */
-function mistakeInImage(file: string, path: string, exists: (path: string) => boolean): string | undefined {
+/** Checks that an image is a local file with a relative path, because the book has to work offline. */
+function checkImage(file: string, path: string, exists: (path: string) => boolean): string | undefined {
   const folder = posix.dirname(file.replaceAll('\\', '/'));
   if (/^(?:\w+:|\/)/.test(path)) return `save ${path} in ${folder}, and write ./${posix.basename(path)}`;
-  const found = posix.join(folder, path.replaceAll('%20', ' '));
-  return exists(found) ? undefined : `there's no image ${found}`;
+  const imageFile = posix.join(folder, path.replaceAll('%20', ' '));
+  return exists(imageFile) ? undefined : `there's no image ${imageFile}`;
 }
 
-/** Links within the book begin at its root, so that a text can be shown on several pages. */
-function mistakeInLink(link: string, exists: (path: string) => boolean): string | undefined {
+/**
+ * Checks that an internal link leads to a page. It must start with `/`, because a text can appear on several
+ * pages.
+ */
+function checkLink(link: string, exists: (path: string) => boolean): string | undefined {
   const [, chapter, step] = /^\/([\w-]+)\/(?:([\w-]+)\/)?(?:#[\w-]+)?$/.exec(link) ?? [];
   if (!chapter) return `${link} isn't a page; write /3-handoff/score/ or /glossary/`;
   if (workbenches.some((each) => workbenchPath(each) === `${chapter}/${step}/`)) return undefined;

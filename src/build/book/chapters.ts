@@ -1,9 +1,9 @@
-/** The chapters' files, which share their folder with their images. */
+/** Finds and reads the chapters' MDX files in content/chapters. */
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
 import { parseDocument } from 'yaml';
 
-/** Such as `3-handoff`. */
+/** Returns the chapters' slugs in order, such as `3-handoff`. */
 export const chapterSlugs = (): string[] =>
   readdirSync('content/chapters')
     .filter((name) => name.endsWith('.mdx'))
@@ -12,6 +12,6 @@ export const chapterSlugs = (): string[] =>
 
 export const chapterFile = (slug: string): string => `content/chapters/${slug}.mdx`;
 
-/** The frontmatter of a chapter's or a step's text, unchecked. */
+/** Parses the frontmatter of a chapter or step, without validating it. */
 export const frontmatterOf = (text: string): Record<string, unknown> | null =>
   parseDocument(/^---\n([\s\S]*?)\n---\n/.exec(text)?.[1] ?? '').toJS();

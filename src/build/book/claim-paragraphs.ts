@@ -1,6 +1,6 @@
 /**
- * What a `<Claim>` needs of the text around it. MDX takes a paragraph that is nothing but elements for a row of blocks;
- * claims are words of a paragraph, so they get it back. And a claim's id is one of its own section: `one-request` in
+ * An MDX plugin for `<Claim>`. MDX parses a paragraph that only contains elements as separate blocks, so this
+ * wraps such claims in a paragraph again. It also prefixes each ID with the file's name: `one-request` in
  * post.mdx becomes `post/one-request`.
  */
 import { basename } from 'node:path';
@@ -12,19 +12,19 @@ import {
   type MdxJsxTextElement,
 } from 'satteri';
 
-/** Whether an id is one of the recorded ledger. */
+/** Whether an ID, such as `c20`, refers to the recordings' claims.json rather than to content/ledger. */
 export const isRecorded = (id: string): boolean => /^[cm]\d\d$/.test(id);
 
 type Claim = Readonly<MdxJsxFlowElement | MdxJsxTextElement>;
 
-/** The name that a section's ledger and its claims go by: `post` for sections/post.mdx, `client` for 1-client.mdx. */
+/** Returns the name of an MDX file's ledger: `post` for steps/post.mdx, and `client` for 1-client.mdx. */
 export const sectionOf = (file: string): string => basename(file, '.mdx').replace(/^\d+-/, '');
 
 export const claimParagraphs = defineMdastPlugin({
   name: 'claim-paragraphs',
   options: { position: true },
   mdxJsxTextElement(node, context) {
-    if (node.name === 'Claim') context.replaceNode(node, qualified(node, context));
+    if (node.name === 'Claim') context.replaceNode(node, toInlineClaim(node, context));
   },
   mdxJsxFlowElement(node, context) {
     if (node.name === 'TrueOrFalse')
@@ -32,26 +32,26 @@ export const claimParagraphs = defineMdastPlugin({
     if (node.name !== 'Claim') return;
     const siblings = context.parent(node).children;
     const at = context.indexOf(node) ?? 0;
-    const continues = (index: number): boolean => isNextTo(siblings[index - 1], siblings[index]);
+    const continues = (index: number): boolean => areAdjacentClaims(siblings[index - 1], siblings[index]);
     if (continues(at)) return context.removeNode(node);
     let end = at + 1;
     while (continues(end)) end++;
-    const words = (siblings.slice(at, end) as Claim[]).flatMap((claim, index) => [
+    const inlineNodes = (siblings.slice(at, end) as Claim[]).flatMap((claim, index) => [
       ...(index > 0 ? [{ type: 'text' as const, value: ' ' }] : []),
-      qualified(claim, context),
+      toInlineClaim(claim, context),
     ]);
-    context.replaceNode(node, { type: 'paragraph', children: words });
+    context.replaceNode(node, { type: 'paragraph', children: inlineNodes });
   },
 });
 
 /** Whether both are claims with no empty line between them. */
-function isNextTo(before: unknown, after: unknown): boolean {
+function areAdjacentClaims(before: unknown, after: unknown): boolean {
   const [first, second] = [before, after] as (Claim | undefined)[];
   if (first?.name !== 'Claim' || second?.name !== 'Claim') return false;
   return (second.position?.start.line ?? 0) - (first.position?.end.line ?? 0) < 2;
 }
 
-function qualified(claim: Claim, context: MdastVisitorContext): MdxJsxTextElement {
+function toInlineClaim(claim: Claim, context: MdastVisitorContext): MdxJsxTextElement {
   return {
     type: 'mdxJsxTextElement',
     name: 'Claim',
@@ -60,7 +60,10 @@ function qualified(claim: Claim, context: MdastVisitorContext): MdxJsxTextElemen
   };
 }
 
-/** The attributes, with the section's name in the id. An entry of the recorded ledger, such as `c20`, has none. */
+/**
+ * Returns the attributes with the section's name prefixed to the ID. Recorded IDs, such as `c20`, stay as
+ * they are.
+ */
 function withSection({ attributes }: Claim, { fileURL }: MdastVisitorContext): Pick<Claim, 'attributes'> {
   const section = fileURL && sectionOf(fileURLToPath(fileURL));
   return {

@@ -1,7 +1,7 @@
 /**
- * What the text claims, and the evidence for it. `<Claim id="one-request">` in sections/post.mdx names an entry of
- * content/ledger/post.yaml; each piece of its evidence is looked up when the book is built, and one that is not there,
- * or does not hold what it should, breaks the build.
+ * Looks up and verifies the evidence for the book's claims. `<Claim id="one-request">` in steps/post.mdx
+ * refers to an entry in content/ledger/post.yaml. The build fails if a cited recording or output is missing,
+ * or lacks the expected text.
  */
 
 import { existsSync, readdirSync } from 'node:fs';
@@ -21,19 +21,24 @@ import { programOfWhatIf } from './what-ifs.ts';
 const texts = z.union([z.string(), z.number(), z.array(z.union([z.string(), z.number()]))]);
 
 const evidence = z.union([
-  /** An entry of a recording (`at`: its id, several ids in their order, or a path), and texts that it has. */
+  /**
+   * A part of a recording. `at` is an entry's ID, a list of IDs, or a path. `holds` is text that it must
+   * contain.
+   */
   z.strictObject({
     recording: z.string(),
     at: z.union([z.string(), z.array(z.string()).min(1)]).optional(),
     holds: texts.optional(),
   }),
-  /** A function of the released source. */
+  /** A function in the upstream source. */
   z.strictObject({
     source: z.string().regex(/\.(?:go|c|h|proto|json|yaml)$/),
     function: z.string().min(1),
     project: z.enum(Object.keys(releases) as [Project, ...Project[]]).optional(),
   }),
-  /** What a cell of the book shows. `whatIf` names a button in its step that's pressed first. */
+  /**
+   * A cell whose output must contain `holds`. `whatIf` is the label of a `<WhatIf>` button to press first.
+   */
   z.strictObject({
     cell: z.string(),
     whatIf: z.string().optional(),
@@ -41,13 +46,13 @@ const evidence = z.union([
   }),
   /** Another claim, such as `post/one-request`, whose evidence counts here too. */
   z.strictObject({ claim: z.string().regex(/^[a-z0-9-]+\/[a-z0-9-]+$/) }),
-  /** An entry of the recorded ledger, which has evidence of its own. */
+  /** An entry in the recordings' claims.json, which lists its own evidence. */
   z.strictObject({ ledger: z.string().regex(/^[cm]\d+$/) }),
 ]);
 
 const sectionLedger = z.strictObject({
   claims: z.record(z.string().regex(/^[a-z0-9-]+$/), z.array(evidence).min(1)).default({}),
-  /** Sentences that claim nothing, by the reason why: each by its beginning. */
+  /** The opening words of sentences that need no evidence, grouped by the reason. */
   waived: z
     .partialRecord(z.enum(['comparison', 'direction', 'guess', 'said again']), z.array(z.string()))
     .default({}),
@@ -56,12 +61,14 @@ const sectionLedger = z.strictObject({
 export type Evidence = z.infer<typeof evidence>;
 export type SectionLedger = z.infer<typeof sectionLedger>;
 
-/** Evidence that was looked up: a few words, and the address of what they name, where it is public. */
+/**
+ * A piece of evidence, ready for display: introductory words, the source's name, and its URL if it's public.
+ */
 export interface Found {
   readonly words: string;
   readonly name: string;
   readonly href?: string;
-  /** What a recording says there. */
+  /** An excerpt of the cited recording. */
   readonly text?: string;
 }
 
@@ -70,7 +77,10 @@ const folder = 'content/ledger';
 export const ledgerFiles = (): string[] =>
   readdirSync(folder).flatMap((name) => (name.endsWith('.yaml') ? [join(folder, name)] : []));
 
-/** The ledger of a section, such as `post`; an empty one where it has none. Throws with the file and what is wrong. */
+/**
+ * Reads the ledger of a section, such as `post`. Returns an empty one if there's no file, and throws if it's
+ * invalid.
+ */
 export const ledgerOf = untilFilesChange((section: string): SectionLedger => {
   const file = join(folder, `${section}.yaml`);
   if (!existsSync(file)) return { claims: {}, waived: {} };
@@ -79,7 +89,7 @@ export const ledgerOf = untilFilesChange((section: string): SectionLedger => {
   throw new Error(`${file}: ${z.prettifyError(error)}`);
 });
 
-/** Looks up all evidence of the claim `post/one-request`. Throws with the ledger's file and what is missing. */
+/** Looks up and verifies all evidence for a claim, such as `post/one-request`. Throws if any is missing. */
 export async function evidenceOf(id: string): Promise<Found[]> {
   const [section = '', name = ''] = id.split('/');
   const file = join(folder, `${section}.yaml`);
@@ -88,7 +98,7 @@ export async function evidenceOf(id: string): Promise<Found[]> {
   const lists = await Promise.all(
     pieces.map(async (piece) => {
       try {
-        return 'claim' in piece ? await evidenceOf(piece.claim) : [await found(piece)];
+        return 'claim' in piece ? await evidenceOf(piece.claim) : [await resolvePiece(piece)];
       } catch (error) {
         throw new Error(`${file}, ${name}: ${error instanceof Error ? error.message : error}`);
       }
@@ -97,7 +107,7 @@ export async function evidenceOf(id: string): Promise<Found[]> {
   return lists.flat();
 }
 
-async function found(piece: Exclude<Evidence, { claim: string }>): Promise<Found> {
+async function resolvePiece(piece: Exclude<Evidence, { claim: string }>): Promise<Found> {
   if ('source' in piece) {
     const { source, project = 'kubernetes' } = piece;
     return {
@@ -107,13 +117,13 @@ async function found(piece: Exclude<Evidence, { claim: string }>): Promise<Found
     };
   }
   if ('ledger' in piece) {
-    const said = piece.ledger.startsWith('c') ? claimOf(piece.ledger).really : factOf(piece.ledger).fact;
-    return { words: said, name: `claims.json, ${piece.ledger}` };
+    const statement = piece.ledger.startsWith('c') ? claimOf(piece.ledger).really : factOf(piece.ledger).fact;
+    return { words: statement, name: `claims.json, ${piece.ledger}` };
   }
   if ('cell' in piece) {
     const text = piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);
     const { outputs } = await runAtBuild(join('content/cells', fileOfCell(piece.cell)), { text });
-    refuseMissing(textsOf(outputs), piece.holds, `what ${piece.cell} shows`);
+    assertContains(textsOf(outputs), piece.holds, `what ${piece.cell} shows`);
     return { words: 'shown by', name: piece.whatIf ? `${piece.cell}, after “${piece.whatIf}”` : piece.cell };
   }
   const places = [piece.at ?? []].flat();
@@ -122,7 +132,7 @@ async function found(piece: Exclude<Evidence, { claim: string }>): Promise<Found
       `say what ${piece.recording} holds (holds: …), or name several entries whose order matters`,
     );
   const value = placeIn(piece.recording, places);
-  refuseMissing(textsOf(value), piece.holds ?? [], [piece.recording, ...places].join(', '));
+  assertContains(textsOf(value), piece.holds ?? [], [piece.recording, ...places].join(', '));
   const holds = [piece.holds ?? []].flat().map(String);
   const texts = (places.length > 0 ? (value as unknown[]) : [value]).map((each) => recordedText(each, holds));
   return {
@@ -132,8 +142,10 @@ async function found(piece: Exclude<Evidence, { claim: string }>): Promise<Found
   };
 }
 
-/** Whole words: `5` is not in `15`. */
-function refuseMissing(text: string, holds: z.infer<typeof texts>, place: string): void {
+/**
+ * Throws unless `text` contains every string in `holds`. Matches whole words, so `15` doesn't contain `5`.
+ */
+function assertContains(text: string, holds: z.infer<typeof texts>, place: string): void {
   for (const wanted of [holds].flat().map(String)) {
     const escaped = wanted.replace(/[.*+?^${}()|[\]\\]/g, '\\$&');
     if (

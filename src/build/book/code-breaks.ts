@@ -3,13 +3,13 @@ import { breaksIn, hyphenated } from '../../browser/base/code/line-breaks.ts';
 
 const tags = /<(?:"[^"]*"|[^>"])*>/g;
 const entities = /&#?\w+;/g;
-/** A tag, an escaped character, or the text between those. */
+/** Matches a tag, an HTML entity, or a run of text. */
 const pieces = new RegExp(`${tags.source}|${entities.source}|[^<&]+|[^]`, 'g');
-/** The text between tags, unless it's marked already. */
+/** Matches the text between tags, unless it's already in an `.unbroken` span. */
 const texts = /(?<=^|(?<!class="unbroken")>)[^<>]+(?=<|$)/g;
 const codeElements = /(<pre\b[^>]*>)?(<code\b[^>]*>)([\s\S]*?)(?=<\/code>)/g;
 
-/** Of the escaped characters, only these two decide where code wraps. */
+/** The only two HTML entities that affect where code wraps. */
 const brackets: Readonly<Record<string, string>> = { '&lt;': '<', '&gt;': '>' };
 const characterOf = (entity: string): string => brackets[entity] ?? '&';
 
@@ -32,22 +32,25 @@ export function withBreaks(code: string): string {
 const withWholeFlags = (code: string): string =>
   code.replace(texts, (text) => text.replace(hyphenated, '<span class="unbroken">$&</span>'));
 
-/** For what's inside a `<pre>`. Flags and the names of nodes stay on one line, too. */
+/** Adds wrap points to the contents of a `<pre>`, and keeps each flag and node name on one line. */
 export const withBlockBreaks = (code: string): string => withBreaks(withWholeFlags(code));
 
-/** Elements to skip, a `<code>` element, or any other tag. Scripts redraw custom elements, except for a cell's prose. */
+/**
+ * Matches an element to skip, a `<code>` element, or any other tag. Custom elements are skipped because
+ * scripts redraw them, except for `<one-pod-cell>`, whose prose stays.
+ */
 const inlineCode = new RegExp(
   `<(script|pre|textarea|one-pod-(?!cell)[\\w-]+)[\\s>][^]*?</\\1>|(<code[\\s>][^]*?</code>)|${tags.source}`,
   'g',
 );
 
-/** For a built page: flags in its inline code stay on one line. */
+/** Keeps each flag in a page's inline code on one line. */
 export const withWholeFlagsInCode = (html: string): string =>
   html.replace(inlineCode, (whole, _skipped?: string, code?: string) =>
     code ? withWholeFlags(code) : whole,
   );
 
-/** For a whole text. Blocks that are marked already stay as they are. */
+/** Adds wrap points to every `<code>` element in the HTML, except for blocks that already have them. */
 export const withBreaksInCode = (html: string): string =>
   html.replace(codeElements, (whole, pre: string | undefined, start: string, code: string) => {
     if (pre === undefined) return start + withBreaks(code);

@@ -2,7 +2,10 @@ import type { ShikiTransformer } from 'shiki';
 import { lineClasses } from '../../browser/base/code/indentation.ts';
 import { kindOfColor, syntaxColors, themeNames } from '../../browser/widgets/editor/syntax-kinds.ts';
 
-/** A style at every word would be a tenth of a page's bytes, so words get the classes of src/browser/base/styles/code.css. */
+/**
+ * Replaces Shiki's inline styles, which would be a tenth of a page's size, with the classes in
+ * src/browser/base/styles/code.css.
+ */
 const classesForStyles: ShikiTransformer = {
   name: 'classes-for-styles',
   // The page's own style sheet gives the block its colors.
@@ -24,7 +27,10 @@ const classesForStyles: ShikiTransformer = {
   },
 };
 
-/** Text that's lined up in columns is unreadable if it wraps, so src/browser/base/styles/code.css makes it fit instead. */
+/**
+ * Marks blocks of text that's aligned in columns, so that src/browser/base/styles/code.css fits them to the
+ * width instead of wrapping them.
+ */
 const fittedColumns: ShikiTransformer = {
   name: 'fitted-columns',
   pre(pre) {

@@ -1,6 +1,7 @@
 /**
- * The Content-Security-Policy that each built page carries, in a `<meta>` at its very beginning: scripts by their
- * hashes, nothing from anywhere else. The sandbox's frame inherits it, so it holds for cells too.
+ * Builds the Content-Security-Policy `<meta>` tag at the start of each page. It allows inline scripts by
+ * hash, and no other origins except for WebContainers' frames. The sandbox's frame inherits the policy, so it
+ * also applies to readers' programs.
  */
 import { createHash } from 'node:crypto';
 import { inlineScript } from '../../runtime/sandbox/frame-document.ts';
@@ -15,7 +16,7 @@ interface Exceptions {
   readonly allowsOwnFrames?: boolean;
 }
 
-/** The policy of a page with these inline scripts; a script is its exact text between the tags. */
+/** Builds the policy for a page. `scripts` has the exact text of each inline script. */
 export function policyFor(
   scripts: readonly string[],
   { allowsWebAssembly, allowsOwnFrames }: Exceptions = {},
@@ -28,7 +29,7 @@ export function policyFor(
     `script-src 'self' blob: ${allowsWebAssembly ? "'wasm-unsafe-eval' " : ''}${hashes.join(' ')}`.trim(),
     // A `data:` worker has an opaque origin. The sandbox needs it in WebKit.
     "worker-src 'self' blob: data:",
-    // Highlighted code and the editor set styles as they go.
+    // Highlighted code and the editor use inline styles.
     "style-src 'self' 'unsafe-inline'",
     "img-src 'self' data:",
     "font-src 'self' data:",
@@ -42,10 +43,10 @@ export function policyFor(
 
 const inlineScripts = /<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g;
 
-/** The page with its policy; `frame` is the script of the sandbox's frame. */
+/** Adds the policy's `<meta>` tag to a page. `frame` is the script that runs in the sandbox's frame. */
 export function withPolicy(html: string, frame: string, options?: Exceptions): string {
-  const own = [...html.matchAll(inlineScripts)].map(([, text = '']) => text);
-  const policy = policyFor([...own, inlineScript(frame), PROBE], options);
+  const pageScripts = [...html.matchAll(inlineScripts)].map(([, text = '']) => text);
+  const policy = policyFor([...pageScripts, inlineScript(frame), PROBE], options);
   return html.replace(
     /<head[^>]*>(?:\s*<meta charset[^>]*>)?/,
     (head) => `${head}<meta http-equiv="Content-Security-Policy" content="${policy}">`,

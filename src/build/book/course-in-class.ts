@@ -1,4 +1,4 @@
-/** What a class can work on in "Build your own". */
+/** Lists the exercises, challenges and cards of "Build your own", for the instructor's class view. */
 import { basename } from 'node:path';
 import { challenges } from '../../../content/cells/small/challenges/texts.ts';
 import { COURSE, challengeKey, courseExercises, YOUR_CLUSTER } from '../../explain/course.ts';

@@ -1,7 +1,7 @@
 import ts from 'typescript';
 import { BuildCache } from './build-cache.ts';
 
-const kept = new BuildCache('declarations');
+const cache = new BuildCache('declarations');
 
 const compilerOptions = {
   target: ts.ScriptTarget.ESNext,
@@ -12,14 +12,15 @@ const compilerOptions = {
 };
 
 /**
- * What a file of the engine declares, from its text alone: a second for all files instead of fifteen. So all that it
- * exports needs a written type. Throws an Error with the lines that have none.
+ * Generates the `.d.ts` text of one engine file without type checking, which takes one second for all files
+ * instead of fifteen. Every export therefore needs an explicit type. Throws an error that lists those without
+ * one.
  *
- * @param path below src/engine
+ * @param path the file's path, relative to src/engine
  */
 export function declarationText(path: string, text: string): string {
-  const known = kept.read(text);
-  if (known) return known.toString();
+  const cached = cache.read(text);
+  if (cached) return cached.toString();
   const { outputText, diagnostics = [] } = ts.transpileDeclaration(text, {
     fileName: path,
     compilerOptions,
@@ -30,5 +31,5 @@ export function declarationText(path: string, text: string): string {
     return `src/engine/${path}:${line}: write this type, which the editor needs. ${ts.flattenDiagnosticMessageText(messageText, ' ')}`;
   });
   if (errors.length > 0) throw new Error(errors.join('\n'));
-  return kept.write(text, outputText);
+  return cache.write(text, outputText);
 }

@@ -1,4 +1,4 @@
-/** What a step's embed runs and draws, since version 2. */
+/** Loads the program and the close-up for a step's embeddable page, in versions 2 and later of its URL. */
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadEmbed } from '../../browser/pictures/close-ups/share/load-embed.ts';
 import { workbenchAfter, workbenchKey } from '../../explain/workbenches.ts';
@@ -7,7 +7,7 @@ import { readCardText } from './card-files.ts';
 
 export interface Embedded {
   readonly closeUp: CloseUp;
-  /** The lesson's card, with the YAML files of its workbench. */
+  /** The step's files and its workbench's extra files, joined into one string. */
   readonly program: string;
   readonly workbenchProgram?: string | undefined;
 }
@@ -15,9 +15,9 @@ export interface Embedded {
 export async function embedded(step: string): Promise<Embedded> {
   const key = `steps/${step}.ts`;
   const [{ first, others }, workbench] = [splitFiles(readCardText(key)), workbenchAfter(key)];
-  const day = workbench && splitFiles(readCardText(workbenchKey(workbench)));
-  const program = joinFiles({ first, others: { ...day?.others, ...others } });
-  const closeUp = await loadEmbed(step, program, day?.first);
+  const workbenchFiles = workbench && splitFiles(readCardText(workbenchKey(workbench)));
+  const program = joinFiles({ first, others: { ...workbenchFiles?.others, ...others } });
+  const closeUp = await loadEmbed(step, program, workbenchFiles?.first);
   if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/steps/${step}.tsx`);
-  return { closeUp, program, workbenchProgram: day?.first };
+  return { closeUp, program, workbenchProgram: workbenchFiles?.first };
 }

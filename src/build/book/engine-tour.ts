@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 
 export interface TourStop {
   readonly step: number;
-  /** Below src/engine. */
+  /** The source file, relative to src/engine. */
   readonly file: string;
   /** The function or method to start with. */
   readonly entry: string;
@@ -14,7 +14,7 @@ export interface TourStop {
 
 const row = /^\| (\d+) [^|]+\| \[(.+?)\]\(\2\) \| `(#?\w+)` \| (.+) \|\r?$/gm;
 
-/** Throws if a row names a file or a function that doesn't exist. */
+/** Parses the README's table of steps. Throws if a row names a file or a function that doesn't exist. */
 export function engineTour(readme: string = readFileSync('src/engine/README.md', 'utf8')): TourStop[] {
   return [...readme.matchAll(row)].map(([, step, file = '', entry = '', summary = '']) => {
     const declaration = new RegExp(`^(export (async )?function |  (async )?)${entry}[(<](?!.*;$)`);

@@ -3,7 +3,7 @@ import { answerFile } from './card-files.ts';
 import { readText } from './read-text.ts';
 import { isSmallPart, smallAnswer } from './small.ts';
 
-/** @param file the exercise, below content/cells */
+/** @param file the exercise's path, relative to content/cells */
 export function exerciseAnswer(
   file: string,
   which: 'solution' | 'other-solution',

@@ -3,7 +3,7 @@ import type { Chapter } from './outline.ts';
 import { cellsIn } from './placed-cells.ts';
 
 export interface PlacedExercise {
-  /** The file below content/cells. */
+  /** The exercise's path, relative to content/cells. */
   readonly cell: string;
   readonly title: string;
   readonly step: number;

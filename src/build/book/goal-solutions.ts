@@ -3,10 +3,16 @@ import type { Workbench } from '../../explain/workbenches.ts';
 import { withFile } from '../../runtime/card-text.ts';
 import { filterAnswers, scoreAnswers } from './scheduler-answers.ts';
 
-/** What a reader does to a step's program: set its controls, in this order, or edit its text. */
+/**
+ * A solution to a goal: values for the program's controls, applied in order, or a function that edits its
+ * text.
+ */
 export type Solution = Settings | ((program: string, places?: Places) => string);
 
-/** Sets the controls, and then replaces text: `code({ yourWeight: 4 }, ['return 0', 'return 100'])`. */
+/**
+ * Creates a solution that sets the controls and then replaces text, such as `codeSolution({ yourWeight: 4 },
+ * ['return 0', 'return 100'])`.
+ */
 export const code =
   (settings: Settings, ...edits: (readonly [from: string | RegExp, to: string])[]) =>
   (program: string, places?: Places): string =>
@@ -24,7 +30,7 @@ export const withPlugin =
   (program: string): string =>
     withFile(program, 'plugin.ts', plugin);
 
-/** How to reach each step's goals. The controls are enough for the first. */
+/** The solutions to each step's goals. A step's first goal can always be reached with the controls alone. */
 export const solutions: Readonly<Record<string, readonly [Settings, Solution?]>> = {
   // The client
   'command-line': [{ flags: ['--labels app=shop'] }, { image: 'redis', flags: ['--labels app=shop'] }],

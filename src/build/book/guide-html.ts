@@ -16,21 +16,24 @@ const fileLinks = /<a href="(?![a-z]+:|\/)([^"#]+)(#[^"]*)?"[^>]*>(.*?)<\/a>/gs;
 /** A page's path as inline code, such as `/why/`. Links match too, so that no link gets another inside it. */
 const pagePaths = /<a\b.*?<\/a>|<code>\/((?:[\w-]+\/)+)<\/code>/gs;
 
-/** Links to guides stay on the site. Links to other files lead to the repository, or become plain text without one. */
+/**
+ * Rewrites a guide's links. Links to other guides stay on the site. Links to other files lead to the
+ * repository, or become plain text if none is configured.
+ */
 export function withSiteLinks(html: string, { base, repository }: Addresses): string {
   return html
-    .replace(fileLinks, (_link, target: string, hash: string | undefined, words: string) => {
+    .replace(fileLinks, (_link, target: string, hash: string | undefined, linkText: string) => {
       const file = posix.join('docs', target);
       const guide = guides.find(({ name }) => guideFile(name) === file);
       const address = guide ? base + guidePath(guide.name) : repository && fileAddress(repository, file);
-      return address ? `<a href="${address}${hash ?? ''}">${words}</a>` : words;
+      return address ? `<a href="${address}${hash ?? ''}">${linkText}</a>` : linkText;
     })
     .replace(pagePaths, (whole, path?: string) => (path ? `<a href="${base}${path}">${whole}</a>` : whole));
 }
 
 /**
- * Leaves out the title, and wraps each `h2` and its text in a section, which the search lists as a result of its own.
- * `oldAnchors` gives a section's second anchor by its first.
+ * Removes the title, and wraps each `h2` and its text in a `<section>`, which becomes a separate search
+ * result. `oldAnchors` maps a section's ID to an extra ID that older links use.
  */
 export function inSections(html: string, oldAnchors: Readonly<Record<string, string>> = {}): string {
   return html

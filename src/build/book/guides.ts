@@ -89,5 +89,5 @@ export const guides: readonly Guide[] = guideGroups.flatMap((group) => group.gui
 
 export const guideFile = (name: string): string => `docs/${name}.md`;
 
-/** The guide to a class is one of the instructor's pages. */
+/** Returns the path of a guide's page. The `class` guide is among the instructor's pages. */
 export const guidePath = (name: string): string => (name === 'class' ? 'workshop/class/' : `guides/${name}/`);

@@ -1,10 +1,10 @@
-/** Habits that make a text sound translated, as far as a pattern can find them. */
-interface Habit {
+/** Finds phrases that make English sound translated, using regular expressions. */
+interface PhraseRule {
   readonly pattern: RegExp;
   readonly advice: string;
 }
 
-const HABITS: readonly Habit[] = [
+const RULES: readonly PhraseRule[] = [
   { pattern: /^Who(ever)? [^?]*[.:;]$|[.:;,] whoever\b/, advice: 'say "you", "if you" or "anyone who"' },
   {
     pattern: /\b(somebody|everybody)\b(?!-)|\bnobody (is|was|does|did|knows|asks|hears|tells)\b/i,
@@ -33,8 +33,8 @@ const HABITS: readonly Habit[] = [
   },
 ];
 
-/** What to change in a sentence, or undefined. */
+/** Returns an awkward phrase in a sentence, with advice on rewording it, or undefined if there's none. */
 export function habitIn(sentence: string): string | undefined {
-  const habit = HABITS.find(({ pattern }) => pattern.test(sentence));
-  return habit && `"${habit.pattern.exec(sentence)?.[0]}": ${habit.advice}`;
+  const rule = RULES.find(({ pattern }) => pattern.test(sentence));
+  return rule && `"${rule.pattern.exec(sentence)?.[0]}": ${rule.advice}`;
 }

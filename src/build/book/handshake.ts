@@ -1,4 +1,7 @@
-/** The beginning of a recorded connection, as flights: what one side sends before it has to hear from the other. */
+/**
+ * Groups a recorded handshake into flights. A flight is the messages that one side sends before it waits for
+ * the other.
+ */
 
 export interface Flight {
   readonly from: 'client' | 'server';
@@ -6,16 +9,16 @@ export interface Flight {
 }
 
 export interface Message {
-  /** `SYN`, `ClientHello`, `POST`. */
+  /** The message's type, such as `SYN`, `ClientHello` or `POST`. */
   readonly name: string;
-  /** Of a certificate: whose it is, by its common name. */
+  /** The subject's common name, if the message is a certificate. */
   readonly of?: string;
-  /** Without the headers of the layers below; absent where there is no content. */
+  /** The size without the lower layers' headers. Only TLS handshake messages have one. */
   readonly bytes?: number;
   readonly encrypted: boolean;
 }
 
-/** What is read here of a file of `golden/wire`; its README describes the rest. */
+/** The fields that this module reads from a file in tests/golden/recordings/wire. */
 export interface WireRecording {
   readonly tcp: readonly { readonly dir: Flight['from']; readonly flags: string; readonly len: number }[];
   readonly connections: readonly {
@@ -38,7 +41,7 @@ export interface WireRecording {
 /** In TLS each message of the handshake has a header of 4 bytes: its type and its length. */
 const HEADER_BYTES = 4;
 
-/** From the first SYN to the first request. Throws an Error if the connection got no further than its handshake. */
+/** Returns the flights from the first SYN to the first request. Throws if the recording has no request. */
 export function flightsOf({ tcp, connections: [connection] }: WireRecording): Flight[] {
   const firstContent = tcp.findIndex(({ len }) => len > 0);
   const segments = tcp.slice(0, firstContent).map(({ dir, flags }) => ({

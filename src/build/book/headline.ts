@@ -1,26 +1,34 @@
-/** The run that the book tells of: what map and timeline show before a reader has run anything. */
+/**
+ * The path of the headline run's program. The map and the timeline show this run until the reader runs
+ * something.
+ */
 import { join } from 'node:path';
 import type { TraceEvent } from '#engine';
 import type { BookStep } from './steps.ts';
 
 export const headline = join(process.cwd(), 'content/cells/prologue/headline.ts');
 
-/** How many events there are until the Pod runs. After that, the program only asks for the list of Pods. */
+/** Returns the number of events until the Pod is running. The rest come from a final `kubectl get pods`. */
 export const runningAt = (trace: readonly TraceEvent[]): number =>
   trace.findLastIndex(({ kind }) => kind === 'command.started');
 
-/** An event of the headline run as a text names it: the first of its kind whose data has these values. */
+/**
+ * Selects the first event of this `kind` whose data has the values in `where`, optionally within one step.
+ */
 export interface EventPattern {
   readonly kind: string;
   readonly where?: Readonly<Record<string, unknown>> | undefined;
   readonly step?: number | undefined;
 }
 
-/** Where a step's page opens the run: at the step's moment, or at the end if it has none. */
+/**
+ * Returns the trace position that a step's page starts at: its `moment` event, or else where the Pod is
+ * running.
+ */
 export const positionOfStep = (trace: readonly TraceEvent[], { number, moment }: BookStep): number =>
   moment ? positionOf(trace, { step: number, ...moment }) : runningAt(trace);
 
-/** Where that event is in the trace, counted from 1. Throws an Error where the run has no such event. */
+/** Returns the 1-based position of the first event that matches the pattern. Throws if there's none. */
 export function positionOf(trace: readonly TraceEvent[], { kind, where = {}, step }: EventPattern): number {
   const at = trace.findIndex((event) => {
     const data: Record<string, unknown> = { ...event.data };

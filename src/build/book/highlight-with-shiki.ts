@@ -1,6 +1,7 @@
 /**
- * Colors the programs and the quoted code in the book's text. The result has one `<span class="line">` for each line, and
- * the classes of src/browser/base/styles/code.css. Words in the color of the text around them have no element.
+ * Highlights the programs and quoted code in the book's text. The result has one `<span class="line">` for
+ * each line, and uses the classes in src/browser/base/styles/code.css. Tokens in the default color get no
+ * `<span>`.
  */
 
 import { lineClasses } from '../../browser/base/code/indentation.ts';
@@ -9,14 +10,14 @@ import { kindOfColor, themeNames } from '../../browser/widgets/editor/syntax-kin
 import { BuildCache } from './build-cache.ts';
 import { escapeHtml } from './escape-html.ts';
 
-/** Shiki is slow, and most programs are the same as in the last build. */
+/** Caches the tokens on disk, because Shiki is slow and most programs don't change between builds. */
 const cache = new BuildCache('shiki-tokens');
 
 type Token = readonly [text: string, color: string];
 
 export function highlightWithShiki(code: string): string {
   const lines: Token[][] = JSON.parse(
-    cache.read(code)?.toString() ?? cache.write(code, JSON.stringify(tokensOf(code))),
+    cache.read(code)?.toString() ?? cache.write(code, JSON.stringify(tokenize(code))),
   );
   return lines
     .map((tokens) => {
@@ -26,10 +27,10 @@ export function highlightWithShiki(code: string): string {
     .join('\n');
 }
 
-function tokensOf(code: string): Token[][] {
+function tokenize(code: string): Token[][] {
   return (
     shiki
-      // With a time limit, a busy machine would leave the end of a line without colors.
+      // Turn off the time limit, or a busy machine would leave the end of a line without colors.
       .codeToTokensBase(code, { lang: 'typescript', theme: themeNames.light, tokenizeTimeLimit: 0 })
       .map((tokens) => tokens.map(({ content, color = '' }) => [content, color]))
   );

@@ -1,7 +1,9 @@
-/** The hints of an exercise, as its NAME/hints.md lists them: one numbered line each, code in backquotes. */
+/** Parses an exercise's hints.md, which has one numbered line for each hint, with code in backticks. */
 import { escapeHtml } from './escape-html.ts';
 
-/** Each hint's text, in order. Throws with file and line where a line is no hint, and where there is none at all. */
+/**
+ * Returns the text of each hint. Throws if the file is empty, or if a line isn't a correctly numbered hint.
+ */
 export function hintsIn(file: string, text: string): string[] {
   const lines = text.trimEnd().split('\n');
   return lines.map((line, index) => {
@@ -12,7 +14,7 @@ export function hintsIn(file: string, text: string): string[] {
   });
 }
 
-/** Plain text as HTML: code in backquotes, and the apostrophes of print. */
+/** Converts text to HTML. Backticks become `<code>`, and apostrophes outside them become curly. */
 export const codeInBackquotes = (text: string): string =>
   text
     .split('`')

@@ -1,4 +1,7 @@
-/** The ledger: what people believe about the story, what is so, and the evidence, as the recordings have it. */
+/**
+ * Reads the recordings' claims.json, which lists common beliefs about `kubectl run`, each with a verdict and
+ * evidence from a real cluster.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Project, upstream } from './links.ts';
@@ -7,17 +10,17 @@ export interface Claim {
   readonly id: string;
   readonly claim: string;
   readonly verdict: 'true' | 'false' | 'partly' | 'not shown here';
-  /** What is so, in the recorder's words. */
+  /** What really happens, according to the recordings. */
   readonly really: string;
   readonly evidence: readonly Evidence[];
 }
 
-/** A place in a recording (events by id, or a path inside the file), or a function of the released source. */
+/** A part of a recording (event IDs, or a path inside the file), or a function in the upstream source. */
 export type Evidence =
   | { readonly file: string; readonly id?: string | readonly string[]; readonly at?: string }
   | { readonly source: string; readonly function: string };
 
-/** What the common story leaves out. */
+/** A fact that the usual explanations of `kubectl run` leave out. */
 export interface Fact {
   readonly id: string;
   readonly step: number;
@@ -26,7 +29,7 @@ export interface Fact {
 }
 
 const file = 'tests/golden/recordings/story/claims.json';
-/** Recordings stay as they are, so what one says wrong is put right here. */
+/** Corrected texts for facts that claims.json gets wrong, by ID. Recordings are never edited. */
 const corrections: Readonly<Record<string, string>> = {
   m09: 'Opportunistic batching, on by default since 1.35: the scheduler asks whether the Pod can reuse the result of the last one. It can affect which of two equal nodes wins. The default constraints of PodTopologySpread make this Pod unsignable.',
 };
@@ -37,10 +40,10 @@ export function recordedLedger() {
   return ledger;
 }
 
-/** The claim with this id, such as `c20`. Throws an Error that names the ids there are. */
+/** Returns the claim with this ID, such as `c20`. Throws if there's none. */
 export const claimOf = (id: string): Claim => entryOf('claim', recordedLedger().claims, id);
 
-/** The fact with this id, such as `m01`. Throws an Error that names the ids there are. */
+/** Returns the fact with this ID, such as `m01`, with any correction applied. Throws if there's none. */
 export function factOf(id: string): Fact {
   const fact = entryOf('fact', recordedLedger().leftOut, id);
   return { ...fact, fact: corrections[id] ?? fact.fact };
@@ -57,7 +60,7 @@ function entryOf<Entry extends { readonly id: string }>(
   return entry;
 }
 
-/** Modules of the evidence, and where they lie in the repository that they are released from. */
+/** Maps each cited Go module to its project, and to its folder in that project's repository. */
 const modules: readonly [prefix: string, project: Project, folder: string][] = [
   ['k8s.io/kubernetes@', 'kubernetes', ''],
   ['go.etcd.io/etcd/server/v3@', 'etcd', 'server/'],
@@ -65,7 +68,7 @@ const modules: readonly [prefix: string, project: Project, folder: string][] = [
   ['github.com/opencontainers/runc@', 'runc', ''],
 ];
 
-/** The address and the path of a source that is given as `module@version/path`. Throws for a module it doesn't know. */
+/** Resolves `module@version/path` to a URL and a path for display. Throws if the module is unknown. */
 export function sourceOf(source: string): { readonly href: string; readonly path: string } {
   const path = source.slice(source.indexOf('/', source.indexOf('@')) + 1);
   const known = modules.find(([prefix]) => source.startsWith(prefix));
@@ -75,12 +78,13 @@ export function sourceOf(source: string): { readonly href: string; readonly path
   return { href: upstream('kubernetes', `staging/src/k8s.io/${staged}/${path}`), path: `${staged}/${path}` };
 }
 
-/** The place of a recording in words: `nginx.json, e0016 to e0027`. */
+/** Formats a location in a recording, such as `nginx.json, e0016 to e0027`. */
 export function placeOf({ file, id, at }: Exclude<Evidence, { source: string }>): string {
   if (at !== undefined) return `${file}, ${at}`;
   const ids = typeof id === 'string' ? [id] : (id ?? []);
-  const isRun = ids.length > 2 && ids.every((each, index) => number(each) === number(ids[0]) + index);
-  return [file, isRun ? `${ids[0]} to ${ids.at(-1)}` : ids.join(', ')].filter(Boolean).join(', ');
+  const isConsecutive =
+    ids.length > 2 && ids.every((each, index) => eventNumber(each) === eventNumber(ids[0]) + index);
+  return [file, isConsecutive ? `${ids[0]} to ${ids.at(-1)}` : ids.join(', ')].filter(Boolean).join(', ');
 }
 
-const number = (id = ''): number => Number(id.slice(1));
+const eventNumber = (id = ''): number => Number(id.slice(1));

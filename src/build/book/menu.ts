@@ -1,12 +1,12 @@
-/** The book's one menu. It starts with the way through the book. */
+/** The site menu, which the header and the footer show. */
 
-interface Use {
+interface MenuGroup {
   readonly title: string;
-  /** A place has a note if its name doesn't say what it's for. */
+  /** The group's links. A link has a `note` if its name doesn't say what it's for. */
   readonly places: readonly { readonly path: string; readonly name: string; readonly note?: string }[];
 }
 
-export const menu: readonly Use[] = [
+export const menu: readonly MenuGroup[] = [
   {
     title: 'Read',
     places: [

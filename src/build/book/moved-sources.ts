@@ -2,7 +2,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Files and folders below src/engine: where each was, and where it is. */
+/** Maps the old path of a file or folder to its current one. Both are relative to src/engine. */
 const moved: Readonly<Record<string, string>> = {
   'api/dns-subdomain.ts': 'api/validation/name-patterns.ts',
   'api/faults.ts': 'api/validation/field-errors.ts',
@@ -192,8 +192,8 @@ const moved: Readonly<Record<string, string>> = {
   'wire/der.ts': 'api/encoding/der.ts',
 };
 
-/** Folders that were sorted into these subfolders. A file in one of them is also found in the folder itself. */
-const sorted: Readonly<Record<string, string>> = {
+/** Folders that were split into subfolders. `FOLDER/a.ts` redirects to `FOLDER/SUBFOLDER/a.ts`. */
+const splitFolders: Readonly<Record<string, string>> = {
   api: 'client encoding generated patch types validation',
   'api/go-types': 'generated',
   'api/protobuf': 'generated',
@@ -213,18 +213,18 @@ const sorted: Readonly<Record<string, string>> = {
   wire: 'capture certificates http',
 };
 
-/** Files of history, which was trace/state before. history.ts does their job. */
+/** Former files in history/ and trace/state/, which all redirect to history/history.ts. */
 const mergedIntoHistory =
   'containers etcd fold folded-trace kubelet network nodes raft-log scheduler watches';
 
-/** The old and the new path of each file, those of the folders included. `engine` is the folder src/engine. */
+/** Lists all redirects, including one for each file in a moved folder. `engine` is the path of src/engine. */
 export function movedSources(engine: string): { readonly from: string; readonly to: string }[] {
   const filesIn = (folder: string) =>
     readdirSync(join(engine, folder), { recursive: true, encoding: 'utf8' }).map((file) =>
       file.replaceAll('\\', '/'),
     );
   const paths = new Map<string, string>();
-  for (const [folder, subfolders] of Object.entries(sorted)) {
+  for (const [folder, subfolders] of Object.entries(splitFolders)) {
     for (const subfolder of subfolders.split(' ')) {
       for (const file of filesIn(`${folder}/${subfolder}`)) {
         const from = `${folder}/${file}`;

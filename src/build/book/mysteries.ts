@@ -13,7 +13,7 @@ export interface BookMystery {
 
 const folder = 'content/mysteries';
 
-/** From easy to hard. The order says nothing about their steps. Throws an Error with the file and line of a mistake. */
+/** Reads all mysteries, sorted from easy to hard rather than by step. Throws if a file is invalid. */
 export const bookMysteries = untilFilesChange((): readonly BookMystery[] =>
   readdirSync(folder)
     .filter((name) => name.endsWith('.yaml'))
@@ -32,7 +32,7 @@ const rankOf = ({ last, difficulty }: Mystery): number =>
   last ? difficulties.length : difficulties.indexOf(difficulty);
 
 export function bookMystery(id: string): Mystery {
-  const found = bookMysteries().find((each) => each.id === id);
-  if (!found) throw new Error(`There's no ${folder}/${id}.yaml`);
-  return found.mystery;
+  const entry = bookMysteries().find((each) => each.id === id);
+  if (!entry) throw new Error(`There's no ${folder}/${id}.yaml`);
+  return entry.mystery;
 }

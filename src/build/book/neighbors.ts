@@ -5,13 +5,16 @@ import type { Chapter } from './outline.ts';
 export interface Neighbor {
   readonly path: string;
   readonly title: string;
-  /** Only a step has one. */
+  /** The step's number, if the page is a step. */
   readonly number?: number;
-  /** What Next says when it leads here, whatever happens next in the story. */
+  /** The text of a Next link to this page. It overrides the previous page's `next`. */
   readonly teaser?: string;
 }
 
-/** Each chapter's own page comes before its steps, and its questions come after them. */
+/**
+ * Returns the previous and next page. A chapter's order is its opening page, its steps, and then its
+ * questions.
+ */
 export function neighbors(
   chapters: readonly Chapter[],
   path: string,

@@ -3,14 +3,14 @@
  * output against them, and components/OldBrowser.astro recognizes older ones.
  */
 
-/** By the names in MDN's compatibility data. */
+/** The minimum versions, keyed by the browser names in MDN's compatibility data. */
 export const oldestBrowsers = { chrome: '117', firefox: '125', safari: '16.4', safari_ios: '16.4' } as const;
 
 const { chrome, firefox, safari } = oldestBrowsers;
 
 export const oldestBrowsersInWords = `Chrome or Edge ${chrome}, Firefox ${firefox}, or Safari ${safari}`;
 
-/** As bundlers name them. */
+/** The minimum versions as bundler targets, such as `chrome117`. */
 export const buildTargets: string[] = Object.entries(oldestBrowsers).map(
   ([name, version]) => name.replace('safari_ios', 'ios') + version,
 );

@@ -6,7 +6,7 @@ import { drawStills, type Stills } from '../../browser/pictures/world/story/stil
 import type { Chapter } from './outline.ts';
 import { exampleStory } from './story-examples.ts';
 
-/** The pictures for one page, by their scenes. */
+/** Draws the opening pictures of these chapters, keyed by scene. */
 export async function openingStills(chapters: readonly Chapter[]): Promise<Stills> {
   const shots = chapters
     .flatMap(({ opening }) => opening ?? [])
@@ -14,7 +14,7 @@ export async function openingStills(chapters: readonly Chapter[]): Promise<Still
   return drawStills(await Promise.all(shots));
 }
 
-/** The whole world with the names of its parts, as HTML. */
+/** Draws the labeled map of the whole cluster, as HTML. */
 export async function mapStill(): Promise<string> {
   const { shared, byScene } = drawStills([
     { script: scriptOf(await exampleStory(plainPod.id)), scene: 'title' },

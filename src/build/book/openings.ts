@@ -2,9 +2,9 @@
 import { z } from 'astro/zod';
 import { sceneKinds } from '../../explain/story/story.ts';
 
-/** Code in these lines is in backquotes. */
+/** The schema of `opening` in a chapter's frontmatter. In its texts, backticks mark code. */
 export const openingFrontmatter = z.strictObject({
-  /** One of the title page's examples. `pod` is the book's own command. */
+  /** The ID of one of the title page's examples. `pod` is `kubectl run nginx`. */
   example: z.string().default('pod'),
   scene: z.enum(sceneKinds),
   /** The picture's caption. */

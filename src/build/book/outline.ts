@@ -19,20 +19,23 @@ export interface Chapter {
   title: string;
   short: string;
   summary: string;
-  /** Only a chapter with steps has one. */
+  /** The opening picture and its texts. Only chapters with steps have one. */
   opening?: Opening | undefined;
   /** False if the page has neither the map nor the terminal. */
   map?: boolean;
   steps: readonly BookStep[];
-  /** The page after its last step. */
+  /** The questions that follow the chapter's last step. */
   ending?: ChapterQuestions | undefined;
 }
 
-/** All chapters in order. Throws one error that lists every mistake an author made, each with file and line. */
+/**
+ * Returns all chapters in order. Outside `npm run dev`, throws one error that lists all mistakes in their
+ * MDX.
+ */
 export const outline = untilFilesChange(async (): Promise<Chapter[]> => {
   const entries = await getCollection('chapters');
   const all = bookSteps();
-  if (!allowsDrafts) refuseMistakes(all);
+  if (!allowsDrafts) assertNoMistakes(all);
   return entries
     .map(({ id, data }) => ({
       slug: id,
@@ -43,7 +46,7 @@ export const outline = untilFilesChange(async (): Promise<Chapter[]> => {
     .sort((a, b) => a.number - b.number);
 });
 
-/** The chapters that tell the headline run. */
+/** Returns the five chapters that cover the headline run. */
 export const phases = async (): Promise<Chapter[]> =>
   (await outline()).filter(({ steps }) => steps[0]?.part === 1);
 
@@ -55,7 +58,7 @@ export function mistakesInFile(file: string): string[] {
   ];
 }
 
-function refuseMistakes(all: readonly BookStep[]) {
+function assertNoMistakes(all: readonly BookStep[]) {
   const chapters = chapterSlugs().map(chapterFile);
   const mistakes = [...chapters, ...all.map(({ file }) => file)].flatMap(mistakesInFile);
   const wrong = stepTitles.find(({ number }, at) => all[at]?.number !== number);

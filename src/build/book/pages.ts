@@ -1,6 +1,6 @@
 /**
- * Makes each page whole as soon as it's rendered, and those first that readers open first. So `npm start` shows the title
- * page while the others are still being built.
+ * An Astro integration that renders the most visited pages first, and post-processes each page right away.
+ * This lets `npm start` serve the title page while the others are still being built.
  */
 import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -20,19 +20,19 @@ import { baseOf, makeStylesRelative, withRelativeLinks } from './relative-links.
 import { bookSteps } from './steps.ts';
 import { withUntranslatedNames } from './untranslated.ts';
 
-const tell = (message: BuildMessage): void => void process.send?.(message);
+const notifyParent = (message: BuildMessage): void => void process.send?.(message);
 
 /** In which order pages are rendered: those that match the first pattern, then those that match the second, and so on. */
-const order = [
+const renderOrder = [
   /^index\.html$/,
-  // What the scripts of many pages ask for.
+  // Data files that many pages fetch.
   /^(?:(?:traces|stories)\/.*|cells|glossary)\.?\w*$/,
   /^\d+-[\w-]+\//,
   /^(?!(?:book|cards|claims|embed|reference|source|workshop)\/)/,
   /^(?!(?:cards|source)\/)/,
   /^/,
 ];
-const rankOf = (file: string): number => order.findIndex((pattern) => pattern.test(file));
+const rankOf = (file: string): number => renderOrder.findIndex((pattern) => pattern.test(file));
 
 export const inOrder = <Page>(all: readonly Page[], fileOfPage: (page: Page) => string): Page[] =>
   all.toSorted((a, b) => rankOf(fileOfPage(a)) - rankOf(fileOfPage(b)));
@@ -41,7 +41,7 @@ export const inOrder = <Page>(all: readonly Page[], fileOfPage: (page: Page) => 
 const draftPages = process.env['ONE_POD_PAGES'];
 export const isDraft = Boolean(draftPages);
 
-const isBuilt = (file: string): boolean =>
+const shouldBuild = (file: string): boolean =>
   !draftPages || /^\w+\.html$|\.json$/.test(file) || new RegExp(draftPages).test(file);
 
 export function pages(): AstroIntegration {
@@ -55,9 +55,10 @@ export function pages(): AstroIntegration {
         base = baseOf(config.base);
         folder = fileURLToPath(config.outDir);
       },
-      // The folder is empty by now, and the bundler leaves the processor time for this.
+      // Start building the runtime here: Astro has emptied the output folder, and its bundler leaves some CPU
+      // free.
       'astro:build:setup': () => {
-        const steps = bookSteps().filter(({ path }) => isBuilt(`${path}index.html`));
+        const steps = bookSteps().filter(({ path }) => shouldBuild(`${path}index.html`));
         const programs = steps.map(({ name }) => `steps/${name}.ts`);
         runtime ??= buildRuntimeAssets(join(folder, 'runtime'), { programs });
         runtime.catch(() => {});
@@ -66,14 +67,16 @@ export function pages(): AstroIntegration {
         if (!surroundings.site)
           logger.info('Links to this book get no preview picture. To publish it, set ONE_POD_SITE.');
         setPrerenderer((standard) => {
-          const styles = new PageStyles(folder, base, (file) => tell({ type: 'ready', file }));
+          const styles = new PageStyles(folder, base, (file) => notifyParent({ type: 'ready', file }));
           const preloads = new Preloads(folder, base);
           let frame = '';
           let version = '';
           let rendered: string | undefined;
-          /** Astro writes a page before it asks for the next one. */
-          const tellOfLast = (): void => {
-            if (rendered !== undefined) tell({ type: 'ready', file: rendered });
+          /**
+           * Reports the previously rendered page as ready. Astro writes each page before it renders the next.
+           */
+          const reportLastPage = (): void => {
+            if (rendered !== undefined) notifyParent({ type: 'ready', file: rendered });
           };
           return {
             ...standard,
@@ -86,22 +89,22 @@ export function pages(): AstroIntegration {
               version = hashOfFiles(join(folder, 'runtime'));
               const fileOfPath = ({ pathname, route }: PathWithRoute): string => fileOf(pathname, route);
               const paths = inOrder(await standard.getStaticPaths(), fileOfPath);
-              tell({ type: 'rendering' });
-              return paths.filter((path) => isBuilt(fileOfPath(path)));
+              notifyParent({ type: 'rendering' });
+              return paths.filter((path) => shouldBuild(fileOfPath(path)));
             },
             async render(request, options) {
-              tellOfLast();
+              reportLastPage();
               const result = await standard.render(request, options);
               const response = result instanceof Response ? result : result.response;
               const file = fileOf(new URL(request.url).pathname.slice(base.length - 1), options.routeData);
               rendered = file;
               if (!response.headers.get('content-type')?.startsWith('text/html')) return result;
               const bundled = preloads.addTo(styles.joinIn(await response.text()));
-              const html = finished(bundled, { file, base, frame, version });
+              const html = postProcessHtml(bundled, { file, base, frame, version });
               return new Response(html, { status: response.status, headers: response.headers });
             },
             async teardown() {
-              tellOfLast();
+              reportLastPage();
               styles.deleteParts();
               await standard.teardown?.();
             },
@@ -112,7 +115,7 @@ export function pages(): AstroIntegration {
   };
 }
 
-/** Where a page's path leads in the built book. */
+/** Returns the output file for a URL path, such as `about/index.html` for `/about/`. */
 export function fileOf(pathname: string, { type }: Pick<RouteData, 'type'>): string {
   const path = decodeURI(pathname).replace(/^\/+|\/+$/g, '');
   if (type === 'endpoint') return path;
@@ -126,19 +129,21 @@ function hashOfFiles(folder: string): string {
   return hash.digest('hex').slice(0, 8);
 }
 
-function finished(
+function postProcessHtml(
   rendered: string,
   { file, base, frame, version }: { file: string; base: string; frame: string; version: string },
 ): string {
-  // A browser changes line endings before it checks a script's hash. src/runtime/assets.ts reads the version.
+  // Normalize line endings, as a browser does before it checks a script's hash.
+  // src/runtime/assets.ts reads the runtime's version from the `<meta>` tag.
   const html = withUntranslatedNames(withWholeFlagsInCode(plainText(rendered))).replace(
     '</head>',
     `<meta name="runtime" content="${version}"></head>`,
   );
-  // A server shows 404.html at any depth, where a relative address would point anywhere.
+  // 404.html keeps its absolute links, because a server shows it at any depth.
   const linked = file === '404.html' ? html : withRelativeLinks(html, file, base);
   return withPolicy(linked, frame, {
-    // The index is read by a worker with a policy of its own; opened from a file, by this page, which has no cells.
+    // The search needs WebAssembly. It normally runs in a worker with its own policy, but under `file:` it
+    // runs in the search page, which has no cells.
     allowsWebAssembly: file.startsWith('search'),
     allowsOwnFrames: file === 'projector/index.html',
   });

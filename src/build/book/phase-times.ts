@@ -1,12 +1,12 @@
-/** When a phase happens in the headline run. */
 import type { TraceEvent } from '#engine';
 import { beginsIdleWork } from '../../engine/trace/idle.ts';
 import { positionOfStep } from './headline.ts';
 import type { BookStep } from './steps.ts';
 
 /**
- * From the first event of its first step, in milliseconds after Enter. It ends when the next phase begins, or at the
- * moment that its last step is about if that comes later.
+ * Returns the start and end of a phase of the headline run, in milliseconds after Enter. It starts with its
+ * first step's first event. It ends when the next phase starts, or at its last step's `moment` if that's
+ * later.
  */
 export function phaseTimes(
   trace: readonly TraceEvent[],
@@ -14,9 +14,9 @@ export function phaseTimes(
 ): { readonly from: number; readonly to: number } {
   const [first, last] = [steps[0], steps.at(-1)];
   if (!first || !last) return { from: 0, to: 0 };
-  const begins = (number: number): number =>
+  const startTimeOf = (number: number): number =>
     trace.find((event) => event.step === number && !beginsIdleWork(event))?.at ?? 0;
   const lastMoment = trace[positionOfStep(trace, last) - 1]?.at ?? 0;
   const ms = (at: number): number => Math.round(at / 1000);
-  return { from: ms(begins(first.number)), to: ms(Math.max(lastMoment, begins(last.number + 1))) };
+  return { from: ms(startTimeOf(first.number)), to: ms(Math.max(lastMoment, startTimeOf(last.number + 1))) };
 }

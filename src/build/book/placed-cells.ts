@@ -1,17 +1,17 @@
-/** The programs that an MDX places, in order, with what it says of them. */
+/** Finds the `<Cell>` and `<Exercise>` elements in an MDX text, and reads their props. */
 import { type MdastNode, mdxToMdast } from 'satteri';
 import { attribute, childrenOf, componentNameOf, htmlOf, textOf, wordsOf } from './mdx.ts';
 import { retiredPrograms } from './retired.ts';
 
-/** A text of a program, and what takes its place. */
+/** A search-and-replace edit to a program. */
 export type Edit = readonly [text: string, replacement: string];
 
 export interface PlacedCell {
-  /** Below content/cells. */
+  /** The program's path, relative to content/cells. */
   readonly file: string;
-  /** The engine's file that's shown in its place, below src/engine. */
+  /** An engine file that's shown instead of the program, relative to src/engine. */
   readonly opens: string | undefined;
-  /** The suggested change: what it does to the program, and its words as HTML. */
+  /** The edits of the suggested change. `change` is its description, as HTML. */
   readonly edits: readonly Edit[];
   readonly change: string;
   /** The sentence about what the change does, and the text from the output that proves it. */
@@ -19,7 +19,7 @@ export interface PlacedCell {
   readonly evidence: readonly string[];
   /** The title of the exercise, if it is one. */
   readonly exercise: string | undefined;
-  /** What the text between an exercise's heading and its card asks for. */
+  /** An exercise's instructions: the paragraphs between its heading and its card. */
   readonly task?: string;
   /** About how long the exercise takes. */
   readonly minutes?: number | undefined;
@@ -28,24 +28,24 @@ export interface PlacedCell {
   readonly isRetired?: true;
 }
 
-const titled = /^(?:Your turn|Exercise): (.+)$/;
+const exerciseHeading = /^(?:Your turn|Exercise): (.+)$/;
 
-const known = new Map<string, readonly PlacedCell[]>();
+const cache = new Map<string, readonly PlacedCell[]>();
 
-/** Looked up once for each text: every exercise asks which one comes next. */
+/** Returns the cells in an MDX text, in order. The result is cached, because every exercise calls this. */
 export function cellsIn(text: string): readonly PlacedCell[] {
-  const cells = known.get(text) ?? readCells(text);
-  known.set(text, cells);
+  const cells = cache.get(text) ?? readCells(text);
+  cache.set(text, cells);
   return cells;
 }
 
-/** The programs on a page: those in its text, and those that its step has retired. */
+/** Returns the cells in a page's text, followed by the step's retired cells, which remain for old links. */
 export const cellsOnPage = ({ name, text }: { name: string; text: string }): readonly PlacedCell[] => [
   ...cellsIn(text),
-  ...retiredPrograms(name).map(({ file, title }) => ({ ...retired, file, heading: title })),
+  ...retiredPrograms(name).map(({ file, title }) => ({ ...retiredDefaults, file, heading: title })),
 ];
 
-const retired = {
+const retiredDefaults = {
   opens: undefined,
   edits: [],
   change: '',
@@ -57,16 +57,16 @@ const retired = {
 
 function readCells(text: string): PlacedCell[] {
   const cells: PlacedCell[] = [];
-  let above = '';
+  let currentHeading = '';
   let paragraphs: string[] = [];
-  const look = (node: MdastNode): void => {
+  const visit = (node: MdastNode): void => {
     const name = componentNameOf(node);
     const heading =
       node.type === 'heading' ? textOf(node) : name === 'More' ? attribute(node, 'title') : undefined;
-    above = heading ?? above;
+    currentHeading = heading ?? currentHeading;
     if (heading !== undefined) paragraphs = [];
     if (node.type === 'paragraph') paragraphs.push(wordsOf(node));
-    if (name !== 'Cell' && name !== 'Exercise') return childrenOf(node).forEach(look);
+    if (name !== 'Cell' && name !== 'Exercise') return childrenOf(node).forEach(visit);
     const file = attribute(node, 'file') ?? '';
     cells.push({
       file,
@@ -75,17 +75,17 @@ function readCells(text: string): PlacedCell[] {
       change: name === 'Cell' ? htmlOf(node).trim().replace(/\s+/g, ' ') : '',
       outcome: attribute(node, 'outcome'),
       evidence: JSON.parse(attribute(node, 'evidence') ?? '[]') as string[],
-      exercise: name === 'Exercise' ? (titled.exec(above)?.[1] ?? file) : undefined,
+      exercise: name === 'Exercise' ? (exerciseHeading.exec(currentHeading)?.[1] ?? file) : undefined,
       ...(name === 'Exercise' && { task: paragraphs.join('\n\n') }),
       minutes: Number(attribute(node, 'minutes')) || undefined,
-      heading: above,
+      heading: currentHeading,
     });
   };
-  look(mdxToMdast(text));
+  visit(mdxToMdast(text));
   return cells;
 }
 
-/** The program after its suggested change. Throws an Error that names the text it doesn't have. */
+/** Applies edits to a program. Throws if a text to replace isn't found. */
 export function withEdits(file: string, program: string, edits: readonly Edit[]): string {
   return edits.reduce((changed, [text, replacement]) => {
     const at = changed.indexOf(text);

@@ -5,21 +5,21 @@ import { allowsDrafts, bookSteps } from './steps.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
 export interface PlacedCell extends CellInText {
-  /** The title of the text that places it, and where that's read. */
+  /** The title of the page that contains the cell. `path` is that page's path. */
   readonly section: string;
   readonly path: string;
 }
 
 export interface PlacedThings {
-  /** By file, below content/cells. */
+  /** All cells, keyed by their paths relative to content/cells. */
   readonly cells: ReadonlyMap<string, PlacedCell>;
-  /** Such as `score/fourteen`. */
+  /** The IDs of all claims, such as `score/fourteen`. */
   readonly claims: ReadonlySet<string>;
-  /** Where it's told first, by the ledger's id. */
+  /** Maps the ID of each `<Belief>` or `<TrueOrFalse>` to the URL where it first appears. */
   readonly beliefs: ReadonlyMap<string, string>;
 }
 
-/** Read from the MDX of chapters and steps. */
+/** Indexes the cells, claims and beliefs in the MDX of all chapters and steps. */
 export const placedThings = untilFilesChange((): PlacedThings => {
   const cells = new Map<string, PlacedCell>();
   const claims = new Set<string>();
@@ -41,11 +41,11 @@ function cellsInDraft(name: string, text: string): readonly CellInText[] {
   try {
     return cellsOnPage({ name, text });
   } catch (error) {
-    // A draft's own page shows its syntax error.
+    // In `npm run dev`, a syntax error should only break the draft's own page.
     if (allowsDrafts) return [];
     throw error;
   }
 }
 
-/** The page with the programs that saved work and permalinks know as mysteries. */
+/** The page that hosts the mysteries' older programs, which saved work and permalinks still refer to. */
 export const MYSTERY_PROGRAMS = 'mysteries/programs/';

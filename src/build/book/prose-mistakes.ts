@@ -1,4 +1,4 @@
-/** What a machine can find wrong in a text of the book. */
+/** Lints the book's prose for missing evidence, long sentences, awkward phrases and spelling. */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { spellCheckDocument } from 'cspell-lib';
@@ -28,13 +28,13 @@ export const proseFiles = (): string[] =>
       .map((name) => join(folder, name)),
   );
 
-/** `file:line: what is wrong, and what to do`, for each mistake of one file. */
+/** Runs all checks on an MDX file, and returns a message for each mistake. */
 export const mistakesInProse = async (file: string): Promise<string[]> => [
   ...(await mistakesInWording(file)),
   ...(await claimsWithoutEvidence(file)),
 ];
 
-/** The mistakes that are found without running a program. */
+/** Runs the checks that don't need to run a program. */
 export async function mistakesInWording(file: string): Promise<string[]> {
   const sentences = sentencesIn(readText(file));
   return [
@@ -42,27 +42,27 @@ export async function mistakesInWording(file: string): Promise<string[]> {
     ...sentences
       .filter(({ text }) => text.split(/\s+/).length > WORDS_MAX)
       .map(({ line, text }) => `${file}:${line}: over ${WORDS_MAX} words; make two sentences of it: ${text}`),
-    ...habits(file, sentences),
-    ...(await misspelled(file, sentences)),
+    ...checkPhrases(file, sentences),
+    ...(await checkSpelling(file, sentences)),
   ];
 }
 
-/** The same for a document, or for the words in a file of code, where only habits are looked for. */
-export const mistakesInWriting = (file: string): string[] => habits(file, writtenSentences(file));
+/** Checks a Markdown document, or the text in a source file, for awkward phrases only. */
+export const mistakesInWriting = (file: string): string[] => checkPhrases(file, writtenSentences(file));
 
-const habits = (file: string, sentences: readonly { line: number; text: string }[]): string[] =>
+const checkPhrases = (file: string, sentences: readonly { line: number; text: string }[]): string[] =>
   sentences.flatMap(({ line, text }) => {
-    const habit = habitIn(text);
-    return habit ? [`${file}:${line}: ${habit}: ${text}`] : [];
+    const advice = habitIn(text);
+    return advice ? [`${file}:${line}: ${advice}: ${text}`] : [];
   });
 
 export async function claimsWithoutEvidence(file: string): Promise<string[]> {
   const ids = [...new Set(claimsIn(readText(file)).map(({ id }) => id))];
-  const looked = await Promise.allSettled(ids.map((id) => evidenceOf(`${sectionOf(file)}/${id}`)));
-  return looked.flatMap((each) => (each.status === 'rejected' ? [(each.reason as Error).message] : []));
+  const results = await Promise.allSettled(ids.map((id) => evidenceOf(`${sectionOf(file)}/${id}`)));
+  return results.flatMap((each) => (each.status === 'rejected' ? [(each.reason as Error).message] : []));
 }
 
-async function misspelled(file: string, sentences: readonly Sentence[]): Promise<string[]> {
+async function checkSpelling(file: string, sentences: readonly Sentence[]): Promise<string[]> {
   const words = readText('content/words.txt').split('\n').filter(Boolean);
   const lines: string[] = [];
   for (const { line, text } of sentences) lines[line - 1] = `${lines[line - 1] ?? ''} ${text}`;

@@ -1,4 +1,4 @@
-/** The sentences of a chapter's or step's MDX, and which of their words no evidence stands behind. */
+/** Splits a chapter's or step's MDX into sentences, and finds the words that state facts without evidence. */
 import { type MdastNode, mdxToMdast } from 'satteri';
 import { isRecorded } from './claim-paragraphs.ts';
 import { attribute, childrenOf, componentNameOf, textOf } from './mdx.ts';
@@ -6,9 +6,15 @@ import { attribute, childrenOf, componentNameOf, textOf } from './mdx.ts';
 export interface Sentence {
   readonly line: number;
   readonly text: string;
-  /** It says what to do with a program, and the program's checks and its suggested change hold that. */
+  /**
+   * Whether the sentence is an instruction for a cell or exercise. The program's checks cover it, so it needs
+   * no evidence.
+   */
   readonly isTask: boolean;
-  /** Numbers, names in code type and words of order that no `<Claim>` has, and no other component with evidence. */
+  /**
+   * The numbers, inline code and words such as "never" that are outside any component with evidence, such as
+   * `<Claim>`.
+   */
   readonly unproven: readonly string[];
 }
 
@@ -17,8 +23,8 @@ export interface Claimed {
   readonly text: string;
 }
 
-/** A stretch of a paragraph. */
-interface Stretch {
+/** A run of plain text or inline code within a paragraph. */
+interface TextRun {
   readonly text: string;
   readonly isCode: boolean;
   readonly isProven: boolean;
@@ -27,23 +33,26 @@ interface Stretch {
 interface Paragraph {
   readonly line: number;
   readonly isTask: boolean;
-  readonly runs: readonly Stretch[];
+  readonly runs: readonly TextRun[];
 }
 
-interface Place {
+interface WalkContext {
   readonly isTask: boolean;
   readonly proven: boolean;
 }
 
 /** Components whose text has evidence of its own. */
-const evident = ['Belief', 'Managed', 'TrueOrFalse'];
+const componentsWithEvidence = ['Belief', 'Managed', 'TrueOrFalse'];
 const task = /^(?:Your turn|Exercise)\b/;
 
-/** Order and number. `one` is left out: it's nearly always a pronoun. So are the numbers of steps, and names such as node-1. */
-const tellsWhatIsSo =
+/**
+ * Matches words that suggest a factual claim: numbers, and words such as "before" or "never". It skips "one",
+ * which is nearly always a pronoun, as well as step numbers and names such as node-1.
+ */
+const factualWords =
   /(?<!\b(?:steps?|chapter) |\b[a-z]+-)\b\d+(?:[.,]\d+)*|\b(?:before|first|then|only|never|always|two|three|four|five|six|seven|eight|nine|ten|eleven|twelve|(?:thir|four|fif|six|seven|eigh|nine)teen|(?:twen|thir|for|fif|six|seven|eigh|nine)ty|hundreds?|thousands?|millions?|twice)\b/gi;
 
-/** The name of one of the book's programs, which the reader sees below it. */
+/** Matches the file name of one of the book's programs, which needs no evidence. */
 const isProgram = /^[a-z-]+\.ts$/;
 
 const segmenter = new Intl.Segmenter('en', { granularity: 'sentence' });
@@ -51,7 +60,7 @@ const segmenter = new Intl.Segmenter('en', { granularity: 'sentence' });
 export function sentencesIn(text: string): Sentence[] {
   return paragraphsIn(text).flatMap(({ line, isTask, runs }) => {
     const whole = runs.map((run) => run.text).join('');
-    return [...segmenter.segment(marked(runs))].map(({ index, segment }) => {
+    return [...segmenter.segment(maskCode(runs))].map(({ index, segment }) => {
       const text = whole.slice(index, index + segment.length).trim();
       // A question claims nothing.
       const unproven = text.endsWith('?') ? [] : unprovenIn(runs, index, index + segment.length);
@@ -60,32 +69,34 @@ export function sentencesIn(text: string): Sentence[] {
   });
 }
 
-/** Every claim of a text, as plain words: each `<Claim>`, and each answer whose evidence is in the text's own ledger. */
+/**
+ * Returns the ID and text of each `<Claim>`, and of each `<TrueOrFalse>` whose evidence is in content/ledger.
+ */
 export function claimsIn(text: string): Claimed[] {
   const claims: Claimed[] = [];
-  const look = (node: MdastNode): void => {
+  const visit = (node: MdastNode): void => {
     const id = attribute(node, 'id') ?? '';
     if (componentNameOf(node) === 'Claim') claims.push({ id, text: textOf(node) });
     if (componentNameOf(node) === 'TrueOrFalse' && !isRecorded(id))
       claims.push({ id, text: `“${attribute(node, 'statement')}” ${textOf(node).trim()}` });
-    for (const child of childrenOf(node)) look(child);
+    for (const child of childrenOf(node)) visit(child);
   };
-  look(mdxToMdast(text));
+  visit(mdxToMdast(text));
   return claims;
 }
 
 function paragraphsIn(text: string): Paragraph[] {
   const paragraphs: Paragraph[] = [];
-  const walk = (node: MdastNode, { isTask, proven }: Place): void => {
+  const walk = (node: MdastNode, { isTask, proven }: WalkContext): void => {
     const name = componentNameOf(node);
-    // A claim that is a paragraph by itself stands as a block of its own.
+    // MDX parses a `<Claim>` that fills a whole paragraph as a block, with no paragraph node around it.
     if (node.type === 'paragraph' || node.type === 'tableCell' || name === 'Claim') {
       paragraphs.push({ line: node.position?.start.line ?? 0, isTask, runs: runsOf(node, proven) });
       return;
     }
-    const inside: Place = {
+    const inside: WalkContext = {
       isTask: isTask || name === 'Cell' || name === 'Exercise' || task.test(attribute(node, 'title') ?? ''),
-      proven: proven || evident.includes(name ?? ''),
+      proven: proven || componentsWithEvidence.includes(name ?? ''),
     };
     let under = inside;
     for (const child of childrenOf(node)) {
@@ -97,28 +108,28 @@ function paragraphsIn(text: string): Paragraph[] {
   return paragraphs;
 }
 
-function runsOf(node: MdastNode, proven: boolean): Stretch[] {
+function runsOf(node: MdastNode, proven: boolean): TextRun[] {
   if (componentNameOf(node) === 'Claim') proven = true;
-  // Where a link within the book leads is checked by itself.
+  // The text of an internal link needs no evidence. Links are checked separately.
   if (node.type === 'link' && /^\.{0,2}\/|^#/.test(node.url)) proven = true;
   if (node.type === 'text' || node.type === 'inlineCode')
     return [{ text: node.value, isCode: node.type === 'inlineCode', isProven: proven }];
   return childrenOf(node).flatMap((child) => runsOf(child, proven));
 }
 
-/** The same length, but a name in code type is a word that may begin a sentence and never ends one. */
-const marked = (runs: readonly Stretch[]): string =>
+/** Replaces inline code with `Xxx…` of the same length, so that it can start a sentence but never end one. */
+const maskCode = (runs: readonly TextRun[]): string =>
   runs.map(({ text, isCode }) => (isCode ? `X${'x'.repeat(text.length - 1)}` : text)).join('');
 
-function unprovenIn(runs: readonly Stretch[], from: number, to: number): string[] {
-  const found: string[] = [];
+function unprovenIn(runs: readonly TextRun[], from: number, to: number): string[] {
+  const words: string[] = [];
   let at = 0;
   for (const { text, isCode, isProven } of runs) {
     const piece = text.slice(Math.max(0, from - at), Math.max(0, to - at));
     at += text.length;
     if (isProven || !piece) continue;
     if (isCode && isProgram.test(piece)) continue;
-    found.push(...(isCode ? [piece] : (piece.match(tellsWhatIsSo) ?? [])));
+    words.push(...(isCode ? [piece] : (piece.match(factualWords) ?? [])));
   }
-  return found;
+  return words;
 }

@@ -1,6 +1,6 @@
 /**
- * What `#engine` exports, read from its sources: the reference page and the committed report of the surface
- * (tests/engine/public-surface.test.ts) are made from it.
+ * Reads the exports of `#engine` from its source. The reference pages and the API snapshot
+ * (tests/engine/public-surface.test.ts) are generated from them.
  */
 import { posix } from 'node:path';
 import ts from 'typescript';
@@ -8,43 +8,47 @@ import { declarationText } from './declaration-text.ts';
 
 export interface PublicName {
   readonly name: string;
-  /** The source file that declares it, below src/engine. */
+  /** The source file that declares it, relative to src/engine. */
   readonly file: string;
-  /** Its docstring as text; empty where it has none. */
+  /** The text of its doc comment, or an empty string. */
   readonly prose: string;
-  /** Its declaration without `export` and `declare`, the docstrings of its members in it. */
+  /** Its declaration, without `export` and `declare`, but with its members' doc comments. */
   readonly declaration: string;
 }
 
 /**
- * All exported names, in the order of `index.ts` and of the files that it names. `read` gives the text of a file below
- * src/engine. Throws where a name has no written type: a reader of the declaration would see none.
+ * Returns all exports, in the order of `index.ts`. `read` returns the text of a file in src/engine. Throws if
+ * an export lacks an explicit type, because the reference couldn't show one.
  */
 export function publicSurface(read: (file: string) => string): PublicName[] {
   const modules = new Map<string, ReadonlyMap<string, Exported>>();
   const exportsOf = (file: string): ReadonlyMap<string, Exported> => {
-    const known = modules.get(file) ?? exportsIn(parsed(file, declarationText(file, read(file))), exportsOf);
-    modules.set(file, known);
-    return known;
+    const fileExports =
+      modules.get(file) ?? exportsIn(parseSource(file, declarationText(file, read(file))), exportsOf);
+    modules.set(file, fileExports);
+    return fileExports;
   };
-  return [...exportsOf('index.ts')].map(([name, exported]) => described(name, exported));
+  return [...exportsOf('index.ts')].map(([name, exported]) => toPublicName(name, exported));
 }
 
 interface Exported {
   readonly file: string;
   readonly statement: ts.Statement;
-  /** Interfaces whose members another file has added to this one. */
+  /** Interfaces that another file merges into this one through module augmentation. */
   readonly joined?: readonly ts.Statement[];
 }
 
-/** What a file exports, whether it declares it or passes it on; of an overloaded function the first declaration. */
+/**
+ * Returns a file's exports, including re-exports. For an overloaded function, it uses the first declaration.
+ */
 function exportsIn(
   source: ts.SourceFile,
   exportsOf: (file: string) => ReadonlyMap<string, Exported>,
 ): ReadonlyMap<string, Exported> {
   const file = source.fileName;
-  const found = new Map<string, Exported>();
-  const add = (name: string, exported: Exported) => found.has(name) || found.set(name, exported);
+  const exportsByName = new Map<string, Exported>();
+  const add = (name: string, exported: Exported) =>
+    exportsByName.has(name) || exportsByName.set(name, exported);
   const moduleOf = (specifier: ts.Expression | undefined) =>
     specifier && ts.isStringLiteral(specifier) ? posix.join(posix.dirname(file), specifier.text) : undefined;
   for (const statement of source.statements) {
@@ -59,7 +63,7 @@ function exportsIn(
       for (const name of names) {
         const exported = exportsOf(from).get(name);
         if (!exported) throw new Error(`src/engine/${file} exports ${name}, which ${from} does not declare`);
-        const joined = joinedTo(name, source).flatMap((part) => {
+        const joined = findAugmentations(name, source).flatMap((part) => {
           const imported = source.statements
             .filter(ts.isImportDeclaration)
             .find(({ importClause }) => namesIn(importClause).includes(part));
@@ -71,11 +75,14 @@ function exportsIn(
       for (const name of namesOf(statement)) add(name, { file, statement });
     }
   }
-  return found;
+  return exportsByName;
 }
 
-/** The interfaces that a file joins to one of another module: `declare module '…' { interface NAME extends A, B {} }`. */
-function joinedTo(name: string, source: ts.SourceFile): string[] {
+/**
+ * Returns the names `A` and `B` from a module augmentation: `declare module '…' { interface NAME extends A, B
+ * {} }`.
+ */
+function findAugmentations(name: string, source: ts.SourceFile): string[] {
   return source.statements
     .flatMap((statement) =>
       ts.isModuleDeclaration(statement) && statement.body && ts.isModuleBlock(statement.body)
@@ -93,7 +100,7 @@ const namesIn = (clause: ts.ImportClause | undefined): string[] =>
     ? clause.namedBindings.elements.map(({ name }) => name.text)
     : [];
 
-const parsed = (file: string, text: string): ts.SourceFile =>
+const parseSource = (file: string, text: string): ts.SourceFile =>
   ts.createSourceFile(file, text, ts.ScriptTarget.ESNext, true);
 
 const isExport = ({ kind }: ts.Modifier): boolean => kind === ts.SyntaxKind.ExportKeyword;
@@ -105,7 +112,7 @@ function namesOf(statement: ts.Statement): string[] {
   return name ? [name.text] : [];
 }
 
-function described(name: string, { file, statement, joined = [] }: Exported): PublicName {
+function toPublicName(name: string, { file, statement, joined = [] }: Exported): PublicName {
   const prose = ts
     .getJSDocCommentsAndTags(statement)
     .filter(ts.isJSDoc)
@@ -113,7 +120,7 @@ function described(name: string, { file, statement, joined = [] }: Exported): Pu
     .join('\n\n');
   const declaration = [statement, ...joined]
     .map((part) => part.getText())
-    // One interface: each part's members stand between the same two braces.
+    // Merge the members of all parts into one interface body.
     .reduce((whole, part) => whole.replace(/\}$/, '') + part.slice(part.indexOf('{\n') + 2))
     .replace(/^export (?:declare )?/, '')
     .replace(/^ +#private;\n/m, '')
@@ -123,6 +130,6 @@ function described(name: string, { file, statement, joined = [] }: Exported): Pu
   return { name, file, prose, declaration };
 }
 
-/** A declaration as the report has it: types and names alone. */
+/** Strips the doc comments from a declaration. */
 export const withoutComments = (declaration: string): string =>
   declaration.replace(/^\s*\/\*\*[\s\S]*?\*\/\n/gm, '');

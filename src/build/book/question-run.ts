@@ -14,7 +14,10 @@ export interface Printed {
 const inputOf = (line: QuestionLine): string | object =>
   typeof line === 'object' && 'run' in line ? line.run : line;
 
-/** Throws an Error if a command doesn't do what the question says. */
+/**
+ * Runs a question's commands and returns their output. Throws if one fails unexpectedly or lacks its `shows`
+ * text.
+ */
 export async function runQuestion(question: Question): Promise<Record<'commands' | 'proof', Printed[]>> {
   const { key, manifests, setup, commands, proof } = question;
   const lines = [...setup, ...commands, ...proof];

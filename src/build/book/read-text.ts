@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { relative } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** Without a byte order mark, and with Unix line endings. */
+/** Strips a byte order mark, and converts CRLF line endings to LF. */
 export const plainText = (text: string): string => text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
 
 export function readText(file: string): string {
@@ -14,7 +14,7 @@ export function readText(file: string): string {
   return plainText(readFileSync(file, 'utf8'));
 }
 
-/** The same for files that are imported: MDX, and any file with `?raw`. */
+/** A Vite plugin that applies `normalizeText` to imported MDX files and `?raw` imports. */
 export const importedText: Plugin = {
   name: 'imported-text',
   enforce: 'pre',

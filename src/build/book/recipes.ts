@@ -8,7 +8,7 @@ export interface Recipe {
   readonly file: 'plugin.ts' | 'webhook.ts';
   readonly title: string;
   readonly about: string;
-  /** What its program tries it on. */
+  /** The caption above the output, which describes the test setup. */
   readonly caption: string;
 }
 
@@ -58,7 +58,7 @@ export const recipes: readonly Recipe[] = [
   },
 ];
 
-/** Throws an Error if the recipe fails. */
+/** Runs a recipe's program, and returns the recipe's code and the output. Throws if the program fails. */
 export async function runRecipe({ id, file }: Recipe): Promise<{ code: string; result: string }> {
   const { outputs } = await prerender(`content/recipes/${id}.ts`);
   return {

@@ -1,36 +1,38 @@
-/** Finds the places in the recordings that the book cites. */
+/** Looks up the parts of recordings that the book cites as evidence. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText } from './read-text.ts';
 
-/** Those that the engine is held to, and those that the book alone goes by. */
+/**
+ * `recordings` has the recordings that the engine must match. `cited` has those that only the text relies on.
+ */
 const folders = ['tests/golden/recordings', 'tests/golden/cited'];
-const parsed = new Map<string, unknown>();
+const cache = new Map<string, unknown>();
 
 /**
- * The part of a recording that has this id, name or path (`setup.nodes`); of several places, which must stand in the
- * recording's order, a list; of none, the whole. `file` is such as `story/nginx.json`. Throws where there is no such place.
+ * Returns the value at each of `places`, which are IDs, names or paths such as `setup.nodes`. Without places,
+ * returns the whole recording. `file` is a path such as `story/nginx.json`. Throws if a place doesn't exist.
  */
 export function placeIn(file: string, places: readonly string[]): unknown {
-  const recording = recordingOf(file);
+  const recording = loadRecording(file);
   if (places.length === 0) return recording;
   return places.map((place) => {
-    const value = atPath(recording, place) ?? named(recording, place);
+    const value = atPath(recording, place) ?? findByName(recording, place);
     if (value === undefined) throw new Error(`${file} has no entry or path '${place}'`);
     return value;
   });
 }
 
-function recordingOf(file: string): unknown {
-  if (parsed.has(file)) return parsed.get(file);
+function loadRecording(file: string): unknown {
+  if (cache.has(file)) return cache.get(file);
   const path = folders.map((folder) => join(folder, file)).find(existsSync);
   if (!path) throw new Error(`there is no recording ${file} in ${folders.join(' or ')}`);
   const value: unknown = path.endsWith('.json') ? JSON.parse(readText(path)) : readText(path);
-  parsed.set(file, value);
+  cache.set(file, value);
   return value;
 }
 
-/** `a.b.0.c`; a key may itself have dots. */
+/** Returns the value at a path such as `a.b.0.c`. A key may itself contain dots. */
 function atPath(value: unknown, path: string): unknown {
   if (typeof value !== 'object' || value === null) return undefined;
   const record = value as Record<string, unknown>;
@@ -43,19 +45,21 @@ function atPath(value: unknown, path: string): unknown {
   return undefined;
 }
 
-/** The entry of the timeline that goes by this name, or else the first object from the outside in. */
-function named(recording: unknown, name: string): unknown {
-  const waiting = [(recording as { readonly timeline?: unknown }).timeline, recording];
-  for (const value of waiting) {
+/** Searches breadth-first for an object with this `id`, `name` or `case`. Timeline entries take priority. */
+function findByName(recording: unknown, name: string): unknown {
+  const queue = [(recording as { readonly timeline?: unknown }).timeline, recording];
+  for (const value of queue) {
     if (typeof value !== 'object' || value === null) continue;
-    const { id, name: own, case: ofCase } = value as Record<string, unknown>;
-    if ([id, own, ofCase].includes(name)) return value;
-    waiting.push(...Object.values(value));
+    const { id, name: entryName, case: caseName } = value as Record<string, unknown>;
+    if ([id, entryName, caseName].includes(name)) return value;
+    queue.push(...Object.values(value));
   }
   return undefined;
 }
 
-/** All that a value says, as text: its JSON, each text in it as it is, and each field as `name: value`. */
+/**
+ * Flattens a value into searchable text: its JSON, followed by an unescaped `key: value` line for each leaf.
+ */
 export function textsOf(value: unknown): string {
   const lines = [JSON.stringify(value)];
   const read = (each: unknown, key = ''): void => {

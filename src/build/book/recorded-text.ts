@@ -1,20 +1,25 @@
-/** What a recording says at a place, short enough to be read beside a claim. */
+/** Formats a short excerpt of a recording, to show beside a claim. */
 import { toYaml } from '../../explain/object-text.ts';
 
-/** Lines of one place, and how many stand around one that proves the claim. */
+/** A value with at most this many lines is shown in full. */
 const LINES_MAX = 14;
-const AROUND = 2;
+const CONTEXT_LINES = 2;
 const LINE_LENGTH_MAX = 160;
 
-/** @param holds the texts that prove the claim; the lines that have them are shown */
+/**
+ * Formats a value as YAML. A long one is cut to the lines around the strings in `holds`, or to its start if
+ * none match.
+ */
 export function recordedText(value: unknown, holds: readonly string[]): string {
-  const lines = (typeof value === 'string' ? value : toYaml(value)).split('\n').map(shortened);
+  const lines = (typeof value === 'string' ? value : toYaml(value)).split('\n').map(truncateLine);
   if (lines.length <= LINES_MAX) return lines.join('\n');
   const proofs = holds.flatMap((text) => lines.findIndex((line) => line.includes(text)));
-  const found = proofs.filter((line) => line >= 0);
+  const matchingLines = proofs.filter((line) => line >= 0);
   const shown = new Set(
-    found.length > 0
-      ? found.flatMap((line) => lines.flatMap((_, at) => (Math.abs(at - line) <= AROUND ? at : [])))
+    matchingLines.length > 0
+      ? matchingLines.flatMap((line) =>
+          lines.flatMap((_, at) => (Math.abs(at - line) <= CONTEXT_LINES ? at : [])),
+        )
       : Array.from({ length: LINES_MAX }, (_, at) => at),
   );
   return lines
@@ -22,5 +27,5 @@ export function recordedText(value: unknown, holds: readonly string[]): string {
     .join('\n');
 }
 
-const shortened = (line: string): string =>
+const truncateLine = (line: string): string =>
   line.length <= LINE_LENGTH_MAX ? line : `${line.slice(0, LINE_LENGTH_MAX)}…`;

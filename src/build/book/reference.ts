@@ -6,13 +6,13 @@ import { untilFilesChange } from './until-files-change.ts';
 interface Group {
   readonly title: string;
   readonly about: string;
-  /** Beginnings of paths below src/engine; a name belongs to the first group that has its file. */
+  /** Path prefixes, relative to src/engine. An export belongs to the first group that matches its file. */
   readonly files: readonly string[];
-  /** What is read first; the others follow in the order of the surface. */
+  /** The exports to list first. The others follow in export order. */
   readonly first: readonly string[];
-  /** A complete program below content/cells, shown before the names. */
+  /** A program to show above the exports, relative to content/cells. */
   readonly example?: string;
-  /** Only listed, with a link to where each is declared. */
+  /** Whether to show only the names, each linked to its source, instead of full declarations. */
   readonly listed?: true;
 }
 
@@ -232,23 +232,28 @@ export function pathOfExport(name: string): string {
   return `reference/${section.id}/#${name}`;
 }
 
-/** All names in their groups. Throws where a group names what is not exported, or a name has no group. */
+/**
+ * Sorts the exports into groups. Throws if an export has no group, or if a name in `first` isn't in its
+ * group.
+ */
 export function referenceOf(surface: readonly PublicName[]): ReferenceGroup[] {
-  const homeless = surface.filter(({ file }) => !groupOf(file)).map(({ name, file }) => `${name} of ${file}`);
-  if (homeless.length > 0)
-    throw new Error(`src/build/book/reference.ts has no group for ${homeless.join(', ')}`);
+  const ungrouped = surface
+    .filter(({ file }) => !groupOf(file))
+    .map(({ name, file }) => `${name} of ${file}`);
+  if (ungrouped.length > 0)
+    throw new Error(`src/build/book/reference.ts has no group for ${ungrouped.join(', ')}`);
   return groups.map((group) => {
     const { title, about, first, listed, example } = group;
     const names = surface.filter(({ file }) => groupOf(file) === group);
-    const gone = first.filter((name) => !names.some((each) => each.name === name));
-    if (gone.length > 0)
-      throw new Error(`src/build/book/reference.ts: '${title}' has no ${gone.join(', ')} any more`);
-    const place = ({ name }: PublicName) => (first.includes(name) ? first.indexOf(name) : first.length);
-    const sorted = names.sort((a, b) => place(a) - place(b));
+    const missing = first.filter((name) => !names.some((each) => each.name === name));
+    if (missing.length > 0)
+      throw new Error(`src/build/book/reference.ts: '${title}' has no ${missing.join(', ')} any more`);
+    const rankOf = ({ name }: PublicName) => (first.includes(name) ? first.indexOf(name) : first.length);
+    const sorted = names.sort((a, b) => rankOf(a) - rankOf(b));
     const id = title.toLowerCase().replace(/[^a-z]+/g, '-');
     return { id, title, about, names: sorted, ...(listed && { listed }), ...(example && { example }) };
   });
 }
 
 const groupOf = (file: string): Group | undefined =>
-  groups.find(({ files }) => files.some((beginning) => file.startsWith(beginning)));
+  groups.find(({ files }) => files.some((prefix) => file.startsWith(prefix)));

@@ -1,8 +1,6 @@
-/** Pieces of source text by name. */
-
 /**
- * The lines between `// region: NAME` and `// endregion`, outdented; the whole text without a name. Throws an Error that
- * names the file and the regions it has.
+ * Returns the lines between `// region: NAME` and `// endregion`, outdented, or the whole text if there's no
+ * `name`. Throws if the region doesn't exist.
  */
 export function regionOf(text: string, file: string, name?: string): string {
   if (name === undefined) return text.trimEnd();

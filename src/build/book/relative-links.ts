@@ -4,7 +4,10 @@ import { join, posix } from 'node:path';
 
 const addresses = /(\s(?:href|src|action|data-[a-z-]*(?:url|src|href))=")(\/(?!\/)[^"]*)"/g;
 
-/** `page` is the page's path from the root, such as `1-client/index.html`; `base` begins and ends with a slash. */
+/**
+ * Makes a page's links relative. `page` is a path such as `1-client/index.html`, and `base` starts and ends
+ * with a slash.
+ */
 export function withRelativeLinks(html: string, page: string, base: string): string {
   const folder = posix.dirname(page);
   return html.replace(addresses, (whole, attribute: string, address: string) => {
@@ -16,7 +19,7 @@ export function withRelativeLinks(html: string, page: string, base: string): str
   });
 }
 
-/** The same for `url(…)` of a style sheet; `sheet` is its path from the root. */
+/** Makes each `url(…)` in a style sheet relative. `sheet` is its path from the site's root. */
 export function withRelativeUrls(css: string, sheet: string, base: string): string {
   const folder = posix.dirname(sheet);
   return css.replace(/url\((\/(?!\/)[^)'"]*)\)/g, (whole, address: string) =>
@@ -24,7 +27,7 @@ export function withRelativeUrls(css: string, sheet: string, base: string): stri
   );
 }
 
-/** The same for all style sheets in this folder. */
+/** Rewrites all style sheets in a folder with `withRelativeUrls`. */
 export function makeStylesRelative(folder: string, base: string): void {
   for (const name of readdirSync(folder, { recursive: true, encoding: 'utf8' })) {
     if (!name.endsWith('.css')) continue;
@@ -33,6 +36,6 @@ export function makeStylesRelative(folder: string, base: string): void {
   }
 }
 
-/** The path of the book's first page, with a slash at either end. */
+/** Returns Astro's `base` setting with a trailing slash. */
 export const baseOf = (configured: string): string =>
   configured.endsWith('/') ? configured : `${configured}/`;

@@ -1,4 +1,7 @@
-/** What the steps no longer have, but links and saved work still name. The table explains its own lines. */
+/**
+ * Keeps links and saved work valid when a program or anchor is removed from a step.
+ * content/cells/retired.yaml lists those programs and anchors, and explains its format.
+ */
 import { basename } from 'node:path';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
@@ -17,7 +20,7 @@ export interface RetiredProgram {
   readonly subject: string | undefined;
 }
 
-/** By step. */
+/** Reads retired.yaml, which is keyed by step name. Throws if it's invalid. */
 export const retiredTable = untilFilesChange((): z.infer<typeof table> => {
   const { success, data, error } = table.safeParse(parse(readText(TABLE)));
   if (success) return data;
@@ -37,21 +40,25 @@ export const oldAnchors = (step: string): [old: string, target: string][] =>
     typeof line === 'string' ? [[old, line]] : [],
   );
 
-/** A step's HTML, with each old anchor at its target. In a fold, it goes inside, so that a link opens the fold. */
+/**
+ * Inserts each old anchor at its target in a step's HTML. If the target is a `<details>`, the anchor goes
+ * inside, so that a link opens it.
+ */
 export function withOldAnchors(html: string, anchors: ReturnType<typeof oldAnchors>): string {
   const targets = new Map(anchors);
   return anchors.reduce((text, [old, first]) => {
     if (html.includes(` id="${old}"`))
       throw new Error(`${TABLE}: the step still has ${old}. Remove its line.`);
+    // Follow chains of old anchors to the final target.
     const target = anchors.reduce((anchor) => targets.get(anchor) ?? anchor, first);
-    const at = target === 'text' ? 0 : placeOf(target, text);
+    const at = target === 'text' ? 0 : findInsertionPoint(target, text);
     if (at === undefined || targets.has(target))
       throw new Error(`${TABLE}: ${old} leads to ${target}, which its step doesn't have.`);
     return `${text.slice(0, at)}<span class="old-anchor" id="${old}"></span>${text.slice(at)}`;
   }, html);
 }
 
-function placeOf(anchor: string, html: string): number | undefined {
+function findInsertionPoint(anchor: string, html: string): number | undefined {
   const id = html.indexOf(` id="${anchor}"`);
   if (id < 0) return undefined;
   const tag = html.lastIndexOf('<', id);

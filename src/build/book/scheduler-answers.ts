@@ -67,7 +67,7 @@ export const plugin: AnyPlugin = {
 export const weight = 3;`,
 ] as const;
 
-/** An answer for the workshop's contest, where the book's cluster is one of three. */
+/** A solution to the workshop's contest, which scores a plugin on three different clusters. */
 export const finaleAnswer = `import type { AnyPlugin, NodeInfo, ReadonlyPod } from '#engine';
 
 export const plugin: AnyPlugin = {

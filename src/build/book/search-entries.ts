@@ -1,62 +1,71 @@
 /**
- * What of a built page can be found, and as what. Pure, over the page's HTML as the build writes it: `<main>` with its
- * heading, and in it sections, articles and whatever can be opened. Each that has an id is an entry of its own.
+ * Splits a built page's HTML into entries for the search index: one for `<main>`, and one for each
+ * `<section>`, `<article>` or `<details>` that has an ID and a heading.
  */
 import { CODE_BEGINS, CODE_ENDS } from '../../browser/widgets/search/excerpt.ts';
 
 export interface Entry {
-  /** After the page's address: an anchor, or nothing for the page itself. */
+  /** The URL fragment, such as `#try-it`. Empty for the page itself. */
   readonly anchor: string;
   readonly title: string;
-  /** The page that it's on; empty for the page itself. */
+  /** The title of the page that contains the entry. Empty for the page itself. */
   readonly page: string;
   readonly html: string;
-  /** Other words that should find it, such as a step's name, and what people type who need that step. */
+  /** Extra search phrases that should find this entry, such as a step's name. */
   readonly searches: readonly string[];
 }
 
-const beginning = /<(?:section|article|details)\b[^>]*?\sid="([^"]+)"[^>]*>/g;
+const sectionStart = /<(?:section|article|details)\b[^>]*?\sid="([^"]+)"[^>]*>/g;
 const heading = /<(h[1-4])\b[^>]*>([\s\S]*?)<\/\1>/;
 
-/** A picture's labels make no sense without the picture. */
+/** Matches close-ups, which aren't indexed because their labels make no sense without the picture. */
 const closeUps = /<one-pod-close-up\b[\s\S]*?<\/one-pod-close-up>/g;
 
-/** A figure's caption names a file or an event. */
-const noSentences = /<(pre|figcaption)\b[\s\S]*?<\/\1>/g;
+/** Matches blocks that aren't prose: code, and captions, which only name a file or an event. */
+const nonProseBlocks = /<(pre|figcaption)\b[\s\S]*?<\/\1>/g;
 
-/** The entries of a page, in its order; none where the page has no `<main>` with a heading. */
+/** Returns a page's entries in document order, or none if it has no `<main>` with a heading. */
 export function entriesIn(html: string): Entry[] {
   const [, attributes = '', main = ''] = /<main\b([^>]*)>([\s\S]*)<\/main>/.exec(html) ?? [];
-  const own = titleOf(main);
-  if (!own) return [];
+  const pageHeading = titleOf(main);
+  if (!pageHeading) return [];
   // A step's heading is its question; people also look for its number and name.
   const name = attributeOf(attributes, 'data-title');
-  const starts = [...main.matchAll(beginning)];
+  const starts = [...main.matchAll(sectionStart)];
   const until = (at: number) => starts[at]?.index ?? main.length;
   const sections = starts.map(({ index, 0: tag, 1: id = '' }, at) => {
     const text = main.slice(index, until(at + 1));
     const title = /^<[^>]* data-unlisted/.test(text) ? '' : titleOf(text);
-    return { anchor: `#${id}`, title, page: name || own, html: textIn(text), searches: searchesIn(tag) };
+    return {
+      anchor: `#${id}`,
+      title,
+      page: name || pageHeading,
+      html: toIndexableHtml(text),
+      searches: searchesIn(tag),
+    };
   });
-  const whole = {
+  const pageEntry = {
     anchor: '',
-    title: name ? `${name}: ${own}` : own,
+    title: name ? `${name}: ${pageHeading}` : pageHeading,
     page: '',
-    html: textIn(main.slice(0, until(0))),
+    html: toIndexableHtml(main.slice(0, until(0))),
     searches: [
       ...(name ? [name.replace(/^Step \d+, /, ''), name.replace(/,.*/, '')] : []),
       ...searchesIn(attributes),
     ],
   };
-  return [whole, ...sections].filter(({ title }) => title !== '');
+  return [pageEntry, ...sections].filter(({ title }) => title !== '');
 }
 
-/** An excerpt is a sentence, so it has to know what is code. */
-const textIn = (html: string): string =>
+/**
+ * Removes the heading and close-ups, and puts markers around code, so that search excerpts can tell it from
+ * prose.
+ */
+const toIndexableHtml = (html: string): string =>
   html
     .replace(closeUps, '')
     .replace(heading, '')
-    .replace(noSentences, (block) => `<p>${CODE_BEGINS}</p>${block}<p>${CODE_ENDS}</p>`);
+    .replace(nonProseBlocks, (block) => `<p>${CODE_BEGINS}</p>${block}<p>${CODE_ENDS}</p>`);
 
 const attributeOf = (attributes: string, name: string): string =>
   new RegExp(`\\s${name}="([^"]*)"`).exec(attributes)?.[1] ?? '';

@@ -1,4 +1,4 @@
-/** The texts that the book is made of, in the order in which they are read. */
+/** Lists the book's MDX texts in reading order. Each text is a "section". */
 
 import { laterPagesOf } from '../../explain/course.ts';
 import { workbenches, workbenchPath } from '../../explain/workbenches.ts';
@@ -12,12 +12,12 @@ export interface Section {
   /** The name of its file and of its ledger, such as `post`. */
   readonly name: string;
   readonly title: string;
-  /** Where it is read: `1-client/post/`. */
+  /** The path of its page, such as `1-client/post/`. */
   readonly path: string;
   readonly text: string;
-  /** From the root of the repository. */
+  /** The MDX file, relative to the repository's root. */
   readonly file: string;
-  /** The step that it tells, if it is one. */
+  /** The step, if this section is one. */
   readonly step?: BookStep;
 }
 
@@ -32,7 +32,7 @@ export const storySection = (): Section => ({
   file: STORY_FILE,
 });
 
-/** Each workbench's "Use it on your cluster". Filter shows that of Score. */
+/** Returns each workbench's "Use it on your cluster" text. Filter is left out, because it shares Score's. */
 export const workbenchSections = (): Section[] =>
   workbenches
     .filter(({ name }) => name !== 'filter')
@@ -42,7 +42,7 @@ export const workbenchSections = (): Section[] =>
       return { name: sectionOf(file), title, path: workbenchPath(workbench), text: readText(file), file };
     });
 
-/** The chapter's own text, and after it that of each of its later pages and steps. */
+/** Returns a chapter's opening text, followed by the texts of its other pages and steps. */
 export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title' | 'steps'>): Section[] {
   const file = chapterFile(slug);
   return [

@@ -4,12 +4,12 @@ import { type BookStep, bookSteps } from './steps.ts';
 
 const names = ['pleg', 'first-request', 'deleting', 'coming-back', 'rollout', 'node-dies'];
 
-/** Five to read a step, and two to try its program. */
+/** Five minutes to read a step, and two to try its program. */
 const MINUTES_PER_STEP = 7;
 
 export const shortPath = (): BookStep[] => bookSteps().filter(({ name }) => names.includes(name));
 
-/** The query tells the step's page that the reader came by the path. */
+/** Returns a step's URL with `?short-path`, which makes its Back and Next links follow the short path. */
 export const onShortPath = ({ path }: BookStep): string => `${path}?short-path`;
 
 /** How long these steps take, to the nearest five minutes. Only each step's "Your turn" counts, not the exercises under More. */

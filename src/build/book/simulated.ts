@@ -3,7 +3,7 @@ import { idleKinds, partialUses } from '../../engine/cluster/idle-reasons.ts';
 import { type FieldGroup, specFields } from '../../engine/cluster/simulated/fields.ts';
 import { simulatedFlags } from '../../engine/userland/simulated-flags.ts';
 
-/** Some names, and what's true of them. */
+/** A table row: fields, kinds or commands that share one description. */
 export interface Row {
   readonly names: readonly string[];
   readonly text: string;
@@ -17,7 +17,7 @@ export interface FieldSection {
   readonly simulated: readonly string[];
 }
 
-/** Names with the same text share a row. */
+/** Groups the entries into rows, so that names with the same text share a row. */
 function rowsOf(entries: readonly (readonly [name: string, text: string])[]): Row[] {
   const texts = new Set(entries.map(([, text]) => text));
   return [...texts].map((text) => ({

@@ -1,4 +1,7 @@
-/** What the slides of a step and of the story go through. It's all read from the book's runs and texts. */
+/**
+ * Collects the content of the workshop's slides from the book's runs and MDX: scenes, stops and what-if
+ * questions.
+ */
 import { type MdastNode, mdxToMdast } from 'satteri';
 import { plainPod } from '../../browser/pages/story/examples.ts';
 import { stopsOf } from '../../browser/pictures/close-ups/scene.ts';
@@ -19,23 +22,23 @@ export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 
   };
 }
 
-/** The titles of the scenes that the plain Pod goes through. */
+/** Returns the title of each scene in the default story. */
 export const storyScenes = async (): Promise<string[]> => (await sceneTexts()).map(({ title }) => title);
 
-/** The first paragraph of each of those scenes. */
+/** Returns the first paragraph of each scene in the default story, for the presenter's notes. */
 export const sceneNotes = async (): Promise<string[]> =>
   (await sceneTexts()).map(({ paragraphs }) => (paragraphs[0] ?? '').replaceAll('**', ''));
 
 async function sceneTexts(): Promise<SceneText[]> {
-  const written = childrenOf(mdxToMdast(readText('content/story/story.mdx')));
+  const sceneNodes = childrenOf(mdxToMdast(readText('content/story/story.mdx')));
   return (await exampleStory(plainPod.id)).scenes.map(({ id }) => {
-    const node = written.find((each) => attribute(each, 'id') === id);
+    const node = sceneNodes.find((each) => attribute(each, 'id') === id);
     if (!node) throw new Error(`content/story/story.mdx has no <Scene id="${id}">`);
     return {
       id,
       title: attribute(node, 'title') ?? '',
       tone: attribute(node, 'tone') as Tone,
-      paragraphs: childrenOf(node).map((paragraph) => markedText(paragraph, '**')),
+      paragraphs: childrenOf(node).map((paragraph) => toSlideText(paragraph, '**')),
     };
   });
 }
@@ -50,7 +53,10 @@ export async function builtPictures(): Promise<BuiltPictures> {
 
 const isWhatIf = (node: MdastNode): boolean => componentNameOf(node) === 'WhatIf';
 
-/** The what-ifs of a step's main text. A heading that starts with "What if" is the question of the only what-if below it. */
+/**
+ * Returns a question for each top-level `<WhatIf>` in a step. If it's alone under a heading that starts with
+ * "What if", that heading is the default question.
+ */
 export function questionsIn(text: string): CatalogWhatIf[] {
   const sections: MdastNode[][] = [[]];
   for (const node of childrenOf(mdxToMdast(text)))
@@ -58,13 +64,14 @@ export function questionsIn(text: string): CatalogWhatIf[] {
     else sections.at(-1)?.push(node);
   return sections.flatMap((nodes) => {
     const whatIfs = nodes.filter(isWhatIf);
-    const heading = nodes[0]?.type === 'heading' && whatIfs.length === 1 ? markedText(nodes[0]) : '';
+    const heading = nodes[0]?.type === 'heading' && whatIfs.length === 1 ? toSlideText(nodes[0]) : '';
     return whatIfs.map((node) => {
       const button = attribute(node, 'button') ?? '';
-      const ofButton = `What if you ${button.charAt(0).toLowerCase()}${button.slice(1)}?`;
-      const question = attribute(node, 'question') ?? (heading.startsWith('What if') ? heading : ofButton);
+      const buttonQuestion = `What if you ${button.charAt(0).toLowerCase()}${button.slice(1)}?`;
+      const question =
+        attribute(node, 'question') ?? (heading.startsWith('What if') ? heading : buttonQuestion);
       const before = nodes.slice(0, nodes.indexOf(node)).findLast((each) => componentNameOf(each) !== 'Cue');
-      const setup = before?.type === 'paragraph' ? markedText(before) : '';
+      const setup = before?.type === 'paragraph' ? toSlideText(before) : '';
       return { question, button, answer: answerIn(node), ...(setup.endsWith('?') && { setup }) };
     });
   });
@@ -74,20 +81,20 @@ export function questionsIn(text: string): CatalogWhatIf[] {
 const answerIn = (whatIf: MdastNode): string =>
   childrenOf(whatIf)
     .filter((child) => !('lang' in child && child.lang === 'yaml'))
-    .map((child) => markedText(child))
+    .map((child) => toSlideText(child))
     .join(' ')
     .replace(/\s+/g, ' ')
     .trim();
 
-/** The words of a node, with its code in backticks, and `bold` around its bold words. */
-function markedText(node: MdastNode, bold = ''): string {
+/** Returns a node's text, with backticks around code and the `bold` marker around bold text. */
+function toSlideText(node: MdastNode, bold = ''): string {
   if (node.type === 'inlineCode' || node.type === 'code') return `\`${textOf(node)}\``;
   if (node.type === 'text')
     return textOf(node)
       .replaceAll("'", '’')
       .replace(/"(.*?)"/g, '“$1”');
   const words = childrenOf(node)
-    .map((child) => markedText(child, bold))
+    .map((child) => toSlideText(child, bold))
     .join('');
   return node.type === 'strong' || componentNameOf(node) === 'strong' ? bold + words + bold : words;
 }

@@ -1,6 +1,7 @@
 /**
- * The small control plane in content/cells/small. A card edits one of its files, and a driver runs them all. That
- * folder runs as it is, so an exercise's own file is its solution. A card starts from `NAME/starter.ts`, if there is one.
+ * Reads the files of the "Build your own" control plane in content/cells/small. Each card edits one file (a
+ * "part"), and a driver runs them all. The folder is a working program, so an exercise's file holds its
+ * solution. Paths are relative to the repository's root, unless noted.
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { posix } from 'node:path';
@@ -14,25 +15,29 @@ const FOLDER = 'content/cells/small';
 /** The file that checks all of the course's exercises, as a path below content/cells. */
 export const SMALL_CHECK = 'small/driver/check.ts';
 
-/** All paths here start at the root of the repository. */
 export const isSmallPart = (path: string): boolean => path.startsWith(`${FOLDER}/`);
 
 export const isSmallExercise = (path: string): boolean =>
   [...courseExercises, LOOP_EXERCISE].some((key) => path === `content/cells/${key}`);
 
-/** The file that starts a card's program: an exercise's fixed scenario, or what runs `commands.yaml`. */
+/**
+ * Returns a card's entry file: an exercise's fixed scenario, or else the driver that runs `commands.yaml`.
+ */
 export const driverOf = (part: string): string =>
   isSmallExercise(part) ? part.replace(/\.ts$/, '/scenario.ts') : `${FOLDER}/driver/driver.ts`;
 
-/** A text from a part's folder, such as `starter`, as it reads in the place of the part's file. */
+/**
+ * Reads another version of a part, such as `NAME/starter.ts`, and adjusts its imports so that it can replace
+ * `NAME.ts`.
+ */
 export const smallAnswer = (part: string, which: string): string =>
   withoutImportFolder(readText(part.replace(/\.ts$/, `/${which}.ts`)), '../').trimEnd();
 
-/** What a part's card shows at first. */
+/** Returns the initial code of a part's card: `NAME/starter.ts` if it exists, or else the part itself. */
 export const smallStarter = (part: string): string =>
   existsSync(part.replace(/\.ts$/, '/starter.ts')) ? smallAnswer(part, 'starter') : readText(part).trimEnd();
 
-/** The control plane's own files by their names. */
+/** Reads the control plane's top-level TypeScript files, keyed by file name. */
 export const smallFiles = (): Files =>
   Object.fromEntries(
     readdirSync(FOLDER)
@@ -41,7 +46,7 @@ export const smallFiles = (): Files =>
       .map((name) => [name, readText(`${FOLDER}/${name}`).trimEnd()]),
   );
 
-/** What a part's driver imports, other than that part, by their paths. */
+/** Reads a part's driver and everything that it imports, except the part itself, keyed by path. */
 export function filesBeside(part: string, driver = driverOf(part)): Files {
   const files = new Map<string, string>();
   const add = (path: string): void => {
@@ -55,7 +60,10 @@ export function filesBeside(part: string, driver = driverOf(part)): Files {
   return Object.fromEntries(files);
 }
 
-/** A function or a method. It's found by its name, because a region's marks would show up in the readers' editors. */
+/**
+ * Returns the source of a function or method. It's found by name, because region markers would show up in the
+ * readers' editors. `file` is relative to content/cells/small.
+ */
 export function smallQuote(file: string, name: string): string {
   const path = `${FOLDER}/${file}`;
   if (isSmallExercise(path))

@@ -1,20 +1,17 @@
-/**
- * Which files of Kubernetes, and of what it runs on, a step is told from: what its text links to, and what its claims and
- * beliefs cite.
- */
+/** Collects the upstream source files that a step cites, in its links, claims and beliefs. */
 import type { SectionLedger } from './claims.ts';
 import { claimOf, sourceOf } from './ledger.ts';
 import { type Project, upstream } from './links.ts';
 
 export interface CitedSource {
   readonly href: string;
-  /** As the repository has it; the modules that Kubernetes publishes by themselves without `staging/src/k8s.io/`. */
+  /** The path in the upstream repository, without any `staging/src/k8s.io/` prefix. */
   readonly path: string;
   /** The functions that are cited by name. */
   readonly functions: readonly string[];
 }
 
-/** The cited files of a step's MDX and of its ledger, in the order of their paths. */
+/** Returns the files that a step's MDX and its ledger cite, sorted by path. */
 export function sourcesIn(text: string, { claims }: Pick<SectionLedger, 'claims'>): CitedSource[] {
   const source = (project: string | undefined, path: string, functions: readonly string[]) => ({
     href: upstream((project ?? 'kubernetes') as Project, path),

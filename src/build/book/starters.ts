@@ -1,4 +1,7 @@
-/** Reads a program's starters. Those of `workbench/score.ts` are `workbench/score/starter-*`, in the order of their names. */
+/**
+ * Reads a program's starters, the templates that a reader can begin with. For `workbench/score.ts`, they're
+ * the files `workbench/score/starter-*`, sorted by name.
+ */
 
 import { globSync } from 'node:fs';
 import type { Starter } from '../../browser/widgets/cell/source.ts';
@@ -7,7 +10,10 @@ import { readText } from './read-text.ts';
 
 const HEADER = /^(\/\/|#) Starter: (.+)\n\1 Replaces: (.+)\n/;
 
-/** `file` is below content/cells. Files with the same title are one starter. */
+/**
+ * Reads the starters of `file`, which is relative to content/cells. Files with the same title form one
+ * starter.
+ */
 export function startersOf(file: string): Starter[] {
   const starters = new Map<string, Starter>();
   for (const path of globSync(`content/cells/${file.replace(/\.ts$/, '')}/starter-*.{ts,yaml}`).sort()) {

@@ -9,18 +9,18 @@ import { readCardText } from './card-files.ts';
 import { type Solution, solutions, workbenchSolutions } from './goal-solutions.ts';
 
 export interface StepGoal {
-  /** The name under which it's saved. */
+  /** The key under which the reader's progress is saved. */
   readonly key: string;
-  /** The card that it's reached in. */
+  /** The program that the reader changes to reach the goal, such as `steps/score.ts`. */
   readonly program: string;
   readonly text: string;
-  /** A place to start. */
+  /** A hint about where to start. */
   readonly idea: string | undefined;
   /** The parts of the card's files that the answer changes. */
   readonly changes: readonly { readonly file: string; readonly code: string }[];
 }
 
-/** The lesson's goals, and then its workbench's. `step` is a name, such as `score`. */
+/** Returns a step's goals, followed by its workbench's. `step` is a name, such as `score`. */
 export async function goalsOf(step: string): Promise<StepGoal[]> {
   const lesson = `steps/${step}.ts`;
   const workbench = workbenchAfter(lesson);
@@ -65,7 +65,10 @@ export async function lessonAnswersOf(step: string): Promise<(Settings | null)[]
   });
 }
 
-/** If the answer removes a whole paragraph, only the whole program shows that. */
+/**
+ * Returns the top-level blocks of code that changed. If a block was removed, returns the whole program
+ * instead.
+ */
 function changedParagraphs(original: string, changed: string): string {
   const [before = [], after = []] = [original, changed].map((text) => text.split(/\n\n(?=\S)/));
   if (after.length < before.length) return changed;

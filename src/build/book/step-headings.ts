@@ -1,11 +1,12 @@
 /**
- * The headings of a step. Its text comes first, and may have its own. Then come these, in this order. `## Your turn: Keep them
- * together` also names its exercise. Further exercises are under More, as `<More title="Exercise: …">`.
+ * The standard headings of a step, in their required order. Other headings may only come before them. A
+ * heading can have a subtitle, as in `## Your turn: Keep them together`. Further exercises go under More, as
+ * `<More title="Exercise: …">`.
  */
 const headings = ['Try it', 'True or false?', 'Your turn', 'More'] as const;
 const required: readonly string[] = ['Try it', 'Your turn'];
 
-/** `file:line: what's wrong, and what to write instead`. */
+/** Returns a message for each heading that's missing or out of order. */
 export function mistakesInHeadings(file: string, text: string): string[] {
   const mistakes: string[] = [];
   let next = 0;

@@ -1,11 +1,11 @@
 /** Splits a step's HTML where its layout changes. widgets/close-up/place.css lays out the parts. */
 
 export interface StepParts {
-  /** Down to the ending. The picture stays in view next to this part. */
+  /** The text up to and including the step's `<Ending>`. The picture stays in view next to this part. */
   readonly lesson: string;
-  /** "True or false?", during which the picture scrolls away. */
+  /** The "True or false?" section, during which the picture scrolls away. */
   readonly between: string;
-  /** The exercise and More, which have the whole window. */
+  /** The exercise and the "More" section, which use the window's full width. */
   readonly rest: string;
 }
 

@@ -1,4 +1,7 @@
-/** The texts of the steps: `content/steps/score.mdx` is the page `3-handoff/score/`, and its evidence `content/ledger/score.yaml`. */
+/**
+ * Reads the steps. For example, `content/steps/score.mdx` is the page `3-handoff/score/`, and its evidence is
+ * in `content/ledger/score.yaml`.
+ */
 
 import { readdirSync } from 'node:fs';
 import { basename } from 'node:path';
@@ -9,7 +12,7 @@ import { chapterSlugs, frontmatterOf } from './chapters.ts';
 import { readText } from './read-text.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
-/** What stands above a step's text. Code in these lines is in backquotes. */
+/** The schema of a step's frontmatter. In its texts, backticks mark code. */
 export const stepFrontmatter = z.strictObject({
   number: z.int().min(1).max(stepTitles.length, 'Add the step to src/explain/step-titles.ts first'),
   /** The heading of the page: a few words that end in a question mark. */
@@ -18,17 +21,22 @@ export const stepFrontmatter = z.strictObject({
   answer: z.string().regex(/\.$/).max(80),
   /** Follows the answer at the end of the step, and says what the Pod still lacks. */
   afterward: z.string().min(1).optional(),
-  /** The picture's stop next to the ending, if its last one is ahead of what the ending says. */
+  /**
+   * The stop that the picture shows at the step's ending. Set it if the last stop would be ahead of the text.
+   */
   endingStop: z.string().min(1).optional(),
-  /** Its line in a table of contents. */
+  /** The step's one-line summary in the table of contents. */
   contents: z.string().regex(/[?.]$/).max(100),
-  /** What happens next: the link to the step after it. */
+  /** The text of the link to the next step. */
   next: z.string().min(1).max(100),
-  /** The step's event in the headline run. Its phase lasts at least until then. Part two has none: it starts where that run ends. */
+  /**
+   * The step's key event in the headline run. Its phase lasts at least until then. Steps in part two have
+   * none, because they come after that run.
+   */
   moment: z
     .strictObject({
       kind: z.string().min(1),
-      /** What the event's data has, where the first event of this kind isn't the one. */
+      /** Values that the event's data must match, if the first event of this kind is the wrong one. */
       where: z.record(z.string(), z.unknown()).optional(),
     })
     .optional(),
@@ -37,9 +45,9 @@ export const stepFrontmatter = z.strictObject({
 export interface BookStep extends StepTitle, Omit<z.infer<typeof stepFrontmatter>, 'number'> {
   /** Its short name, such as `score`. */
   readonly name: string;
-  /** From the root of the repository. */
+  /** The MDX file, relative to the repository's root. */
   readonly file: string;
-  /** Where it's read, such as `3-handoff/score/`. */
+  /** The path of its page, such as `3-handoff/score/`. */
   readonly path: string;
   readonly text: string;
   /** What people search for when they need this step. */
@@ -48,19 +56,19 @@ export interface BookStep extends StepTitle, Omit<z.infer<typeof stepFrontmatter
   readonly mistakes: readonly string[];
 }
 
-/** In `npm run dev`, an unfinished text gets warnings on its own page. Anywhere else, it's an error. */
+/** Whether mistakes in a text only show warnings on its page, instead of throwing. True in `npm run dev`. */
 export const allowsDrafts = import.meta.env?.MODE === 'development';
 
 const folder = 'content/steps';
 const searchesFile = 'content/searches.yaml';
 
-/** The steps in their order. Throws an Error with the file and what's wrong in its frontmatter. */
+/** Reads all steps, sorted by number. Throws if a frontmatter is invalid, unless drafts are allowed. */
 export const bookSteps = untilFilesChange((): readonly BookStep[] => {
   const chapters = chapterSlugs();
   const searches = parse(readText(searchesFile)) as Readonly<Record<string, string[]>>;
   const all = readdirSync(folder)
     .filter((name) => name.endsWith('.mdx'))
-    .map((name) => stepIn(`${folder}/${name}`, chapters, searches))
+    .map((name) => readStep(`${folder}/${name}`, chapters, searches))
     .sort((a, b) => a.number - b.number);
   const unknown = Object.keys(searches).find((name) => !all.some((step) => step.name === name));
   if (unknown) throw new Error(`${searchesFile}: there's no step ${unknown}`);
@@ -73,15 +81,15 @@ export const partOneSteps = (): readonly BookStep[] => bookSteps().filter(({ par
 export const stepNumbered = (number: number): BookStep | undefined =>
   bookSteps().find((step) => step.number === number);
 
-function stepIn(
+function readStep(
   file: string,
   chapters: readonly string[],
   searches: Readonly<Record<string, readonly string[]>>,
 ): BookStep {
   const text = readText(file);
   const name = basename(file, '.mdx');
-  const written = frontmatterOf(text);
-  const { data = draftFrontmatter(name, written), error } = stepFrontmatter.safeParse(written);
+  const frontmatter = frontmatterOf(text);
+  const { data = draftFrontmatter(name, frontmatter), error } = stepFrontmatter.safeParse(frontmatter);
   const info = stepTitles[data.number - 1] ?? { ...(stepTitles.at(-1) as StepTitle), title: name };
   const mistakes = error?.issues.map(({ path, message }) => `${file}: ${path.join('.')}: ${message}`) ?? [];
   if (info.part === 1 && !data.moment) mistakes.push(`${file}: a step of part one needs a moment`);
@@ -99,7 +107,16 @@ function stepIn(
   };
 }
 
-function draftFrontmatter(name: string, written: object | null): z.infer<typeof stepFrontmatter> {
-  const given = Object.fromEntries(Object.entries(written ?? {}).filter(([, value]) => value !== null));
-  return { number: stepTitles.length + 1, question: name, answer: '', contents: name, next: '', ...given };
+function draftFrontmatter(name: string, frontmatter: object | null): z.infer<typeof stepFrontmatter> {
+  const filledFields = Object.fromEntries(
+    Object.entries(frontmatter ?? {}).filter(([, value]) => value !== null),
+  );
+  return {
+    number: stepTitles.length + 1,
+    question: name,
+    answer: '',
+    contents: name,
+    next: '',
+    ...filledFields,
+  };
 }

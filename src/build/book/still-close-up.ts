@@ -1,4 +1,7 @@
-/** Draws a step's close-up during the build, from the run of the picture's program. It also makes the page's other scenes. */
+/**
+ * Runs a step's program and renders its close-up at build time. Also precomputes the scenes of its `<WhatIf>`
+ * buttons.
+ */
 
 import { join } from 'node:path';
 import { h } from 'preact';
@@ -27,26 +30,32 @@ const closeUps = import.meta.glob<CloseUp>('../../browser/pictures/close-ups/{st
 });
 
 export interface StillCloseUp {
-  /** As HTML: the whole frame at its first stop, and the drawing and caption of its last. */
+  /** The HTML of the whole close-up at its first stop. */
   readonly start: string;
+  /** The HTML of the drawing and caption at the last stop. */
   readonly ending: string;
   readonly runName: string;
   readonly scene: Scene;
   readonly ground: CloseUp['ground'];
-  /** The picture's program: its file below content/cells, and its text. */
+  /** The program's path, relative to content/cells. `program` is its text. */
   readonly file: string;
   readonly program: string;
   readonly workbenchProgram?: string | undefined;
 }
 
-/** A step that was added later has no embeds of the older versions. */
+/**
+ * Returns the embed versions that exist for a step. Steps that were added after version 2 only have version
+ * 3.
+ */
 export const embedVersionsOf = (step: string): EmbedVersion[] => (step in version2 ? [1, 2, 3] : [3]);
 
-/** @param embed undefined for the step's own page */
+/** Renders a step's close-up for one version of its embed, or for the step's page if `embed` is undefined. */
 export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
-  const own = await closeUpOf(step, embed);
+  const stepCloseUp = await closeUpOf(step, embed);
   const { closeUp, program, workbenchProgram } =
-    embed && embed > 1 ? await embedded(step) : { closeUp: own, program: readCardText(own.program) };
+    embed && embed > 1
+      ? await embedded(step)
+      : { closeUp: stepCloseUp, program: readCardText(stepCloseUp.program) };
   const file = join('content/cells', fileOfCell(closeUp.program));
   const text = embed === 2 ? programOfFragment('', program, 2, closeUp.settings, version2[step]) : program;
   const { trace, untraced } = await runAtBuild(file, { text });
@@ -75,7 +84,7 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
   };
 }
 
-/** The controls that a step's card has in a narrow window, as HTML. */
+/** Renders the controls that a step's card shows in a narrow window. */
 export async function stillControls(step: string): Promise<string> {
   const closeUp = await closeUpOf(step);
   return drawn(Controls, { closeUp, program: readCardText(closeUp.program) });
@@ -87,7 +96,9 @@ export async function closeUpOf(step: string, embed?: EmbedVersion): Promise<Clo
   return closeUp;
 }
 
-/** Runs each of a step's what-ifs, so that pressing one needs no program. */
+/**
+ * Runs each of a step's what-ifs at build time, so that the browser can show them without running a program.
+ */
 export async function builtWhatIfs({ name, text }: BookStep): Promise<BuiltWhatIf[]> {
   const closeUp = await closeUpOf(name);
   const program = readCardText(closeUp.program);

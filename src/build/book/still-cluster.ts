@@ -1,4 +1,7 @@
-/** "Your cluster" as it opens: its card, the log of its first command, and the challenges' solutions. */
+/**
+ * Builds the initial state of the "Your cluster" page: its card and the log of its first command. Also reads
+ * the challenges' solutions.
+ */
 import type { ChallengeId } from '../../../content/cells/small/challenges/texts.ts';
 import type { StoreLog } from '../../../content/cells/small/driver/store-log.ts';
 import { bookCluster } from '../../browser/pages/small/book-cluster.ts';
@@ -38,6 +41,6 @@ export async function stillCluster(): Promise<{ source: CellSource; log: StoreLo
   return { source: { ...card, types: Object.fromEntries(types) }, log };
 }
 
-/** As it would read in its tab. */
+/** Reads a challenge's solution, with its import paths adjusted for the editor. */
 export const challengeSolution = (id: ChallengeId): string =>
   withoutImportFolder(readText(`content/cells/small/challenges/${id}/solution.ts`), '../../').trimEnd();

@@ -1,4 +1,4 @@
-/** The title page as the build draws it: the plain Pod's story, with a still picture for each scene. */
+/** Renders the title page's default story at build time, with a static picture for each scene. */
 import { signal } from '@preact/signals';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
@@ -16,7 +16,9 @@ import { untilFilesChange } from './until-files-change.ts';
 export interface StillStory {
   readonly built: BuiltStory;
   readonly stills: Stills;
-  /** The parts that the page's script draws again, as HTML. */
+  /**
+   * The initial HTML of the first screen. The page's script redraws it, as well as `poster` and `runNote`.
+   */
   readonly firstScreen: string;
   readonly poster: string;
   runNote(scene: string): string;

@@ -1,4 +1,4 @@
-/** A workbench as it opens: its program, and what that program does during the build. */
+/** Builds a workbench's initial state: its program, and the result of running it at build time. */
 import { join } from 'node:path';
 import { withReport } from '../../browser/pages/workbench/days/with-report.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';

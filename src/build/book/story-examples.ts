@@ -7,15 +7,20 @@ import { tellStory } from '../../explain/story/tell.ts';
 import { readText } from './read-text.ts';
 import { untilFilesChange } from './until-files-change.ts';
 
-const settings: readonly (readonly SwitchName[])[] = [[], ['webhook'], ['plugin'], ['webhook', 'plugin']];
+const switchCombinations: readonly (readonly SwitchName[])[] = [
+  [],
+  ['webhook'],
+  ['plugin'],
+  ['webhook', 'plugin'],
+];
 
 const runs = examples.flatMap((example) =>
-  settings.map((on) => ({ name: builtName(example, on), example, on })),
+  switchCombinations.map((on) => ({ name: builtName(example, on), example, on })),
 );
 
 export const exampleNames: readonly string[] = runs.map(({ name }) => name);
 
-/** `exampleStory('pod')` is the one that the page opens with. */
+/** Runs an example and returns its story. The title page opens with the example `pod`. */
 export const exampleStory = untilFilesChange((name: string): Promise<Story> => {
   const run = runs.find((each) => each.name === name);
   if (!run) throw new Error(`There's no example ${name}. There are: ${exampleNames.join(', ')}`);
@@ -25,6 +30,7 @@ export const exampleStory = untilFilesChange((name: string): Promise<Story> => {
   });
 });
 
+/** Reads the code of the webhook and the plugin that readers can switch on in the story. */
 export const switchPrograms = (): Record<SwitchName, string> => ({
   webhook: readText('content/story/webhook.ts'),
   plugin: readText('content/story/plugin.ts'),

@@ -1,10 +1,12 @@
-/** What the symptom picture shows: six places on a Pod's way, and what you see if it gets stuck there. */
+/**
+ * The data for the symptom diagram: six stages in a Pod's life, and the symptoms of getting stuck at each.
+ */
 
 export interface Lead {
-  /** As kubectl prints it, or in a few words if `isDescribed`. */
+  /** The text that kubectl prints, or a short description if `isDescribed` is set. */
   readonly symptom: string;
   readonly isDescribed?: true;
-  /** What to run next, after `kubectl`. */
+  /** The command to run next, without the word `kubectl`. */
   readonly command: string;
   /** The step that explains it. */
   readonly step: number;
@@ -12,9 +14,9 @@ export interface Lead {
 
 export interface Place {
   readonly name: 'laptop' | 'server' | 'scheduler' | 'node' | 'program' | 'replicas';
-  /** The chapter whose color it has. */
+  /** The number of the chapter whose color this stage uses. */
   readonly phase: number;
-  /** If the answer is yes, the Pod goes on to the next place. */
+  /** A yes-or-no question. "Yes" leads to the next stage, and "no" to the symptoms. */
   readonly question: string;
   readonly leads: readonly Lead[];
 }

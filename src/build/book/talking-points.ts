@@ -3,7 +3,7 @@ import { mdxToMdast } from 'satteri';
 import { attribute, childrenOf, componentNameOf, wordsOf } from './mdx.ts';
 import { readText } from './read-text.ts';
 
-/** By the step's number. */
+/** Reads the talking points, keyed by step number. */
 export function talkingPoints(): Map<number, string> {
   const sections = childrenOf(mdxToMdast(readText('content/workshop/steps.mdx'))).filter(
     (node) => componentNameOf(node) === 'Points',

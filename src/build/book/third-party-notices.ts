@@ -1,6 +1,6 @@
 /**
- * Writes `third-party-notices.txt` into the site: the licenses of all packages of which something is in it. Which these are
- * is read from what the bundlers put into the pages' scripts and the runtime's, so none is forgotten or in excess.
+ * Writes `third-party-notices.txt`, with the license of every package that the site includes. The list comes
+ * from the modules in the pages' and the runtime's bundles, so it stays accurate.
  */
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -8,12 +8,18 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { bundledModules } from '../bundles/build-engine.ts';
 
-/** The bundlers don't see these: Pagefind writes its own files, Monaco contains copies of the next two, and the API's descriptions come from the last. */
-const alwaysIn = ['pagefind', 'dompurify', 'marked', '@kubernetes/client-node'].map(
+/**
+ * Packages that the bundlers don't report. Pagefind writes its own files, Monaco contains copies of dompurify
+ * and marked, and the API's descriptions come from @kubernetes/client-node.
+ */
+const unreportedPackages = ['pagefind', 'dompurify', 'marked', '@kubernetes/client-node'].map(
   (name) => `node_modules/${name}/`,
 );
 
-/** Works that aren't packages of ours. The project's LICENSE has the text of the Apache License. */
+/**
+ * Notices for works that aren't bundled as npm packages. The project's LICENSE has the text of the Apache
+ * License.
+ */
 const otherWorks = (): string[] => [
   `Kubernetes (Apache-2.0)
 
@@ -30,7 +36,7 @@ The text of the license is above.`,
 Copyright Microsoft Corporation, https://github.com/microsoft/vscode-codicons
 Used without changes under https://creativecommons.org/licenses/by/4.0/`,
 ];
-const faces = 'src/browser/base/styles/fonts';
+const fontsFolder = 'src/browser/base/styles/fonts';
 
 export function thirdPartyNotices(): AstroIntegration {
   const modules = new Set<string>();
@@ -53,13 +59,16 @@ export function thirdPartyNotices(): AstroIntegration {
         });
       },
       'astro:build:done': ({ dir, logger }) => {
-        const folders = packagesOf([...modules, ...bundledModules, ...alwaysIn]);
+        const folders = packagesOf([...modules, ...bundledModules, ...unreportedPackages]);
         const notices = [...folders.map((folder) => noticeOf(folder)), ...otherWorks()];
-        const fonts = readdirSync(faces).filter((name) => name.startsWith('OFL-'));
-        const texts = [...notices, ...fonts.map((name) => readFileSync(join(faces, name), 'utf8').trim())];
+        const fonts = readdirSync(fontsFolder).filter((name) => name.startsWith('OFL-'));
+        const texts = [
+          ...notices,
+          ...fonts.map((name) => readFileSync(join(fontsFolder, name), 'utf8').trim()),
+        ];
         writeFileSync(
           fileURLToPath(new URL('third-party-notices.txt', dir)),
-          `${opening}${texts.join(line)}\n`,
+          `${opening}${texts.join(separator)}\n`,
         );
         logger.info(`${folders.length} packages and ${fonts.length} families of faces are in the site`);
       },
@@ -67,10 +76,13 @@ export function thirdPartyNotices(): AstroIntegration {
   };
 }
 
-const line = `\n\n${'-'.repeat(80)}\n\n`;
-const opening = `This book contains the following works of others, under their licenses.${line}`;
+const separator = `\n\n${'-'.repeat(80)}\n\n`;
+const opening = `This book contains the following works of others, under their licenses.${separator}`;
 
-/** The folders of the packages that these modules belong to, by name. A package within another's folder is its own. */
+/**
+ * Returns the package folders of these modules, sorted by name. A module in `node_modules/a/node_modules/b`
+ * belongs to `b`.
+ */
 export function packagesOf(modules: Iterable<string>): string[] {
   const folders = [...modules].flatMap(
     (id) =>
@@ -81,14 +93,17 @@ export function packagesOf(modules: Iterable<string>): string[] {
 
 const packageNameOf = (folder: string): string => folder.slice(folder.lastIndexOf('node_modules/') + 13);
 
-/** Throws for a package that comes without the text of its license and names none. */
+/**
+ * Returns a package's name, version and license texts. Throws if it has neither a license file nor a
+ * `license` field.
+ */
 export function noticeOf(folder: string): string {
-  const about = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Record<string, unknown>;
+  const manifest = JSON.parse(readFileSync(join(folder, 'package.json'), 'utf8')) as Record<string, unknown>;
   const texts = readdirSync(folder, { withFileTypes: true })
     .filter((entry) => entry.isFile() && /^(?:licen[cs]e|(?:thirdparty)?notice|copying)/i.test(entry.name))
     .map(({ name }) => readFileSync(join(folder, name), 'utf8').trim());
-  const license = about['license'];
+  const license = manifest['license'];
   if (texts.length === 0 && typeof license !== 'string')
     throw new Error(`${folder} says nothing of its license: it can't be in the site`);
-  return [`${about['name']} ${about['version']} (${license})`, ...texts].join('\n\n');
+  return [`${manifest['name']} ${manifest['version']} (${license})`, ...texts].join('\n\n');
 }

@@ -1,8 +1,11 @@
-/** How long each part of the command takes: 20 recorded runs of each of three kinds, with the steps that they belong to. */
+/**
+ * Reads how long each part of `kubectl run` takes on a real cluster. There are three kinds of runs, each
+ * recorded 20 times.
+ */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** Milliseconds: half of the runs were faster than `p50`, nine of ten faster than `p90`. */
+/** The median and the 90th percentile, in milliseconds. */
 export interface Times {
   readonly p50: number;
   readonly p90: number;
@@ -10,15 +13,15 @@ export interface Times {
 
 export interface TimedPart {
   readonly words: string;
-  /** The book's phase, 1 to 5; a part that nobody waits for has none. */
+  /** The book's phase, 1 to 5. Parts that overlap with another part have none. */
   readonly phase?: number;
   /** The first of the steps that it covers. */
   readonly step: number;
-  /** Nothing is done in it: somebody will look again later. */
+  /** Whether the time is spent idle, waiting for the next poll. */
   readonly waits?: true;
-  /** It is a share of the part above. */
+  /** Whether the time is already included in the previous part. */
   readonly within?: true;
-  /** By kind of run; absent where there is no such part. */
+  /** The times for each of `kindsOfRuns`. An entry is undefined if that kind of run skips this part. */
   readonly times: readonly (Times | undefined)[];
 }
 
@@ -75,14 +78,17 @@ const parts: Readonly<Record<string, Omit<TimedPart, 'times'>>> = {
   'API server: status patch': { words: 'The status is stored', phase: 5, step: 23 },
 };
 
-const whole = 'total: kubectl start to Running seen by a watcher';
-const beside = 'total: POST received to Running stored';
+const totalName = 'total: kubectl start to Running seen by a watcher';
+const unusedTotalName = 'total: POST received to Running stored';
 
 type Recorded = {
   readonly results: Readonly<Record<string, { readonly phases: Readonly<Record<string, Times | null>> }>>;
 };
 
-/** All parts in order, and the whole. Throws an Error when the recording has a part that is not in this list. */
+/**
+ * Returns the times of all parts in order, and the totals. Throws if the recording has a part that `parts`
+ * lacks.
+ */
 export function timings(): { readonly parts: readonly TimedPart[]; readonly whole: readonly Times[] } {
   const file = 'tests/golden/recordings/story/timings.json';
   const { results } = JSON.parse(readFileSync(join(process.cwd(), file), 'utf8')) as Recorded;
@@ -90,10 +96,10 @@ export function timings(): { readonly parts: readonly TimedPart[]; readonly whol
     kindsOfRuns.map(({ mode }) => results[mode]?.phases[name] ?? undefined);
   const names = new Set(Object.values(results).flatMap(({ phases }) => Object.keys(phases)));
   for (const name of names)
-    if (!(name in parts) && name !== whole && name !== beside)
+    if (!(name in parts) && name !== totalName && name !== unusedTotalName)
       throw new Error(`${file} has the phase '${name}': say in src/build/book/timings.ts what it is`);
   return {
     parts: Object.entries(parts).map(([name, part]) => ({ ...part, times: timesOf(name) })),
-    whole: timesOf(whole).flatMap((times) => times ?? []),
+    whole: timesOf(totalName).flatMap((times) => times ?? []),
   };
 }

@@ -1,4 +1,4 @@
-/** Finds the facts that have no evidence, in the texts that ask for that check. */
+/** Finds statements of fact that have no evidence, in the MDX files that require it. */
 import { resolve } from 'node:path';
 import { chapterFile, frontmatterOf } from './chapters.ts';
 import { sectionOf } from './claim-paragraphs.ts';
@@ -7,7 +7,10 @@ import { claimsIn, sentencesIn } from './prose.ts';
 import { readText } from './read-text.ts';
 import { bookSteps } from './steps.ts';
 
-/** `file:line: what to do`, for each such fact, and for each entry in the ledger that the text doesn't use. */
+/**
+ * Returns a message for each sentence that lacks evidence, and for each ledger entry that the text doesn't
+ * use.
+ */
 export function unproven(file: string): string[] {
   if (!needsEvidence(file)) return [];
   const text = readText(file);
@@ -34,7 +37,10 @@ export function unproven(file: string): string[] {
   return mistakes;
 }
 
-/** A chapter's frontmatter decides, for its steps too. The story and the workbenches always need evidence. */
+/**
+ * Whether a file's facts need evidence. Steps inherit `needsEvidence` from their chapter's frontmatter. The
+ * story and the workbenches always need it.
+ */
 function needsEvidence(file: string): boolean {
   if (/content.(?:story|workbenches)/.test(file)) return true;
   const [chapter] =

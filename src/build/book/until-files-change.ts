@@ -1,19 +1,21 @@
 import { fileChanges } from '../prerender/file-changes.ts';
 
-/** Keeps what `find` answered, for each argument, until a file of the project changes. */
+/**
+ * Memoizes `compute` until a file in the project changes. Doesn't cache if file changes aren't being tracked.
+ */
 export function untilFilesChange<Arguments extends readonly string[], Answer>(
-  find: (...from: Arguments) => Answer,
-): (...from: Arguments) => Answer {
-  const found = new Map<string, Answer>();
+  compute: (...args: Arguments) => Answer,
+): (...args: Arguments) => Answer {
+  const cache = new Map<string, Answer>();
   let changes: number | undefined;
-  return (...from) => {
+  return (...args) => {
     const current = fileChanges();
-    if (current === undefined) return find(...from);
-    if (current !== changes) found.clear();
+    if (current === undefined) return compute(...args);
+    if (current !== changes) cache.clear();
     changes = current;
-    const key = from.join('\0');
-    const answer = found.has(key) ? (found.get(key) as Answer) : find(...from);
-    found.set(key, answer);
+    const key = args.join('\0');
+    const answer = cache.has(key) ? (cache.get(key) as Answer) : compute(...args);
+    cache.set(key, answer);
     return answer;
   };
 }

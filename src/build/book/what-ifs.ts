@@ -10,15 +10,15 @@ import { attribute, childrenOf, componentNameOf } from './mdx.ts';
 import { readText } from './read-text.ts';
 
 export function whatIfsIn(text: string): WhatIf[] {
-  const look = (node: MdastNode): WhatIf[] =>
+  const visit = (node: MdastNode): WhatIf[] =>
     componentNameOf(node) === 'WhatIf'
       ? // An object of literals is also valid YAML.
         [{ button: attribute(node, 'button') ?? '', set: parse(attribute(node, 'set') ?? '{}') }]
-      : childrenOf(node).flatMap(look);
-  return look(mdxToMdast(text));
+      : childrenOf(node).flatMap(visit);
+  return visit(mdxToMdast(text));
 }
 
-/** The text of a step's card after a press of this button. `program` is `steps/NAME.ts`. */
+/** Returns a step's program with the settings of this button applied. `program` is `steps/NAME.ts`. */
 export function programOfWhatIf(program: string, button: string): string {
   const step = basename(program, '.ts');
   const whatIf = whatIfsIn(readText(`content/steps/${step}.mdx`)).find((each) => each.button === button);
@@ -26,7 +26,7 @@ export function programOfWhatIf(program: string, button: string): string {
   return programWithSettings(program, whatIf.set);
 }
 
-/** The text of a step's card with its controls set to these values. */
+/** Returns a step's program with its controls set to these values. */
 function programWithSettings(program: string, set: WhatIf['set']): string {
   const step = basename(program, '.ts');
   // `npm run prose` runs without a bundler, so it can load a close-up's settings, but not its JSX.

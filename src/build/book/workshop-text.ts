@@ -1,9 +1,9 @@
-/** What an author of content/workshop can get wrong: names of things that aren't in the book. */
+/** Checks that the cells, claims, beliefs and steps that content/workshop refers to exist in the book. */
 
 import { stepTitles } from '../../explain/step-titles.ts';
 import type { PlacedThings } from './placed-things.ts';
 
-/** `file:line: what is wrong, and what to write instead`, for each mistake in one file. */
+/** Returns a `file:line: message` string for each broken reference in one file. */
 export function mistakesInWorkshop(
   file: string,
   text: string,
@@ -11,14 +11,14 @@ export function mistakesInWorkshop(
 ): string[] {
   const mistakes: string[] = [];
   for (const [index, line] of text.split('\n').entries()) {
-    const say = (words: string): number => mistakes.push(`${file}:${index + 1}: ${words}`);
+    const report = (message: string): number => mistakes.push(`${file}:${index + 1}: ${message}`);
     for (const [, kind, name = ''] of line.matchAll(/\b(cell|claim|belief)="([^"]*)"/g)) {
       const known = { cell: cells, claim: claims, belief: beliefs }[kind as 'cell' | 'claim' | 'belief'];
-      if (!known.has(name)) say(`no chapter has the ${kind} ${name}`);
+      if (!known.has(name)) report(`no chapter has the ${kind} ${name}`);
     }
     for (const [, number] of line.matchAll(/\bstep=\{(\d+)\}/g))
       if (!stepTitles[Number(number) - 1])
-        say(`there is no step ${number}; the steps are 1 to ${stepTitles.length}`);
+        report(`there is no step ${number}; the steps are 1 to ${stepTitles.length}`);
   }
   return mistakes;
 }

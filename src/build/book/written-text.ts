@@ -1,4 +1,7 @@
-/** Everything that people read outside the steps: docs, hints, and the words in the pages' code. */
+/**
+ * Extracts the text that people read outside the MDX, for the prose linter: docs, hints, and strings in the
+ * UI's code.
+ */
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { readText } from './read-text.ts';
@@ -17,7 +20,7 @@ const CODE = [
   'src/explain',
 ];
 
-const below = (places: readonly string[], ending: RegExp): string[] =>
+const findFiles = (places: readonly string[], ending: RegExp): string[] =>
   places
     .flatMap((place) =>
       ending.test(place)
@@ -27,26 +30,34 @@ const below = (places: readonly string[], ending: RegExp): string[] =>
     .filter((name) => ending.test(name))
     .sort();
 
-export const writtenFiles = (): string[] => [...below(DOCS, /\.md$/), ...below(CODE, /\.(tsx?|astro)$/)];
+export const writtenFiles = (): string[] => [
+  ...findFiles(DOCS, /\.md$/),
+  ...findFiles(CODE, /\.(tsx?|astro)$/),
+];
 
 export interface Written {
   readonly line: number;
   readonly text: string;
 }
 
-/** The sentences of a document, or those in a file of code. */
+/** Returns the sentences in a Markdown file, or the user-facing strings in a source file. */
 export function writtenSentences(file: string): readonly Written[] {
   const lines = readText(file).split('\n');
   return lines.flatMap((line, index) =>
-    (file.endsWith('.md') ? sentencesOf(line) : wordsInCode(line)).map((text) => ({ line: index + 1, text })),
+    (file.endsWith('.md') ? sentencesOf(line) : extractStrings(line)).map((text) => ({
+      line: index + 1,
+      text,
+    })),
   );
 }
 
 const sentencesOf = (line: string): readonly string[] =>
   line.replaceAll(/`[^`]*`/g, 'code').split(/(?<=[.?!])\s+|\s\|\s/);
 
-/** Strings with at least three words, and text between tags. */
-function wordsInCode(line: string): readonly string[] {
+/**
+ * Returns the string literals and the text between tags in a line of code, if they have at least three words.
+ */
+function extractStrings(line: string): readonly string[] {
   if (/^\s*(\/\/|\/?\*|import )/.test(line)) return [];
   return [...line.matchAll(/'((?:[^'\\]|\\.)*)'|"([^"]*)"|`([^`]*)`|>([^<>{}=]+)</g)]
     .map((match) => (match.slice(1).find((part) => part !== undefined) ?? '').trim())

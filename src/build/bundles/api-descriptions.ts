@@ -1,7 +1,7 @@
 /**
- * What `kubectl explain` says about each type and field. That's Kubernetes' prose, so it isn't in this
- * repository. This module reads it from the comments in @kubernetes/client-node. In a bundle, inline-descriptions.ts
- * replaces the module with its result.
+ * The descriptions of types and fields that `kubectl explain` prints. They're Kubernetes' own text, so we
+ * read them from the comments in @kubernetes/client-node instead of keeping a copy. In a bundle,
+ * inline-descriptions.ts replaces this module with its result.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';

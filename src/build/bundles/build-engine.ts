@@ -1,7 +1,7 @@
 /**
- * Builds what runs inside a cell's runtime: the engine, the sandbox's frame with its worker, and for WebContainer's Node
- * the runner of cells and the two commands of the Lab. The site's build and its dev server call `buildRuntimeAssets`, and so
- * does scripts/build-engine.ts.
+ * Bundles the code that runs readers' programs: the engine, the sandbox's frame and worker, and the scripts
+ * for WebContainers. The site's build, the dev server and scripts/build-engine.ts all call
+ * `buildRuntimeAssets`.
  */
 import { mkdir, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -17,11 +17,14 @@ import { checkOneCopy } from './one-copy.ts';
 import { onlyTypeStripping } from './only-type-stripping.ts';
 
 export interface RuntimeAssetsOptions {
-  /** The engine's entry file; a test may bring its own. */
+  /** The engine's entry file. Tests can override it. */
   engine?: string;
-  /** Readable output for debugging; minified by default. */
+  /** Whether to skip minification, for debugging. */
   readable?: boolean;
-  /** Programs whose parts are grouped and listed, such as `steps/rollout.ts`. The build runs them to find out. */
+  /**
+   * Programs to optimize the engine's chunks for, such as `steps/rollout.ts`. Each is run to see which
+   * modules it loads.
+   */
   programs?: readonly string[];
 }
 
@@ -37,17 +40,17 @@ const root = resolve(import.meta.dirname, '../../..');
 const src = join(root, 'src');
 const ENGINE = join(src, 'engine/index.ts');
 
-/** All modules that this process has put into runtime files, for the notices of third parties. */
+/** The IDs of all modules that this process has bundled, for third-party-notices.txt. */
 export const bundledModules = new Set<string>();
 
-/** What a sandbox loads on demand beside the engine. */
+/** The scripts that a sandbox loads on demand, apart from the engine, by output name. */
 const sandboxScripts = {
   'past.js': 'runtime/sandbox/past-run.ts',
   'parser.js': 'runtime/sandbox/parser.ts',
   'simulated-node.js': 'runtime/sandbox/node/simulated-node.ts',
 };
 
-/** What runs in WebContainer's Node beside the engine. */
+/** The scripts that run in a WebContainer's Node.js, apart from the engine, by output name. */
 const nodeScripts = {
   'runner.js': 'runtime/webcontainer/runner.ts',
   'thread.js': 'runtime/webcontainer/thread.ts',
@@ -56,7 +59,10 @@ const nodeScripts = {
   'kubectl.js': 'runtime/bridge/kubectl.ts',
 };
 
-/** The bundles that run in one thread. */
+/**
+ * Each list has bundles that run in the same thread, so they mustn't duplicate a module that has classes or
+ * state.
+ */
 const realms = [
   ['frame.js', 'parser.js'],
   ['engine', 'worker', 'past.js', 'simulated-node.js'],
@@ -64,7 +70,7 @@ const realms = [
   ['engine', 'one-pod.js'],
 ];
 
-/** Fills `outdir`, which it empties first. */
+/** Empties `outdir`, and writes all runtime bundles to it. */
 export async function buildRuntimeAssets(
   outdir: string,
   { engine = ENGINE, readable = false, programs = [] }: RuntimeAssetsOptions = {},
@@ -81,19 +87,19 @@ export async function buildRuntimeAssets(
   };
   const { chunks, exported, atFirst, partsByProgram } = await engineChunks(
     input,
-    await modulesOf(programs),
+    await findLoadedModules(programs),
     !readable,
   );
   for (const id of chunks.flatMap(({ moduleIds }) => moduleIds)) bundledModules.add(id);
   await writeFile(join(outdir, PARTS_BY_PROGRAM), JSON.stringify(partsByProgram));
   for (const { fileName, code } of chunks) await writeFile(join(outdir, fileName), code);
-  // Each separate part is for one page, so it isn't among the parts that every page fetches.
+  // Only one page needs each of the `SEPARATE_PARTS`, so leave them out of the files that every page fetches.
   const engineFiles = chunks.map(({ fileName }) => fileName).filter((name) => !SEPARATE_PARTS.includes(name));
 
   const names: EngineNames = { values: exported, types: await engineTypes(engine) };
   const ENGINE_NAMES = JSON.stringify(names);
   const script = (input: string, options: BundleOptions) =>
-    chunkOf(join(src, input), { minify: !readable, ...options });
+    buildChunk(join(src, input), { minify: !readable, ...options });
   const worker = await script('runtime/sandbox/worker.ts', {
     format: 'iife',
     define: { ENGINE_EXPORTS: JSON.stringify(exported) },
@@ -117,13 +123,13 @@ export async function buildRuntimeAssets(
   );
   const later = engineFiles.filter((name) => !atFirst.includes(name));
   await pack(outdir, ON_DEMAND, [...later, ...Object.keys(sandboxScripts)], 'onePodParts=');
-  // In this order they compress best.
+  // This order compresses best.
   const first = ['frame.js', ...atFirst.toReversed(), PARTS_BY_PROGRAM];
   await pack(outdir, FIRST_RUN, first);
   await Promise.all(first.map((name) => rm(join(outdir, name))));
 }
 
-/** Puts files into one: one request instead of a chain of them, and it compresses better. */
+/** Combines files into one JSON object, which takes a single request and compresses better. */
 async function pack(outdir: string, file: string, names: readonly string[], prefix = ''): Promise<void> {
   const texts = await Promise.all(
     names.map(async (name) => [name, await readFile(join(outdir, name), 'utf8')] as const),
@@ -131,7 +137,7 @@ async function pack(outdir: string, file: string, names: readonly string[], pref
   await writeFile(join(outdir, file), prefix + JSON.stringify(Object.fromEntries(texts)));
 }
 
-async function modulesOf(programs: readonly string[]): Promise<ModulesByProgram> {
+async function findLoadedModules(programs: readonly string[]): Promise<ModulesByProgram> {
   const entries = programs.map(async (key) => {
     const { modules } = await runAtBuild(join('content/cells', key), { root });
     return [key, new Set(modules.map((path) => join(root, path)))] as const;
@@ -146,11 +152,11 @@ export interface BundleOptions {
   readonly minify?: boolean;
 }
 
-/** One script with all that it imports but the engine. */
+/** Bundles an entry file and its imports into one script. `#engine` stays external. */
 export const bundled = async (input: string, options: BundleOptions): Promise<string> =>
-  (await chunkOf(input, options)).code;
+  (await buildChunk(input, options)).code;
 
-async function chunkOf(
+async function buildChunk(
   input: string,
   { format, platform = 'browser', define = {}, minify = false }: BundleOptions,
 ): Promise<OutputChunk> {
@@ -168,7 +174,7 @@ async function chunkOf(
   return output[0];
 }
 
-/** The built files in this folder and their sizes, the largest first. */
+/** Returns the name and size of each built file in a folder, largest first. */
 export async function runtimeSizes(folder: string): Promise<BuiltAsset[]> {
   const names = (await readdir(folder)).filter((name) => name !== 'assets.json');
   const assets = await Promise.all(

@@ -1,6 +1,6 @@
 /**
- * Bundles Monaco apart from the pages' scripts. It's larger than everything else together and changes only with its
- * package and src/browser/widgets/editor, so it's kept under .cache/monaco and copied from there.
+ * Bundles the Monaco editor separately from the pages' scripts, and caches the result in .cache/monaco. It's
+ * larger than everything else together, and rarely changes.
  */
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -12,30 +12,33 @@ import { packagesOf } from '../book/third-party-notices.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
 const cache = join(root, '.cache/monaco');
-/** Beside the folder with the files, what they are made of. */
-const record = join(cache, 'made-of.json');
+/** The file that lists the cached bundle's inputs, to detect when it's stale. */
+const manifestFile = join(cache, 'made-of.json');
 const bundlers = ['vite', 'rolldown', 'lightningcss'].map((name) => `node_modules/${name}`);
 
-interface MadeOf {
-  /** Modules of packages, for their licenses. */
+interface CacheManifest {
+  /** The bundled modules from node_modules, for the license notices. */
   readonly packaged: readonly string[];
-  /** The project's files and each package's package.json, by their paths, with the hashes of their contents. */
+  /** The content hashes of our own source files and of each package's package.json, by path. */
   readonly own: Readonly<Record<string, string>>;
 }
 
-/** Adds `editor/monaco.js` and what it loads to the site in `folder`. Answers with the bundled modules. */
+/**
+ * Copies `editor/monaco.js` and its chunks into `folder`, after rebuilding them if they're stale. Returns the
+ * paths of the third-party modules in them.
+ */
 export async function addMonaco(folder: string): Promise<readonly string[]> {
-  const known = await read();
-  const current = known && (await isCurrent(known)) ? known : await bundle();
+  const cached = await readManifest();
+  const current = cached && (await isCurrent(cached)) ? cached : await bundle();
   await cp(join(cache, 'site'), folder, { recursive: true });
   return current.packaged.map((path) => join(root, path));
 }
 
-async function read(): Promise<MadeOf | undefined> {
-  return JSON.parse(await readFile(record, 'utf8').catch(() => 'null')) ?? undefined;
+async function readManifest(): Promise<CacheManifest | undefined> {
+  return JSON.parse(await readFile(manifestFile, 'utf8').catch(() => 'null')) ?? undefined;
 }
 
-async function isCurrent({ own }: MadeOf): Promise<boolean> {
+async function isCurrent({ own }: CacheManifest): Promise<boolean> {
   const hashes = await Promise.all(Object.keys(own).map(hashOf));
   return Object.values(own).every((hash, at) => hash === hashes[at]);
 }
@@ -45,26 +48,26 @@ const hashOf = async (path: string): Promise<string> =>
     .update(await readFile(join(root, path)).catch(() => 'gone'))
     .digest('hex');
 
-async function bundle(): Promise<MadeOf> {
+async function bundle(): Promise<CacheManifest> {
   const modules = new Set<string>();
-  const noting = (): Plugin => ({
+  const collectModules = (): Plugin => ({
     name: 'modules',
     generateBundle(_options, files) {
       for (const file of Object.values(files))
         if (file.type === 'chunk') for (const id of file.moduleIds) modules.add(id);
     },
   });
-  const made = join(cache, `site-${process.pid}`);
+  const tempDir = join(cache, `site-${process.pid}`);
   await build({
     configFile: false,
     root,
     base: './',
     publicDir: false,
     logLevel: 'warn',
-    plugins: [noting()],
-    worker: { format: 'es', plugins: () => [noting()] },
+    plugins: [collectModules()],
+    worker: { format: 'es', plugins: () => [collectModules()] },
     build: {
-      outDir: made,
+      outDir: tempDir,
       assetsDir: '_astro',
       emptyOutDir: true,
       target: buildTargets,
@@ -84,20 +87,20 @@ async function bundle(): Promise<MadeOf> {
     .map((id) => relative(root, id.replace(/^\0|\?.*$/g, '')).replaceAll('\\', '/'))
     .filter((path) => existsSync(join(root, path)));
   const isPackaged = (path: string): boolean => path.startsWith('node_modules/');
-  const own = [
+  const inputFiles = [
     ...[...packagesOf(paths), ...bundlers].map((folder) => `${folder}/package.json`),
     'src/build/bundles/build-monaco.ts',
     'src/build/book/oldest-browsers.ts',
     ...paths.filter((path) => !isPackaged(path)),
   ];
-  const madeOf: MadeOf = {
+  const manifest: CacheManifest = {
     packaged: paths.filter(isPackaged),
     own: Object.fromEntries(
-      await Promise.all([...new Set(own)].map(async (path) => [path, await hashOf(path)])),
+      await Promise.all([...new Set(inputFiles)].map(async (path) => [path, await hashOf(path)])),
     ),
   };
   await rm(join(cache, 'site'), { recursive: true, force: true });
-  await rename(made, join(cache, 'site'));
-  await writeFile(record, JSON.stringify(madeOf));
-  return madeOf;
+  await rename(tempDir, join(cache, 'site'));
+  await writeFile(manifestFile, JSON.stringify(manifest));
+  return manifest;
 }

@@ -1,6 +1,7 @@
 /**
- * Finds the calls that emit trace events, such as `this.#emit('pod.bound', …)`, so that an event leads to the function it
- * comes from. The name of what they call starts with `emit`, and the first argument is the event's kind.
+ * Finds the calls that emit trace events, such as `this.#emit('pod.bound', …)`, so that the UI can link each
+ * event to its source. A call counts if the function's name starts with `emit` and its first argument is a
+ * literal, the event's kind.
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
@@ -18,26 +19,26 @@ interface EmittingFile {
   /** The path under src/engine. */
   readonly file: string;
   readonly code: string;
-  /** With the last argument of each. */
+  /** The file's emit calls. `argument` is the position of a call's last argument. */
   readonly calls: readonly (EmitCall & { readonly argument: Span })[];
 }
 
 const ENGINE = 'src/engine';
 const RUNTIME = 'trace/emit-calls.ts';
 
-/** All of them. `root` is the project's. */
+/** Returns all emit calls in the engine. `root` is the repository's root. */
 export const emitCalls = (root = process.cwd()): EmitCall[] =>
   emittingFiles(root).flatMap(({ calls }) => calls.map(({ argument: _, ...call }) => call));
 
-const LIST = 'virtual:emit-calls';
+const VIRTUAL_MODULE = 'virtual:emit-calls';
 
-/** Makes the list available as a module, for the page. */
+/** A bundler plugin that exports the list of emit calls as `virtual:emit-calls`. */
 export function emitCallsModule(root = process.cwd()): Plugin {
   return {
     name: 'emit-calls-module',
-    resolveId: (id) => (id === LIST ? `\0${LIST}` : undefined),
+    resolveId: (id) => (id === VIRTUAL_MODULE ? `\0${VIRTUAL_MODULE}` : undefined),
     load(id) {
-      if (id !== `\0${LIST}`) return undefined;
+      if (id !== `\0${VIRTUAL_MODULE}`) return undefined;
       const calls = emitCalls(root);
       for (const { file } of calls) this.addWatchFile(join(root, ENGINE, file));
       return `export default ${JSON.stringify(calls)};`;
@@ -45,7 +46,10 @@ export function emitCallsModule(root = process.cwd()): Plugin {
   };
 }
 
-/** Has the calls in a bundle of the engine say where they are. It adds no line, so that stack traces stay right. */
+/**
+ * A bundler plugin that rewrites each emit call to record its location. It adds no lines, so stack traces
+ * stay correct.
+ */
 export function nameEmitCalls(root = process.cwd()): Plugin {
   let files: readonly EmittingFile[] = [];
   return {
@@ -61,18 +65,21 @@ export function nameEmitCalls(root = process.cwd()): Plugin {
           map: null,
         };
       const index = files.findIndex(({ file }) => file === path);
-      return index < 0 ? null : { code: withSources(read(path, code), index), map: null };
+      return index < 0 ? null : { code: instrumentCalls(parseFile(path, code), index), map: null };
     },
   };
 }
 
-/** The same for one file that's loaded without a bundler. `path` is below src/engine. */
+/**
+ * Rewrites one file's emit calls to record their locations, without a bundler. `path` is relative to
+ * src/engine.
+ */
 export function withNamedEmitCalls(path: string, code: string): string {
-  const file = read(path, code);
-  return file.calls.length > 0 ? withSources(file, `'${path}'`) : code;
+  const file = parseFile(path, code);
+  return file.calls.length > 0 ? instrumentCalls(file, `'${path}'`) : code;
 }
 
-function withSources({ file, code, calls }: EmittingFile, source: number | string): string {
+function instrumentCalls({ file, code, calls }: EmittingFile, source: number | string): string {
   let text = `import { from as emitFrom } from './${posix.relative(posix.dirname(file), RUNTIME)}'; `;
   let done = 0;
   for (const { argument, call } of calls) {
@@ -89,21 +96,21 @@ function emittingFiles(root: string): EmittingFile[] {
     .filter((path) => path.endsWith('.ts'))
     .map((path) => pathInEngine(root, join(engine, path)))
     .sort()
-    .map((file) => read(file, readFileSync(join(engine, file), 'utf8')))
+    .map((file) => parseFile(file, readFileSync(join(engine, file), 'utf8')))
     .filter(({ calls }) => calls.length > 0);
 }
 
 const pathInEngine = (root: string, path: string): string =>
   relative(join(root, ENGINE), path).split(sep).join('/');
 
-/** By path. A build bundles the engine several times, and parsing it takes a second each time. */
-const parsed = new Map<string, EmittingFile>();
+/** Parsed files by path. A build bundles the engine several times, and each parse would take a second. */
+const parseCache = new Map<string, EmittingFile>();
 
-function read(file: string, code: string): EmittingFile {
-  const known = parsed.get(file);
-  if (known?.code === code) return known;
+function parseFile(file: string, code: string): EmittingFile {
+  const cached = parseCache.get(file);
+  if (cached?.code === code) return cached;
   const emitting = { file, code, calls: /\bemit/.test(code) ? callsIn(file, code) : [] };
-  parsed.set(file, emitting);
+  parseCache.set(file, emitting);
   return emitting;
 }
 
@@ -115,28 +122,28 @@ function callsIn(file: string, code: string): EmittingFile['calls'] {
   const define = (name: Span | null, value: { readonly type: string } | null, { start, end }: Span): void => {
     if (name && value && /Function/.test(value.type)) functions.push({ name: nameOf(name), start, end });
   };
-  // A function is visited before what's in it.
+  // A function is visited before its body, so `functions` already has the one that encloses a call.
   new Visitor({
     FunctionDeclaration: (node) => define(node.id, node, node),
     MethodDefinition: (node) => define(node.key, node.value, node),
     Property: (node) => define(node.key, node.value, node),
     VariableDeclarator: (node) => define(node.id, node.init, node),
-    CallExpression({ callee, arguments: given, start }) {
-      const [first] = given;
+    CallExpression({ callee, arguments: args, start }) {
+      const [first] = args;
       if (first?.type !== 'Literal' || !/^#?emit(?!ter)/.test(nameOf(callee))) return;
       const kind = String(first.value);
-      const around = functions.findLast((each) => each.start <= start && start < each.end);
-      if (!around)
+      const enclosing = functions.findLast((each) => each.start <= start && start < each.end);
+      if (!enclosing)
         throw new Error(`src/engine/${file}:${lineAt(start)} emits an event outside of a function`);
       calls.push({
         file,
         kind,
         call: calls.filter((other) => other.kind === kind).length,
         line: lineAt(start),
-        functionName: around.name,
-        functionLine: lineAt(around.start),
-        functionEndLine: lineAt(around.end),
-        argument: given.at(-1) as Span,
+        functionName: enclosing.name,
+        functionLine: lineAt(enclosing.start),
+        functionEndLine: lineAt(enclosing.end),
+        argument: args.at(-1) as Span,
       });
     },
   }).visit(parseSync(file, code).program);

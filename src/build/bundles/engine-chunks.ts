@@ -15,13 +15,16 @@ export interface EngineChunks {
   readonly exported: readonly string[];
   /** The file names of `engine.js` and its imports. */
   readonly atFirst: readonly string[];
-  /** The other files that each program loads. */
+  /** The file names of the on-demand chunks that each program loads. */
   readonly partsByProgram: Readonly<Record<string, readonly string[]>>;
 }
 
 const root = resolve(import.meta.dirname, '../../..');
 
-/** @param input the engine's entry file, and others that use its inner modules, such as the story's */
+/**
+ * Bundles the engine twice: once to learn its module graph, and again with the modules grouped into chunks.
+ * @param input the engine's entry file, and other entries that use its inner modules, such as the story's
+ */
 export async function engineChunks(
   input: { engine: string } & Record<string, string>,
   programs: ModulesByProgram,
@@ -36,11 +39,11 @@ export async function engineChunks(
   const graph = await rolldown({ input, logLevel: 'warn', plugins: [...plugins, listImports] });
   const ungrouped = (await graph.generate({ format: 'esm' })).output.filter((file) => file.type === 'chunk');
   const withImports = (modules: Iterable<string>) => reachable(modules, (id) => imports.get(id) ?? []);
-  const atOnce = withImports([input.engine]);
+  const eagerModules = withImports([input.engine]);
   const needs = [...programs].map(([key, modules]) => ({ key, modules: withImports(modules) }));
   const rendered = new Map(ungrouped.flatMap(({ modules }) => Object.entries(modules)));
   const groups = sharedGroups(
-    without(imports.keys(), atOnce)
+    without(imports.keys(), eagerModules)
       .sort()
       .map((id) => ({
         id,
@@ -55,22 +58,23 @@ export async function engineChunks(
     logLevel: 'warn',
     plugins,
     preserveEntrySignatures: 'allow-extension',
-    // A module may be in one group with the module that imports it on demand.
+    // Don't warn when a dynamically imported module ends up in its importer's chunk.
     checks: { ineffectiveDynamicImport: false },
   });
-  // One hash for all parts: the engine names each of them, and a hash only compresses if it's repeated.
-  const edition = createHash('sha256').update(`${VERSION} ${minify}`);
-  for (const { code } of ungrouped) edition.update(code);
-  edition.update(JSON.stringify(groups.map((group) => group.map((id) => id.slice(root.length)))));
+  // All chunks share one hash. The engine's code contains every chunk's name, and a repeated hash compresses
+  // better.
+  const buildHash = createHash('sha256').update(`${VERSION} ${minify}`);
+  for (const { code } of ungrouped) buildHash.update(code);
+  buildHash.update(JSON.stringify(groups.map((group) => group.map((id) => id.slice(root.length)))));
   const { output } = await bundle.generate({
     format: 'esm',
     minify,
     comments: !minify,
     entryFileNames: '[name].js',
-    chunkFileNames: `engine-[name]-${edition.digest('hex').slice(0, 8)}.js`,
+    chunkFileNames: `engine-[name]-${buildHash.digest('hex').slice(0, 8)}.js`,
     codeSplitting: {
       groups: [
-        chunkOf('at-once', atOnce),
+        chunkOf('at-once', eagerModules),
         ...groups.map((ids, index) => chunkOf(`steps-${index}`, new Set(ids))),
       ],
     },

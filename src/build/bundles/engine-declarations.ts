@@ -7,8 +7,9 @@ import { readText } from '../book/read-text.ts';
 const engine = resolve(import.meta.dirname, '../../engine');
 
 /**
- * Text by path below src/engine, such as `index.d.ts`: the public surface and the files that its types come from. An
- * editor would read the rest in vain, and the inferred types of the plugins alone are megabytes.
+ * Returns the text of `index.d.ts` and of the declaration files that it imports, by path relative to
+ * src/engine. The editor doesn't need the other files, and the plugins' inferred types alone would be
+ * megabytes.
  */
 export function engineDeclarations(): Record<string, string> {
   const files: Record<string, string> = {};
@@ -23,7 +24,10 @@ export function engineDeclarations(): Record<string, string> {
   return files;
 }
 
-/** Rolldown does this a hundred times as fast as TypeScript, if all that the file exports has a written type. */
+/**
+ * Generates one file's declarations with Rolldown, which is 100 times as fast as TypeScript. Throws if an
+ * export lacks an explicit type.
+ */
 function declarationsOf(path: string): string {
   const text = readText(join(engine, path));
   const { code, errors } = isolatedDeclarationSync(path, text, { stripInternal: true });

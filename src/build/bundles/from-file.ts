@@ -1,6 +1,7 @@
 /**
- * Makes the built book open from a file, by double-click, as on a USB stick: the build adds the
- * folder `from-file` to it. The pages stay as they are: each asks for that folder when its own address is a file's.
+ * Makes the built book work under `file:` URLs, such as from a USB stick, where browsers block modules and
+ * `fetch`. It adds a folder `from-file` with classic scripts, which the pages load instead when they're
+ * opened that way.
  */
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
@@ -10,17 +11,25 @@ import { SEPARATE_PARTS } from '../../runtime/assets.ts';
 const root = resolve(import.meta.dirname, '../../..');
 const source = join(root, 'src/browser/base/from-file');
 
-/** Monaco needs workers, which a file can't start, and a shell needs a WebContainer; the search is its own page, whose policy lets it read the index. */
+/**
+ * Scripts that can't work under `file:`. Monaco needs workers, and the shell needs a WebContainer. The search
+ * dialog needs WebAssembly, which only the search page's Content-Security-Policy allows.
+ */
 const notBundled =
   /^(?:monaco|editor\.|editorWebWorker|ts\.worker|tsMode|typescript\.|shell\.|node-shell|search-dialog)/;
 const isLeftOut = (path: string): boolean => notBundled.test(path.slice(path.lastIndexOf('/') + 1));
-/** What the book's scripts fetch. Of `runtime`, on-demand.js has the rest, and it's a script already. */
+/**
+ * The data files that pages fetch, each of which gets wrapped in a script. runtime/on-demand.js already is
+ * one.
+ */
 const fetched =
   /^(?:runtime\/.*\.json$|traces\/|stories\/|built-ins\/[^/]+\.json$|glossary\.json$|class\/(?:catalog|pictures)\.json$|mysteries\/files\/|pagefind\/(?!.*\.js$))/;
 const isText = /\.(?:js|json)$/;
 
-/** The files of the folder `from-file`, by their paths from the root of the book that is built in `folder`. */
-async function filesToOpenFromFile(folder: string): Promise<Record<string, string>> {
+/**
+ * Generates the contents of `from-file` for the book in `folder`, keyed by path relative to the book's root.
+ */
+async function generateFiles(folder: string): Promise<Record<string, string>> {
   const dist = resolve(folder);
   const names = readdirSync(dist, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
@@ -41,14 +50,14 @@ async function filesToOpenFromFile(folder: string): Promise<Record<string, strin
         `onePodFile(${values.map((value) => JSON.stringify(value)).join()})`,
       ];
     });
-  return { 'from-file/page.js': await pageScript(dist, names), ...Object.fromEntries(files) };
+  return { 'from-file/page.js': await bundlePageScript(dist, names), ...Object.fromEntries(files) };
 }
 
-async function pageScript(dist: string, names: readonly string[]): Promise<string> {
+async function bundlePageScript(dist: string, names: readonly string[]): Promise<string> {
   const bundle = await rolldown({
     input: join(source, 'open-page.ts'),
     platform: 'browser',
-    // Modules that need a server are left out, and others import from them.
+    // The modules in `notBundled` become stubs without exports, but other modules still import from them.
     shimMissingExports: true,
     onLog: (level, log, handler) => log.code !== 'SHIMMED_EXPORT' && handler(level, log),
     plugins: [bookScripts(dist, names)],
@@ -73,10 +82,13 @@ async function pageScript(dist: string, names: readonly string[]): Promise<strin
   return output[0].code;
 }
 
-/** Answers for `virtual:book-scripts`, and makes the built modules ready for one ordinary script. */
+/**
+ * A plugin that provides `virtual:book-scripts`, and rewrites the built ES modules to work in one classic
+ * script.
+ */
 function bookScripts(dist: string, names: readonly string[]): Plugin {
   const id = '\0book-scripts';
-  const asked = names.filter(
+  const entryScripts = names.filter(
     (name) => !isLeftOut(name) && /^_astro\/.*_astro_type_script_.*\.js$|^pagefind\/pagefind\.js$/.test(name),
   );
   return {
@@ -84,7 +96,7 @@ function bookScripts(dist: string, names: readonly string[]): Plugin {
     resolveId: (name) => (name === 'virtual:book-scripts' ? id : undefined),
     load(name) {
       if (name === id)
-        return `export const scripts = {${asked
+        return `export const scripts = {${entryScripts
           .map((path) => `${JSON.stringify(path)}: () => import(${JSON.stringify(join(dist, path))})`)
           .join()}}`;
       if (name.startsWith(dist) && isLeftOut(name)) return 'throw new Error("This needs the book’s server.")';
@@ -97,7 +109,7 @@ function bookScripts(dist: string, names: readonly string[]): Plugin {
         code
           .replaceAll('import.meta.url', `(BOOK+${JSON.stringify(path)})`)
           .replace(/\bimport\((?=[\w$]+\))/g, 'importFile(')
-          // There's nothing to preload, because this script has all modules.
+          // Empty Vite's minified preload list, because this script already has all modules.
           .replace('i.map(i=>d[i])', '[]')
       );
     },
@@ -105,7 +117,7 @@ function bookScripts(dist: string, names: readonly string[]): Plugin {
 }
 
 export async function addFromFile(dist: string): Promise<void> {
-  for (const [name, content] of Object.entries(await filesToOpenFromFile(dist))) {
+  for (const [name, content] of Object.entries(await generateFiles(dist))) {
     mkdirSync(dirname(join(dist, name)), { recursive: true });
     writeFileSync(join(dist, name), content);
   }

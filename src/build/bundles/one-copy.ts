@@ -1,9 +1,12 @@
-/** Two copies of a module have different classes, so `instanceof` fails, and different state. Tests in Node.js can't see that. */
+/**
+ * Checks that a module with classes or state isn't duplicated across bundles. With two copies, `instanceof`
+ * fails and the state diverges. Unit tests can't catch this, because they don't use the bundles.
+ */
 import type { OutputChunk } from 'rolldown';
 import { parseAst } from 'rolldown/parseAst';
 
 /** Whether the top level of some code has a class, a variable, a symbol, or a collection that starts empty. */
-function hasIdentity(code: string): boolean {
+function hasClassesOrState(code: string): boolean {
   return parseAst(code).body.some((statement) => {
     if (statement.type !== 'VariableDeclaration') return statement.type === 'ClassDeclaration';
     return statement.declarations.some(
@@ -15,18 +18,21 @@ function hasIdentity(code: string): boolean {
   });
 }
 
-/** Throws if two of the bundles that run in one realm have a module with classes or state. */
+/**
+ * Throws if two of these bundles contain the same module with classes or state. Pass bundles that run in one
+ * realm.
+ */
 export function checkOneCopy(bundles: readonly (readonly [string, Pick<OutputChunk, 'modules'>])[]): void {
-  const homes = new Map<string, { name: string; code: string }>();
+  const seenModules = new Map<string, { name: string; code: string }>();
   const copies: string[] = [];
   for (const [name, { modules }] of bundles)
     for (const [id, { code }] of Object.entries(modules)) {
       if (id.startsWith('\0') || !code) continue;
-      const home = homes.get(id);
-      // A bundle may only have taken functions from the module.
-      if (home && hasIdentity(home.code) && hasIdentity(code))
-        copies.push(`${id} is in ${home.name} and in ${name}.`);
-      homes.set(id, { name, code });
+      const previous = seenModules.get(id);
+      // Check both copies, because tree shaking may have left only functions in one of them.
+      if (previous && hasClassesOrState(previous.code) && hasClassesOrState(code))
+        copies.push(`${id} is in ${previous.name} and in ${name}.`);
+      seenModules.set(id, { name, code });
     }
   if (copies.length > 0)
     throw new Error(

@@ -1,7 +1,9 @@
 /**
- * Of the stripper, what a cell never asks for is left out of a bundle: CommonJS, JSX, Flow, React, Jest, source maps,
- * the check of our own options; a name that is needed and missing fails the build. Its enums become numbers, its table
- * of keywords is made from the keywords, and its parser, which Node loads as CommonJS, is there once.
+ * A bundler plugin that shrinks Sucrase to what stripping types needs. It stubs out CommonJS, JSX, Flow,
+ * React, Jest, source maps and option validation. The build fails if a stub lacks a needed export.
+ *
+ * It also inlines enums as numbers, builds the keyword table at run time, and redirects imports of the
+ * CommonJS parser to the ES module, so that there's only one copy.
  */
 import { readFile } from 'node:fs/promises';
 import { createRequire } from 'node:module';
@@ -18,10 +20,10 @@ export const onlyTypeStripping: Plugin = {
     const stub = stubs.find(([pattern]) => pattern.test(id))?.[1];
     if (stub !== undefined) return stub;
     const text = await readFile(id, 'utf8');
-    return noOperations.test(id) ? withoutBodies(text) : withoutEnums(text);
+    return unusedParserPlugins.test(id) ? withoutBodies(text) : withoutEnums(text);
   },
   transform(code) {
-    return code.includes('sucrase/dist/parser/') ? withNumbers(code) : null;
+    return code.includes('sucrase/dist/parser/') ? inlineEnumValues(code) : null;
   },
 };
 
@@ -47,16 +49,16 @@ const stubs: readonly (readonly [RegExp, string])[] = [
   [/readWordTree\.js$/, keywordTree()],
 ];
 
-/** Parts of the parser that are asked only for languages that a cell is not written in. */
-const noOperations = /plugins.(?:flow|jsx.index)\.js$/;
+/** Sucrase's parser plugins for Flow and JSX, which cells never use. */
+const unusedParserPlugins = /plugins.(?:flow|jsx.index)\.js$/;
 
-/** A module whose exported functions do nothing. */
+/** Returns a stub of a module, in which every export is an empty function. */
 function withoutBodies(text: string): string {
   const names = [...text.matchAll(/^export (?:function|const|var) (\w+)/gm)].map(([, name]) => name);
   return names.map((name) => `export function ${name}() {}`).join('\n');
 }
 
-/** The enums by the names that the parser's files give them. */
+/** Sucrase's enums, keyed by the names under which its files import them. */
 const enums: Readonly<Record<string, unknown>> = {
   tt: parser('tokenizer/types')['TokenType'],
   TokenType: parser('tokenizer/types')['TokenType'],
@@ -68,19 +70,23 @@ const enums: Readonly<Record<string, unknown>> = {
 
 const enumMember = new RegExp(String.raw`\b(${Object.keys(enums).join('|')})\.(\w+)`, 'g');
 
-/** What TypeScript makes of `export enum`. */
+/** Matches the JavaScript that an `export enum` compiles to. */
 const enumDefinition = /^export var (\w+); \(function \(\1\) \{[\s\S]*?^\}\)\(\1 \|\| \(\1 = \{\}\)\);/gm;
 
-const withoutEnums = (text: string) => withNumbers(text.replace(enumDefinition, 'export const $1 = {};'));
+const withoutEnums = (text: string) =>
+  inlineEnumValues(text.replace(enumDefinition, 'export const $1 = {};'));
 
-function withNumbers(text: string): string {
-  return text.replace(enumMember, (found, name: string, member: string) => {
+function inlineEnumValues(text: string): string {
+  return text.replace(enumMember, (match, name: string, member: string) => {
     const value = (enums[name] as Record<string, unknown>)[member];
-    return typeof value === 'number' ? String(value) : found;
+    return typeof value === 'number' ? String(value) : match;
   });
 }
 
-/** A module that builds the tree again: for each prefix of a keyword what it means, and where each letter leads. */
+/**
+ * Generates a module that rebuilds Sucrase's keyword trie from a list of keywords. Each node has 27 slots:
+ * its token, and the offset of the next node for each letter.
+ */
 function keywordTree(): string {
   const tree = parser('tokenizer/readWordTree')['READ_WORD_TREE'] as Int32Array;
   const words: Record<string, number> = {};

@@ -1,14 +1,15 @@
 /**
- * Says which of the pages' modules share a script. By itself, the bundler makes a script of almost every module that two
- * others import. Each of those takes a request, and compresses badly.
+ * Groups the pages' modules into chunks. By default, the bundler makes a chunk of almost every shared module,
+ * and each of those takes a request and compresses badly.
  */
 import type { CodeSplittingGroup } from 'rolldown';
 
 /**
- * Each group becomes one script. It has these files, and everything that they import and no earlier group has.
+ * Each group becomes one chunk, with these files and any of their imports that no earlier group has.
  *
- * A page that needs one module of a group downloads and runs all of them. So what many pages share comes first, and a
- * module that changes the page when it's imported belongs in no group. tests/e2e/bytes.spec.ts has the limits.
+ * A page that needs one module of a group downloads and runs all of them. So list widely shared modules
+ * first, and don't list a module that changes the page on import. tests/e2e/bytes.spec.ts has the size
+ * limits.
  */
 export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   base: [

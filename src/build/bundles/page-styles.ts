@@ -7,7 +7,10 @@ import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Plugin } from 'vite';
 
-/** A link as Astro writes it. The fonts' link has another attribute, so it doesn't match. */
+/**
+ * Matches a style sheet link that Astro generated. The fonts' link has an extra attribute, so it doesn't
+ * match.
+ */
 export const STYLE_LINK = /<link rel="stylesheet" href="([^"]*\/_astro\/[^"]+)">/g;
 const ADJACENT_LINKS = new RegExp(`(?:${STYLE_LINK.source}\\s*)+`, 'g');
 
@@ -60,7 +63,7 @@ export class PageStyles {
  */
 export const noLazyStyles: Plugin = {
   name: 'one-pod:no-lazy-styles',
-  // After Astro has read these lists, and before Vite writes them into the scripts.
+  // Run after Astro has read `importedCss`, and before Vite writes it into the scripts.
   enforce: 'post',
   applyToEnvironment: ({ name }) => name === 'client',
   generateBundle(_options, files) {

@@ -1,13 +1,14 @@
 /**
- * Lets a browser ask for a page's fonts, styles and first scripts all at once. Chromium doesn't read ahead in a page whose
- * policy is in a `<meta>`, so it would wait for each of them before it found the next.
+ * Adds preload links, so that a browser requests a page's fonts, styles and scripts in parallel. Chromium's
+ * preload scanner is off in a page with a Content-Security-Policy `<meta>`, so it would fetch them one by
+ * one.
  */
 import { readFileSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { parse } from 'acorn';
 import { STYLE_LINK } from './page-styles.ts';
 
-/** The script after this link is the first place where the browser waits. */
+/** Preloads go right after this link, because the script that follows it is the first to block the parser. */
 const FONTS_LINK = /<link [^>]*data-fonts[^>]*>/;
 const SCRIPT = /<script type="module" src="([^"]*\/_astro\/[^"]+)">/g;
 
@@ -28,16 +29,16 @@ export class Preloads {
     for (const script of scripts) for (const imported of this.#importsOf(script)) scripts.add(imported);
     const links = [
       ...addressesIn(STYLE_LINK).map((address) => `<link rel="preload" as="style" href="${address}">`),
-      // On a slow connection, the scripts mustn't hold up the text.
+      // Use a low priority, so that scripts don't delay the text on a slow connection.
       ...[...scripts].map((address) => `<link rel="modulepreload" fetchpriority="low" href="${address}">`),
     ];
     return html.replace(FONTS_LINK, (fonts) => fonts + links.join(''));
   }
 
-  /** Leaves out what the script imports on demand. */
+  /** Returns the URLs of a script's static imports. */
   #importsOf(address: string): readonly string[] {
-    const known = this.#imports.get(address);
-    if (known) return known;
+    const cached = this.#imports.get(address);
+    if (cached) return cached;
     const code = readFileSync(join(this.#folder, address.slice(this.#base.length)), 'utf8');
     const imports = parse(code, { ecmaVersion: 'latest', sourceType: 'module' })
       .body.filter((statement) => statement.type === 'ImportDeclaration')

@@ -2,7 +2,7 @@
 
 export interface Module {
   readonly id: string;
-  /** Before minifying. */
+  /** The module's size before minification. */
   readonly bytes: number;
   readonly imports: readonly string[];
   /** The programs that need it. They also need its imports. */
@@ -14,12 +14,18 @@ interface Group {
   readonly modules: Module[];
 }
 
-/** Each file takes a request, a blob and an import. So a group that's smaller than this joins a wider one if it can. */
+/**
+ * A smaller group is merged into one that more programs load, if possible, because each file costs a request,
+ * a blob and an import.
+ */
 const SMALL_BYTES = 30_000;
-/** The wider group's other programs then load code that they don't need: at most this share of what they do need. */
+/**
+ * Limits merging: the unneeded code that a program loads may be at most this fraction of the code that it
+ * needs.
+ */
 const UNNEEDED_SHARE = 0.3;
 
-/** The ids in each group. A group only imports from those before it. */
+/** Groups the modules, and returns the IDs in each group. A group only imports from earlier groups. */
 export function sharedGroups(modules: readonly Module[]): string[][] {
   const groups: Group[] = [];
   const hasRoom = (program: string, group: Group): boolean => {
@@ -31,7 +37,7 @@ export function sharedGroups(modules: readonly Module[]): string[][] {
   for (const group of exactGroups(modules)) {
     const imports = new Set(group.modules.flatMap((module) => module.imports));
     const imported = groups.filter((other) => other.modules.some(({ id }) => imports.has(id)));
-    // Joining a wider group mustn't make that group's programs load any further file.
+    // Find a group to merge into, without making that group's programs load an extra file.
     const wider = groups.findLast(
       (other) =>
         covers(other, group) &&
@@ -44,7 +50,7 @@ export function sharedGroups(modules: readonly Module[]): string[][] {
   return groups.map((group) => group.modules.map(({ id }) => id));
 }
 
-/** Modules that exactly the same programs need, with the most needed first. */
+/** Groups modules that exactly the same programs need. The groups with the most programs come first. */
 function exactGroups(modules: readonly Module[]): Group[] {
   const groups = new Map<string, Group>();
   for (const module of modules.filter(({ programs }) => programs.length > 0)) {

@@ -17,12 +17,13 @@ export const drafts = (): AstroIntegration => ({
       updateConfig({ vite: { environments: { client: { optimizeDeps } } } });
     },
     'astro:server:setup': ({ server }) => {
-      // Astro keeps each route's paths and props, which we read from these files behind its back.
+      // Astro caches each route's paths and props, and doesn't know that we read them from content/.
+      // Invalidate that cache.
       server.watcher.on('all', (_event, file) => {
         if (!file.startsWith(resolve('content'))) return;
         for (const { hot } of Object.values(server.environments)) hot.send('astro:content-changed', {});
       });
-      // Vite remembers that a text's image was missing, until that text changes.
+      // Vite caches a "missing image" error until the MDX changes, so fake a change when an image is added.
       server.watcher.on('add', (file) => {
         if (!file.startsWith(resolve('content')) || !IMAGE.test(file)) return;
         const cwd = dirname(file);

@@ -1,4 +1,6 @@
-/** Writes the book's service worker: `worker.js` with a list of the files that it saves. */
+/**
+ * Generates service-worker.js from worker.js, by filling in the list of files to cache for offline reading.
+ */
 import { createHash } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
@@ -11,12 +13,13 @@ import { BuildCache } from '../book/build-cache.ts';
 const worker = join(import.meta.dirname, '../../browser/widgets/offline/worker.js');
 
 /**
- * What isn't needed without a network: WebContainers can't start then. The engine's source and the workshop's pack are as
- * large as the rest of the book. The other files are for hosts, and for sites that show a preview or embed a close-up.
+ * Files that aren't cached for offline use. WebContainers can't start offline. The engine's source and the
+ * workshop pack are as large as the rest of the book. The other files are only for hosts, link previews and
+ * embeds.
  */
 const leftOut = [
   /^runtime\/(?:runner|thread|one-program|one-pod|kubectl)\.js$/,
-  // on-demand.js has them, too (src/runtime/assets.ts).
+  // These scripts are also packed into on-demand.js (see src/runtime/assets.ts).
   /^runtime\/(?:engine-.*|parser|past)\.js$/,
   /^source\/|^from-file\/|^one-pod\.(?:zip|tgz)$/,
   /^_headers$|^_redirects$|^404\.html$|^cards\/|^embed\/|^\./,
@@ -25,7 +28,10 @@ const leftOut = [
 const isLeftOut = (file: string): boolean =>
   leftOut.some((pattern) => pattern.test(file)) || !/\.\w+$/.test(file);
 
-/** Comes after everything that changes a script or a style sheet. */
+/**
+ * The Astro integration. It hashes the built files, so it must run after anything that changes a script or
+ * style sheet.
+ */
 export function offline(): AstroIntegration {
   return {
     name: 'offline',
@@ -43,8 +49,8 @@ export function offline(): AstroIntegration {
 const sizes = new BuildCache('compressed-sizes');
 
 function compressedBytes(content: Buffer, hash: string): number {
-  const known = sizes.read(hash);
-  if (known) return Number(known.toString());
+  const cached = sizes.read(hash);
+  if (cached) return Number(cached.toString());
   const { length } = brotliCompressSync(content, { params: { [constants.BROTLI_PARAM_QUALITY]: 5 } });
   sizes.write(hash, String(length));
   return length;
@@ -56,8 +62,8 @@ const hashOf = (content: Buffer | string): string =>
 const version = /<meta name="version" content="\w*">/;
 
 /**
- * A page with its own hash in it. Hosts often change pages, for example to add a script, so the service worker can't
- * recognize a page by hashing what it gets.
+ * Adds a page's content hash to it as a `<meta>` tag. Hosts often modify pages, such as to add a script, so
+ * the service worker can't verify a page by hashing the response.
  */
 function withVersion(html: string): { html: string; hash: string } {
   const page = html.replace(version, '');

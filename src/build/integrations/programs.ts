@@ -1,7 +1,7 @@
 /**
- * What programs need of the site beside its pages: `editor/` with Monaco and the engine's types, the headline command's
- * program as `virtual:headline`, and in development the files that runtimes load, which a build makes before its pages
- * (src/build/book/pages.ts). Pages follow their programs.
+ * An Astro integration that adds what editable programs need: `editor/` with Monaco and the engine's types,
+ * and the headline run's program as `virtual:headline`. In development, it also serves `runtime/`, and
+ * reloads the page when a program changes. In a build, src/build/book/pages.ts writes `runtime/`.
  */
 import { readFile, writeFile } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
@@ -19,9 +19,9 @@ import { inlineDescriptions } from '../bundles/inline-descriptions.ts';
 import { countFileChange } from '../prerender/file-changes.ts';
 
 const root = resolve(import.meta.dirname, '../../..');
-/** What the files of `runtime/` are made from. */
+/** The source folders of the bundles in `runtime/`. */
 const runtimeSources = ['engine', 'runtime', 'explain'].map((name) => join(root, 'src', name));
-/** Cells are read from their folder, not imported: Vite does not know that pages hang on them. */
+/** Cells are read from disk rather than imported, so Vite doesn't know that pages depend on them. */
 const cells = join(root, 'content/cells');
 const developmentAssets = join(root, '.cache/runtime');
 
@@ -38,7 +38,7 @@ export function playground(): AstroIntegration {
               inlineDescriptions as Plugin,
               emitCallsModule(root),
               headline(),
-              ...(command === 'dev' ? [servedAssets()] : []),
+              ...(command === 'dev' ? [serveRuntimeAssets()] : []),
             ],
           },
         });
@@ -52,7 +52,7 @@ export function playground(): AstroIntegration {
   };
 }
 
-/** What Monaco asks for. */
+/** The path from which Monaco fetches the engine's type declarations. */
 const ENGINE_TYPES = 'editor/engine-types.json';
 
 const HEADLINE = 'virtual:headline';
@@ -71,8 +71,11 @@ function headline(): Plugin {
   };
 }
 
-/** `/runtime/…` of the dev server: built at the first request, and again after a change of what it is made from. */
-function servedAssets(): Plugin {
+/**
+ * Serves `/runtime/…` in development. The bundles are built on the first request, and again after a source
+ * changes.
+ */
+function serveRuntimeAssets(): Plugin {
   let built: Promise<unknown> | undefined;
   return {
     name: 'runtime-assets',

@@ -12,19 +12,24 @@ import { type Kind, normalizedName, unescaped } from '../../browser/widgets/sear
 import { guidePath, guides } from '../book/guides.ts';
 import { type Entry, entriesIn } from '../book/search-entries.ts';
 
-/** Pages that repeat others or have wrong answers, what instructors say about them, and the engine's source: the reference finds that by its names. */
+/**
+ * Pages that aren't indexed: those that repeat other pages or contain wrong answers, the instructor's notes,
+ * and the engine's source, whose names the reference covers.
+ */
 const notSearched =
   /^(?:\d+-[\w-]+\/questions|claims|embed|kubernetes-source|mysteries\/(?:play|programs)|search|source|workshop\/(?:steps|solutions))\/|^404\.html$/;
-/** Drawings, buttons, marks and what a program printed; and the reference's declarations and lists of types. */
-const notText = [
+/**
+ * Selectors for content that isn't indexed, such as drawings, buttons, program output and type declarations.
+ */
+const excludedSelectors = [
   ...['svg', 'nav', '.where', '.effort', 'button', 'template', 'noscript', '.mend', '[data-part="output"]'],
   ...['a[tabindex="-1"]', 'article pre', 'ul.names', 'th[data-cell]', '.to-mystery', '.symptoms', '.topics'],
   '.step-ending',
 ];
-/** Of what pagefind writes, the search needs no ready-made interface. */
+/** The Pagefind files that we ship. Its prebuilt UI is left out. */
 const needed = /^(?:pagefind(?:-worker|-entry)?\.js(?:on)?|wasm\.en\.pagefind|.*\.pf_\w+)$/;
 
-/** Pages that list details. Their entries come after all others. */
+/** Reference pages, whose results rank below all others. */
 const references = /^(?:engine-tour|licenses|reference|simulated)\//;
 
 export function search(): AstroIntegration {
@@ -39,14 +44,14 @@ export function search(): AstroIntegration {
 
 /** Adds the index to a built book, and returns how many entries it has. */
 export async function writeIndex(root: string): Promise<number> {
-  const { index, errors } = await createIndex({ excludeSelectors: notText });
+  const { index, errors } = await createIndex({ excludeSelectors: excludedSelectors });
   if (!index) throw new Error(`pagefind makes no index: ${errors.join('; ')}`);
   let count = 0;
   const paths = readdirSync(root, { recursive: true, encoding: 'utf8' });
   for (const file of paths.map((path) => path.replaceAll('\\', '/')).sort()) {
     if (!file.endsWith('.html') || notSearched.test(file)) continue;
     const entries = entriesIn(readFileSync(join(root, file), 'utf8'));
-    // The whole book repeats the steps, so only its introduction can be found.
+    // The one-page book repeats the steps, so only index its introduction.
     for (const entry of file === 'book/index.html' ? entries.slice(0, 1) : entries) {
       const url = `/${file.replace(/index\.html$/, '')}${entry.anchor}`;
       const answer = await index.addHTMLFile({ url, content: documentOf(entry, kindOf(file, entry)) });
@@ -74,7 +79,7 @@ function kindOf(file: string, { anchor, title, page, searches }: Entry): Kind {
   return file.startsWith('glossary/') ? 'glossary' : 'page';
 }
 
-/** An entry as a page for pagefind. The search filters by its kind and its names. */
+/** Wraps an entry in an HTML document for Pagefind, with its kind and its names as filters. */
 function documentOf({ title, page, html, searches }: Entry, kind: Kind): string {
   // A guide's heading, such as "webhook", must not come before the step about that term.
   const phrases = kind === 'guide' && page ? [] : [title, ...searches];

@@ -9,7 +9,10 @@ import { pack } from '../workshop-pack/pack.ts';
 
 const OFFERING_PAGES = ['workshop/index.html', 'offline/index.html'];
 
-/** The pack contains the whole book and its service worker, so this integration runs after theirs. */
+/**
+ * The Astro integration. It must run after `offline`, because the pack contains the whole book and its
+ * service worker.
+ */
 export function workshopPack(): AstroIntegration {
   return {
     name: 'workshop-pack',
@@ -23,7 +26,7 @@ export function workshopPack(): AstroIntegration {
   };
 }
 
-/** Says where to get the pack, and makes it if it's included. Returns a line for the log. */
+/** Builds the pack if `isIncluded`, and updates the pages to say where to get it. Returns a log message. */
 export async function offerPack(folder: string, isIncluded: boolean): Promise<string> {
   const size = isIncluded && `${((await pack(folder)) / 1_000_000).toFixed(1)} MB`;
   const sentence = size
@@ -34,8 +37,8 @@ export async function offerPack(folder: string, isIncluded: boolean): Promise<st
 }
 
 /**
- * In the pack, this paragraph says that the reader has it already (components/workshop/Pack.astro). The page keeps its
- * version, so one service worker fits both.
+ * Replaces a page's "you already have the pack" paragraph (components/workshop/Pack.astro) with `sentence`.
+ * The page's version hash doesn't change, so the same service worker works for the site and the pack.
  */
 function replaceOffer(file: string, sentence: string): void {
   const html = readFileSync(file, 'utf8');

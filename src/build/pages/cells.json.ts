@@ -1,4 +1,7 @@
-/** Which page has which program: read where a link names a program that the open page doesn't have. */
+/**
+ * Maps each program to its page. The browser fetches this when a link refers to a program that's on another
+ * page.
+ */
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { formerPrograms } from '../../explain/mystery-keys.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../explain/workbenches.ts';

@@ -1,4 +1,4 @@
-/** What each word of the glossary means, as HTML by its id: read by the notes at the words in the text. */
+/** Each glossary definition as HTML, by ID, for the popups on terms in the text. */
 import { glossary } from '../book/glossary.ts';
 import { codeInBackquotes } from '../book/hints.ts';
 

@@ -2,8 +2,8 @@ import { dirname, resolve } from 'node:path';
 import { readText } from '../book/read-text.ts';
 
 /**
- * The names that the engine's entry exports as types only. They are gone when a program runs, so they are read from
- * the text of the entry, which by rule holds nothing but exports, and of the files whose types it passes on whole.
+ * Returns the names of the types that the engine exports. Types don't exist at run time, so this scans the
+ * text of the entry file, which only has exports, and follows each `export *`.
  */
 export async function engineTypes(entry: string): Promise<string[]> {
   const text = readText(entry).replace(/\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, '');

@@ -1,14 +1,20 @@
 /**
- * Tells whether what was read from the project's files still holds. Pages ask for the same files hundreds of times, so
- * they look again only after a change.
+ * Counts changes to the project's files, so that caches know when they're stale. Without caching, pages would
+ * read the same files hundreds of times.
  */
 const COUNT = Symbol.for('one-pod.file-changes');
 const counted = globalThis as { [COUNT]?: number };
 
-/** The dev server calls this when it begins, and at each change. Tests change no files, and call it when they begin. */
+/**
+ * Increments the count. The dev server calls this at startup and on each change. Tests call it once, to turn
+ * on caching.
+ */
 export function countFileChange(): void {
   counted[COUNT] = (counted[COUNT] ?? 0) + 1;
 }
 
-/** The same number until a file changes, which none does during a build. Undefined where nothing watches them. */
+/**
+ * Returns the count, which is always 0 in a production build. Returns undefined if nothing is watching the
+ * files.
+ */
 export const fileChanges = (): number | undefined => (import.meta.env?.PROD ? 0 : counted[COUNT]);

@@ -2,10 +2,13 @@
 import { relative, sep } from 'node:path';
 import type { Plugin } from 'rolldown';
 
-/** The name of a global array in the program's realm. */
+/** The name of the global array that collects the paths of the loaded modules. */
 export const LOADED_MODULES = 'onePodLoadedModules';
 
-/** Makes each module add its path, such as `src/engine/kubectl/delete.ts`, to that array when it's evaluated. */
+/**
+ * A bundler plugin that makes each engine module add its path, such as `src/engine/kubectl/delete.ts`, to the
+ * `LOADED_MODULES` array when it's evaluated.
+ */
 export const listLoadedModules = (root: string): Plugin => ({
   name: 'loaded-modules',
   transform(code, id) {

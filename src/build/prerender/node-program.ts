@@ -1,4 +1,7 @@
-/** The process of prerender-node.ts: runs one program as `node FILE` does, and sends what it shows. */
+/**
+ * The child process that prerender-node.ts forks. It runs one program as `node FILE` would, and sends back
+ * the output.
+ */
 
 import { isBuiltin } from 'node:module';
 import { relative } from 'node:path';
@@ -17,7 +20,7 @@ import type { NodeProgram } from './prerender-node.ts';
 
 useOwnPorts();
 process.once('message', async ({ root, program, types }: NodeProgram) => {
-  // A program that waits for nothing leaves the process without work, and so ends it.
+  // Unref the channel, so that the process exits if the program awaits a promise that can never settle.
   process.channel?.unref();
   let modules: readonly LinkedModule[] = [];
   const pathOf = (url: string): string =>
@@ -26,8 +29,8 @@ process.once('message', async ({ root, program, types }: NodeProgram) => {
     host: engine.host,
     locate: (url) => (pathOf(url) in program.files ? pathOf(url) : undefined),
     post(message) {
-      const placed = withReaderCodePlace(withSyntaxErrorPlace(message, modules), program);
-      process.send?.(placed satisfies RunMessage);
+      const located = withReaderCodePlace(withSyntaxErrorPlace(message, modules), program);
+      process.send?.(located satisfies RunMessage);
     },
     now: () => performance.now(),
   });
@@ -36,15 +39,15 @@ process.once('message', async ({ root, program, types }: NodeProgram) => {
   process.on('uncaughtException', cellHost.fail);
   process.on('unhandledRejection', cellHost.fail);
   await cellHost.run(async () => {
-    // It says what's wrong with an import or the syntax, and where.
-    modules = link(program, { engine: { values: Object.keys(engine), types }, allows });
+    // Node.js loads the files itself. Linking first gives better messages for import and syntax errors.
+    modules = link(program, { engine: { values: Object.keys(engine), types }, allows: canImport });
     await import(pathToFileURL(`${root}/${program.entry}`).href);
   });
   const rest = { from: outputLimits.events, to: Number.MAX_SAFE_INTEGER };
   await cellHost.command(0, { kind: 'trace', ...rest, untraced: true });
 });
 
-function allows(specifier: string): boolean {
+function canImport(specifier: string): boolean {
   if (isBuiltin(specifier)) return true;
   try {
     import.meta.resolve(specifier);

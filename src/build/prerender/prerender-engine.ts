@@ -1,4 +1,6 @@
-/** What runs programs when the book is built, as two scripts: the engine, and the thread around it. */
+/**
+ * Bundles the two scripts that run programs at build time: the engine, and the worker thread that hosts it.
+ */
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -10,32 +12,33 @@ import { fileChanges } from './file-changes.ts';
 import { listLoadedModules } from './loaded-modules.ts';
 
 export interface PrerenderEngine {
-  /** The script of a thread, for Node. */
+  /** The worker thread's code. */
   readonly thread: string;
-  /** An expression whose value has the exports of prerender-program.ts. */
+  /** A script that evaluates to the exports of prerender-program.ts. */
   readonly engine: string;
   /** The names of the engine's types. */
   readonly types: readonly string[];
-  /** Of the code. Comments and types don't count. */
+  /** A hash of the bundled code and the exported type names. Editing a comment doesn't change it. */
   readonly hash: string;
 }
 
-interface Bundled {
+interface CachedBundle {
   readonly engine: PrerenderEngine;
   readonly files: readonly string[];
+  /** The modification times of `files`, joined into one string. */
   readonly times: string;
-  /** When the times were last seen to be these. */
+  /** The file change count at which `times` was last verified. */
   seenAt: number | undefined;
 }
 
-const bundles = new Map<string, Promise<Bundled>>();
+const bundles = new Map<string, Promise<CachedBundle>>();
 
-/** The same object until one of its files changes. */
+/** Bundles the engine, and caches the result until a source file changes. */
 export async function engineOf(root: string): Promise<PrerenderEngine> {
-  const known = bundles.get(root);
-  const bundled = await known;
+  const cached = bundles.get(root);
+  const bundled = await cached;
   if (bundled && isCurrent(bundled)) return bundled.engine;
-  if (bundles.get(root) === known) {
+  if (bundles.get(root) === cached) {
     const building = bundle(root);
     bundles.set(root, building);
     building.catch(() => bundles.delete(root));
@@ -43,32 +46,37 @@ export async function engineOf(root: string): Promise<PrerenderEngine> {
   return (await bundles.get(root))?.engine ?? engineOf(root);
 }
 
-function isCurrent(bundled: Bundled): boolean {
+function isCurrent(bundled: CachedBundle): boolean {
   const changes = fileChanges();
   if (changes !== undefined && changes === bundled.seenAt) return true;
-  if (bundled.times !== timesOf(bundled.files)) return false;
+  if (bundled.times !== readModificationTimes(bundled.files)) return false;
   bundled.seenAt = changes;
   return true;
 }
 
-async function bundle(root: string): Promise<Bundled> {
+async function bundle(root: string): Promise<CachedBundle> {
   const startedAt = Date.now();
   const [program, thread, types] = await Promise.all([
-    scriptOf(root, 'prerender-program.ts', { format: 'iife', name: 'onePodProgram', keepNames: true }),
-    scriptOf(root, 'prerender-thread.ts', { format: 'cjs' }),
+    bundleScript(root, 'prerender-program.ts', { format: 'iife', name: 'onePodProgram', keepNames: true }),
+    bundleScript(root, 'prerender-thread.ts', { format: 'cjs' }),
     engineTypes(join(root, 'src/engine/index.ts')),
   ]);
   const scripts = { thread: thread.code, engine: `${program.code}\nonePodProgram;`, types };
   const hash = createHash('sha256').update(JSON.stringify(scripts)).digest('hex');
   const files = [...program.moduleIds, ...thread.moduleIds].filter((id) => id.startsWith(root));
-  // A file that changed while it was read is read again the next time.
+  // If a file changed during bundling, store no times, so that the next call bundles again.
   const changed = files.some((file) => statSync(file).mtimeMs >= startedAt);
-  return { engine: { ...scripts, hash }, files, times: changed ? '' : timesOf(files), seenAt: undefined };
+  return {
+    engine: { ...scripts, hash },
+    files,
+    times: changed ? '' : readModificationTimes(files),
+    seenAt: undefined,
+  };
 }
 
-async function scriptOf(root: string, name: string, options: OutputOptions): Promise<OutputChunk> {
+async function bundleScript(root: string, name: string, options: OutputOptions): Promise<OutputChunk> {
   const input = join(root, 'src/build/prerender', name);
-  // The engine knows no platform, and its packages' builds for Node would call `require`.
+  // Bundle the engine for the browser, because its dependencies' Node.js builds would call `require`.
   const platform = options.format === 'iife' ? 'browser' : 'node';
   const build = await rolldown({
     input,
@@ -82,5 +90,5 @@ async function scriptOf(root: string, name: string, options: OutputOptions): Pro
   return output[0];
 }
 
-const timesOf = (files: readonly string[]): string =>
+const readModificationTimes = (files: readonly string[]): string =>
   files.map((file) => statSync(file, { throwIfNoEntry: false })?.mtimeMs).join();

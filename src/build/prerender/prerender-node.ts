@@ -1,19 +1,22 @@
-/** Runs a program that needs Node.js when the book is built: in a process of its own, with all of Node. */
+/** Runs a program that needs Node.js APIs at build time, in a child process. */
 import { fork } from 'node:child_process';
 import { join } from 'node:path';
 import type { Program, RunMessage } from '../../runtime/protocol.ts';
 import type { ThreadRun } from './prerender-threads.ts';
 
-/** What the process gets. */
+/** The message that the child process receives. */
 export interface NodeProgram {
-  /** The project's folder, which the program's files are below. */
+  /** The repository's root, which the program's paths are relative to. */
   readonly root: string;
   readonly program: Program;
   /** The names of the engine's types. */
   readonly types: readonly string[];
 }
 
-/** Resolves when the program has ended; rejects if it can't, with a sentence that follows its name. */
+/**
+ * Runs a program, and resolves when it ends. On a timeout or a crash, rejects with a message that's meant to
+ * follow the program's name, such as "does not end within 30 s".
+ */
 export function runInNode(
   root: string,
   types: readonly string[],
@@ -22,7 +25,7 @@ export function runInNode(
   return new Promise((done, fail) => {
     const script = join(root, 'src/build/prerender/node-program.ts');
     const child = fork(script, { cwd: root, execArgv: [], stdio: ['ignore', 'ignore', 'pipe', 'ipc'] });
-    const late = setTimeout(() => {
+    const timeout = setTimeout(() => {
       child.kill('SIGKILL');
       fail(new Error(`does not end within ${timeoutMs / 1000} s`));
     }, timeoutMs);
@@ -33,12 +36,12 @@ export function runInNode(
     child.on('message', (message: RunMessage) => {
       if (!onMessage(message)) return;
       done();
-      // Its servers would go on.
+      // Kill the process, because servers that the program started would keep it alive.
       child.kill('SIGKILL');
     });
     child.on('error', fail);
     child.on('close', (code) => {
-      clearTimeout(late);
+      clearTimeout(timeout);
       const exited = `exits with code ${code} before its end${stderr && `: ${stderr.trim()}`}`;
       fail(new Error(code === 0 ? 'waits for something that never happens' : exited));
     });

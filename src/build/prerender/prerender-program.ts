@@ -1,6 +1,6 @@
 /**
- * Bundled with the engine, this is all that a program finds in its realm when the book is built. Each program gets a
- * fresh copy of it, with globals of its own.
+ * The entry file of the bundle that hosts a program at build time, and includes the engine. Each program gets
+ * a fresh copy in its own realm (a VM context).
  */
 
 import * as engine from '#engine';
@@ -17,11 +17,11 @@ export type ProgramOptions = Pick<CellHostOptions, 'locate' | 'post' | 'now'>;
 
 export interface ProgramRealm {
   readonly fail: CellHost['fail'];
-  /** Imports the program, shows what it does, and posts its whole trace. */
+  /** Calls `load` to run the program, and posts its output and its whole trace. */
   run(load: () => Promise<unknown>): Promise<void>;
-  /** An error that already says what to do, as this realm knows it. */
+  /** Wraps an error in this realm's `CellException` class, so that `instanceof` recognizes it. */
   exception(error: CellError): CellException;
-  /** Keeps what the program has left behind from going on. */
+  /** Stops any simulation that the program left running. */
   close(): void;
 }
 
@@ -35,7 +35,7 @@ export function startProgram(program: Program, options: ProgramOptions): Program
     fail: cellHost.fail,
     async run(load) {
       await cellHost.run(load);
-      // What a page would have to ask for.
+      // Request the events beyond the output limit, which a page would only fetch on demand.
       const rest = { from: outputLimits.events, to: Number.MAX_SAFE_INTEGER };
       await cellHost.command(0, { kind: 'trace', ...rest, untraced: true });
     },

@@ -15,20 +15,23 @@ import { LOADED_MODULES } from './loaded-modules.ts';
 import type { PrerenderEngine } from './prerender-engine.ts';
 import type { ProgramRealm, startProgram } from './prerender-program.ts';
 
-/** From the thread: what the program does, the engine's modules that it loaded, and that the thread is free again. */
+/**
+ * A message from the thread: the program's output, the engine modules that it loaded, or that the thread is
+ * idle again.
+ */
 export type ThreadMessage = RunMessage | { type: 'loaded'; modules: string[] } | { type: 'free' };
 
-/** What a program may use besides the language: a browser's worker has these too. */
-const platform = [
+/** The globals that are copied into each program's realm. A browser's worker has these too. */
+const sharedGlobals = [
   ...['AbortController', 'AbortSignal', 'Blob', 'Event', 'EventTarget', 'MessageChannel', 'TextDecoder'],
   ...['TextEncoder', 'URL', 'URLSearchParams', 'atob', 'btoa', 'crypto', 'performance', 'queueMicrotask'],
   ...['structuredClone', 'ReadableStream', 'Request', 'Response'],
-  // Needed by the host that runs the program, which then forbids them.
+  // The code that hosts the program needs these globals, and blocks them for the program itself.
   ...['fetch', 'setImmediate', 'setInterval', 'setTimeout', 'WebSocket', 'EventSource'],
 ] as const;
 
 const ENGINE = '#engine';
-/** What V8 calls a program's files in a stack. */
+/** The URL prefix of a program's files in stack traces. */
 const SCHEME = 'cell:///';
 
 interface Bundle {
@@ -42,8 +45,8 @@ const { engine, types } = workerData as PrerenderEngine;
 const script = new Script(engine, { filename: 'one-pod-engine.js' });
 let running: ProgramRealm | undefined;
 
-// Every program finds these as they are, whatever the one before it tried.
-for (const name of platform) {
+// All programs share these globals, so freeze them to keep one program from affecting the next.
+for (const name of sharedGlobals) {
   const value = (globalThis as Record<string, unknown>)[name];
   if (typeof value === 'function') Object.freeze(value.prototype);
   Object.freeze(value);
@@ -53,12 +56,12 @@ process.on('unhandledRejection', (reason) => running?.fail(reason));
 port.on('message', run);
 
 async function run(program: Program): Promise<void> {
-  // A program that waits for nothing leaves the thread without work, and so ends it.
+  // Unref the port, so that the thread exits if the program awaits a promise that can never settle.
   port?.unref();
   let modules: LinkedModule[] = [];
   let open = true;
   const global = createContext(constants.DONT_CONTEXTIFY);
-  for (const name of platform) {
+  for (const name of sharedGlobals) {
     const value = (globalThis as Record<string, unknown>)[name];
     if (value !== undefined)
       Object.defineProperty(global, name, { value, configurable: true, writable: true });
@@ -72,8 +75,8 @@ async function run(program: Program): Promise<void> {
       if (!open) return;
       if (message.type === 'ended')
         port?.postMessage({ type: 'loaded', modules: loaded } satisfies ThreadMessage);
-      const placed = withSyntaxErrorPlace(withOriginalPosition(message, modules), modules);
-      port?.postMessage(withReaderCodePlace(placed, program));
+      const located = withSyntaxErrorPlace(withOriginalPosition(message, modules), modules);
+      port?.postMessage(withReaderCodePlace(located, program));
     },
     now: () => performance.now(),
   });
@@ -90,7 +93,7 @@ async function run(program: Program): Promise<void> {
   });
   open = false;
   realm.close();
-  // After whatever the program still had to do at once.
+  // Let the program's pending microtasks finish before reporting the thread as free.
   setImmediate(() => {
     running = undefined;
     port?.ref();
@@ -98,7 +101,7 @@ async function run(program: Program): Promise<void> {
   });
 }
 
-/** Evaluates the linked modules in the realm of `global`. */
+/** Evaluates the linked modules in `context`, starting from `entry`. */
 async function evaluate(
   modules: readonly LinkedModule[],
   entry: string,
@@ -113,10 +116,10 @@ async function evaluate(
     },
     { identifier: ENGINE, context },
   );
-  const known = new Map<string, SourceTextModule | SyntheticModule>([[ENGINE, engineModule]]);
-  const imported = (specifier: string, importer: string): SourceTextModule | SyntheticModule => {
+  const modulesByName = new Map<string, SourceTextModule | SyntheticModule>([[ENGINE, engineModule]]);
+  const resolveImport = (specifier: string, importer: string): SourceTextModule | SyntheticModule => {
     const target = specifier.startsWith('.') ? posix.join(posix.dirname(importer), specifier) : specifier;
-    const module = known.get(target);
+    const module = modulesByName.get(target);
     if (!module) throw new Error(`'${specifier}' isn't part of the program`);
     return module;
   };
@@ -125,16 +128,16 @@ async function evaluate(
       identifier: `${SCHEME}${file}`,
       context,
       async importModuleDynamically(specifier) {
-        const target = imported(specifier, file);
-        if (target.status === 'unlinked') await target.link((name) => imported(name, fileOf(target)));
+        const target = resolveImport(specifier, file);
+        if (target.status === 'unlinked') await target.link((name) => resolveImport(name, fileOf(target)));
         if (target.status === 'linked') await target.evaluate();
         return target;
       },
     });
-    known.set(file, module);
+    modulesByName.set(file, module);
   }
-  const main = imported(`./${posix.basename(entry)}`, entry);
-  await main.link((specifier, importer) => imported(specifier, fileOf(importer)));
+  const main = resolveImport(`./${posix.basename(entry)}`, entry);
+  await main.link((specifier, importer) => resolveImport(specifier, fileOf(importer)));
   await main.evaluate();
 }
 

@@ -5,13 +5,16 @@ import type { Program } from '../../runtime/protocol.ts';
 import type { PrerenderEngine } from './prerender-engine.ts';
 import type { ThreadMessage } from './prerender-thread.ts';
 
-/** What a program may leave behind for a moment, such as promises that settle one another. */
-const FREE_MS = 1_000;
+/**
+ * How long a thread may stay busy after its program has ended, such as with pending promises, before it's
+ * terminated.
+ */
+const GRACE_PERIOD_MS = 1_000;
 
 export interface ThreadRun {
   readonly program: Program;
   readonly timeoutMs: number;
-  /** Answers whether the program has ended. */
+  /** Handles a message from the program. Returns true once the program has ended. */
   onMessage(message: Exclude<ThreadMessage, { type: 'free' }>): boolean;
 }
 
@@ -21,19 +24,25 @@ interface Thread {
 }
 
 const idle: Thread[] = [];
-/** A page asks for all its programs at once; more threads than cores would only make each of them late. */
-const places = { free: availableParallelism(), waiting: [] as (() => void)[] };
+/**
+ * A semaphore that allows one running program per core. A page starts all its programs at once, and more
+ * threads would only slow each one down.
+ */
+const slots = { free: availableParallelism(), waiting: [] as (() => void)[] };
 
-/** Resolves when the program has ended; rejects if it can't, with a sentence that follows its name. */
+/**
+ * Runs a program, and resolves when it ends. On a timeout or a deadlock, rejects with a message that's meant
+ * to follow the program's name, such as "does not end within 30 s".
+ */
 export async function runInThread(engine: PrerenderEngine, run: ThreadRun): Promise<void> {
-  if (places.free === 0) await new Promise<void>((admit) => places.waiting.push(admit));
-  else places.free--;
-  const leave = (): void => {
-    const next = places.waiting.shift();
+  if (slots.free === 0) await new Promise<void>((admit) => slots.waiting.push(admit));
+  else slots.free--;
+  const releaseSlot = (): void => {
+    const next = slots.waiting.shift();
     if (next) next();
-    else places.free++;
+    else slots.free++;
   };
-  const thread = threadWith(engine);
+  const thread = acquireThread(engine);
   thread.worker.ref();
   return new Promise<void>((done, fail) => {
     let timer = setTimeout(() => {
@@ -42,13 +51,13 @@ export async function runInThread(engine: PrerenderEngine, run: ThreadRun): Prom
     }, run.timeoutMs);
     let entered = '';
     let ended = false;
-    const leaveThread = (): void => {
+    const releaseThread = (): void => {
       clearTimeout(timer);
       for (const event of ['error', 'exit', 'message']) thread.worker.removeAllListeners(event);
-      leave();
+      releaseSlot();
     };
     const stop = (error?: Error): void => {
-      leaveThread();
+      releaseThread();
       void thread.worker.terminate();
       if (error) fail(error);
     };
@@ -60,22 +69,25 @@ export async function runInThread(engine: PrerenderEngine, run: ThreadRun): Prom
       if (message.type === 'free') {
         idle.push(thread);
         thread.worker.unref();
-        leaveThread();
+        releaseThread();
         return;
       }
       if (message.type === 'entering') entered = message.name;
       if (ended || !run.onMessage(message)) return;
       ended = true;
       clearTimeout(timer);
-      timer = setTimeout(() => stop(), FREE_MS);
+      timer = setTimeout(() => stop(), GRACE_PERIOD_MS);
       done();
     });
     thread.worker.postMessage(run.program);
   });
 }
 
-/** An idle thread with this engine, or a new one. Threads with another engine aren't needed again. */
-function threadWith(engine: PrerenderEngine): Thread {
+/**
+ * Returns an idle thread with this engine, or starts one. Terminates any idle thread that it finds with an
+ * outdated engine.
+ */
+function acquireThread(engine: PrerenderEngine): Thread {
   for (let thread = idle.pop(); thread; thread = idle.pop()) {
     if (thread.engine === engine) return thread;
     void thread.worker.terminate();

@@ -1,6 +1,6 @@
 /**
- * Runs a cell when the book is built, so that the page shows its output without a script. The result is kept under
- * .cache/ until the cell, the engine or the host changes. A cell that fails breaks the build with its file and line.
+ * Runs a cell at build time, so that its page can show the output without JavaScript. Results are cached in
+ * .cache/ until the program, the engine or the Node.js version changes. A cell that fails breaks the build.
  */
 
 import { createHash } from 'node:crypto';
@@ -19,14 +19,14 @@ import { engineOf, type PrerenderEngine } from './prerender-engine.ts';
 import { runInNode } from './prerender-node.ts';
 import { runInThread, type ThreadRun } from './prerender-threads.ts';
 
-/** More than a reader's run may take: a machine that builds may have other work, and a build must not fail for it. */
+/** Longer than the time limit in the browser, so that a busy machine doesn't fail the build. */
 const TIMEOUT_MS = 30_000;
 
 export interface Prerendered {
   outputs: Output[];
   /** Every event of the cell's last Cluster. */
   trace: TraceEvent[];
-  /** What etcd was given without an event. */
+  /** Writes to etcd that have no trace event, such as the cluster's initial objects. */
   untraced: UntracedWrite[];
   /** The engine's modules that the run loaded on demand, such as `src/engine/kubectl/delete.ts`. */
   modules: string[];
@@ -36,15 +36,18 @@ export interface PrerenderOptions {
   /** The project's root, where '#engine' and .cache/ are; the working directory by default. */
   root?: string;
   timeoutMs?: number;
-  /** A card's text to run in the place of the book's. */
+  /** The card text to run instead of the file's contents. */
   text?: string | undefined;
-  /** A whole program to run in the place of the file's. */
+  /** A complete program to run instead of the file. */
   program?: Program | undefined;
-  /** A part of the error that the cell shows on purpose, such as that of a hook that breaks. Another breaks the build. */
+  /** Part of the message of an error that the cell is meant to show, such as from a failing hook. */
   breaks?: string | undefined;
 }
 
-/** `file` is a path from the root, e.g. 'content/cells/score/first.ts'. */
+/**
+ * Runs a cell, and throws if it shows an unexpected error, or doesn't show the one in `breaks`. `file` is
+ * absolute or relative to the root, such as `content/cells/steps/score.ts`.
+ */
 export async function prerender(
   file: string,
   { root = process.cwd(), timeoutMs = TIMEOUT_MS, breaks, text, program }: PrerenderOptions = {},
@@ -61,31 +64,34 @@ export async function prerender(
   return result;
 }
 
-/** The same, whatever errors the cell shows on its way; only one that ends it is thrown. */
+/**
+ * Runs a cell, or returns its cached result. Unlike `prerender`, it only throws for an error that ends the
+ * program.
+ */
 export async function runAtBuild(
   file: string,
   {
     root = process.cwd(),
     timeoutMs = TIMEOUT_MS,
     text,
-    program: given,
+    program: customProgram,
   }: Omit<PrerenderOptions, 'breaks'> = {},
 ): Promise<Prerendered> {
   const path = resolve(root, file);
-  const program = given ?? (await programAt(root, path, text));
+  const program = customProgram ?? (await programAt(root, path, text));
   const engine = await engineOf(root);
   const key = createHash('sha256')
     .update(process.version)
     .update(engine.hash)
     .update(JSON.stringify(program));
-  const cached = join(root, '.cache/prerender', `${key.digest('hex').slice(0, 32)}.json`);
-  const run = runs.get(cached) ?? readOrRun(cached, { root, program, engine, timeoutMs });
-  runs.set(cached, run);
-  run.catch(() => runs.delete(cached));
+  const cacheFile = join(root, '.cache/prerender', `${key.digest('hex').slice(0, 32)}.json`);
+  const run = runs.get(cacheFile) ?? readOrRun(cacheFile, { root, program, engine, timeoutMs });
+  runs.set(cacheFile, run);
+  run.catch(() => runs.delete(cacheFile));
   return run;
 }
 
-/** By their file in the cache: a page asks for the headline run once for each moment that it shows. */
+/** An in-memory cache of runs, keyed by cache file. Pages request the same run many times. */
 const runs = new Map<string, Promise<Prerendered>>();
 
 interface BuildRun extends Pick<ThreadRun, 'program' | 'timeoutMs'> {
@@ -93,15 +99,15 @@ interface BuildRun extends Pick<ThreadRun, 'program' | 'timeoutMs'> {
   readonly engine: PrerenderEngine;
 }
 
-async function readOrRun(cached: string, run: BuildRun): Promise<Prerendered> {
-  const known = await readFile(cached, 'utf8').catch(() => undefined);
-  if (known !== undefined) return JSON.parse(known) as Prerendered;
+async function readOrRun(cacheFile: string, run: BuildRun): Promise<Prerendered> {
+  const cachedJson = await readFile(cacheFile, 'utf8').catch(() => undefined);
+  if (cachedJson !== undefined) return JSON.parse(cachedJson) as Prerendered;
   const result = await runProgram(run);
-  await mkdir(dirname(cached), { recursive: true });
-  // Two builds may write the same result at once: each writes its own file, and a rename is atomic.
-  const written = `${cached}.${process.pid}`;
-  await writeFile(written, JSON.stringify(result));
-  await rename(written, cached);
+  await mkdir(dirname(cacheFile), { recursive: true });
+  // Two builds may write the same result at once, so write a temporary file and rename it atomically.
+  const tempFile = `${cacheFile}.${process.pid}`;
+  await writeFile(tempFile, JSON.stringify(result));
+  await rename(tempFile, cacheFile);
   return result;
 }
 
@@ -138,20 +144,20 @@ async function runProgram({ root, program, engine, timeoutMs }: BuildRun): Promi
   return result;
 }
 
-/** The program at an absolute path, with the files that it imports and its YAML files. */
+/** Reads the program at an absolute path, with the files that it imports and its YAML files. */
 export async function programAt(root: string, path: string, text = readCardText(path)): Promise<Program> {
   const pathOf = (file: string): string => relative(root, file).replaceAll('\\', '/');
   const entry = isSmallPart(pathOf(path)) ? driverOf(pathOf(path)) : pathOf(path);
   const texts = (await importedFiles(resolve(root, entry))).map((file) => [pathOf(file), readText(file)]);
-  const own = programOfText(text, pathOf(path)).files;
-  return { entry, files: { ...Object.fromEntries(texts), ...own } };
+  const cardFiles = programOfText(text, pathOf(path)).files;
+  return { entry, files: { ...Object.fromEntries(texts), ...cardFiles } };
 }
 
-/** The cell and the files that it imports by a path, each once; absolute paths. */
-async function importedFiles(path: string, found: string[] = []): Promise<string[]> {
-  if (found.includes(path)) return found;
-  found.push(path);
+/** Returns the absolute paths of a file and of its static relative imports, recursively. */
+async function importedFiles(path: string, visited: string[] = []): Promise<string[]> {
+  if (visited.includes(path)) return visited;
+  visited.push(path);
   for (const { path: specifier, isDynamic } of relativeImports(readText(path)))
-    if (!isDynamic) await importedFiles(resolve(dirname(path), specifier), found);
-  return found;
+    if (!isDynamic) await importedFiles(resolve(dirname(path), specifier), visited);
+  return visited;
 }

@@ -3,7 +3,7 @@
  * book (src/build/integrations/workshop-pack.ts).
  *
  *     npm run pack                       builds the book, and copies the pack out of it
- *     node src/build/workshop-pack/pack.ts [FILE.zip]    copies the pack of the dist that is there
+ *     node src/build/workshop-pack/pack.ts [FILE.zip]    copies the pack from the existing dist
  */
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
@@ -17,41 +17,46 @@ import { withPlainSource } from './plain-source.ts';
 const root = resolve(import.meta.dirname, '../../..');
 const workshop = join(root, 'src/workshop/pack');
 
-/** Small enough to download over a bad network. */
+/** The pack's size limit, which keeps it small enough to download over a bad network. */
 export const PACK_BYTES_MAX = 22_000_000;
 
 export interface Packed {
   readonly file: string;
   readonly bytes: number;
-  /** What the parts take in the zip, the largest first. */
+  /** The compressed size of each top-level file or folder, largest first. */
   readonly parts: ReadonlyMap<string, number>;
 }
 
-/** Writes the zip of the book that is built in `dist`, next to it. */
+/**
+ * Zips the built book with the servers and docs, and writes the zip into `dist`. Returns its size in bytes.
+ */
 export async function pack(dist: string): Promise<number> {
   const contents: Record<string, Uint8Array> = {
     'README.txt': readFileSync(join(workshop, 'README.txt')),
     LICENSE: readFileSync(join(root, 'LICENSE')),
     ...Object.fromEntries(Object.entries(packedDocs(root)).map(([path, text]) => [path, Buffer.from(text)])),
-    'serve.mjs': Buffer.from(await nodeServer()),
+    'serve.mjs': Buffer.from(await bundleNodeServer()),
     'serve.py': readFileSync(join(workshop, 'serve.py')),
-    ...filesOf(dist),
+    ...readBookFiles(dist),
   };
   const zip = await zipOf(contents);
   writeFileSync(join(dist, PACK_FILE), zip);
   return zip.length;
 }
 
-/** The pack that the build has put next to the book. */
+/** Returns the path and the sizes of the pack in `dist`. Throws if it hasn't been built. */
 export function builtPack(dist = join(root, 'dist')): Packed {
   const file = join(dist, PACK_FILE);
   if (!existsSync(file)) throw new Error(`There’s no ${file}. Run npm run pack, without ONE_POD_PACK=none.`);
   const zip = readFileSync(file);
-  return { file, bytes: zip.length, parts: partsOf(zip) };
+  return { file, bytes: zip.length, parts: readFolderSizes(zip) };
 }
 
-/** Without the pictures that other sites show, and without the engine's parts, which the servers unpack. */
-function filesOf(dist: string): Record<string, Uint8Array> {
+/**
+ * Reads the book's files for the zip. Leaves out link preview images, and the engine's chunks, which the
+ * servers extract from on-demand.js.
+ */
+function readBookFiles(dist: string): Record<string, Uint8Array> {
   const parts = Object.keys(partsIn(readFileSync(join(dist, 'runtime', ON_DEMAND), 'utf8')));
   const leftOut = new Set([PACK_FILE, ...parts.map((name) => `runtime/${name}`)]);
   const names = readdirSync(dist, { recursive: true, encoding: 'utf8' })
@@ -65,8 +70,8 @@ function filesOf(dist: string): Record<string, Uint8Array> {
   );
 }
 
-/** The server as one file, for whichever Node is there. */
-async function nodeServer(): Promise<string> {
+/** Bundles the server into one file that runs on Node.js 18 or later. */
+async function bundleNodeServer(): Promise<string> {
   const bundle = await rolldown({
     input: join(workshop, 'start.ts'),
     platform: 'node',
@@ -84,11 +89,11 @@ async function nodeServer(): Promise<string> {
 const commentOf = (notices: readonly string[]): string =>
   ['This file contains these libraries:', ...notices].join('\n\n').replace(/^/gm, '// ');
 
-/** How many bytes each folder takes up in the zip, according to the zip's index. */
-function partsOf(zip: Uint8Array): Map<string, number> {
+/** Returns the compressed size of each top-level file or folder, from the zip's central directory. */
+function readFolderSizes(zip: Uint8Array): Map<string, number> {
   const view = new DataView(zip.buffer, zip.byteOffset, zip.byteLength);
   const sizes = new Map<string, number>();
-  const end = zip.length - 22; // Its last record, which has no comment.
+  const end = zip.length - 22; // The end-of-central-directory record is 22 bytes, if it has no comment.
   let at = view.getUint32(end + 16, true);
   for (let left = view.getUint16(end + 10, true); left > 0; left--) {
     const [nameBytes, extraBytes, commentBytes] = [28, 30, 32].map((field) =>
@@ -105,15 +110,16 @@ function partsOf(zip: Uint8Array): Map<string, number> {
   return new Map([...sizes].sort(([, a], [, b]) => b - a));
 }
 
-const inMegabytes = (bytes: number): string => `${(bytes / 1_000_000).toFixed(2)} MB`;
+const formatMegabytes = (bytes: number): string => `${(bytes / 1_000_000).toFixed(2)} MB`;
 
 if (import.meta.main) {
   const [target = 'one-pod.zip'] = process.argv.slice(2);
   const { file, bytes, parts } = builtPack();
   copyFileSync(file, resolve(target));
-  for (const [name, size] of [...parts].slice(0, 8)) console.log(`${inMegabytes(size).padStart(9)}  ${name}`);
+  for (const [name, size] of [...parts].slice(0, 8))
+    console.log(`${formatMegabytes(size).padStart(9)}  ${name}`);
   console.log(
-    `${inMegabytes(bytes).padStart(9)}  in all, of at most ${inMegabytes(PACK_BYTES_MAX)}: ${resolve(target)}`,
+    `${formatMegabytes(bytes).padStart(9)}  in all, of at most ${formatMegabytes(PACK_BYTES_MAX)}: ${resolve(target)}`,
   );
   if (bytes > PACK_BYTES_MAX) process.exitCode = 1;
 }

@@ -9,15 +9,18 @@ export const packedPages = ['class', 'mysteries', 'kubectl', 'kubelet', 'kube-sy
 const EXAMPLES = 'content/mysteries';
 const localLinks = /\[([^\]]*)\]\((?![a-z]+:)([^)#\s]+)[^)]*\)/g;
 
-/** Text by path. A link to a file that isn't in the zip becomes plain text. */
+/**
+ * Returns the text of the docs and example mysteries, by path. A link to a file that isn't in the zip becomes
+ * plain text.
+ */
 export function packedDocs(root: string): Record<string, string> {
   const paths = [...packedPages, ...readdirSync(join(root, EXAMPLES)).map((name) => `${EXAMPLES}/${name}`)];
   const isPacked = (path: string): boolean => path === EXAMPLES || paths.includes(path);
   const textOf = (path: string): string => {
     const text = readText(join(root, path));
     if (!packedPages.includes(path)) return text;
-    return text.replace(localLinks, (link, words: string, target: string) =>
-      isPacked(posix.join('docs', target)) ? link : words,
+    return text.replace(localLinks, (link, linkText: string, target: string) =>
+      isPacked(posix.join('docs', target)) ? link : linkText,
     );
   };
   return Object.fromEntries(paths.map((path) => [path, textOf(path)]));

@@ -1,6 +1,7 @@
 /**
- * The engine's source for the workshop pack, where its pages would take up half of the zip. Each folder gets one plain
- * page with all its files, and a file's address leads there. Pages with a program to run stay as they are.
+ * Shrinks the engine's source pages for the workshop pack, where they'd take up half of the zip. Each folder
+ * gets one plain page with all its files, and each file's page redirects there. Pages with a program to run
+ * stay as they are.
  */
 
 import { readdirSync } from 'node:fs';
@@ -11,7 +12,7 @@ import { readText } from '../book/read-text.ts';
 
 const engine = resolve(import.meta.dirname, '../../engine');
 
-/** Marks the line in an address such as `#store.ts#L27`. */
+/** A script that highlights the line in a URL fragment such as `#store.ts#L27`. */
 const markLine = `{
   const [, file, line] = location.hash.split(/#L(?=\\d+$)|#/);
   const section = document.getElementById(file);
@@ -23,7 +24,7 @@ const markLine = `{
   }
 }`;
 
-/** `files` are those of the built book, by their paths. */
+/** Returns a copy of the built book's files, keyed by path, with the source pages replaced by plain ones. */
 export function withPlainSource(files: ReadonlyMap<string, Buffer>): Map<string, Buffer> {
   const plain = new Map(files).set('source/mark-line.js', Buffer.from(markLine));
   const replace = (folder: string): void => {

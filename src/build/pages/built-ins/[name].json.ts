@@ -1,4 +1,4 @@
-/** The program in which a built-in opens, fetched when a reader asks for it. */
+/** The files for editing a built-in plugin. The Playground fetches them when a reader opens that plugin. */
 import type { APIRoute } from 'astro';
 import { typesInText } from '../../../runtime/link/types-in-text.ts';
 import { type BuiltIn, builtIns, programOf } from '../../book/built-ins.ts';

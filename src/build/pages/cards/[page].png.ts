@@ -1,4 +1,4 @@
-/** A picture of each chapter and of each step, for sites that show one beside a link. */
+/** The link preview image (`og:image`) of each chapter and step. */
 import type { APIRoute, GetStaticPaths } from 'astro';
 import { type Card, drawCard } from '../../book/card.ts';
 import { outline } from '../../book/outline.ts';

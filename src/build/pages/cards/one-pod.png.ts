@@ -1,4 +1,4 @@
-/** The picture of the whole book, for sites that show one beside a link: the story's poster. */
+/** The default link preview image (`og:image`), which shows the story's summary poster. */
 import type { APIRoute } from 'astro';
 import { tellStory } from '../../../explain/story/tell.ts';
 import { drawPosterCard } from '../../book/card.ts';

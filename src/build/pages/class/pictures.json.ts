@@ -1,4 +1,4 @@
-/** What the slides draw: the scenes that the steps' pages open with, and the story's text. */
+/** The data for the workshop's slides: each step's prerendered scenes, and the story's text. */
 import type { APIRoute } from 'astro';
 import { builtPictures } from '../../book/slide-parts.ts';
 

@@ -1,4 +1,4 @@
-/** The JSON Schema of a mystery's file. Instructors' files name this address, so it stays. */
+/** The JSON Schema of a mystery's file. Don't change this URL, because instructors' files refer to it. */
 import { mysteryJsonSchema } from '../../../extras/mysteries/core/format.ts';
 
 export const GET = (): Response => Response.json(mysteryJsonSchema());

@@ -1,4 +1,4 @@
-/** The story of each example on the title page, with each setting of the two switches. */
+/** The story of each example on the title page, for each combination of the webhook and plugin switches. */
 import type { APIRoute, GetStaticPaths } from 'astro';
 import { exampleNames, exampleStory } from '../../book/story-examples.ts';
 
