@@ -1,4 +1,7 @@
-/** Runs the four events once, each on a new cluster. */
+/**
+ * Simulates a "day": one pass through the four events (start, rollout, drain, node loss). The rollout
+ * continues on the start's cluster, and the others each get a new one.
+ */
 
 import { busiestNode } from '../../../explain/disruption-commands.ts';
 import { drain, nodeLoss, type Played, rollout, start, withoutRollout } from './events.ts';
@@ -15,6 +18,7 @@ import { asWarning, unknownBehind, withNodeCount } from './unknowns.ts';
 import { claimsOf, waitsForDisk } from './unlucky-node.ts';
 import { unnoticedFaultOf } from './unnoticed-faults.ts';
 
+/** The outcome of one event for the workload with this `key`. */
 export interface Entry {
   readonly key: string;
   readonly result: EventResult;
@@ -28,19 +32,19 @@ export interface Day {
 }
 
 export interface DayListener {
-  /** Is called after each event, with the day so far. */
+  /** Called after each event, with the results so far. */
   onEvent?(day: Day): void;
-  /** Is called many times while an event plays. */
+  /** Called whenever a Pod reaches a new state during an event. */
   onNews?(event: EventName): void;
 }
 
 export async function playDay(plan: Plan, { onEvent, onNews }: DayListener = {}): Promise<Day> {
   const day: Day = { entries: [] };
   let playing: EventName = 'start';
-  const stageFor = (own: Plan): Stage => new Stage(own, () => onNews?.(playing));
+  const stageFor = (stagePlan: Plan): Stage => new Stage(stagePlan, () => onNews?.(playing));
   const skip = ({ key }: Subject, event: EventName, sentence: string): void =>
     void day.entries.push({ key, result: { event, ending: null, sentence, shots: [] }, faults: [] });
-  const unlucky = await unluckyEntries(plan, stageFor);
+  const unlucky = await findDiskPlacementFailures(plan, stageFor);
   const unluckyEntry = ({ key }: Subject, event: EventName): Entry | undefined =>
     unlucky.find((entry) => entry.key === key && entry.result.event === event);
   const play = async (event: EventName, act: typeof start, stage: Stage, subjects: readonly Subject[]) => {
@@ -53,7 +57,7 @@ export async function playDay(plan: Plan, { onEvent, onNews }: DayListener = {})
       });
     onEvent?.(day);
   };
-  const started = async (): Promise<Stage> => {
+  const createStartedStage = async (): Promise<Stage> => {
     const stage = stageFor(plan);
     await start(stage, plan.subjects, () => {});
     stage.begin();
@@ -77,19 +81,22 @@ export async function playDay(plan: Plan, { onEvent, onNews }: DayListener = {})
     first,
     running.filter((each) => !withoutRollout(each)),
   );
-  if (running.length > 0) await play('drain', drain, await started(), running);
+  if (running.length > 0) await play('drain', drain, await createStartedStage(), running);
   for (const node of new Set(victims.values()))
     await play(
       'node-loss',
       nodeLoss,
-      await started(),
+      await createStartedStage(),
       running.filter((each) => victims.get(each) === node),
     );
   return day;
 }
 
-/** The starts and rollouts that get stuck if the scheduler picks another node than the one that has the disk. */
-async function unluckyEntries(plan: Plan, stageFor: (plan: Plan) => Stage): Promise<Entry[]> {
+/**
+ * Returns the starts and rollouts that get stuck if the scheduler puts a Pod on a different node than its
+ * disk.
+ */
+async function findDiskPlacementFailures(plan: Plan, stageFor: (plan: Plan) => Stage): Promise<Entry[]> {
   const { setup, subjects } = plan;
   const hasClaim = (subject: Subject): boolean => claimsOf(subject).length > 0;
   if (setup.nodes === 1 || !subjects.some(hasClaim)) return [];
@@ -119,13 +126,13 @@ export async function entryOf(
 ): Promise<Entry> {
   const cause = ending === 'ok' ? undefined : await stage.causeOf(subject);
   const played: Played = { stage, subject, event, ending, cause, takes: stage.takesOf(subject) };
-  const found = faultOf(played);
-  const unknown = found && unknownBehind(played, found);
-  const warning = found && unknown ? [asWarning(found, unknown)] : [];
-  const doubt = unknown ?? doubtAbout(played);
+  const mainFault = faultOf(played);
+  const unknown = mainFault && unknownBehind(played, mainFault);
+  const warning = mainFault && unknown ? [asWarning(mainFault, unknown)] : [];
+  const doubt = unknown ?? describeDoubt(played);
   const sentence = doubt ? `We can't tell. ${doubt}` : sentenceOf(played);
   const faults = [
-    ...(doubt ? warning : [found && withNodeCount(played, found), sideFaultOf(played)]),
+    ...(doubt ? warning : [mainFault && withNodeCount(played, mainFault), sideFaultOf(played)]),
     unnoticedFaultOf(played),
     ...warningsOf(played),
   ].flatMap((fault) => fault ?? []);
@@ -134,8 +141,11 @@ export async function entryOf(
   return { key: subject.key, result, observed: ending, faults };
 }
 
-/** Why an ending may only be due to our stand-ins. */
-function doubtAbout(played: Played): string | undefined {
+/**
+ * Explains why an outcome may only be due to the stand-ins that replace the real containers, or returns
+ * undefined.
+ */
+function describeDoubt(played: Played): string | undefined {
   const unknown = played.subject.unknowns[played.event];
   if (unknown && !isFatal(played.ending)) return unknown;
   if (trustsCommandProbe(played)) return "It depends on your probe's command, which we can't run.";
@@ -152,7 +162,10 @@ function doubtAbout(played: Played): string | undefined {
     : undefined;
 }
 
-/** A stand-in passes an `exec` probe even before it listens, which the real app may not. */
+/**
+ * Whether requests failed only because the stand-in app passes an `exec` probe before it listens. The real
+ * app may not.
+ */
 const trustsCommandProbe = ({ subject, ending, takes }: Played): boolean =>
   (ending === 'outage' || ending === 'loses-requests') &&
   subject.containers.some(

@@ -3,12 +3,15 @@ import { isMap, isNode, isScalar, isSeq, type Pair, parseDocument, stringify, ty
 import type { Place } from '../../../explain/manifest/lines.ts';
 import { type Path, readManifest } from '../../../explain/manifest/read.ts';
 
-/** Without a value, it removes the field. */
+/** Sets a field to `value`, or removes the field if there's no value. */
 export interface Edit extends Place {
   readonly value?: unknown;
 }
 
-/** Returns undefined if a field is behind an alias, where an edit would also change other places. */
+/**
+ * Applies edits, and returns the new text and a diff. Returns undefined if an edit isn't safe, such as behind
+ * a YAML alias, where it would also change other places.
+ */
 export function edited(
   original: string,
   edits: readonly Edit[],
@@ -18,7 +21,7 @@ export function edited(
   for (const { document, path, value } of edits) {
     const manifest = readManifest(text);
     const origin = manifest.origins[document];
-    const part = origin && editedPart(origin.part.text, [...origin.path, ...path], value);
+    const part = origin && editDocument(origin.part.text, [...origin.path, ...path], value);
     if (!origin || part === undefined) return undefined;
     diff.push(...diffOf(origin.part.text, part));
     text = manifest.parts.map((each) => each.separator + (each === origin.part ? part : each.text)).join('');
@@ -26,7 +29,7 @@ export function edited(
   return { manifest: text, diff };
 }
 
-function editedPart(text: string, path: Path, value: unknown): string | undefined {
+function editDocument(text: string, path: Path, value: unknown): string | undefined {
   let node: unknown = parseDocument(text, { uniqueKeys: false }).contents;
   for (const [depth, step] of path.entries()) {
     if (isSeq(node)) {
@@ -38,16 +41,16 @@ function editedPart(text: string, path: Path, value: unknown): string | undefine
     const rest = path.slice(depth + 1);
     const isEmpty = !pair || (isScalar(pair.value) && pair.value.value === null);
     if (isEmpty || rest.length === 0) {
-      if (value === undefined) return pair && rest.length === 0 ? removed(text, node, pair) : text;
+      if (value === undefined) return pair && rest.length === 0 ? removeField(text, node, pair) : text;
       const nested = rest.reduceRight((inner: unknown, key) => ({ [key]: inner }), value);
-      return written(text, node, pair, String(step), nested);
+      return writeField(text, node, pair, String(step), nested);
     }
     node = pair.value;
   }
   return undefined;
 }
 
-/** From the key to the end of the value, without the line break that ends a block. */
+/** Returns a field's offsets, from its key to the end of its value, without trailing whitespace. */
 function spanOf(text: string, { key, value }: Pair): [from: number, to: number] {
   const from = (isNode(key) && key.range?.[0]) || 0;
   const to = (isNode(value) && value.range?.[1]) || from;
@@ -57,7 +60,7 @@ function spanOf(text: string, { key, value }: Pair): [from: number, to: number] 
 const lineStart = (text: string, offset: number): number => text.slice(0, offset).lastIndexOf('\n') + 1;
 const lineEnd = (text: string, offset: number): number => `${text}\n`.indexOf('\n', offset);
 
-function removed(text: string, map: YAMLMap, pair: Pair): string | undefined {
+function removeField(text: string, map: YAMLMap, pair: Pair): string | undefined {
   const [from, to] = spanOf(text, pair);
   if (map.flow) {
     const comma = /^\s*,\s*/.exec(text.slice(to))?.[0];
@@ -75,7 +78,7 @@ function removed(text: string, map: YAMLMap, pair: Pair): string | undefined {
   );
 }
 
-function written(text: string, map: YAMLMap, pair: Pair | undefined, key: string, value: unknown): string {
+function writeField(text: string, map: YAMLMap, pair: Pair | undefined, key: string, value: unknown): string {
   const [first = pair] = map.items;
   const [start] = first ? spanOf(text, first) : [0];
   const indent = `\n${' '.repeat(start - lineStart(text, start))}`;
@@ -99,7 +102,7 @@ function written(text: string, map: YAMLMap, pair: Pair | undefined, key: string
 
 const linesOf = (text: string): string[] => text.replace(/\n$/, '').split('\n');
 
-/** One edit changes one stretch of lines. */
+/** Diffs two texts that differ in one contiguous range of lines, as they do after a single edit. */
 function diffOf(before: string, after: string): string[] {
   const [old, fresh] = [linesOf(before), linesOf(after)];
   while (old.length > 0 && old[0] === fresh[0]) for (const lines of [old, fresh]) lines.shift();

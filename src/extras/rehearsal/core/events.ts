@@ -6,7 +6,9 @@ import type { Subject } from './plan.ts';
 import type { Ending, EventName } from './report.ts';
 import { readyPods, type Stage, type Take } from './stage.ts';
 
-/** An event's end for one workload. The stage is still in that state. */
+/**
+ * How an event, such as a drain, ended for one workload. The cluster in `stage` is still in that final state.
+ */
 export interface Played {
   readonly stage: Stage;
   readonly subject: Subject;
@@ -17,27 +19,35 @@ export interface Played {
   readonly cause: Cause | undefined;
 }
 
-type Tell = (subject: Subject, ending: Ending) => Promise<void> | void;
-type Play = (stage: Stage, subjects: readonly Subject[], tell: Tell) => Promise<void>;
+type EndingHandler = (subject: Subject, ending: Ending) => Promise<void> | void;
+type EventPlayer = (stage: Stage, subjects: readonly Subject[], onEnding: EndingHandler) => Promise<void>;
 
-/** In seconds. Noticing a dead node takes 50, and a quota is released about 6 minutes after the eviction. */
-const NOTICED = 60;
-const USUAL_TOLERATION = 300;
-const RELEASED = 480;
+/**
+ * Waits after a node dies, in seconds. Kubernetes notices after 50, evicts the Pods 300 later by default, and
+ * releases their quota about 6 minutes after that.
+ */
+const DETECTION_SECONDS = 60;
+const DEFAULT_TOLERATION_SECONDS = 300;
+const QUOTA_RELEASE_SECONDS = 480;
 
-export const start: Play = async (stage, subjects, tell) => {
+export const start: EventPlayer = async (stage, subjects, onEnding) => {
   await stage.apply();
   await stage.until(() => subjects.every((each) => stage.isWhole(each)));
-  // An autoscaler says what it lacks once it has seen the Pods' metrics.
+  // Wait for the first metrics. Only then does an autoscaler report problems, such as a missing CPU request.
   if (subjects.some(({ autoscaler }) => autoscaler)) await stage.cluster.sleep('45s');
   for (const subject of subjects)
-    await tell(subject, !stage.isWhole(subject) ? 'stuck' : deadEndOf(stage, subject) ? 'unreachable' : 'ok');
+    await onEnding(
+      subject,
+      !stage.isWhole(subject) ? 'stuck' : deadEndOf(stage, subject) ? 'unreachable' : 'ok',
+    );
 };
 
 export const deadEndOf = ({ plan }: Stage, { document }: Subject): Mismatch | undefined =>
   plan.mismatches.find(({ isDeadEnd, workload }) => isDeadEnd && workload === document);
 
-/** Why `rollout restart` wouldn't replace all of a workload's Pods. */
+/**
+ * Explains why `rollout restart` wouldn't replace all of a workload's Pods, or returns undefined if it would.
+ */
 export function withoutRollout({ kind, workload }: Subject): string | undefined {
   const { paused, updateStrategy } = (workload.spec ?? {}) as {
     paused?: boolean;
@@ -51,31 +61,32 @@ export function withoutRollout({ kind, workload }: Subject): string | undefined 
     : undefined;
 }
 
-/** How an event that got to its end went for the requests. */
-function smoothness(stage: Stage, subject: Subject): Ending {
+/** Rates a completed event by its effect on requests: `ok`, `loses-requests` or `outage`. */
+function rateAvailability(stage: Stage, subject: Subject): Ending {
   const takes = stage.takesOf(subject);
   if (microsWhile(takes, hasOutage) > 0) return 'outage';
-  // If the Service never worked, the first start has said so.
+  // Don't blame this event for a Service that never worked. The `start` event has already reported that.
   const hasWorked = takes[0] && !hasDeadRoute(takes[0].fleet);
   if (hasWorked && stage.plan.setup.startSeconds > 0 && microsWhile(takes, hasNoListener) > 0)
     return 'outage';
   return hasWorked && microsWhile(takes, hasDeadRoute) > 0 ? 'loses-requests' : 'ok';
 }
 
-export const rollout: Play = async (stage, subjects, tell) => {
+export const rollout: EventPlayer = async (stage, subjects, onEnding) => {
   const old = new Set(subjects.flatMap((each) => stage.fleetOf(each).pods.map(({ uid }) => uid)));
   const isDone = (each: Subject): boolean =>
     stage.isWhole(each) && !stage.fleetOf(each).pods.some(({ uid }) => old.has(uid));
   for (const { workload } of subjects) await stage.cluster.kubectl(rolloutCommand(workload));
   await stage.until(() => subjects.every(isDone));
-  for (const subject of subjects) await tell(subject, isDone(subject) ? smoothness(stage, subject) : 'stuck');
+  for (const subject of subjects)
+    await onEnding(subject, isDone(subject) ? rateAvailability(stage, subject) : 'stuck');
 };
 
-export const drain: Play = async (stage, subjects, tell) => {
+export const drain: EventPlayer = async (stage, subjects, onEnding) => {
   const open = new Set(subjects);
   const [first] = subjects;
   for (const { name } of first ? stage.fleetOf(first).nodes : []) {
-    const turn = drainTurn(name);
+    const commands = drainTurn(name);
     // A replacement that tolerates the cordon may come back to this node, so only the first Pods count.
     const here = [...open].flatMap((each) => (each.kind === 'DaemonSet' ? [] : stage.fleetOf(each).pods));
     const toEvict = new Set(here.filter(({ node }) => node === name).map(({ uid }) => uid));
@@ -84,36 +95,40 @@ export const drain: Play = async (stage, subjects, tell) => {
     const allLeft = (): number => [...open].reduce((sum, each) => sum + left(each), 0);
     const block = async (isBlocked: (subject: Subject) => boolean): Promise<void> => {
       for (const subject of open)
-        if (left(subject) > 0 && isBlocked(subject) && open.delete(subject)) await tell(subject, 'blocked');
+        if (left(subject) > 0 && isBlocked(subject) && open.delete(subject))
+          await onEnding(subject, 'blocked');
     };
     // kubectl refuses to drain a node with a bare Pod. With `--force`, we learn what happens to the other workloads.
     if ([...open].some((each) => each.kind === 'Pod' && left(each) > 0)) {
-      const { exitCode } = await stage.cluster.kubectl(turn.empty(1));
+      const { exitCode } = await stage.cluster.kubectl(commands.empty(1));
       await block(({ kind }) => kind === 'Pod' && exitCode !== 0);
     }
     for (let before = Number.POSITIVE_INFINITY; open.size > 0 && allLeft() < before; ) {
       before = allLeft();
-      const { exitCode } = await stage.cluster.kubectl(`${turn.empty(stage.patience)} --force`);
+      const { exitCode } = await stage.cluster.kubectl(`${commands.empty(stage.patience)} --force`);
       if (exitCode === 0 || allLeft() === 0) break;
     }
     await block(() => true);
     if (open.size === 0) return;
-    await stage.cluster.kubectl(turn.reopen);
+    await stage.cluster.kubectl(commands.reopen);
   }
   await stage.until(() => [...open].every((each) => stage.isWhole(each)));
-  for (const subject of open) await tell(subject, smoothness(stage, subject));
+  for (const subject of open) await onEnding(subject, rateAvailability(stage, subject));
 };
 
-/** All the subjects have the same busiest node. */
-export const nodeLoss: Play = async (stage, subjects, tell) => {
+/**
+ * Stops the node with the most Pods, and waits for recovery. That node must be the same for all `subjects`.
+ */
+export const nodeLoss: EventPlayer = async (stage, subjects, onEnding) => {
   const [first] = subjects;
   if (!first) return;
   const tolerated = subjects.flatMap(
     ({ spec }) => spec.tolerations?.map((each) => each.tolerationSeconds ?? 0) ?? [],
   );
   await stage.cluster.stop(busiestNode(stage.fleetOf(first)));
-  await stage.cluster.sleep(`${NOTICED}s`);
-  // Pods that only lack a node would come back with a new one. While others serve, that's as good as it gets.
+  await stage.cluster.sleep(`${DETECTION_SECONDS}s`);
+  // Count unschedulable Pods as recovered while others are serving, because they only need a replacement
+  // node.
   const hasRecovered = (subject: Subject): boolean => {
     const fleet = stage.fleetOf(subject);
     const ready = readyPods(fleet).length;
@@ -122,10 +137,10 @@ export const nodeLoss: Play = async (stage, subjects, tell) => {
   };
   await stage.until(
     () => subjects.every(hasRecovered),
-    Math.min(3_600, Math.max(USUAL_TOLERATION, ...tolerated)) + RELEASED,
+    Math.min(3_600, Math.max(DEFAULT_TOLERATION_SECONDS, ...tolerated)) + QUOTA_RELEASE_SECONDS,
   );
   for (const subject of subjects)
-    await tell(
+    await onEnding(
       subject,
       !hasRecovered(subject)
         ? 'never-recovers'

@@ -3,9 +3,12 @@ import type { Place } from '../../../explain/manifest/lines.ts';
 import type { Remedy } from './remedies.ts';
 import type { Finding } from './report.ts';
 
-/** A finding before its lines are quoted and its remedies are tried. */
+/**
+ * A problem found in a rehearsal. It becomes a `Finding` once its lines are quoted and its remedies are
+ * tested.
+ */
 export interface Fault extends Pick<Finding, 'id' | 'rank' | 'title' | 'text' | 'step'> {
-  /** The field that's most to blame comes last. */
+  /** The manifest fields involved. The one that's most to blame comes last. */
   readonly places: readonly Place[];
   readonly remedies: readonly Remedy[];
   /** Set if more Pods might avoid the fault. If there's a `budget`, any Pods that it selects would do. */

@@ -1,4 +1,6 @@
-/** Finds the cause of an event's ending, the fields behind it, and what might help. */
+/**
+ * Diagnoses an event that ended badly: finds the cause, the manifest fields behind it, and possible remedies.
+ */
 import type { PodDisruptionBudget } from '#engine';
 import { labelSelector } from '../../../engine/api/selectors.ts';
 import type { Place } from '../../../explain/manifest/lines.ts';
@@ -23,33 +25,35 @@ const replicasOf = ({ subject }: Played): Place =>
 export function faultOf(played: Played): Fault | undefined {
   const { ending, event, stage, subject, takes } = played;
   if (ending === 'stuck' && stage.killedByProbe(subject)) return impatientProbe(played);
-  if (ending === 'unreachable') return unreachable(played);
-  if (ending === 'stuck') return stuck(played);
-  if (ending === 'blocked') return blocked(played);
+  if (ending === 'unreachable') return diagnoseUnreachable(played);
+  if (ending === 'stuck') return diagnoseStuck(played);
+  if (ending === 'blocked') return diagnoseBlockedDrain(played);
   const isEarly = stage.plan.setup.startSeconds > 0 && microsWhile(takes, hasEarlyPod) > 0;
   if (
     isEarly &&
     (ending === 'loses-requests' || (ending === 'outage' && microsWhile(takes, hasOutage) === 0))
   )
-    return unreadyAddresses(played, readyTooEarly(played));
+    return blameUnreadyAddresses(played, readyTooEarly(played));
   if (ending === 'loses-requests')
-    return unreadyAddresses(
+    return blameUnreadyAddresses(
       played,
-      stage.wanted(subject) === 1 ? quiet('race', 'A rollout can lose a few requests.') : losing(played),
+      stage.wanted(subject) === 1
+        ? quietFault('race', 'A rollout can lose a few requests.')
+        : diagnoseShutdownRace(played),
     );
   const isDown = ending === 'never-recovers' || (ending === 'outage' && event !== 'rollout');
   if (isDown && stage.plan.setup.nodes === 1)
-    return quiet('one node', 'With one node, its Pods have nowhere else to go.');
-  if (ending === 'never-recovers') return lost(played);
+    return quietFault('one node', 'With one node, its Pods have nowhere else to go.');
+  if (ending === 'never-recovers') return diagnoseNoRecovery(played);
   if (ending !== 'outage') return undefined;
   if (event === 'rollout' && (subject.kind === 'Deployment' || stage.wanted(subject) > 1))
-    return allAtOnce(played);
+    return diagnoseRolloutOutage(played);
   if (stage.wanted(subject) === 1)
-    return quiet('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
-  return event === 'drain' ? unprotected(played) : together(played);
+    return quietFault('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
+  return event === 'drain' ? diagnoseDrainOutage(played) : diagnoseColocatedPods(played);
 }
 
-const quiet = (id: string, title: string): Fault => ({
+const quietFault = (id: string, title: string): Fault => ({
   id,
   rank: 'quiet',
   title,
@@ -59,52 +63,59 @@ const quiet = (id: string, title: string): Fault => ({
   remedies: [],
 });
 
-/** Only a mistake's fix is passed on. Advice such as "add a node" is about our cluster. */
+/**
+ * Converts a diagnosed cause to a fault. Includes the suggested fix only for a mistake in the manifest,
+ * because advice such as "add a node" is about our simulated cluster.
+ */
 function faultFrom(cause: Cause, rank: Fault['rank']): Fault {
   const { kind, title, step, places, blame, quote = '' } = cause;
-  const said = step < 12 ? ` The API server says: ${code(quote.replace(/.*forbidden: /, ''))}.` : '';
+  const serverMessage = step < 12 ? ` The API server says: ${code(quote.replace(/.*forbidden: /, ''))}.` : '';
   const text = blame === 'mistake' && kind !== 'attached elsewhere' ? withBestFix(cause) : cause.text;
   return {
     id: kind,
     rank,
     title: `${title}.`,
-    text: text + said,
+    text: text + serverMessage,
     step,
     places: places.toReversed(),
     remedies: [],
   };
 }
 
-function unreachable({ stage, subject }: Played): Fault | undefined {
+function diagnoseUnreachable({ stage, subject }: Played): Fault | undefined {
   const end = deadEndOf(stage, subject);
   if (!end) return undefined;
   const [{ document }] = end.places;
   const [service] = subject.services.find(([, index]) => index === document) ?? [];
   const ofPort = service ? remedies.probedPort(subject, service, document) : [];
-  const own =
+  const candidates =
     end.kind === 'not selected'
       ? remedies.selectPods(stage.plan, subject, field(document, 'spec.selector'))
       : ofPort;
-  return { ...faultFrom(end, 'fatal'), remedies: own };
+  return { ...faultFrom(end, 'fatal'), remedies: candidates };
 }
 
-/** The mismatches that no ending is blamed on. The first workload also gets those that belong to none. */
+/**
+ * Returns warnings for mismatches between objects (such as a selector that matches no Pod) that didn't cause
+ * the event's outcome. Those that belong to no workload go to the first one.
+ */
 export function warningsOf({ stage, subject, event, ending, cause }: Played): Fault[] {
   const { mismatches, allSubjects: subjects } = stage.plan;
   const blamed = ending === 'unreachable' ? deadEndOf(stage, subject) : cause;
   return mismatches.flatMap((each, index) => {
     const owner = subjects.find(({ document }) => document === each.workload) ?? subjects[0];
-    // An outage in a drain already names a budget that selects nothing.
+    // Report a budget's mismatch (step 28) with the drain, unless the drain's outage already names that
+    // budget.
     const isDue = each.step === 28 ? event === 'drain' && ending !== 'outage' : event === 'start';
     if (owner !== subject || !isDue || each.blame !== 'mistake' || each.places === blamed?.places) return [];
     return { ...faultFrom(each, 'depends'), id: `${each.kind} ${code(index)}` };
   });
 }
 
-function stuck(played: Played): Fault {
+function diagnoseStuck(played: Played): Fault {
   const { subject, event } = played;
-  const found = played.cause ?? cause({ step: 23, title: "The Pods don't all get ready" });
-  const { text, places, ...fault } = faultFrom(found, 'fatal');
+  const diagnosis = played.cause ?? cause({ step: 23, title: "The Pods don't all get ready" });
+  const { text, places, ...fault } = faultFrom(diagnosis, 'fatal');
   const isRollout = event === 'rollout';
   const canReorder = isRollout && subject.kind !== 'StatefulSet';
   const isSingle = played.stage.wanted(subject) === 1;
@@ -125,7 +136,10 @@ function stuck(played: Played): Fault {
   };
 }
 
-/** The manifest's budgets in the workload's namespace, as they're stored. */
+/**
+ * Returns the manifest's PodDisruptionBudgets in the workload's namespace, with their status from the
+ * cluster.
+ */
 function budgetsOf({ stage, subject }: Played) {
   return wellFormed(stage.plan.manifest.objects, 'PodDisruptionBudget').flatMap(([written, document]) => {
     const budget = stage.watch
@@ -139,7 +153,7 @@ function budgetsOf({ stage, subject }: Played) {
   });
 }
 
-function blocked(played: Played): Fault {
+function diagnoseBlockedDrain(played: Played): Fault {
   const { subject, stage } = played;
   const common = { rank: 'fatal', step: 28 } as const;
   if (subject.kind === 'Pod')
@@ -153,7 +167,7 @@ function blocked(played: Played): Fault {
     };
   const budgets = budgetsOf(played).filter(({ selects }) => selects);
   const [first] = budgets;
-  if (!first) return { ...stuck(played), title: "A Pod doesn't leave its node.", step: 28 };
+  if (!first) return { ...diagnoseStuck(played), title: "A Pod doesn't leave its node.", step: 28 };
   if (budgets.some(({ budget }) => budget !== first.budget))
     return {
       ...common,
@@ -182,7 +196,7 @@ function blocked(played: Played): Fault {
   };
 }
 
-function allAtOnce(played: Played): Fault {
+function diagnoseRolloutOutage(played: Played): Fault {
   const { subject } = played;
   const isRecreate =
     (subject.workload.spec as { strategy?: { type?: string } }).strategy?.type === 'Recreate';
@@ -191,7 +205,7 @@ function allAtOnce(played: Played): Fault {
     subject.services.length > 0 || subject.containers.some(({ container }) => container.ports?.length);
   // A Pod with a disk or a device has to stop first, and one without a port has no clients.
   if (isSingle && (sharesFolder(subject) || remedies.deviceOf(subject) || !hasPort))
-    return quiet('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
+    return quietFault('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
   return {
     id: 'strategy',
     rank: 'outage',
@@ -206,10 +220,10 @@ function allAtOnce(played: Played): Fault {
   };
 }
 
-function unprotected(played: Played): Fault {
+function diagnoseDrainOutage(played: Played): Fault {
   const { subject } = played;
   const budgets = budgetsOf(played);
-  const own = budgets.find(({ selects }) => selects);
+  const ownBudget = budgets.find(({ selects }) => selects);
   const idle = budgets.find(({ budget }) => !budget.status?.expectedPods);
   const common = {
     id: 'unprotected',
@@ -217,12 +231,12 @@ function unprotected(played: Played): Fault {
     step: 28,
     text: 'If nodes are drained without a pause, the last ready Pod goes before any replacement is ready.',
   } as const;
-  if (own)
+  if (ownBudget)
     return {
       ...common,
       title: 'The budget lets every Pod go.',
-      places: [replicasOf(played), ...own.limits],
-      remedies: remedies.oneAtATime(subject, own.document),
+      places: [replicasOf(played), ...ownBudget.limits],
+      remedies: remedies.oneAtATime(subject, ownBudget.document),
     };
   if (!idle)
     return {
@@ -244,7 +258,7 @@ function unprotected(played: Played): Fault {
   };
 }
 
-function together(played: Played): Fault {
+function diagnoseColocatedPods(played: Played): Fault {
   const { subject } = played;
   return {
     id: 'together',
@@ -263,7 +277,7 @@ function together(played: Played): Fault {
   };
 }
 
-function lost(played: Played): Fault {
+function diagnoseNoRecovery(played: Played): Fault {
   const { subject, stage } = played;
   const isDown = hasOutage(stage.fleetOf(subject));
   if (subject.kind === 'StatefulSet') {
@@ -279,7 +293,7 @@ function lost(played: Played): Fault {
       remedies: [],
     };
   }
-  if (subject.kind === 'Pod') return quiet('bare', 'Nothing replaces a bare Pod.');
+  if (subject.kind === 'Pod') return quietFault('bare', 'Nothing replaces a bare Pod.');
   const obstacle =
     played.cause && played.cause.kind !== 'node not ready' ? faultFrom(played.cause, 'outage') : undefined;
   return {
@@ -293,7 +307,7 @@ function lost(played: Played): Fault {
   };
 }
 
-function losing({ subject, takes }: Played): Fault {
+function diagnoseShutdownRace({ subject, takes }: Played): Fault {
   const window = `In this run, that added up to ${timeWords(microsWhile(takes, hasDeadRoute))}.`;
   const apps = subject.containers.filter(({ isInit }) => !isInit);
   const places = apps.flatMap(({ place }) =>
@@ -310,19 +324,22 @@ function losing({ subject, takes }: Played): Fault {
   };
 }
 
-/** If a Service ignores readiness, neither a probe nor a hook can help, so that Service gets the blame for `fault`. */
-function unreadyAddresses({ subject }: Played, fault: Fault): Fault {
-  const found = subject.services.find(
+/**
+ * Replaces `fault` with one that blames `publishNotReadyAddresses`, if a Service sets it. Neither a probe nor
+ * a hook can help then.
+ */
+function blameUnreadyAddresses({ subject }: Played, fault: Fault): Fault {
+  const service = subject.services.find(
     ([{ spec }]) => spec?.publishNotReadyAddresses && spec.clusterIP !== 'None',
   );
-  if (!found) return fault;
+  if (!service) return fault;
   return {
     id: 'unready addresses',
     rank: fault.rank,
     title: '`publishNotReadyAddresses` keeps starting and stopping Pods in the Service.',
-    text: `So ${code(found[0].metadata.name)} sends requests to Pods that aren't listening. That's fine if the Pods only use this Service to find each other.`,
+    text: `So ${code(service[0].metadata.name)} sends requests to Pods that aren't listening. That's fine if the Pods only use this Service to find each other.`,
     step: 24,
-    places: [field(found[1], 'spec.publishNotReadyAddresses')],
+    places: [field(service[1], 'spec.publishNotReadyAddresses')],
     remedies: [],
   };
 }

@@ -15,7 +15,9 @@ import { workloadKey } from '../../../explain/questions/fleet.ts';
 import { type Plan, refitted } from './plan.ts';
 import { claimsOf } from './unlucky-node.ts';
 
-/** These kinds change nothing for a stand-in. The check of the whole manifest still applies them. */
+/**
+ * Kinds that can't affect the simulated Pods, so groups leave them out. whole-manifest.ts still applies them.
+ */
 const INERT_KINDS = /^(?:CustomResourceDefinition|(?:Cluster)?Role(?:Binding)?|Ingress)$/;
 
 /** A plan for each group, in the manifest's order. The API server must have accepted the manifest. */
@@ -26,15 +28,15 @@ export function groupsOf(plan: Plan): Plan[] {
   const groups = new Map(templates.map(({ document }) => [document, new Set([document])]));
   for (const tied of [
     ...covered.values(),
-    ...sharing(templates),
-    ...templates.map((each) => placedWith(each, templates)),
+    ...groupBySharedResource(templates),
+    ...templates.map((each) => findPlacementPeers(each, templates)),
   ]) {
     const merged = new Set(tied.flatMap(({ document }) => [...(groups.get(document) ?? [])]));
     for (const document of merged) groups.set(document, merged);
   }
 
   const references = templates.map(referencesOf);
-  // A policy can have any object as its parameter.
+  // An admission policy can have any object as its parameter, so with one, `usersOf` excludes nothing.
   const hasPolicy = objects.some(({ kind }) => /AdmissionPolicy$/.test(kind));
   /** The workloads that need an object. Undefined if every group gets it. */
   const usersOf = (object: KubeObject): readonly Template[] | undefined => {
@@ -48,21 +50,21 @@ export function groupsOf(plan: Plan): Plan[] {
   const ofManifest = objects.map((object, document) => covered.get(document) ?? usersOf(object));
   const ofFit = plan.fit.objects.map(usersOf);
   return [...new Set(plan.subjects.flatMap(({ document }) => groups.get(document) ?? []))].map((group) => {
-    const kept = <T>(all: readonly T[], users: typeof ofFit): T[] =>
+    const filterForGroup = <T>(all: readonly T[], users: typeof ofFit): T[] =>
       all.filter((_, index) => users[index]?.some(({ document }) => group.has(document)) ?? true);
-    const own = kept(objects, ofManifest);
-    const applied = own.map((object) => JSON.stringify(object)).join('\n');
+    const groupObjects = filterForGroup(objects, ofManifest);
+    const applied = groupObjects.map((object) => JSON.stringify(object)).join('\n');
     return refitted({
       ...plan,
       subjects: plan.subjects.filter(({ document }) => group.has(document)),
       applied: {
         ...plan.manifest,
-        objects: own,
-        origins: kept(plan.manifest.origins, ofManifest),
+        objects: groupObjects,
+        origins: filterForGroup(plan.manifest.origins, ofManifest),
         applied,
         guesses: [],
       },
-      fit: { ...plan.fit, objects: kept(plan.fit.objects, ofFit) },
+      fit: { ...plan.fit, objects: filterForGroup(plan.fit.objects, ofFit) },
     });
   });
 }
@@ -78,23 +80,27 @@ function maySelect(selector: LabelSelector | undefined, { labels }: Template): b
   }).matches(labels);
 }
 
-/** For the document of each workload, autoscaler, Service, budget and quota, the workloads that it's for. */
+/**
+ * Maps the document index of each workload, autoscaler, Service, budget and quota to the workloads that it
+ * applies to.
+ */
 function coveredWorkloads(
   { manifest: { objects }, subjects, mismatches }: Plan,
   templates: readonly Template[],
 ): Map<number, readonly Template[]> {
   const covered = new Map<number, readonly Template[]>(templates.map((each) => [each.document, [each]]));
-  const nextTo = (object: KubeObject): Template[] =>
+  const inSameNamespace = (object: KubeObject): Template[] =>
     templates.filter(({ namespace }) => namespace === namespaceOf(object));
   for (const subject of subjects) if (subject.autoscaler) covered.set(subject.autoscaler[1], [subject]);
-  for (const [quota, document] of wellFormed(objects, 'ResourceQuota')) covered.set(document, nextTo(quota));
+  for (const [quota, document] of wellFormed(objects, 'ResourceQuota'))
+    covered.set(document, inSameNamespace(quota));
   for (const [service, document] of wellFormed<Service>(objects, 'Service')) {
     const { selector = {} } = service.spec ?? {};
     if (Object.keys(selector).length > 0) covered.set(document, selectedBy(service, selector, templates));
   }
   for (const [budget, document] of wellFormed<PodDisruptionBudget>(objects, 'PodDisruptionBudget')) {
     const { selector } = budget.spec ?? {};
-    const selected = nextTo(budget).filter((each) => maySelect(selector, each));
+    const selected = inSameNamespace(budget).filter((each) => maySelect(selector, each));
     // A budget that selects nothing may be meant for any group.
     if (selected.length > 0 || customPodOwner(budget, selector?.matchLabels ?? {}, objects))
       covered.set(document, selected);
@@ -106,7 +112,7 @@ function coveredWorkloads(
 }
 
 /** The sets of workloads that have the same claim, host port or name. */
-function sharing(templates: readonly Template[]): Template[][] {
+function groupBySharedResource(templates: readonly Template[]): Template[][] {
   const users = new Map<string, Template[]>();
   const claims = templates.flatMap(claimsOf);
   for (const template of templates) {
@@ -120,15 +126,17 @@ function sharing(templates: readonly Template[]): Template[][] {
         claim.startsWith(`${metadata?.name}-${workload.metadata.name}-`),
       ),
     );
-    const own = [...claimsOf(template), ...created].map((claim) => `${namespace}/${claim}`);
-    for (const key of [workloadKey(workload), ...own, ...ports.map(String)])
+    const claimKeys = [...claimsOf(template), ...created].map((claim) => `${namespace}/${claim}`);
+    for (const key of [workloadKey(workload), ...claimKeys, ...ports.map(String)])
       users.set(key, [...(users.get(key) ?? []), template]);
   }
   return [...users.values()];
 }
 
-/** A workload, and those that its affinity, anti-affinity or spreading counts. */
-function placedWith(template: Template, templates: readonly Template[]): Template[] {
+/**
+ * Returns a workload together with those that its affinity, anti-affinity or topology spread rules select.
+ */
+function findPlacementPeers(template: Template, templates: readonly Template[]): Template[] {
   const { affinity, topologySpreadConstraints = [] } = template.spec;
   const terms: PodAffinityTerm[] = [affinity?.podAffinity, affinity?.podAntiAffinity].flatMap((rules) => [
     ...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []),

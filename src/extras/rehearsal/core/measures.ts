@@ -1,20 +1,23 @@
-/** How long something was wrong in a recording. Verdicts come from these times, because counted requests are chance. */
+/**
+ * Measures how long a condition held in a series of snapshots. Verdicts use these durations, because counts
+ * of failed requests would depend on chance.
+ */
 import type { Fleet } from '../../../explain/questions/fleet.ts';
 import { readyPods, type Take } from './stage.ts';
 
-export const microsWhile = (takes: readonly Take[], isSo: (fleet: Fleet) => boolean): number =>
-  takes.reduce(
+export const microsWhile = (snapshots: readonly Take[], condition: (fleet: Fleet) => boolean): number =>
+  snapshots.reduce(
     (sum, { micros, fleet }, index) =>
-      sum + (isSo(fleet) ? (takes[index + 1]?.micros ?? micros) - micros : 0),
+      sum + (condition(fleet) ? (snapshots[index + 1]?.micros ?? micros) - micros : 0),
     0,
   );
 
 export const hasOutage = (fleet: Fleet): boolean => readyPods(fleet).length === 0 && !fleet.hasReadyPeers;
 
-/** A node still has a rule for a Pod whose port is closed. */
+/** Whether a node still routes requests to a Pod whose port is closed. */
 export const hasDeadRoute = ({ pods }: Fleet): boolean => pods.some(({ requests }) => requests === 'failed');
 
-/** A Pod counts as ready, and gets requests, but its app doesn't listen yet. */
+/** Whether a Pod counts as ready and gets requests before its app listens. */
 export const hasEarlyPod = (fleet: Fleet): boolean =>
   readyPods(fleet).some(({ requests }) => requests === 'failed');
 

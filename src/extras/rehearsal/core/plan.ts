@@ -48,20 +48,29 @@ export interface Subject extends Template {
   readonly peers: readonly string[];
   readonly nodeData: NodeData | undefined;
   readonly autoscaler: readonly [Autoscaler, number] | undefined;
-  /** For the events that depend on a label that the app may add while it runs, a sentence that says so. */
+  /**
+   * For each event whose outcome depends on a label that the app may add at run time, a sentence that
+   * explains this.
+   */
   readonly unknowns: Readonly<Partial<Record<EventName, string | undefined>>>;
 }
 
 export interface Plan {
   readonly manifest: AdaptedManifest;
   readonly setup: Setup;
-  /** The workloads to play, and the objects that the cluster gets. groups.ts narrows both down. */
+  /**
+   * The workloads to rehearse. groups.ts narrows these down to one group, along with the objects in
+   * `applied`.
+   */
   readonly subjects: readonly Subject[];
   readonly applied: AdaptedManifest;
   readonly allSubjects: readonly Subject[];
   readonly fit: Fit;
   readonly mismatches: readonly Mismatch[];
-  /** All nodes are in one zone, and the scheduler separates Pods that share a disk. */
+  /**
+   * Whether to simulate the worst disk placement: one zone, and a scheduler that separates Pods that share a
+   * disk.
+   */
   readonly isUnlucky: boolean;
   readonly assumptions: readonly string[];
 }
@@ -75,10 +84,13 @@ const keepsRunning = ({ workload, spec, containers, replicas }: Template): boole
   ((spec.restartPolicy ?? 'Always') === 'Always' ||
     containers.some(({ container }) => container.ports?.length));
 
-/** Throws BadInput if the text can't be read, has two different copies of an object, or asks for too many Pods. */
+/**
+ * Builds the plan for a manifest. Throws BadInput if the text can't be read, has two different copies of an
+ * object, or asks for too many Pods.
+ */
 export function planOf(text: string, setup: Setup): Plan {
   const written = readManifest(text);
-  // This file is going to kubectl, which only reads JSON objects in a row.
+  // Require `---` between YAML objects. kubectl only reads consecutive objects without it if they're JSON.
   const line = unseparated(written).find((part) => !part.text.startsWith('{'))?.firstLine;
   if (line)
     throw new BadInput(
@@ -93,12 +105,12 @@ export function planOf(text: string, setup: Setup): Plan {
   const copyKey = ({ workload, document }: Template): unknown =>
     isHelmHook(workload) ? document : workloadKey(workload);
   const distinct = [...new Map(templates.map((each) => [copyKey(each), each])).values()];
-  const pods = distinct.reduce((sum, each) => sum + podsOf(each, objects, setup), 0);
+  const pods = distinct.reduce((sum, each) => sum + countPods(each, objects, setup), 0);
   if (pods > REPLICAS_MAX)
     throw new BadInput(
       `That asks for ${count(pods, 'Pod')} at once, and the limit is ${REPLICAS_MAX}. Lower \`replicas\` or \`parallelism\`, or rehearse fewer workloads.`,
     );
-  const subjects = distinct.filter(keepsRunning).map((each) => subjectOf(each, objects, templates));
+  const subjects = distinct.filter(keepsRunning).map((each) => buildSubject(each, objects, templates));
   const fit = fitFor(objects, setup);
   const standIns = {
     ...fit.options.standIns,
@@ -138,7 +150,7 @@ export function planOf(text: string, setup: Setup): Plan {
 }
 
 /** How many Pods a workload asks for at a time. */
-function podsOf(template: Template, objects: readonly KubeObject[], setup: Setup): number {
+function countPods(template: Template, objects: readonly KubeObject[], setup: Setup): number {
   const { kind, spec } = template.workload;
   if (kind === 'DaemonSet') return setup.nodes;
   const wanted = spec?.jobTemplate ? wantedBy({ ...spec.jobTemplate, kind: 'Job' }) : template.replicas;
@@ -154,13 +166,14 @@ const needsControlPlane = (templates: readonly Template[]): boolean =>
 
 function fitFor(objects: readonly KubeObject[], setup: Setup, zones = 3): Fit {
   const fit = fitCluster(objects, { workers: setup.nodes, zones, provisioner: ZONAL_DISKS });
-  // As on a managed cluster, there are only workers. A control-plane node would count as a domain for spreading.
+  // Keep only the workers, as on a managed cluster, unless a Pod needs the control plane. That node would
+  // count as a domain for topology spreading.
   const keepsAll = needsControlPlane(templatesOf(objects));
   const nodes = nodeOptions(fit.options.nodes).filter((node) => keepsAll || isWorker(node));
   return { ...fit, options: { ...fit.options, nodes } };
 }
 
-/** Fits the nodes again, after a change to `applied` or `isUnlucky`. */
+/** Recomputes the plan's nodes after a change to `applied` or `isUnlucky`. */
 export function refitted(plan: Plan): Plan {
   const { applied, setup, isUnlucky, fit } = plan;
   const { nodes = setup.nodes } = fitFor(applied.objects, setup, isUnlucky ? 1 : 3).options;
@@ -188,8 +201,11 @@ function inNamespace(manifest: AdaptedManifest, namespace: string | undefined): 
   return { ...manifest, objects };
 }
 
-/** A worker that only has the same labels can't answer for a server, and one canary can't answer for ten Pods. */
-function peersOf(
+/**
+ * Finds the other workloads that can serve this one's requests. They need the same Services, a port in common
+ * (unlike a background worker), and at least as many replicas in total (unlike a canary).
+ */
+function findPeers(
   template: Template,
   services: Subject['services'],
   templates: readonly Template[],
@@ -209,7 +225,7 @@ function peersOf(
   return replicas >= template.replicas ? peers.map(({ workload }) => workloadKey(workload)) : [];
 }
 
-function subjectOf(
+function buildSubject(
   template: Template,
   objects: readonly KubeObject[],
   templates: readonly Template[],
@@ -244,7 +260,7 @@ function subjectOf(
     kind,
     name: String(metadata.name),
     services,
-    peers: peersOf(template, services, templates),
+    peers: findPeers(template, services, templates),
     nodeData: kind === 'DaemonSet' ? undefined : nodeDataOf(template, objects),
     autoscaler: autoscalerOf(template, objects),
     unknowns,

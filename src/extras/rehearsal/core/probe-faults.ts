@@ -1,4 +1,4 @@
-/** Probes that don't fit the time that an app takes to start. */
+/** Finds faults where a container's probes don't match the time that its app takes to start. */
 
 import { code } from '../../../explain/words.ts';
 import { timeWords } from '../../../runtime/time-words.ts';
@@ -6,7 +6,10 @@ import type { Played } from './events.ts';
 import type { Fault } from './fault.ts';
 import { hasDeadRoute, microsWhile } from './measures.ts';
 
-/** A liveness or startup probe that gives up before the app has started, or before its readiness probe first asks. */
+/**
+ * Finds a liveness or startup probe that gives up before the app has started, or before the first readiness
+ * probe.
+ */
 export function impatientProbe({ stage, subject }: Played): Fault | undefined {
   const { startSeconds } = stage.plan.setup;
   const killed = stage.killedByProbe(subject);

@@ -1,28 +1,29 @@
-/** The reader's own lines for a finding. */
+/** Picks the lines of the manifest to quote in a finding. */
 import { lineOf, type Place, valueAt } from '../../../explain/manifest/lines.ts';
 import type { Manifest } from '../../../explain/manifest/read.ts';
 import type { Line } from './report.ts';
 
-const LINES_OF_A_FIELD = 6;
+const LINES_PER_FIELD_MAX = 6;
 
-/** The line of the last field that the manifest has. */
+/** Returns the line number of the last field in `places` that exists in the manifest, or 1. */
 export function blamedLine(manifest: Manifest, places: readonly Place[]): number {
   const place = places.findLast((each) => valueAt(manifest.objects, each) !== undefined);
   return (place && lineOf(manifest, place)) ?? 1;
 }
 
-/** Each field that the manifest has, with the start of what's nested in it. */
+/** Returns the first few lines of each field in `places` that exists in the manifest. */
 export function quotedLines(manifest: Manifest, places: readonly Place[]): Line[] {
   const lines = manifest.text.split('\n');
   const numbers = places.flatMap((place) => {
     const first = valueAt(manifest.objects, place) === undefined ? undefined : lineOf(manifest, place);
     if (first === undefined) return [];
-    const own = lines[first - 1] ?? '';
-    // A list's dashes may be in its key's column.
+    const fieldLine = lines[first - 1] ?? '';
+    // Count dashes as indentation, unless the field is a list item: YAML lets a list start in its key's
+    // column.
     const depthOf = (line: string): number =>
       line.search(typeof place.path.at(-1) === 'number' ? /\S/ : /[^\s-]/);
-    const rest = lines.slice(first, first + LINES_OF_A_FIELD - 1);
-    const end = rest.findIndex((line) => line.startsWith('---') || depthOf(line) <= depthOf(own));
+    const rest = lines.slice(first, first + LINES_PER_FIELD_MAX - 1);
+    const end = rest.findIndex((line) => line.startsWith('---') || depthOf(line) <= depthOf(fieldLine));
     return Array.from({ length: 1 + (end < 0 ? rest.length : end) }, (_, index) => first + index);
   });
   return [...new Set(numbers)]

@@ -1,9 +1,9 @@
 /**
- * Rehearses a manifest. In order:
- *
+ * Rehearses a manifest. A "day" is one pass through the four events: start, rollout, drain and node loss.
  * 1. plan.ts fits a cluster to the manifest, whole-manifest.ts applies it once, and groups.ts splits it up.
- * 2. For each group, day.ts plays the four events of events.ts. faults.ts finds the cause of each ending.
- * 3. The day runs again with another app, to see how far each ending holds.
+ * 2. day.ts plays a day for each group, and faults.ts finds the cause of each bad outcome.
+ * 3. The day runs again with the "other app", which starts and stops differently, to see what depends on
+ * that.
  * 4. It runs once more for each of a fault's remedies. The first one that passes is the fix.
  */
 import { stringify } from 'yaml';
@@ -35,21 +35,23 @@ import { uncheckedWords } from './unchecked.ts';
 import { touchesGuess } from './unknowns.ts';
 import { checkWhole } from './whole-manifest.ts';
 
-/** A liveness probe with the default settings allows 20 seconds. */
+/** The startup time of a slow app. It's within the 20 seconds that a default liveness probe allows. */
 const SLOW_START_SECONDS = 15;
-/** Each remedy takes another day for its group, and another reading of the whole manifest. */
+/**
+ * How many remedies to test, per group and in total. Each one reparses the manifest and replays all events.
+ */
 const GROUP_REMEDIES_MAX = 6;
 const REMEDIES_MAX = 20;
 
 export interface RehearsalOptions {
-  /** Leaves out the other app and the fixes. */
+  /** Skips the run with the other app, and the search for fixes. */
   readonly isQuick?: boolean | undefined;
   onProgress?(report: Report): void;
-  /** Is called many times a second, with words such as "Trying a fix: a rollout". */
+  /** Called many times a second, with a status such as "Trying a fix: a rollout". */
   onStatus?(status: string): void;
 }
 
-/** Throws BadInput if the text can't be used. */
+/** Rehearses a manifest, and returns the final report. Throws BadInput if the text can't be used. */
 export async function rehearse(text: string, setup: Setup, options: RehearsalOptions = {}): Promise<Report> {
   const { note = () => {} } = host;
   const gaps = new Set<string>();
@@ -74,7 +76,7 @@ async function run(
     workloads: plan.subjects.flatMap((subject) =>
       runs
         .filter((group) => group.plan.subjects.includes(subject))
-        .map((group) => workloadReport(group, subject, amend)),
+        .map((group) => buildWorkloadReport(group, subject, amend)),
     ),
     assumptions: [...assumptions, ...[...gaps].slice(0, 3)],
     stage,
@@ -96,7 +98,7 @@ async function run(
     onProgress?.(report('other app'));
     for (const group of runs)
       group.other = await playDay(
-        { ...group.plan, setup: contrastTo(plan.setup) },
+        { ...group.plan, setup: otherAppSetup(plan.setup) },
         listener('Trying another app', group),
       );
     onProgress?.(report('fixes'));
@@ -107,7 +109,7 @@ async function run(
       const { group, key, finding } = candidate;
       const fix =
         !group.fixes.has(`${key} ${finding.id}`) &&
-        (await proven(candidate, listener('Trying a fix', group)));
+        (await testRemedy(candidate, listener('Trying a fix', group)));
       if (!fix) continue;
       group.fixes.set(`${key} ${finding.id}`, fix);
       onProgress?.(report('fixes'));
@@ -122,13 +124,13 @@ async function run(
 interface GroupRun {
   readonly plan: Plan;
   day: Day;
-  /** The day with the other app. */
+  /** The results with the other app (see `otherAppSetup`). */
   other?: Day;
-  /** By a workload's key and a finding's id. */
+  /** The fixes that passed, keyed by the workload's key and the finding's id. */
   readonly fixes: Map<string, Fix>;
 }
 
-function workloadReport(
+function buildWorkloadReport(
   { plan, day, other, fixes }: GroupRun,
   subject: Subject,
   amend: (entry: Entry) => Entry,
@@ -137,9 +139,11 @@ function workloadReport(
   const entries = entriesOf(day, key).map(amend);
   const contrast = other && { entries: other.entries.map(amend) };
   const results = entries.map(({ result }) =>
-    contrast ? scoped(result, entryIn(contrast, key, result.event)?.result, contrastTo(plan.setup)) : result,
+    contrast
+      ? compareWithOtherApp(result, entryIn(contrast, key, result.event)?.result, otherAppSetup(plan.setup))
+      : result,
   );
-  const findings = findingsOf(plan, subject, entries, contrast).map((finding) => {
+  const findings = buildFindings(plan, subject, entries, contrast).map((finding) => {
     const fix = fixes.get(`${key} ${finding.id}`);
     return fix ? { ...finding, fix } : finding;
   });
@@ -165,7 +169,7 @@ const mostUrgentFirst = (a: Candidate, b: Candidate): number => urgencyOf(a.find
 const candidatesOf = (group: GroupRun): Candidate[] =>
   group.plan.subjects.flatMap((subject) => {
     const entries = entriesOf(group.day, subject.key);
-    return findingsOf(group.plan, subject, entries, group.other)
+    return buildFindings(group.plan, subject, entries, group.other)
       .filter(({ isAccepted }) => !isAccepted)
       .flatMap((finding) => {
         const fault = entries.flatMap(({ faults }) => faults).find(({ id }) => id === finding.id);
@@ -179,13 +183,14 @@ const entriesOf = (day: Day, key: string): Entry[] =>
 const entryIn = ({ entries }: Day, key: string, event: string): Entry | undefined =>
   entries.find((entry) => entry.key === key && entry.result.event === event);
 
-const contrastTo = ({ startSeconds, sigterm, ...cluster }: Setup): Setup => ({
+const otherAppSetup = ({ startSeconds, sigterm, ...cluster }: Setup): Setup => ({
   ...cluster,
   startSeconds: startSeconds > 0 ? 0 : SLOW_START_SECONDS,
   sigterm: sigterm === 'stops' ? 'lingers' : 'stops',
 });
 
-function scoped(result: EventResult, other: EventResult | undefined, setup: Setup): EventResult {
+/** Adds a sentence to a result that says whether the other app's outcome was the same. */
+function compareWithOtherApp(result: EventResult, other: EventResult | undefined, setup: Setup): EventResult {
   if (!result.ending || !other?.ending) return result;
   const scope =
     other.ending === result.ending
@@ -199,8 +204,11 @@ function scoped(result: EventResult, other: EventResult | undefined, setup: Setu
   };
 }
 
-/** A fault that shows in several events is one finding, with the words of the worst one. */
-function findingsOf(
+/**
+ * Converts a workload's faults to findings. A fault that shows in several events becomes one finding, with
+ * the text of the most urgent.
+ */
+function buildFindings(
   { manifest, setup }: Plan,
   subject: Subject,
   entries: readonly Entry[],
@@ -245,8 +253,11 @@ function findingsOf(
     .sort(byUrgency);
 }
 
-/** A remedy passes if the fault is gone, its events end well, and nothing else gets worse. */
-async function proven(
+/**
+ * Tests a remedy by replaying the events with it. Returns a fix if the fault is gone, its events end well,
+ * and nothing else gets worse.
+ */
+async function testRemedy(
   { group, key, finding, remedy }: Candidate,
   listener: DayListener,
 ): Promise<Fix | undefined> {

@@ -1,6 +1,6 @@
 /**
- * Changes that might help. None is shown until all four events have run with it. A stand-in has no data to corrupt and
- * no next release, so each remedy also rules out the harm that a run can't show.
+ * Candidate fixes for a manifest. None is shown until all four events have run with it. A simulation can't
+ * reveal every harm, such as corrupt data, so each remedy is only offered where it's safe.
  */
 import type { Service } from '../../../engine/api/generated/core-v1.ts';
 import { labelSelector } from '../../../engine/api/selectors.ts';
@@ -17,7 +17,7 @@ export interface Remedy {
   readonly title: string;
   readonly cost: string;
   readonly edits: readonly Edit[];
-  /** More documents, to add at the end. */
+  /** An object to append to the manifest as a new document. */
   readonly adds?: object;
   /** The worst ending that counts as fixed. By default, it's `loses-requests`, which is a finding of its own. */
   readonly settlesFor?: Ending;
@@ -45,7 +45,10 @@ export const deviceOf = ({ containers }: Template): string | undefined =>
 const fewestReplicas = ({ autoscaler, replicas }: Subject): number =>
   autoscaler?.[0].spec?.minReplicas ?? replicas;
 
-/** With `Recreate` or no surge, the author may be keeping two Pods or two versions apart on purpose. */
+/**
+ * Whether the strategy is `Recreate` or has no surge. The author may be keeping two Pods or versions apart on
+ * purpose.
+ */
 export function stopsFirst({ workload }: Subject): boolean {
   const { strategy } = workload.spec as {
     strategy?: { type?: string; rollingUpdate?: { maxSurge?: unknown } };
@@ -62,7 +65,10 @@ const hasRoomForAnother = (subject: Subject): boolean =>
   !subject.spec.hostNetwork &&
   !subject.containers.some(({ container }) => container.ports?.some(({ hostPort }) => hostPort));
 
-/** `spec.selector` can't change, while a template's label such as `version: v1.4.2` does with each release. */
+/**
+ * Returns a selector for the workload's Pods. Prefers `spec.selector`, which is immutable, because a
+ * template's label such as `version: v1.4.2` changes with each release.
+ */
 function selectorOf({ kind, workload, labels }: Subject): { readonly matchLabels?: Labels } {
   const selector = (workload.spec as { selector?: Labels }).selector;
   return selector && kind !== 'ReplicationController' ? selector : { matchLabels: selector ?? labels };
@@ -89,7 +95,10 @@ export const oldPodFirst = (subject: Subject): Remedy => ({
   ],
 });
 
-/** Server-side apply refuses a change to `Recreate`, because the live Deployment keeps its default `rollingUpdate`. */
+/**
+ * Stops a single replica before its replacement starts. It avoids `Recreate`, which server-side apply would
+ * refuse because the live Deployment keeps its default `rollingUpdate`.
+ */
 export const onlyPodFirst = (subject: Subject): Remedy => ({
   ...oldPodFirst(subject),
   title: 'Stop the old Pod first',
@@ -108,7 +117,10 @@ export function newPodFirst(subject: Subject): Remedy[] {
   ];
 }
 
-/** We only know that an app works with two copies if its autoscaler may already run two. */
+/**
+ * Raises an autoscaler's `minReplicas` to 2. Only offered if it may already run two Pods, which shows that
+ * the app supports that.
+ */
 export function secondReplica(subject: Subject): Remedy[] {
   const { autoscaler } = subject;
   if (!autoscaler || (autoscaler[0].spec?.maxReplicas ?? 1) < 2 || !hasRoomForAnother(subject)) return [];
@@ -155,11 +167,14 @@ export function newBudget(plan: Plan, subject: Subject): Remedy[] {
   ];
 }
 
-/** Only for a slip, such as `app: biling`. With `version: v2`, a Service may be meant for Pods in another file. */
+/**
+ * Corrects a selector to match the workload's Pods. Only offered for a likely typo, such as `app: biling`.
+ * With `version: v2`, a Service may be meant for Pods in another file.
+ */
 export function selectPods(plan: Plan, subject: Subject, place: Place): Remedy[] {
   const owner = plan.manifest.objects[place.document];
   const withoutDigits = (label: readonly unknown[]): string => label.join('=').replace(/\d/g, '');
-  const isSlip = Object.entries(valueAt(plan.manifest.objects, place) ?? {}).every(
+  const isTypo = Object.entries(valueAt(plan.manifest.objects, place) ?? {}).every(
     ([key, value]) =>
       subject.labels[key] === value ||
       (!VARIANT_LABELS.test(key) &&
@@ -169,7 +184,7 @@ export function selectPods(plan: Plan, subject: Subject, place: Place): Remedy[]
           ))),
   );
   const { matchLabels } = selectorOf(subject);
-  if (!isSlip || !matchLabels || selectsOthers(plan, subject, { matchLabels })) return [];
+  if (!isTypo || !matchLabels || selectsOthers(plan, subject, { matchLabels })) return [];
   return [
     {
       title: "Select the Pods' labels",
@@ -179,7 +194,10 @@ export function selectPods(plan: Plan, subject: Subject, place: Place): Remedy[]
   ];
 }
 
-/** A `containerPort` proves nothing about where an app listens, so the readiness probe has to use that port, too. */
+/**
+ * Points a Service at the Pod's only port. The readiness probe has to use that port too, because a
+ * `containerPort` alone doesn't prove that the app listens there.
+ */
 export function probedPort({ containers }: Subject, service: Service, document: number): Remedy[] {
   const [port, ...others] = containers.flatMap(({ container }) => container.ports ?? []);
   // With several ports, a run can't tell which one is meant.

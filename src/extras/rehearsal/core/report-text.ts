@@ -18,12 +18,14 @@ import { acceptHint, descriptionOf, ruleOf } from './rules.ts';
 export interface TextOptions {
   /** The book's address, with a slash at its end. */
   readonly site?: string | undefined;
-  /** Names a line of the manifest. By default, that's its number. */
+  /** Formats a line number of the manifest, for example as `app.yaml:12`. The default is just the number. */
   readonly nameLine?: (number: number) => string;
 }
 
-/** The fence is longer than any in the reader's lines, so those stay text. */
-function fenced(language: string, lines: readonly string[]): string[] {
+/**
+ * Wraps lines in a code block. Its fence is longer than any run of backticks in them, so they can't close it.
+ */
+function formatCodeBlock(language: string, lines: readonly string[]): string[] {
   const longest = Math.max(2, ...(lines.join('\n').match(/`+/g) ?? []).map(({ length }) => length));
   const fence = '`'.repeat(longest + 1);
   return lines.length > 0 ? [[fence + language, ...lines, fence].join('\n')] : [];
@@ -37,44 +39,44 @@ export function reportText(report: Report, options: TextOptions = {}): string {
     ...assumptions,
   ];
   return [
-    ...worstFirst(report).flatMap(workloadText),
-    ...findingsText(worstFirst(report), options),
+    ...worstFirst(report).flatMap(formatWorkload),
+    ...formatFindings(worstFirst(report), options),
     '## What we assumed',
     assumed.map((text) => `- ${text}`).join('\n'),
   ].join('\n\n');
 }
 
-function workloadText(workload: WorkloadReport): string[] {
+function formatWorkload(workload: WorkloadReport): string[] {
   const rows = workload.results.map(
     ({ event, ending, sentence, scope, isWorseForOtherApp }) =>
       `- ${eventTitles[event]} (${ending ?? 'no verdict'}): ${sentence}${isWorseForOtherApp ? ` ${scope}` : ''}`,
   );
-  return [`## ${workloadWords(workload)}`, rows.join('\n'), quietLine(workload)];
+  return [`## ${formatWorkloadName(workload)}`, rows.join('\n'), quietLine(workload)];
 }
 
-function workloadWords({ key, kind, name }: WorkloadReport): string {
+function formatWorkloadName({ key, kind, name }: WorkloadReport): string {
   const [, namespace] = key.split('/');
   return `${kind} ${code(name)}${namespace === 'default' ? '' : ` in ${code(namespace)}`}`;
 }
 
-interface Sighting {
+interface WorkloadFinding {
   readonly workload: WorkloadReport;
   readonly finding: Finding;
 }
 
-/** Prints each rule once, starting with the most urgent. */
-function findingsText(workloads: readonly WorkloadReport[], options: TextOptions): string[] {
+/** Formats the findings as one section per rule, starting with the most urgent. */
+function formatFindings(workloads: readonly WorkloadReport[], options: TextOptions): string[] {
   const sightings = workloads
     .flatMap((workload) => workload.findings.map((finding) => ({ workload, finding })))
     .filter(({ finding }) => finding.rank !== 'quiet')
     .sort((a, b) => urgencyOf(a.finding) - urgencyOf(b.finding));
   const byRule = groupBy(sightings, ({ finding }) => ruleOf(finding));
-  const sections = [...byRule.values()].flatMap((same) => ruleText(same[0], same, options));
+  const sections = [...byRule.values()].flatMap((same) => formatRule(same[0], same, options));
   return sections.length > 0 ? ['## What we found', ...sections] : [];
 }
 
 function sentencesOf(
-  { workload, finding: { text, events, step } }: Sighting,
+  { workload, finding: { text, events, step } }: WorkloadFinding,
   { site }: TextOptions,
 ): string[] {
   const scope = workload.results.find(
@@ -84,30 +86,38 @@ function sentencesOf(
   return [...text.split(/(?<=\.) (?=[A-Z])/), ...(scope ? [scope] : []), `${explains} explains it.`];
 }
 
-/** What the workloads have in common comes first. Each workload then gets its own sentences, lines and fix. */
-function ruleText(first: Sighting, all: readonly Sighting[], options: TextOptions): string[] {
+/**
+ * Formats one rule's section: the sentences that all workloads share, then each one's own sentences, lines
+ * and fix.
+ */
+function formatRule(first: WorkloadFinding, all: readonly WorkloadFinding[], options: TextOptions): string[] {
   const { nameLine = String } = options;
   const hasOneTitle = all.every(({ finding }) => finding.title === first.finding.title);
   const opening = sentencesOf(first, options);
   const isShared = (sentence = ''): boolean =>
     all.every((each) => sentencesOf(each, options).includes(sentence));
-  // A sentence such as "So it refuses every eviction" makes no sense without the title or the sentence before it.
+  // Only share sentences if the title and the first one are shared too. "So it refuses every eviction" makes
+  // no sense without them.
   const common = (hasOneTitle && isShared(opening[0]) ? opening : opening.slice(-1)).filter(isShared);
   const details = all.flatMap((sighting) => {
     const { title, rank, lines, fix } = sighting.finding;
-    const own = sentencesOf(sighting, options).filter((sentence) => !common.includes(sentence));
+    const specific = sentencesOf(sighting, options).filter((sentence) => !common.includes(sentence));
     const width = Math.max(0, ...lines.map(({ number }) => nameLine(number).length));
     const isNewFix = all.find(({ finding }) => finding.fix?.title === fix?.title) === sighting;
     return [
-      [`${workloadWords(sighting.workload)} (${rank}):`, ...(hasOneTitle ? [] : [title]), ...own].join(' '),
-      ...fenced(
+      [
+        `${formatWorkloadName(sighting.workload)} (${rank}):`,
+        ...(hasOneTitle ? [] : [title]),
+        ...specific,
+      ].join(' '),
+      ...formatCodeBlock(
         '',
         lines.map(({ number, text }) => `${nameLine(number).padStart(width)}  ${text}`),
       ),
       ...(fix
         ? [
             `The fix: ${fix.title}.${isNewFix ? ` We ran all four events with it. ${fix.cost}` : ''}`,
-            ...fenced('diff', fix.diff),
+            ...formatCodeBlock('diff', fix.diff),
           ]
         : []),
     ];

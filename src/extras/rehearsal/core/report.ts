@@ -1,4 +1,7 @@
-/** What a rehearsal is asked, and what it answers. All of it is plain JSON. Sentences have `code` in backticks. */
+/**
+ * The types of a rehearsal's settings and report. All of it is plain JSON. Sentences have `code` in
+ * backticks.
+ */
 import type { Fleet, OutageEvidence } from '../../../explain/questions/fleet.ts';
 import type { ExplainingStep } from '../../../explain/why/steps.ts';
 import { series } from '../../../explain/words.ts';
@@ -13,7 +16,7 @@ export const eventTitles = {
 export type EventName = keyof typeof eventTitles;
 export const eventNames = Object.keys(eventTitles) as EventName[];
 
-/** From the best to the worst. */
+/** The possible outcomes of an event, from best to worst. */
 const endings = [
   'ok',
   'loses-requests',
@@ -24,7 +27,7 @@ const endings = [
   'unreachable',
 ] as const;
 
-/** It's null if the event doesn't apply, or if we can't tell. */
+/** An event's outcome. It's null if the event doesn't apply, or if we can't tell. */
 export type Ending = (typeof endings)[number] | null;
 
 export const badness = (ending: Ending | undefined): number => (ending ? endings.indexOf(ending) : 0);
@@ -39,12 +42,15 @@ export const sigterms = {
 
 export interface Setup {
   readonly nodes: number;
-  /** The command got no `--nodes`, so a failure that more nodes might avoid is only a warning. */
+  /**
+   * Whether `nodes` is a default, because the CLI got no `--nodes`. A failure that more nodes might avoid is
+   * then only a warning.
+   */
   readonly guessesNodes?: boolean;
-  /** At 0, the app is ready when its probe first asks. */
+  /** How long the app takes to start listening. At 0, it passes its first probe. */
   readonly startSeconds: number;
   readonly sigterm: keyof typeof sigterms;
-  /** As kubectl's `--namespace`. Only the command sets it. */
+  /** The namespace to apply to, like kubectl's `--namespace`. Only the CLI sets it. */
   readonly namespace?: string | undefined;
 }
 
@@ -55,21 +61,22 @@ export const START_SECONDS_MAX = 600;
 export const appWords = ({ startSeconds, sigterm }: Setup): string =>
   `${startSeconds > 0 ? `takes ${startSeconds} s to start` : 'starts at once'} and ${sigterms[sigterm].words} on SIGTERM`;
 
-/** One stop of an event's picture. */
+/** One stop (keyframe) in the animation of an event. */
 export interface Shot {
-  /** Since the event began. */
+  /** The simulated time since the event began. */
   readonly micros: number;
   readonly name: string;
   readonly caption: string;
-  /** How long the move to it plays. */
+  /** The duration of the animation from the previous shot to this one. */
   readonly seconds: number;
   readonly fleet: Fleet;
-  /** For how long requests have failed so far, if there were any, and for how long no Pod has been ready. */
+  /** How long requests have failed so far, or undefined if the workload gets none. */
   readonly failedMicros: number | undefined;
+  /** How long no Pod has been ready so far. */
   readonly outageMicros: number;
-  /** Only in the last shot of an unreachable workload: where requests end, such as at an Ingress. */
+  /** Why requests don't reach an unreachable workload. Only set in the last shot. */
   readonly deadEnd?: string | undefined;
-  /** Only in an outage's last shot: the Pods when it began, and why none of them was ready. */
+  /** The Pods at the start of an outage, and why none was ready. Only set in the last shot. */
   readonly evidence?: OutageEvidence;
 }
 
@@ -77,9 +84,9 @@ export interface EventResult {
   readonly event: EventName;
   readonly ending: Ending;
   readonly sentence: string;
-  /** There are none if the event didn't run. */
+  /** The animation's keyframes. Empty if the event didn't run. */
   readonly shots: readonly Shot[];
-  /** What the other app showed. */
+  /** A sentence on whether the outcome is the same for an app that starts and stops differently. */
   readonly scope?: string;
   readonly dependsOnApp?: boolean;
   readonly isWorseForOtherApp?: boolean;
@@ -100,7 +107,7 @@ export interface Fix {
   readonly manifest: string;
 }
 
-/** From the most to the least urgent. */
+/** The severities of a finding, from most to least urgent. */
 export const ranks = ['fatal', 'outage', 'depends', 'quiet'] as const;
 
 export interface Finding {
@@ -111,9 +118,11 @@ export interface Finding {
   readonly title: string;
   readonly text: string;
   readonly lines: readonly Line[];
-  /** The line that gets the note in a pull request. */
+  /** The line of the manifest to annotate in a pull request. */
   readonly line: number;
-  /** The workload's annotation accepts it, so its rank is `quiet`. */
+  /**
+   * Whether the workload's `one-pod/accept` annotation lists this finding's rule. If so, the rank is `quiet`.
+   */
   readonly isAccepted?: boolean;
   readonly step: ExplainingStep;
   readonly fix?: Fix;
@@ -123,7 +132,7 @@ export interface WorkloadReport {
   readonly key: string;
   readonly kind: string;
   readonly name: string;
-  /** The Service that's meant for it. */
+  /** The name of the workload's first Service that isn't headless. */
   readonly service: string | undefined;
   readonly results: readonly EventResult[];
   /** The most urgent comes first. */
@@ -137,11 +146,11 @@ export interface Report {
   /** In the manifest's order. */
   readonly workloads: readonly WorkloadReport[];
   readonly assumptions: readonly string[];
-  /** What's still to do. */
+  /** The phase that the rehearsal is in. The report is partial until `done`. */
   readonly stage: 'events' | 'other app' | 'fixes' | 'done';
 }
 
-/** Lower is more urgent. */
+/** Returns a sort key for a finding. Lower is more urgent. */
 export const urgencyOf = (finding: Finding | undefined): number =>
   finding ? ranks.indexOf(finding.rank) : ranks.length;
 
@@ -153,12 +162,14 @@ export function worstFirst({ workloads }: Report): WorkloadReport[] {
   );
 }
 
-/** In one line: the findings that most manifests have, the accepted ones, what we played, and what we assumed. */
+/**
+ * Returns a workload's footnote: its minor and accepted findings, the events that ran, and the assumptions.
+ */
 export function quietLine(workload: WorkloadReport): string {
   const quiet = workload.findings
     .filter(({ rank }) => rank === 'quiet')
     .map(({ title, isAccepted }) => (isAccepted ? `Accepted: ${title}` : title));
-  return [...quiet, playedWords(workload), workload.unchecked].filter(Boolean).join(' ');
+  return [...quiet, describePlayedEvents(workload), workload.unchecked].filter(Boolean).join(' ');
 }
 
 const eventNouns: Readonly<Record<EventName, string>> = {
@@ -168,7 +179,7 @@ const eventNouns: Readonly<Record<EventName, string>> = {
   'node-loss': 'the loss of a node',
 };
 
-function playedWords({ findings, results }: WorkloadReport): string {
+function describePlayedEvents({ findings, results }: WorkloadReport): string {
   const played = results.filter(({ shots }) => shots.length > 0).map(({ event }) => eventNouns[event]);
   const isWorse =
     findings.every(({ rank }) => rank === 'quiet') &&

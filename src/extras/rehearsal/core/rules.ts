@@ -1,6 +1,7 @@
 /**
- * The names of the rehearsal's rules, by a finding's id. Teams put these names in annotations, so tests/released holds
- * them. If you split a rule, give each part the old name as a former one.
+ * The names of the rehearsal's rules, keyed by a finding's id. Teams put these names in annotations, so they
+ * must not change, which tests/released checks. If you split a rule, add the old name to each part's
+ * `formerNames`.
  */
 import type { Finding } from './report.ts';
 
@@ -49,7 +50,7 @@ export const rules = {
   noVolume: ['no-matching-volume', "No volume fits a Pod's claim.", 'no-volume'],
   input: ['input', "The input can't be used."],
   unexplained: ['unexplained', "A Pod doesn't get ready, and we can't say why."],
-  // The other ids are the kinds of `why`'s causes.
+  // The remaining ids are the kinds of causes that `one-pod why` diagnoses.
   excluded: ['excluded', NO_NODE],
   cordoned: ['cordoned', NO_NODE],
   notReady: ['not-ready', NO_NODE],
@@ -170,13 +171,19 @@ type Identified = Pick<Finding, 'id'>;
 
 const byId = new Map<string | undefined, Rule>(Object.entries(rules));
 
-/** If a workload has several findings of one rule, each id ends in a number in backticks. */
+/**
+ * Looks up a finding's rule. Ignores the id's suffix, a number in backticks that tells findings of one rule
+ * apart.
+ */
 const entryOf = ({ id }: Identified): Rule => byId.get(id.split(' `')[0]) ?? rules.unexplained;
 
 export const ruleOf = (finding: Identified): string => entryOf(finding)[0];
 export const descriptionOf = (finding: Identified): string => entryOf(finding)[1];
 
-/** On a workload, it lists the rules whose findings a team accepts: `one-pod/accept: budget, host-path`. */
+/**
+ * The workload annotation that lists the rules whose findings a team accepts: `one-pod/accept: budget,
+ * host-path`.
+ */
 export const ACCEPT_ANNOTATION = 'one-pod/accept';
 
 export function accepts(annotation: string, finding: Identified): boolean {

@@ -1,4 +1,7 @@
-/** Cuts a recording down to a picture's stops. The first change of each kind plays slowly, and the others hurry. */
+/**
+ * Picks the keyframes ("shots") of an event's animation from its snapshots. The first change of each kind
+ * plays slowly, and repeats play quickly.
+ */
 import type { Fleet, FleetPod } from '../../../explain/questions/fleet.ts';
 import type { Played } from './events.ts';
 import type { Fault } from './fault.ts';
@@ -16,9 +19,9 @@ const openings: Readonly<Record<EventName, string>> = {
   'node-loss': 'All is well, until a node loses power.',
 };
 
-type Beat = readonly [name: string, caption: string];
+type Change = readonly [name: string, caption: string];
 
-function beatBetween(before: Fleet, after: Fleet): Beat | undefined {
+function describeFleetChange(before: Fleet, after: Fleet): Change | undefined {
   for (const [index, { name, isDown, isReady, isCordoned }] of after.nodes.entries()) {
     const was = before.nodes[index];
     if (isDown && !was?.isDown) return ['Power off', `${name} dies. The control plane doesn't know yet.`];
@@ -28,19 +31,19 @@ function beatBetween(before: Fleet, after: Fleet): Beat | undefined {
   }
   if (after.rejection && !before.rejection) return ['Rejected', 'The API server rejects the next Pod.'];
   for (const pod of after.pods) {
-    const beat = beatOfPod(
+    const change = describePodChange(
       before.pods.find(({ uid }) => uid === pod.uid),
       pod,
     );
-    if (beat) return beat;
+    if (change) return change;
   }
   return after.pods.length < before.pods.length ? ['Gone', 'The old Pod is gone.'] : undefined;
 }
 
-function beatOfPod(
+function describePodChange(
   was: FleetPod | undefined,
   { state, node, isHeld, requests, trouble }: FleetPod,
-): Beat | undefined {
+): Change | undefined {
   if (requests === 'failed' && was?.requests !== 'failed')
     return ['Failing', "A Pod isn't listening, but the Service sends it requests. They fail."];
   if (was?.requests === 'failed' && !requests)
@@ -54,7 +57,9 @@ function beatOfPod(
   return state === 'ready' ? ['Ready', `A new Pod on ${node} is ready.`] : undefined;
 }
 
-/** By the end, the Pods are usually back, so the last shot keeps the outage's first moment. */
+/**
+ * Returns the state at the start of an outage, for the last shot to show. By then, the Pods are usually back.
+ */
 function evidenceOf(
   { event, ending, takes }: Played,
   idleBudget: string | undefined,
@@ -77,19 +82,24 @@ function evidenceOf(
 
 export function shotsOf(played: Played, sentence: string, fault: Fault | undefined): Shot[] {
   const { event, takes } = played;
-  const beats = takes.flatMap(({ fleet }, index) => {
+  const changes = takes.flatMap(({ fleet }, index) => {
     const before = takes[index - 1];
-    const beat = before && beatBetween(before.fleet, fleet);
-    return beat ? [{ index, name: beat[0], caption: beat[1] }] : [];
+    const change = before && describeFleetChange(before.fleet, fleet);
+    return change ? [{ index, name: change[0], caption: change[1] }] : [];
   });
-  const firsts = beats.filter((beat) => beats.find(({ name }) => name === beat.name) === beat);
-  const others = beats.filter((beat) => !firsts.includes(beat));
+  const firsts = changes.filter((change) => changes.find(({ name }) => name === change.name) === change);
+  const others = changes.filter((change) => !firsts.includes(change));
   const stride = Math.ceil(others.length / QUICK_SHOTS_MAX);
-  const kept = beats.filter((beat) => firsts.includes(beat) || others.indexOf(beat) % stride === 0);
+  const selected = changes.filter(
+    (change) => firsts.includes(change) || others.indexOf(change) % stride === 0,
+  );
   const hasRequests = event !== 'start' && takes[0]?.fleet.pods.some(({ requests }) => requests);
   return [
     { index: 0, name: 'Before', caption: openings[event], seconds: 0 },
-    ...kept.map((beat) => ({ ...beat, seconds: firsts.includes(beat) ? SLOW_SECONDS : QUICK_SECONDS })),
+    ...selected.map((change) => ({
+      ...change,
+      seconds: firsts.includes(change) ? SLOW_SECONDS : QUICK_SECONDS,
+    })),
     {
       index: takes.length - 1,
       name: 'The end',

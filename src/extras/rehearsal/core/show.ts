@@ -9,7 +9,10 @@ import { filesOfFolder, readSources } from './sources/sources.ts';
 
 export type Rehearsed = { readonly report: Report } | { readonly problem: Problem };
 
-/** The manifest that a reader's files add up to. If there's a problem, they may have to pick one of the overlays. */
+/**
+ * The result of combining a reader's files into one manifest. If several Kustomize overlays conflict,
+ * `overlays` lists them for the reader to pick from.
+ */
 export interface Built {
   readonly manifest?: string;
   readonly problem?: Problem | undefined;
@@ -17,8 +20,9 @@ export interface Built {
 }
 
 /**
- * @param texts by path, such as `/shop/prod/patch.yaml`
- * @param folder such as `shop/prod`, or empty for all files
+ * Combines files into one manifest, and sends the result to the page.
+ * @param texts the files' contents by path, such as `/shop/prod/patch.yaml`
+ * @param folder the overlay to build, such as `shop/prod`, or empty for all files
  */
 export async function showBuilt(texts: Readonly<Record<string, string>>, folder: string): Promise<void> {
   const send = (built: Built): void => host.output({ kind: 'object', value: { built } }, '');
@@ -38,7 +42,7 @@ export async function showBuilt(texts: Readonly<Record<string, string>>, folder:
 
 export async function showRehearsal(manifest: string, setup: Setup): Promise<void> {
   const send = (rehearsed: Rehearsed): void => host.output({ kind: 'object', value: { rehearsed } }, '');
-  // The page has no use for the traces, and they'd keep every cluster in memory.
+  // Don't register clusters with the host. The page doesn't need their traces, and they'd all stay in memory.
   host.clusterCreated = () => {};
   try {
     const { workloads } = await rehearse(manifest, setup, { onProgress: (report) => send({ report }) });

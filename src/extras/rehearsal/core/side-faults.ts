@@ -8,11 +8,14 @@ import type { Autoscaler } from './plan.ts';
 import { field, longerGrace } from './remedies.ts';
 
 export function sideFaultOf(played: Played): Fault | undefined {
-  if (played.event === 'start') return blindAutoscaler(played);
-  return played.event === 'rollout' ? slowHook(played) : undefined;
+  if (played.event === 'start') return findAutoscalerWithoutRequests(played);
+  return played.event === 'rollout' ? findSlowHook(played) : undefined;
 }
 
-function blindAutoscaler({ stage, subject: { autoscaler, containers } }: Played): Fault | undefined {
+function findAutoscalerWithoutRequests({
+  stage,
+  subject: { autoscaler, containers },
+}: Played): Fault | undefined {
   if (!autoscaler) return undefined;
   const stored = stage.watch
     .list<Autoscaler>('HorizontalPodAutoscaler')
@@ -33,8 +36,11 @@ function blindAutoscaler({ stage, subject: { autoscaler, containers } }: Played)
   };
 }
 
-/** The kubelet sends SIGTERM when the hook is done, or else when the grace period is over. */
-function slowHook({ stage, subject, takes }: Played): Fault | undefined {
+/**
+ * Finds a preStop hook that uses up the grace period. The sign is that SIGTERM, which normally follows the
+ * hook, only came when that period was over.
+ */
+function findSlowHook({ stage, subject, takes }: Played): Fault | undefined {
   const grace = subject.spec.terminationGracePeriodSeconds ?? 30;
   const hooked = subject.containers.filter(({ container }) => container.lifecycle?.preStop);
   const take = takes.find(({ fleet }) => fleet.pods.some(({ state }) => state === 'stopping'));

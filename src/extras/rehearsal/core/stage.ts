@@ -1,4 +1,7 @@
-/** A new cluster with the manifest on it. It records how each workload's fleet changes. */
+/**
+ * A simulated cluster on which a rehearsal plays its events. It takes a snapshot of a workload's fleet (its
+ * Pods and the nodes) whenever that changes.
+ */
 import { Cluster, type Pod } from '#engine';
 import type { Event } from '../../../engine/api/generated/core-v1.ts';
 import { readKinds } from '../../../engine/workbench/export/fields.ts';
@@ -15,14 +18,17 @@ import { sigterms } from './report.ts';
 import { UnluckyNode } from './unlucky-node.ts';
 
 export interface Take {
-  /** Since the event began. */
+  /** The simulated time since the event began. */
   readonly micros: number;
   readonly fleet: Fleet;
 }
 
-/** In seconds: how long we wait for news beyond a workload's own delays, and for a controller that's backing off. */
-const PATIENCE = 60;
-const BACK_OFF = 400;
+/**
+ * How long to wait for progress beyond a workload's own delays, and how much longer if a controller is
+ * backing off.
+ */
+const PATIENCE_SECONDS = 60;
+const BACK_OFF_SECONDS = 400;
 
 export const readyPods = ({ pods, nodes }: Fleet): FleetPod[] =>
   pods.filter(
@@ -33,20 +39,26 @@ export class Stage {
   readonly cluster: Cluster;
   readonly watch = new FleetWatch();
   readonly plan: Plan;
-  readonly #onNews: (() => void) | undefined;
-  readonly #takes = new Map<Subject, Take[]>();
+  readonly #onPodChange: (() => void) | undefined;
+  readonly #snapshots = new Map<Subject, Take[]>();
   readonly #lastJson = new Map<Subject, string>();
-  /** A Pod that crashes goes through the same states again and again, which isn't news. */
+  /**
+   * The states that each Pod has been in. A crashing Pod repeats the same ones, which doesn't count as
+   * progress.
+   */
   readonly #seen = new Set<string>();
-  /** A workload's first Pod, if its `nodeName` names no node. Kubernetes deletes it, and each replacement, too. */
+  /**
+   * The first Pod of each workload whose `nodeName` doesn't exist. It's saved for the diagnosis, because
+   * Kubernetes deletes it and every replacement.
+   */
   readonly #orphans = new Map<Subject, Pod>();
-  #newsAt = 0;
+  #lastProgressAt = 0;
   #began = 0;
 
-  /** @param onNews is called whenever a Pod reaches a new state */
-  constructor(plan: Plan, onNews?: () => void) {
+  /** @param onPodChange called whenever a Pod reaches a new state */
+  constructor(plan: Plan, onPodChange?: () => void) {
     this.plan = plan;
-    this.#onNews = onNews;
+    this.#onPodChange = onPodChange;
     const server = {
       startSeconds: plan.setup.startSeconds,
       stopSeconds: sigterms[plan.setup.sigterm].seconds,
@@ -59,7 +71,7 @@ export class Stage {
     });
   }
 
-  /** Throws BadInput if kubectl rejects an object. */
+  /** Prepares the cluster and applies the manifest. Throws BadInput if kubectl rejects an object. */
   async apply(): Promise<Applied> {
     const { cluster, watch, plan } = this;
     await cluster.sleep('0s');
@@ -71,18 +83,18 @@ export class Stage {
     return applyValid(cluster, plan.applied, plan.setup.namespace);
   }
 
-  /** Starts a new recording. */
+  /** Discards the snapshots so far, and starts recording a new event. */
   begin(): void {
-    this.#began = this.#newsAt = this.cluster.now;
-    this.#takes.clear();
+    this.#began = this.#lastProgressAt = this.cluster.now;
+    this.#snapshots.clear();
     this.#lastJson.clear();
     this.#record();
   }
 
-  /** The recording so far. Its last take is the present. */
+  /** Returns a workload's snapshots so far, ending with its current state. */
   takesOf(subject: Subject): Take[] {
     return [
-      ...(this.#takes.get(subject) ?? []),
+      ...(this.#snapshots.get(subject) ?? []),
       { micros: this.cluster.now - this.#began, fleet: this.fleetOf(subject) },
     ];
   }
@@ -115,11 +127,11 @@ export class Stage {
     const orphan = this.#orphans.get(subject);
     const pod = orphan ?? this.podsOf(subject).find((each) => !['ready', 'stopping'].includes(stateOf(each)));
     const stored = [...readKinds.keys()].flatMap((kind) => this.watch.list(kind));
-    const found = pod
+    const cause = pod
       ? await causeOfPod(exportOf(orphan ? [...stored, orphan] : stored), pod)
       : rejection && causeOfRejection(rejection);
     const { manifest, mismatches } = this.plan;
-    return found ? inManifest(found, manifest.objects, subject.document, mismatches) : undefined;
+    return cause ? inManifest(cause, manifest.objects, subject.document, mismatches) : undefined;
   }
 
   stored<T extends Workload = Workload>({ kind, key }: Subject): T | undefined {
@@ -131,7 +143,7 @@ export class Stage {
     return Math.max(1, (stored && wantedBy(stored)) ?? 1, subject.autoscaler?.[0].spec?.minReplicas ?? 1);
   }
 
-  /** Whether it has all its Pods, they're ready, and no other is on its way out. */
+  /** Whether a workload has all its Pods, all are ready, and none is terminating. */
   isWhole(subject: Subject): boolean {
     const fleet = this.fleetOf(subject);
     return (
@@ -155,31 +167,32 @@ export class Stage {
       const hooks =
         JSON.stringify(containers.map(({ container }) => container.lifecycle?.postStart)).match(/\d+/g) ?? [];
       const { minReadySeconds = 0 } = (workload.spec ?? {}) as { minReadySeconds?: number };
-      const own = [
+      const waits = [
         ...probing,
-        ...hooks.map((each) => Math.min(Number(each), BACK_OFF)),
+        ...hooks.map((each) => Math.min(Number(each), BACK_OFF_SECONDS)),
         minReadySeconds,
         spec.terminationGracePeriodSeconds ?? 30,
       ];
-      return own.reduce((sum, each) => sum + each, this.fleetOf(subject).rejection ? BACK_OFF : 0);
+      return waits.reduce((sum, each) => sum + each, this.fleetOf(subject).rejection ? BACK_OFF_SECONDS : 0);
     });
-    return PATIENCE + this.plan.setup.startSeconds + Math.min(Math.max(...delays), 7_200);
+    return PATIENCE_SECONDS + this.plan.setup.startSeconds + Math.min(Math.max(...delays), 7_200);
   }
 
   /** Lets time pass until `isDone`, or until nothing new has happened for a while. */
   async until(isDone: () => boolean, atLeastSeconds = 0): Promise<void> {
     const { cluster, plan } = this;
     const from = cluster.now;
-    // A controller whose Pods fail at once makes new ones forever.
-    const mostNews =
+    // Limit the number of state changes, because a controller whose Pods fail at once makes new ones forever.
+    const seenMax =
       this.#seen.size +
       20 * plan.subjects.reduce((sum, each) => sum + this.wanted(each) + plan.setup.nodes, 0);
-    while (!isDone() && this.#seen.size < mostNews) {
-      const quiet = (cluster.now - Math.max(from, this.#newsAt)) / 1e6;
+    while (!isDone() && this.#seen.size < seenMax) {
+      const quiet = (cluster.now - Math.max(from, this.#lastProgressAt)) / 1e6;
       if (quiet > this.patience && cluster.now - from > atLeastSeconds * 1e6) return;
       await cluster.sleep(quiet > 10 ? '5s' : '1s');
     }
-    // kube-proxy writes its rules once a second. Without a readiness probe, a Pod is ready before its app listens.
+    // Let things settle: kube-proxy writes its rules once a second, and a Pod without a readiness probe is
+    // ready before its app listens.
     await cluster.sleep(`${2 + plan.setup.startSeconds}s`);
   }
 
@@ -197,16 +210,16 @@ export class Stage {
       const json = JSON.stringify(fleet);
       if (json === this.#lastJson.get(subject)) continue;
       this.#lastJson.set(subject, json);
-      const takes = this.#takes.get(subject) ?? [];
-      takes.push({ micros: now - this.#began, fleet });
-      this.#takes.set(subject, takes);
+      const snapshots = this.#snapshots.get(subject) ?? [];
+      snapshots.push({ micros: now - this.#began, fleet });
+      this.#snapshots.set(subject, snapshots);
       if (this.#orphans.has(subject)) continue;
       this.#noteOrphan(subject);
       const before = this.#seen.size;
       for (const { uid, state } of fleet.pods) this.#seen.add(`${uid} ${state}`);
       if (this.#seen.size === before) continue;
-      this.#newsAt = now;
-      this.#onNews?.();
+      this.#lastProgressAt = now;
+      this.#onPodChange?.();
     }
   }
 }

@@ -63,7 +63,10 @@ function uncheckedRequests({ spec }: Template, services: readonly Service[]): st
   return spec.hostNetwork ? because("the Pods use their node's network") : undefined;
 }
 
-/** A NetworkPolicy depends on the clients' namespaces and labels, which we don't know. */
+/**
+ * Says that a NetworkPolicy for these Pods wasn't checked. It depends on the clients' namespaces and labels,
+ * which we don't know.
+ */
 function uncheckedPolicy(
   { namespace, labels }: Template,
   objects: readonly KubeObject[],

@@ -1,4 +1,7 @@
-/** A failure only counts if the manifest alone proves it. Otherwise, it's a warning. */
+/**
+ * Downgrades a failure to a warning if it depends on something outside the manifest, such as the size of the
+ * nodes.
+ */
 import type { KubeObject } from '../../../engine/api/object.ts';
 import {
   customPodOwner,
@@ -12,9 +15,18 @@ import type { Played } from './events.ts';
 import type { Fault } from './fault.ts';
 import type { Remedy } from './remedies.ts';
 
-/** The workload's own Pods are in the way. `withNodeCount` decides whether that's a failure. */
-const ownRules: readonly Cause['kind'][] = ['ports', 'antiAffinity', 'avoided', 'spread', 'volumePlace'];
-const references: readonly Cause['kind'][] = ['no object', 'no key', 'not admitted', 'claim'];
+/**
+ * The causes where a workload's own placement rules block a Pod. `withNodeCount` decides whether that's a
+ * failure.
+ */
+const placementCauses: readonly Cause['kind'][] = [
+  'ports',
+  'antiAffinity',
+  'avoided',
+  'spread',
+  'volumePlace',
+];
+const referenceCauses: readonly Cause['kind'][] = ['no object', 'no key', 'not admitted', 'claim'];
 
 /** A sentence about what a failure depends on, if we can't know it. */
 export function unknownBehind(played: Played, fault: Fault): string | undefined {
@@ -34,7 +46,7 @@ export function unknownBehind(played: Played, fault: Fault): string | undefined 
   // No image has a program called `npm start`, but any other name may be right.
   const isProgramUnknown = cause.kind === 'no program' && !cause.clues[0]?.value?.includes(' ');
   if (cause.step === 19 || isProgramUnknown) return "It depends on your image, which we don't have.";
-  const isMissing = event === 'start' && cause.blame === 'missing' && !ownRules.includes(cause.kind);
+  const isMissing = event === 'start' && cause.blame === 'missing' && !placementCauses.includes(cause.kind);
   return isMissing ? 'Your cluster may have what ours lacks.' : undefined;
 }
 
@@ -47,7 +59,7 @@ function customResourceBehind({ stage, subject, cause }: Played, fault: Fault): 
     const labels = budget?.spec?.selector?.matchLabels;
     return customScaler(subject, objects) ?? (budget && labels && customPodOwner(budget, labels, objects));
   }
-  const { object, name } = (cause && references.includes(cause.kind) && cause.clues[0]) || {};
+  const { object, name } = (cause && referenceCauses.includes(cause.kind) && cause.clues[0]) || {};
   if (!object || !name) return undefined;
   return customResourcesIn(objects, subject.namespace).find((each) => {
     const text = JSON.stringify(each).toLowerCase();
@@ -55,7 +67,10 @@ function customResourceBehind({ stage, subject, cause }: Played, fault: Fault): 
   });
 }
 
-/** Says so if more nodes might avoid a failure. It's then a warning, unless the reader chose the number. */
+/**
+ * Adds a note to a fault that more nodes might avoid. Also makes it a warning, unless the user chose the node
+ * count.
+ */
 export function withNodeCount({ stage, subject, cause, event }: Played, fault: Fault): Fault {
   const { setup, subjects } = stage.plan;
   // A DaemonSet grows with the cluster, and a Pod that names its nodes has no use for others.
@@ -69,7 +84,7 @@ export function withNodeCount({ stage, subject, cause, event }: Played, fault: F
   const lacksNode =
     cause?.kind === 'volumePlace'
       ? event === 'drain'
-      : cause && [...ownRules, 'podCount'].includes(cause.kind);
+      : cause && [...placementCauses, 'podCount'].includes(cause.kind);
   if (!lacksNode || isPinned || (fault.rank !== 'fatal' && fault.id !== 'stranded')) return fault;
   const isOnePerNode = subjects.length === 1 && (fault.id === 'ports' || fault.id === 'antiAffinity');
   const needed = stage.wanted(subject) + (event === 'start' ? 0 : 1);
@@ -86,7 +101,10 @@ export function withNodeCount({ stage, subject, cause, event }: Played, fault: F
     : { ...fault, text: `${fault.text} ${need}.` };
 }
 
-/** The `--namespace` that would end a failure. A manifest that creates its namespace is meant to work without the flag. */
+/**
+ * Returns the `--namespace` that would avoid a failure. Ignores a namespace that the manifest creates, since
+ * it's then meant to work without the flag.
+ */
 function namespaceBehind({ stage: { plan }, subject }: Played, fault: Fault): string | undefined {
   const obstacles = plan.mismatches.filter(
     ({ workload, isDeadEnd, blocks }) => workload === subject.document && (isDeadEnd || blocks),
@@ -98,12 +116,13 @@ function namespaceBehind({ stage: { plan }, subject }: Played, fault: Fault): st
   return !isCreated && obstacles.every(({ matchesIn }) => matchesIn) ? name : undefined;
 }
 
+/** Returns the values that we made up for the manifest's placeholders, and that may have caused the fault. */
 function guessesBehind({ stage, cause, ending }: Played, { places }: Fault): Guess[] {
   const { guesses } = stage.plan.manifest;
-  // A mismatch that depends on a guess is never a dead end.
+  // A workload is never reported as unreachable because of a guessed value.
   if (ending === 'unreachable') return [];
-  // A reference's place is its `name`, and its `key` is next to that.
-  if (cause && references.includes(cause.kind))
+  // Check the whole reference and not only its `name`, because its `key` may be a guess too.
+  if (cause && referenceCauses.includes(cause.kind))
     return guessesIn(
       guesses,
       cause.places.map((place) =>

@@ -1,6 +1,6 @@
 /**
- * A ReadWriteOnce disk is attached to one node at a time, and the scheduler doesn't look at which one. So a second Pod
- * with that disk only starts if it happens to land on the first one's node.
+ * Simulates the worst placement for Pods that share a disk. A ReadWriteOnce disk is attached to one node at a
+ * time, and the scheduler ignores which. So a second Pod only starts if it happens to land on that node.
  */
 import type { ScorePlugin } from '#engine';
 import type { PodSpec } from '../../../engine/api/generated/core-v1.ts';
@@ -10,7 +10,7 @@ import type { Fleet } from '../../../explain/questions/fleet.ts';
 export const claimsOf = ({ spec }: { readonly spec: DeepReadonly<PodSpec> }): string[] =>
   (spec.volumes ?? []).flatMap((volume) => volume.persistentVolumeClaim?.claimName ?? []);
 
-/** Of the nodes that pass every filter, it picks one where no other Pod has the Pod's claims. */
+/** A Score plugin that prefers nodes where no other Pod uses this Pod's claims. */
 export const UnluckyNode: ScorePlugin = {
   name: 'UnluckyNode',
   score: (pod, node) =>

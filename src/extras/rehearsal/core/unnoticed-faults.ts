@@ -1,4 +1,7 @@
-/** Faults that a run survives, because a stand-in has no data and starts on time, and our cluster has room for it. */
+/**
+ * Finds faults that don't make the simulation fail, because its stand-in apps have no data and start on time,
+ * and its cluster has spare capacity.
+ */
 import { code } from '../../../explain/words.ts';
 import type { Played } from './events.ts';
 import type { Fault } from './fault.ts';
@@ -8,18 +11,20 @@ import { isFatal } from './report.ts';
 import { readyPods } from './stage.ts';
 import { hasLastingVolume, outsideClaimOf } from './volumes.ts';
 
-/** Unlike Redis, these are rarely used as a cache. */
+/** Matches the images of databases whose data matters. Redis is left out, because it's often just a cache. */
 const DURABLE_DATABASES = /(?:^|\/)(?:postgres(?:ql)?|postgis|mysql|mariadb|mongo(?:db)?)(?:[:@]|$)/;
 
 export function unnoticedFaultOf(played: Played): Fault | undefined {
   const { event, ending } = played;
-  if (event === 'drain') return dataLeftBehind(played) ?? dataLost(played);
+  if (event === 'drain') return findHostPathFault(played) ?? findEmptyDatabaseFault(played);
   if (event === 'rollout')
-    return !isFatal(ending) && waitsForNewPod(played) ? (heldDisk(played) ?? heldDevice(played)) : undefined;
+    return !isFatal(ending) && waitsForNewPod(played)
+      ? (findHeldDiskFault(played) ?? findHeldDeviceFault(played))
+      : undefined;
   return event === 'start' && ending !== 'stuck' ? impatientProbe(played) : undefined;
 }
 
-function dataLeftBehind({ subject: { nodeData, spec }, takes }: Played): Fault | undefined {
+function findHostPathFault({ subject: { nodeData, spec }, takes }: Played): Fault | undefined {
   const nodes = new Set(takes.flatMap(({ fleet }) => fleet.pods.flatMap(({ node }) => node ?? [])));
   if (!nodeData || nodes.size < 2) return undefined;
   // All our nodes get the labels that a Pod asks for, but only one of the reader's may have them.
@@ -37,7 +42,7 @@ function dataLeftBehind({ subject: { nodeData, spec }, takes }: Played): Fault |
   };
 }
 
-function dataLost({ subject }: Played): Fault | undefined {
+function findEmptyDatabaseFault({ subject }: Played): Fault | undefined {
   // With a `command`, the image is often only there for a client such as `psql`.
   const database = subject.containers.find(
     ({ container: { image = '', command }, isInit }) => !isInit && !command && DURABLE_DATABASES.test(image),
@@ -58,8 +63,11 @@ function dataLost({ subject }: Played): Fault | undefined {
 const waitsForNewPod = ({ takes, stage, subject }: Played): boolean =>
   takes.every(({ fleet }) => readyPods(fleet).length >= stage.wanted(subject));
 
-/** A team that runs several replicas on one claim already knows that they can share it. */
-function heldDisk({ stage, subject }: Played): Fault | undefined {
+/**
+ * Warns that a rollout can get stuck on a ReadWriteOnce disk from outside the manifest. Only applies to one
+ * replica, because several replicas evidently can share the claim.
+ */
+function findHeldDiskFault({ stage, subject }: Played): Fault | undefined {
   const { manifest, setup } = stage.plan;
   const claim = outsideClaimOf(subject, manifest.objects);
   const { nodeName, nodeSelector, volumes = [] } = subject.spec;
@@ -77,7 +85,7 @@ function heldDisk({ stage, subject }: Played): Fault | undefined {
   };
 }
 
-function heldDevice({ subject }: Played): Fault | undefined {
+function findHeldDeviceFault({ subject }: Played): Fault | undefined {
   const device = deviceOf(subject);
   if (!device) return undefined;
   return {

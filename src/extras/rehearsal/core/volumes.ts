@@ -7,10 +7,13 @@ import type { Place } from '../../../explain/manifest/lines.ts';
 import { namespaceOf, type Template, wellFormed } from '../../../explain/manifest/templates.ts';
 import { claimsOf } from './unlucky-node.ts';
 
-/** Each Pod gets its own copy of these. */
+/** The volume types of which each Pod gets its own copy. */
 const PRIVATE_VOLUMES = ['emptyDir', 'ephemeral', 'configMap', 'secret', 'projected', 'downwardAPI', 'image'];
 
-/** What belongs to the node, such as its sockets and logs. A Pod wants those of whichever node it's on. */
+/**
+ * Matches host paths that belong to the node, such as sockets and logs. They aren't app data that a move
+ * would lose.
+ */
 const NODE_PATHS =
   /^\/(?:$|(?:dev|proc|sys|run|etc|boot|lib|lib64|s?bin|usr\/(?:s?bin|lib|src|share)|opt\/cni|var\/(?:run|log|cache|lib\/(?:kubelet|docker|containerd)))(?:\/|$)|tmp\/?$)|\.sock$/;
 
@@ -19,7 +22,10 @@ const isWritten = ({ containers }: Template, volume: string): boolean =>
     container.volumeMounts?.some(({ name, readOnly }) => name === volume && !readOnly),
   );
 
-/** Two Pods that write to one folder can pass every event, and still corrupt their data. */
+/**
+ * Whether the Pods have a claim, or write to another shared volume. Two such Pods can pass the rehearsal and
+ * still corrupt their data.
+ */
 export const sharesFolder = (template: Template): boolean =>
   (template.spec.volumes ?? []).some(
     (volume) =>
@@ -32,7 +38,7 @@ export const hasLastingVolume = (template: Template): boolean =>
   sharesFolder(template) || Boolean(template.workload.spec?.volumeClaimTemplates?.length);
 
 export interface NodeData {
-  /** Such as `/srv/ledger`. */
+  /** The path on the node, such as `/srv/ledger`. */
   readonly path: string;
   readonly place: Place;
 }
@@ -66,7 +72,10 @@ export function nodeDataOf(template: Template, objects: readonly KubeObject[]): 
   )[0];
 }
 
-/** A PersistentVolumeClaim whose disk exists outside the manifest. The engine only attaches the disks that it has created. */
+/**
+ * Returns the name of a claim whose disk exists outside the manifest. The engine can't simulate attaching
+ * such a disk.
+ */
 export function outsideClaimOf(template: Template, objects: readonly KubeObject[]): string | undefined {
   const claims = wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
   const disks = wellFormed<PersistentVolume>(objects, 'PersistentVolume').filter(([{ spec = {} }]) =>

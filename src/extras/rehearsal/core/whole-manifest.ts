@@ -15,14 +15,17 @@ import { uncheckedWorkloads } from './unchecked.ts';
 export interface WholeManifest {
   readonly groups: readonly Plan[];
   readonly assumptions: readonly string[];
-  /** Adds what only the whole manifest shows to an entry from a group's day. */
+  /** Adds the problems that only show with the whole manifest to a result from a single group's run. */
   amend(entry: Entry): Entry;
 }
 
-/** Throws BadInput if kubectl rejects an object, or if nothing in the manifest could lead to a Pod. */
-export async function checkWhole(plan: Plan, onNews: () => void): Promise<WholeManifest> {
+/**
+ * Applies the manifest and splits it into groups. Throws BadInput if kubectl rejects an object, or if nothing
+ * in the manifest could lead to a Pod.
+ */
+export async function checkWhole(plan: Plan, onPodChange: () => void): Promise<WholeManifest> {
   const { subjects, manifest } = plan;
-  const stage = new Stage(plan, onNews);
+  const stage = new Stage(plan, onPodChange);
   const { skipped, tooLarge } = await stage.apply();
   if (!manifest.objects.some((object) => makesPods(object) || isCustom(object)))
     throw new BadInput(

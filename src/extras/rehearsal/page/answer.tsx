@@ -1,4 +1,4 @@
-/** The answer: four rows, and the findings of the one that's selected. */
+/** Shows a rehearsal's results: a row for each of the four events, and the findings of the selected one. */
 import type { ComponentChildren, ComponentProps } from 'preact';
 import { Sentence } from '../../../browser/pages/why/sentence.tsx';
 import { Badge } from '../../../browser/pictures/shapes/process.tsx';
@@ -15,7 +15,7 @@ import { acceptHint } from '../core/rules.ts';
 import { CopyButton } from './copy-button.tsx';
 import type { StoreProps } from './rehearsal-store.ts';
 
-function signOf({ results, findings }: WorkloadReport, event: EventName): ComponentProps<typeof Badge> {
+function badgeOf({ results, findings }: WorkloadReport, event: EventName): ComponentProps<typeof Badge> {
   const result = results.find((each) => each.event === event);
   const rank = findings.find(({ events }) => events.includes(event))?.rank;
   if (!result?.ending) return { tone: 'quiet', mark: result ? 'unknown' : 'waiting' };
@@ -44,7 +44,7 @@ export function Rows({ store }: StoreProps): ComponentChildren {
             onClick={() => (store.pickedEvent.value = event)}
           >
             <svg viewBox="-12 -12 24 24" aria-hidden="true">
-              <Badge {...(workload ? signOf(workload, event) : { tone: 'quiet', mark: 'waiting' })} />
+              <Badge {...(workload ? badgeOf(workload, event) : { tone: 'quiet', mark: 'waiting' })} />
             </svg>
             <span>
               <small>
@@ -149,7 +149,7 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
 function Code({ finding: { lines, fix } }: { readonly finding: Finding }): ComponentChildren {
   const diff = fix?.diff ?? [];
   const indent = Math.min(...diff.map((line) => line.slice(1).search(/\S|$/)));
-  // Each stretch of lines loses the indentation of its first one, so that it fits a phone.
+  // Dedent each run of consecutive lines by the indentation of its first line, so that it fits on a phone.
   const shown = lines.map(({ number, text }, index) => {
     const first = lines.find((line, place) => line.number - place === number - index);
     return { number, text: text.slice(Math.min(text.search(/\S|$/), first?.text.search(/\S|$/) ?? 0)) };

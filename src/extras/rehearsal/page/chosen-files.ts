@@ -4,24 +4,27 @@ import { textOfFiles } from '../../../explain/manifest/file-text.ts';
 
 export type ChosenFile = readonly [path: string, file: File];
 
-/** As much as a ConfigMap holds. */
+/** The size limit for files that aren't manifests: 1 MiB, the most that a ConfigMap holds. */
 const OTHER_FILE_BYTES_MAX = 2 ** 20;
 const SKIPPED_FOLDERS = /.\/(?:\.[^/]+|node_modules)\//;
 
 export const pickedFiles = (files: FileList | null): ChosenFile[] =>
   [...(files ?? [])].map((file) => [`/${file.webkitRelativePath || file.name}`, file]);
 
-/** Call it during the drop event. Afterward, the browser hides the entries. */
+/**
+ * Lists the dropped files, including those in folders. Call it during the drop event, because the browser
+ * hides the entries afterward.
+ */
 export async function droppedFiles({ items, files }: DataTransfer): Promise<ChosenFile[]> {
   const entries = [...items].flatMap((item) => item.webkitGetAsEntry() ?? []);
-  return entries.some(({ isDirectory }) => isDirectory) ? filesIn(entries) : pickedFiles(files);
+  return entries.some(({ isDirectory }) => isDirectory) ? collectFiles(entries) : pickedFiles(files);
 }
 
-async function filesIn(entries: readonly FileSystemEntry[]): Promise<ChosenFile[]> {
-  const found: ChosenFile[] = [];
+async function collectFiles(entries: readonly FileSystemEntry[]): Promise<ChosenFile[]> {
+  const files: ChosenFile[] = [];
   for (const entry of entries) {
     if (entry.isFile)
-      found.push([
+      files.push([
         entry.fullPath,
         await new Promise<File>((done, fail) => (entry as FileSystemFileEntry).file(done, fail)),
       ]);
@@ -30,17 +33,20 @@ async function filesIn(entries: readonly FileSystemEntry[]): Promise<ChosenFile[
       const next = (): Promise<FileSystemEntry[]> =>
         new Promise((done, fail) => reader.readEntries(done, fail));
       for (let batch = await next(); batch.length > 0; batch = await next())
-        found.push(...(await filesIn(batch)));
+        files.push(...(await collectFiles(batch)));
     }
   }
-  return found;
+  return files;
 }
 
-/** Whether they're more than manifests to put one after the other. */
+/** Whether the files include a folder or a kustomization, so that they can't simply be concatenated. */
 export const isProject = (files: readonly ChosenFile[]): boolean =>
   files.some(([path]) => /.\/|^\/kustomization(?:\.ya?ml)?$/i.test(path));
 
-/** By path. A file that's no manifest only matters to a generator, so it's left empty if it's large or binary. */
+/**
+ * Reads the files' texts, keyed by path. A large or binary file that isn't a manifest is left empty, because
+ * only a Kustomize generator would use it.
+ */
 export async function textsOf(files: readonly ChosenFile[]): Promise<Record<string, string>> {
   const texts: Record<string, string> = {};
   let size = 0;

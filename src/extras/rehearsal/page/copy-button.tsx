@@ -5,22 +5,24 @@ import { copyText } from '../../../browser/base/dom/copy-text.ts';
 interface CopyProps {
   readonly label: string;
   readonly isDisabled?: boolean;
-  /** What the text is made from. If one of these changes, the last copy goes away. */
+  /** The values that the text depends on. When one changes, the message from the last copy is cleared. */
   readonly sources: readonly unknown[];
-  /** The text, and a sentence on what it holds. */
+  /** Returns the text to copy, and a sentence that tells the reader what it contains. */
   copy(): Promise<{ text: string; words: string }>;
 }
 
 const SHOWN_MS = 9_000;
 
-/** If the browser doesn't allow copying, it shows the text instead. */
+/**
+ * A button that copies text to the clipboard. If the browser doesn't allow that, it shows the text instead.
+ */
 export function CopyButton({ label, copy, sources, isDisabled }: CopyProps): ComponentChildren {
-  const [said, setSaid] = useState<{ words: string; text?: string }>();
+  const [feedback, setFeedback] = useState<{ words: string; text?: string }>();
   useEffect(() => {
-    const timer = said && !said.text ? setTimeout(() => setSaid(undefined), SHOWN_MS) : undefined;
+    const timer = feedback && !feedback.text ? setTimeout(() => setFeedback(undefined), SHOWN_MS) : undefined;
     return () => clearTimeout(timer);
-  }, [said]);
-  useEffect(() => setSaid(undefined), sources);
+  }, [feedback]);
+  useEffect(() => setFeedback(undefined), sources);
   const press = async () => {
     const preparing = copy();
     const isCopied = await copyText(preparing.then(({ text }) => text));
@@ -32,19 +34,19 @@ export function CopyButton({ label, copy, sources, isDisabled }: CopyProps): Com
       <button
         type="button"
         disabled={isDisabled}
-        onClick={() => press().then(setSaid, ({ message }: Error) => setSaid({ words: message }))}
+        onClick={() => press().then(setFeedback, ({ message }: Error) => setFeedback({ words: message }))}
       >
         {label}
       </button>
       <output>
-        {said?.words}
-        {said?.text && (
+        {feedback?.words}
+        {feedback?.text && (
           <textarea
             readOnly
             aria-label={label}
-            value={said.text}
+            value={feedback.text}
             onFocus={({ currentTarget }) => currentTarget.select()}
-            onBlur={() => setSaid(undefined)}
+            onBlur={() => setFeedback(undefined)}
           />
         )}
       </output>

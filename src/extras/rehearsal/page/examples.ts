@@ -1,4 +1,7 @@
-/** Three manifests that are valid, and that start without trouble. */
+/**
+ * The rehearsal page's example manifests. Each is valid and starts fine, but has a flaw that a later event
+ * reveals.
+ */
 const service = (name: string): string => `---
 apiVersion: v1
 kind: Service

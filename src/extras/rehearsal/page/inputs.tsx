@@ -12,8 +12,8 @@ import type { StoreProps } from './rehearsal-store.ts';
 
 const START_CHOICES = [0, 5, 15, 60];
 
-/** The address no longer says what's on the page. */
-const leaveLink = (): void => history.replaceState(history.state, '', location.href.replace(/#.*/, ''));
+/** Removes a shared link's hash from the URL, once the page no longer shows what the link holds. */
+const clearLinkHash = (): void => history.replaceState(history.state, '', location.href.replace(/#.*/, ''));
 
 export function ManifestChoice({ store }: StoreProps): ComponentChildren {
   const dialog = useRef<HTMLDialogElement>(null);
@@ -25,10 +25,13 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
     if (area.current) area.current.value = text;
     setBuilt({});
   };
-  const read = async (found: readonly ChosenFile[] | Promise<ChosenFile[]>, overlay = ''): Promise<void> => {
+  const read = async (
+    selection: readonly ChosenFile[] | Promise<ChosenFile[]>,
+    overlay = '',
+  ): Promise<void> => {
     setIsReading(true);
     try {
-      const files = (chosen.current = await found);
+      const files = (chosen.current = await selection);
       if (files.length === 0) return;
       const built: Built = isProject(files)
         ? await store.build(await textsOf(files), overlay)
@@ -43,16 +46,16 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
   };
   const pick = ({ currentTarget }: { currentTarget: HTMLInputElement }): void => {
     void read(pickedFiles(currentTarget.files));
-    // The same folder can then be chosen again, after an edit.
+    // Reset the input, so that choosing the same folder again fires another change event.
     currentTarget.value = '';
   };
   const open = (manifest: string): void => {
-    leaveLink();
+    clearLinkHash();
     void store.open(manifest);
   };
   const isExample = rehearsalExamples.some(({ manifest }) => manifest === store.manifest.value);
   const edit = (): void => {
-    // A draft outlasts a look at the examples.
+    // Don't overwrite the reader's draft with an example that they only looked at.
     if (!isExample || !area.current?.value) write(store.manifest.value);
     dialog.current?.showModal();
     if (isExample) area.current?.select();
@@ -148,7 +151,7 @@ export function Assumptions({ store }: StoreProps): ComponentChildren {
       aria-label={label}
       value={String(setup[key])}
       onChange={({ currentTarget: { selectedIndex } }) => {
-        leaveLink();
+        clearLinkHash();
         store.assume({ ...setup, [key]: options[selectedIndex]?.[0] });
       }}
     >

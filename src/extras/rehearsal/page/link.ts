@@ -21,39 +21,45 @@ export interface RehearsalLink {
   readonly setup: Setup;
 }
 
-interface Made {
+interface EncodedLink {
   readonly fragment: string;
   readonly hadSecrets: boolean;
 }
 
-/** Undefined if the reader canceled. Rejects with a LinkError if the link would be too long. */
-export async function sendRehearsal(link: RehearsalLink): Promise<Made | undefined> {
+/**
+ * Creates a link after the usual check before sharing. Returns undefined if the reader cancels, and rejects
+ * with a LinkError if the link would be too long.
+ */
+export async function sendRehearsal(link: RehearsalLink): Promise<EncodedLink | undefined> {
   const [{ sendOut }, { input }] = await Promise.all([
     import('../../../browser/base/dom/way-out.ts'),
-    cleaned(link.manifest),
+    cleanManifest(link.manifest),
   ]);
   const examples = rehearsalExamples.map(({ manifest }) => manifest);
-  // A changed example has been written again, so it's compared with examples that were too.
+  // Stripping secrets reformats an edited example, so compare it with examples that are reformatted too.
   const known = examples.includes(link.manifest)
     ? examples
-    : (await Promise.all(examples.map(rewrite))).map((each) => each.input.manifest ?? '');
+    : (await Promise.all(examples.map(stripSecrets))).map((each) => each.input.manifest ?? '');
   const files = { 'manifest.yaml': input.manifest ?? '' };
   return sendOut({ way: 'link', files, known, isCleaned: true }, () => rehearsalFragment(link));
 }
 
-const rewrite = async (manifest: string): Promise<Cleaned> =>
+const stripSecrets = async (manifest: string): Promise<Cleaned> =>
   (await import('../../../explain/story/without-secrets.ts')).withoutSecrets({ command: '', manifest });
 
-async function cleaned(manifest: string): Promise<Cleaned> {
+async function cleanManifest(manifest: string): Promise<Cleaned> {
   if (manifest.length > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
   return rehearsalExamples.some((example) => example.manifest === manifest)
     ? { input: { command: '', manifest }, hadSecrets: false }
-    : rewrite(manifest);
+    : stripSecrets(manifest);
 }
 
-/** Rejects with a LinkError if the link would be too long. */
-export async function rehearsalFragment({ manifest, setup }: RehearsalLink): Promise<Made> {
-  const { input, hadSecrets } = await cleaned(manifest);
+/**
+ * Encodes the manifest, without its secrets, and the setup as a URL fragment. Rejects with a LinkError if
+ * it's too long.
+ */
+export async function rehearsalFragment({ manifest, setup }: RehearsalLink): Promise<EncodedLink> {
+  const { input, hadSecrets } = await cleanManifest(manifest);
   const json = JSON.stringify({ manifest: input.manifest, ...setup });
   const fragment = `#rehearsal${VERSION}.${await pack(json)}`;
   if (fragment.length > LINK_CHARS_MAX || new Blob([json]).size > UNPACKED_BYTES_MAX)
@@ -61,12 +67,12 @@ export async function rehearsalFragment({ manifest, setup }: RehearsalLink): Pro
   return { fragment, hadSecrets };
 }
 
-/** Rejects with a LinkError. */
+/** Decodes a link's fragment. Rejects with a LinkError if it's damaged or from a newer version. */
 export async function rehearsalIn(fragment: string): Promise<RehearsalLink> {
   const [, version, packed = ''] = /^#rehearsal(\d+)\.(.*)$/.exec(fragment) ?? [];
   if (Number(version) > VERSION)
     throw new LinkError('This link is from a newer version of the book. Reload the page.');
-  const { manifest, nodes, startSeconds, sigterm } = parsed(
+  const { manifest, nodes, startSeconds, sigterm } = parseLinkJson(
     await unpack(packed, UNPACKED_BYTES_MAX, 'manifest'),
   );
   const isIn = (value: unknown, min: number, max: number): value is number =>
@@ -77,7 +83,7 @@ export async function rehearsalIn(fragment: string): Promise<RehearsalLink> {
   return { manifest, setup: { nodes, startSeconds, sigterm: known } };
 }
 
-function parsed(json: string): Record<string, unknown> {
+function parseLinkJson(json: string): Record<string, unknown> {
   try {
     return { ...JSON.parse(json) };
   } catch {

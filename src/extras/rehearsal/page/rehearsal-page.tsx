@@ -1,4 +1,7 @@
-/** The page: it opens a link, the manifest that this tab has kept, or else the first example. */
+/**
+ * The rehearsal page. It opens the manifest from a link, the one saved in this tab, or else the first
+ * example.
+ */
 
 import { type ComponentChildren, render } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
@@ -47,7 +50,8 @@ function RehearsalPage({ store, root }: StoreProps & { readonly root: string }):
   const [workload, event, problem] = [store.workload.value, store.event.value, store.problem.value];
   const shots = workload?.results.find((each) => each.event === event)?.shots ?? [];
   const answer = useRef<HTMLDivElement>(null);
-  // The controls can be a screen below the verdicts that they change. The first run leaves the page where it opened.
+  // Scroll to the verdicts after a change, because the controls can be a screen below them. Skip that on the
+  // first run.
   useLayoutEffect(() => {
     if (store.pickedEvent.peek() && answer.current) reveal(answer.current);
   }, [store.manifest.value, store.setup.value, store.pickedEvent.value]);
@@ -85,7 +89,7 @@ function RehearsalPage({ store, root }: StoreProps & { readonly root: string }):
 function reveal(answer: HTMLElement): void {
   const block = matchMedia('(width < 62rem)').matches ? 'start' : 'nearest';
   answer.querySelector('.rows')?.scrollIntoView({ block, behavior: 'instant' });
-  // "Try this fix" is gone once it's pressed.
+  // Move the focus to the selected event, because "Try this fix" disappears once it's pressed.
   if (document.activeElement === document.body || document.activeElement?.closest('.findings'))
     answer.querySelector<HTMLElement>('[aria-pressed="true"]')?.focus({ preventScroll: true });
 }
@@ -123,9 +127,9 @@ function Workloads({ store }: StoreProps): ComponentChildren {
 function Sharing({ store, root }: StoreProps & { readonly root: string }): ComponentChildren {
   const report = store.report.value;
   const link = async () => {
-    const made = await sendRehearsal({ manifest: store.manifest.value, setup: store.setup.value });
-    if (!made) throw new Error('Nothing was copied.');
-    const { fragment, hadSecrets } = made;
+    const encoded = await sendRehearsal({ manifest: store.manifest.value, setup: store.setup.value });
+    if (!encoded) throw new Error('Nothing was copied.');
+    const { fragment, hadSecrets } = encoded;
     const words = `The link holds your settings and the manifest${hadSecrets ? ', without the values of Secrets' : ''}. Nothing was sent to a server.`;
     return { text: location.href.replace(/#.*|$/, fragment), words };
   };

@@ -20,8 +20,8 @@ import type { Built, Rehearsed } from '../core/show.ts';
 
 const TIMEOUT_MINUTES = 5;
 
-/** The state before a fix, and the event that the fix was for. */
-interface Earlier {
+/** An undo entry: the manifest and the workload's report before a fix, and that fix's title and cost. */
+interface UndoEntry {
   readonly manifest: string;
   readonly workload: WorkloadReport;
   readonly title: string;
@@ -34,13 +34,16 @@ export class RehearsalStore {
   readonly report = signal<Report | undefined>(undefined);
   readonly problem = signal<Problem | undefined>(undefined);
   readonly isRunning = signal(false);
-  readonly earlier = signal<readonly Earlier[]>([]);
-  /** What the reader has picked. Until then, the page follows the worst workload and event. */
+  readonly earlier = signal<readonly UndoEntry[]>([]);
+  /**
+   * The workload and the event that the reader has selected. While they're undefined, the page shows the
+   * worst ones.
+   */
   readonly pickedKey = signal<string | undefined>(undefined);
   readonly pickedEvent = signal<EventName | undefined>(undefined);
   readonly #runtimes: Runtimes;
   #running: RunningProgram | undefined;
-  #turn = 0;
+  #latestRunId = 0;
 
   readonly workload: ReadonlySignal<WorkloadReport | undefined> = computed(() => {
     const workloads = this.report.value ? worstFirst(this.report.value) : [];
@@ -63,7 +66,10 @@ export class RehearsalStore {
     return this.run(manifest, setup);
   }
 
-  /** Stays with the workload and the event on the screen, so that the reader sees what the change does to them. */
+  /**
+   * Runs again with new assumptions. Keeps the current workload and event selected, so that the reader sees
+   * the effect.
+   */
   assume(setup: Setup): void {
     const workload = this.workload.peek();
     if (workload) [this.pickedKey.value, this.pickedEvent.value] = [workload.key, this.event.peek()];
@@ -92,7 +98,7 @@ export class RehearsalStore {
   }
 
   async run(manifest: string, setup = this.setup.peek()): Promise<void> {
-    const turn = ++this.#turn;
+    const runId = ++this.#latestRunId;
     this.#running?.kill();
     batch(() => {
       this.manifest.value = manifest;
@@ -103,13 +109,13 @@ export class RehearsalStore {
     const problem = await this.#call(
       'showRehearsal',
       [manifest, setup],
-      () => turn === this.#turn,
+      () => runId === this.#latestRunId,
       ({ rehearsed }) => {
         if (rehearsed && 'report' in rehearsed) this.report.value = rehearsed.report;
         else if (rehearsed) this.problem.value = rehearsed.problem;
       },
     ).catch(({ message }: Error) => ({ message }));
-    if (turn !== this.#turn) return;
+    if (runId !== this.#latestRunId) return;
     this.problem.value ??= problem;
     this.isRunning.value = false;
   }
@@ -136,7 +142,7 @@ export class RehearsalStore {
     const runtimes = this.#runtimes;
     await Promise.all([runtimes.load(REHEARSAL), runtimes.warmEngine()]);
     if (!isCurrent()) return undefined;
-    // The manifest is in the program as JSON, so it stays data.
+    // Embed the arguments as JSON, so that the manifest can't run as code.
     const main = `const { ${name} } = await ${CHUNK_LOADER}('${REHEARSAL}');\nawait ${name}(...${JSON.stringify(args)});`;
     const program = { entry: 'main.js', files: { 'main.js': main } };
     let quote: string | undefined;

@@ -1,4 +1,4 @@
-/** Plays the selected event. */
+/** The animation of the event that's selected on the rehearsal page. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { useSize } from '../../../browser/base/dom/use-size.ts';
@@ -9,10 +9,13 @@ import { FleetPicture } from '../../../browser/pictures/fleet/fleet-picture.tsx'
 import { timeWords } from '../../../runtime/time-words.ts';
 import type { Shot } from '../core/report.ts';
 
-/** A longer move is shown as a skip. */
+/** If more simulated time than this passes between two shots, the caption says "skips …". */
 const SKIP_MICROS = 10e6;
 
-/** Give it a `key`. It keeps the shots that it starts with, because each later report has a copy of them. */
+/**
+ * Plays an event's shots (keyframes). It ignores changes to `shots`, because every progress report has a new
+ * copy of them. Change its `key` to play others.
+ */
 export function Screen(props: {
   readonly shots: readonly Shot[];
   readonly service: string | undefined;

@@ -1,10 +1,10 @@
-/** The reader's files: their computer's for the command, and the dropped ones for the page. */
+/** Access to the user's files: the real file system in the CLI, or the dropped files in the browser. */
 import { BadInput } from '../../../../explain/manifest/bad-input.ts';
 import { partsOf } from '../../../../explain/manifest/read.ts';
 
-/** Paths are absolute and have forward slashes, such as `/shop/prod/patch.yaml`. */
+/** A read-only file system. Paths are absolute and have forward slashes, such as `/shop/prod/patch.yaml`. */
 export interface Disk {
-  /** Undefined if there's no such file. */
+  /** Returns a file's text, or undefined if there's no such file. */
   read(path: string): Promise<string | undefined>;
   /** The path as the reader knows it, such as `prod/patch.yaml`. */
   nameOf(path: string): string;
@@ -26,7 +26,7 @@ export class BadFile extends BadInput {
   }
 }
 
-/** Rejects with BadFile. */
+/** Reads a file and parses its YAML documents. Rejects with BadFile if it's invalid. */
 export async function parsedFile(disk: Disk, path: string): Promise<ReturnType<typeof partsOf>> {
   try {
     return partsOf((await disk.read(path)) ?? '');

@@ -28,7 +28,9 @@ interface Overlay {
   readonly files: ReadonlyMap<string, string>;
 }
 
-/** Overlays of one base, such as `staging` and `prod`, would overwrite each other's objects. */
+/**
+ * Thrown for overlays of one base, such as `staging` and `prod`, which would overwrite each other's objects.
+ */
 export class SeveralOverlays extends BadInput {
   readonly folders: readonly string[];
 
@@ -38,14 +40,17 @@ export class SeveralOverlays extends BadInput {
   }
 }
 
-/** Leaves out the folders that are only another one's base or component. Rejects with BadInput. */
+/**
+ * Reads the folders' kustomizations, and returns those that aren't a component or another one's base. Rejects
+ * with BadInput if they're invalid or share a base.
+ */
 export async function overlaysAmong(disk: Disk, folders: readonly string[]): Promise<Overlay[]> {
   const all: Overlay[] = [];
   for (const folder of folders) {
     const overlay = await readOverlay(disk, folder, new Map());
     if (overlay) all.push(overlay);
   }
-  // Two folders that include each other both stay, so that neither is dropped without a word.
+  // Keep two folders that include each other, so that neither is silently dropped.
   const tops = all.filter(
     ({ path, files, isComponent }) =>
       !isComponent && !all.some((other) => other.files.has(path) && !files.has(other.path)),
@@ -60,7 +65,10 @@ export async function overlaysAmong(disk: Disk, folders: readonly string[]): Pro
 const stringsIn = (value: unknown): string[] =>
   typeof value === 'string' ? [value] : Object.values(value ?? {}).flatMap(stringsIn);
 
-/** Adds to `files`. If one is missing, kubectl says so later. */
+/**
+ * Reads a folder's kustomization, and adds everything that it refers to to `files`. Skips missing files,
+ * which kubectl reports later.
+ */
 async function readOverlay(
   disk: Disk,
   folder: string,
@@ -75,8 +83,8 @@ async function readOverlay(
       for (const name of stringsIn(fields[field])) {
         // A generator may name its key, as in `nginx.conf=prod.conf`.
         const target = absolute(name.replace(/^[\w.-]+=/, ''), folder);
-        // Kustomize only leaves its folder for another kustomization.
-        const content = target.startsWith(`${folder}/`) ? await contentOf(disk, target) : undefined;
+        // Kustomize only reads files inside its folder. A path outside has to be another kustomization.
+        const content = target.startsWith(`${folder}/`) ? await readTextOrEmpty(disk, target) : undefined;
         if (content !== undefined) files.set(target, content);
         else if (FIELDS_WITH_FOLDERS.includes(field)) await readOverlay(disk, target, files);
       }
@@ -85,15 +93,21 @@ async function readOverlay(
   return undefined;
 }
 
-/** A generator's file may be binary, such as a keystore. No stand-in reads it, so it can be empty. */
-const contentOf = (disk: Disk, path: string): Promise<string | undefined> =>
+/**
+ * Reads a file. A binary one, such as a generator's keystore, counts as empty, since no simulated app reads
+ * it.
+ */
+const readTextOrEmpty = (disk: Disk, path: string): Promise<string | undefined> =>
   disk.read(path).catch((error) => {
     if (!(error instanceof BadInput)) throw error;
     if (/\.(?:ya?ml|json)$/i.test(path)) throw new BadFile(disk.nameOf(path), error);
     return '';
   });
 
-/** Rejects with BadFile. */
+/**
+ * Runs `kubectl kustomize`, and returns its output with a way to find each line's source. Rejects with
+ * BadFile if the build fails.
+ */
 export async function buildOverlay(
   disk: Disk,
   { folder, path, files }: Overlay,

@@ -4,14 +4,17 @@ import { lineOf, valueAt } from '../../../../explain/manifest/lines.ts';
 import { type Manifest, type Path, readManifest } from '../../../../explain/manifest/read.ts';
 import type { FileLine } from './disk.ts';
 
-/** Finds nothing for a value that the kustomization itself sets, such as a count in its `replicas`. */
+/**
+ * Returns a function that finds the source of an output line. It finds nothing for a value that the
+ * kustomization itself sets, such as a count in its `replicas`.
+ */
 export function sourceLines(
   output: string,
   files: ReadonlyMap<string, string>,
 ): (line: number) => FileLine | undefined {
-  const built = manifestIn(output);
+  const built = tryReadManifest(output);
   const written = [...files].reverse().flatMap(([file, text]) => {
-    const manifest = manifestIn(text);
+    const manifest = tryReadManifest(text);
     return (
       manifest?.objects.map((object, document) => ({
         file,
@@ -34,8 +37,11 @@ export function sourceLines(
     );
     const longest = Math.max(...namesakes.map(({ name }) => name.length));
     const source = namesakes.find((each) => {
-      const own = valueAt(each.manifest.objects, { document: each.document, path });
-      return each.name.length === longest && (typeof value === 'object' ? own !== undefined : own === value);
+      const sourceValue = valueAt(each.manifest.objects, { document: each.document, path });
+      return (
+        each.name.length === longest &&
+        (typeof value === 'object' ? sourceValue !== undefined : sourceValue === value)
+      );
     });
     return (
       source && { file: source.file, line: lineOf(source.manifest, { document: source.document, path }) ?? 1 }
@@ -52,8 +58,8 @@ function pathsIn(value: unknown, path: Path = []): Path[] {
   return [path, ...fields.flatMap(([key, inner]) => pathsIn(inner, [...path, key]))];
 }
 
-/** Undefined for other files, such as a generator's `nginx.conf`. */
-function manifestIn(text: string): Manifest | undefined {
+/** Parses a manifest, or returns undefined if the text isn't one, such as a generator's `nginx.conf`. */
+function tryReadManifest(text: string): Manifest | undefined {
   try {
     return readManifest(text);
   } catch (error) {

@@ -14,18 +14,27 @@ export interface Sources {
 
 export interface SourceFile {
   readonly path: string;
-  /** It's skipped unless it has a `kind`, because a folder may also have a chart's values or other settings. */
+  /**
+   * Whether the file was found in a folder rather than named directly. If so, it's skipped unless it has a
+   * `kind`, because a folder may also hold a chart's values or other settings.
+   */
   readonly isFromFolder: boolean;
 }
 
-/** As with `kubectl -k`, a kustomization at the top of a folder stands for the whole folder. */
+/**
+ * Selects a folder's YAML, JSON and kustomization files. As with `kubectl -k`, a kustomization at the top
+ * stands for the whole folder.
+ */
 export function filesOfFolder(folder: string, paths: readonly string[]): SourceFile[] {
-  const own = paths.filter((path) => isKustomization(path) && folderOf(path) === folder);
+  const topLevel = paths.filter((path) => isKustomization(path) && folderOf(path) === folder);
   const all = paths.filter((path) => isKustomization(path) || /\.(?:ya?ml|json)$/i.test(path));
-  return (own.length > 0 ? own : all).map((path) => ({ path, isFromFolder: true }));
+  return (topLevel.length > 0 ? topLevel : all).map((path) => ({ path, isFromFolder: true }));
 }
 
-/** Rejects with BadInput. */
+/**
+ * Builds any kustomizations, and joins their output and the other files into one manifest. Rejects with
+ * BadInput.
+ */
 export async function readSources(disk: Disk, files: readonly SourceFile[]): Promise<Sources> {
   const folders = [
     ...new Set(
