@@ -1,15 +1,15 @@
-/** An agenda whose IDs have been looked up in the catalog. */
+/** Types for a parsed workshop agenda, in which each ID has been resolved to a step, question or task. */
 import type { CatalogQuestion, CatalogStep, CatalogTask } from './catalog.ts';
 
 export interface Agenda {
   readonly title: string;
-  /** What an instructor should know before they choose it. */
+  /** A description that helps an instructor choose between agendas. */
   readonly about: string;
-  /** Starts with joining, and stops with the end. */
+  /** The agenda's items. The first is always of the kind `join`, and the last of the kind `end`. */
   readonly rows: readonly Row[];
 }
 
-/** What a row is about. The contest is a task. */
+/** What an agenda row covers. The scheduling contest has the kind `task`. */
 export type Subject =
   | { readonly kind: 'join' | 'finale' | 'end' }
   | { readonly kind: 'story'; readonly scenes: readonly string[] }
@@ -20,16 +20,16 @@ export type Subject =
 
 export type Row = Subject & {
   readonly title: string;
-  /** In minutes since the agenda began. */
+  /** The planned start time, in minutes since the workshop began. */
   readonly start: number;
   readonly minutes: number;
-  /** Only the instructor sees them. */
+  /** Speaker notes, which only the instructor sees. */
   readonly notes: string;
   readonly isOptional: boolean;
 };
 
 export const minutesOf = ({ rows }: Agenda): number => rows.reduce((sum, { minutes }) => sum + minutes, 0);
 
-/** Minutes as hours and minutes, such as `1:05`. */
+/** Formats a number of minutes as hours and minutes: 65 becomes `1:05`. */
 export const clockOf = (minutes: number): string =>
   `${Math.floor(minutes / 60)}:${String(Math.floor(minutes % 60)).padStart(2, '0')}`;

@@ -4,57 +4,57 @@
  */
 
 export interface Catalog {
-  /** The titles of the story's scenes. */
+  /** The titles of the scenes in the title page's story. */
   readonly scenes: readonly string[];
   /** The first paragraph of each scene, for the presenter's notes. */
   readonly sceneNotes?: readonly string[];
   readonly steps: readonly CatalogStep[];
   readonly questions: readonly CatalogQuestion[];
   readonly tasks: readonly CatalogTask[];
-  /** The book's agendas. The first is the default. */
+  /** The built-in agendas. The first is the default. */
   readonly agendas: readonly BookAgenda[];
-  /** Where the book is published, if the build knows that. */
+  /** The URL where the book is published, if it's known at build time. */
   readonly publicAddress?: string;
 }
 
 export interface BookAgenda {
-  /** Also its anchor on `/workshop/`. */
+  /** The agenda's ID, which is also its anchor on the page `/workshop/`. */
   readonly id: string;
   readonly title: string;
-  /** Its YAML. */
+  /** The agenda's YAML source. */
   readonly text: string;
 }
 
 export interface CatalogStep {
-  /** Such as `score`. */
+  /** The step's ID, such as `score`. */
   readonly id: string;
   readonly number: number;
-  /** Its question, such as "Why node-1?" */
+  /** The step's title, such as "Why node-1?" */
   readonly title: string;
-  /** Its page, such as `3-handoff/score/`. */
+  /** The path of the step's page, such as `3-handoff/score/`. */
   readonly path: string;
-  /** The labels of its picture's stops. */
+  /** The labels of the stops (the points where the animation pauses) in the step's picture. */
   readonly stops: readonly string[];
   readonly whatIfs: readonly CatalogWhatIf[];
-  /** Its talking points. */
+  /** Talking points for the instructor. */
   readonly notes: string;
 }
 
 export interface CatalogWhatIf {
-  /** Such as "What if a plugin prefers node-3?" */
+  /** The question that the experiment answers, such as "What if a plugin prefers node-3?" */
   readonly question: string;
   /** The paragraph in which the step describes the experiment, and asks for a guess. */
   readonly setup?: string;
-  /** The text of its button. */
+  /** The label of the button that runs the experiment. */
   readonly button: string;
   /** The step's answer, as one paragraph, for the presenter's notes. */
   readonly answer?: string;
 }
 
 export interface CatalogQuestion {
-  /** Such as `created`. */
+  /** The question's ID, such as `created`. */
   readonly id: string;
-  /** The name under which an answer is saved, such as `questions/2-gate/created`. */
+  /** The key under which a reader's answer is saved, such as `questions/2-gate/created`. */
   readonly key: string;
   readonly title: string;
   readonly path: string;
@@ -76,22 +76,25 @@ export interface CatalogChoice {
 }
 
 export interface CatalogTask {
-  /** Such as `workbench/mutate`, `goals/score/1`, `small/update`, `mysteries/stuck-pending` or `contest`. */
+  /**
+   * The task's ID, such as `workbench/mutate`, `goals/score/1`, `small/update`, `mysteries/stuck-pending` or
+   * `contest`.
+   */
   readonly id: string;
-  /** The name under which a result is saved. A task that nothing checks has none. */
+  /** The key under which a reader's result is saved. Undefined if the task has no automatic check. */
   readonly key?: string;
-  /** A few words, such as "Write a webhook". */
+  /** A short title, such as "Write a webhook". */
   readonly title: string;
-  /** What to do. */
+  /** The instructions for participants. */
   readonly text: string;
-  /** They show the symptom that the text is about. */
+  /** Commands that show the symptom that `text` describes. */
   readonly commands?: readonly string[];
-  /** Its page, which may have a fragment. */
+  /** The path of the task's page, which may include a URL fragment. */
   readonly path: string;
-  /** Its card's program, such as `workbench/mutate.ts`. A mystery has none. */
+  /** The key of the program to edit, such as `workbench/mutate.ts`. Undefined for a mystery. */
   readonly cell?: string;
   readonly hints: readonly string[];
-  /** The book's answer. */
+  /** The files of the book's solution. */
   readonly answer: readonly AnswerFile[];
   /** A further goal for people who finish early. */
   readonly next?: string;
@@ -102,5 +105,5 @@ export interface AnswerFile {
   readonly code: string;
 }
 
-/** The ID of the task whose Score plugins are ranked. */
+/** The task ID of the contest, in which the participants' Score plugins are ranked. */
 export const CONTEST = 'contest';

@@ -1,14 +1,14 @@
-/** The fields of an agenda's file. docs/class.md explains them. */
+/** The schema of an agenda's YAML file. docs/class.md explains the fields. */
 import * as z from 'zod';
 import type { FileFormat } from '../../explain/yaml-file/file-format.ts';
 
 const ROWS_MAX = 200;
 const MINUTES_MAX = 600;
-/** A title or a sentence has to fit on a slide. */
+/** Length limits that make a title or a sentence fit on a slide. */
 const TITLE_CHARS_MAX = 100;
 const SENTENCE_CHARS_MAX = 300;
 
-/** A step can also be named by its number. */
+/** An ID from the book's catalog, or a step's number. */
 const id = z.union([z.string().max(100), z.int()]).optional();
 const title = z.string().trim().min(1).max(TITLE_CHARS_MAX);
 

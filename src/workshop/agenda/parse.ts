@@ -1,4 +1,4 @@
-/** Reads an agenda's file, and looks up its IDs in the catalog. */
+/** Parses an agenda's YAML file, and resolves its IDs against the book's catalog. */
 import { editDistance, nearest } from '../../engine/api/validation/spelling.ts';
 import type { Mistake } from '../../explain/yaml-file/file-format.ts';
 import { type Refused, readYamlFile } from '../../explain/yaml-file/read-file.ts';
@@ -7,7 +7,7 @@ import type { Catalog } from './catalog.ts';
 import { agendaFormat, type WrittenRow } from './format.ts';
 import { END, JOIN, type Named, namedIn, VERBS, type Verb } from './subjects.ts';
 
-type Filled = Pick<Named, 'subject' | 'title' | 'notes'>;
+type ResolvedRow = Pick<Named, 'subject' | 'title' | 'notes'>;
 
 export function parseAgenda(
   input: Uint8Array | string,
@@ -15,26 +15,27 @@ export function parseAgenda(
 ): { readonly agenda: Agenda } | Refused {
   const file = readYamlFile(input, agendaFormat);
   if ('problems' in file) return file;
-  const { title, about = '', rows: written } = file.value;
-  const named = namedIn(catalog);
+  const { title, about = '', rows: rawRows } = file.value;
+  const entries = namedIn(catalog);
   const mistakes: Mistake[] = [];
-  const rows = written.flatMap((row, index) => {
-    const found = lookUp(row, named);
-    const message = typeof found === 'string' ? found : misplaced(found.subject, index, written.length);
+  const rows = rawRows.flatMap((row, index) => {
+    const resolved = resolveRow(row, entries);
+    const message =
+      typeof resolved === 'string' ? resolved : checkPosition(resolved.subject, index, rawRows.length);
     if (message) mistakes.push({ path: ['rows', index, ...verbsOf(row).slice(0, 1)], message });
-    return typeof found === 'string' ? [] : rowOf(found, row);
+    return typeof resolved === 'string' ? [] : buildRow(resolved, row);
   });
   if (mistakes.length > 0) return { problems: file.problemsOf(mistakes) };
-  if (rows[0]?.kind !== 'join') rows.unshift(rowOf(JOIN, { minutes: 0 }));
-  if (rows.at(-1)?.kind !== 'end') rows.push(rowOf(END, { minutes: 0 }));
-  return { agenda: { title, about, rows: withStarts(rows) } };
+  if (rows[0]?.kind !== 'join') rows.unshift(buildRow(JOIN, { minutes: 0 }));
+  if (rows.at(-1)?.kind !== 'end') rows.push(buildRow(END, { minutes: 0 }));
+  return { agenda: { title, about, rows: withStartTimes(rows) } };
 }
 
 const verbsOf = (row: WrittenRow): (Verb | 'say')[] =>
   [...VERBS, 'say' as const].filter((verb) => row[verb] !== undefined);
 
-/** Returns a sentence if the row names nothing in the book. */
-function lookUp(row: WrittenRow, named: readonly Named[]): Filled | string {
+/** Finds the step, question or task that a row refers to. Returns an error message if the row is invalid. */
+function resolveRow(row: WrittenRow, entries: readonly Named[]): ResolvedRow | string {
   const [verb, second] = verbsOf(row);
   if (!verb) return 'This row needs one of the fields “show”, “ask”, “task” and “say”.';
   if (second) return `This row has both “${verb}” and “${second}”. Start a new row with a dash.`;
@@ -43,31 +44,31 @@ function lookUp(row: WrittenRow, named: readonly Named[]): Filled | string {
   const hasNumber = ({ subject }: Named): boolean =>
     subject.kind === 'step' && `${subject.step.number}` === id;
   return (
-    named.find((each) => each.verb === verb && (each.id === id || hasNumber(each))) ??
-    adviceOn(verb, id, named)
+    entries.find((each) => each.verb === verb && (each.id === id || hasNumber(each))) ??
+    describeUnknownId(verb, id, entries)
   );
 }
 
-function adviceOn(verb: Verb, id: string, named: readonly Named[]): string {
+function describeUnknownId(verb: Verb, id: string, entries: readonly Named[]): string {
   const start = /^(?:\w+:|\/)/.test(id)
     ? 'A row takes one of the book’s IDs, and never an address.'
     : `“${verb}” doesn’t know “${id}”.`;
-  const ids = named.filter((each) => each.verb === verb).map((each) => each.id);
-  const elsewhere = named.find((each) => each.id === id);
-  const meant =
+  const ids = entries.filter((each) => each.verb === verb).map((each) => each.id);
+  const elsewhere = entries.find((each) => each.id === id);
+  const suggestion =
     nearest(id, ids) ?? ids.find((each) => each.endsWith(`/${id}`) || `/${id}/`.includes(`/${each}/`));
-  if (elsewhere && !meant) return `${start} Did you mean “${elsewhere.verb}: ${id}”?`;
+  if (elsewhere && !suggestion) return `${start} Did you mean “${elsewhere.verb}: ${id}”?`;
   const closest = ids.toSorted((a, b) => editDistance(id, a) - editDistance(id, b))[0];
-  return meant ? `${start} Did you mean “${meant}”?` : `${start} The closest ID is “${closest}”.`;
+  return suggestion ? `${start} Did you mean “${suggestion}”?` : `${start} The closest ID is “${closest}”.`;
 }
 
-function misplaced({ kind }: Subject, index: number, count: number): string | undefined {
+function checkPosition({ kind }: Subject, index: number, count: number): string | undefined {
   if (kind === 'join' && index > 0)
     return 'Only the first row can be “join”. To show that slide again, press J.';
   return kind === 'end' && index < count - 1 ? 'Only the last row can be “end”.' : undefined;
 }
 
-const rowOf = ({ subject, title, notes }: Filled, row: WrittenRow): Row => ({
+const buildRow = ({ subject, title, notes }: ResolvedRow, row: WrittenRow): Row => ({
   ...subject,
   title: row.title ?? title,
   notes: row.notes?.trim() ?? notes,
@@ -76,7 +77,7 @@ const rowOf = ({ subject, title, notes }: Filled, row: WrittenRow): Row => ({
   isOptional: row.optional ?? false,
 });
 
-function withStarts(rows: readonly Row[]): Row[] {
+function withStartTimes(rows: readonly Row[]): Row[] {
   let start = 0;
   return rows.map((row) => {
     start += row.minutes;

@@ -1,4 +1,4 @@
-/** The slides of an agenda, in the order in which Next goes through them. */
+/** Expands an agenda's rows into slides, in presentation order. */
 import type { Agenda, Row } from './agenda.ts';
 import { type CatalogQuestion, type CatalogStep, type CatalogTask, CONTEST } from './catalog.ts';
 
@@ -7,7 +7,9 @@ export type Content =
   | { readonly kind: 'join' | 'end' }
   | { readonly kind: 'scene'; readonly scene: number }
   | { readonly kind: 'stop'; readonly step: CatalogStep; readonly stop: number }
-  /** A what-if's question, and then its picture. */
+  /**
+   * The two slides of a "What if …?" experiment: `guess` asks the question, and `outcome` shows the result.
+   */
   | { readonly kind: 'guess' | 'outcome'; readonly step: CatalogStep; readonly whatIf: number }
   | { readonly kind: 'question' | 'votes' | 'answer'; readonly question: CatalogQuestion }
   | { readonly kind: 'task'; readonly task: CatalogTask }
@@ -16,7 +18,7 @@ export type Content =
   | { readonly kind: 'ranking'; readonly isFinale: boolean }
   | { readonly kind: 'say'; readonly sentence: string };
 
-/** Both count from 0. `part` is the slide within its row. */
+/** A slide's position: the index of its agenda row, and its index within that row (`part`). */
 export interface Position {
   readonly row: number;
   readonly part: number;

@@ -1,8 +1,8 @@
-/** What the IDs in an agenda's rows stand for. */
+/** Lists the IDs that an agenda's rows can use, and what each one refers to. */
 import type { Subject } from './agenda.ts';
 import type { Catalog } from './catalog.ts';
 
-/** The fields that take an ID. */
+/** The fields of a row that take an ID, as in `show: score`. */
 export const VERBS = ['show', 'ask', 'task'] as const;
 
 export type Verb = (typeof VERBS)[number];
@@ -11,7 +11,7 @@ export interface Named {
   readonly verb: Verb;
   readonly id: string;
   readonly subject: Subject;
-  /** What a row gets unless it has its own. */
+  /** The default title. A row can override both the title and the notes. */
   readonly title: string;
   readonly notes: string;
 }
@@ -81,5 +81,5 @@ export const namedIn = ({ scenes, steps, questions, tasks }: Catalog): Named[] =
   ),
 ];
 
-/** A chapter's question first sets the scene, and then asks. */
+/** Returns the last sentence of a quiz question, which is the question without its introduction. */
 const lastSentenceOf = (text: string): string => text.split('. ').at(-1) ?? text;

@@ -1,12 +1,15 @@
-/** Requests to the server of a class. class-requests.ts lists them. */
+/** Sends requests to the class server. class-requests.ts lists the routes. */
 
 const api = new URL(import.meta.env.DEV ? '/class/api/' : '../class/api/', import.meta.url);
-/** On a bad network, a request can hang forever, and the next one waits for it. */
+/** The request timeout. On a bad network, a request could hang forever and block those queued behind it. */
 const REQUEST_MS_MAX = 20_000;
-/** A short request outlives its page. Browsers refuse that for long ones. */
+/**
+ * The largest body to send with `keepalive`, which lets a request outlive its page. Browsers reject large
+ * ones.
+ */
 const KEPT_ALIVE_CHARS_MAX = 16_000;
 
-/** The address of a page, such as `3-handoff/score/`. */
+/** Returns the absolute URL for a path in the book, such as `3-handoff/score/`. */
 export const bookAddress = (path: string): string => new URL(`../../${path}`, api).href;
 
 const headersWith = (token: string | undefined): Record<string, string> => ({
@@ -15,7 +18,7 @@ const headersWith = (token: string | undefined): Record<string, string> => ({
 });
 
 /**
- * Undefined if the server doesn't answer.
+ * Sends a request, with `value` as its JSON body. Resolves to undefined on a network error or a timeout.
  * @param token a participant's token, or the instructor's key
  */
 export function askServer(
@@ -34,13 +37,16 @@ export function askServer(
   }).catch(() => undefined);
 }
 
-/** Its response stays open until `signal` aborts. Undefined if the server doesn't answer. */
+/**
+ * Opens a participant's event stream, which lasts until `signal` aborts. Resolves to undefined on a network
+ * error.
+ */
 export const openStream = (token: string, signal: AbortSignal): Promise<Response | undefined> =>
   fetch(new URL('stream', api), { method: 'POST', headers: headersWith(token), body: '{}', signal }).catch(
     () => undefined,
   );
 
-/** Why a request failed, as a sentence. */
+/** Returns the error message for a failed request. */
 export async function errorIn(response: Response | undefined): Promise<string> {
   const body = (await response?.json().catch(() => undefined)) as { error?: string } | undefined;
   return body?.error ?? 'The instructor’s computer isn’t responding.';

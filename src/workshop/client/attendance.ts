@@ -1,15 +1,21 @@
-/** A member's connection to the room. It receives their seat, and sends their votes. */
+/**
+ * A participant's live connection to the class server. Receives their `Seat` (the current agenda row, with
+ * their own vote and rank), and sends their votes.
+ */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { HEARTBEAT_MS, type Seat } from '../protocol/room.ts';
 import { askServer, errorIn, openStream } from './ask-server.ts';
 import { seatsIn } from './seats-in.ts';
 
 const RETRY_MS = 1_000;
-/** A stream that has missed two heartbeats is broken, even if the browser hasn't noticed. */
+/**
+ * How long a stream may be silent. After two missed heartbeats it's broken, even if the browser hasn't
+ * noticed.
+ */
 const SILENCE_MS_MAX = 2.5 * HEARTBEAT_MS;
 
 /** A vote that the server hasn't confirmed yet. */
-interface Ballot {
+interface PendingVote {
   /** The question's ID. */
   readonly question: string;
   readonly choice: number;
@@ -21,16 +27,16 @@ const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, 
 
 export class Attendance {
   readonly #seat = signal<Seat | undefined>(undefined);
-  readonly #isLost = signal(false);
-  readonly #ballot = signal<Ballot | undefined>(undefined);
+  readonly #isDisconnected = signal(false);
+  readonly #pendingVote = signal<PendingVote | undefined>(undefined);
   readonly #token: string;
   readonly #onRemoved: () => void;
   #isVoting = false;
 
-  /** The last one stays while the connection is lost. */
+  /** The latest state from the server. It keeps its value while the connection is lost. */
   readonly seat: ReadonlySignal<Seat | undefined> = this.#seat;
-  readonly isLost: ReadonlySignal<boolean> = this.#isLost;
-  readonly ballot: ReadonlySignal<Ballot | undefined> = this.#ballot;
+  readonly isLost: ReadonlySignal<boolean> = this.#isDisconnected;
+  readonly ballot: ReadonlySignal<PendingVote | undefined> = this.#pendingVote;
 
   /** @param onRemoved called when the server no longer knows the token */
   constructor(token: string, onRemoved: () => void) {
@@ -38,60 +44,64 @@ export class Attendance {
     this.#onRemoved = onRemoved;
   }
 
-  /** Keeps a stream open until `stop` aborts. */
+  /** Reads the event stream, and reconnects whenever it breaks, until `stop` aborts. */
   async listen(stop: AbortSignal): Promise<void> {
     while (!stop.aborted) {
       const outcome = await this.#readStream(stop);
       if (outcome === 'removed') return this.#onRemoved();
-      if (outcome === 'no answer' && !stop.aborted) this.#isLost.value = true;
+      if (outcome === 'no answer' && !stop.aborted) this.#isDisconnected.value = true;
       await pause();
     }
   }
 
-  /** Sends one vote at a time, so that the last choice is the one that stays. It keeps trying until the vote closes. */
+  /**
+   * Sends a vote, and retries until the server accepts or rejects it. Requests go one at a time, so that the
+   * latest choice wins.
+   */
   async vote(question: string, choice: number): Promise<void> {
-    this.#ballot.value = { question, choice };
+    this.#pendingVote.value = { question, choice };
     if (this.#isVoting) return;
     this.#isVoting = true;
-    for (let ballot = this.#ballot.peek(); ballot; ballot = this.#ballot.peek()) await this.#send(ballot);
+    for (let ballot = this.#pendingVote.peek(); ballot; ballot = this.#pendingVote.peek())
+      await this.#send(ballot);
     this.#isVoting = false;
   }
 
-  async #send(ballot: Ballot): Promise<void> {
+  async #send(ballot: PendingVote): Promise<void> {
     const { question, choice } = ballot;
     const response = await askServer('PUT', 'vote', this.#token, { question, choice });
-    const trouble = !response || response.status >= 429 ? await errorIn(response) : undefined;
+    const error = !response || response.status >= 429 ? await errorIn(response) : undefined;
     const seat = this.#seat.peek();
-    // The stream says so too, but it may be reconnecting.
+    // Show the vote right away. The stream also reports it, but may be reconnecting.
     if (response?.ok && seat?.moment.kind === 'question' && seat.moment.id === question)
       this.#seat.value = { ...seat, vote: choice };
-    if (this.#ballot.peek() !== ballot) return;
-    this.#ballot.value = trouble ? { question, choice, trouble } : undefined;
-    if (trouble) await pause();
+    if (this.#pendingVote.peek() !== ballot) return;
+    this.#pendingVote.value = error ? { question, choice, trouble: error } : undefined;
+    if (error) await pause();
   }
 
   async #readStream(stop: AbortSignal): Promise<'ended' | 'no answer' | 'removed'> {
     const connection = new AbortController();
     const abort = (): void => connection.abort();
-    let silence = setTimeout(abort, HEARTBEAT_MS);
-    let hasHeard = false;
+    let silenceTimer = setTimeout(abort, HEARTBEAT_MS);
+    let hasReceived = false;
     stop.addEventListener('abort', abort);
     try {
       const response = await openStream(this.#token, connection.signal);
       if (response?.status === 401) return 'removed';
       for await (const seat of response?.ok ? seatsIn(response) : []) {
-        clearTimeout(silence);
-        silence = setTimeout(abort, SILENCE_MS_MAX);
-        hasHeard = true;
-        this.#isLost.value = false;
+        clearTimeout(silenceTimer);
+        silenceTimer = setTimeout(abort, SILENCE_MS_MAX);
+        hasReceived = true;
+        this.#isDisconnected.value = false;
         if (seat) this.#seat.value = seat;
       }
     } catch {
       // The connection broke, or we aborted it.
     } finally {
-      clearTimeout(silence);
+      clearTimeout(silenceTimer);
       stop.removeEventListener('abort', abort);
     }
-    return hasHeard ? 'ended' : 'no answer';
+    return hasReceived ? 'ended' : 'no answer';
   }
 }

@@ -1,6 +1,6 @@
 /**
- * The instructor's key. Every tab of their browser has it, so that a step's page can hand out and project code. Programs
- * run in another origin, where they can't read it.
+ * Saves the instructor's secret key in localStorage, so that any tab of the book can hand out and project
+ * code. Readers' programs run in another origin, so they can't read the key.
  */
 import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
 import { askServer } from './ask-server.ts';
@@ -9,7 +9,10 @@ const KEY = 'one-pod.class-key';
 
 export const savedKey = (): string => browserStorage()?.getItem(KEY) ?? '';
 
-/** Moves the key from the address into storage, because the page may be on a projector. */
+/**
+ * Returns the key from the URL, or else the saved key. Moves a key from the URL into storage, because the
+ * address bar may be visible on a projector.
+ */
 export function takeKey(): string {
   const key = /^#key=([\w-]+)$/.exec(location.hash)?.[1];
   if (!key) return savedKey();
@@ -22,6 +25,6 @@ export function takeKey(): string {
   return key;
 }
 
-/** A key expires when its server stops. */
+/** Whether this browser has a key that the server doesn't reject. A key expires when its server stops. */
 export const isInstructor = async (): Promise<boolean> =>
   savedKey() !== '' && (await askServer('GET', 'submissions', savedKey()))?.status !== 401;

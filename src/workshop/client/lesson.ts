@@ -1,4 +1,7 @@
-/** What the instructor has chosen for the class, and the mysteries in their folder. Without a class, it sends no requests. */
+/**
+ * Polls the class server for the `Lesson`: the hidden steps, the instructor's mysteries and the handouts.
+ * Doesn't poll if the page isn't served by a class server.
+ */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { hasClass } from '../../browser/base/dom/has-class.ts';
 import type { Lesson } from '../protocol/lesson.ts';
@@ -16,7 +19,7 @@ declare global {
   }
 }
 
-/** The lesson, kept up to date. It's undefined until the server answers, and if there's no class. */
+/** Returns a signal with the current lesson. Its value is undefined until a class server responds. */
 export function pageLesson(): ReadonlySignal<Lesson | undefined> {
   document.lesson ??= pollLesson();
   return document.lesson;
@@ -29,24 +32,27 @@ export function followLesson(listener: (lesson: Lesson) => void): void {
 
 function pollLesson(): ReadonlySignal<Lesson | undefined> {
   const lesson = signal<Lesson | undefined>(undefined);
-  let known = '';
+  let lastText = '';
   const poll = async (): Promise<void> => {
-    const text = document.hidden && known ? known : await textOf('lesson');
+    const text = document.hidden && lastText ? lastText : await fetchText('lesson');
     setTimeout(poll, POLL_MS);
-    if (text === undefined || text === known) return;
-    known = text;
+    if (text === undefined || text === lastText) return;
+    lastText = text;
     lesson.value = JSON.parse(text) as Lesson;
   };
   if (hasClass()) void poll();
   return lesson;
 }
 
-/** The YAML of a mystery in the instructor's folder. Undefined if it's gone, or the server doesn't answer. */
+/** Fetches the YAML of one of the instructor's mysteries. Resolves to undefined if the request fails. */
 export const folderMysteryText = (id: string): Promise<string | undefined> =>
-  textOf(`mysteries/${encodeURIComponent(id)}`);
+  fetchText(`mysteries/${encodeURIComponent(id)}`);
 
-/** With a token, the request doesn't count against the address, which the whole room may share. */
-const textOf = (path: string): Promise<string | undefined> =>
+/**
+ * Fetches a response's text. Sends the participant's token, so that the rate limit applies to them and not to
+ * their IP address, which the whole room may share.
+ */
+const fetchText = (path: string): Promise<string | undefined> =>
   askServer('GET', path, savedMember()?.token)
     .then((response) => (response?.ok ? response.text() : undefined))
     .catch(() => undefined);

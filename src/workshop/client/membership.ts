@@ -9,16 +9,18 @@ import { askServer, errorIn } from './ask-server.ts';
 import { pageLesson } from './lesson.ts';
 import { MEMBER, type Member, savedMember } from './saved-member.ts';
 
-const DECLINED = 'one-pod.class-declined';
+const DECLINED_STORAGE_KEY = 'one-pod.class-declined';
 const RETRY_MS_FIRST = 1_000;
 const RETRY_MS_MAX = 30_000;
 
 export class Membership {
-  /** If the browser can't save it, it lasts as long as the page. */
+  /**
+   * The reader's identity in the class, once they've joined. Without storage, it's lost when the page closes.
+   */
   readonly member: Signal<Member | undefined> = signal(savedMember());
-  /** The reader doesn't want to be asked again in this tab. */
+  /** Whether the reader has declined the invitation to join, in this tab. */
   readonly hasDeclined: Signal<boolean> = signal(hasDeclinedBefore());
-  /** What went wrong with the last request, or `''`. */
+  /** The error message of the last request, or `''`. */
   readonly trouble: Signal<string> = signal('');
   readonly #progress: Progress;
   #retryMs = RETRY_MS_FIRST;
@@ -32,96 +34,105 @@ export class Membership {
   /** Sends the results now, and whenever they change. */
   start(): void {
     const { marker, usedSolutions } = this.#progress;
-    computed(() => JSON.stringify([marker.value.solved, usedSolutions.value])).subscribe(() => this.#send());
-    // The server refuses a result while its mystery's file is missing, and that file may just have come back.
-    pageLesson().subscribe(() => this.trouble.peek() && this.#send());
-    addEventListener('online', () => this.#send());
+    computed(() => JSON.stringify([marker.value.solved, usedSolutions.value])).subscribe(() =>
+      this.#sendResults(),
+    );
+    // Retry when the lesson changes. The server doesn't save a mystery's result while its file is missing,
+    // and the file may be back now.
+    pageLesson().subscribe(() => this.trouble.peek() && this.#sendResults());
+    addEventListener('online', () => this.#sendResults());
     // Another tab has joined or left.
     addEventListener('storage', ({ key }) => {
       if (key === MEMBER) this.member.value = savedMember();
     });
   }
 
-  /** Someone who's already a member keeps their name and results, and only agrees to what's sent. */
+  /**
+   * Joins the class. An existing member keeps their name and results, and only consents to sending votes and
+   * activity.
+   */
   async join(name: string): Promise<void> {
     const member = this.member.peek();
-    if (member) return this.#become({ ...member, followsRoom: true });
-    const response = await this.#ask('POST', 'join', { name });
-    if (!response?.ok) return this.#report(response, '');
-    this.#become({ ...((await response.json()) as Member), followsRoom: true });
-    this.#send();
+    if (member) return this.#setMember({ ...member, followsRoom: true });
+    const response = await this.#request('POST', 'join', { name });
+    if (!response?.ok) return this.#showError(response, '');
+    this.#setMember({ ...((await response.json()) as Member), followsRoom: true });
+    this.#sendResults();
   }
 
   async leave(): Promise<void> {
-    const response = await this.#ask('DELETE', 'me', {});
-    if (!response || response.status >= 429) return this.#report(response, ' You’re still in the class.');
+    const response = await this.#request('DELETE', 'me', {});
+    if (!response || response.status >= 429) return this.#showError(response, ' You’re still in the class.');
     this.decline();
-    this.#become(undefined);
+    this.#setMember(undefined);
   }
 
-  /** Sends a card's files, and how they did. It never tries again by itself, because code only leaves this computer on a click. */
+  /**
+   * Sends a card's files and their verdict to the instructor. Never retries, because code must only leave
+   * this computer when the reader clicks.
+   */
   async submit(cell: string, text: string, verdict: TaskVerdict): Promise<Response | undefined> {
-    const response = await this.#ask('POST', 'submissions', { cell, text, ...verdict });
-    if (response?.status === 401) this.#become(undefined);
+    const response = await this.#request('POST', 'submissions', { cell, text, ...verdict });
+    if (response?.status === 401) this.#setMember(undefined);
     return response;
   }
 
-  /** The server no longer knows this token. */
+  /** Drops the membership with this token. Call this when the server no longer accepts the token. */
   forget(token: string): void {
-    if (this.member.peek()?.token === token) this.#become(undefined);
+    if (this.member.peek()?.token === token) this.#setMember(undefined);
   }
 
   decline(): void {
     this.hasDeclined.value = true;
     try {
-      sessionStorage.setItem(DECLINED, 'yes');
+      sessionStorage.setItem(DECLINED_STORAGE_KEY, 'yes');
     } catch {
-      // The next page asks again.
+      // Without storage, the next page shows the invitation again.
     }
   }
 
-  /** Sends one request at a time, each with the latest results. */
-  #send(): void {
+  /** Sends the latest results, one request at a time. Retries with exponential backoff. */
+  #sendResults(): void {
     this.#sending = this.#sending.then(async () => {
       clearTimeout(this.#retry);
       if (!this.member.peek()) return;
       const { marker, usedSolutions } = this.#progress;
       const results = { cells: Object.keys(marker.peek().solved), usedSolutions: usedSolutions.peek() };
-      const response = await this.#ask('PUT', 'solved', results);
+      const response = await this.#request('PUT', 'solved', results);
       if (response?.ok) {
         this.#retryMs = RETRY_MS_FIRST;
-        this.trouble.value = response.status === 202 ? await aboutMissing(response) : '';
+        this.trouble.value = response.status === 202 ? await describeMissingMysteries(response) : '';
       } else if (response?.status === 401) {
-        this.#become(undefined); // The instructor has deleted the class.
+        this.#setMember(undefined); // The instructor has deleted the class.
       } else if (response?.status !== 404) {
-        await this.#report(response, ' Your results are saved here, and will be sent later.');
-        this.#retry = setTimeout(() => this.#send(), this.#retryMs);
+        await this.#showError(response, ' Your results are saved here, and will be sent later.');
+        this.#retry = setTimeout(() => this.#sendResults(), this.#retryMs);
         this.#retryMs = Math.min(RETRY_MS_MAX, this.#retryMs * 2);
       }
     });
   }
 
-  #become(member: Member | undefined): void {
+  #setMember(member: Member | undefined): void {
     this.member.value = member;
     this.trouble.value = '';
     try {
       if (member) localStorage.setItem(MEMBER, JSON.stringify(member));
       else localStorage.removeItem(MEMBER);
     } catch {
-      // The next page asks again.
+      // Without storage, the next page shows the invitation again.
     }
   }
 
-  async #report(response: Response | undefined, consequence: string): Promise<void> {
+  async #showError(response: Response | undefined, consequence: string): Promise<void> {
     this.trouble.value = (await errorIn(response)) + consequence;
   }
 
-  #ask(method: string, path: string, body: object): Promise<Response | undefined> {
+  #request(method: string, path: string, body: object): Promise<Response | undefined> {
     return askServer(method, path, this.member.peek()?.token, body);
   }
 }
 
-async function aboutMissing(response: Response): Promise<string> {
+async function describeMissingMysteries(response: Response): Promise<string> {
   const { missing = [] } = (await response.json().catch(() => ({}))) as { missing?: string[] };
   const names = new Intl.ListFormat('en', { type: 'disjunction' }).format(missing.map((id) => `“${id}”`));
   return `The class has no mystery ${names} right now. Your results are saved here, and will be sent later.`;
@@ -129,7 +140,7 @@ async function aboutMissing(response: Response): Promise<string> {
 
 function hasDeclinedBefore(): boolean {
   try {
-    return sessionStorage.getItem(DECLINED) === 'yes';
+    return sessionStorage.getItem(DECLINED_STORAGE_KEY) === 'yes';
   } catch {
     return false;
   }

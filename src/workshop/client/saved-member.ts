@@ -1,11 +1,14 @@
-/** Who this browser is in the class. */
+/** The reader's identity in a class, as saved in localStorage. */
 import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
 
 export interface Member {
   readonly token: string;
   readonly number: number;
   readonly name: string;
-  /** They've agreed to send their votes and activity. Someone who joined in an earlier release is asked again. */
+  /**
+   * Whether the member has agreed to send their votes and activity. Records from older releases lack this
+   * field, so those members are asked again.
+   */
   readonly followsRoom?: true;
 }
 

@@ -1,7 +1,10 @@
-/** Reads a participant's stream. `EventSource` can't send a token in a header, so we read its format ourselves. */
+/**
+ * Parses a participant's server-sent events. We can't use `EventSource`, which can't send a token in a
+ * header.
+ */
 import type { Seat } from '../protocol/room.ts';
 
-/** Yields each seat, and undefined for each heartbeat. It ends when the stream does. */
+/** Yields the `Seat` in each event, and undefined for each heartbeat, until the stream ends. */
 export async function* seatsIn({ body }: Response): AsyncGenerator<Seat | undefined> {
   const reader = body?.pipeThrough(new TextDecoderStream()).getReader();
   let rest = '';

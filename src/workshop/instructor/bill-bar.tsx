@@ -1,11 +1,14 @@
-/** A bill as a bar in its three parts, and the legend for those parts. */
+/** Draws a contest bill as a stacked bar (node prices and two kinds of fines), and the bar's legend. */
 import type { VNode } from 'preact';
 import { billParts, partsInWords } from '../participant/bill-words.ts';
 import { type Bill, totalOf } from '../protocol/bill.ts';
 
-/** The amount of a full bar. A plugin that refuses every Pod is cut off, because it would make the other bars tiny. */
-export const fullBarOf = (bills: readonly Bill[], standard: Bill): number =>
-  Math.min(2 * totalOf(standard), Math.max(...bills.map(totalOf))) || 1;
+/**
+ * Returns the amount that fills a bar: the highest bill, capped at twice the default scheduler's. Without the
+ * cap, a plugin that refuses every Pod would make the other bars tiny.
+ */
+export const fullBarOf = (bills: readonly Bill[], defaultBill: Bill): number =>
+  Math.min(2 * totalOf(defaultBill), Math.max(...bills.map(totalOf))) || 1;
 
 export const BillBar = ({ bill, full }: { readonly bill: Bill; readonly full: number }): VNode => (
   <span class="bill-bar" role="img" aria-label={partsInWords(bill)} title={partsInWords(bill)}>
@@ -17,9 +20,9 @@ export const BillBar = ({ bill, full }: { readonly bill: Bill; readonly full: nu
 
 export const BillLegend = (): VNode => (
   <p class="bill-legend">
-    {billParts.map(({ part, words }) => (
+    {billParts.map(({ part, label }) => (
       <span key={part}>
-        <span data-bill={part} /> {words}
+        <span data-bill={part} /> {label}
       </span>
     ))}
   </p>

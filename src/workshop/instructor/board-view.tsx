@@ -1,4 +1,4 @@
-/** The ranking on the projector. Ten plugins and the default scheduler fill a slide, or the window. */
+/** Draws the contest's leaderboard for the projector: up to ten plugins, and the default scheduler. */
 import type { VNode } from 'preact';
 import { inDollars } from '../participant/bill-words.ts';
 import { contestClusters } from '../participant/contest.ts';
@@ -8,8 +8,8 @@ import type { Board } from './board.ts';
 import './board.css';
 
 export function BoardView({ board }: { readonly board: Board | undefined }): VNode {
-  const standard = board?.rows.find(({ place }) => !place);
-  if (!board || !standard)
+  const defaultRow = board?.rows.find(({ place }) => !place);
+  if (!board || !defaultRow)
     return (
       <div data-part="board">
         <h1>The lowest bill wins</h1>
@@ -19,7 +19,7 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
   const { isFinale, rows, rest, toBeat } = board;
   const full = fullBarOf(
     rows.map(({ bill }) => bill),
-    standard.bill,
+    defaultRow.bill,
   );
   return (
     <div data-part="board">

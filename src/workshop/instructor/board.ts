@@ -1,4 +1,4 @@
-/** What the projector shows of a ranking, and the channel that takes it from the class view to the projector's window. */
+/** Builds the contest's leaderboard, and sends it from the instructor's tab to the projector's window. */
 import { computed } from '@preact/signals';
 import { counted } from '../../browser/base/words/count-words.ts';
 import { BOOKS_SUM } from '../participant/contest.ts';
@@ -6,10 +6,10 @@ import type { Bill } from '../protocol/bill.ts';
 import type { Round } from '../protocol/saved-ranking.ts';
 import type { Row } from './ranking.ts';
 
-/** It has no errors, because the whole room reads it. */
+/** The leaderboard's data. It leaves out the plugins' errors, because the whole room sees it. */
 export interface Board {
   readonly isFinale: boolean;
-  /** The best plugins, and the default scheduler, which has no place. */
+  /** The best plugins, and the default scheduler, whose `place` is undefined. */
   readonly rows: readonly {
     readonly name: string;
     readonly place?: number;
@@ -18,9 +18,9 @@ export interface Board {
     /** Each cluster's share of the bill. */
     readonly bills: readonly Bill[];
   }[];
-  /** The sum that the book's solution pays. Undefined if the instructor has changed the first cluster. */
+  /** The total bill of the book's solution. Undefined if the instructor has changed the first cluster. */
   readonly toBeat?: number | undefined;
-  /** How many plugins aren't shown, and why. */
+  /** A note on the plugins that aren't shown, such as "3 more plugins, and 1 plugin without a bill". */
   readonly rest: string;
 }
 
@@ -30,16 +30,16 @@ const PLUGINS_MAX = 10;
 const CHANNEL = 'one-pod.board';
 const ASK = 'ask';
 
-/** What a ranking says next to a plugin's name, or `''`. */
+/** Returns the badge next to a plugin's name, such as "the book’s solution", or `''`. */
 export const markOf = ({ isBooksSolution, isUnrepeatable }: Row): string =>
   [isBooksSolution && 'the book’s solution', isUnrepeatable && 'day 1 doesn’t repeat']
     .filter(Boolean)
     .join(', ');
 
-/** Undefined until the default scheduler has run. */
+/** Builds the leaderboard. Returns undefined until the default scheduler has run. */
 export function boardOf(rows: readonly Row[], round: Round | undefined): Board | undefined {
   if (!round) return undefined;
-  const lower = rows.filter(({ place }) => place).slice(PLUGINS_MAX);
+  const belowCutoff = rows.filter(({ place }) => place).slice(PLUGINS_MAX);
   const withoutBill = rows.filter(({ bill }) => !bill);
   const isOver = withoutBill.every(({ error }) => error !== undefined);
   return {
@@ -48,7 +48,7 @@ export function boardOf(rows: readonly Row[], round: Round | undefined): Board |
     rows: rows.flatMap((row) => {
       const { submission, place, bill, bills = [] } = row;
       const mark = markOf(row);
-      if (!bill || lower.includes(row)) return [];
+      if (!bill || belowCutoff.includes(row)) return [];
       return {
         name: submission?.name ?? DEFAULT_SCHEDULER,
         bill,
@@ -58,7 +58,7 @@ export function boardOf(rows: readonly Row[], round: Round | undefined): Board |
       };
     }),
     rest: [
-      lower.length > 0 && counted(lower.length, 'more plugin'),
+      belowCutoff.length > 0 && counted(belowCutoff.length, 'more plugin'),
       withoutBill.length > 0 &&
         `${counted(withoutBill.length, 'plugin')} without a bill${isOver ? '' : ' yet'}`,
     ]
@@ -67,7 +67,10 @@ export function boardOf(rows: readonly Row[], round: Round | undefined): Board |
   };
 }
 
-/** A class view that has ranked nothing stays silent, so a second tab doesn't clear the board. */
+/**
+ * Broadcasts the leaderboard whenever it changes or a window asks for it. A tab that has never had a ranking
+ * sends nothing, so that opening a second tab doesn't clear the projector.
+ */
 export function sendBoard(read: () => Board | undefined): void {
   const channel = new BroadcastChannel(CHANNEL);
   const board = computed(() => JSON.stringify(read() ?? null));

@@ -13,11 +13,14 @@ export function ChoiceForm({ plan, choice, onChoose }: ChoiceFormProps): VNode {
   const { hiddenSteps, hiddenMysteries } = choice;
   const showSteps = (steps: Plan['steps']) => (isShown: boolean) => {
     const numbers = steps.map(({ number }) => number);
-    onChoose({ hiddenMysteries, hiddenSteps: hiding(hiddenSteps, numbers, isShown).sort((a, b) => a - b) });
+    onChoose({
+      hiddenMysteries,
+      hiddenSteps: updateHidden(hiddenSteps, numbers, isShown).sort((a, b) => a - b),
+    });
   };
   const showMysteries = (mysteries: readonly ClassMystery[]) => (isShown: boolean) => {
     const ids = mysteries.map(({ id }) => id);
-    onChoose({ hiddenSteps, hiddenMysteries: hiding(hiddenMysteries, ids, isShown) });
+    onChoose({ hiddenSteps, hiddenMysteries: updateHidden(hiddenMysteries, ids, isShown) });
   };
   const mysteryList = (mysteries: readonly ClassMystery[]): VNode => (
     <ul role="list">
@@ -72,16 +75,16 @@ export function ChoiceForm({ plan, choice, onChoose }: ChoiceFormProps): VNode {
   );
 }
 
-/** The list of what's hidden, after some items are shown or hidden. */
-const hiding = <Item,>(hidden: readonly Item[], items: readonly Item[], isShown: boolean): Item[] =>
+/** Returns `hidden` with `items` removed (if `isShown`) or added. */
+const updateHidden = <Item,>(hidden: readonly Item[], items: readonly Item[], isShown: boolean): Item[] =>
   isShown ? hidden.filter((item) => !items.includes(item)) : [...new Set([...hidden, ...items])];
 
-interface Showing {
+interface ToggleProps {
   readonly onShow: (isShown: boolean) => void;
   readonly children: ComponentChildren;
 }
 
-const Checkbox = ({ isChecked, onShow, children }: Showing & { readonly isChecked: boolean }): VNode => (
+const Checkbox = ({ isChecked, onShow, children }: ToggleProps & { readonly isChecked: boolean }): VNode => (
   <label>
     <input
       type="checkbox"
@@ -92,7 +95,7 @@ const Checkbox = ({ isChecked, onShow, children }: Showing & { readonly isChecke
   </label>
 );
 
-function Group(props: Showing & { readonly title: string; readonly class?: string }): VNode {
+function Group(props: ToggleProps & { readonly title: string; readonly class?: string }): VNode {
   const { title, onShow, children } = props;
   return (
     <fieldset class={props.class}>

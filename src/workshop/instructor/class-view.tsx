@@ -1,4 +1,7 @@
-/** The class view's results: who has solved what, the room's code, and what the class sees. The build draws it without an instructor. */
+/**
+ * The instructor's Results tab: who has solved what, the submitted code, and the form for hiding steps. At
+ * build time, it's rendered without `instructor`, and explains how to start a class.
+ */
 import type { VNode } from 'preact';
 import { ButtonsWithDeleteAll } from '../../browser/base/dom/delete-all.tsx';
 import { pageLesson } from '../client/lesson.ts';

@@ -1,13 +1,16 @@
-/** What the instructor can do with a submission: read it, or project it. */
+/** The instructor's Read and Project links for a participant's submission. */
 import { createContext, type VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { ClassCard, Submission } from '../protocol/shared-code.ts';
 import type { Instructor } from './instructor.ts';
 
-/** Every link opens in this window, so it can stay on the projector. */
+/** The `target` of all Project links. They reuse one window, which can stay on the projector. */
 export const PROJECTOR_WINDOW = 'one-pod-projector';
 
-/** While the slides are on the projector, this shows a page of the book over them. */
+/**
+ * Provides a function that shows a page of the book over the slides. Undefined unless the slides' window is
+ * open.
+ */
 export const OverSlides = createContext<((path: string) => void) | undefined>(undefined);
 
 export interface CardProps {

@@ -40,7 +40,8 @@ export function ContestView({ instructor, card, submissions }: ContestProps): VN
           Project the ranking
         </a>
         <span role="status">
-          {ranking.trouble.value || `Ran ${finished.length} of ${rows.length - 1}${whereOf(ranking.round)}.`}
+          {ranking.trouble.value ||
+            `Ran ${finished.length} of ${rows.length - 1}${describeRound(ranking.round)}.`}
           {newer.length > 0 && ` The room has sent ${counted(newer.length, 'newer plugin')}.`}
         </span>
       </p>
@@ -67,7 +68,7 @@ const RoundChoice = ({ ranking: { shown, running } }: { readonly ranking: Rankin
   </fieldset>
 );
 
-function whereOf(round: Round | undefined): string {
+function describeRound(round: Round | undefined): string {
   if (!round) return '';
   return ` in ${round.isFinale ? 'the finale' : 'practice'}${round.isBooksCluster ? '' : ', with your own cluster first'}`;
 }
@@ -75,9 +76,9 @@ function whereOf(round: Round | undefined): string {
 function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: readonly Row[] }): VNode {
   const { running } = instructor.ranking;
   const parts = contestClusters.map(({ title }) => title);
-  const standard = rows.find(({ submission }) => !submission)?.bill;
+  const defaultBill = rows.find(({ submission }) => !submission)?.bill;
   const bills = rows.flatMap(({ bill }) => bill ?? []);
-  const full = standard ? fullBarOf(bills, standard) : 1;
+  const full = defaultBill ? fullBarOf(bills, defaultBill) : 1;
   return (
     <table aria-label="Ranking">
       <thead>

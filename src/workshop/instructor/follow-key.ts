@@ -1,4 +1,4 @@
-/** Connects a page to the class's server with the instructor's key, and again whenever they open a new key. */
+/** Connects a page to the class server with the instructor's key, and reconnects when the key changes. */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
 import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
@@ -13,32 +13,37 @@ import type { Submission, WithText } from '../protocol/shared-code.ts';
 import { Instructor } from './instructor.ts';
 import { Ranking } from './ranking.ts';
 
-/** The same laptop serves the room. */
+/** The most plugins to run at once. It's low because the instructor's laptop also runs the server. */
 const PARALLELISM_MAX = 4;
 
 /**
- * Undefined until the browser has a key. The page isn't reloaded for a new one, so a projector stays in full screen.
- * @param contest the contest's program, clusters and solutions
+ * Returns a signal with the `Instructor` for the current key, or undefined without a key. A new key doesn't
+ * reload the page, so a projector stays in full screen.
+ * @param contest data attributes with the contest's program, clusters and solutions
  */
 export function followKey(contest: DOMStringMap): ReadonlySignal<Instructor | undefined> {
   const instructor = signal<Instructor | undefined>(undefined);
-  let known = '';
+  let currentKey = '';
   const connect = (): void => {
     const key = takeKey();
-    if (!key || key === known) return;
-    known = key;
+    if (!key || key === currentKey) return;
+    currentKey = key;
     instructor.peek()?.close();
-    instructor.value = new Instructor(key, rankingOf(contest, key));
+    instructor.value = new Instructor(key, createRanking(contest, key));
     void whileOpening(instructor.value.poll());
   };
   connect();
-  // After a restart of the server, the new address differs only in its key. It may be opened in another tab.
+  // A restarted server prints a URL that only differs in `#key=`. The instructor may open it in this tab
+  // (`hashchange`) or in another (`storage`).
   addEventListener('hashchange', connect);
   addEventListener('storage', connect);
   return instructor;
 }
 
-function rankingOf({ contest = '', others = '[]', solutions = '[]' }: DOMStringMap, key: string): Ranking {
+function createRanking(
+  { contest = '', others = '[]', solutions = '[]' }: DOMStringMap,
+  key: string,
+): Ranking {
   const load = fetchAssets(runtimeFolder);
   return new Ranking({
     original: contest,

@@ -1,4 +1,7 @@
-/** An agenda's tasks on the printed handout. The build draws the book's agendas, and the page draws an edited one again. */
+/**
+ * Lists an agenda's tasks on the printed handout. Built-in agendas are rendered at build time, and edited
+ * ones in the browser.
+ */
 import type { VNode } from 'preact';
 import { Words } from '../../browser/base/code/words.tsx';
 import type { Agenda } from '../agenda/agenda.ts';

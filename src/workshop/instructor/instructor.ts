@@ -1,4 +1,4 @@
-/** The instructor's side of a class. It asks the server every second, and puts the answers into signals. */
+/** The instructor's client for the class server. Polls every second, and exposes the responses as signals. */
 import { type Signal, signal } from '@preact/signals';
 import { download } from '../../browser/base/dom/download.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
@@ -16,7 +16,7 @@ import type { Ranking, Row } from './ranking.ts';
 import type { Reading } from './read-code.tsx';
 import { labelOf, stillInClass, summaryOf } from './results.ts';
 
-const TROUBLE_HEADER = 'one-pod-trouble';
+const ERROR_HEADER = 'one-pod-trouble';
 const ADDRESS_HEADER = 'one-pod-address';
 const POLL_MS = 1_000;
 const HOW_TO_RESTART =
@@ -26,32 +26,34 @@ const KEY_EXPIRED = 'This key has expired. The server’s terminal shows the add
 export interface ClassState {
   readonly plan: Plan;
   readonly participants: readonly Participant[];
-  /** Their names tell the participants apart. */
+  /** The code that participants have sent. Empty or duplicate names get the participant's number. */
   readonly submissions: readonly Submission[];
 }
 
 export class Instructor {
-  /** Undefined without a class, or without its key. */
+  /** The latest data from the server. Undefined without a class server or a valid key. */
   readonly state: Signal<ClassState | undefined> = signal(undefined);
-  /** The instructor's newest choice, until the server has confirmed it or failed to save it. */
+  /**
+   * The latest choice of steps and mysteries to hide, until the server has confirmed it or failed to save it.
+   */
   readonly unsavedChoice: Signal<Choice | undefined> = signal(undefined);
-  /** Where people can join. */
+  /** The URL at which participants can join. */
   readonly address: Signal<string> = signal('');
   readonly status: Signal<string> = signal('');
   /** Why the server can't be reached or can't save, or `''`. */
   readonly trouble: Signal<string> = signal('');
   readonly savingStatus: Signal<string> = signal('');
-  /** The files that the instructor has opened. */
+  /** The submission that's open in the Read dialog. */
   readonly reading: Signal<Reading | undefined> = signal(undefined);
   readonly ranking: Ranking;
   readonly #key: string;
-  readonly #moments = new MomentSender((moment) => this.#ask('PUT', 'moment', moment));
-  /** As text, so that an answer without news draws nothing. */
+  readonly #moments = new MomentSender((moment) => this.#request('PUT', 'moment', moment));
+  /** The server's `Room`, as a JSON string, so that an unchanged response doesn't cause a render. */
   readonly #room = signal('null');
-  #lastAnswer = '';
+  #lastStateJson = '';
   #lastRankings = '';
   #isClosed = false;
-  /** Choices are saved one at a time. */
+  /** The promise chain that makes `choose` send one request at a time. */
   #saving = Promise.resolve();
 
   constructor(key: string, ranking: Ranking) {
@@ -66,7 +68,10 @@ export class Instructor {
     return this.ranking.rows(entries ? stillInClass(entries, participants) : contestEntries(submissions));
   }
 
-  /** Undefined until the server has the current row. */
+  /**
+   * The participants' activities and votes. Undefined until the server has caught up with the current agenda
+   * row.
+   */
   get room(): Room | undefined {
     const room = JSON.parse(this.#room.value) as Room | null;
     return room && this.#moments.isSameRow(room.moment) ? room : undefined;
@@ -76,12 +81,12 @@ export class Instructor {
     this.#moments.send(moment);
   }
 
-  /** Ranks the room's plugins. A finale that has begun only runs its missing plugins, and never starts over. */
+  /** Ranks the participants' plugins. If the finale has already begun, only runs its remaining plugins. */
   async rank(isFinale: boolean): Promise<void> {
     const { ranking } = this;
     if (ranking.running.peek() && (!isFinale || ranking.round?.isFinale)) return;
     await ranking.stop();
-    // The other window may have just started the finale.
+    // Reload the rankings, because another window (presenter or projector) may have just started the finale.
     const saved = await getJson<SavedRankings>('ranking', this.#key);
     if ('error' in saved) return;
     ranking.refresh(saved);
@@ -100,26 +105,26 @@ export class Instructor {
     await saving;
     if (this.#isClosed) return;
     const paths = ['participants', 'plan', 'submissions', 'ranking', 'room'];
-    const answers = await Promise.all(paths.map((path) => this.#ask('GET', path)));
+    const answers = await Promise.all(paths.map((path) => this.#request('GET', path)));
     const [response] = answers;
     if (response?.status === 401 || response?.status === 404) return this.#stop(response.status);
     const texts = await Promise.all(
       answers.map((answer) => answer?.ok && answer.text().catch(() => undefined)),
     );
-    const isWhole = texts.every(Boolean);
-    // After a newer click, this answer has the old choice.
-    if (isWhole && saving === this.#saving) this.#take(texts as string[]);
+    const allSucceeded = texts.every(Boolean);
+    // Ignore the responses if `choose` was called in the meantime, because they have the old choice.
+    if (allSucceeded && saving === this.#saving) this.#applyResponses(texts as string[]);
     if (response) this.address.value = response.headers.get(ADDRESS_HEADER) ?? '';
-    if (isWhole) this.#moments.retry();
-    const hasTrouble = !isWhole || response?.headers.has(TROUBLE_HEADER);
+    if (allSucceeded) this.#moments.retry();
+    const hasError = !allSucceeded || response?.headers.has(ERROR_HEADER);
     this.trouble.value = !response
-      ? `${troubleOf(response)} ${HOW_TO_RESTART}`
-      : hasTrouble
-        ? troubleOf(response)
+      ? `${describeServerError(response)} ${HOW_TO_RESTART}`
+      : hasError
+        ? describeServerError(response)
         : '';
-    if (hasTrouble) {
-      this.status.value = `${troubleOf(response)} New results will appear when that’s fixed.`;
-      this.#lastAnswer = '';
+    if (hasError) {
+      this.status.value = `${describeServerError(response)} New results will appear when that’s fixed.`;
+      this.#lastStateJson = '';
     }
     setTimeout(() => void this.poll(), POLL_MS);
   }
@@ -128,11 +133,11 @@ export class Instructor {
     this.unsavedChoice.value = choice;
     this.savingStatus.value = 'Saving…';
     const saving = this.#saving.then(async () => {
-      const response = await this.#ask('PUT', 'choice', choice);
+      const response = await this.#request('PUT', 'choice', choice);
       if (saving !== this.#saving) return;
       this.savingStatus.value = response?.ok
         ? 'Saved. The class sees it within a few seconds.'
-        : `${troubleOf(response)} Your choice wasn’t saved.`;
+        : `${describeServerError(response)} Your choice wasn’t saved.`;
     });
     this.#saving = saving;
   }
@@ -146,43 +151,43 @@ export class Instructor {
         : { title: name, note: verdict, files: programOfText(sent.text, firstFile.split('/').at(-1)).files };
   }
 
-  /** The text of a handout. Undefined if the server doesn't have it. */
+  /** Fetches a handout's text. Resolves to undefined if the request fails. */
   async handoutText(id: number): Promise<string | undefined> {
     const handout = await getJson<{ text: string }>(`handouts/${id}`);
     return 'text' in handout ? handout.text : undefined;
   }
 
   async takeBack(handout: number): Promise<void> {
-    const response = await this.#ask('DELETE', `handouts/${handout}`);
-    if (!response?.ok) this.status.value = `${troubleOf(response)} The room still has the handout.`;
+    const response = await this.#request('DELETE', `handouts/${handout}`);
+    if (!response?.ok) this.status.value = `${describeServerError(response)} The room still has the handout.`;
   }
 
   async deleteAll(): Promise<void> {
     await this.ranking.stop();
-    const response = await this.#ask('DELETE', 'participants');
+    const response = await this.#request('DELETE', 'participants');
     if (response?.ok) this.ranking.restore(NO_RANKINGS);
-    else this.status.value = `${troubleOf(response)} Nothing was deleted.`;
+    else this.status.value = `${describeServerError(response)} Nothing was deleted.`;
   }
 
   async download(path: string, extension: string): Promise<void> {
-    const response = await this.#ask('GET', path);
+    const response = await this.#request('GET', path);
     if (response?.ok) download(await response.blob(), 'one-pod-class', extension);
-    else this.status.value = `${troubleOf(response)} Nothing was downloaded.`;
+    else this.status.value = `${describeServerError(response)} Nothing was downloaded.`;
   }
 
-  #take(texts: readonly string[]): void {
+  #applyResponses(texts: readonly string[]): void {
     const [rankings = '', room = ''] = texts.slice(3);
     this.unsavedChoice.value = undefined;
     this.#room.value = room;
-    // While this window runs a ranking, it knows more than the server.
+    // While this window runs a ranking, its results are newer than the server's.
     if (rankings !== this.#lastRankings && !this.ranking.running.peek()) {
       this.#lastRankings = rankings;
       this.ranking.refresh(JSON.parse(rankings));
     }
-    const answer = `[${texts.slice(0, 3).join()}]`;
-    if (answer === this.#lastAnswer) return;
-    this.#lastAnswer = answer;
-    const [participants, plan, sent] = JSON.parse(answer) as [Participant[], Plan, Submission[]];
+    const stateJson = `[${texts.slice(0, 3).join()}]`;
+    if (stateJson === this.#lastStateJson) return;
+    this.#lastStateJson = stateJson;
+    const [participants, plan, sent] = JSON.parse(stateJson) as [Participant[], Plan, Submission[]];
     const submissions = sent.map((each) => ({
       ...each,
       name: labelOf({ name: each.name, number: each.participant }, participants),
@@ -197,10 +202,10 @@ export class Instructor {
     this.address.value = '';
   }
 
-  #ask(method: string, path: string, body?: object): Promise<Response | undefined> {
+  #request(method: string, path: string, body?: object): Promise<Response | undefined> {
     return askServer(method, path, this.#key, body);
   }
 }
 
-const troubleOf = (response: Response | undefined): string =>
-  decodeURIComponent(response?.headers.get(TROUBLE_HEADER) ?? 'The server isn’t responding.');
+const describeServerError = (response: Response | undefined): string =>
+  decodeURIComponent(response?.headers.get(ERROR_HEADER) ?? 'The server isn’t responding.');

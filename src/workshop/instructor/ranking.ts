@@ -1,4 +1,7 @@
-/** Ranks the room's plugins by their bills. Nothing runs until the instructor asks, and each result appears when it's ready. */
+/**
+ * Runs the participants' Score plugins in the instructor's browser, and ranks them by their bills (the cost
+ * of their placements). Nothing runs until the instructor asks, and each result appears when it's ready.
+ */
 
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
@@ -29,55 +32,58 @@ import { isBooksSolution } from './books-solution.ts';
 import { withRenamedNodes } from './renamed-nodes.ts';
 
 export interface RankingOptions {
-  /** The book's card, and the instructor's own version of it. */
+  /** The book's text of the contest card. */
   readonly original: string;
+  /** Loads the instructor's edited version of the contest card, if there is one. */
   ownText(): Promise<string | undefined>;
-  /** The second and the third cluster. */
+  /** The YAML of the contest's second and third clusters. */
   readonly others: readonly string[];
-  /** The book's answers, which anyone can open. */
+  /** The book's published solutions, for detecting copies. */
   readonly solutions: readonly string[];
   fetchText(id: number): Promise<{ readonly text: string } | Failure>;
-  /** Runs one plugin's texts in order, and stops after the first that fails. */
+  /** Runs one plugin's programs (one per cluster) in order, and stops after the first failure. */
   run(texts: readonly string[], options: EntryOptions): Promise<(Comparison | Failure)[]>;
   /** Has the server put everyone's newest plugin into the finale. */
   startFinale(round: Round): Promise<SavedRanking | Failure>;
-  /** Resolves to a sentence if that failed. */
+  /** Saves a ranking on the server. Resolves to an error message on failure. */
   save(ranking: SavedRanking): Promise<string | undefined>;
   /** How many plugins run at the same time. */
   readonly parallelism: number;
 }
 
-/** The book's own program on each of a round's clusters. */
+/** The reference runs that plugins are checked against: the book's unedited program on each cluster. */
 interface Baseline {
   readonly clusters: readonly string[];
   readonly seed: number;
   readonly comparisons: readonly Comparison[];
-  /** The mean time of a cluster. A plugin may take as long. */
+  /** The mean run time per cluster. A plugin's timeout is at least this long. */
   readonly tookMs: number;
 }
 
-/** Resolves to undefined if the round can't begin. */
+/** Sets up a round and resolves to its baseline, or to undefined if the round can't begin. */
 type BeginRound = (stop: AbortSignal) => Promise<Baseline | undefined>;
 
-/** Each plugin with a bill has a place. The default scheduler has none. */
+/**
+ * A row of the ranking table. Only plugins with a bill have a `place`, and the default scheduler has none.
+ */
 export interface Row extends EntryResult {
-  /** Undefined for the default scheduler. */
+  /** The submitted plugin. Undefined in the default scheduler's row. */
   readonly submission?: Submission;
-  /** The sum of its bills. */
+  /** The total bill for all clusters. */
   readonly bill?: Bill;
   readonly isRunning?: boolean;
 }
 
 export class Ranking {
-  /** Aborting it stops the ranking, and keeps the results so far. */
+  /** The controller of the ranking in progress, if any. Aborting it keeps the results so far. */
   readonly running: Signal<AbortController | undefined> = signal(undefined);
   /** Why nothing could be ranked or saved, or `''`. */
   readonly trouble: Signal<string> = signal('');
-  /** The ranking on the screen, and the one that's running. */
+  /** Which ranking is on the screen. New results are also added to this one. */
   readonly shown: Signal<keyof SavedRankings> = signal('practice');
   readonly #saved = signal(NO_RANKINGS);
   /** The IDs of the submissions that are running. */
-  readonly #underWay = signal<readonly number[]>([]);
+  readonly #runningIds = signal<readonly number[]>([]);
   readonly #options: RankingOptions;
   #baseline: Baseline | undefined;
   #saving = Promise.resolve();
@@ -87,54 +93,59 @@ export class Ranking {
     this.#options = options;
   }
 
-  get #ranked(): SavedRanking {
+  get #shownRanking(): SavedRanking {
     return this.#saved.value[this.shown.value];
   }
 
   get round(): Round | undefined {
-    return this.#ranked.round;
+    return this.#shownRanking.round;
   }
 
-  /** The finale's plugins, if it's shown. */
+  /** The plugins in the finale. Undefined while the practice ranking is shown. */
   get entries(): readonly Submission[] | undefined {
-    return this.#ranked.entries;
+    return this.#shownRanking.entries;
   }
 
   get hasFinale(): boolean {
     return this.#saved.value.finale.round !== undefined;
   }
 
-  /** Shows what the server has kept: the finale, if there is one. */
+  /** Replaces both rankings with the saved ones, and shows the finale if there is one. */
   restore(saved: SavedRankings): void {
     this.#saved.value = saved;
     this.shown.value = saved.finale.round ? 'finale' : 'practice';
   }
 
-  /** Takes what another window has saved. The ranking on the screen stays, unless the finale is new or gone. */
+  /**
+   * Applies rankings that another window may have saved. Only changes `shown` if the finale is new or was
+   * deleted.
+   */
   refresh(saved: SavedRankings): void {
     if (this.hasFinale === (saved.finale.round !== undefined)) this.#saved.value = saved;
     else this.restore(saved);
   }
 
-  /** Resolves when the results so far are saved. */
+  /** Stops the ranking in progress. Resolves when the results so far are saved. */
   async stop(): Promise<void> {
     this.running.peek()?.abort();
     await this.#work;
     await this.#saving;
   }
 
-  /** The cluster that the instructor has put in the place of the book's first one. */
+  /**
+   * Loads the instructor's version of the first cluster. Resolves to undefined if they haven't changed it.
+   */
   async ownCluster(): Promise<string | undefined> {
     const { original, ownText } = this.#options;
-    const own = contestCluster(await ownText(), original);
-    return own === contestCluster(undefined, original) ? undefined : own;
+    const cluster = contestCluster(await ownText(), original);
+    return cluster === contestCluster(undefined, original) ? undefined : cluster;
   }
 
-  /** The lowest bill first, and then the rows without one. */
+  /** Builds the table's rows, with the lowest bill first. Rows without a bill come last. */
   rows(submissions: readonly Submission[]): Row[] {
-    const { round, results } = this.#ranked;
+    const { round, results } = this.#shownRanking;
     const entries = submissions.map((submission): Row => {
-      const isRunning = this.#underWay.value.includes(submission.id);
+      const isRunning = this.#runningIds.value.includes(submission.id);
       return isRunning ? { submission, isRunning } : { submission, ...results[submission.id] };
     });
     const all = [round ? { bills: round.bills } : {}, ...entries] as Row[];
@@ -179,18 +190,18 @@ export class Ranking {
     try {
       const baseline = await begin(stop);
       if (!baseline) return;
-      const queue = (this.entries ?? submissions).filter(({ id }) => !this.#ranked.results[id]?.bills);
+      const queue = (this.entries ?? submissions).filter(({ id }) => !this.#shownRanking.results[id]?.bills);
       const work = async (): Promise<void> => {
         for (let next = queue.shift(); next && !stop.aborted; next = queue.shift()) {
           const { id } = next;
-          this.#underWay.value = [...this.#underWay.peek(), id];
-          // A program can send anything as its trace.
-          const result = await this.#resultOf(id, baseline, stop).catch(() => ({
+          this.#runningIds.value = [...this.#runningIds.peek(), id];
+          // A participant's program can send a malformed trace, so reading its result may throw.
+          const result = await this.#runSubmission(id, baseline, stop).catch(() => ({
             error: 'Its result can’t be read.',
           }));
-          const ranked = this.#ranked;
-          if (!stop.aborted) this.#keep({ ...ranked, results: { ...ranked.results, [id]: result } });
-          this.#underWay.value = this.#underWay.peek().filter((other) => other !== id);
+          const ranked = this.#shownRanking;
+          if (!stop.aborted) this.#save({ ...ranked, results: { ...ranked.results, [id]: result } });
+          this.#runningIds.value = this.#runningIds.peek().filter((other) => other !== id);
         }
       };
       await Promise.all(Array.from({ length: this.#options.parallelism }, work));
@@ -211,9 +222,9 @@ export class Ranking {
     if (isFinale) return (await this.#startFinale(round)) ? baseline : undefined;
     this.shown.value = 'practice';
     const stillValid = Object.entries(
-      this.round?.digests === round.digests ? this.#ranked.results : {},
+      this.round?.digests === round.digests ? this.#shownRanking.results : {},
     ).filter(([id]) => submissions.some((each) => `${each.id}` === id));
-    this.#keep({ round, results: Object.fromEntries(stillValid) });
+    this.#save({ round, results: Object.fromEntries(stillValid) });
     return baseline;
   }
 
@@ -225,11 +236,11 @@ export class Ranking {
     const { original, others } = this.#options;
     const changed = await this.ownCluster();
     const isBooksCluster = changed === undefined;
-    const own = changed ?? contestCluster(undefined, original);
-    const clusters = [own, ...others].map((text, at) =>
+    const firstCluster = changed ?? contestCluster(undefined, original);
+    const clusters = [firstCluster, ...others].map((text, at) =>
       isFinale && (at > 0 || isBooksCluster) ? withRenamedNodes(text) : text,
     );
-    const baseline = await this.#baselineFor(clusters, isFinale ? FINALE_SEED : PRACTICE_SEED, stop);
+    const baseline = await this.#runBaseline(clusters, isFinale ? FINALE_SEED : PRACTICE_SEED, stop);
     if (!baseline || stop.aborted) return undefined;
     const digests = baseline.comparisons.map(({ digest }) => digest).join();
     const bills = baseline.comparisons.map((comparison) => meanBillOf(comparison, 'without'));
@@ -245,14 +256,14 @@ export class Ranking {
     return this.trouble.peek() === '';
   }
 
-  async #baselineFor(
+  async #runBaseline(
     clusters: readonly string[],
     seed: number,
     stop: AbortSignal,
   ): Promise<Baseline | undefined> {
     const { original, run } = this.#options;
-    const known = this.#baseline;
-    if (known?.seed === seed && known.clusters[0] === clusters[0]) return known;
+    const cached = this.#baseline;
+    if (cached?.seed === seed && cached.clusters[0] === clusters[0]) return cached;
     const startedAt = performance.now();
     const texts = clusters.map((text) => contestEntry(original, text));
     const results = await run(texts, { seed, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop });
@@ -266,14 +277,14 @@ export class Ranking {
     return (this.#baseline = { clusters, seed, comparisons: results as Comparison[], tookMs });
   }
 
-  async #resultOf(
+  async #runSubmission(
     id: number,
     { clusters, seed, comparisons, tookMs }: Baseline,
     stop: AbortSignal,
   ): Promise<EntryResult> {
-    const sent = await this.#options.fetchText(id);
-    if ('error' in sent) return sent;
-    const texts = clusters.map((text) => contestEntry(sent.text, text));
+    const submission = await this.#options.fetchText(id);
+    if ('error' in submission) return submission;
+    const texts = clusters.map((text) => contestEntry(submission.text, text));
     const results = await this.#options.run(texts, {
       seed,
       timeoutMs: Math.max(runLimitMs(), tookMs),
@@ -281,7 +292,7 @@ export class Ranking {
     });
     const bills: Bill[] = [];
     for (const [at, comparison] of comparisons.entries()) {
-      const bill = billIn(results[at] as Comparison | Failure, comparison);
+      const bill = computePluginBill(results[at] as Comparison | Failure, comparison);
       if ('error' in bill)
         return {
           error: `${at > 0 ? `On ${contestClusters[at]?.file}: ` : ''}${bill.error}`.slice(
@@ -291,27 +302,28 @@ export class Ranking {
         };
       bills.push(bill);
     }
-    const isBooks = isBooksSolution(codeIn(sent.text), this.#options.solutions);
+    const isBooks = isBooksSolution(codeIn(submission.text), this.#options.solutions);
     const isUnrepeatable = results.some((result) => 'days' in result && result.repeats === false);
     return { bills, ...(isBooks && { isBooksSolution: true }), ...(isUnrepeatable && { isUnrepeatable }) };
   }
 
   /** Saves the newest ranking on the class's server, one request at a time. */
-  #keep(ranking: SavedRanking): void {
+  #save(ranking: SavedRanking): void {
     const ranked = withPlaces(ranking);
     this.#saved.value = { ...this.#saved.peek(), [this.shown.peek()]: ranked };
     this.#saving = this.#saving.then(async () => {
       if (!Object.values(this.#saved.peek()).includes(ranked)) return;
-      const trouble = await this.#options.save({ round: ranked.round, results: ranked.results });
-      this.trouble.value = trouble
-        ? `The ranking wasn’t saved. ${trouble} Run it again when that’s fixed.`
-        : '';
+      const error = await this.#options.save({ round: ranked.round, results: ranked.results });
+      this.trouble.value = error ? `The ranking wasn’t saved. ${error} Run it again when that’s fixed.` : '';
     });
   }
 }
 
-/** The plugin's run only says where the Pods went. The nodes and their prices are the baseline's. */
-function billIn(result: Comparison | Failure, baseline: Comparison): Bill | Failure {
+/**
+ * Computes a plugin's bill on one cluster. Only the Pods' placements come from the plugin's run. The nodes
+ * and prices come from the baseline, so that a plugin can't fake them.
+ */
+function computePluginBill(result: Comparison | Failure, baseline: Comparison): Bill | Failure {
   const failure = failureIn(result);
   if (failure) return failure;
   const { days, digest } = result as Comparison;

@@ -1,6 +1,10 @@
-/** The finale renames the nodes of the book's clusters, so a plugin can't win by knowing them. */
+/**
+ * Renames a cluster's nodes for the contest's finale, so that a plugin can't win by hard-coding their names.
+ */
 
-/** They have no digits, and their order isn't that of the alphabet. */
+/**
+ * The new names. They have no digits and aren't in alphabetical order, so they don't give away the old ones.
+ */
 const NAMES = ['maple', 'birch', 'willow', 'cedar', 'spruce', 'alder', 'oak', 'elm'];
 
 export const withRenamedNodes = (cluster: string): string =>

@@ -14,7 +14,7 @@ interface ResultsProps {
   readonly groups: readonly ColumnGroup[];
   readonly participants: readonly Participant[];
   readonly submissions: readonly Submission[];
-  /** The ranking that's shown. */
+  /** The rows of the contest ranking that's currently shown (practice or finale). */
   readonly rows: readonly Row[];
   readonly round: Round | undefined;
 }
@@ -82,8 +82,8 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
               <td>{wrong}</td>
               {columns.map((column) =>
                 column === BILLS
-                  ? billOf(participant, name, rows, sent)
-                  : markOf(participant, name, column, sent),
+                  ? renderBillCell(participant, name, rows, sent)
+                  : renderTaskCell(participant, name, column, sent),
               )}
             </tr>
           );
@@ -93,8 +93,8 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
   );
 }
 
-/** Only a plugin that fails is stuck. */
-function billOf(
+/** Draws a participant's cell in the Bill column. It's only highlighted as stuck if their plugin failed. */
+function renderBillCell(
   { number, usedSolutions }: Participant,
   name: string,
   rows: readonly Row[],
@@ -107,17 +107,17 @@ function billOf(
         no bill
       </td>
     );
-  const words = bill ? inDollars(totalOf(bill)) : sent.some(isForContest) ? 'sent' : '';
-  if (!isBooksSolution && !usedSolutions.some(isContestGoal)) return <td key={BILLS.cell}>{words}</td>;
+  const label = bill ? inDollars(totalOf(bill)) : sent.some(isForContest) ? 'sent' : '';
+  if (!isBooksSolution && !usedSolutions.some(isContestGoal)) return <td key={BILLS.cell}>{label}</td>;
   const help = isBooksSolution ? 'sent the book’s solution' : 'opened the solution';
   return (
     <td key={BILLS.cell} class="helped" title={`${name}: ${help}`}>
-      {`${words} S`.trim()}
+      {`${label} S`.trim()}
     </td>
   );
 }
 
-function markOf(
+function renderTaskCell(
   participant: Participant,
   name: string,
   { cell, title }: Column,
@@ -126,9 +126,9 @@ function markOf(
   const isSolved = hasSolved(participant, cell);
   if (participant.usedSolutions.includes(cell)) {
     const help = isSolved ? 'solved with the solution' : 'opened the solution';
-    const [mark, words] = kindOfKey(cell) === 'question' ? ['✕', 'first gave a wrong answer'] : ['S', help];
+    const [mark, label] = kindOfKey(cell) === 'question' ? ['✕', 'first gave a wrong answer'] : ['S', help];
     return (
-      <td key={cell} class="helped" title={`${name}: ${title}, ${words}`} aria-label={words}>
+      <td key={cell} class="helped" title={`${name}: ${title}, ${label}`} aria-label={label}>
         {isSolved ? `✓ ${mark}` : mark}
       </td>
     );

@@ -1,4 +1,6 @@
-/** The columns of the class view's table, its summary, and who's stuck on the same thing. */
+/**
+ * Computes the data for the instructor's Results tab: table columns, a summary, and groups of submissions.
+ */
 
 import { counted } from '../../browser/base/words/count-words.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
@@ -9,7 +11,7 @@ import type { Submission } from '../protocol/shared-code.ts';
 import { tasksOf } from '../protocol/tasks.ts';
 
 export interface Column {
-  /** The name under which results are saved. */
+  /** The key under which the task's results are saved. */
   readonly cell: string;
   readonly title: string;
 }
@@ -17,21 +19,24 @@ export interface Column {
 export interface ColumnGroup {
   readonly title: string;
   readonly columns: readonly Column[];
-  /** The room is working on these tasks. */
+  /** Whether the class is working on these tasks, judging by the handouts and submissions. */
   readonly isAssigned?: boolean;
 }
 
 export const hasSolved = ({ solved }: Participant, cell: string): boolean =>
   solved.some((each) => each.cell === cell);
 
-/** It takes the place of the Score workbench's goals, which a class doesn't see. */
+/**
+ * The column with the contest's bills. It replaces the Score workbench's goals, which a class doesn't see.
+ */
 export const BILLS: Column = { cell: CONTEST_CELL, title: 'Bill' };
 
 const columnOf = ({ id, title }: ClassMystery): Column => ({ cell: progressKey(id), title });
 
 /**
- * All of the book is wider than a projector, so a task only gets a column once it's assigned or has a result.
- * @param assigned the tasks of the handouts and submissions, which come first
+ * Builds the table's columns. The book's tasks wouldn't all fit on a projector, so each only gets a column
+ * once it's assigned or has a result.
+ * @param assigned the tasks of the handouts and submissions, whose columns come first
  */
 export function columnGroups(
   plan: Plan,
@@ -48,10 +53,10 @@ export function columnGroups(
   for (const cell of cells) if (isContestGoal(cell)) cells.delete(cell);
   const hasResult = ({ cell }: Column): boolean => cells.has(cell);
   const isAssigned = ({ cell }: Column): boolean => assigned.includes(cell) && !isContestGoal(cell);
-  const own = plan.own.filter(
+  const instructorMysteries = plan.own.filter(
     (mystery) => !plan.choice.hiddenMysteries.includes(mystery.id) || hasResult(columnOf(mystery)),
   );
-  const ofSteps = (isWanted: (column: Column) => boolean): ColumnGroup[] => [
+  const groupByStep = (isWanted: (column: Column) => boolean): ColumnGroup[] => [
     ...plan.steps.flatMap(({ number, chapter }) => {
       const isHere = (task: ClassExercise): boolean => task.step === number && isWanted(task);
       return [
@@ -65,11 +70,11 @@ export function columnGroups(
     },
   ];
   const groups = [
-    ...ofSteps(isAssigned).map((group) => ({ ...group, isAssigned: true })),
+    ...groupByStep(isAssigned).map((group) => ({ ...group, isAssigned: true })),
     { title: 'The contest', columns: hasContest ? [BILLS] : [], isAssigned: true },
-    ...ofSteps((column) => hasResult(column) && !isAssigned(column)),
+    ...groupByStep((column) => hasResult(column) && !isAssigned(column)),
     { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(hasResult) },
-    { title: 'Your mysteries', columns: own.map(columnOf) },
+    { title: 'Your mysteries', columns: instructorMysteries.map(columnOf) },
   ];
   for (const { cell } of groups.flatMap(({ columns }) => columns)) cells.delete(cell);
   const removed = [...cells].sort().map((cell) => ({ cell, title: cell.replace(/^mysteries\//, '') }));
@@ -78,12 +83,12 @@ export function columnGroups(
 
 export interface VerdictGroup {
   readonly verdict: string;
-  /** All of them have solved the task, with this code or before. */
+  /** Whether everyone in the group has solved the task, with this code or earlier. */
   readonly isSolved: boolean;
   readonly submissions: readonly Submission[];
 }
 
-/** The largest group that's stuck comes first. */
+/** Groups submissions by their verdict. Unsolved groups come first, and larger groups before smaller ones. */
 export function verdictGroups(
   submissions: readonly Submission[],
   participants: readonly Participant[],
@@ -101,7 +106,7 @@ export function verdictGroups(
 export function summaryOf(plan: Plan, participants: readonly Participant[]): string {
   if (participants.length === 0) return 'No one has joined yet.';
   const tasks = tasksOf(plan, plan.own);
-  // Only an instructor's mystery can have been removed.
+  // An unknown task must be one of the instructor's mysteries, whose file has been removed.
   const kinds = participants.flatMap(({ solved }) =>
     solved.map(({ cell }) => tasks.get(cell)?.kind ?? 'mystery'),
   );
@@ -123,7 +128,10 @@ export function labelOf(
   return all.some((other) => other.name === name && other.number !== number) ? `${name} (${number})` : name;
 }
 
-/** The finale's plugins without those whose authors have left. Someone who joins later can get the same number. */
+/**
+ * Drops the submissions whose authors have left the class. Also compares times, because someone who joins
+ * later can get the same number.
+ */
 export const stillInClass = (entries: readonly Submission[], all: readonly Participant[]): Submission[] =>
   entries.flatMap((entry) => {
     const author = all.find(({ number, joined }) => number === entry.participant && joined <= entry.at);

@@ -1,4 +1,4 @@
-/** The code that participants have sent, card by card and grouped by its verdict, and what the instructor has handed out. */
+/** Lists the participants' submissions, grouped by card and verdict, and the instructor's handouts. */
 import type { VNode } from 'preact';
 import { counted } from '../../browser/base/words/count-words.ts';
 import { pageLesson } from '../client/lesson.ts';
@@ -22,11 +22,11 @@ export function RoomCode({
       ? entries
       : submissions.filter((each) => each.cell === key && !entries.includes(each));
   const rows = instructor.contestRows;
-  const asRanked = (sent: Submission): Submission => {
+  const withRankedVerdict = (sent: Submission): Submission => {
     const bills = rows.find(({ submission }) => submission?.id === sent.id)?.bills;
     return bills ? { ...sent, verdict: rankedVerdict(sent.verdict, bills) } : sent;
   };
-  // A class goes through the book in order, so the card that it's working on comes first.
+  // Reverse the book's order, so that the card that the class reached last is at the top.
   const cards = plan.cards
     .toReversed()
     .map((card) => ({ card, sent: sentFor(card.cell) }))
@@ -46,7 +46,7 @@ export function RoomCode({
           {card.cell === CONTEST_CELL && (
             <ContestView instructor={instructor} card={card} submissions={sent} />
           )}
-          {verdictGroups(sent.map(asRanked), participants).map((group) => (
+          {verdictGroups(sent.map(withRankedVerdict), participants).map((group) => (
             <Senders key={group.verdict} instructor={instructor} card={card} {...group} />
           ))}
         </section>
@@ -54,7 +54,7 @@ export function RoomCode({
       {pageLesson().value?.handouts.map(({ id, title, at }) => (
         <p key={id} class="buttons">
           <span>
-            At {timeOf(at)}, you handed out <b>{title}</b>.
+            At {formatTime(at)}, you handed out <b>{title}</b>.
           </span>
           <button type="button" onClick={() => instructor.takeBack(id)}>
             Take back
@@ -65,7 +65,7 @@ export function RoomCode({
   );
 }
 
-const timeOf = (at: number): string => new Date(at).toLocaleTimeString([], { timeStyle: 'short' });
+const formatTime = (at: number): string => new Date(at).toLocaleTimeString([], { timeStyle: 'short' });
 
 function Senders({ instructor, card, verdict, isSolved, submissions }: CardProps & VerdictGroup): VNode {
   return (
@@ -79,13 +79,13 @@ function Senders({ instructor, card, verdict, isSolved, submissions }: CardProps
         {verdict && `: ${verdict}`}
       </p>
       {card.cell === CONTEST_CELL ? (
-        // The ranking has their links.
+        // Only list the names, because the ranking table already links to the code.
         <p class="note">{submissions.map(({ name }) => name).join(', ')}</p>
       ) : (
         <ul role="list">
           {submissions.map((submission) => (
             <li key={submission.id}>
-              <span>{submission.name}</span> <span class="note">{timeOf(submission.at)}</span>{' '}
+              <span>{submission.name}</span> <span class="note">{formatTime(submission.at)}</span>{' '}
               <CodeLinks instructor={instructor} card={card} submission={submission} />
             </li>
           ))}

@@ -5,7 +5,7 @@ import { UsageError } from '../../cli/user-error.ts';
 
 export interface WorkshopOptions {
   readonly port: number;
-  /** Undefined is every address of this computer. */
+  /** The address to listen on. Undefined means all of this computer's addresses. */
   readonly host: string | undefined;
   readonly class: boolean;
 }
@@ -19,7 +19,7 @@ export function parseOptions(args: string[]): WorkshopOptions {
       class: { type: 'boolean', default: false },
     },
   });
-  // Node would take an empty one, such as an unset variable, for every address.
+  // Reject an empty host (from an unset shell variable, for example), or Node would listen on all addresses.
   if (values.host?.trim() === '') throw new UsageError('--host needs an address, such as 127.0.0.1.');
   const host = values.host?.replace(/^\[(.+)\]$/, '$1');
   return { port: parsePort(values.port), host, class: values.class === true };

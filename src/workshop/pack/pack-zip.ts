@@ -1,4 +1,7 @@
-/** The workshop's zip. The build makes one, and a class's server makes another for participants to take home. */
+/**
+ * Creates the workshop pack, a zip with the book and its servers. The build uses this, and so does the class
+ * server, for a copy that participants can take home.
+ */
 import { readdir, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { promisify } from 'node:util';
@@ -6,13 +9,15 @@ import { deflateRaw } from 'node:zlib';
 import { Zip, ZipPassThrough } from 'fflate';
 import { PACK_ATTRIBUTE } from '../../runtime/site-marks.ts';
 
-/** Next to the book's title page. */
+/** The zip's path, relative to the book's root. */
 export const PACK_FILE = 'one-pod.zip';
 
 type Contents = Readonly<Record<string, Uint8Array>>;
 
-/** zlib makes the zip 3% smaller than fflate would, and doesn't block the server. */
-class Deflated extends ZipPassThrough {
+/**
+ * A zip entry that's already compressed with zlib, which saves 3% over fflate and doesn't block the server.
+ */
+class DeflatedEntry extends ZipPassThrough {
   override compression = 8;
   deflated: Uint8Array<ArrayBuffer> = new Uint8Array();
 
@@ -28,7 +33,7 @@ export async function zipOf(contents: Contents): Promise<Buffer> {
     parts.push(part);
   });
   for (const [name, content] of Object.entries(contents)) {
-    const file = new Deflated(`one-pod/${name}`);
+    const file = new DeflatedEntry(`one-pod/${name}`);
     file.deflated = await promisify(deflateRaw)(content, { level: 9, memLevel: 9 });
     zip.add(file);
     file.push(content, true);
@@ -37,15 +42,18 @@ export async function zipOf(contents: Contents): Promise<Buffer> {
   return Buffer.concat(parts);
 }
 
-/** Reads these files and folders of `root`, if they exist. The class's results may be next to them, and stay out. */
+/**
+ * Reads the named files and folders in `root`, if they exist. Skips everything else, such as a class's
+ * results.
+ */
 export async function contentsOf(root: string, names: readonly string[]): Promise<Contents> {
   const contents: Record<string, Uint8Array> = {};
   for (const entry of await readdir(root, { withFileTypes: true })) {
     if (!names.includes(entry.name)) continue;
-    const found = entry.isDirectory()
+    const entries = entry.isDirectory()
       ? await readdir(join(root, entry.name), { recursive: true, withFileTypes: true })
       : [entry];
-    for (const { parentPath, name } of found.filter((each) => each.isFile())) {
+    for (const { parentPath, name } of entries.filter((each) => each.isFile())) {
       const path = join(parentPath, name);
       contents[relative(root, path).replaceAll('\\', '/')] = await readFile(path);
     }
@@ -53,7 +61,10 @@ export async function contentsOf(root: string, names: readonly string[]): Promis
   return contents;
 }
 
-/** The pack has the site's key and default runtime, so its pages have to know that they aren't on the site. */
+/**
+ * Adds `PACK_ATTRIBUTE` to an HTML file, and leaves other files unchanged. The pack is built with the public
+ * site's key and default runtime, so its pages need this marker to tell that they aren't on that site.
+ */
 export const asInPack = (name: string, content: Buffer): Buffer =>
   name.endsWith('.html')
     ? Buffer.from(content.toString().replace(/<html\b[^>]*/, `$& ${PACK_ATTRIBUTE}`))

@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
-"""Serves the book to a room where there is no Node: python3 serve.py [--port 4321] [--host ADDRESS]
+"""Serves the book on a computer without Node.js: python3 serve.py [--port 4321] [--host ADDRESS]
 
-Python 3.7 or later, nothing to install. Answers as serve.mjs does, but has no class view.
+Needs Python 3.7 or later, and no packages. Responds like serve.mjs, but has no class view.
 """
 import argparse
 import errno
@@ -40,12 +40,12 @@ CONTENT_TYPES = {
     ".xml": "application/xml; charset=utf-8",
 }
 COMPRESSIBLE = re.compile(r"^(?:text|application/(?:json|manifest|wasm|xml)|image/(?:svg|x-icon)|font/ttf)")
-# A browser isolates pages of https and of the machine itself; at any other address it only complains of the headers.
-ISOLATED = re.compile(r"^(?:localhost|[\w.-]+\.localhost|127(?:\.\d+){3}|\[::1\])(?::\d+)?$", re.I)
+# Matches loopback hosts. Cross-origin isolation needs one of these or HTTPS. Elsewhere, its headers cause warnings.
+LOOPBACK_HOST = re.compile(r"^(?:localhost|[\w.-]+\.localhost|127(?:\.\d+){3}|\[::1\])(?::\d+)?$", re.I)
 
 
-class Compressed:
-    """Files as gzip, each made once, however many ask for it at the same time."""
+class GzipCache:
+    """Caches gzipped files. Each is compressed only once, even if many clients request it at the same time."""
 
     def __init__(self):
         self._lock = threading.Lock()
@@ -61,7 +61,7 @@ class Compressed:
             return entry[1]
 
 
-compressed = Compressed()
+gzip_cache = GzipCache()
 
 
 class Book(http.server.BaseHTTPRequestHandler):
@@ -69,8 +69,8 @@ class Book(http.server.BaseHTTPRequestHandler):
     server_version = "one-pod"
     sys_version = ""
     disable_nagle_algorithm = True
-    wbufsize = -1  # Headers and body leave together.
-    timeout = 60  # A connection on which nothing is asked for so many seconds is closed.
+    wbufsize = -1  # Buffer the output, so that headers and body are sent together.
+    timeout = 60  # Close a connection after this many idle seconds.
 
     def do_GET(self):
         self.answer(with_body=True)
@@ -84,14 +84,14 @@ class Book(http.server.BaseHTTPRequestHandler):
         raise AttributeError(name)
 
     def refuse(self):
-        # What it sends along is not read, so the connection cannot go on.
+        # We don't read the request's body, so the connection can't be reused.
         self.answer_with(405, {"Allow": "GET, HEAD", "Connection": "close"}, b"", True)
 
     def answer(self, with_body):
         path, _, query = self.path.partition("?")
         status, file = find_file(path)
         if status == 308:
-            # Two slashes at the beginning would lead to another host.
+            # Collapse leading slashes, because "//name" would redirect to another host.
             location = re.sub(r"^/+", "/", urllib.parse.quote(file)) + ("?" + query if query else "")
             self.answer_with(308, {"Location": location}, b"", with_body)
             return
@@ -108,7 +108,7 @@ class Book(http.server.BaseHTTPRequestHandler):
             "Cache-Control": "public, max-age=31536000, immutable" if hashed else "no-cache",
             "X-Content-Type-Options": "nosniff",
         }
-        if self.headers.get("X-Forwarded-Proto") == "https" or ISOLATED.match(self.headers.get("Host", "")):
+        if self.headers.get("X-Forwarded-Proto") == "https" or LOOPBACK_HOST.match(self.headers.get("Host", "")):
             headers["Cross-Origin-Opener-Policy"] = "same-origin"
             headers["Cross-Origin-Embedder-Policy"] = "require-corp"
         if status == 200:
@@ -120,7 +120,7 @@ class Book(http.server.BaseHTTPRequestHandler):
             headers["Vary"] = "accept-encoding"
             if re.search(r"\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))", self.headers.get("Accept-Encoding", "")):
                 headers["Content-Encoding"] = "gzip"
-                self.answer_with(status, headers, compressed.get(file, version), with_body)
+                self.answer_with(status, headers, gzip_cache.get(file, version), with_body)
                 return
         with open(file, "rb") as content:
             self.answer_with(status, headers, content.read(), with_body)
@@ -136,11 +136,11 @@ class Book(http.server.BaseHTTPRequestHandler):
             self.wfile.write(body)
 
     def log_message(self, *_):
-        pass  # A line for each of ten thousand requests would bury the address.
+        pass  # Logging every request would scroll the server's address out of view.
 
 
 def find_file(pathname):
-    """The status, and the file that a path means, or where it is sent on to: as findFile of site-files.ts."""
+    """Returns the HTTP status, and the file to serve or the path to redirect to. Mirrors site-files.ts."""
     missing = os.path.join(ROOT, "404.html")
     nothing = (404, missing if os.path.isfile(missing) else None)
     try:
@@ -163,16 +163,16 @@ def find_file(pathname):
 class Server(http.server.ThreadingHTTPServer):
     daemon_threads = True
     request_queue_size = 256
-    # On Windows it would let two servers share a port.
+    # On Windows, SO_REUSEADDR would let two servers share a port.
     allow_reuse_address = os.name != "nt"
 
     def handle_error(self, request, client_address):
-        if not isinstance(sys.exc_info()[1], OSError):  # A reader who leaves is no error.
+        if not isinstance(sys.exc_info()[1], OSError):  # Ignore clients that disconnect.
             super().handle_error(request, client_address)
 
 
 def listen(host, port):
-    """An empty host is every address."""
+    """Creates a server on `port`, or on the next free port."""
     Server.address_family = socket.AF_INET6 if ":" in host else socket.AF_INET
     for tried in range(PORTS_TRIED_MAX + 1):
         try:
@@ -185,7 +185,7 @@ def listen(host, port):
 
 
 def reach_of(address):
-    """The only address, the one for this computer, and those for others: as reachOf of lan-addresses.ts."""
+    """Returns (bound address or None for all, host for local use, hosts for others). Mirrors lan-addresses.ts."""
     if address in ("::", "0.0.0.0"):
         return None, "localhost", lan_addresses()
     only = "[%s]" % address if ":" in address else address
@@ -195,7 +195,7 @@ def reach_of(address):
 
 
 def lan_addresses():
-    """The addresses that others in the network reach this machine by, the one that packets leave from first."""
+    """Returns this computer's IPv4 addresses on the local network, starting with those of outgoing routes."""
     found = []
     for target in ("192.168.0.1", "10.0.0.1", "172.16.0.1", "8.8.8.8"):
         with socket.socket(socket.AF_INET, socket.SOCK_DGRAM) as probe:  # Connecting sends nothing.
@@ -204,7 +204,7 @@ def lan_addresses():
                 found.append(probe.getsockname()[0])
             except OSError:
                 pass
-    # A laptop that makes the room's network itself has no way out that would lead there.
+    # Also list the interfaces, because the probes miss a hotspot that this laptop hosts itself.
     for command in (["ip", "-4", "addr"], ["ifconfig"]):
         try:
             listed = subprocess.run(command, stdout=subprocess.PIPE, stderr=subprocess.DEVNULL, timeout=5).stdout
@@ -218,22 +218,25 @@ def lan_addresses():
     return [each for each in dict.fromkeys(found) if not each.startswith(("127.", "169.254.", "0."))]
 
 
-# What a QR code of version 1 to 5 holds at level L, and the bytes that mend it.
+# The numbers of (data bytes, error correction bytes) in QR codes of versions 1 to 5, at level L.
 QR_BYTES = ((19, 7), (34, 10), (55, 15), (80, 20), (108, 26))
 
 
 def qr_code(text):
-    """Rows of modules, True for dark: ISO/IEC 18004, bytes, level L, mask 0. ValueError for more than 106 bytes."""
+    """Encodes text as a QR code (ISO/IEC 18004: byte mode, level L, mask 0).
+
+    Returns rows of modules, with True for dark. Raises ValueError for more than 106 bytes.
+    """
     data = text.encode("utf-8")
     fitting = [v for v, (room, _) in enumerate(QR_BYTES, 1) if len(data) + 2 <= room]
     if not fitting:
         raise ValueError("%d bytes are too many for this QR code" % len(data))
     version = fitting[0]
-    room, mending = QR_BYTES[version - 1]
+    room, correction_bytes = QR_BYTES[version - 1]
     bits = "0100" + format(len(data), "08b") + "".join(format(byte, "08b") for byte in data) + "0000"
     codewords = [int(bits[at : at + 8], 2) for at in range(0, len(bits), 8)]
     codewords += [(0xEC, 0x11)[at % 2] for at in range(room - len(codewords))]
-    codewords += qr_mending(codewords, mending)
+    codewords += qr_error_correction(codewords, correction_bytes)
 
     size = 17 + 4 * version
     dark = [[False] * size for _ in range(size)]
@@ -253,7 +256,7 @@ def qr_code(text):
         for x in range(-2, 3):
             for y in range(-2, 3):
                 fix(size - 7 + x, size - 7 + y, max(abs(x), abs(y)) != 1)
-    form = 0b111011111000100  # Level L, mask 0.
+    form = 0b111011111000100  # The format bits for level L and mask 0.
     for at in range(15):
         bit = form >> at & 1
         if at < 8:
@@ -274,8 +277,8 @@ def qr_code(text):
     return dark
 
 
-def qr_mending(codewords, count):
-    """The remainder of Reed and Solomon, over the field of 256 elements with the polynomial 0x11D."""
+def qr_error_correction(codewords, count):
+    """Computes `count` Reed-Solomon error correction bytes, over GF(256) with the polynomial 0x11D."""
 
     def times(a, b):
         product = 0
@@ -297,7 +300,7 @@ def qr_mending(codewords, count):
 
 
 def drawn(rows):
-    """Two rows of modules a line of text, black on white whatever the terminal's colors are."""
+    """Draws a QR code as text, with two rows per line. It's black on white in any terminal theme."""
     margin = 2
     blank = [[False] * (len(rows) + 2 * margin)] * margin
     rows = blank + [[False] * margin + row + [False] * margin for row in rows] + blank
@@ -334,7 +337,7 @@ The page “Your work” can also move work from one address to another, as a fi
 
 
 def unpack_parts(folder):
-    """Gives each part of the engine a file of its own, as unpack-parts.ts does."""
+    """Splits on-demand.js into one file for each lazily loaded part of the engine. Mirrors unpack-parts.ts."""
     try:
         with open(os.path.join(folder, "on-demand.js"), encoding="utf-8") as packed:
             parts = json.loads(packed.read().partition("=")[2])
@@ -344,7 +347,7 @@ def unpack_parts(folder):
                 part.write(text.encode())
             os.replace(file + ".part", file)
     except OSError:
-        pass  # Pages then load all parts at once.
+        pass  # Without the separate files, pages load all parts at once.
 
 
 def main():

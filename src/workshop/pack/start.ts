@@ -1,4 +1,7 @@
-/** The pack's server. The build makes one file of it for Node 18 or later, with the book in the folder next to it. */
+/**
+ * The entry point of the workshop pack's server. The build bundles it as `serve.mjs`, which needs Node 18 or
+ * later, and serves the folder `book` next to it.
+ */
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';

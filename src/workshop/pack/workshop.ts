@@ -1,4 +1,7 @@
-/** Serves the book, and a class if it's asked for. The pack's `serve.mjs` and `one-pod book` both run this. */
+/**
+ * Serves the book, and with `--class` also the class API. Used by the pack's `serve.mjs` and by `one-pod
+ * book`.
+ */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type BookFiles, withMadeFile } from '../../cli/site/book-files.ts';
@@ -13,18 +16,18 @@ import { PACK_FILE } from './pack-zip.ts';
 
 export interface Workshop extends WorkshopOptions {
   readonly book: BookFiles;
-  /** Where class.sqlite and the folder `mysteries` are. */
+  /** The folder that contains class.sqlite and `mysteries/`. */
   readonly folder: string;
   /** Makes the zip that a class's participants can take home. */
   zip(): Promise<Buffer>;
 }
 
-/** Resolves after Ctrl+C. Rejects with a UserError if the server can't start. */
+/** Runs the server until Ctrl+C. Rejects with a UserError if the server can't start. */
 export async function runWorkshop(workshop: Workshop): Promise<void> {
   const opened = workshop.class ? await openClass(workshop) : undefined;
   try {
     const server = await listen(workshop, opened);
-    // A signal that's handled can't interrupt a write.
+    // Handle these signals, so that they can't kill the process in the middle of a database write.
     const interrupted = new Promise((resolve) => {
       for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, resolve);
     });

@@ -18,44 +18,48 @@ import { sendWithVerdict, verdictOf } from './verdict.ts';
 interface ParticipantProps {
   readonly cell: Cell;
   readonly ownRun: ReadonlySignal<PageRun | undefined>;
-  /** Only the contest's card has it. */
+  /** The participant's contest bills. Undefined except on the contest's card. */
   readonly practice: Practice | undefined;
   readonly membership: Membership;
 }
 
-/** Resolves to what to tell the reader, or to undefined if they canceled. */
+/** Sends a card's text. Resolves to a status message, or to undefined if the reader canceled. */
 type Send = (
   text: string,
   onSending: (leftOut: readonly string[]) => void,
   asksAgain: boolean,
 ) => Promise<string | undefined>;
 
-/** A late verdict mustn't replace a newer submission. */
-const lastJudging = new WeakMap<Cell, Promise<unknown>>();
+/**
+ * The verdict promise of each card's latest submission, so that a late verdict can't replace a newer
+ * submission.
+ */
+const latestVerdicts = new WeakMap<Cell, Promise<unknown>>();
 
 export function ParticipantButtons({ cell, ownRun, practice, membership }: ParticipantProps): VNode {
   const { key } = cell.source;
   const handout = pageLesson().value?.handouts.find((each) => each.cell === key);
-  const send: Send = async (whole, onSending) => {
+  const send: Send = async (fullText, onSending) => {
     if (!membership.member.peek()) {
       membership.hasDeclined.value = false;
       return 'Join the class first, and then press this again.';
     }
-    const { text, tooLarge } = filesToSend(key, whole);
+    const { text, tooLarge } = filesToSend(key, fullText);
     const except = tooLarge.map((name) => ` ${name} was too large, so they’ll use their own.`).join('');
     return (
       whyTooLong('submissions', text) ??
       sendCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
         onSending([]);
-        const judging = verdictOf(cell, whole, ownRun, practice);
-        lastJudging.set(cell, judging);
+        const pendingVerdict = verdictOf(cell, fullText, ownRun, practice);
+        latestVerdicts.set(cell, pendingVerdict);
         const response = await sendWithVerdict(
-          judging,
+          pendingVerdict,
           (verdict) => membership.submit(key, cleared, verdict),
-          // A contest's entry is only sent once, because the instructor may be ranking it by then.
-          (first) => first?.ok === true && !practice && lastJudging.get(cell) === judging,
+          // Whether to resend with a late verdict. Never resend a contest entry, which may already be in a
+          // ranking.
+          (first) => first?.ok === true && !practice && latestVerdicts.get(cell) === pendingVerdict,
         );
-        return outcomeOf(response, `Sent. Your instructor has this version.${except}`);
+        return describeOutcome(response, `Sent. Your instructor has this version.${except}`);
       })
     );
   };
@@ -82,7 +86,7 @@ export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
         leftOut.length > 0 ? ` They get the book’s ${leftOut.join(' and ')} instead of yours.` : '';
       return (
         whyTooLong('handouts', cleared) ??
-        outcomeOf(
+        describeOutcome(
           await askServer('POST', 'handouts', savedKey(), { cell: key, text: cleared }),
           `The room can open this version now.${except}`,
         )
@@ -92,7 +96,7 @@ export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
   return <SendButton cell={cell} label="Hand to the room" send={send} />;
 }
 
-const outcomeOf = async (response: Response | undefined, success: string): Promise<string> =>
+const describeOutcome = async (response: Response | undefined, success: string): Promise<string> =>
   response?.ok ? success : `Couldn’t send it. ${await errorIn(response)}`;
 
 interface SendProps {
@@ -101,25 +105,25 @@ interface SendProps {
   readonly send: Send;
 }
 
-/** What the last press did. It's about one text, so it goes away with the next edit. */
-interface Press {
+/** The outcome of the last click on the button. It's only shown while the card's text equals `text`. */
+interface SendStatus {
   readonly text: string;
-  readonly words: string;
+  readonly message: string;
   readonly hasLeftOut?: boolean;
 }
 
 function SendButton({ cell, label, send }: SendProps): VNode {
-  const [last, setLast] = useState<Press>({ text: '', words: '' });
+  const [last, setLast] = useState<SendStatus>({ text: '', message: '' });
   const press = async (asksAgain: boolean): Promise<void> => {
     await cell.keep();
     const text = cell.text.peek();
     let hasLeftOut = false;
     const onSending = (leftOut: readonly string[]): void => {
       hasLeftOut = leftOut.length > 0;
-      setLast({ text, words: 'Sending…' });
+      setLast({ text, message: 'Sending…' });
     };
-    const words = (await send(text, onSending, asksAgain)) ?? 'Nothing was sent.';
-    setLast({ text, words, hasLeftOut });
+    const message = (await send(text, onSending, asksAgain)) ?? 'Nothing was sent.';
+    setLast({ text, message, hasLeftOut });
   };
   const isCurrent = last.text === cell.text.value;
   return (
@@ -127,7 +131,7 @@ function SendButton({ cell, label, send }: SendProps): VNode {
       <button type="button" onClick={() => press(false)}>
         {label}
       </button>
-      <span role="status">{isCurrent && last.words}</span>
+      <span role="status">{isCurrent && last.message}</span>
       {isCurrent && last.hasLeftOut && (
         <button type="button" onClick={() => press(true)}>
           Choose files again

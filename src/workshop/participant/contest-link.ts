@@ -1,4 +1,7 @@
-/** Shows the contest's bills at `workbench/score/#contest`. In a class, the Score workbench always has them. */
+/**
+ * Shows the contest's bills when the URL is `workbench/score/#contest`. Does nothing in a class, where the
+ * Score workbench always shows them.
+ */
 
 import { hasClass } from '../../browser/base/dom/has-class.ts';
 import { whileOpening } from '../../browser/base/dom/opening.ts';

@@ -13,24 +13,28 @@ export const contestClusters: readonly { readonly file: string; readonly title: 
   { file: 'one-cheap-zone.yaml', title: 'One cheap zone' },
 ];
 
-/** Each seed gives 30 other days. People practice on the book's. */
+/** The random seeds that generate a round's 30 days. Practice uses the same seed as the book. */
 export const PRACTICE_SEED = 1;
 export const FINALE_SEED = 2;
 export const DAYS = 30;
 
-/** The sum of the bills of the book's solution, on the book's clusters. finale.test.ts checks both against a run. */
+/**
+ * The total bill of the book's solution in each round, on the book's clusters. finale.test.ts verifies both.
+ */
 export const BOOKS_SUM = { practice: 45.08, finale: 43.98 } as const;
 
-/** The cluster in someone's own card, or else the book's. */
-export const contestCluster = (own: string | undefined, original: string): string =>
-  fileIn(own ?? '', CONTEST_CLUSTER) ?? fileIn(original, CONTEST_CLUSTER) ?? '';
+/** Returns cluster.yaml from the edited card, or else from the book's original. */
+export const contestCluster = (edited: string | undefined, original: string): string =>
+  fileIn(edited ?? '', CONTEST_CLUSTER) ?? fileIn(original, CONTEST_CLUSTER) ?? '';
 
 const READS_CLUSTER = RegExp(
   `(?<=readFile\\(\\s*['"\`])(?:${contestClusters.map(({ file }) => file).join('|')})`,
   'g',
 );
 
-/** The index of the cluster that a card's program reads. */
+/**
+ * Returns the index in `contestClusters` of the cluster file that a card's program reads, or 0 by default.
+ */
 export function clusterInView(text: string): number {
   const [read] = fileIn(text)?.match(READS_CLUSTER) ?? [];
   return Math.max(
@@ -39,7 +43,10 @@ export function clusterInView(text: string): number {
   );
 }
 
-/** A card's text whose program reads this cluster. The second or third comes as a file of its own, so cluster.yaml stays. */
+/**
+ * Rewrites a card so that its program reads the cluster at `index`. The second or third cluster is added as a
+ * separate file, which leaves cluster.yaml unchanged.
+ */
 export function withClusterInView(text: string, index: number, cluster = ''): string {
   const { first, others } = splitFiles(text);
   const { file = CONTEST_CLUSTER } = contestClusters[index] ?? {};
@@ -51,6 +58,6 @@ export function withClusterInView(text: string, index: number, cluster = ''): st
   });
 }
 
-/** A card's text with this cluster in place of its own. */
+/** Rewrites a card for scoring: its program runs the busy day, with `cluster` as its cluster.yaml. */
 export const contestEntry = (text: string, cluster: string): string =>
   withFile(onBusyDay(withClusterInView(text, 0)), CONTEST_CLUSTER, cluster);

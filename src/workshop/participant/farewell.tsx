@@ -1,4 +1,6 @@
-/** The last row on a participant's own device: their place, and how to take their work home. */
+/**
+ * What a participant sees at the end of a workshop: their rank in the contest, and how to save their work.
+ */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { bookAddress } from '../client/ask-server.ts';
@@ -6,9 +8,9 @@ import type { Seat } from '../protocol/room.ts';
 import { inDollars } from './bill-words.ts';
 import { SheetTitle } from './room-sheet.tsx';
 
-const endings: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
-const ordinal = (place: number): string =>
-  place + (endings[new Intl.PluralRules('en', { type: 'ordinal' }).select(place)] ?? 'th');
+const ordinalSuffixes: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
+const formatOrdinal = (place: number): string =>
+  place + (ordinalSuffixes[new Intl.PluralRules('en', { type: 'ordinal' }).select(place)] ?? 'th');
 
 export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Seat }): VNode {
   const [status, setStatus] = useState('');
@@ -18,7 +20,7 @@ export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Se
     <>
       <SheetTitle>
         {place
-          ? `You came ${ordinal(place.place)} of ${place.of}${place.isFinale ? '' : ' in practice'}.`
+          ? `You came ${formatOrdinal(place.place)} of ${place.of}${place.isFinale ? '' : ' in practice'}.`
           : 'Take your work home'}
       </SheetTitle>
       {place && (
@@ -50,7 +52,7 @@ export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Se
   );
 }
 
-/** Resolves to what to tell the reader. */
+/** Downloads the reader's work as a file. Resolves to a status message. */
 async function saveWork(): Promise<string> {
   const [{ pageWork }, { saveWorkFile }] = await Promise.all([
     import('../../browser/state/saved-work/page-work.ts'),

@@ -14,24 +14,25 @@ import { savedMember } from '../client/saved-member.ts';
 import type { Lesson } from '../protocol/lesson.ts';
 import type { Handout, WithText } from '../protocol/shared-code.ts';
 
-/** The time of the newest handout that the participant has opened or turned down. */
-const SEEN = 'one-pod.class-handout';
+/** The storage key for the timestamp of the newest handout that the participant has opened or dismissed. */
+const SEEN_STORAGE_KEY = 'one-pod.class-handout';
 
-type Offered = Lesson['handouts'][number];
+type OfferedHandout = Lesson['handouts'][number];
 
-const addressOf = ({ path, id, cell }: Offered): string => bookAddress(`${path}#handout/${id}/${cell}`);
+const addressOf = ({ path, id, cell }: OfferedHandout): string =>
+  bookAddress(`${path}#handout/${id}/${cell}`);
 
-/** Offers the newest handout once. Someone who joins late finds the earlier ones below it. */
+/** Offers the newest handout until it's opened or dismissed. Also lists earlier handouts, for latecomers. */
 export function HandoutOffer(): VNode | null {
-  const [seenAt, setSeenAt] = useState(() => Number(browserStorage()?.getItem(SEEN) ?? 0));
+  const [seenAt, setSeenAt] = useState(() => Number(browserStorage()?.getItem(SEEN_STORAGE_KEY) ?? 0));
   const [handout, ...earlier] = pageLesson().value?.handouts.toReversed() ?? [];
   if (!handout || handout.at <= seenAt) return null;
   const close = (): void => {
     setSeenAt(handout.at);
     try {
-      localStorage.setItem(SEEN, String(handout.at));
+      localStorage.setItem(SEEN_STORAGE_KEY, String(handout.at));
     } catch {
-      // The next page offers it again.
+      // Without storage, the next page offers the handout again.
     }
   };
   const open = (): void => {
@@ -55,14 +56,14 @@ export function HandoutOffer(): VNode | null {
   );
 }
 
-/** For the contents, where they stay after the offer is gone. */
+/** Lists all handouts in the contents menu, so that they're still available after the offer is dismissed. */
 export const AllHandouts = (): VNode => (
   <HandoutLinks label="Handouts" handouts={pageLesson().value?.handouts ?? []} />
 );
 
 interface LinksProps {
   readonly label: string;
-  readonly handouts: readonly Offered[];
+  readonly handouts: readonly OfferedHandout[];
   onOpen?(): void;
 }
 
@@ -84,7 +85,10 @@ function HandoutLinks({ label, handouts, onOpen }: LinksProps): VNode | null {
   );
 }
 
-/** Opens the handout that the page's address names, once: a reload must not replace what's been typed since. */
+/**
+ * Opens the handout in the URL's fragment. Removes the fragment, so that a reload doesn't replace later
+ * edits.
+ */
 export async function openLinkedHandout(cards: readonly CellElement[]): Promise<void> {
   const [, id, key] = /^#handout\/(\d+)\/(.+)$/.exec(location.hash) ?? [];
   const card = cards.find(({ cell }) => cell.source.key === key);
@@ -92,11 +96,14 @@ export async function openLinkedHandout(cards: readonly CellElement[]): Promise<
   history.replaceState(history.state, '', location.pathname + location.search);
   await openHandout(Number(id), card.cell);
   reveal(card);
-  startOfTask(card).scrollIntoView({ block: 'start' });
+  findTaskStart(card).scrollIntoView({ block: 'start' });
 }
 
-/** An exercise's task is the text between its heading and its card. Other cards have their task inside. */
-function startOfTask(card: Element): Element {
+/**
+ * Finds the element where a card's instructions start: the heading above an exercise, or else the card
+ * itself.
+ */
+function findTaskStart(card: Element): Element {
   const exercise = card.closest('.exercise');
   let part = exercise;
   while (part && !part.matches('h2, h3')) part = part.previousElementSibling;
@@ -109,16 +116,18 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
     cell.keep(),
   ]);
   if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', words: handout.error });
-  const home = homeOf(handout.cell, handout.text);
-  if (home !== cell.source.key) return void (await leadToCell(home, `#handout/${id}/${home}`));
+  const targetKey = homeOf(handout.cell, handout.text);
+  if (targetKey !== cell.source.key) return void (await leadToCell(targetKey, `#handout/${id}/${targetKey}`));
   if (!saved || handout.text === cell.text.peek()) return;
-  const own = cell.draft.savedText;
+  const previousText = cell.draft.savedText;
   await cell.change(handout.text, 'restored', FROM_OUTSIDE);
-  const waits = cell.origin.peek().waitsForRun ? ' Press Run to try them.' : '';
+  const runHint = cell.origin.peek().waitsForRun ? ' Press Run to try them.' : '';
   cell.notices.show('waits', undefined);
   cell.notices.show('handout', {
     tone: 'plain',
-    words: `These are your instructor’s files.${waits}${own ? ' Your own version is in Tools, under History.' : ''}`,
-    actions: own ? [{ label: 'Show my own program', press: () => void cell.write(own, 'restored') }] : [],
+    words: `These are your instructor’s files.${runHint}${previousText ? ' Your own version is in Tools, under History.' : ''}`,
+    actions: previousText
+      ? [{ label: 'Show my own program', press: () => void cell.write(previousText, 'restored') }]
+      : [],
   });
 }

@@ -1,4 +1,6 @@
-/** While someone is a member, their page follows the room: it has the bar and the dialog, and reports their activity. */
+/**
+ * Keeps a member's page in sync with the class: shows the class bar and dialog, and reports their activity.
+ */
 import './in-room.css';
 import { computed } from '@preact/signals';
 import type { VNode } from 'preact';
@@ -19,26 +21,29 @@ export function followRoom(membership: Membership): void {
     stop = new AbortController();
     const member = membership.member.peek();
     document.documentElement.toggleAttribute('data-in-room', member?.followsRoom === true);
-    if (member?.followsRoom) enter(member, () => membership.forget(member.token), stop.signal);
+    if (member?.followsRoom) enterRoom(member, () => membership.forget(member.token), stop.signal);
   });
 }
 
-function enter(member: Member, onRemoved: () => void, stop: AbortSignal): void {
+function enterRoom(member: Member, onRemoved: () => void, stop: AbortSignal): void {
   const attendance = new Attendance(member.token, onRemoved);
   const sheet = sheetFor(attendance.seat, stop);
-  const endings = [
+  const cleanups = [
     mount(<RoomBar name={memberName(member)} attendance={attendance} onShow={sheet.open} />, (host) =>
       document.querySelector('body > .bar')?.prepend(host),
     ),
-    // Not in the header, which a phone's keyboard can hide.
+    // Mount the dialog outside the header, which can be hidden while a phone's keyboard is open.
     mount(<RowSheet attendance={attendance} sheet={sheet} />, (host) => document.body.append(host)),
     reportActivity(member.token, attendance.seat),
   ];
-  for (const end of endings) stop.addEventListener('abort', end);
+  for (const cleanup of cleanups) stop.addEventListener('abort', cleanup);
   listenWhileVisible(attendance, stop);
 }
 
-/** A browser only opens six connections to a server, so a hidden tab gives its own up. */
+/**
+ * Keeps the event stream open only while the tab is visible, because browsers allow just six connections per
+ * server.
+ */
 function listenWhileVisible(attendance: Attendance, stop: AbortSignal): void {
   let listening: AbortController | undefined;
   const restart = (): void => {

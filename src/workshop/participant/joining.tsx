@@ -1,4 +1,4 @@
-/** The invitation to a class, which says what's sent, and the footer's line for leaving it. */
+/** The form for joining a class, which explains what data is sent, and the footer's Leave button. */
 import '../../browser/base/dom/way-out-dialog.css';
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
@@ -62,7 +62,9 @@ export function Invitation({ membership }: { readonly membership: Membership }):
   );
 }
 
-/** For a button that's about to disappear. The focus goes to the offer of a handout, or else to the text. */
+/**
+ * Moves the focus off a button that's about to disappear: to the handout offer, or else to the main content.
+ */
 function moveFocusOn(): void {
   const next =
     document.querySelector<HTMLElement>('section.class-invitation button') ?? document.querySelector('main');
@@ -70,12 +72,12 @@ function moveFocusOn(): void {
 }
 
 export function MemberLine({ membership }: { readonly membership: Membership }): VNode | null {
-  const question = useRef<HTMLDialogElement>(null);
+  const confirmDialog = useRef<HTMLDialogElement>(null);
   const member = membership.member.value;
   if (!member) return <JoinLater membership={membership} />;
-  const trouble = membership.trouble.value;
+  const error = membership.trouble.value;
   const leave = async (): Promise<void> => {
-    question.current?.close();
+    confirmDialog.current?.close();
     await membership.leave();
     if (membership.member.peek()) return;
     announce('You’ve left the class.');
@@ -85,12 +87,12 @@ export function MemberLine({ membership }: { readonly membership: Membership }):
     <>
       <p class="class-membership">
         In the class as {memberName(member)}{' '}
-        <button type="button" onClick={() => question.current?.showModal()}>
+        <button type="button" onClick={() => confirmDialog.current?.showModal()}>
           Leave
         </button>
-        <span role="status">{trouble && ` ${trouble}`}</span>
+        <span role="status">{error && ` ${error}`}</span>
       </p>
-      <dialog ref={question} class="way-out" aria-label="Leave the class?">
+      <dialog ref={confirmDialog} class="way-out" aria-label="Leave the class?">
         <h2>Leave the class?</h2>
         <p>
           Your instructor’s computer deletes your name, your results and votes, the code that you sent, and
@@ -98,7 +100,7 @@ export function MemberLine({ membership }: { readonly membership: Membership }):
         </p>
         <p>If you’re done for today, close the tab instead. That keeps them all.</p>
         <div class="answers">
-          <button type="button" class="main-button" onClick={() => question.current?.close()}>
+          <button type="button" class="main-button" onClick={() => confirmDialog.current?.close()}>
             Stay
           </button>
           <button type="button" class="plain-button" onClick={leave}>

@@ -6,14 +6,17 @@ import { CONTEST } from '../agenda/catalog.ts';
 import { askServer } from '../client/ask-server.ts';
 import { HEARTBEAT_MS, type RowLink, type Seat } from '../protocol/room.ts';
 
-/** Half-typed code fails all the time, so an error only counts if the text has stayed the same for this long. */
-const LOOK_MS = 2_000;
+/**
+ * How often to check the card. Half-typed code often fails, so an error only counts if the text hasn't
+ * changed since the previous check.
+ */
+const CHECK_INTERVAL_MS = 2_000;
 
-/** Returns a function that stops it. */
+/** Starts reporting the participant's activity. Returns a function that stops reporting. */
 export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefined>): () => void {
-  /** Each card's text at the last look. */
+  /** Each card's text at the previous check. */
   const texts = new WeakMap<object, string>();
-  /** The cards that the reader has worked on. After Reset, they're still trying. */
+  /** The cards that the reader has worked on. They still count as `trying` after Reset. */
   const tried = new WeakSet<object>();
   let last = { report: '{}', at: performance.now() };
 
@@ -25,23 +28,23 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
     const isSettled = texts.get(cell) === text && result?.code === text;
     const isEdited = text !== cell.source.original;
     texts.set(cell, text);
-    // Some exercises are solved in the terminal.
+    // A terminal command (`store.answer`) also counts, because some exercises are solved in the terminal.
     if (isEdited || result?.wasAskedFor || cell.store.answer.peek()) tried.add(cell);
     if (isEdited && isSettled && result?.outputs.some(({ kind }) => kind === 'error')) return 'error';
     return tried.has(cell) ? 'trying' : undefined;
   };
 
-  const look = (): void => {
-    // A hidden tab has no stream, so its row may be old.
+  const checkActivity = (): void => {
+    // Report no task from a hidden tab. Its event stream is closed, so `seat` may be stale.
     const { moment, link } = (!document.hidden && seat.peek()) || {};
     const task = moment?.kind === 'task' ? moment.id : moment?.kind === 'finale' && CONTEST;
     const activity = task && link && activityOn(link);
-    const sent = activity ? { task, activity } : {};
-    const now = { report: JSON.stringify(sent), at: performance.now() };
+    const body = activity ? { task, activity } : {};
+    const now = { report: JSON.stringify(body), at: performance.now() };
     if (now.report === last.report && now.at - last.at < HEARTBEAT_MS) return;
     last = now;
-    void askServer('PUT', 'activity', token, sent);
+    void askServer('PUT', 'activity', token, body);
   };
-  const timer = setInterval(look, LOOK_MS);
+  const timer = setInterval(checkActivity, CHECK_INTERVAL_MS);
   return () => clearInterval(timer);
 }

@@ -1,4 +1,7 @@
-/** The contest's task on the workbench: the sum that counts, and three bills, each of which puts its cluster into the picture. */
+/**
+ * Shows the reader's contest bills on the Score workbench: the total, and a button for each cluster that
+ * switches the picture to that cluster.
+ */
 import './own-bills.css';
 import type { ReadonlySignal } from '@preact/signals';
 import type { VNode } from 'preact';
@@ -35,7 +38,7 @@ export function showOwnBills(
   const practice = new Practice({
     original,
     others,
-    // The card's own run has found most loops, and a slow laptop shouldn't cost anyone a bill.
+    // Use a generous timeout for slow laptops. The card's own run has already caught most endless loops.
     run: (text, stop) =>
       runText(sandbox, text, { seed: PRACTICE_SEED, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop }),
   });
@@ -44,7 +47,7 @@ export function showOwnBills(
     const error = firstError(run)?.message;
     void practice.update(run.cell.code, error ? { error } : (comparisonOf(run) ?? NO_BUSY_DAY));
   });
-  // The book's program opens on the build's result, without a run.
+  // The unedited program shows a prebuilt result and doesn't run, so compute its bills here.
   void cell
     .keep()
     .then(() => (cell.text.peek() === original && !ownRun.peek() ? practice.update(original) : undefined));
@@ -60,23 +63,24 @@ interface Props {
 
 function OwnBills({ cell, practice, others }: Props): VNode {
   const [text, viewed] = [withClusterInView(cell.text.value, 0), clusterInView(cell.text.value)];
-  // Someone else's code has no bills until it has run.
-  const known = cell.origin.value.waitsForRun ? [] : practice.bills.value;
-  const bills = known.flatMap((each) => (each && 'bill' in each.result ? each.result.bill : []));
+  // Show no bills for someone else's code until the reader has run it.
+  const practiceBills = cell.origin.value.waitsForRun ? [] : practice.bills.value;
+  const bills = practiceBills.flatMap((each) => (each && 'bill' in each.result ? each.result.bill : []));
   const isOld = (each: PracticeBill | undefined): '' | undefined => (each?.text === text ? undefined : '');
-  // While a new plugin's bills come in, their sum with the last plugin's would be true of neither.
-  const isOnePlugin = known.every((each) => each?.text === known[0]?.text);
+  // Bills update one at a time after an edit. Hide the total while it would mix two versions of the plugin.
+  const isOnePlugin = practiceBills.every((each) => each?.text === practiceBills[0]?.text);
   const sum = isOnePlugin && bills.length === contestClusters.length && inDollars(totalOf(sumOfBills(bills)));
-  const isFinal = cell.runs.result.value !== undefined && known.every((each) => each?.text === text);
+  const isFinal = cell.runs.result.value !== undefined && practiceBills.every((each) => each?.text === text);
   useAnnouncement(isFinal && sum !== false && (() => `Your three bills add up to ${sum}.`));
   const { original } = cell.source;
   const hasBooksCluster = contestCluster(text, original) === contestCluster(undefined, original);
-  const look = (index: number): void =>
+  const showCluster = (index: number): void =>
     void cell.write(withClusterInView(cell.text.peek(), index, others[index - 1]), 'typed');
   return (
     <section class="class-bills" aria-label="Your bills">
       <h2>
-        Your three bills add up to <b data-old={known.map(isOld).find((old) => old === '')}>{sum || '…'}</b>
+        Your three bills add up to{' '}
+        <b data-old={practiceBills.map(isOld).find((old) => old === '')}>{sum || '…'}</b>
       </h2>
       <p>
         The lowest sum wins.
@@ -84,12 +88,17 @@ function OwnBills({ cell, practice, others }: Props): VNode {
       </p>
       <div>
         {contestClusters.map(({ title }, index) => (
-          <button key={title} type="button" aria-pressed={index === viewed} onClick={() => look(index)}>
-            {title} <b data-old={isOld(known[index])}>{amountOf(known[index])}</b>
+          <button
+            key={title}
+            type="button"
+            aria-pressed={index === viewed}
+            onClick={() => showCluster(index)}
+          >
+            {title} <b data-old={isOld(practiceBills[index])}>{formatAmount(practiceBills[index])}</b>
           </button>
         ))}
         <details>
-          <summary>{wordsOn(known[viewed])}</summary>
+          <summary>{describePracticeBill(practiceBills[viewed])}</summary>
           {BILL_RULES} A bill is the mean of 30 days. The finale has 30 other days, and other node names.
         </details>
       </div>
@@ -97,12 +106,16 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   );
 }
 
-const amountOf = (known: PracticeBill | undefined): string =>
-  !known ? '…' : 'error' in known.result ? 'No bill' : inDollars(totalOf(known.result.bill));
+const formatAmount = (practiceBill: PracticeBill | undefined): string =>
+  !practiceBill
+    ? '…'
+    : 'error' in practiceBill.result
+      ? 'No bill'
+      : inDollars(totalOf(practiceBill.result.bill));
 
-function wordsOn(known: PracticeBill | undefined): string {
-  if (!known) return 'What’s on a bill';
-  if ('error' in known.result) return known.result.error;
-  const { bill, standard } = known.result;
+function describePracticeBill(practiceBill: PracticeBill | undefined): string {
+  if (!practiceBill) return 'What’s on a bill';
+  if ('error' in practiceBill.result) return practiceBill.result.error;
+  const { bill, standard } = practiceBill.result;
   return `You pay ${partsInWords(bill)}. The default scheduler pays ${inDollars(totalOf(standard))}.`;
 }

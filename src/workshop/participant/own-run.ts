@@ -1,15 +1,21 @@
-/** A card's own run. The page's run may be another card's, or one that a button in the text has started. */
+/**
+ * Tracks one card's runs. The page's latest run isn't enough, since another card or a button may have started
+ * it.
+ */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { PageRun } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 
-/** The last run of the card's text that has ended by itself, without the commands that were typed afterward. */
+/**
+ * Returns a signal with the last run of the card's text that finished or failed. Ignores terminal commands
+ * that are added to that run later.
+ */
 export function followOwnRun({ store, source, text }: Cell): ReadonlySignal<PageRun | undefined> {
-  const own = signal<PageRun | undefined>(undefined);
+  const cardRun = signal<PageRun | undefined>(undefined);
   store.latest.subscribe((run) => {
     if (run?.status !== 'done' && run?.status !== 'failed') return;
-    if (run.id !== own.peek()?.id && run.cell?.key === source.key && run.cell.code === text.peek())
-      own.value = run;
+    if (run.id !== cardRun.peek()?.id && run.cell?.key === source.key && run.cell.code === text.peek())
+      cardRun.value = run;
   });
-  return own;
+  return cardRun;
 }

@@ -1,4 +1,7 @@
-/** What a participant sees of a class: the invitation, the room's bar, handouts, and a line in the footer. It only loads if there's a class. */
+/**
+ * Adds a participant's widgets to the page: the invitation, the class bar, handouts, and a line in the
+ * footer. This module only loads if there's a class.
+ */
 import { whileOpening } from '../../browser/base/dom/opening.ts';
 import './participant.css';
 import { mount } from '../../browser/base/dom/mount.ts';
@@ -19,14 +22,14 @@ import { followOwnRun } from './own-run.ts';
 export async function takePart(): Promise<void> {
   followLesson(choiceFollower());
   if (await isInstructor()) {
-    for (const { cell } of await liveCards()) {
+    for (const { cell } of await findClassCards()) {
       if (cell.source.key === CONTEST_CELL) showOwnBills(cell);
       cell.extensions.add({ classButtons: <InstructorButtons cell={cell} /> });
     }
     return;
   }
   const membership = new Membership(pageProgress());
-  // Near the top, so that Tab gets there before the text.
+  // Mount these right after the skip link, so that they come before the text in the tab order.
   mount(
     <div class="class-messages">
       <Invitation membership={membership} />
@@ -40,7 +43,7 @@ export async function takePart(): Promise<void> {
   mount(<AllHandouts />, (host) => document.querySelector('.contents-menu .side')?.prepend(host));
   membership.start();
   followRoom(membership);
-  const cards = await liveCards();
+  const cards = await findClassCards();
   for (const { cell } of cards) {
     const ownRun = followOwnRun(cell);
     const practice = cell.source.key === CONTEST_CELL ? showOwnBills(cell, ownRun) : undefined;
@@ -50,8 +53,11 @@ export async function takePart(): Promise<void> {
   await openLinkedHandout(cards);
 }
 
-/** The cards in a step's text, and the course's. The server doesn't know those of other pages, such as the playground. */
-async function liveCards(): Promise<CellElement[]> {
+/**
+ * Finds the cards on a step's page or in the "Build your own" course, and waits until they're ready. Skips
+ * other cards, such as the playground's, because the class server doesn't know them.
+ */
+async function findClassCards(): Promise<CellElement[]> {
   const cards = [
     ...document.querySelectorAll<CellElement>('[data-step] one-pod-cell, one-pod-cell[id^="small/"]'),
   ];

@@ -1,4 +1,7 @@
-/** A participant's bills on the contest's three clusters. The card's own run gives one, and the others run out of view. */
+/**
+ * Computes a participant's bills on the contest's three clusters. The card's run provides one bill, and the
+ * other clusters run in the background.
+ */
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
 import { fileIn } from '../../runtime/card-text.ts';
@@ -15,7 +18,7 @@ import {
 import { type Failure, failureIn } from './run-entry.ts';
 
 export interface PracticeBill {
-  /** The card's text that it's for, with the first cluster in view. */
+  /** The card's text that produced this bill, normalized to read the first cluster. */
   readonly text: string;
   /** The plugin's bill, and the default scheduler's. */
   readonly result: { readonly bill: Bill; readonly standard: Bill } | Failure;
@@ -23,13 +26,13 @@ export interface PracticeBill {
 
 export interface PracticeOptions {
   readonly original: string;
-  /** The second and the third cluster. */
+  /** The YAML of the contest's second and third clusters. */
   readonly others: readonly string[];
   run(text: string, stop: AbortSignal): Promise<Comparison | Failure>;
 }
 
 export class Practice {
-  /** By cluster. A bill stays until the one for a newer text is ready. */
+  /** The latest bill for each cluster. An outdated bill stays until its replacement is ready. */
   readonly bills: Signal<readonly (PracticeBill | undefined)[]> = signal([]);
   readonly #options: PracticeOptions;
   #stop = new AbortController();
@@ -39,18 +42,23 @@ export class Practice {
     this.#options = options;
   }
 
-  /** @param own what the card's run of this text gave, if it has run */
-  update(whole: string, own?: Comparison | Failure): Promise<void> {
+  /**
+   * Recomputes the bills for a card's text, and cancels any earlier update.
+   * @param cardResult the result of the card's run of this text, if it has run
+   */
+  update(cardText: string, cardResult?: Comparison | Failure): Promise<void> {
     const { original, others, run } = this.#options;
-    const [text, viewed] = [withClusterInView(whole, 0), clusterInView(whole)];
+    const [text, viewed] = [withClusterInView(cardText, 0), clusterInView(cardText)];
     const clusters = [contestCluster(text, original), ...others];
     this.#stop.abort();
     const { signal: stop } = (this.#stop = new AbortController());
-    // The reader may have edited the cluster in view, or picked another seed.
-    const isContests = fileIn(whole, contestClusters[viewed]?.file) === clusters[viewed];
-    if (own && isContests && ('error' in own || own.seed === PRACTICE_SEED)) this.#set(viewed, text, own);
-    // The others would most likely fail too, and an endless loop would take seconds for each.
-    if (own && failureIn(own)) return this.#updating;
+    // Only reuse the card's result if it ran on the contest's cluster and seed. The reader can change both.
+    const isContestCluster = fileIn(cardText, contestClusters[viewed]?.file) === clusters[viewed];
+    if (cardResult && isContestCluster && ('error' in cardResult || cardResult.seed === PRACTICE_SEED))
+      this.#set(viewed, text, cardResult);
+    // After a failure, skip the other clusters. They'd probably fail too, and an endless loop takes seconds
+    // on each.
+    if (cardResult && failureIn(cardResult)) return this.#updating;
     const runOthers = async (): Promise<void> => {
       for (const [index, cluster] of clusters.entries()) {
         if (stop.aborted || this.bills.peek()[index]?.text === text) continue;
@@ -59,32 +67,35 @@ export class Practice {
         this.#set(index, text, result);
       }
     };
-    // A run that's being stopped can take its sandbox down, and the next run with it.
+    // Wait for the canceled update, because stopping a run can shut down the sandbox that the next run needs.
     return (this.#updating = this.#updating.then(runOthers));
   }
 
-  /** A sentence that's the same for plugins with the same weakness. Undefined if this text has no three results. */
-  async verdictOn(whole: string): Promise<string | undefined> {
+  /**
+   * Describes the plugin's main weakness, in a sentence by which the instructor's page can group plugins.
+   * Resolves to undefined if a cluster has no result for this text.
+   */
+  async verdictOn(cardText: string): Promise<string | undefined> {
     for (let seen: unknown; seen !== this.#updating; ) await (seen = this.#updating);
-    const text = withClusterInView(whole, 0);
+    const text = withClusterInView(cardText, 0);
     const bills: Bill[] = [];
     for (const [index, { file }] of contestClusters.entries()) {
-      const known = this.bills.peek()[index];
-      if (known?.text !== text) return undefined;
-      if ('error' in known.result) return `It gets no bill on ${file}.`;
-      bills.push(known.result.bill);
+      const latest = this.bills.peek()[index];
+      if (latest?.text !== text) return undefined;
+      if ('error' in latest.result) return `It gets no bill on ${file}.`;
+      bills.push(latest.result.bill);
     }
     return verdictOnBills(bills);
   }
 
   #set(index: number, text: string, outcome: Comparison | Failure): void {
     const bills = [...this.bills.peek()];
-    bills[index] = { text, result: resultOf(outcome) };
+    bills[index] = { text, result: computeBills(outcome) };
     this.bills.value = bills;
   }
 }
 
-function resultOf(outcome: Comparison | Failure): PracticeBill['result'] {
+function computeBills(outcome: Comparison | Failure): PracticeBill['result'] {
   const failure = failureIn(outcome);
   if (failure) return failure;
   const comparison = outcome as Comparison;

@@ -1,4 +1,7 @@
-/** A member's bar, which has their name and offers the room's current row. It never navigates by itself. */
+/**
+ * The bar at the top of a participant's page, with their name and a link to the current agenda row. It never
+ * navigates automatically.
+ */
 import type { ComponentChildren, VNode } from 'preact';
 import { Words } from '../../browser/base/code/words.tsx';
 import { bookAddress } from '../client/ask-server.ts';
@@ -8,7 +11,7 @@ import type { RowLink, Seat } from '../protocol/room.ts';
 interface Props {
   readonly name: string;
   readonly attendance: Attendance;
-  /** Opens the row's dialog. */
+  /** Opens the dialog for the current question, or for the end of the workshop. */
   onShow(): void;
 }
 
@@ -18,10 +21,10 @@ export function RoomBar({ name, attendance, onShow }: Props): VNode {
   return (
     <section class="class-bar" aria-label="Your class" data-lost={isLost || undefined}>
       <p role="status">
-        {isLost ? 'Can’t reach the instructor’s computer. Trying again…' : seat && wordsOn(seat)}
+        {isLost ? 'Can’t reach the instructor’s computer. Trying again…' : seat && renderStatus(seat)}
       </p>
       <span>{name}</span>
-      {link && !isHere(link) && <a href={bookAddress(link.path)}>Open</a>}
+      {link && !isCurrentPage(link) && <a href={bookAddress(link.path)}>Open</a>}
       {(question || moment?.kind === 'end') && (
         <button type="button" onClick={onShow}>
           {question && !question.answer ? 'Vote' : 'Show'}
@@ -31,10 +34,11 @@ export function RoomBar({ name, attendance, onShow }: Props): VNode {
   );
 }
 
-/** A link with a fragment still leads somewhere on its own page. */
-const isHere = ({ path }: RowLink): boolean => bookAddress(path) === location.origin + location.pathname;
+/** Whether a link points to the current page. False if it has a fragment, because it's then still useful. */
+const isCurrentPage = ({ path }: RowLink): boolean =>
+  bookAddress(path) === location.origin + location.pathname;
 
-function wordsOn({ moment, link, question, vote }: Seat): ComponentChildren {
+function renderStatus({ moment, link, question, vote }: Seat): ComponentChildren {
   if (moment.kind === 'finale')
     return (
       <>
@@ -42,8 +46,8 @@ function wordsOn({ moment, link, question, vote }: Seat): ComponentChildren {
       </>
     );
   if (question && !question.answer && vote !== undefined) return 'Your vote has arrived.';
-  const asked = question && (question.answer ? 'The answer' : 'A question');
-  const title = moment.kind === 'end' ? 'Take your work home' : (asked ?? link?.title);
+  const questionLabel = question && (question.answer ? 'The answer' : 'A question');
+  const title = moment.kind === 'end' ? 'Take your work home' : (questionLabel ?? link?.title);
   if (!title) return 'You’ve joined the class.';
   return (
     <>

@@ -1,12 +1,18 @@
-/** The dialog over the page, for a question or the end. It opens once for each row, unless the reader is typing. */
+/**
+ * A participant's modal dialog for a question or the end of the workshop. It opens automatically when the
+ * class gets there, unless the reader is typing.
+ */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { RenderableProps, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Seat } from '../protocol/room.ts';
 import { watchTyping } from './is-typing.ts';
 
-/** The row whose dialog the reader has closed in this tab, so that their next page doesn't open it again. */
-const CLOSED = 'one-pod.class-closed';
+/**
+ * The storage key for the agenda row whose dialog was closed in this tab, so that the next page doesn't
+ * reopen it.
+ */
+const CLOSED_STORAGE_KEY = 'one-pod.class-closed';
 
 export interface Sheet {
   readonly isOpen: ReadonlySignal<boolean>;
@@ -19,10 +25,10 @@ export function sheetFor(seat: ReadonlySignal<Seat | undefined>, stop: AbortSign
   const isTyping = watchTyping(stop);
   const row = computed(() => JSON.stringify(seat.value?.moment ?? null));
   const dispose = effect(() => {
-    const wasClosed = closedRow() === row.value;
+    const wasClosed = loadClosedRow() === row.value;
     const kind = seat.peek()?.moment.kind;
     if (kind && !wasClosed) saveClosedRow('');
-    // The projector's view hides the dialog, which would still block the page.
+    // Don't open in the projector view, where the dialog would be invisible but still block the page.
     const isBusy = isTyping() || document.documentElement.hasAttribute('data-projector');
     isOpen.value = (kind === 'question' || kind === 'end') && !wasClosed && !isBusy;
   });
@@ -37,13 +43,13 @@ export function sheetFor(seat: ReadonlySignal<Seat | undefined>, stop: AbortSign
   };
 }
 
-/** Its content starts with a `SheetTitle`. */
+/** Draws the modal dialog. `children` must start with a `SheetTitle`. */
 export function RoomSheet({ onClose, children }: RenderableProps<{ onClose(): void }>): VNode {
   const dialog = useRef<HTMLDialogElement>(null);
   useLayoutEffect(() => {
     const element = dialog.current;
     element?.showModal();
-    // With the focus on a choice, a stray Enter or space would vote.
+    // Focus the title. If a choice had the focus, a stray Enter or space would cast a vote.
     element?.querySelector('h2')?.focus();
     return () => element?.close();
   }, []);
@@ -53,7 +59,7 @@ export function RoomSheet({ onClose, children }: RenderableProps<{ onClose(): vo
       class="class-sheet"
       aria-labelledby="class-sheet-title"
       onCancel={onClose}
-      // The page behind it has shortcuts.
+      // Keep keys from triggering the shortcuts of the page behind the dialog.
       onKeyDown={(event) => event.stopPropagation()}
     >
       {children}
@@ -70,9 +76,9 @@ export const SheetTitle = ({ children }: RenderableProps<object>): VNode => (
   </h2>
 );
 
-function closedRow(): string | null {
+function loadClosedRow(): string | null {
   try {
-    return sessionStorage.getItem(CLOSED);
+    return sessionStorage.getItem(CLOSED_STORAGE_KEY);
   } catch {
     return null;
   }
@@ -80,8 +86,8 @@ function closedRow(): string | null {
 
 function saveClosedRow(row: string): void {
   try {
-    sessionStorage.setItem(CLOSED, row);
+    sessionStorage.setItem(CLOSED_STORAGE_KEY, row);
   } catch {
-    // The next page opens the dialog again.
+    // Without storage, the next page opens the dialog again.
   }
 }

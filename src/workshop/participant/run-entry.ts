@@ -10,26 +10,32 @@ export interface Failure {
   readonly error: string;
 }
 
-/** Each day restarts the sandbox's time limit, so a whole run may take this many times as long. */
+/**
+ * The time limit for a whole run, as a multiple of `timeoutMs`. The sandbox's own limit restarts each
+ * simulated day.
+ */
 const WHOLE_RUN_FACTOR = 6;
 
 export const NO_BUSY_DAY: Failure = { error: 'It doesn’t run the busy day.' };
 
 export interface EntryOptions {
-  /** Decides the 30 days. */
+  /** The random seed that generates the 30 days. */
   readonly seed: number;
   readonly timeoutMs: number;
   readonly stop: AbortSignal;
 }
 
-/** A plugin's error ends the comparison, but not the program. */
+/**
+ * Returns the program's or the plugin's error, if any. A plugin's error doesn't fail the program, and is
+ * recorded in the comparison's last day.
+ */
 export function failureIn(result: Comparison | Failure): Failure | undefined {
   if ('error' in result) return result;
   const error = result.days.at(-1)?.with.error;
   return error ? { error: `Day ${result.days.length}: ${error}` } : undefined;
 }
 
-/** Runs the texts in order, until one fails or `stop` aborts. It then disposes of the sandbox. */
+/** Runs the programs in order, until one fails or `stop` aborts, and then disposes of the sandbox. */
 export async function runEntry(
   sandbox: CellRuntime,
   texts: readonly string[],
@@ -68,13 +74,14 @@ export async function runText(
   const exitCode = await run.exit;
   clearTimeout(timer);
   stop.removeEventListener('abort', kill);
-  // That frees its worker for the next text.
+  // Kill even a finished run, to free its worker for the next program.
   run.kill();
   if (exitCode === exitCodes.timedOut || exitCode === exitCodes.killed)
     return { error: 'It took too long, so it may have an endless loop.' };
   if (error) {
     const place = error.line ? `${error.file ?? 'score.ts'}, line ${error.line}: ` : '';
-    // The ranking has no room for both the browser's message and the hint.
+    // For a write to a frozen object, show only our hint. The ranking has no room for the browser's message
+    // too.
     return { error: place + (isFrozenWrite(error) ? FROZEN_HINT.replaceAll('`', '') : error.message) };
   }
   return comparisonOf({ events }) ?? NO_BUSY_DAY;

@@ -1,4 +1,4 @@
-/** Which of a card's files a participant sends. The instructor has their own copy of those that stay behind. */
+/** Picks which of a card's files a participant submits. The instructor uses their own copies of the rest. */
 
 import { isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
 import { whyTooLong } from '../protocol/shared-code.ts';
@@ -6,13 +6,13 @@ import { CONTEST_CELL, CONTEST_CLUSTER, withClusterInView } from './contest.ts';
 
 export interface SentFiles {
   readonly text: string;
-  /** The YAML files that had to stay behind, such as the export of a cluster that was handed out. */
+  /** The names of the YAML files that were left out to fit the size limit, such as a large cluster export. */
   readonly tooLarge: readonly string[];
 }
 
 export function filesToSend(cell: string, text: string): SentFiles {
   const { first, others } = splitFiles(cell === CONTEST_CELL ? withClusterInView(text, 0) : text);
-  // The contest only ever uses the instructor's clusters.
+  // Leave out cluster.yaml for the contest, which always uses the instructor's clusters.
   let files = Object.entries(others).filter(([name]) => cell !== CONTEST_CELL || name !== CONTEST_CLUSTER);
   const joined = (): string => joinFiles({ first, others: Object.fromEntries(files) });
   const tooLarge: string[] = [];
@@ -26,10 +26,10 @@ export function filesToSend(cell: string, text: string): SentFiles {
   return { text: joined(), tooLarge };
 }
 
-/** A submission with the instructor's copy of each YAML file that it lacks. */
-export function withOwnFiles(sent: string, own: string): string {
-  const { first, others } = splitFiles(sent);
+/** Completes a submission with the instructor's copy of each YAML file that it lacks. */
+export function withOwnFiles(submittedText: string, instructorText: string): string {
+  const { first, others } = splitFiles(submittedText);
   const code = Object.entries(others).filter(([name]) => !isYaml(name));
-  const yaml = Object.entries(splitFiles(own).others).filter(([name]) => isYaml(name));
+  const yaml = Object.entries(splitFiles(instructorText).others).filter(([name]) => isYaml(name));
   return joinFiles({ first, others: { ...Object.fromEntries([...code, ...yaml]), ...others } });
 }

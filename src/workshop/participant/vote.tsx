@@ -1,4 +1,7 @@
-/** A question on a participant's own device: its commands and choices, whether their vote has arrived, and the answer. */
+/**
+ * Draws a quiz question on a participant's device: its commands, its choices, the vote's status, and the
+ * answer.
+ */
 import type { VNode } from 'preact';
 import { Words } from '../../browser/base/code/words.tsx';
 import type { PrintedCommand } from '../agenda/catalog.ts';
@@ -20,7 +23,7 @@ export function Vote({ id, question, attendance }: Props): VNode {
   const ballot = !answer && attendance.ballot.value?.question === id ? attendance.ballot.value : undefined;
   const chosen = ballot?.choice ?? vote;
   const status = (): string => {
-    if (answer) return verdictOn(vote, answer.right);
+    if (answer) return describeVoteResult(vote, answer.right);
     if (ballot)
       return ballot.trouble
         ? `Your vote hasn’t arrived yet. ${ballot.trouble} This page keeps trying.`
@@ -35,9 +38,9 @@ export function Vote({ id, question, attendance }: Props): VNode {
       </SheetTitle>
       <Transcript commands={commands} />
       <div class="class-choices">
-        {choices.map((says, index) => (
+        {choices.map((label, index) => (
           <button
-            key={says}
+            key={label}
             type="button"
             aria-pressed={index === chosen}
             aria-disabled={answer !== undefined}
@@ -46,7 +49,7 @@ export function Vote({ id, question, attendance }: Props): VNode {
           >
             <b>{letterOf(index)}</b>{' '}
             <span>
-              <Words of={says} />
+              <Words of={label} />
             </span>
           </button>
         ))}
@@ -69,10 +72,10 @@ export function Vote({ id, question, attendance }: Props): VNode {
   );
 }
 
-function verdictOn(vote: number | undefined, right: number): string {
+function describeVoteResult(vote: number | undefined, right: number): string {
   if (vote === right) return `✓ Correct. The answer is ${letterOf(right)}.`;
-  const own = vote === undefined ? 'No vote arrived from you.' : `✕ You picked ${letterOf(vote)}.`;
-  return `${own} The answer is ${letterOf(right)}.`;
+  const voteMessage = vote === undefined ? 'No vote arrived from you.' : `✕ You picked ${letterOf(vote)}.`;
+  return `${voteMessage} The answer is ${letterOf(right)}.`;
 }
 
 function Transcript({ commands }: { readonly commands: readonly PrintedCommand[] }): VNode | null {

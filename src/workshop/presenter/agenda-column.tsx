@@ -1,4 +1,4 @@
-/** The presenter's list of rows. A click on one goes there. */
+/** The presenter's left column, which lists the agenda's rows. Clicking a row jumps to its first slide. */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Words } from '../../browser/base/code/words.tsx';

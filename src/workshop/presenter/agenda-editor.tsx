@@ -1,4 +1,4 @@
-/** "Edit this agenda": its YAML, its mistakes, and the IDs that it can use. */
+/** The "Edit this agenda" view: a YAML editor with error messages, and a list of the available IDs. */
 import type { VNode } from 'preact';
 import { Words } from '../../browser/base/code/words.tsx';
 import { downloadAs } from '../../browser/base/dom/download.ts';
@@ -55,7 +55,7 @@ export function AgendaEditor({ show, own, onClose }: EditorProps): VNode {
         status={own.refusal.value || verdict}
         problems={problems}
       />
-      <Ids catalog={show.catalog.value} />
+      <IdReference catalog={show.catalog.value} />
     </section>
   );
 }
@@ -66,15 +66,15 @@ const headings: Readonly<Record<Verb, string>> = {
   task: 'The tasks',
 };
 
-function Ids({ catalog }: { readonly catalog: Catalog }): VNode {
-  const named = namedIn(catalog);
+function IdReference({ catalog }: { readonly catalog: Catalog }): VNode {
+  const entries = namedIn(catalog);
   return (
     <div>
       {Object.entries(headings).map(([verb, heading]) => (
         <details key={verb}>
           <summary>{heading}</summary>
           <dl>
-            {named
+            {entries
               .filter((each) => each.verb === verb)
               .map(({ id, title, subject }) => (
                 <div key={id}>

@@ -1,4 +1,7 @@
-/** The presenter's clock, and whether the workshop is on time. It never moves a slide. */
+/**
+ * Shows the elapsed time in the presenter, and whether the workshop is on schedule. It never advances the
+ * slides.
+ */
 import type { VNode } from 'preact';
 import { clockOf } from '../agenda/agenda.ts';
 import { elapsedMs, minutesLate } from './show-state.ts';

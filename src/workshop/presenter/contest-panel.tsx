@@ -1,4 +1,4 @@
-/** What the presenter says about the contest: who has sent a plugin, how far the ranking is, and who leads. */
+/** The presenter's contest panel: who has sent a plugin, the ranking's progress, and who leads. */
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
@@ -31,7 +31,7 @@ export function ContestPanel(props: ContestProps): VNode {
       <h2>
         {entries.length} of {participants.length} {entries.length === 1 ? 'has' : 'have'} sent a plugin
       </h2>
-      <OwnClusterWarning instructor={instructor} />
+      <EditedClusterWarning instructor={instructor} />
       {isRanking && entries.length > 0 && <RankingStatus {...props} />}
       {isFinale && !isRanking && missing.length > 0 && (
         <p>Still missing: {missing.map((each) => labelOf(each, participants)).join(', ')}</p>
@@ -40,18 +40,22 @@ export function ContestPanel(props: ContestProps): VNode {
   );
 }
 
-/** The ranking uses the instructor's cluster.yaml, so people need that file to see the right bill. */
-function OwnClusterWarning({ instructor }: { readonly instructor: Instructor }): VNode | null {
+/**
+ * Warns if the instructor has edited cluster.yaml without handing it out. The ranking uses the edited file,
+ * so participants would see different bills.
+ */
+function EditedClusterWarning({ instructor }: { readonly instructor: Instructor }): VNode | null {
   const isUnshared = useSignal(false);
   const handout = pageLesson().value?.handouts.find(({ cell }) => cell === CONTEST_CELL)?.id;
   useEffect(() => {
     const check = async (): Promise<void> => {
-      const own = await instructor.ranking.ownCluster();
-      const handedOut = own && handout !== undefined ? await instructor.handoutText(handout) : undefined;
-      isUnshared.value = own !== undefined && own !== contestCluster(handedOut, '');
+      const editedCluster = await instructor.ranking.ownCluster();
+      const handedOut =
+        editedCluster && handout !== undefined ? await instructor.handoutText(handout) : undefined;
+      isUnshared.value = editedCluster !== undefined && editedCluster !== contestCluster(handedOut, '');
     };
     void check();
-    // The instructor changes that file in another tab.
+    // Check again on focus, because the instructor edits cluster.yaml in another tab.
     addEventListener('focus', check);
     return () => removeEventListener('focus', check);
   }, [instructor, handout, isUnshared]);
@@ -83,7 +87,7 @@ function RankingStatus({ instructor, state, isFinale }: ContestProps): VNode {
       </button>
     </p>
   );
-  // The other window may be running the rest, so only a finished finale can be started again.
+  // Only offer to restart a finished finale, because the projector's window may still be running plugins.
   const isUnfinished = finished.length < total;
   return (
     <>

@@ -1,9 +1,9 @@
-/** Loads what an agenda can name, from the address in an element's attribute `data-catalog-url`. */
+/** Loads the catalog of steps, questions and tasks that an agenda can refer to. */
 import type { Catalog } from '../agenda/catalog.ts';
 
 export const NO_CATALOG = 'Couldn’t load the agendas. Check your connection and reload.';
 
-/** Undefined if it doesn't load. */
+/** Fetches the catalog from the element's `data-catalog-url`. Resolves to undefined on failure. */
 export const fetchCatalog = ({ dataset }: HTMLElement): Promise<Catalog | undefined> =>
   fetch(new URL(dataset['catalogUrl'] ?? '', location.href))
     .then((response) => response.json() as Promise<Catalog>)

@@ -1,13 +1,21 @@
-/** The keys of the presenter and the projector. A clicker sends Page Down and Page Up, or the arrows. */
+/**
+ * Keyboard shortcuts for the presenter and the projector. A clicker sends Page Down and Page Up, or arrow
+ * keys.
+ */
 import type { Teaching } from './teaching.tsx';
 
 type Actions = Readonly<Record<string, () => void>>;
 
 /**
- * @param more the window's own keys
- * @param isListening false while the window shows something else
+ * Installs the shortcuts.
+ * @param extraActions more shortcuts, for this window only
+ * @param isListening returns false to suspend the shortcuts, such as while the agenda editor is open
  */
-export function listenToKeys(teaching: Teaching, more: Actions, isListening = (): boolean => true): void {
+export function listenToKeys(
+  teaching: Teaching,
+  extraActions: Actions,
+  isListening = (): boolean => true,
+): void {
   const { show } = teaching;
   const [next, back] = [(): void => teaching.next(), (): void => void show.move(-1)];
   const clicker: Actions = { PageDown: next, PageUp: back };
@@ -22,7 +30,7 @@ export function listenToKeys(teaching: Teaching, more: Actions, isListening = ()
     h: () => show.revealHint(),
     m: () => show.addMinutes(),
     p: () => show.toggleClock(),
-    ...more,
+    ...extraActions,
   };
   addEventListener(
     'keydown',
@@ -31,7 +39,8 @@ export function listenToKeys(teaching: Teaching, more: Actions, isListening = ()
       const isIn = (selector: string): boolean =>
         event.target instanceof Element && event.target.closest(selector) !== null;
       if (isIn('dialog, textarea, [contenteditable]')) return;
-      // A field or a slider keeps its letters and arrows, but the clicker works even if one has the focus.
+      // A focused field or slider needs letters and arrows itself, so only handle Page Down and Page Up
+      // there.
       const actions = isIn('input, select') ? clicker : all;
       const key = event.key.length === 1 ? event.key.toLowerCase() : event.key;
       if (!Object.hasOwn(actions, key)) return;

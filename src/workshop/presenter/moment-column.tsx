@@ -1,4 +1,4 @@
-/** The middle of the presenter: the slide, what else can be shown, the notes, and Back and Next. */
+/** The presenter's middle column: the slide's preview, the overlay buttons, the notes, and Back and Next. */
 import type { ComponentChildren, VNode } from 'preact';
 import { Words } from '../../browser/base/code/words.tsx';
 import type { CatalogQuestion, CatalogTask } from '../agenda/catalog.ts';
@@ -104,7 +104,7 @@ function Actions({ show }: { readonly show: Show }): VNode {
   );
 }
 
-/** @param shortcut its first letter is the key that does the same */
+/** A button that shows its keyboard shortcut, which is the first letter of `shortcut`. */
 function Action({
   shortcut,
   onClick,

@@ -1,4 +1,4 @@
-/** The instructor's version of one of the book's agendas. The slides only follow its text while that has no mistakes. */
+/** The instructor's editable copy of a built-in agenda. The slides use its last valid text. */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { agendaKey } from '../../browser/state/saved-work/agendas.ts';
 import { Draft } from '../../browser/state/saved-work/draft.ts';
@@ -13,7 +13,7 @@ export class OwnAgenda {
   readonly file: BookAgenda;
   readonly draft: Draft;
   readonly problems: ReadonlySignal<readonly Problem[]>;
-  /** Why the last file wasn't opened, or `''`. */
+  /** The error message if the last file couldn't be opened, or `''`. */
   readonly refusal: Signal<string> = signal('');
   readonly #show: Show;
 
@@ -27,13 +27,14 @@ export class OwnAgenda {
     });
   }
 
-  /** Call this once the draft has its saved text. */
+  /** Starts applying each valid edit to the slides. Call this after the draft has loaded its saved text. */
   follow(): void {
     this.problems.subscribe((problems) => {
       this.refusal.value = '';
-      // A browser without a database only has the text that the presenter has kept.
-      const isForgotten = this.draft.trouble.peek() && this.draft.history.peek().length === 0;
-      if (problems.length === 0 && !isForgotten) this.#show.useText(this.file, this.draft.text.peek());
+      // If the browser's database is unavailable, the draft starts from the book's text. Don't let that
+      // overwrite the edited text in the presenter's state.
+      const isDraftLost = this.draft.trouble.peek() && this.draft.history.peek().length === 0;
+      if (problems.length === 0 && !isDraftLost) this.#show.useText(this.file, this.draft.text.peek());
     });
   }
 

@@ -1,4 +1,7 @@
-/** The instructor's tab: the agenda, this moment and the room. Its second tab has the class's results. */
+/**
+ * The instructor's page. Its Present tab shows the agenda, the current slide and the participants, and its
+ * Results tab shows who has solved what.
+ */
 import { type Signal, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { forgetHash } from '../../browser/base/dom/page-address.ts';
@@ -24,35 +27,42 @@ type View = 'present' | 'edit' | 'results';
 interface PresenterProps {
   readonly teaching: Teaching;
   readonly view: Signal<View>;
-  /** By the ID of the book's agenda. */
-  readonly owns: ReadonlyMap<string, OwnAgenda>;
+  /** The editable copy of each built-in agenda, by ID. */
+  readonly editableAgendas: ReadonlyMap<string, OwnAgenda>;
 }
 
-/** The editor loads when it's first opened. */
+/** The agenda editor's component, which is loaded when it's first opened. */
 const Editor = signal<((props: EditorProps) => VNode) | undefined>(undefined);
 
 export async function showPresenter(host: HTMLElement, teaching: Teaching): Promise<void> {
   const { show, shared } = teaching;
   const view = signal<View>('present');
-  const owns = new Map(show.catalog.peek().agendas.map((file) => [file.id, new OwnAgenda(show, file)]));
+  const editableAgendas = new Map(
+    show.catalog.peek().agendas.map((file) => [file.id, new OwnAgenda(show, file)]),
+  );
   const work = await pageWork();
-  await Promise.all([...owns.values()].map((own) => own.draft.open(work).then(() => own.follow())));
-  followAddress(show, view);
+  await Promise.all(
+    [...editableAgendas.values()].map((agenda) => agenda.draft.open(work).then(() => agenda.follow())),
+  );
+  syncWithHash(show, view);
   view.subscribe(async (shown) => {
     if (shown === 'edit') Editor.value = (await import('./agenda-editor.tsx')).AgendaEditor;
   });
   acceptDrops((file) => {
     view.value = 'edit';
-    void owns.get(show.file.id)?.openFile(file);
+    void editableAgendas.get(show.file.id)?.openFile(file);
   });
   shared.watchProjector();
   listenToKeys(teaching, {}, () => view.value === 'present');
   host.replaceChildren();
-  render(<Presenter teaching={teaching} view={view} owns={owns} />, host);
+  render(<Presenter teaching={teaching} view={view} editableAgendas={editableAgendas} />, host);
 }
 
-/** `#present/ID` starts an agenda, `#edit/ID` opens its editor, and `#results` opens the second tab. */
-function followAddress(show: Show, view: Signal<View>): void {
+/**
+ * Syncs the view with the URL's fragment: `#present/ID` starts an agenda, `#edit/ID` opens its editor, and
+ * `#results` opens the Results tab.
+ */
+function syncWithHash(show: Show, view: Signal<View>): void {
   const read = (): void => {
     if (location.hash === RESULTS_HASH) view.value = 'results';
     const [, verb, id] = /^#(present|edit)\/(.+)$/.exec(location.hash) ?? [];
@@ -65,7 +75,7 @@ function followAddress(show: Show, view: Signal<View>): void {
   read();
   addEventListener('hashchange', read);
   view.subscribe((shown) => {
-    // Without storage, the address holds the key.
+    // Don't overwrite an existing fragment. If storage is unavailable, it holds the instructor's key.
     if (shown === 'results' && !location.hash) history.replaceState(undefined, '', RESULTS_HASH);
     if (shown !== 'results' && location.hash === RESULTS_HASH) forgetHash();
   });
@@ -79,7 +89,7 @@ function acceptDrops(open: (file: File) => void): void {
   const drop = (event: DragEvent): void => {
     const file = event.dataTransfer?.files[0];
     if (!file) return;
-    // Otherwise, the editor would insert the file at the pointer.
+    // Keep the event from the editor, which would insert the file at the pointer.
     event.stopPropagation();
     event.preventDefault();
     open(file);
@@ -87,7 +97,7 @@ function acceptDrops(open: (file: File) => void): void {
   addEventListener('drop', drop, { capture: true });
 }
 
-function Presenter({ teaching, view, owns }: PresenterProps): VNode {
+function Presenter({ teaching, view, editableAgendas }: PresenterProps): VNode {
   const { show, shared } = teaching;
   const instructor = teaching.instructor.value;
   const showOverSlides = (path: string): void => show.cover({ kind: 'code', path });
@@ -106,7 +116,7 @@ function Presenter({ teaching, view, owns }: PresenterProps): VNode {
             {LoadedEditor ? (
               <LoadedEditor
                 show={show}
-                own={owns.get(show.file.id) as OwnAgenda}
+                own={editableAgendas.get(show.file.id) as OwnAgenda}
                 onClose={() => (view.value = 'present')}
               />
             ) : (
@@ -123,11 +133,11 @@ function Presenter({ teaching, view, owns }: PresenterProps): VNode {
   );
 }
 
-function Header({ teaching, view }: Omit<PresenterProps, 'owns'>): VNode {
+function Header({ teaching, view }: Omit<PresenterProps, 'editableAgendas'>): VNode {
   const { show, shared } = teaching;
   const isResults = view.value === 'results';
   const openProjector = (event: Event): void => {
-    // A window of its own can be dragged to the other screen. If the browser refuses one, the link opens a tab.
+    // Open a popup, which can be dragged to the other screen. If the browser blocks it, the link opens a tab.
     const { href, target } = event.currentTarget as HTMLAnchorElement;
     if (open(href, target, 'popup,width=1280,height=720')) event.preventDefault();
   };

@@ -1,4 +1,4 @@
-/** `<one-pod-projector>`: the slides. It never navigates, because that would end full screen. */
+/** `<one-pod-projector>` shows the slides. It never navigates, because that would end full screen. */
 import { render, type VNode } from 'preact';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
 import { forgetHash } from '../../browser/base/dom/page-address.ts';
@@ -55,14 +55,16 @@ const Projector = ({ teaching }: { readonly teaching: Teaching }): VNode => (
 );
 
 function toggleFullScreen(): void {
-  // A browser may refuse, and an iPhone has no such function.
+  // The browser may reject the request, and iPhones don't have `requestFullscreen`.
   const toggled = document.fullscreenElement
     ? document.exitFullscreen()
     : document.documentElement.requestFullscreen?.();
   toggled?.catch(() => undefined);
 }
 
-/** A bright room needs the light theme, even if the laptop has the dark one. */
+/**
+ * Switches this window's theme. A bright room needs the light theme, even if the laptop uses the dark one.
+ */
 function toggleTheme(): void {
   const { dataset } = document.documentElement;
   const isDark = dataset['theme']

@@ -19,18 +19,18 @@ interface ClassProps {
 
 export function RoomColumn({ teaching }: { readonly teaching: Teaching }): VNode {
   const instructor = teaching.instructor.value;
-  const [state, trouble] = [instructor?.state.value, instructor?.trouble.value];
+  const [state, error] = [instructor?.state.value, instructor?.trouble.value];
   return (
     <section class="room-column" aria-label="The room" tabIndex={0}>
-      {trouble && (
+      {error && (
         <p role="alert">
-          <Words of={`${trouble} The slides keep working.`} />
+          <Words of={`${error} The slides keep working.`} />
         </p>
       )}
       {instructor && state ? (
-        <Class teaching={teaching} instructor={instructor} state={state} />
+        <ClassPanel teaching={teaching} instructor={instructor} state={state} />
       ) : (
-        !trouble && <NoClass />
+        !error && <NoClass />
       )}
     </section>
   );
@@ -59,7 +59,7 @@ const NoClass = (): VNode =>
     </>
   );
 
-function Class({ teaching: { show }, ...props }: ClassProps & { readonly teaching: Teaching }): VNode {
+function ClassPanel({ teaching: { show }, ...props }: ClassProps & { readonly teaching: Teaching }): VNode {
   const { row, slide } = show;
   const isContest = row.kind === 'finale' || (row.kind === 'task' && row.task.id === CONTEST);
   if (isContest && slide.kind !== 'task')
@@ -128,8 +128,8 @@ function Votes({ instructor, state, question }: ClassProps & { readonly question
   );
 }
 
-/** What one person does, and what several do. */
-const activityWords: Readonly<Record<Activity, readonly [string, string]>> = {
+/** The singular and plural label for each activity. */
+const activityLabels: Readonly<Record<Activity, readonly [string, string]>> = {
   error: ['has an error', 'have an error'],
   trying: ['is trying', 'are trying'],
   'not-started': ['hasn’t started', 'haven’t started'],
@@ -137,7 +137,8 @@ const activityWords: Readonly<Record<Activity, readonly [string, string]>> = {
   done: ['is done', 'are done'],
 };
 
-const wordsFor = (activity: Activity, count: number): string => activityWords[activity][count === 1 ? 0 : 1];
+const describeActivity = (activity: Activity, count: number): string =>
+  activityLabels[activity][count === 1 ? 0 : 1];
 
 function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask }): VNode {
   const { participants, submissions } = props.state;
@@ -152,7 +153,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
         <ContestPanel {...props} isFinale={false} isRanking={false} />
       ) : (
         <h2>
-          {done} of {participants.length} {wordsFor('done', done)}
+          {done} of {participants.length} {describeActivity('done', done)}
         </h2>
       )}
       {asking > 0 && (
@@ -171,7 +172,7 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
           key={group.activity}
           {...props}
           {...group}
-          words={isContest && group.activity === 'done' ? 'entered' : undefined}
+          label={isContest && group.activity === 'done' ? 'entered' : undefined}
         />
       ))}
       {sent.length > 0 && (
@@ -185,12 +186,12 @@ type NamesProps = ClassProps & { readonly people: readonly Person[] };
 
 const Group = ({
   activity,
-  words,
+  label,
   ...props
-}: NamesProps & { readonly activity: Activity; readonly words?: string | undefined }): VNode => (
+}: NamesProps & { readonly activity: Activity; readonly label?: string | undefined }): VNode => (
   <div data-activity={activity}>
     <h3>
-      {props.people.length} {words ?? wordsFor(activity, props.people.length)}
+      {props.people.length} {label ?? describeActivity(activity, props.people.length)}
     </h3>
     <Names {...props} />
   </div>

@@ -1,4 +1,4 @@
-/** Groups a class by what its people need during a task. */
+/** Groups the participants by their progress on a task, so that the instructor sees who needs help. */
 
 import type { ClassState } from '../instructor/instructor.ts';
 import { labelOf } from '../instructor/results.ts';
@@ -13,24 +13,26 @@ export interface Person {
 }
 
 export interface RoomGroups {
-  /** Those who have sent code and aren't done, by their mistake. The largest group comes first. */
+  /**
+   * The participants who have sent code and aren't done, grouped by verdict. The largest group comes first.
+   */
   readonly askedForHelp: readonly { readonly verdict: string; readonly people: readonly Person[] }[];
   readonly others: readonly { readonly activity: Activity; readonly people: readonly Person[] }[];
 }
 
-/** Those who need the instructor most come first. */
+/** The order of the groups, starting with the people who need the instructor most. */
 const ORDER: readonly Activity[] = ['error', 'trying', 'not-started', 'offline', 'done'];
 
-/** @param sent the submissions for the task's card */
+/** @param submissions only the submissions for the current task's card */
 export function roomGroups(
   people: Room['people'],
   participants: ClassState['participants'],
-  sent: readonly Submission[],
+  submissions: readonly Submission[],
 ): RoomGroups {
   const all = participants.map((participant) => ({
     number: participant.number,
     name: labelOf(participant, participants),
-    submission: sent.find((each) => each.participant === participant.number),
+    submission: submissions.find((each) => each.participant === participant.number),
     activity: people.find(({ number }) => number === participant.number)?.activity ?? 'not-started',
   }));
   const asking = all.filter(({ submission, activity }) => submission && activity !== 'done');

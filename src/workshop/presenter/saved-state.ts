@@ -1,4 +1,4 @@
-/** A presentation's state in localStorage, so that a reload returns to the same slide. */
+/** Saves a presentation's state in localStorage, so that a reload returns to the same slide. */
 import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
 import { SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
 import { atStart, type ShowState } from './show-state.ts';

@@ -1,10 +1,12 @@
-/** Keeps a presentation's state across a reload, and the same in the presenter and the projector. */
+/**
+ * Syncs a presentation's state between the presenter's and the projector's windows, and saves it for reloads.
+ */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
 import { savedState, saveState } from './saved-state.ts';
 import { atStart, type ShowState } from './show-state.ts';
 
-const ASK_MS = 3_000;
+const PING_INTERVAL_MS = 3_000;
 
 type Message = { readonly state: ShowState } | { readonly projector: 'asked' | 'open' | 'closed' };
 
@@ -18,7 +20,7 @@ export class SharedState {
   constructor(defaultAgenda: string) {
     this.#state = signal(savedState() ?? atStart(defaultAgenda));
     this.#channel.addEventListener('message', ({ data }: MessageEvent<Message>) => {
-      if ('state' in data) this.#take(data.state);
+      if ('state' in data) this.#setAndSave(data.state);
       else if (data.projector !== 'asked')
         this.#hasProjector.value = this.#hasAnswered = data.projector === 'open';
     });
@@ -28,8 +30,8 @@ export class SharedState {
     return this.#state.value;
   }
 
-  change(changed: (state: ShowState) => ShowState): void {
-    this.#take(changed(this.#state.peek()));
+  change(update: (state: ShowState) => ShowState): void {
+    this.#setAndSave(update(this.#state.peek()));
     this.#send({ state: this.#state.peek() });
   }
 
@@ -42,15 +44,18 @@ export class SharedState {
     });
   }
 
-  /** Keeps asking, because a window that crashes doesn't say so. */
+  /**
+   * Pings the projector's window regularly to update `hasProjector`, since a crashed window doesn't send
+   * `closed`.
+   */
   watchProjector(): void {
     this.#hasProjector.value = this.#hasAnswered;
     this.#hasAnswered = false;
     this.#send({ projector: 'asked' });
-    setTimeout(() => this.watchProjector(), ASK_MS);
+    setTimeout(() => this.watchProjector(), PING_INTERVAL_MS);
   }
 
-  #take(state: ShowState): void {
+  #setAndSave(state: ShowState): void {
     this.#state.value = state;
     saveState(state);
   }

@@ -1,4 +1,7 @@
-/** Where a presentation is: its agenda, its slide and its clock. Both windows have this state, and either can change it. */
+/**
+ * A presentation's state (agenda, slide and clock), and functions that update it. The presenter's and the
+ * projector's windows share this state, and either can change it.
+ */
 import type { Agenda } from '../agenda/agenda.ts';
 import type { Position, Slide } from '../agenda/slides.ts';
 import type { Overlay } from '../slides/slide-props.ts';
@@ -11,15 +14,18 @@ export interface ShowState extends Position {
   readonly version: 1;
   /** The ID of one of the book's agendas. */
   readonly agenda: string;
-  /** The last text without mistakes, for each agenda that the instructor has edited. */
+  /** The last valid YAML of each agenda that the instructor has edited, by ID. */
   readonly edited: Readonly<Record<string, string>>;
   readonly overlay?: Overlay | undefined;
   readonly joinLine: string;
-  /** Undefined until the first Next, so that you can open the presenter early. */
+  /**
+   * The workshop's clock. Undefined until it's started or the row changes, so the presenter can be opened
+   * early.
+   */
   readonly clock?: Clock | undefined;
-  /** What the clock showed when this row was entered. */
+  /** The clock's elapsed time when the current row was entered. */
   readonly enteredMs: number;
-  /** The time that earlier visits to a row have taken. */
+  /** The time spent in each row, not counting the current visit. */
   readonly spentMs: ByRow;
   readonly extraMinutes: ByRow;
   readonly hintsShown: ByRow;
@@ -27,11 +33,11 @@ export interface ShowState extends Position {
 
 interface Clock {
   readonly elapsedMs: number;
-  /** When it showed `elapsedMs`, in milliseconds since 1970. Undefined while it's paused. */
+  /** When the clock was last started, in milliseconds since 1970. Undefined while it's paused. */
   readonly since?: number;
 }
 
-/** The first slide of an agenda. The instructor's texts stay. */
+/** Returns the state at an agenda's first slide. Preserves `edited` and `joinLine` from an earlier state. */
 export const atStart = (
   agenda: string,
   { edited = {}, joinLine = '' }: Partial<ShowState> = {},
@@ -48,7 +54,7 @@ export const atStart = (
   hintsShown: {},
 });
 
-/** The state's slide. If an edit has removed that slide, it's the one before. */
+/** Returns the index of the slide at a position, or of the previous slide if an edit has removed that one. */
 export const indexIn = (slides: readonly Slide[], { row, part }: Position): number =>
   Math.max(
     0,
@@ -58,7 +64,10 @@ export const indexIn = (slides: readonly Slide[], { row, part }: Position): numb
 export const elapsedMs = ({ clock }: ShowState, now: number): number =>
   clock ? clock.elapsedMs + Math.max(0, now - (clock.since ?? now)) : 0;
 
-/** If the clock hasn't started, it starts on time for that row. */
+/**
+ * Returns the state after moving to a slide. The first change of row starts the clock at that row's planned
+ * time.
+ */
 export function movedTo(state: ShowState, { row, part }: Position, agenda: Agenda, now: number): ShowState {
   const moved = { ...state, row, part, overlay: undefined };
   if (row === state.row) return moved;
@@ -67,11 +76,12 @@ export function movedTo(state: ShowState, { row, part }: Position, agenda: Agend
   return { ...moved, clock, spentMs, enteredMs: elapsedMs({ ...state, clock }, now) };
 }
 
-/** A page's `now` can be a second older than the last Next. */
+/** Returns the milliseconds spent in the current row, including earlier visits. */
 const spentInRow = (state: ShowState, now: number): number =>
+  // Clamp to 0, because `now` can be up to a second earlier than the move to this row.
   (state.spentMs[state.row] ?? 0) + Math.max(0, elapsedMs(state, now) - state.enteredMs);
 
-/** Starts a clock that stands still, and pauses one that runs. */
+/** Starts the clock if it's stopped, and pauses it otherwise. */
 export const withClockToggled = (state: ShowState, now: number): ShowState => ({
   ...state,
   clock: { elapsedMs: elapsedMs(state, now), ...(state.clock?.since === undefined && { since: now }) },
@@ -92,7 +102,9 @@ export function secondsLeft(state: ShowState, { rows }: Agenda, now: number): nu
   return Math.max(0, Math.ceil((minutes * MINUTE_MS - spentInRow(state, now)) / 1000));
 }
 
-/** How many whole minutes the clock is past the row's end. Before the row's start, that's negative. */
+/**
+ * Returns how many whole minutes the clock is past the row's planned end. Negative before its planned start.
+ */
 export function minutesLate(state: ShowState, { rows }: Agenda, now: number): number {
   const { start = 0, minutes = 0 } = rows[state.row] ?? {};
   const elapsed = elapsedMs(state, now) / MINUTE_MS;

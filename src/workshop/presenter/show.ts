@@ -21,7 +21,10 @@ export class Show {
     return agendas.find(({ id }) => id === this.state.agenda) ?? (agendas[0] as BookAgenda);
   });
   readonly #text = computed(() => this.state.edited[this.file.id] ?? this.file.text);
-  /** An edited agenda stops working if it names a mystery that's gone. The book's own always works. */
+  /**
+   * The parsed agenda. Falls back to the built-in version if the edited one is no longer valid, such as when
+   * it names a deleted mystery.
+   */
   readonly #agenda = computed(() => {
     const edited = parseAgenda(this.#text.value, this.catalog.value);
     const parsed = 'agenda' in edited ? edited : parseAgenda(this.file.text, this.catalog.value);
@@ -39,7 +42,7 @@ export class Show {
     return this.#store.value;
   }
 
-  /** The book's version of the agenda. */
+  /** The built-in version of the current agenda, without the instructor's edits. */
   get file(): BookAgenda {
     return this.#file.value;
   }
@@ -64,7 +67,9 @@ export class Show {
     return this.#slides.value[this.#index.value + by];
   }
 
-  /** The answer's next or previous page, while the answer is shown and has one. */
+  /**
+   * Returns the overlay for the answer's next or previous page, if the answer is shown and has such a page.
+   */
   answerPage(by: -1 | 1): Overlay | undefined {
     const [{ overlay }, { row }] = [this.state, this];
     if (overlay?.kind !== 'answer' || row.kind !== 'task') return undefined;
@@ -72,7 +77,10 @@ export class Show {
     return answerPages(row.task.answer)[page] && { ...overlay, page };
   }
 
-  /** Next or Back. An overlay closes first, after its last page. Returns the slide, if it's another one. */
+  /**
+   * Handles Next (1) or Back (-1). If an overlay is open, turns its page or closes it instead of changing the
+   * slide. Returns the new slide, if it changed.
+   */
   move(by: -1 | 1): Slide | undefined {
     const slide = this.state.overlay ? undefined : this.neighbor(by);
     if (slide) this.goTo(slide);
@@ -89,14 +97,14 @@ export class Show {
     this.#store.change((state) => atStart(id, state));
   }
 
-  /** From now on, this text stands for the book's agenda. It must have no mistakes. */
+  /** Replaces a built-in agenda's text with an edited version, which must be valid. */
   useText({ id, text: original }: BookAgenda, text: string): void {
     const { [id]: before = original, ...others } = this.state.edited;
     const edited = text === original ? others : { ...others, [id]: text };
     if (text === before) return;
     const { title, kind } = this.row;
     this.#store.change((state) => ({ ...state, edited }));
-    // If rows above it have come or gone, the room stays on the same row.
+    // Stay on the same row, even if the edit added or removed rows above it.
     const isSame = (each: Row): boolean => each.title === title && each.kind === kind;
     const row = this.agenda.rows.findIndex(isSame);
     if (row >= 0 && !isSame(this.row)) this.#store.change((state) => ({ ...state, row }));

@@ -1,4 +1,6 @@
-/** What a slide means to the class server, and what the button that leads to it says. */
+/**
+ * Derives two things from a slide: the `RoomMoment` for the class server, and the label of the Next button.
+ */
 
 import type { Agenda } from '../agenda/agenda.ts';
 import type { Slide } from '../agenda/slides.ts';
@@ -24,7 +26,7 @@ export function momentOf({ rows }: Agenda, slide: Slide): RoomMoment {
   }
 }
 
-/** Follows "Next:". */
+/** Returns the text after "Next:" on the button that leads to `slide`. */
 export function destinationOf({ rows }: Agenda, slide: Slide): string {
   const row = rows[slide.row];
   if (slide.part === 0) return row?.title ?? '';

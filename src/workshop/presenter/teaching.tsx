@@ -1,6 +1,6 @@
 /**
- * Joins a presentation with the class, if there is one. The presenter and the projector each have one of these, so
- * either window can move the room, and the projector works alone.
+ * Connects a presentation to the class server, if there is one. The presenter and the projector each have an
+ * instance, so either window can advance the class, and the projector also works alone.
  */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import { progressKey } from '../../explain/mystery-keys.ts';
@@ -21,18 +21,21 @@ import { destinationOf, momentOf } from './slide-words.ts';
 export class Teaching {
   readonly shared: SharedState;
   readonly show: Show;
-  /** Undefined without a key. A new key brings a new one. */
+  /**
+   * The client for the class server. Undefined without the instructor's key, and replaced when the key
+   * changes.
+   */
   readonly instructor: ReadonlySignal<Instructor | undefined>;
-  /** Ticks once a second. */
+  /** The current time, updated once a second. */
   readonly now = signal(Date.now());
 
   constructor(catalog: Catalog, instructor: ReadonlySignal<Instructor | undefined>) {
     this.instructor = instructor;
     this.shared = new SharedState(catalog.agendas[0]?.id ?? '');
-    // As text, so that the agenda is only read again when the instructor's mysteries change.
-    const own = computed(() => JSON.stringify(instructor.value?.state.value?.plan.own ?? []));
+    // Compare the instructor's mysteries as JSON, so that the agenda is only parsed again when they change.
+    const mysteriesJson = computed(() => JSON.stringify(instructor.value?.state.value?.plan.own ?? []));
     this.show = new Show(
-      computed(() => withOwnMysteries(catalog, JSON.parse(own.value))),
+      computed(() => withInstructorMysteries(catalog, JSON.parse(mysteriesJson.value))),
       this.shared,
     );
     setInterval(() => (this.now.value = Date.now()), 1000);
@@ -41,24 +44,27 @@ export class Teaching {
     effect(() => this.#showRound());
   }
 
-  /** Undefined unless a class server has accepted the key. */
+  /** The client for the class server, but only if the server has accepted the key. */
   get class(): Instructor | undefined {
     const instructor = this.instructor.value;
     return instructor?.state.value && instructor;
   }
 
-  /** Only Next starts a ranking. Back, a reload or a click on a row just shows it. */
+  /**
+   * Goes to the next slide, and runs the plugins if it's a ranking. Reaching that slide in any other way
+   * (Back, a reload, a click on a row) doesn't run them.
+   */
   next(): void {
     const slide = this.show.move(1);
     if (slide?.kind === 'ranking') void this.class?.rank(slide.isFinale);
   }
 
-  /** Undefined on the last slide. */
+  /** The label of the Next button. Undefined on the last slide. */
   get nextLabel(): string | undefined {
     const { show } = this;
     if (show.state.overlay) return show.answerPage(1) ? 'The answer’s next page' : 'Back to the slide';
     const slide = show.neighbor(1);
-    return slide && (this.#startedBy(slide) ?? destinationOf(show.agenda, slide));
+    return slide && (this.#describeRankingAction(slide) ?? destinationOf(show.agenda, slide));
   }
 
   slideProps(isPreview: boolean): SlideProps {
@@ -75,7 +81,7 @@ export class Teaching {
       hintsShown,
       room:
         this.class &&
-        countsOf(
+        buildRoomCounts(
           this.class,
           agenda.rows.some(({ kind }) => kind === 'finale'),
         ),
@@ -83,13 +89,13 @@ export class Teaching {
     };
   }
 
-  #startedBy(slide: Slide): string | undefined {
+  #describeRankingAction(slide: Slide): string | undefined {
     if (slide.kind !== 'ranking' || !this.class) return undefined;
     if (!slide.isFinale) return 'Run a practice ranking';
     return this.class.ranking.hasFinale ? undefined : 'Run the finale';
   }
 
-  /** A slide decides which of the two rankings is shown, unless one is running. */
+  /** Selects the practice or the finale ranking to match the slide, unless a ranking is running. */
   #showRound(): void {
     const [{ slide }, ranking] = [this.show, this.class?.ranking];
     if (!ranking || ranking.running.value) return;
@@ -98,14 +104,17 @@ export class Teaching {
   }
 }
 
-/** @param hasFinale false for an agenda without one, whose end mustn't name an earlier workshop's winner */
-function countsOf(instructor: Instructor, hasFinale: boolean): RoomCounts {
+/**
+ * Collects the class's data that the slides show.
+ * @param hasFinale whether the agenda has a finale. If not, the last slide mustn't name an earlier winner.
+ */
+function buildRoomCounts(instructor: Instructor, hasFinale: boolean): RoomCounts {
   const { participants = [], submissions = [] } = instructor.state.value ?? {};
   const { people = [], votes = [] } = instructor.room ?? {};
   const [rows, { round, running }] = [instructor.contestRows, instructor.ranking];
   const best = hasFinale && round?.isFinale && !running.value ? rows.filter(({ place }) => place === 1) : [];
   return {
-    // With `--host 127.0.0.1`, the server has no address in the network.
+    // Fall back to the book's own URL, because with `--host 127.0.0.1` the server reports no network address.
     address: instructor.address.value || bookAddress(''),
     joined: participants.length,
     done: people.filter(({ activity }) => activity === 'done').length,
@@ -116,11 +125,11 @@ function countsOf(instructor: Instructor, hasFinale: boolean): RoomCounts {
   };
 }
 
-const withOwnMysteries = (catalog: Catalog, own: readonly ClassMystery[]): Catalog => ({
+const withInstructorMysteries = (catalog: Catalog, mysteries: readonly ClassMystery[]): Catalog => ({
   ...catalog,
   tasks: [
     ...catalog.tasks,
-    ...own.map(({ id, title }) => ({
+    ...mysteries.map(({ id, title }) => ({
       id: `mysteries/${id}`,
       key: progressKey(id),
       title,

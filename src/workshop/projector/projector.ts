@@ -1,6 +1,7 @@
 /**
- * The projector: one program at a time, with its picture or its result, in large type, driven by keys. Its address can be saved,
- * such as `3-handoff/score/#projector/steps/score.ts`. It only hides the rest of the page, so everything keeps its state.
+ * The projector view shows one program at a time in large type, with its picture or result, and is controlled
+ * by keyboard. Its URL can be bookmarked, as in `3-handoff/score/#projector/steps/score.ts`. It only hides
+ * the rest of the page, so everything keeps its state.
  */
 import { reveal } from '../../browser/base/dom/reveal.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
@@ -15,8 +16,9 @@ const prefix = '#projector';
 const root = document.documentElement;
 
 /**
- * Shows the program that the address names, or the first one. If another page has that program, it goes there.
- * A page without programs, such as a chapter's opening, is shown whole. Returns a function that leaves the projector.
+ * Projects the program that `hash` names, or the first one. Navigates if that program is on another page. A
+ * page without programs, such as a chapter's opening, is shown whole. Returns a function that closes the
+ * view.
  */
 export function project(hash: string): (() => void) | undefined {
   const isNamed = ({ cell }: CellElement): boolean => hash === `${prefix}/${cell.source.key}`;
@@ -32,14 +34,20 @@ export function project(hash: string): (() => void) | undefined {
   return openProjector(card, 0, { address: hash });
 }
 
-/** A card that's shown alone, with a text that isn't saved: a participant's code, or a slide's. */
-interface Guest {
+/**
+ * Options for projecting a single card with temporary text: a participant's submission, or a slide's code.
+ */
+interface SingleCardOptions {
   readonly title?: string;
   readonly address: string;
   onLeave?(): void;
 }
 
-export function openProjector(cells: readonly CellElement[], first: number, guest?: Guest): () => void {
+export function openProjector(
+  cells: readonly CellElement[],
+  first: number,
+  singleCard?: SingleCardOptions,
+): () => void {
   const disconnect = new AbortController();
   const sheet = new CSSStyleSheet();
   sheet.replaceSync(styles);
@@ -48,7 +56,8 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
   bar.className = 'projector-bar';
   bar.setAttribute('role', 'status');
   document.body.append(bar);
-  // The text is hidden, so a key presses its "What if …?" buttons, one after the other, and then goes back to the card.
+  // The page's "What if …?" buttons are hidden, so the W key cycles through them, and then back to the card's
+  // run.
   let whatIfs: HTMLElement[] = [];
   let whatIfsPressed = 0;
   let at = first;
@@ -56,7 +65,8 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
   const last = Math.max(0, cells.length - 1);
 
   const show = (index: number): void => {
-    if (index < 0 || index > last) return guest ? undefined : leadToPage(index < 0 ? 'prev' : 'next');
+    if (index < 0 || index > last)
+      return singleCard ? undefined : goToAdjacentPage(index < 0 ? 'prev' : 'next');
     at = index;
     whatIfsPressed = 0;
     const cell = cells[at];
@@ -65,32 +75,33 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
       shown.removeAttribute('data-projected');
     const task = cell?.closest('.exercise')?.previousElementSibling;
     const picture = cell?.closest('.lesson')?.querySelector('one-pod-close-up');
-    whatIfs = picture && !guest ? [...document.querySelectorAll<HTMLElement>('.what-if .ask button')] : [];
+    whatIfs =
+      picture && !singleCard ? [...document.querySelectorAll<HTMLElement>('.what-if .ask button')] : [];
     const others = document.querySelectorAll(
       '.findings, .running-cluster, .cluster-download, one-pod-column, one-pod-terminal',
     );
-    for (const whole of [cell ?? document.querySelector('main'), task, picture, bar, ...others])
-      if (whole) markWithParents(whole);
+    for (const element of [cell ?? document.querySelector('main'), task, picture, bar, ...others])
+      if (element) markWithParents(element);
     const title =
       document.querySelector(':is([data-step], .without-map, .workbench) h1')?.textContent?.trim() ??
       document.title;
     const parts = [
-      !guest && cell && `program ${at + 1} of ${cells.length}`,
-      !guest && '→ next · ← previous',
+      !singleCard && cell && `program ${at + 1} of ${cells.length}`,
+      !singleCard && '→ next · ← previous',
       cell && 'Enter run · E edit',
       cell && filesOf(cell.cell).length > 1 && 'F next file',
       whatIfs.length > 0 && 'W what if',
       'T theme · Esc leave',
     ];
-    const heading = Object.assign(document.createElement('b'), { textContent: guest?.title ?? title });
+    const heading = Object.assign(document.createElement('b'), { textContent: singleCard?.title ?? title });
     bar.replaceChildren(heading, ` · ${parts.filter(Boolean).join(' · ')}`);
-    history.replaceState(history.state, '', guest?.address ?? addressOf(cell));
+    history.replaceState(history.state, '', singleCard?.address ?? addressOf(cell));
     stopScrolling?.();
-    // The card draws another file before the next frame.
+    // Wait for the next frame, by which time the card has rendered the newly opened file.
     stopScrolling = cell?.cell.tabs.open.subscribe(() => requestAnimationFrame(() => scrollToRule(cell)));
     scrollTo({ top: 0, behavior: 'instant' });
     runButton(cell)?.focus({ preventScroll: true });
-    tellPicture();
+    notifyPicture();
   };
 
   const end = (): void => {
@@ -103,15 +114,15 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
       shown.removeAttribute('data-projected');
     bar.remove();
     stopScrolling?.();
-    if (location.hash === (guest?.address ?? addressOf(cell)))
+    if (location.hash === (singleCard?.address ?? addressOf(cell)))
       history.replaceState(history.state, '', location.pathname + location.search);
-    guest?.onLeave?.();
+    singleCard?.onLeave?.();
     cell?.scrollIntoView({ block: 'center', behavior: 'instant' });
     runButton(cell)?.focus({ preventScroll: true });
-    tellPicture();
+    notifyPicture();
   };
 
-  const act = (key: string): boolean => {
+  const handleKey = (key: string): boolean => {
     if (isInSlide() && passToSlides(key)) return true;
     const cell = cells[at]?.cell;
     const actions: Readonly<Record<string, () => void>> = {
@@ -128,19 +139,19 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
       w() {
         const whatIf = whatIfs[whatIfsPressed++ % (whatIfs.length + 1)];
         if (whatIf) whatIf.click();
-        else tellPicture();
+        else notifyPicture();
       },
       t: () => document.querySelector<HTMLElement>('button.theme')?.click(),
       Escape: end,
     };
-    // The picture goes back to the card that's run or edited.
-    if (/^(?:enter|r|e)$/i.test(key)) tellPicture();
+    // Running or editing switches the picture back from a what-if to the card's run.
+    if (/^(?:enter|r|e)$/i.test(key)) notifyPicture();
     const action = actions[key.length === 1 ? key.toLowerCase() : key];
     action?.();
     return action !== undefined;
   };
 
-  // Editors, fields and the map keep their own keys.
+  // Handle shortcuts, unless the key is meant for an editor or a field, or another widget has handled it.
   addEventListener(
     'keydown',
     (event) => {
@@ -148,7 +159,7 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
       const isTyped = target.closest('input, select, textarea, [contenteditable], [data-part="editor"]');
       const isPressed = event.key === 'Enter' && target.closest('button, a, summary');
       if (event.defaultPrevented || event.ctrlKey || event.metaKey || event.altKey || event.shiftKey) return;
-      if (!isTyped && !isPressed && act(event.key)) event.preventDefault();
+      if (!isTyped && !isPressed && handleKey(event.key)) event.preventDefault();
     },
     { signal: disconnect.signal },
   );
@@ -160,8 +171,8 @@ export function openProjector(cells: readonly CellElement[], first: number, gues
   return end;
 }
 
-/** The picture then shows the run of the projected card (widgets/close-up/follow-text.ts). */
-const tellPicture = (): void => void dispatchEvent(new Event('projected'));
+/** Makes the step's picture show the projected card's run, through a `projected` event on the window. */
+const notifyPicture = (): void => void dispatchEvent(new Event('projected'));
 
 const filesOf = ({ source, text }: Cell): string[] => shownTabs(source, text.peek());
 
@@ -171,14 +182,14 @@ function openNextFile(cell: Cell): void {
 }
 
 /** Marks an element and its parents. projector.css hides their other children. */
-function markWithParents(whole: Element): void {
-  whole.setAttribute('data-projected', 'whole');
-  for (let parent = whole.parentElement; parent && parent !== root; parent = parent.parentElement)
+function markWithParents(element: Element): void {
+  element.setAttribute('data-projected', 'whole');
+  for (let parent = element.parentElement; parent && parent !== root; parent = parent.parentElement)
     if (!parent.hasAttribute('data-projected')) parent.setAttribute('data-projected', 'way');
 }
 
 /** Opens the previous or next page in the projector. */
-function leadToPage(direction: 'next' | 'prev'): void {
+function goToAdjacentPage(direction: 'next' | 'prev'): void {
   const linkIn = (part: string) => document.querySelector<HTMLAnchorElement>(`${part} a[rel="${direction}"]`);
   const link = linkIn('main') ?? linkIn('[data-fills-window] .bar');
   if (link) location.assign(link.href + prefix);

@@ -1,10 +1,10 @@
-/** Scrolls a projected card to what the room came to see: the reader's function, or a policy's validations. */
+/** Scrolls a projected card to its rule: the function that the reader wrote, or a policy's validations. */
 
 const RULE =
   /^(?:(?:async )?function (?:score|filter|review|reconcile)\(| {2}(?:async )?(?:score|filter|review)\(.*\{$| {2}validations:)/;
 const COMMENT = /^\s*(?:\/\/|#)/;
 
-/** The comment above the rule stays in view if there's room for both. */
+/** Scrolls the rule to the top, or the comment above it if both fit. */
 export function scrollToRule(card: Element): void {
   const code = card.querySelector('.card .code');
   const lines = [...(code?.querySelectorAll('code > .line') ?? [])];

@@ -1,6 +1,6 @@
 /**
- * Puts a participant's code on the projector, from an address such as `#submission/12/named`. The code waits for Run,
- * and the instructor's own program is back when they leave the projector.
+ * Projects a participant's code, from a URL fragment such as `#submission/12/named`. The code doesn't run
+ * until the instructor presses Run, and their own program is restored when they leave the projector view.
  */
 
 import { homeOf } from '../../browser/state/saved-work/home.ts';
@@ -15,30 +15,33 @@ import { withOwnFiles } from '../participant/sent-files.ts';
 import type { Submission, WithText } from '../protocol/shared-code.ts';
 import { openProjector } from './projector.ts';
 
-/** Returns a function that leaves the projector, or a sentence that says why it didn't open. */
+/**
+ * Projects the submission. Returns a function that closes the view, or an error message, or undefined after a
+ * navigation.
+ */
 export async function projectSubmission(hash: string): Promise<(() => void) | string | undefined> {
   const [, id, named] = hash.split('/');
   const submission = await getJson<WithText<Submission>>(`submissions/${Number(id)}`, savedKey());
   if ('error' in submission) return submission.error;
-  const home = homeOf(submission.cell, submission.text);
-  const card = cellsIn(document).find(({ cell }) => cell.source.key === home);
-  if (!card && (await leadToCell(home))) return undefined;
+  const targetKey = homeOf(submission.cell, submission.text);
+  const card = cellsIn(document).find(({ cell }) => cell.source.key === targetKey);
+  if (!card && (await leadToCell(targetKey))) return undefined;
   if (!card) return `This page doesn’t have the program ${submission.cell}.`;
   const { cell } = card;
   await cell.keep();
-  // The instructor may have clicked on another one in the meantime.
+  // The instructor may have opened another submission in the meantime.
   if (location.hash !== hash) return undefined;
   const { key, original, tab } = cell.source;
-  const whole = withOwnFiles(submission.text, cell.draft.savedText ?? original);
+  const fullText = withOwnFiles(submission.text, cell.draft.savedText ?? original);
   const text =
-    key === CONTEST_CELL ? contestEntry(whole, contestCluster(cell.draft.savedText, original)) : whole;
+    key === CONTEST_CELL ? contestEntry(fullText, contestCluster(cell.draft.savedText, original)) : fullText;
   cell.swapText(() => cell.draft.show(text, SUBMITTED));
   const [sent, book] = [tabsOf(cell.source, submission.text), tabsOf(cell.source, original)];
   cell.tabs.pick(
     [tab, ...Object.keys(sent)].find((name) => name && name in sent && sent[name] !== book[name]) ?? tab,
   );
   cell.say('Not run yet', 'done');
-  // Until this code has run, the picture is about someone else's.
+  // Dim the picture until this code has run, because it still shows an earlier program's run.
   const picture = document.querySelector('one-pod-close-up');
   const unsubscribe = cell.store.run.subscribe((run) =>
     picture?.toggleAttribute('inert', cell.origin.peek().waitsForRun || run?.cell?.key !== key),

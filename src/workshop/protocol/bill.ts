@@ -1,6 +1,7 @@
 /**
- * What a busy day costs: the prices of the nodes in use, plus fines. A Pod without a node costs more than its node and its
- * app's fine together, so refusing a Pod only pays if that makes room for others.
+ * Computes the contest's score, called a bill: the prices of the nodes in use on a busy day, plus fines. The
+ * fine for an unplaced Pod is more than any node plus the single-zone fine, so refusing a Pod only pays if
+ * that makes room for others.
  */
 import type { Comparison, DayOutcome } from '#engine';
 import {
@@ -21,7 +22,7 @@ export interface Bill {
   readonly zones: number;
 }
 
-/** Both are multiples of the most expensive node's price. */
+/** The fines for an unplaced Pod and for a single-zone app, as multiples of the highest node price. */
 const POD_FINE = 2;
 const ZONE_FINE = 0.5;
 
@@ -29,7 +30,7 @@ type Cluster = Pick<Comparison, 'nodes' | 'pods'>;
 
 export function billOf(cluster: Cluster, reported: DayOutcome['places']): Bill {
   const { nodes, pods } = cluster;
-  // A participant's program can report any place, or none.
+  // A participant's program can report anything, so treat an invalid node index as pending.
   const places = pods.map((_, pod) => {
     const place = reported[pod];
     return typeof place === 'number' && nodes[place] ? place : 'pending';
@@ -47,31 +48,34 @@ export function billOf(cluster: Cluster, reported: DayOutcome['places']): Bill {
   };
 }
 
-const combined = (bills: readonly Bill[], combine: (amounts: number[]) => number): Bill => ({
+const combineBills = (bills: readonly Bill[], combine: (amounts: number[]) => number): Bill => ({
   nodes: combine(bills.map(({ nodes }) => nodes)),
   pods: combine(bills.map(({ pods }) => pods)),
   zones: combine(bills.map(({ zones }) => zones)),
 });
 
-/** A scheduler's score in the workshop's contest. */
+/** Computes the mean bill over all days, which is a scheduler's contest score on one cluster. */
 export function meanBillOf(comparison: Cluster & Pick<Comparison, 'days'>, side: Side): Bill {
   const bills = comparison.days.map((day) => billOf(comparison, day[side].places));
-  return combined(bills, meanOf);
+  return combineBills(bills, meanOf);
 }
 
 export const sumOfBills = (bills: readonly Bill[]): Bill =>
-  combined(bills, (amounts) => amounts.reduce((sum, amount) => sum + amount, 0));
+  combineBills(bills, (amounts) => amounts.reduce((sum, amount) => sum + amount, 0));
 
-/** Rounded to cents, so that bills that look the same are a tie. */
+/** Returns a bill's total, rounded to cents so that bills that look the same are a tie. */
 export const totalOf = ({ nodes, pods, zones }: Bill): number => Number((nodes + pods + zones).toFixed(2));
 
-/** The verdict on a plugin that got all its bills. */
+/** Describes the largest kind of fine in a plugin's bills, or says that it pays none. */
 export function verdictOnBills(bills: readonly Bill[]): string {
   const { pods, zones } = sumOfBills(bills);
   if (pods + zones === 0) return 'It pays no fines.';
   return `Its largest fine is for ${pods >= zones ? 'Pods without a node' : 'apps in one zone'}.`;
 }
 
-/** A plugin may have failed on its author's computer, and still get bills from the instructor. Those then decide. */
-export const rankedVerdict = (sent: string, bills: readonly Bill[]): string =>
-  /^Error:|no bill|hasn’t run/.test(sent) ? verdictOnBills(bills) : sent;
+/**
+ * Returns the verdict to show for a ranked plugin. If the submitted verdict says that it failed on its
+ * author's computer, describes the bills from the instructor's run instead.
+ */
+export const rankedVerdict = (submittedVerdict: string, bills: readonly Bill[]): string =>
+  /^Error:|no bill|hasn’t run/.test(submittedVerdict) ? verdictOnBills(bills) : submittedVerdict;

@@ -1,4 +1,7 @@
-/** What a class can work on. The build writes the book's part into `class/contents.json`. */
+/**
+ * Types for the steps and tasks that a class can work on. The build writes the book's into
+ * `class/contents.json`.
+ */
 import type { Choice } from './lesson.ts';
 import type { ClassCard } from './shared-code.ts';
 
@@ -6,7 +9,7 @@ export interface Contents {
   readonly steps: readonly ClassStep[];
   readonly exercises: readonly ClassExercise[];
   readonly goals: readonly ClassExercise[];
-  /** A chapter's questions belong to its last step. */
+  /** The quiz questions. Each one's `step` is the last step of its chapter. */
   readonly questions: readonly ClassExercise[];
   readonly mysteries: readonly ClassMystery[];
   readonly cards: readonly ClassCard[];
@@ -15,15 +18,15 @@ export interface Contents {
 export interface ClassStep {
   readonly number: number;
   readonly title: string;
-  /** The title of its chapter. */
+  /** The title of the step's chapter. */
   readonly chapter: string;
 }
 
 export interface ClassExercise {
-  /** The name under which results are saved. */
+  /** The key under which the task's results are saved. */
   readonly cell: string;
   readonly title: string;
-  /** 0 for a task of "Build your own". */
+  /** The number of the task's step, or 0 for a task in the "Build your own" course. */
   readonly step: number;
 }
 
@@ -38,6 +41,8 @@ export interface Plan extends Contents {
   readonly choice: Choice;
   /** The instructor's own mysteries, including hidden ones. */
   readonly own: readonly ClassMystery[];
-  /** What's wrong in the instructor's folder: `mysteries/NAME.yaml:LINE:COLUMN: message`. */
+  /**
+   * Errors and warnings for the instructor's mystery files, as `mysteries/NAME.yaml:LINE:COLUMN: message`.
+   */
   readonly problems: readonly string[];
 }

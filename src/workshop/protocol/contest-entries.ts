@@ -3,22 +3,25 @@ import { goalKey } from '../../explain/progress-keys.ts';
 import type { Submission } from './shared-code.ts';
 
 export const CONTEST_CELL = 'workbench/score.ts';
-/** Earlier releases had the contest on this card. */
+/**
+ * The Score step's card. It also counts, because classes saved by older releases have their entries on it.
+ */
 export const LESSON_CELL = 'steps/score.ts';
 const LESSON_GOAL = goalKey('score', 1);
 
-/** In a class, the workbench shows the bills in place of these goals. */
+/** Whether a task is one of the Score workbench's goals, which the contest replaces during a class. */
 export const isContestGoal = (task = ''): boolean => task.startsWith('goals/score/') && task !== LESSON_GOAL;
 
-/** What someone sent for the lesson's own goal isn't a plugin for the contest. */
+/** Whether a submission is a contest entry. Code that was sent for the Score step's own goal isn't. */
 export const isForContest = ({ cell, task }: Submission): boolean =>
   cell === CONTEST_CELL || (cell === LESSON_CELL && task !== LESSON_GOAL);
 
-/** Each participant's newest plugin. */
+/** Returns each participant's contest entry. If they've sent both cards, the workbench's takes priority. */
 export function contestEntries(submissions: readonly Submission[]): Submission[] {
   const entries = submissions.filter(isForContest);
-  const rank = ({ cell }: Submission): number => Number(cell === CONTEST_CELL);
+  const priority = ({ cell }: Submission): number => Number(cell === CONTEST_CELL);
   return entries.filter(
-    (entry) => !entries.some((other) => other.participant === entry.participant && rank(other) > rank(entry)),
+    (entry) =>
+      !entries.some((other) => other.participant === entry.participant && priority(other) > priority(entry)),
   );
 }

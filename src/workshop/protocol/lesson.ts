@@ -1,24 +1,24 @@
-/** What a class sees. The server sends this to every page, so it has no secrets. */
+/** Types for the content that a class sees. Anyone can fetch a `Lesson`, so it must not contain secrets. */
 import type { ClassCard, Handout } from './shared-code.ts';
 
-/** Lists what's left out, so that a new step or mystery is shown until the instructor hides it. */
+/** The steps and mysteries that the instructor has hidden. Anything else is shown, including new content. */
 export interface Choice {
   readonly hiddenSteps: readonly number[];
-  /** The IDs of mysteries, from the book or the folder. */
+  /** The IDs of hidden mysteries, whether the book's or the instructor's. */
   readonly hiddenMysteries: readonly string[];
 }
 
 export interface Lesson extends Choice {
   /** The files in the instructor's folder that are valid and aren't hidden. */
   readonly mysteries: readonly FolderMystery[];
-  /** Oldest first. */
+  /** The code that the instructor has handed out, oldest first. */
   readonly handouts: readonly (Handout & ClassCard)[];
 }
 
 export interface FolderMystery {
-  /** Never the ID of one of the book's mysteries. */
+  /** The file's name without its extension. It never equals the ID of one of the book's mysteries. */
   readonly id: string;
   readonly title: string;
-  /** Changes when the file does. */
+  /** A hash of the file's text. */
   readonly version: string;
 }

@@ -1,44 +1,47 @@
-/** Where a class is in its agenda, and what its people are doing. */
+/** Types for the live state of a class: its position in the agenda, and what the participants are doing. */
 import type { CatalogQuestion, CatalogTask, PrintedCommand } from '../agenda/catalog.ts';
 
-/** The current row, which the server tells anybody. It only has the catalog's IDs, and none of the instructor's words. */
+/** The current agenda row. Anyone can fetch it, so it only has catalog IDs, and no text by the instructor. */
 export type RoomMoment =
-  /** With `pause`, the row has nothing for the participants. */
+  /** `pause` stands for any row in which the participants have nothing to open or do. */
   | { readonly kind: 'pause' | 'story' | 'finale' | 'end' }
   | { readonly kind: 'step' | 'task'; readonly id: string }
-  /** Votes count until the answer is shown. */
+  /** `isOpen` is whether votes are accepted, which ends when the answer is shown. */
   | { readonly kind: 'question'; readonly id: string; readonly isOpen: boolean };
 
 /** How someone is doing on the current task. A vote counts as done, and so does sending a plugin to the contest. */
 export type Activity = 'not-started' | 'trying' | 'error' | 'done' | 'offline';
 
-/** What only the instructor gets. */
+/** The live overview of the class, which only the instructor can fetch. */
 export interface Room {
   readonly moment: RoomMoment;
-  /** Everyone who has joined, by their number. */
+  /** The number and current activity of each participant. */
   readonly people: readonly { readonly number: number; readonly activity: Activity }[];
   /** How many votes each choice of the current question has. Empty in any other row. */
   readonly votes: readonly number[];
 }
 
-/** What one participant gets: the current row in the book's words, and their own vote and place. */
+/**
+ * The state that the server streams to one participant: the current row's content, and their own vote and
+ * rank.
+ */
 export interface Seat {
   readonly moment: RoomMoment;
   readonly link?: RowLink | undefined;
   readonly question?: AskedQuestion | undefined;
-  /** The index of their choice. */
+  /** The index of the choice that the participant voted for. */
   readonly vote?: number | undefined;
-  /** Only the last row has these two. */
+  /** The participant's contest result. This and `publicAddress` are only set in the agenda's last row. */
   readonly place?: Place | undefined;
   readonly publicAddress?: string | undefined;
 }
 
-/** The page of the story, a step or a task. */
+/** A link to the page for an agenda row: the story, a step or a task. */
 export type RowLink = Pick<CatalogTask, 'title' | 'path' | 'key' | 'cell'>;
 
 export interface AskedQuestion extends Pick<CatalogQuestion, 'key' | 'title' | 'commands'> {
   readonly choices: readonly string[];
-  /** Undefined while people can vote. */
+  /** The correct answer and its explanation. Undefined while voting is open. */
   readonly answer?: {
     /** The index of the right choice. */
     readonly right: number;
@@ -51,14 +54,14 @@ export interface AskedQuestion extends Pick<CatalogQuestion, 'key' | 'title' | '
 /** How a participant's plugin did in the finale, or else in practice. */
 export interface Place {
   readonly place: number;
-  /** How many plugins got a bill. */
+  /** The number of ranked plugins, as in "3rd of 12". */
   readonly of: number;
-  /** The sum of their three bills. */
+  /** The plugin's total bill for the three clusters. */
   readonly sum: number;
-  /** The default scheduler's sum. */
+  /** The default scheduler's total bill. */
   readonly standard: number;
   readonly isFinale: boolean;
 }
 
-/** A stream without news sends a comment this often, and a page says this often that it's still there. */
+/** The heartbeat interval, both for the server's event streams and for the participants' activity reports. */
 export const HEARTBEAT_MS = 10_000;

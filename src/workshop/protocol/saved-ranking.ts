@@ -1,36 +1,47 @@
-/** The contest's last practice, and its last finale. The instructor's browser runs the plugins, and the server keeps their bills. */
+/**
+ * Types and validation for the contest's two saved rankings: the latest practice and the latest finale. The
+ * instructor's browser runs the plugins, and the server stores their bills.
+ */
 import { type Bill, sumOfBills, totalOf } from './bill.ts';
 import type { Submission } from './shared-code.ts';
 
-/** What all plugins of a ranking were run on. */
+/** The conditions under which all plugins in a ranking ran. */
 export interface Round {
   readonly isFinale: boolean;
-  /** The first cluster is the book's, and not the instructor's own. */
+  /** Whether the first cluster is the book's, rather than one that the instructor has edited. */
   readonly isBooksCluster: boolean;
-  /** Results only count together if their clusters and days had these digests. */
+  /** The hashes of the clusters and their days. Results are only comparable if these match. */
   readonly digests: string;
   /** The default scheduler's bill on each cluster. */
   readonly bills: readonly Bill[];
 }
 
-/** A plugin has a bill for each cluster, or an error. */
+/** One plugin's result: a bill for each cluster, or an error. */
 export interface EntryResult {
   readonly bills?: readonly Bill[];
   readonly error?: string;
-  /** Most of its code is on the page of solutions. */
+  /** Whether the plugin contains most of one of the book's published solutions. */
   readonly isBooksSolution?: true;
-  /** Day 1 ended differently when it ran again, so its bills depend on chance or on earlier days. */
+  /**
+   * Whether a rerun of day 1 gave a different result, so that the bills depend on chance or on earlier days.
+   */
   readonly isUnrepeatable?: true;
-  /** Only a finale saves its places, so that they stay when someone leaves the class. */
+  /**
+   * The plugin's rank. It's only saved for a finale, whose ranks mustn't change when someone leaves the
+   * class.
+   */
   readonly place?: number;
 }
 
 export interface SavedRanking {
-  /** Undefined if nothing has been ranked. */
+  /** The conditions of the ranking. Undefined if nothing has been ranked yet. */
   readonly round?: Round | undefined;
-  /** By the submission's ID. */
+  /** Each plugin's result, by submission ID. */
   readonly results: Readonly<Record<number, EntryResult>>;
-  /** A finale's plugins, as they were when it started. Practice ranks everyone's newest. */
+  /**
+   * A snapshot of the submissions at the start of a finale. Undefined for practice, which uses the newest
+   * ones.
+   */
   readonly entries?: readonly Submission[];
 }
 
@@ -41,13 +52,13 @@ export const NO_RANKINGS: SavedRankings = { practice: { results: {} }, finale: {
 export const CLUSTER_COUNT = 3;
 export const ERROR_CHARS_MAX = 200;
 
-/** The lowest sum gets place 1, and equal sums share a place. */
+/** Returns the rank of `bills` among all results. The lowest total is 1, and equal totals share a rank. */
 export function placeOf(bills: readonly Bill[], all: readonly EntryResult[]): number {
   const total = totalOf(sumOfBills(bills));
   return 1 + all.filter((other) => other.bills && totalOf(sumOfBills(other.bills)) < total).length;
 }
 
-/** Gives a finale's bills their places. */
+/** Adds `place` to each finale result that has bills. Returns a practice ranking unchanged. */
 export function withPlaces(ranking: SavedRanking): SavedRanking {
   if (!ranking.round?.isFinale) return ranking;
   const all = Object.values(ranking.results);
@@ -58,12 +69,12 @@ export function withPlaces(ranking: SavedRanking): SavedRanking {
   return { ...ranking, results: Object.fromEntries(placed) };
 }
 
-/** Undefined if what was sent isn't a ranking. */
+/** Parses a request body as a ranking. Returns undefined if it's invalid. */
 export function rankingIn({ round, results }: Readonly<Record<string, unknown>>): SavedRanking | undefined {
-  const { isFinale, isBooksCluster, digests, bills: standard } = Object(round);
-  const bills = billsIn(standard);
+  const { isFinale, isBooksCluster, digests, bills: rawBills } = Object(round);
+  const bills = parseBills(rawBills);
   if (!bills || typeof digests !== 'string' || typeof results !== 'object' || !results) return undefined;
-  const entries = Object.entries(results).map(([id, result]) => [id, resultIn(Object(result))] as const);
+  const entries = Object.entries(results).map(([id, result]) => [id, parseResult(Object(result))] as const);
   if (entries.some(([id, result]) => !result || !/^\d{1,15}$/.test(id))) return undefined;
   return {
     round: { isFinale: isFinale === true, isBooksCluster: isBooksCluster === true, digests, bills },
@@ -71,13 +82,13 @@ export function rankingIn({ round, results }: Readonly<Record<string, unknown>>)
   };
 }
 
-function resultIn({
-  bills: sent,
+function parseResult({
+  bills: rawBills,
   error,
   isBooksSolution,
   isUnrepeatable,
 }: Readonly<Record<string, unknown>>): EntryResult | undefined {
-  const bills = billsIn(sent);
+  const bills = parseBills(rawBills);
   if (bills)
     return {
       bills,
@@ -87,9 +98,9 @@ function resultIn({
   return typeof error === 'string' ? { error: error.slice(0, ERROR_CHARS_MAX) } : undefined;
 }
 
-function billsIn(sent: unknown): Bill[] | undefined {
-  if (!Array.isArray(sent) || sent.length !== CLUSTER_COUNT) return undefined;
-  const bills = sent.map(Object).map(({ nodes, pods, zones }): Bill => ({ nodes, pods, zones }));
+function parseBills(rawBills: unknown): Bill[] | undefined {
+  if (!Array.isArray(rawBills) || rawBills.length !== CLUSTER_COUNT) return undefined;
+  const bills = rawBills.map(Object).map(({ nodes, pods, zones }): Bill => ({ nodes, pods, zones }));
   return bills.flatMap(Object.values).every((amount) => Number.isFinite(amount) && amount >= 0)
     ? bills
     : undefined;

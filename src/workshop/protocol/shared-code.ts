@@ -1,16 +1,21 @@
-/** The code that travels in a class. Its text is all of a card's files, which the server stores and never runs. */
+/**
+ * Types and limits for the code that the instructor and participants send each other. A `text` contains all
+ * of a card's files. The server stores it and never runs it.
+ */
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 
-/** What the instructor has handed to the room. A newer one for the same card replaces it. */
+/** Code that the instructor has sent to the class. A newer handout for the same card replaces it. */
 export interface Handout {
   readonly id: number;
   /** The card's program, such as `steps/score.ts`. */
   readonly cell: string;
-  /** Milliseconds since 1970. */
+  /** When the code was sent, in milliseconds since 1970. */
   readonly at: number;
 }
 
-/** What a participant has shown the instructor. Their newer one for the same card replaces it. */
+/**
+ * Code that a participant has sent to the instructor. Their next submission for the same card replaces it.
+ */
 export interface Submission extends Handout, TaskVerdict {
   readonly participant: number;
   readonly name: string;
@@ -19,10 +24,10 @@ export interface Submission extends Handout, TaskVerdict {
 export type WithText<Shared> = Shared & { readonly text: string };
 
 export const SUBMISSIONS_MAX = 20;
-/** A handout has more room, because it may have the export of a real cluster. */
+/** The size limits. A handout's is higher, because it may include the export of a real cluster. */
 export const TEXT_BYTES_MAX = { submissions: 64_000, handouts: 1_000_000 } as const;
 
-/** Undefined if the text fits. */
+/** Returns an error message if the text exceeds the size limit, or else undefined. */
 export function whyTooLong(kind: keyof typeof TEXT_BYTES_MAX, text: string): string | undefined {
   const bytes = new TextEncoder().encode(text).length;
   if (bytes <= TEXT_BYTES_MAX[kind]) return undefined;
@@ -30,11 +35,11 @@ export function whyTooLong(kind: keyof typeof TEXT_BYTES_MAX, text: string): str
 }
 
 export interface ClassCard {
-  /** Its program, such as `steps/score.ts`. */
+  /** The key of the card's program, such as `steps/score.ts`. */
   readonly cell: string;
   readonly title: string;
-  /** Its page, such as `3-handoff/score/`. */
+  /** The path of the card's page, such as `3-handoff/score/`. */
   readonly path: string;
-  /** Its exercise, or the last goal of its step. */
+  /** The key of the card's default task: its exercise, or the last goal of its step. */
   readonly task?: string;
 }

@@ -1,4 +1,4 @@
-/** Everything that a participant can solve. The CSV and the class view count by its kind. */
+/** Lists everything that a participant can solve, for the CSV export and the instructor's Results tab. */
 import { progressKey } from '../../explain/mystery-keys.ts';
 import type { ClassMystery, Contents } from './contents.ts';
 
@@ -7,12 +7,12 @@ export interface Task {
   readonly title: string;
 }
 
-/** By the name under which a result is saved. `own` has the instructor's mysteries. */
-export function tasksOf(book: Contents, own: readonly ClassMystery[]): Map<string, Task> {
+/** Returns all tasks, indexed by the key under which their results are saved. */
+export function tasksOf(book: Contents, instructorMysteries: readonly ClassMystery[]): Map<string, Task> {
   const tasks = new Map<string, Task>();
   for (const kind of ['goal', 'exercise', 'question'] as const)
     for (const { cell, title } of book[`${kind}s`]) tasks.set(cell, { kind, title });
-  for (const { id, title } of [...book.mysteries, ...own])
+  for (const { id, title } of [...book.mysteries, ...instructorMysteries])
     tasks.set(progressKey(id), { kind: 'mystery', title });
   return tasks;
 }

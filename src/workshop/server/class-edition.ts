@@ -1,6 +1,7 @@
 /**
- * Makes the class's edition of the book replace a browser's offline copy, whose pages may not fit this server. A browser
- * installs a service worker whose script has changed, and with this line, that worker takes over at once (worker.js).
+ * Prepends a line to the service worker's script, to replace a browser's offline copy of the book, which may
+ * not match this class server. The changed script makes the browser reinstall the worker, and `hasClass`
+ * makes that worker take over at once (see worker.js).
  */
 import type { BookFiles } from '../../cli/site/book-files.ts';
 

@@ -1,5 +1,5 @@
 /**
- * The class view's requests, below `class/api/`. A participant sends the token that they got when they joined, and can
+ * The class server's HTTP API, under `class/api/`. A participant sends the token that they got when they joined, and can
  * only reach their own data. The instructor sends the key from the terminal. Neither is a cookie, so other sites can't
  * make a browser send them.
  *
@@ -46,33 +46,36 @@ import { troubleWithFile, whenUnlocked } from './store-errors.ts';
 
 const PATH = 'class/api/';
 const BODY_BYTES_MAX = 16_000;
-/** Enough for a full class in which every plugin has a long error. */
+/** The size limit for a ranking. It's enough for a full class in which every plugin has a long error. */
 const RANKING_BYTES_MAX = 400_000;
-/** JSON writes a control character as six bytes. */
+/** The largest factor by which JSON escaping can grow a text: a control character becomes six bytes. */
 const JSON_GROWTH_MAX = 6;
-/** A single address cannot take every place. */
+/** Limits on the class's size, in total and per IP address, so that one computer can't fill the class. */
 const PARTICIPANTS_MAX = 300;
-const PARTICIPANTS_OF_AN_ADDRESS_MAX = 100;
+const PARTICIPANTS_PER_ADDRESS_MAX = 100;
 
-/** Pages whose results weren't saved try again more often than this. */
-const TROUBLE_LASTS_MS = 60_000;
+/**
+ * How long a database error is still reported. Pages retry more often than this, so a lasting error stays
+ * visible.
+ */
+const STORE_ERROR_TTL_MS = 60_000;
 
 export interface ClassOptions {
   readonly store: ClassStore;
   /** The instructor's secret key. */
   readonly key: string;
-  /** Only results for the book's contents and the folder's mysteries are saved. */
+  /** The book's steps and tasks. Results are only saved for these and for the instructor's mysteries. */
   readonly contents: Contents;
   readonly mysteries: Folder;
-  /** Without it, the room can't move to the book's steps, questions and tasks. */
+  /** The book's steps, questions and tasks that `PUT moment` accepts. The default is none. */
   readonly catalog?: RowCatalog | undefined;
-  /** Where others in the room reach this computer, if it's in a network. */
+  /** Returns this computer's address on the local network, if it has one. */
   readonly lanAddress?: () => string | undefined;
-  /** Milliseconds since 1970. */
+  /** Returns the current time, in milliseconds since 1970. */
   readonly now?: () => number;
-  /** Milliseconds on a clock that never goes back, for the limit on requests and for who's offline. */
+  /** A monotonic clock in milliseconds, for rate limiting and for detecting who's offline. */
   readonly elapsed?: () => number;
-  /** How long a request waits while another program has locked the file. */
+  /** How long a request waits while another program has locked the database. */
   readonly lockWaitMs?: number;
 }
 
@@ -86,9 +89,9 @@ export class ClassRequests implements Beside {
   readonly #course: Course;
   readonly #room: LiveRoom;
   readonly #limit = new RequestLimit();
-  readonly #joined = new Map<string, number>();
-  /** The last time that the file couldn't be used. */
-  #trouble: { readonly words: string; readonly at: number } | undefined;
+  readonly #joinsByAddress = new Map<string, number>();
+  /** The most recent database error, and when it happened. */
+  #lastStoreError: { readonly message: string; readonly at: number } | undefined;
 
   constructor(options: ClassOptions) {
     this.#options = options;
@@ -107,10 +110,10 @@ export class ClassRequests implements Beside {
       type = 'application/json; charset=utf-8',
       headers,
       stream,
-    } = this.#allows(tokenOf(request), address)
-      ? await this.#answerTo(request, path.slice(PATH.length), address)
+    } = this.#checkRateLimit(tokenOf(request), address)
+      ? await this.#handleRequest(request, path.slice(PATH.length), address)
       : refused(429, 'Too many requests. Try again in a few seconds.');
-    const trouble = this.#recentTrouble();
+    const storeError = this.#recentStoreError();
     const text =
       typeof body === 'string' || body instanceof Uint8Array
         ? body
@@ -123,10 +126,11 @@ export class ClassRequests implements Beside {
       'content-type': type,
       'x-content-type-options': 'nosniff',
       ...headers,
-      // With a full disk, the instructor's page can still read, and has to learn that results are missing.
-      ...(trouble && { 'one-pod-trouble': encodeURIComponent(trouble) }),
+      // Report the error in every response. With a full disk, reads still succeed, but the instructor needs
+      // to know that results aren't being saved.
+      ...(storeError && { 'one-pod-trouble': encodeURIComponent(storeError) }),
       ...(status === 429 && { 'retry-after': '2' }),
-      // Otherwise, the unread rest of this request would be taken for the next one.
+      // Close the connection if the body wasn't fully read, or its rest would be parsed as the next request.
       ...(!request.complete && { connection: 'close' }),
     });
     if (stream) stream(response);
@@ -138,31 +142,34 @@ export class ClassRequests implements Beside {
     return this.#options.elapsed?.() ?? performance.now();
   }
 
-  /** A whole room may share one address, so each participant has a limit of their own. The instructor has none. */
-  #allows(token: string, address: string): boolean {
+  /**
+   * Applies the rate limit. Participants are limited by token, because a whole room may share one IP address.
+   * The instructor has no limit.
+   */
+  #checkRateLimit(token: string, address: string): boolean {
     if (isSame(token, this.#options.key)) return true;
     let isMember = false;
     try {
       isMember = token !== '' && this.#options.store.numberOf(token) !== undefined;
     } catch {
-      // The request's own route waits for the file, or says what's wrong with it.
+      // Ignore database errors here. The route's handler waits for a lock, or reports the error.
     }
     return this.#limit.allows(isMember ? token : address, this.#elapsed());
   }
 
-  async #answerTo(request: IncomingMessage, path: string, address: string): Promise<ClassResponse> {
+  async #handleRequest(request: IncomingMessage, path: string, address: string): Promise<ClassResponse> {
     const body = /^(?:POST|PUT)$/.test(request.method ?? '')
       ? await jsonOf(request, this.#bytesMax(request, path))
       : { value: {} };
     try {
       return await whenUnlocked(() => this.#route(request, path, address, body), this.#options.lockWaitMs);
     } catch (error) {
-      const words = troubleWithFile(error);
-      if (words === undefined) throw error;
-      if (words !== this.#recentTrouble())
-        console.error(`${words} Results wait in the participants’ browsers until you fix that.`);
-      this.#trouble = { words, at: performance.now() };
-      return refused(503, words);
+      const message = troubleWithFile(error);
+      if (message === undefined) throw error;
+      if (message !== this.#recentStoreError())
+        console.error(`${message} Results wait in the participants’ browsers until you fix that.`);
+      this.#lastStoreError = { message, at: performance.now() };
+      return refused(503, message);
     }
   }
 
@@ -173,16 +180,20 @@ export class ClassRequests implements Beside {
     return BODY_BYTES_MAX + (hasCode ? JSON_GROWTH_MAX * TEXT_BYTES_MAX[path] : 0);
   }
 
-  #recentTrouble(): string | undefined {
-    const trouble = this.#trouble;
-    return trouble && performance.now() - trouble.at < TROUBLE_LASTS_MS ? trouble.words : undefined;
+  #recentStoreError(): string | undefined {
+    const storeError = this.#lastStoreError;
+    return storeError && performance.now() - storeError.at < STORE_ERROR_TTL_MS
+      ? storeError.message
+      : undefined;
   }
 
-  /** Safe to call again after it has thrown. */
+  /**
+   * Dispatches a request to its handler. Must be safe to retry, which happens while the database is locked.
+   */
   #route(request: IncomingMessage, path: string, address: string, body: Body): ClassResponse {
     const { store, now = Date.now } = this.#options;
     const course = this.#course;
-    const shown = tokenOf(request);
+    const token = tokenOf(request);
     const id = Number(path.split('/')[1]);
     const route = `${request.method} ${path.replace(/\/\d{1,15}$/, '/ID')}`;
     if (request.method === 'GET' && path.startsWith('mysteries/')) {
@@ -192,7 +203,7 @@ export class ClassRequests implements Beside {
     }
     switch (route) {
       case 'GET lesson':
-        // An open page keeps the cookie alive.
+        // Renew the class cookie. Pages poll this route, so the cookie doesn't expire while one is open.
         return {
           status: 200,
           body: course.lesson(store.choice, store.code.handouts()),
@@ -206,25 +217,25 @@ export class ClassRequests implements Beside {
         if ('status' in body) return body;
         const name = shownName(body.value['name']);
         if (name === undefined) return refused(400, `A name can have up to ${NAME_LETTERS_MAX} characters.`);
-        const already = this.#joined.get(address) ?? 0;
-        if (store.size >= PARTICIPANTS_MAX || already >= PARTICIPANTS_OF_AN_ADDRESS_MAX)
+        const joinCount = this.#joinsByAddress.get(address) ?? 0;
+        if (store.size >= PARTICIPANTS_MAX || joinCount >= PARTICIPANTS_PER_ADDRESS_MAX)
           return refused(503, 'The class is full.');
         const joined = store.join(name, now());
-        this.#joined.set(address, already + 1);
+        this.#joinsByAddress.set(address, joinCount + 1);
         this.#room.hear(joined.number);
         return { status: 201, body: { ...joined, name } };
       }
     }
-    const ofMember = this.#membersRoutes(body)[route];
-    if (ofMember) {
-      const number = store.numberOf(shown);
+    const memberHandler = this.#membersRoutes(body)[route];
+    if (memberHandler) {
+      const number = store.numberOf(token);
       return number === undefined
         ? refused(401, 'You’re no longer in the class. Join it again.')
-        : ofMember(number);
+        : memberHandler(number);
     }
-    const answer = this.#instructorsRoutes(request, id, body)[route];
-    if (!answer) return refused(404, 'The class view has no such request.');
-    if (isSame(shown, this.#options.key)) return answer();
+    const instructorHandler = this.#instructorsRoutes(request, id, body)[route];
+    if (!instructorHandler) return refused(404, 'The class view has no such request.');
+    if (isSame(token, this.#options.key)) return instructorHandler();
     return refused(
       401,
       'This page is for the instructor. Open the address with the key, which the server’s terminal shows.',
@@ -247,7 +258,7 @@ export class ClassRequests implements Beside {
       },
       'POST submissions': (number) => {
         if ('status' in body) return body;
-        const card = this.#cardIn(body.value, 'submissions');
+        const card = this.#parseCard(body.value, 'submissions');
         if ('status' in card) return card;
         if (store.code.submit(number, card.cell, card.text, now(), course.verdictIn(body.value)))
           return { status: 204 };
@@ -256,7 +267,8 @@ export class ClassRequests implements Beside {
           `You’ve sent ${SUBMISSIONS_MAX} programs, which is the limit. You can still send new versions of those.`,
         );
       },
-      // The book's service worker only handles GET, so it can't hold this connection open after its page has gone.
+      // This is a POST to bypass the service worker, which only handles GET, and could otherwise hold the
+      // connection open after the page has closed.
       'POST stream': (number) => ('status' in body ? body : room.follow(number)),
       'PUT vote': (number) => ('status' in body ? body : room.vote(number, body.value, now())),
       'PUT activity': (number) => ('status' in body ? body : room.report(number, body.value)),
@@ -312,7 +324,7 @@ export class ClassRequests implements Beside {
       'DELETE participants': () => {
         store.deleteAll();
         room.forgetEveryone();
-        this.#joined.clear();
+        this.#joinsByAddress.clear();
         return { status: 204 };
       },
       'GET submissions': () => ({ status: 200, body: store.code.submissions() }),
@@ -320,7 +332,7 @@ export class ClassRequests implements Beside {
         found(store.code.submission(id), 'This code has been deleted, or replaced by a newer version.'),
       'POST handouts': () => {
         if ('status' in body) return body;
-        const card = this.#cardIn(body.value, 'handouts');
+        const card = this.#parseCard(body.value, 'handouts');
         if ('status' in card) return card;
         store.code.handOut(card.cell, card.text, now());
         return { status: 204 };
@@ -332,11 +344,11 @@ export class ClassRequests implements Beside {
     };
   }
 
-  #cardIn(
-    sent: Readonly<Record<string, unknown>>,
+  #parseCard(
+    fields: Readonly<Record<string, unknown>>,
     kind: keyof typeof TEXT_BYTES_MAX,
   ): { cell: string; text: string } | ClassResponse {
-    const [card, text] = [this.#course.card(sent['cell']), sent['text']];
+    const [card, text] = [this.#course.card(fields['cell']), fields['text']];
     if (!card || typeof text !== 'string')
       return refused(400, 'Send { "cell": …, "text": … } for one of the book’s programs.');
     if (text.trim() === '') return refused(400, 'The program is empty.');

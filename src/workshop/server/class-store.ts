@@ -1,6 +1,6 @@
 /**
- * Who takes part in the class, what they have solved, and what the instructor has chosen: an SQLite file on the
- * instructor's machine, and nowhere else. A participant is known by a token, of which only the hash is kept.
+ * Stores the participants, their results and the instructor's settings in an SQLite file on the instructor's
+ * computer. A participant is identified by a token, of which only the hash is stored.
  */
 import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
@@ -20,7 +20,8 @@ export class ClassStore {
 
   constructor(database: DatabaseSync) {
     this.#database = database;
-    // Without a write-ahead log, the one file is complete after each write. SQLite merges a log that it finds.
+    // Turn off the write-ahead log, so that the main file is complete after each write. SQLite merges any
+    // existing log.
     database.exec(`
       PRAGMA journal_mode = DELETE;
       PRAGMA secure_delete = ON;
@@ -51,9 +52,13 @@ export class ClassStore {
     return row && Number(row['number']);
   }
 
-  /** What was known already keeps its time. After a vote, a wrong answer is no longer the first. */
+  /**
+   * Records solved tasks and opened solutions. Existing records keep their timestamps. A question in
+   * `usedSolutions` means a wrong first answer, and is ignored if the participant has already voted on it.
+   */
   solve(number: number, cells: readonly string[], now: number, usedSolutions: readonly string[] = []): void {
-    // These come first, so that nothing ever looks as if it was solved without help.
+    // Insert the opened solutions first, so that an interrupted write can't make a task look solved without
+    // help.
     this.#database
       .prepare(
         `INSERT OR IGNORE INTO used_solutions (participant, cell) SELECT ?, value FROM json_each(?)
@@ -98,14 +103,19 @@ export class ClassStore {
       }));
   }
 
-  /** Deletes everybody, and lets the file forget what it held. The instructor's choice stays. */
+  /**
+   * Deletes all participants, handouts and rankings, and purges them from the file. Keeps the instructor's
+   * `choice`.
+   */
   deleteAll(): void {
     this.#database.exec(
       "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale'); VACUUM",
     );
   }
 
-  /** A copy of the file. It needs no room on the disk. */
+  /**
+   * Returns a consistent copy of the database file. The copy is in memory, so this works with a full disk.
+   */
   backup(): Uint8Array {
     const file = String(this.#database.prepare('PRAGMA database_list').get()?.['file']);
     this.#database.exec('BEGIN');

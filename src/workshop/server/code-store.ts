@@ -1,4 +1,7 @@
-/** The submissions and handouts in class.sqlite. Each write is one statement, and is on the disk when it returns. */
+/**
+ * Stores submissions and handouts in class.sqlite. Each write is one statement, and is on disk when it
+ * returns.
+ */
 import type { DatabaseSync } from 'node:sqlite';
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 import { type Handout, SUBMISSIONS_MAX, type Submission, type WithText } from '../protocol/shared-code.ts';
@@ -13,7 +16,10 @@ export class CodeStore {
     this.#database = database;
   }
 
-  /** False if the participant has sent too many other cards. */
+  /**
+   * Saves a submission, replacing the participant's earlier one for this card. Returns false if they've
+   * already submitted too many other cards.
+   */
   submit(
     participant: number,
     cell: string,
@@ -33,15 +39,17 @@ export class CodeStore {
     return true;
   }
 
-  /** Oldest first. */
+  /** Lists all submissions without their text, oldest first. */
   submissions(): Submission[] {
-    return this.#rows(`SELECT ${COLUMNS} FROM submissions ${WITH_NAMES} ORDER BY id`);
+    return this.#query(`SELECT ${COLUMNS} FROM submissions ${WITH_NAMES} ORDER BY id`);
   }
 
-  /** A plugin that's in the finale is still there after its author has sent another. */
+  /**
+   * Returns a submission with its text. Falls back to the finale's copy, which survives a newer submission.
+   */
   submission(id: number): WithText<Submission> | undefined {
     const from = (table: string): WithText<Submission> | undefined =>
-      this.#withText(`SELECT text, ${COLUMNS} FROM ${table} ${WITH_NAMES} WHERE id = ?`, id);
+      this.#queryWithText(`SELECT text, ${COLUMNS} FROM ${table} ${WITH_NAMES} WHERE id = ?`, id);
     return from('submissions') ?? from('finalists');
   }
 
@@ -55,21 +63,21 @@ export class CodeStore {
     this.#database.prepare('DELETE FROM handouts WHERE id = ?').run(id);
   }
 
-  /** Oldest first. */
+  /** Lists all handouts without their text, oldest first. */
   handouts(): Handout[] {
-    return this.#rows('SELECT id, cell, at FROM handouts ORDER BY id');
+    return this.#query('SELECT id, cell, at FROM handouts ORDER BY id');
   }
 
   handout(id: number): WithText<Handout> | undefined {
-    return this.#withText('SELECT id, cell, at, text FROM handouts WHERE id = ?', id);
+    return this.#queryWithText('SELECT id, cell, at, text FROM handouts WHERE id = ?', id);
   }
 
-  #rows<Row>(query: string, ...values: number[]): Row[] {
+  #query<Row>(query: string, ...values: number[]): Row[] {
     return this.#database.prepare(query).all(...values) as Row[];
   }
 
-  #withText<Row>(query: string, id: number): WithText<Row> | undefined {
-    const [row] = this.#rows<Row & { text: Uint8Array }>(query, id);
+  #queryWithText<Row>(query: string, id: number): WithText<Row> | undefined {
+    const [row] = this.#query<Row & { text: Uint8Array }>(query, id);
     return row && { ...row, text: Buffer.from(row.text).toString() };
   }
 }

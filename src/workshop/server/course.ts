@@ -1,4 +1,6 @@
-/** The book's contents and the instructor's mysteries together: what participants get, and what they can report. */
+/**
+ * Combines the book's contents with the instructor's mysteries, to build responses and to validate requests.
+ */
 
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
@@ -24,7 +26,7 @@ export class Course {
   lesson(choice: Choice, handouts: readonly Handout[]): Lesson {
     return {
       ...choice,
-      mysteries: this.#handedOut(choice).map(({ id, title, version }) => ({ id, title, version })),
+      mysteries: this.#visibleMysteries(choice).map(({ id, title, version }) => ({ id, title, version })),
       handouts: handouts.flatMap((handout) => {
         const card = this.card(handout.cell);
         return card ? [{ ...handout, ...card }] : [];
@@ -32,9 +34,9 @@ export class Course {
     };
   }
 
-  /** Undefined if the folder has no such mystery, or it's hidden. */
+  /** Returns the YAML of one of the instructor's mysteries, or undefined if it's missing or hidden. */
   textOf(id: string, choice: Choice): string | undefined {
-    return this.#handedOut(choice).find((mystery) => mystery.id === id)?.text;
+    return this.#visibleMysteries(choice).find((mystery) => mystery.id === id)?.text;
   }
 
   plan(choice: Choice): Plan {
@@ -50,7 +52,10 @@ export class Course {
     return this.#book.cards.find((card) => card.cell === cell);
   }
 
-  /** A submission is about its card's task, unless it names another. Its verdict becomes one short line. */
+  /**
+   * Reads the task and verdict from a submission's body. The task defaults to the card's, and the verdict is
+   * cut to one short line.
+   */
   verdictIn({ cell, task, verdict }: Readonly<Record<string, unknown>>): TaskVerdict {
     const line = typeof verdict === 'string' ? verdict.replace(/[\s\p{Cc}]+/gu, ' ').trim() : '';
     return {
@@ -59,7 +64,10 @@ export class Course {
     };
   }
 
-  /** The cells that name a task. A typo in a mystery's file doesn't cost anyone their result. */
+  /**
+   * Filters `cells` to the keys of known tasks. Mysteries with invalid files count too, so that the
+   * instructor's typo doesn't lose anyone's result.
+   */
   known(cells: readonly unknown[]): string[] {
     const broken = (this.#folder.brokenIds ?? []).map(progressKey);
     return [...new Set([...this.tasks().keys(), ...broken])].filter((cell) => cells.includes(cell));
@@ -74,7 +82,10 @@ export class Course {
     return ids.filter(isMysteryId);
   }
 
-  /** An ID doesn't have to be known: a hidden mystery stays hidden while its file is broken or gone. */
+  /**
+   * Parses a request body as a choice of hidden content, or returns undefined. Accepts unknown mystery IDs,
+   * so that a mystery stays hidden while its file is invalid or missing.
+   */
   choiceIn({ hiddenSteps, hiddenMysteries }: Readonly<Record<string, unknown>>): Choice | undefined {
     if (!Array.isArray(hiddenSteps) || !Array.isArray(hiddenMysteries)) return undefined;
     if (!hiddenMysteries.every((id) => typeof id === 'string')) return undefined;
@@ -84,7 +95,7 @@ export class Course {
     };
   }
 
-  #handedOut({ hiddenMysteries }: Choice): OwnMystery[] {
+  #visibleMysteries({ hiddenMysteries }: Choice): OwnMystery[] {
     return this.#folder.all.filter(({ id }) => !hiddenMysteries.includes(id));
   }
 }

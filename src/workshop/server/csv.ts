@@ -1,6 +1,6 @@
 /**
- * The class as a table for a spreadsheet. A participant gets a line for each task that they solved, sent code for, or
- * whose solution they used, or one line if there's none. Each of their lines says how they did in the contest.
+ * Exports a class's results as CSV. A participant gets a line for each task that they solved, sent code for,
+ * or whose solution they used, or one line if there's none. Each of their lines repeats their contest result.
  */
 import { rankedVerdict, sumOfBills, totalOf } from '../protocol/bill.ts';
 import { contestEntries, isForContest } from '../protocol/contest-entries.ts';
@@ -25,7 +25,10 @@ const COLUMNS = [
 ];
 type Line = Partial<Record<(typeof COLUMNS)[number], string | undefined>>;
 
-/** Once there's a finale, nothing but the next finale changes the contest's columns. */
+/**
+ * Builds the CSV text. The contest's columns come from the finale if there is one, and otherwise from
+ * practice.
+ */
 export function csvOf(
   participants: readonly Participant[],
   tasks: ReadonlyMap<string, Task>,
@@ -38,45 +41,48 @@ export function csvOf(
     const { number, name, joined } = participant;
     const isTheirs = (submission: Submission): boolean => submission.participant === number;
     const entry = entries.find(isTheirs);
-    const who = { number: String(number), name: asText(name), joined: timeOf(joined) };
-    const own = taskLines(participant, tasks, submissions.filter(isTheirs));
-    return (own.length > 0 ? own : [{}]).map((line) => ({
+    const who = { number: String(number), name: escapeText(name), joined: formatTime(joined) };
+    const participantLines = buildTaskLines(participant, tasks, submissions.filter(isTheirs));
+    return (participantLines.length > 0 ? participantLines : [{}]).map((line) => ({
       ...who,
       ...line,
-      ...(entry && contestLine(entry, ranking)),
+      ...(entry && buildContestColumns(entry, ranking)),
     }));
   });
   const rows = [COLUMNS, ...lines.map((line) => COLUMNS.map((column) => line[column] ?? ''))];
-  // The mark at the beginning tells Excel that this is UTF-8.
-  return `\uFEFF${rows.map((cells) => cells.map(quoted).join(',')).join('\r\n')}\r\n`;
+  // The byte order mark tells Excel that this is UTF-8.
+  return `\uFEFF${rows.map((cells) => cells.map(quoteField).join(',')).join('\r\n')}\r\n`;
 }
 
-/** Someone is stuck if they've sent code for a task, and haven't solved it. The contest has nothing to solve. */
-function taskLines(
+/**
+ * Builds one participant's lines. A task is `stuck` if they've sent code for it and haven't solved it.
+ * Contest entries never are.
+ */
+function buildTaskLines(
   { solved, usedSolutions }: Participant,
   tasks: ReadonlyMap<string, Task>,
   sent: readonly Submission[],
 ): Line[] {
-  const solvedAt = new Map(solved.map(({ cell, at }) => [cell, timeOf(at)]));
+  const solvedAt = new Map(solved.map(({ cell, at }) => [cell, formatTime(at)]));
   const stuck = new Map(
     sent
       .filter((each) => each.task && !solvedAt.has(each.task) && !isForContest(each))
       .map(({ task, verdict }) => [task, verdict || 'The code doesn’t solve it yet.']),
   );
   return [...new Set([...solvedAt.keys(), ...usedSolutions, ...stuck.keys()])].map((cell) => ({
-    exercise: asText(cell),
+    exercise: escapeText(cell),
     solved: solvedAt.get(cell),
     used_solution: yesOrNo(usedSolutions.includes(cell)),
-    title: asText(tasks.get(cell)?.title ?? ''),
+    title: escapeText(tasks.get(cell)?.title ?? ''),
     kind: tasks.get(cell)?.kind,
-    stuck: asText(stuck.get(cell) ?? ''),
+    stuck: escapeText(stuck.get(cell) ?? ''),
   }));
 }
 
-/** If a plugin got no bill, its verdict is the error. */
-function contestLine(entry: Submission, { round, results }: SavedRanking): Line {
+/** Builds the contest's columns for one plugin. If the plugin failed, `verdict` has the error. */
+function buildContestColumns(entry: Submission, { round, results }: SavedRanking): Line {
   const result = results[entry.id];
-  const verdict = asText((result?.error ?? entry.verdict).replace(/[\s\p{Cc}]+/gu, ' '));
+  const verdict = escapeText((result?.error ?? entry.verdict).replace(/[\s\p{Cc}]+/gu, ' '));
   if (!result) return { verdict };
   const ranked = { round: round?.isFinale ? 'finale' : 'practice', verdict };
   const { bills, place, isBooksSolution = false } = result;
@@ -93,18 +99,26 @@ function contestLine(entry: Submission, { round, results }: SavedRanking): Line 
   };
 }
 
-const timeOf = (at: number): string => new Date(at).toISOString();
+const formatTime = (at: number): string => new Date(at).toISOString();
 const yesOrNo = (isTrue: boolean): string => (isTrue ? 'yes' : 'no');
 
-/** With `;` or a space as the separator, a cell can start in the middle of a name, even one in quotes. */
+/**
+ * Matches where a spreadsheet formula could start. That can be in the middle of a name, even a quoted one, if
+ * the file is imported with `;` or a space as the separator.
+ */
 const formula = /(?<![\p{L}\p{M}\p{N}]\+*)(?=[=+\-@＝＋－＠])/u;
-/** The sign in "Ada + Bo" can only become a cell by itself, which isn't a formula. */
+/**
+ * Matches a lone sign between words, as in "Ada + Bo". It needs no escaping, as a sign alone isn't a formula.
+ */
 const signBetweenWords = /(?<=[^\s,;|:"'] +). /u;
-const numberOrTruth = /^(?=[.,($€]?\d|(?:true|false)$)/u;
-const misread = RegExp(`(?!${signBetweenWords.source})${formula.source}|${numberOrTruth.source}`, 'giu');
+const numberOrBoolean = /^(?=[.,($€]?\d|(?:true|false)$)/u;
+const needsEscape = RegExp(
+  `(?!${signBetweenWords.source})${formula.source}|${numberOrBoolean.source}`,
+  'giu',
+);
 
-/** An apostrophe keeps a spreadsheet from reading a name, title or verdict as anything but text. */
-const asText = (text: string): string => text.replace(misread, "'");
+/** Inserts apostrophes, so that a spreadsheet doesn't read the text as a formula, a number or a boolean. */
+const escapeText = (text: string): string => text.replace(needsEscape, "'");
 
-const quoted = (text: string): string =>
+const quoteField = (text: string): string =>
   /[",;\t\r\n']/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;

@@ -1,6 +1,7 @@
 /**
- * The room while the server runs: its row, who's online, and how they're doing. Only the votes are saved. After a
- * restart, the instructor's page sends the row again, and the participants' pages send their activities.
+ * The in-memory state of a class: the current agenda row, who's online, and their activities. Only the votes
+ * are saved. After a restart, the instructor's page resends the row, and the participants' pages their
+ * activities.
  */
 import { CONTEST } from '../agenda/catalog.ts';
 import { contestEntries, isContestGoal } from '../protocol/contest-entries.ts';
@@ -12,16 +13,19 @@ import { placesIn } from './places.ts';
 import type { Rows } from './rows.ts';
 import { Streams } from './streams.ts';
 
-/** A phone that's locked for a moment, or a page that's loading, doesn't count as offline. */
+/**
+ * How long a participant can be silent before counting as offline. Allows for a page load or a briefly locked
+ * phone.
+ */
 const OFFLINE_MS = 30_000;
 
 interface Presence {
-  heardAt: number;
-  /** By the task's ID. They stay when the room moves on, because the instructor may go back. */
+  lastSeenAt: number;
+  /** The activity on each task, by task ID. Earlier tasks are kept, because the instructor may go back. */
   readonly activities: Map<string, Activity>;
 }
 
-type Sent = Readonly<Record<string, unknown>>;
+type RequestFields = Readonly<Record<string, unknown>>;
 
 export class LiveRoom {
   readonly #store: ClassStore;
@@ -29,11 +33,11 @@ export class LiveRoom {
   readonly #elapsed: () => number;
   readonly #startedAt: number;
   readonly #streams = new Streams();
-  /** By the participant's number. */
+  /** Each participant's presence, by their number. */
   readonly #presences = new Map<number, Presence>();
   #moment: RoomMoment = { kind: 'pause' };
 
-  /** @param elapsed milliseconds on a clock that never goes back */
+  /** @param elapsed a monotonic clock, in milliseconds */
   constructor(store: ClassStore, rows: Rows, elapsed: () => number) {
     this.#store = store;
     this.#rows = rows;
@@ -45,8 +49,8 @@ export class LiveRoom {
     return this.#moment;
   }
 
-  move(sent: Sent): ClassResponse {
-    const moment = this.#rows.momentIn(sent);
+  move(fields: RequestFields): ClassResponse {
+    const moment = this.#rows.momentIn(fields);
     if (!moment) return refused(400, 'The class has no such row. Send { "kind": …, "id": … }.');
     this.#moment = moment;
     this.tellEveryone();
@@ -54,20 +58,23 @@ export class LiveRoom {
   }
 
   tellEveryone(): void {
-    this.#streams.tell(this.#seats());
+    this.#streams.tell(this.#createSeatLookup());
   }
 
-  /** Notes that a participant is online. An open stream doesn't prove that, because it outlasts a lost network. */
+  /**
+   * Records that a participant is online. An open stream doesn't prove that, as it stays open if the network
+   * drops.
+   */
   hear(number: number): Presence {
-    const presence = this.#presences.get(number) ?? { heardAt: 0, activities: new Map() };
-    presence.heardAt = this.#elapsed();
+    const presence = this.#presences.get(number) ?? { lastSeenAt: 0, activities: new Map() };
+    presence.lastSeenAt = this.#elapsed();
     this.#presences.set(number, presence);
     return presence;
   }
 
   follow(number: number): ClassResponse {
     this.hear(number);
-    const seat = this.#seats()(number);
+    const seat = this.#createSeatLookup()(number);
     return {
       status: 200,
       type: 'text/event-stream',
@@ -75,7 +82,7 @@ export class LiveRoom {
     };
   }
 
-  vote(participant: number, { question: id, choice }: Sent, now: number): ClassResponse {
+  vote(participant: number, { question: id, choice }: RequestFields, now: number): ClassResponse {
     this.hear(participant);
     const moment = this.#moment;
     const question = this.#rows.questionOf(moment);
@@ -88,12 +95,15 @@ export class LiveRoom {
       chosen.isRight,
       now,
     );
-    this.#streams.tell(this.#seats(), participant);
+    this.#streams.tell(this.#createSeatLookup(), participant);
     return { status: 204 };
   }
 
-  /** A report about another task is late, and only shows that its sender is online. */
-  report(number: number, { task, activity }: Sent): ClassResponse {
+  /**
+   * Records a participant's activity on the current task. A stale report about another task only marks them
+   * online.
+   */
+  report(number: number, { task, activity }: RequestFields): ClassResponse {
     if (activity !== undefined && activity !== 'trying' && activity !== 'error')
       return refused(400, 'An activity is "trying" or "error".');
     const { activities } = this.hear(number);
@@ -102,7 +112,10 @@ export class LiveRoom {
     return { status: 204 };
   }
 
-  /** Someone who joins later can get the same number. */
+  /**
+   * Clears a participant's presence and closes their streams, because someone who joins later can reuse the
+   * number.
+   */
   forget(number: number): void {
     this.#presences.delete(number);
     this.#streams.end(number);
@@ -120,9 +133,9 @@ export class LiveRoom {
     const done = new Set(question ? votes.keys() : this.#finishers(participants));
     const now = this.#elapsed();
     const activityOf = (number: number): Activity => {
-      const { heardAt = this.#startedAt, activities } = this.#presences.get(number) ?? {};
+      const { lastSeenAt = this.#startedAt, activities } = this.#presences.get(number) ?? {};
       if (done.has(number)) return 'done';
-      if (now - heardAt >= OFFLINE_MS) return 'offline';
+      if (now - lastSeenAt >= OFFLINE_MS) return 'offline';
       return activities?.get(this.#task ?? '') ?? 'not-started';
     };
     return {
@@ -139,7 +152,7 @@ export class LiveRoom {
     return moment.kind === 'task' ? moment.id : undefined;
   }
 
-  /** The numbers of those who are done with the current task. */
+  /** Returns the numbers of the participants who have finished the current task. */
   #finishers(participants: readonly Participant[]): number[] {
     const key = this.#rows.linkOf(this.#moment)?.key;
     if (this.#task === CONTEST || isContestGoal(key))
@@ -149,8 +162,10 @@ export class LiveRoom {
       .map(({ number }) => number);
   }
 
-  /** Reads the file once, however many seats are asked for. */
-  #seats(): (number: number) => Seat {
+  /**
+   * Returns a function that builds a participant's `Seat`. Queries the database once, up front, for everyone.
+   */
+  #createSeatLookup(): (number: number) => Seat {
     const { votes, ranking, code } = this.#store;
     const row = this.#rows.describe(this.#moment);
     const choices = row.question && votes.on(row.question.key);

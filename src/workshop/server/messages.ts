@@ -1,4 +1,4 @@
-/** Reads a request's JSON and token, and describes its answer. */
+/** HTTP helpers for the class server, which read a request's JSON and token, and build responses. */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 
@@ -7,17 +7,20 @@ export interface ClassResponse {
   readonly body?: unknown;
   readonly type?: string;
   readonly headers?: Readonly<Record<string, string>>;
-  /** Takes over a response that stays open, in place of a body. */
+  /** Writes a streaming response, instead of `body`. */
   readonly stream?: (response: ServerResponse) => void;
 }
 
 export const refused = (status: number, error: string): ClassResponse => ({ status, body: { error } });
-export const found = (body: object | undefined, otherwise: string): ClassResponse =>
-  body ? { status: 200, body } : refused(404, otherwise);
+export const found = (body: object | undefined, notFoundMessage: string): ClassResponse =>
+  body ? { status: 200, body } : refused(404, notFoundMessage);
 
 export type Body = { readonly value: Readonly<Record<string, unknown>> } | ClassResponse;
 
-/** The request's JSON object. We require its content type, because other sites can't send that without permission. */
+/**
+ * Reads the request's body as a JSON object, or returns an error response. Requires the JSON content type,
+ * which other sites can't send without a CORS preflight.
+ */
 export async function jsonOf(request: IncomingMessage, bytesMax: number): Promise<Body> {
   if (!/^application\/json\s*(?:;|$)/i.test(request.headers['content-type'] ?? ''))
     return refused(415, 'Send application/json.');
@@ -25,7 +28,7 @@ export async function jsonOf(request: IncomingMessage, bytesMax: number): Promis
   if (Number(request.headers['content-length'] ?? 0) > bytesMax) return tooLong;
   const parts: Buffer[] = [];
   let bytes = 0;
-  // Leaving the loop early must not destroy the request, or the answer couldn't be sent.
+  // Leaving the loop early must not destroy the request, or the error response couldn't be sent.
   for await (const part of request.iterator({ destroyOnReturn: false })) {
     bytes += (part as Buffer).length;
     if (bytes > bytesMax) return tooLong;
@@ -36,7 +39,7 @@ export async function jsonOf(request: IncomingMessage, bytesMax: number): Promis
     if (typeof value === 'object' && value !== null && !Array.isArray(value))
       return { value: value as Record<string, unknown> };
   } catch {
-    // The answer below covers this.
+    // Invalid JSON falls through to the error below.
   }
   return refused(400, 'This isn’t a JSON object.');
 }

@@ -1,6 +1,6 @@
 /**
- * The instructor's own mysteries: the YAML files in one folder. It's read every second, because file watchers miss changes
- * on USB sticks and network drives, and in a folder that's created later.
+ * Loads the instructor's own mysteries from a folder of YAML files. Polls every second, because file watchers
+ * miss changes on USB sticks and network drives, and in a folder that's created later.
  */
 import { createHash } from 'node:crypto';
 import { createReadStream } from 'node:fs';
@@ -14,9 +14,11 @@ import type { FolderMystery } from '../protocol/lesson.ts';
 
 export const FILES_MAX = 50;
 const PROBLEMS_PER_FILE_MAX = 5;
-/** Enough for the parser to see that a file is too large, in any encoding. */
+/**
+ * How much of a file to read. It's enough for the parser to see that a file is too large, in any encoding.
+ */
 const BYTES_READ_MAX = 5 * MYSTERY_BYTES_MAX;
-const READ_AGAIN_MS = 1_000;
+const POLL_MS = 1_000;
 
 export interface OwnMystery extends ClassMystery, FolderMystery {
   readonly text: string;
@@ -30,7 +32,7 @@ const ignored =
   /^[.#~]|~$|\.(?:bak|swp|tmp)$|^(?:thumbs\.db|desktop\.ini|__macosx|(?:readme|license)(?:\.md|\.txt)?)$/i;
 
 interface FileState {
-  /** Its size and times when it was read. */
+  /** A value for detecting changes: the file's size and timestamps, or the reason why it couldn't be read. */
   readonly stamp: string;
   /** The last valid version, so that a typo doesn't take a mystery away from people who are solving it. */
   readonly mystery: OwnMystery | undefined;
@@ -71,20 +73,21 @@ export class MysteryFolder {
   async #reportChanges(
     report: (line: string) => void,
     before: ReadonlyMap<string, FileState>,
-    said: string,
+    reportedProblems: string,
   ): Promise<void> {
     await this.refresh();
     if (this.#isStopped) return;
     const [files, problems] = [this.#files, this.#folderProblems.join('\n')];
-    if (problems && problems !== said) report(problems);
+    if (problems && problems !== reportedProblems) report(problems);
     for (const [name, file] of files)
       if (file.stamp !== before.get(name)?.stamp)
         report(
-          file.problems.join('\n') || `${shown(name)} is ready: ${printable(file.mystery?.title ?? '')}`,
+          file.problems.join('\n') ||
+            `${withFolderPrefix(name)} is ready: ${toPrintable(file.mystery?.title ?? '')}`,
         );
     for (const name of before.keys())
-      if (!files.has(name)) report(`${shown(name)} is no longer in the class.`);
-    this.#timer = setTimeout(() => void this.#reportChanges(report, files, problems), READ_AGAIN_MS);
+      if (!files.has(name)) report(`${withFolderPrefix(name)} is no longer in the class.`);
+    this.#timer = setTimeout(() => void this.#reportChanges(report, files, problems), POLL_MS);
   }
 
   stop(): void {
@@ -92,7 +95,7 @@ export class MysteryFolder {
     clearTimeout(this.#timer);
   }
 
-  /** Never rejects. */
+  /** Rereads the folder. Never rejects: errors end up in `problems`. */
   async refresh(): Promise<void> {
     const problems: string[] = [];
     const entries = await readdir(this.path).catch(({ code }: NodeJS.ErrnoException) => {
@@ -102,69 +105,79 @@ export class MysteryFolder {
     const visible = entries.filter((name) => !ignored.test(name)).sort();
     const names = visible.filter(isYamlName);
     for (const name of visible.filter((each) => !isYamlName(each)).slice(0, FILES_MAX))
-      problems.push(...(await this.#whyNotRead(name)));
+      problems.push(...(await this.#describeSkipped(name)));
     const [firstLeftOut] = names.slice(FILES_MAX);
     if (firstLeftOut)
       problems.push(
-        `mysteries: A class can have ${FILES_MAX} files, and this folder has ${names.length}. ${shown(firstLeftOut)} and those after it are left out.`,
+        `mysteries: A class can have ${FILES_MAX} files, and this folder has ${names.length}. ${withFolderPrefix(firstLeftOut)} and those after it are left out.`,
       );
     const files = new Map<string, FileState>();
-    for (const name of names.slice(0, FILES_MAX)) files.set(name, await this.#stateOf(name, names));
+    for (const name of names.slice(0, FILES_MAX)) files.set(name, await this.#loadFile(name, names));
     this.#files = files;
     this.#folderProblems = problems;
   }
 
-  /** Says why the class doesn't get something that isn't a YAML file. An empty one isn't worth mentioning. */
-  async #whyNotRead(name: string): Promise<string[]> {
+  /** Returns a warning about a subfolder or a file that isn't YAML, unless it's empty. */
+  async #describeSkipped(name: string): Promise<string[]> {
     const path = join(this.path, name);
-    const about = await stat(path).catch(() => undefined);
-    if (about?.isDirectory()) {
+    const stats = await stat(path).catch(() => undefined);
+    if (stats?.isDirectory()) {
       const inside = (await readdir(path).catch(() => [])).filter((each) => !ignored.test(each));
       const example = inside.sort().find(isYamlName) ?? inside[0];
       return example
         ? [
-            shown(
+            withFolderPrefix(
               `${name}/${example}: The class doesn’t read subfolders. Move your mysteries out of ${name}.`,
             ),
           ]
         : [];
     }
-    return about?.size
-      ? [shown(`${name}: The class only reads files that end with .yaml. If this is a mystery, rename it.`)]
+    return stats?.size
+      ? [
+          withFolderPrefix(
+            `${name}: The class only reads files that end with .yaml. If this is a mystery, rename it.`,
+          ),
+        ]
       : [];
   }
 
-  async #stateOf(name: string, names: readonly string[]): Promise<FileState> {
-    const known = this.#files.get(name);
-    const refused = (stamp: string, problems: readonly string[], mystery?: OwnMystery): FileState => {
-      const kept = mystery ? [': The class still has the last version that worked.'] : [];
-      return { stamp, mystery, problems: [...problems, ...kept].map((words) => shown(name + words)) };
+  async #loadFile(name: string, names: readonly string[]): Promise<FileState> {
+    const previous = this.#files.get(name);
+    const withErrors = (stamp: string, problems: readonly string[], mystery?: OwnMystery): FileState => {
+      const fallbackNote = mystery ? [': The class still has the last version that worked.'] : [];
+      return {
+        stamp,
+        mystery,
+        problems: [...problems, ...fallbackNote].map((message) => withFolderPrefix(name + message)),
+      };
     };
     const id = idOf(name);
     const badName = this.#problemWithName(name, id, names);
-    if (badName) return refused(badName, [`: ${badName}`]);
+    if (badName) return withErrors(badName, [`: ${badName}`]);
     try {
       const path = join(this.path, name);
-      const about = await stat(path);
-      const stamp = `${about.size} ${about.mtimeMs} ${about.ctimeMs}`;
-      if (stamp === known?.stamp) return known;
-      if (!about.isFile()) return refused(stamp, [': This isn’t a file.']);
+      const stats = await stat(path);
+      const stamp = `${stats.size} ${stats.mtimeMs} ${stats.ctimeMs}`;
+      if (stamp === previous?.stamp) return previous;
+      if (!stats.isFile()) return withErrors(stamp, [': This isn’t a file.']);
       const parsed = parseMystery(await buffer(createReadStream(path, { end: BYTES_READ_MAX })));
       if ('problems' in parsed) {
         const lines = parsed.problems.map(({ line, column, message }) => `:${line}:${column}: ${message}`);
         const more = lines.splice(PROBLEMS_PER_FILE_MAX).length;
-        return refused(stamp, more > 0 ? [...lines, `: And ${more} more.`] : lines, known?.mystery);
+        return withErrors(stamp, more > 0 ? [...lines, `: And ${more} more.`] : lines, previous?.mystery);
       }
       const { text, mystery, warnings } = parsed;
       const version = createHash('sha256').update(text).digest('base64url').slice(0, 12);
       const { title, difficulty } = mystery;
       const problems = warnings
         .slice(0, PROBLEMS_PER_FILE_MAX)
-        .map(({ line, column, message }) => shown(`${name}:${line}:${column}: Warning: ${message}`));
+        .map(({ line, column, message }) =>
+          withFolderPrefix(`${name}:${line}:${column}: Warning: ${message}`),
+        );
       return { stamp, mystery: { id, title, difficulty, version, text }, problems };
     } catch (error) {
       const { code = 'unknown error' } = error as NodeJS.ErrnoException;
-      return refused(code, [`: Couldn’t read this file (${code}).`], known?.mystery);
+      return withErrors(code, [`: Couldn’t read this file (${code}).`], previous?.mystery);
     }
   }
 
@@ -180,7 +193,9 @@ export class MysteryFolder {
 
 const idOf = (name: string): string => name.replace(/\.ya?ml$/, '');
 
-const shown = (text: string): string => `mysteries/${printable(text)}`;
+const withFolderPrefix = (text: string): string => `mysteries/${toPrintable(text)}`;
 
-/** A terminal would obey the control characters in a file's name or text. */
-const printable = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ' ');
+/**
+ * Replaces control characters with spaces, so that a file's name or text can't send commands to the terminal.
+ */
+const toPrintable = (text: string): string => text.replace(/[\p{Cc}\p{Bidi_Control}\p{Zl}\p{Zp}]/gu, ' ');

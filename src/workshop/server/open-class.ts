@@ -1,4 +1,7 @@
-/** Opens a class: the book's contents, the class's file, the instructor's mysteries, and a new key. */
+/**
+ * Sets up the class server: loads the book's contents and the instructor's mysteries, opens the database, and
+ * generates a new instructor key.
+ */
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import type { BookFiles } from '../../cli/site/book-files.ts';
@@ -18,18 +21,20 @@ export interface OpenedClass {
   readonly key: string;
   readonly file: string;
   readonly mysteries: MysteryFolder;
-  /** Call this when the server listens. */
+  /**
+   * Records the server's address, and starts watching the mysteries. Call this once the server is listening.
+   */
   begin(server: Pick<RunningServer, 'address' | 'port'>): Promise<void>;
   close(): void;
 }
 
 interface NotOpened {
-  /** For the instructor. */
+  /** The error message to print for the instructor. */
   readonly trouble: string;
   readonly hasServer?: true;
 }
 
-/** `folder` is where class.sqlite and the folder `mysteries` are. */
+/** Opens the class whose class.sqlite and `mysteries/` are in `folder`. */
 export async function openClassOf(folder: string, book: BookFiles): Promise<OpenedClass | NotOpened> {
   const sqlite = await loadSqlite();
   if (!sqlite)
@@ -52,7 +57,7 @@ export async function openClassOf(folder: string, book: BookFiles): Promise<Open
     const key = randomBytes(12).toString('base64url');
     const bookIds = contents.mysteries.map(({ id }) => id);
     const mysteries = new MysteryFolder(join(folder, 'mysteries'), bookIds);
-    // A participant's page may send results as soon as the server listens.
+    // Load the mysteries now, because a participant's page may send results as soon as the server listens.
     await mysteries.refresh();
     let listensOn = '127.0.0.1';
     const lanAddress = (): string | undefined => reachOf(listensOn).others[0];

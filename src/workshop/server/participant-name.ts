@@ -6,19 +6,22 @@ export const NAME_LETTERS_MAX = 40;
  */
 const spelling =
   /(?<=[\p{L}\p{M}\p{Extended_Pictographic}\p{Emoji_Modifier}])(?<![ -~])[\u200c\u200d]|\u{1f3f4}[\u{e0061}-\u{e007a}]{4,6}\u{e007f}/u;
-/** Unassigned characters stay, because a participant's phone may know newer emoji than this Node.js does. */
+/**
+ * Matches the invisible characters to remove. Unassigned ones are allowed, because a participant's phone may
+ * know newer emoji than this Node.js does.
+ */
 const invisible = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Noncharacter_Code_Point}\p{Zl}\p{Zp}]/u;
 
 /**
- * The name that the class view shows, without characters that hide text or reverse it. It can be empty.
- * Returns undefined if it isn't text, or is too long.
+ * Removes the characters that hide or reverse text from a name. The result can be empty. Returns undefined if
+ * the name isn't a string, or is too long.
  */
 export function shownName(name: unknown = ''): string | undefined {
   if (typeof name !== 'string') return undefined;
-  const shown = name
+  const sanitized = name
     .normalize('NFC')
     .replace(new RegExp(`(${spelling.source})|${invisible.source}`, 'gu'), '$1')
     .replace(/\s+/gu, ' ')
     .trim();
-  return [...shown].length <= NAME_LETTERS_MAX ? shown : undefined;
+  return [...sanitized].length <= NAME_LETTERS_MAX ? sanitized : undefined;
 }

@@ -1,4 +1,4 @@
-/** Each participant's place in the contest. */
+/** Computes each participant's rank in the contest. */
 import { type Bill, sumOfBills, totalOf } from '../protocol/bill.ts';
 import type { Place } from '../protocol/room.ts';
 import { placeOf, type SavedRankings } from '../protocol/saved-ranking.ts';
@@ -6,7 +6,7 @@ import type { Submission } from '../protocol/shared-code.ts';
 
 const sumOf = (bills: readonly Bill[]): number => totalOf(sumOfBills(bills));
 
-/** By the participant's number. Practice only counts if there was no finale. */
+/** Returns the ranks by participant number, from the finale if there is one, and otherwise from practice. */
 export function placesIn(
   { practice, finale }: SavedRankings,
   newest: readonly Submission[],
@@ -14,7 +14,8 @@ export function placesIn(
   const { round, results, entries = newest } = finale.round ? finale : practice;
   if (!round) return new Map();
   const all = Object.values(results).filter(({ bills }) => bills);
-  // A finale's places stay when someone leaves.
+  // A finale's ranks don't change when someone leaves, so a rank can exceed the number of results. Avoid "5th
+  // of 4".
   const of = Math.max(all.length, ...all.map(({ place = 0 }) => place));
   const shared = { of, standard: sumOf(round.bills), isFinale: round.isFinale };
   return new Map(

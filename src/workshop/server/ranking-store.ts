@@ -1,16 +1,17 @@
 /**
- * The rankings in class.sqlite. A practice result is part of its submission, so it goes when that's replaced. The finale
- * has its own copy of each plugin, which stays until the next finale, or until its author leaves.
+ * Stores the contest's rankings in class.sqlite. A practice result is a column of its submission, so a newer
+ * submission clears it. The finale has its own copy of each plugin, which stays until the next finale, or
+ * until its author leaves.
  */
 import type { DatabaseSync } from 'node:sqlite';
 import { type Round, type SavedRanking, type SavedRankings, withPlaces } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 import { inTransaction } from './transaction.ts';
 
-/** Where a ranking has its round, and its results. */
+/** Where each ranking is stored: the name of the setting with its round, and the table with its results. */
 const PRACTICE = { setting: 'round', table: 'submissions' };
 const FINALE = { setting: 'finale', table: 'finalists' };
-type Home = typeof FINALE;
+type RankingStorage = typeof FINALE;
 
 export class RankingStore {
   readonly #database: DatabaseSync;
@@ -29,12 +30,15 @@ export class RankingStore {
     return { practice: this.#read(PRACTICE), finale: finale.round ? { ...finale, entries } : finale };
   }
 
-  /** Replaces all results of the practice or the finale, or none of them. */
+  /** Atomically replaces all results of the practice or the finale. */
   write(ranking: SavedRanking): void {
     inTransaction(this.#database, () => this.#write(ranking));
   }
 
-  /** Replaces the finale's plugins with these. One that was already there keeps its result, if the clusters are the same. */
+  /**
+   * Replaces the finale's plugins with `entries`. A plugin that was already in it keeps its result, if the
+   * clusters and days are the same.
+   */
   startFinale(round: Round, entries: readonly Submission[]): void {
     const database = this.#database;
     const ids = JSON.stringify(entries.map(({ id }) => id));
@@ -51,7 +55,7 @@ export class RankingStore {
     });
   }
 
-  #read({ setting, table }: Home): SavedRanking {
+  #read({ setting, table }: RankingStorage): SavedRanking {
     const round = this.#database.prepare('SELECT value FROM settings WHERE name = ?').get(setting);
     const rows = this.#database.prepare(`SELECT id, result FROM ${table} WHERE result IS NOT NULL`).all();
     return {
@@ -62,10 +66,10 @@ export class RankingStore {
 
   #write(ranking: SavedRanking): void {
     const { round, results } = withPlaces(ranking);
-    const home = round?.isFinale ? FINALE : PRACTICE;
-    this.#database.prepare('REPLACE INTO settings VALUES (?, ?)').run(home.setting, JSON.stringify(round));
-    const update = this.#database.prepare(`UPDATE ${home.table} SET result = ? WHERE id = ?`);
-    for (const id of Object.keys({ ...this.#read(home).results, ...results }).map(Number))
+    const storage = round?.isFinale ? FINALE : PRACTICE;
+    this.#database.prepare('REPLACE INTO settings VALUES (?, ?)').run(storage.setting, JSON.stringify(round));
+    const update = this.#database.prepare(`UPDATE ${storage.table} SET result = ? WHERE id = ?`);
+    for (const id of Object.keys({ ...this.#read(storage).results, ...results }).map(Number))
       update.run(results[id] ? JSON.stringify(results[id]) : null, id);
   }
 }

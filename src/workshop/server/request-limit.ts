@@ -1,23 +1,26 @@
-/** How many requests a sender may make: a store of them that fills again with time. A sender is a token or an address. */
+/** A token bucket rate limiter, with one bucket per sender (a participant or an IP address). */
 
-/** A hundred people who join from one address reach neither of these. */
-const STORED_MAX = 200;
-const FILLED_A_SECOND = 50;
-/** Beyond these, the one that was quiet for longest is forgotten. */
+/** The burst size and the refill rate. They're enough for a hundred people who join from one IP address. */
+const BUCKET_CAPACITY = 200;
+const REFILL_PER_SECOND = 50;
+/** The most buckets to keep. Beyond this, the least recently used one is evicted. */
 const SENDERS_MAX = 2_000;
 
 export class RequestLimit {
-  readonly #stores = new Map<string, { left: number; at: number }>();
+  readonly #buckets = new Map<string, { left: number; at: number }>();
 
-  /** Whether the sender may make one more request now, in milliseconds of any clock that only goes on. */
+  /**
+   * Counts a request, and returns whether it's within the limit. `now` is a monotonic time in milliseconds.
+   */
   allows(sender: string, now: number): boolean {
-    const { left, at } = this.#stores.get(sender) ?? { left: STORED_MAX, at: now };
-    const filled = Math.min(STORED_MAX, left + ((now - at) / 1_000) * FILLED_A_SECOND);
-    const isAllowed = filled >= 1;
-    this.#stores.delete(sender);
-    this.#stores.set(sender, { left: isAllowed ? filled - 1 : filled, at: now });
-    const [quietest] = this.#stores.keys();
-    if (this.#stores.size > SENDERS_MAX && quietest !== undefined) this.#stores.delete(quietest);
+    const { left, at } = this.#buckets.get(sender) ?? { left: BUCKET_CAPACITY, at: now };
+    const available = Math.min(BUCKET_CAPACITY, left + ((now - at) / 1_000) * REFILL_PER_SECOND);
+    const isAllowed = available >= 1;
+    // Reinsert the sender, so that the Map stays ordered by last use.
+    this.#buckets.delete(sender);
+    this.#buckets.set(sender, { left: isAllowed ? available - 1 : available, at: now });
+    const [leastRecent] = this.#buckets.keys();
+    if (this.#buckets.size > SENDERS_MAX && leastRecent !== undefined) this.#buckets.delete(leastRecent);
     return isAllowed;
   }
 }

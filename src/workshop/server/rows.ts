@@ -1,4 +1,4 @@
-/** Looks up the rows that the room can move to, in the book's catalog and the instructor's mysteries. */
+/** Looks up an agenda row's step, question or task, in the book's catalog and the instructor's mysteries. */
 
 import { progressKey } from '../../explain/mystery-keys.ts';
 import { type Catalog, type CatalogQuestion, CONTEST } from '../agenda/catalog.ts';
@@ -16,7 +16,10 @@ export class Rows {
     this.#folder = folder;
   }
 
-  /** Undefined if there's no such row. Any other fields are dropped, because everyone can read a moment. */
+  /**
+   * Parses a request body as a `RoomMoment`, or returns undefined if there's no such row. Drops any other
+   * fields, because anyone can fetch the result.
+   */
   momentIn({ kind, id, isOpen }: Readonly<Record<string, unknown>>): RoomMoment | undefined {
     if (kind === 'pause' || kind === 'story' || kind === 'finale' || kind === 'end') return { kind };
     if (typeof id !== 'string') return undefined;
@@ -40,37 +43,46 @@ export class Rows {
         return step && { title: step.title, path: step.path };
       }
       case 'task':
-        return this.#task(moment.id);
+        return this.#findTaskLink(moment.id);
       case 'finale':
-        return this.#task(CONTEST);
+        return this.#findTaskLink(CONTEST);
       default:
         return undefined;
     }
   }
 
-  /** The part of a seat that's the same for everyone. */
+  /** Builds the part of a `Seat` that's the same for all participants. */
   describe(moment: RoomMoment): Seat {
     const question = this.questionOf(moment);
     return {
       moment,
       link: this.linkOf(moment),
-      question: question && asked(question, 'isOpen' in moment && moment.isOpen),
+      question: question && toAskedQuestion(question, 'isOpen' in moment && moment.isOpen),
       publicAddress: moment.kind === 'end' ? this.#catalog.publicAddress : undefined,
     };
   }
 
-  #task(id: string): RowLink | undefined {
+  #findTaskLink(id: string): RowLink | undefined {
     const task = this.#catalog.tasks.find((each) => each.id === id);
     if (task) {
       const { title, path, key, cell } = task;
       return { title, path, ...(key && { key }), ...(cell && { cell }) };
     }
-    const own = this.#folder.all.find((mystery) => `mysteries/${mystery.id}` === id);
-    return own && { title: own.title, path: `mysteries/play/#${own.id}/1`, key: progressKey(own.id) };
+    const instructorMystery = this.#folder.all.find((mystery) => `mysteries/${mystery.id}` === id);
+    return (
+      instructorMystery && {
+        title: instructorMystery.title,
+        path: `mysteries/play/#${instructorMystery.id}/1`,
+        key: progressKey(instructorMystery.id),
+      }
+    );
   }
 }
 
-function asked({ key, title, commands, choices, proof }: CatalogQuestion, isOpen: boolean): AskedQuestion {
+function toAskedQuestion(
+  { key, title, commands, choices, proof }: CatalogQuestion,
+  isOpen: boolean,
+): AskedQuestion {
   const answer = {
     right: choices.findIndex(({ isRight }) => isRight),
     reasons: choices.map(({ because }) => because),

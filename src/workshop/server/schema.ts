@@ -1,9 +1,12 @@
-/** The tables of class.sqlite, version by version. Tables and columns are only added, so an older server can still open the file. */
+/**
+ * The migrations of class.sqlite. Tables and columns are only ever added, so an older server can still open
+ * the file.
+ */
 import type { DatabaseSync } from 'node:sqlite';
 import { inTransaction } from './transaction.ts';
 
 const migrations: readonly string[] = [
-  // Files of version 1 have these tables, but no version number.
+  // IF NOT EXISTS is needed because version 1 files have these tables, but no `user_version`.
   `CREATE TABLE IF NOT EXISTS participants (
     number INTEGER PRIMARY KEY, token TEXT NOT NULL UNIQUE, name TEXT NOT NULL, joined INTEGER NOT NULL
   ) STRICT;
@@ -16,7 +19,8 @@ const migrations: readonly string[] = [
     cell TEXT NOT NULL, PRIMARY KEY (participant, cell)
   ) STRICT, WITHOUT ROWID;
   CREATE TABLE settings (name TEXT PRIMARY KEY, value TEXT NOT NULL) STRICT, WITHOUT ROWID;`,
-  // An ID is never used twice, so a page can remember what it knows about one. Some versions of Node cut TEXT at a NUL.
+  // AUTOINCREMENT never reuses an ID, so pages can cache by ID. `text` is a BLOB, because some versions of
+  // Node truncate TEXT at a NUL.
   `CREATE TABLE submissions (
     id INTEGER PRIMARY KEY AUTOINCREMENT,
     participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
@@ -29,7 +33,7 @@ const migrations: readonly string[] = [
   ALTER TABLE submissions ADD COLUMN verdict TEXT NOT NULL DEFAULT '';`,
   // The submission's bills or error in the ranking, as JSON.
   'ALTER TABLE submissions ADD COLUMN result TEXT;',
-  // The finale has a copy of each submission that's in it. A finale that was saved as the last ranking moves there.
+  // `finalists` has a copy of each submission in the finale. If the saved ranking is a finale, move it there.
   `CREATE TABLE finalists (
     id INTEGER PRIMARY KEY, participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
     cell TEXT NOT NULL, at INTEGER NOT NULL, text BLOB NOT NULL, task TEXT NOT NULL, verdict TEXT NOT NULL, result TEXT
@@ -38,7 +42,7 @@ const migrations: readonly string[] = [
   INSERT INTO finalists SELECT id, participant, cell, at, text, task, verdict, result FROM submissions
     WHERE result IS NOT NULL AND EXISTS (SELECT 1 FROM settings WHERE name = 'finale');
   UPDATE submissions SET result = NULL WHERE id IN (SELECT id FROM finalists);`,
-  // `question` is the name under which its answer is saved, and `choice` counts from 0.
+  // `question` is the question's key, such as `questions/2-gate/created`, and `choice` counts from 0.
   `CREATE TABLE votes (
     participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
     question TEXT NOT NULL, choice INTEGER NOT NULL, PRIMARY KEY (participant, question)

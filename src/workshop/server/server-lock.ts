@@ -13,7 +13,7 @@ export class ServerLock {
     database.exec('PRAGMA busy_timeout = 200');
   }
 
-  /** False if another server has the lock. */
+  /** Takes the lock. Returns false if another server has it. */
   acquire(): boolean {
     try {
       this.#database.exec('BEGIN IMMEDIATE');
@@ -24,7 +24,7 @@ export class ServerLock {
     }
   }
 
-  /** Where the server that has the lock listens. It's undefined until a server has announced it. */
+  /** The URL of the server that holds the lock. Undefined until a server has called `announce`. */
   get url(): string | undefined {
     if (!this.#database.prepare("SELECT 1 FROM sqlite_schema WHERE name = 'server'").get()) return undefined;
     return String(this.#database.prepare('SELECT url FROM server').get()?.['url']);
@@ -36,7 +36,8 @@ export class ServerLock {
       this.#database.prepare('INSERT INTO server VALUES (?)').run(`http://${host}:${port}/`);
       this.#database.exec('COMMIT; BEGIN IMMEDIATE');
     } catch {
-      // With a full disk, the instructor still needs the server to export the results.
+      // Ignore the error. Even with a full disk, the server must start so that the instructor can export the
+      // results.
     }
   }
 

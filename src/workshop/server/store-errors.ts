@@ -1,11 +1,13 @@
-/** What to do when SQLite can't use the class's file: wait if it's locked, and otherwise say why in one sentence. */
+/**
+ * Handles SQLite errors for class.sqlite: retries while it's locked, and explains other errors to the user.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const SQLITE_BUSY = 5;
 const RETRY_MS = 50;
 
-/** By SQLite's primary result code. */
-const sentences: Readonly<Record<number, string>> = {
+/** The error message for each of SQLite's primary result codes that concern the file. */
+const errorMessages: Readonly<Record<number, string>> = {
   [SQLITE_BUSY]: 'Another program on the instructor’s computer has locked class.sqlite.',
   8: 'class.sqlite on the instructor’s computer is read-only, or it has been moved.',
   10: 'The instructor’s computer can’t write to its disk, which may be full or unplugged.',
@@ -19,15 +21,18 @@ const codeOf = (error: unknown): number => Number((error as { errcode?: number }
 
 export const isLocked = (error: unknown): boolean => codeOf(error) === SQLITE_BUSY;
 
-/** Undefined if the error isn't about the file. */
-export const troubleWithFile = (error: unknown): string | undefined => sentences[codeOf(error)];
+/** Returns a message for an SQLite error about the database file, or undefined for any other error. */
+export const troubleWithFile = (error: unknown): string | undefined => errorMessages[codeOf(error)];
 
-/** SQLite's own busy timeout would block the process, and nobody would get a page in the meantime. */
-export async function whenUnlocked<T>(use: () => T, waitMs = 5_000): Promise<T> {
+/**
+ * Calls `operation`, and retries for up to `waitMs` while the database is locked. SQLite's own busy timeout
+ * would block the process, which couldn't serve pages in the meantime.
+ */
+export async function whenUnlocked<T>(operation: () => T, waitMs = 5_000): Promise<T> {
   const deadline = performance.now() + waitMs;
   for (;;) {
     try {
-      return use();
+      return operation();
     } catch (error) {
       if (!isLocked(error) || performance.now() > deadline) throw error;
       await sleep(RETRY_MS);

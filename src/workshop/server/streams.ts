@@ -1,15 +1,18 @@
-/** The responses that stay open, one for each visible tab of a participant. They carry server-sent events. */
+/** Manages the open server-sent event streams, one for each visible tab of a participant. */
 import type { ServerResponse } from 'node:http';
 import { HEARTBEAT_MS, type Seat } from '../protocol/room.ts';
 
-/** A phone that loses its network doesn't close its stream, so the oldest makes way. */
-const STREAMS_OF_A_PARTICIPANT_MAX = 6;
+/**
+ * Above this limit, a participant's oldest stream is closed. A phone that loses its network never closes its
+ * own.
+ */
+const STREAMS_PER_PARTICIPANT_MAX = 6;
 
 interface Stream {
   readonly number: number;
   readonly response: ServerResponse;
-  /** The last event. */
-  sent: string;
+  /** The last event that was sent, for skipping duplicates. */
+  lastEvent: string;
 }
 
 export class Streams {
@@ -17,28 +20,28 @@ export class Streams {
 
   add(number: number, response: ServerResponse, seat: Seat): void {
     if (response.destroyed) return;
-    const stream = { number, response, sent: '' };
+    const stream = { number, response, lastEvent: '' };
     const heartbeat = setInterval(() => this.#open.has(stream) && response.write(':\n\n'), HEARTBEAT_MS);
     response.on('close', () => {
       clearInterval(heartbeat);
       this.#open.delete(stream);
     });
     this.#open.add(stream);
-    for (const old of this.#of(number).slice(0, -STREAMS_OF_A_PARTICIPANT_MAX)) this.#end(old);
+    for (const old of this.#streamsOf(number).slice(0, -STREAMS_PER_PARTICIPANT_MAX)) this.#end(old);
     send(stream, seat);
   }
 
-  /** Sends each seat that has changed. Without a `number`, that's for everyone. */
+  /** Sends participant `number` (by default, everyone) their `Seat`, if it has changed. */
   tell(seatOf: (number: number) => Seat, number?: number): void {
-    for (const stream of this.#of(number)) send(stream, seatOf(stream.number));
+    for (const stream of this.#streamsOf(number)) send(stream, seatOf(stream.number));
   }
 
-  /** Without a `number`, it ends everyone's. */
+  /** Closes the streams of participant `number`, or by default everyone's. */
   end(number?: number): void {
-    for (const stream of this.#of(number)) this.#end(stream);
+    for (const stream of this.#streamsOf(number)) this.#end(stream);
   }
 
-  #of(number: number | undefined): Stream[] {
+  #streamsOf(number: number | undefined): Stream[] {
     return [...this.#open].filter((stream) => number === undefined || stream.number === number);
   }
 
@@ -50,6 +53,6 @@ export class Streams {
 
 function send(stream: Stream, seat: Seat): void {
   const event = `data: ${JSON.stringify(seat)}\n\n`;
-  if (event !== stream.sent) stream.response.write(event);
-  stream.sent = event;
+  if (event !== stream.lastEvent) stream.response.write(event);
+  stream.lastEvent = event;
 }

@@ -1,10 +1,10 @@
-/** The votes in class.sqlite. A participant has one for each question, and it's on the disk when `cast` returns. */
+/** Stores votes in class.sqlite, one per participant and question. A vote is on disk when `cast` returns. */
 import type { DatabaseSync } from 'node:sqlite';
 import { inTransaction } from './transaction.ts';
 
 interface Vote {
   readonly participant: number;
-  /** The name under which the question's answer is saved. */
+  /** The question's key, such as `questions/2-gate/created`. */
   readonly question: string;
   readonly choice: number;
 }
@@ -16,7 +16,10 @@ export class VoteStore {
     this.#database = database;
   }
 
-  /** A vote also counts as an answer on the question's own page would. So a wrong one isn't noted after a right one. */
+  /**
+   * Saves a vote, and counts it like an answer on the question's page. A right vote goes into `solved`. A
+   * wrong one goes into `used_solutions`, unless the question is already solved.
+   */
   cast({ participant, question, choice }: Vote, isRight: boolean, now: number): void {
     const run = (statement: string, ...values: (number | string)[]): unknown =>
       this.#database.prepare(statement).run(participant, question, ...values);
@@ -30,7 +33,7 @@ export class VoteStore {
     });
   }
 
-  /** Each voter's choice, by their number. */
+  /** Returns the votes on a question, as a map from participant number to choice index. */
   on(question: string): Map<number, number> {
     const rows = this.#database
       .prepare('SELECT participant, choice FROM votes WHERE question = ?')

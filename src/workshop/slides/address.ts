@@ -1,18 +1,21 @@
-/** Where the room finds the book. */
+/** Determines the book's URL that the slides show to participants. */
 import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
 import type { SlideProps } from './slide-props.ts';
 
 export const bookFolder: URL = new URL('../', runtimeFolder);
 
-const ONLY_HERE = /^(?:|(?:.*\.)?localhost|127(?:\.\d+){3}|\[::1\]|0\.0\.0\.0)$/;
+const LOCAL_HOSTNAME = /^(?:|(?:.*\.)?localhost|127(?:\.\d+){3}|\[::1\]|0\.0\.0\.0)$/;
 
-/** Undefined if the book has no address that works on another computer. */
+/**
+ * Returns the class server's URL, or else this copy's. If this copy only works on this computer, returns the
+ * published book's URL, which may be undefined.
+ */
 export const addressOf = (
   { room, catalog }: Pick<SlideProps, 'room' | 'catalog'>,
   folder = bookFolder,
 ): string | undefined =>
   room?.address ||
-  (folder.protocol === 'file:' || ONLY_HERE.test(folder.hostname) ? catalog.publicAddress : folder.href);
+  (folder.protocol === 'file:' || LOCAL_HOSTNAME.test(folder.hostname) ? catalog.publicAddress : folder.href);
 
-/** An address as people type it. */
+/** Shortens a URL for typing, by removing `http(s)://` and the trailing slash. */
 export const shortAddress = (address: string): string => address.replace(/^https?:\/\/|\/$/g, '');

@@ -1,4 +1,4 @@
-/** A page of the book's answer to a task. */
+/** The slide that shows one page of the book's answer to a task. */
 import type { VNode } from 'preact';
 import { IndentedText } from '../../browser/base/code/lines.tsx';
 import type { CatalogTask } from '../agenda/catalog.ts';

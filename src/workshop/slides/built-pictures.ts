@@ -1,4 +1,4 @@
-/** Loads what the build has run for the slides' pictures. */
+/** Loads the data for the slides' pictures, which is generated at build time. */
 import { useEffect, useState } from 'preact/hooks';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
@@ -9,15 +9,15 @@ import type { Story } from '../../explain/story/story.ts';
 import type { Catalog } from '../agenda/catalog.ts';
 import { bookFolder } from './address.ts';
 
-/** What's in `class/pictures.json`. */
+/** The contents of `class/pictures.json`. */
 export interface BuiltPictures {
   readonly steps: Readonly<Record<string, BuiltStep>>;
-  /** In the order of the plain Pod's story. */
+  /** The text of each scene in the default story (`stories/pod.json`), in playback order. */
   readonly scenes: readonly SceneText[];
 }
 
 export interface BuiltStep {
-  /** The text of its card. */
+  /** The source code of the step's program. */
   readonly program: string;
   readonly scene: Scene;
   readonly whatIfs: readonly BuiltWhatIf[];
@@ -27,23 +27,24 @@ export interface SceneText {
   readonly id: string;
   readonly title: string;
   readonly tone: Tone;
-  /** Backticks mark code, and `**` marks bold words. */
+  /** The scene's text, with minimal Markdown: backticks for code and `**` for bold. */
   readonly paragraphs: readonly string[];
 }
 
-const files = new Map<string, Promise<unknown>>();
+const fetchCache = new Map<string, Promise<unknown>>();
 
-/** Fetches a file once. After a failure, the next call tries again. */
-function load<Content>(path: string): Promise<Content> {
-  const loading = files.get(path) ?? fetch(new URL(path, bookFolder)).then((response) => response.json());
-  files.set(path, loading);
-  loading.catch(() => files.delete(path));
+/** Fetches a JSON file and caches the result. Failures aren't cached, so the next call tries again. */
+function fetchJson<Content>(path: string): Promise<Content> {
+  const loading =
+    fetchCache.get(path) ?? fetch(new URL(path, bookFolder)).then((response) => response.json());
+  fetchCache.set(path, loading);
+  loading.catch(() => fetchCache.delete(path));
   return loading as Promise<Content>;
 }
 
-export const loadPictures = (): Promise<BuiltPictures> => load('class/pictures.json');
+export const loadPictures = (): Promise<BuiltPictures> => fetchJson('class/pictures.json');
 
-export const loadStory = (): Promise<Story> => load('stories/pod.json');
+export const loadStory = (): Promise<Story> => fetchJson('stories/pod.json');
 
 export async function loadStep(id: string): Promise<BuiltStep & { readonly closeUp: CloseUp }> {
   const [closeUp, { steps }] = await Promise.all([loadCloseUp(id), loadPictures()]);
@@ -52,19 +53,22 @@ export async function loadStep(id: string): Promise<BuiltStep & { readonly close
   return { ...built, closeUp };
 }
 
-/** Afterward, the slides don't need the server. */
+/**
+ * Preloads the data and code for all pictures, so that the slides keep working without the server. Anything
+ * that fails to load is skipped.
+ */
 export async function loadAllPictures({ steps }: Catalog): Promise<void> {
   await Promise.allSettled([loadPictures(), loadStory()]);
   for (const { id } of steps) await Promise.allSettled([loadCloseUp(id)]);
 }
 
-/** Calls `start` when the component first appears. */
-export function useLoaded<Value>(start: () => Promise<Value>): { value?: Value; trouble?: string } {
-  const [loaded, setLoaded] = useState<{ value?: Value; trouble?: string }>({});
+/** Calls `start` once, on mount. Returns `{}` while loading, and then the value or an error message. */
+export function useLoaded<Value>(start: () => Promise<Value>): { value?: Value; error?: string } {
+  const [loaded, setLoaded] = useState<{ value?: Value; error?: string }>({});
   useEffect(() => {
     start().then(
       (value) => setLoaded({ value }),
-      () => setLoaded({ trouble: 'Couldn’t load the picture. Check your connection and reload.' }),
+      () => setLoaded({ error: 'Couldn’t load the picture. Check your connection and reload.' }),
     );
   }, []);
   return loaded;

@@ -1,4 +1,7 @@
-/** A program in the projector view of its own page. That page is in a frame, because leaving this one would end full screen. */
+/**
+ * Shows a program over a slide, by embedding its page's projector view in an iframe. Navigating to that page
+ * would end full screen.
+ */
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { leadToPage } from '../../browser/base/dom/page-address.ts';
@@ -11,16 +14,16 @@ export function CodeFrame(props: SlideProps & { readonly path: string }): VNode 
   const frame = useRef<HTMLIFrameElement>(null);
   useEffect(() => {
     if (!frame.current) return;
-    const pressAgain = ({ source, data }: MessageEvent<PassedKey>): void => {
+    const redispatchKey = ({ source, data }: MessageEvent<PassedKey>): void => {
       if (source === frame.current?.contentWindow && typeof data?.key === 'string')
         document.body.dispatchEvent(
           new KeyboardEvent('keydown', { key: data.key, bubbles: true, cancelable: true }),
         );
     };
-    addEventListener('message', pressAgain);
+    addEventListener('message', redispatchKey);
     return () => {
-      removeEventListener('message', pressAgain);
-      // The frame had the keyboard.
+      removeEventListener('message', redispatchKey);
+      // Take the keyboard focus back from the iframe.
       focus();
     };
   }, []);

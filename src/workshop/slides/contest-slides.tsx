@@ -1,4 +1,7 @@
-/** The contest's last call and its rankings. Without a class server, people compare their own totals. */
+/**
+ * The slides for the contest's last call and rankings. Without a class server, people compare their totals
+ * aloud.
+ */
 import type { VNode } from 'preact';
 import { CONTEST } from '../agenda/catalog.ts';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
@@ -19,10 +22,10 @@ export function LastCallSlide(props: SlideProps): VNode {
               that you haven’t seen.
             </p>
           </div>
-          <Progress count={room.plugins} of={room.joined} words="have sent a plugin" />
+          <Progress count={room.plugins} of={room.joined} label="have sent a plugin" />
         </>
       ) : (
-        <WayToContest {...props} />
+        <ContestDirections {...props} />
       )}
     </SlideFrame>
   );
@@ -43,12 +46,12 @@ export function RankingSlide(props: SlideProps & { readonly isFinale: boolean })
         Compare the totals on your Score workbench. {isFinale ? 'Who has won?' : 'Who pays the least so far?'}
       </p>
       <p>Call out your total for the three clusters. If yours is lower, raise your hand.</p>
-      <WayToContest {...props} />
+      <ContestDirections {...props} />
     </SlideFrame>
   );
 }
 
-function WayToContest(props: SlideProps): VNode {
+function ContestDirections(props: SlideProps): VNode {
   const task = props.catalog.tasks.find(({ id }) => id === CONTEST);
   return <p>{task && <WayThere {...props} task={task} />}</p>;
 }

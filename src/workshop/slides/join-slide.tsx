@@ -1,4 +1,4 @@
-/** The first slide, which latecomers get again: the address, its QR code, and the head count. */
+/** The first slide: the book's URL, its QR code, and the head count. It can be shown again for latecomers. */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { scriptOf } from '../../browser/pictures/world/story/frame.ts';

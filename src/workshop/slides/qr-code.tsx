@@ -1,4 +1,6 @@
-/** An address for a phone's camera. It's black on white in both themes, because some cameras can't read the reverse. */
+/**
+ * Draws a URL as a QR code. It's black on white in both themes, because some cameras can't read the reverse.
+ */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { encode } from 'uqr';

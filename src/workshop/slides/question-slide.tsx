@@ -1,4 +1,7 @@
-/** A chapter's question, then its votes, and then its answer. Without a class server, the vote is a show of hands. */
+/**
+ * The three slides of a quiz question: question, votes and answer. Without a class server, people raise their
+ * hands.
+ */
 import type { VNode } from 'preact';
 import { Words } from '../../browser/base/code/words.tsx';
 import type { CatalogQuestion, PrintedCommand } from '../agenda/catalog.ts';

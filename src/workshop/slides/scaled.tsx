@@ -1,4 +1,6 @@
-/** Enlarges content whose sizes are in px and rem. Inside, 16 px are as large as this box's font size. */
+/**
+ * Enlarges content whose sizes are in px and rem. The scale factor is this box's font size divided by 16 px.
+ */
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import { useSize } from '../../browser/base/dom/use-size.ts';

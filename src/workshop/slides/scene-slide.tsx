@@ -1,4 +1,7 @@
-/** A scene of the story, with the title page's text. What the instructor touches in it lasts until the next slide. */
+/**
+ * The slide for one scene of the title page's story. The instructor's changes in the picture last until the
+ * next slide.
+ */
 import type { VNode } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
 import { Words } from '../../browser/base/code/words.tsx';
@@ -15,36 +18,40 @@ import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
 import { returnKeys, useMovingPointer } from './use-pointer.ts';
 
-/** The story with an intervention, or a sentence while there is none to show. */
-type Trial = { readonly scene: number; readonly story?: Story; readonly words?: string };
+/**
+ * A rerun of the story with the instructor's change. `message` is set while it's running, or if it failed.
+ */
+type Rerun = { readonly scene: number; readonly story?: Story; readonly message?: string };
 
 export function SceneSlide(props: SlideProps & { readonly scene: number }): VNode {
   const { catalog, scene, isPreview } = props;
-  const { value: [plain, built] = [], trouble } = useLoaded(() => Promise.all([loadStory(), loadPictures()]));
-  const [lastTrial, setTrial] = useState<Trial>();
-  if (lastTrial && lastTrial.scene !== scene) setTrial(undefined);
-  const trial = lastTrial?.scene === scene ? lastTrial : undefined;
-  const story = trial?.story ?? plain;
+  const { value: [defaultStory, built] = [], error } = useLoaded(() =>
+    Promise.all([loadStory(), loadPictures()]),
+  );
+  const [lastRerun, setRerun] = useState<Rerun>();
+  if (lastRerun && lastRerun.scene !== scene) setRerun(undefined);
+  const rerun = lastRerun?.scene === scene ? lastRerun : undefined;
+  const story = rerun?.story ?? defaultStory;
   const script = useMemo(() => story && scriptOf(story), [story]);
   const text = built?.scenes[scene];
   const box = useRef<HTMLDivElement>(null);
   const isPointing = useMovingPointer(!isPreview);
 
-  const touch = async ({ leadsTo }: Handle): Promise<void> => {
-    if (leadsTo.length === 0) return setTrial(undefined);
-    setTrial({ ...trial, scene, words: 'Running it again…' });
-    const told = await tell(box.current as Element, leadsTo).catch(() => undefined);
-    setTrial(told ? { scene, story: told } : { scene, words: 'Couldn’t run this story.' });
+  const handleTouch = async ({ leadsTo }: Handle): Promise<void> => {
+    if (leadsTo.length === 0) return setRerun(undefined);
+    setRerun({ ...rerun, scene, message: 'Running it again…' });
+    const changedStory = await runStory(box.current as Element, leadsTo).catch(() => undefined);
+    setRerun(changedStory ? { scene, story: changedStory } : { scene, message: 'Couldn’t run this story.' });
   };
   const picture = (
     <div class="slide-picture" ref={box} data-pointing={isPointing || undefined} onClickCapture={returnKeys}>
       {script && text && (
-        <SceneWorld script={script} scene={text.id} onTouch={isPreview ? undefined : touch} />
+        <SceneWorld script={script} scene={text.id} onTouch={isPreview ? undefined : handleTouch} />
       )}
-      {trouble && <p class="slide-caption">{trouble}</p>}
+      {error && <p class="slide-caption">{error}</p>}
     </div>
   );
-  const result = trial?.words ?? (trial?.story && resultOf(trial.story, text?.id));
+  const result = rerun?.message ?? (rerun?.story && describeSceneResult(rerun.story, text?.id));
   return (
     <SlideFrame of={props} look="scene" picture={picture}>
       <Title text={catalog.scenes[scene] ?? ''} />
@@ -69,13 +76,13 @@ export function SceneSlide(props: SlideProps & { readonly scene: number }): VNod
   );
 }
 
-async function tell(element: Element, interventions: Handle['leadsTo']): Promise<Story | undefined> {
+async function runStory(element: Element, interventions: Handle['leadsTo']): Promise<Story | undefined> {
   const { runInSandbox } = await import('../../browser/pages/story/run-in-sandbox.ts');
   const { told } = await runInSandbox(element, { input: plainPod.input, programs: {}, interventions });
   return told && 'story' in told ? told.story : undefined;
 }
 
-function resultOf(story: Story, id: string | undefined): string | undefined {
+function describeSceneResult(story: Story, id: string | undefined): string | undefined {
   const scene = story.scenes.find((each) => each.id === id);
   return scene && Object.values(resultIn(story, scene)).join(' ').trim();
 }

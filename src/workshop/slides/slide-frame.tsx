@@ -1,4 +1,4 @@
-/** What all slides have: words that shrink until they fit, and a last row with the book's address. */
+/** The layout that all slides share: text that shrinks until it fits, and a footer with the book's URL. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Words } from '../../browser/base/code/words.tsx';
@@ -8,26 +8,26 @@ import type { SlideProps } from './slide-props.ts';
 
 interface Props {
   readonly of: SlideProps;
-  /** Picks the slide's styles. */
+  /** The `data-look` attribute, which selects the slide's styles. */
   readonly look: string;
-  /** Goes next to the address. */
+  /** Content for the footer, next to the URL. */
   readonly status?: ComponentChildren;
   readonly picture?: ComponentChildren;
   readonly children: ComponentChildren;
 }
 
 export function SlideFrame({ of, look, status, picture, children }: Props): VNode {
-  const words = useRef<HTMLDivElement>(null);
+  const textBox = useRef<HTMLDivElement>(null);
   const address = look === 'join' ? undefined : addressOf(of);
-  useSize(words);
+  useSize(textBox);
   useLayoutEffect(() => {
-    const refit = (): void => void (words.current && fit(words.current));
+    const refit = (): void => void (textBox.current && shrinkToFit(textBox.current));
     refit();
     if (document.fonts.status === 'loading') void document.fonts.ready.then(refit);
   });
   return (
     <section class="slide" data-look={look}>
-      <div class="slide-words" ref={words}>
+      <div class="slide-words" ref={textBox}>
         {children}
       </div>
       {picture}
@@ -43,17 +43,21 @@ export function SlideFrame({ of, look, status, picture, children }: Props): VNod
   );
 }
 
-/** From 1 down to 0.5, only large type shrinks. Below that, the smallest type does too (slide.css). */
-const FITS = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.45, 0.4, 0.35, 0.3, 0.25, 0.2, 0.15, 0.1];
+/**
+ * The values of `--fit` to try. Down to 0.5, only large text shrinks. Below that, all text does (see
+ * slide.css).
+ */
+const FIT_SCALES = [1, 0.9, 0.8, 0.7, 0.6, 0.5, 0.45, 0.4, 0.35, 0.3, 0.25, 0.2, 0.15, 0.1];
 
-function fit(words: HTMLElement): void {
-  for (const share of FITS) {
-    words.style.setProperty('--fit', String(share));
-    if (words.scrollHeight <= words.clientHeight + 1 && words.scrollWidth <= words.clientWidth + 1) return;
+function shrinkToFit(textBox: HTMLElement): void {
+  for (const scale of FIT_SCALES) {
+    textBox.style.setProperty('--fit', String(scale));
+    if (textBox.scrollHeight <= textBox.clientHeight + 1 && textBox.scrollWidth <= textBox.clientWidth + 1)
+      return;
   }
 }
 
-/** A text of the catalog or of an agenda. */
+/** Draws text as paragraphs. Blank lines separate them, and backticks mark code. */
 export const Paragraphs = ({ text, ...rest }: { readonly text: string; readonly class?: string }): VNode => (
   <>
     {text.split(/\n\s*\n/).map((paragraph, index) => (

@@ -1,4 +1,7 @@
-/** Everything that a slide is drawn from. The whole room reads a slide, so it gets no notes, and nobody's errors. */
+/**
+ * The props for drawing a slide. The whole room sees it, so they exclude speaker notes and participants'
+ * errors.
+ */
 
 import type { VNode } from 'preact';
 import type { Catalog } from '../agenda/catalog.ts';
@@ -7,42 +10,42 @@ import type { Slide } from '../agenda/slides.ts';
 export interface SlideProps {
   readonly catalog: Catalog;
   readonly agendaTitle: string;
-  /** The title of the slide's row. */
+  /** The title of the slide's agenda row. */
   readonly title: string;
   readonly slide: Slide;
   readonly overlay: Overlay | undefined;
   /** The instructor's line for the join slide, such as the Wi-Fi's name. */
   readonly joinLine: string;
-  /** The time that the row has left. It's never negative. */
+  /** The time left for the agenda row. It's never negative. */
   readonly secondsLeft: number;
   /** How many of a task's hints the instructor has revealed. */
   readonly hintsShown: number;
-  /** Undefined without a class server. */
+  /** Live data about the class. Undefined without a class server. */
   readonly room: RoomCounts | undefined;
-  /** True for the small copy in the presenter, which has no frames and no controls. */
+  /** Whether this is the presenter's small preview, which has no iframes and no controls. */
   readonly isPreview: boolean;
 }
 
-/** What covers the slide until the next Next, Back or Escape. */
+/** Content that covers the slide until the instructor presses Next, Back or Escape. */
 export type Overlay =
   | { readonly kind: 'join' }
-  /** Next first goes through its pages, which count from 0. */
+  /** The book's answer to a task. Next goes through its pages (counted from 0) before closing it. */
   | { readonly kind: 'answer'; readonly page?: number }
   /** A page of the book in its projector view, such as `3-handoff/score/#projector/steps/score.ts` or `…#submission/12`. */
   | { readonly kind: 'code'; readonly path: string };
 
 export interface RoomCounts {
-  /** Where people can join. */
+  /** The URL at which participants can join. */
   readonly address: string;
   readonly joined: number;
   /** How many are done with the current task. */
   readonly done: number;
-  /** For each choice of the current question. */
+  /** The number of votes for each choice of the current question. */
   readonly votes: readonly number[];
   /** How many have sent a plugin for the contest. */
   readonly plugins: number;
-  /** The newest ranking, drawn. */
+  /** The contest's rendered leaderboard. */
   readonly board: VNode;
-  /** The names in the finale's first place. Empty until it has run. */
+  /** The names of the finale's winners (several in a tie). Empty until the finale has run. */
   readonly winners: readonly string[];
 }

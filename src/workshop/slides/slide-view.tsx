@@ -1,4 +1,4 @@
-/** A slide, or what covers it. It fills its parent's box, and scales with it. */
+/** Draws the current slide or its overlay, scaled to fill the parent element. */
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
 import { AnswerSlide } from './answer-slide.tsx';
@@ -22,10 +22,10 @@ export function SlideView(props: SlideProps): VNode {
   useEffect(() => {
     if (!isPreview) void loadAllPictures(catalog);
   }, [catalog, isPreview]);
-  return <div class="slide-box">{overlayOf(props) ?? contentOf(props)}</div>;
+  return <div class="slide-box">{renderOverlay(props) ?? renderSlide(props)}</div>;
 }
 
-function overlayOf(props: SlideProps): VNode | undefined {
+function renderOverlay(props: SlideProps): VNode | undefined {
   const { overlay, slide } = props;
   if (overlay?.kind === 'join') return <JoinSlide {...props} />;
   if (overlay?.kind === 'code') return <CodeFrame key={overlay.path} {...props} path={overlay.path} />;
@@ -33,7 +33,7 @@ function overlayOf(props: SlideProps): VNode | undefined {
   return <AnswerSlide {...props} task={slide.task} page={overlay.page ?? 0} />;
 }
 
-function contentOf(props: SlideProps): VNode {
+function renderSlide(props: SlideProps): VNode {
   const { slide } = props;
   switch (slide.kind) {
     case 'join':

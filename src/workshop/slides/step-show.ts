@@ -1,4 +1,7 @@
-/** Moves a step's picture from slide to slide. Its controls change a copy of the book's program, until the next slide. */
+/**
+ * Controls a step's picture across its slides. The picture's controls edit a temporary copy of the book's
+ * program, which is discarded at the next slide.
+ */
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import type { Display } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
@@ -28,7 +31,7 @@ export class StepShow {
     this.closeUp = built.closeUp;
     this.#built = built;
     this.#store = store;
-    this.state = this.#state = signal(this.#copyOf(undefined));
+    this.state = this.#state = signal(this.#createState(undefined));
     this.playback = createPlayback(
       this.closeUp,
       computed(() => this.state.value.scene.value),
@@ -36,30 +39,35 @@ export class StepShow {
     );
   }
 
-  /** Only Next plays the way to a slide. Anything else cuts to it. */
+  /**
+   * Shows a slide's picture. Only animates when advancing from the slide just before it, and otherwise jumps.
+   */
   show(slide: StepMoment): void {
     const isNext = this.#shown?.row === slide.row && this.#shown.part + 1 === slide.part;
     const isChanged = this.state.peek().hasRun.peek();
     this.#shown = slide;
-    this.#state.value = this.#copyOf(this.#whatIfOf(slide));
-    const plays = isNext && !isChanged && slide.kind !== 'guess';
+    this.#state.value = this.#createState(this.#whatIfOf(slide));
+    const shouldAnimate = isNext && !isChanged && slide.kind !== 'guess';
     this.playback.show(
       slide.kind === 'stop' ? slide.step.stops[slide.stop] : undefined,
-      plays ? 'move' : 'cut',
+      shouldAnimate ? 'move' : 'cut',
     );
   }
 
-  /** A guess starts from the book's run, or from the what-if before it if it keeps all of that one's values. */
+  /**
+   * Returns the what-if whose run a slide shows, or undefined for the book's default run. A `guess` slide
+   * shows the previous what-if, if the new one includes all of that one's settings.
+   */
   #whatIfOf(slide: StepMoment): BuiltWhatIf | undefined {
     if (slide.kind === 'stop') return undefined;
-    const [before, own] = [this.#built.whatIfs[slide.whatIf - 1], this.#built.whatIfs[slide.whatIf]];
-    if (slide.kind === 'outcome') return own;
-    const isKept = ([name, value]: [string, Setting]): boolean =>
-      [value].flat().every((item) => [own?.set[name]].flat().includes(item));
-    return Object.entries(before?.set ?? {}).every(isKept) ? before : undefined;
+    const [previous, current] = [this.#built.whatIfs[slide.whatIf - 1], this.#built.whatIfs[slide.whatIf]];
+    if (slide.kind === 'outcome') return current;
+    const isInCurrent = ([name, value]: [string, Setting]): boolean =>
+      [value].flat().every((item) => [current?.set[name]].flat().includes(item));
+    return Object.entries(previous?.set ?? {}).every(isInCurrent) ? previous : undefined;
   }
 
-  #copyOf(whatIf: BuiltWhatIf | undefined): CloseUpState {
+  #createState(whatIf: BuiltWhatIf | undefined): CloseUpState {
     const [{ closeUp }, store, key] = [this, this.#store, `#slide-${++this.#copies}`];
     const original = withSettings(this.#built.program, whatIf?.set ?? {}, closeUp.settings);
     let code = original;

@@ -1,4 +1,7 @@
-/** A step's picture at one of its stops, or before and after one of its what-ifs. */
+/**
+ * The slide with a step's picture, at one of the animation's stops, or before or after a "What if …?"
+ * experiment.
+ */
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo } from 'preact/hooks';
 import { Controls, WithSettings } from '../../browser/pictures/close-ups/frame.tsx';
@@ -18,23 +21,23 @@ import { returnKeys, useMovingPointer } from './use-pointer.ts';
 
 type Props = SlideProps & { readonly slide: StepMoment };
 
-/** All slides share one sandbox. */
+/** The runtimes, created on first use, so that all slides share one sandbox. */
 let runtimes: Runtimes | undefined;
 
 export function StepSlide(props: Props): VNode {
   const { title, slide, isPreview } = props;
-  const { value: built, trouble } = useLoaded(() => loadStep(slide.step.id));
+  const { value: built, error } = useLoaded(() => loadStep(slide.step.id));
   const store = useMemo(() => new PageStore((runtimes ??= new Runtimes(fetchAssets(runtimeFolder)))), []);
   const show = useMemo(() => built && new StepShow(built, store), [built]);
   useLayoutEffect(() => show?.show(slide), [show, slide.row, slide.part]);
   useEffect(() => () => store.end(), []);
   const isPointing = useMovingPointer(!isPreview);
-  // If this fails, the first run says why.
+  // Warm up the sandbox when the pointer moves. Ignore errors, because the first run reports them.
   useEffect(() => void (isPointing && store.runtimes.warm().catch(() => {})), [isPointing]);
 
   const picture = (
     <div class="slide-picture" data-tone={show?.closeUp.ground} data-pointing={isPointing || undefined}>
-      {show ? <Picture {...props} show={show} /> : <p class="slide-caption">{trouble}</p>}
+      {show ? <Picture {...props} show={show} /> : <p class="slide-caption">{error}</p>}
     </div>
   );
   if (slide.kind === 'stop')

@@ -1,4 +1,4 @@
-/** A task: what to do, how to get there, how to get help, and how far the room has come. */
+/** The slide for a task: what to do, where to find it, how to get help, and how many people are done. */
 import type { VNode } from 'preact';
 import { Words } from '../../browser/base/code/words.tsx';
 import { type CatalogTask, CONTEST } from '../agenda/catalog.ts';
@@ -48,14 +48,15 @@ export function TaskSlide(props: Props): VNode {
           </p>
         )}
       </div>
-      {room && isContest && <Progress count={room.plugins} of={room.joined} words="have sent a plugin" />}
-      {room && task.key && <Progress count={room.done} of={room.joined} words="are done" />}
+      {room && isContest && <Progress count={room.plugins} of={room.joined} label="have sent a plugin" />}
+      {room && task.key && <Progress count={room.done} of={room.joined} label="are done" />}
     </SlideFrame>
   );
 }
 
-/** The most characters that a slide sets as a headline, and the most that leave room for hints. */
+/** The longest task text that's shown as a headline, in characters. */
 const HEADLINE_MAX = 220;
+/** A text with more characters is cut to its first paragraph, to leave room for hints. */
 const TEXT_MAX = 600;
 
 function Assignment({ text }: { readonly text: string }): VNode {
@@ -92,13 +93,13 @@ export function WayThere(props: Props): VNode {
 interface ProgressProps {
   readonly count: number;
   readonly of: number;
-  readonly words: string;
+  readonly label: string;
 }
 
-export const Progress = ({ count, of, words }: ProgressProps): VNode => (
+export const Progress = ({ count, of, label }: ProgressProps): VNode => (
   <p class="slide-progress">
     <span>
-      <b>{count}</b> of {Math.max(count, of)} {words}
+      <b>{count}</b> of {Math.max(count, of)} {label}
     </span>
     <Bar share={count / Math.max(1, of)} />
   </p>

@@ -1,13 +1,13 @@
-/** A picture's controls only appear while someone uses the pointer. */
+/** Pointer helpers for the controls of a slide's picture, which only appear while the pointer is in use. */
 import { useEffect, useState } from 'preact/hooks';
 
 const REST_MS = 4_000;
 
-/** True from a move of the pointer until it has rested for a few seconds. */
-export function useMovingPointer(isWanted: boolean): boolean {
+/** Returns whether the pointer has moved or been pressed in the last few seconds. */
+export function useMovingPointer(isEnabled: boolean): boolean {
   const [isMoving, setMoving] = useState(false);
   useEffect(() => {
-    if (!isWanted) return;
+    if (!isEnabled) return;
     const listening = new AbortController();
     let timer: ReturnType<typeof setTimeout> | undefined;
     const move = (): void => {
@@ -20,11 +20,14 @@ export function useMovingPointer(isWanted: boolean): boolean {
       listening.abort();
       clearTimeout(timer);
     };
-  }, [isWanted]);
+  }, [isEnabled]);
   return isMoving;
 }
 
-/** A control that kept the focus after a click would take the clicker's keys. Page Down moves a slider, for example. */
+/**
+ * Removes the focus from a control after a mouse click, so that it doesn't capture the clicker's keys. For
+ * example, Page Down would move a focused slider.
+ */
 export function returnKeys({ detail }: MouseEvent): void {
   if (detail > 0 && document.activeElement instanceof HTMLElement) document.activeElement.blur();
 }
