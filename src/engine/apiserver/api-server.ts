@@ -91,6 +91,7 @@ export class ApiServer implements Server {
     this.authorizers = authorizersInOrder(authorizers, this.sim);
   }
 
+  /** Authorizes a request. If the built-in roles aren't in etcd yet and could matter, creates them first. */
   decide(
     attributes: AuthorizerAttributes,
     onAsk?: (authorizer: Authorizer) => void,
@@ -105,6 +106,7 @@ export class ApiServer implements Server {
     return this.makeRoles().then(() => this.authorize(attributes, onAsk));
   }
 
+  /** Writes the built-in roles and bindings to etcd, unless they're already there. */
   async makeRoles(): Promise<void> {
     if (this.rolesAreMade) return;
     const { wholeBootstrapPolicy } = await this.sim.load(

@@ -14,7 +14,7 @@ import { x509 } from './authenticators/x509.ts';
 
 const authenticators: readonly Authenticator[] = [x509, serviceAccountToken];
 
-/** Throws a 401 if the credentials are invalid. */
+/** Returns the user who sent a request. Throws a 401 if the credentials are invalid. */
 export function authenticate(
   request: ApiRequest,
   connection: Connection,

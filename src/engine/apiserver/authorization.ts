@@ -39,11 +39,11 @@ export function attributesOf(user: UserInfo, info: RequestInfo): AuthorizerAttri
 
 /**
  * Builds the input for an extra permission check, such as whether `user` may impersonate another user. Fields
- * that are missing from `given` are empty.
+ * that are missing from `fields` are empty.
  */
-export function checkFor(user: UserInfo, given: Partial<AuthorizerAttributes>): AuthorizerAttributes {
+export function checkFor(user: UserInfo, fields: Partial<AuthorizerAttributes>): AuthorizerAttributes {
   const empty = { path: '', verb: '', group: '', namespace: '', resource: '', subresource: '', name: '' };
-  return { isResourceRequest: true, ...empty, user, fieldSelector: [], ...given };
+  return { isResourceRequest: true, ...empty, user, fieldSelector: [], ...fields };
 }
 
 /** Parses a field selector for the authorizers. An invalid selector counts as no selector. */

@@ -41,10 +41,10 @@ export async function create(
   if (subresource) {
     subresource.defaults?.(draft);
     setNamespace(draft, resource, info.namespace);
-    const asked = attributes(context, resource, 'CREATE', deepFreeze(draft), undefined, dryRun);
-    const admitted = await admit(context, asked, kind);
+    const admissionAttributes = attributes(context, resource, 'CREATE', deepFreeze(draft), undefined, dryRun);
+    const admitted = await admit(context, admissionAttributes, kind);
     subresource.prepareForCreate?.(admitted, context);
-    await server.admission.validate({ ...asked, object: deepFreeze(admitted) }, context);
+    await server.admission.validate({ ...admissionAttributes, object: deepFreeze(admitted) }, context);
     return { status: 201, body: await subresource.create?.(context, admitted, resource) };
   }
   wipeSystemMetadata(draft);
@@ -79,8 +79,8 @@ export async function createObject(
   context.emit('object.defaulted', { before: request.body ?? defaulted, object: defaulted });
 
   // Run mutating admission.
-  const asked = attributes(context, resource, 'CREATE', defaulted, undefined, dryRun);
-  const admitted = await admit(context, asked, resource);
+  const admissionAttributes = attributes(context, resource, 'CREATE', defaulted, undefined, dryRun);
+  const admitted = await admit(context, admissionAttributes, resource);
   const owned = await checkLists(context, admitted, ownership);
   await resource.confirm?.(context, admitted);
 
@@ -97,21 +97,24 @@ export async function createObject(
   const object = deepFreeze(admitted);
   const { validate = validateOnlyMetadata, warnings } = await validationOf(server, resource, object);
   const errors = await server.sim.complete(() => {
-    const own = validate(object);
-    return own.length > 0 ? own : commonErrors(object);
+    const kindErrors = validate(object);
+    return kindErrors.length > 0 ? kindErrors : commonErrors(object);
   });
   check(context, resource, object, errors.length > 0 ? await asSent(context, errors) : errors);
   context.warnings.push(...((await server.sim.complete(() => warnings?.(object))) ?? []));
 
   // Run the extra permission check, if any, and then validating admission. Either can reject the object.
   await authorize?.();
-  await server.admission.validate({ ...asked, object, name: object.metadata.name ?? '' }, context);
+  await server.admission.validate(
+    { ...admissionAttributes, object, name: object.metadata.name ?? '' },
+    context,
+  );
   if (!dryRun && (resourceVersion || '0') !== '0')
     throw (await server.sim.load(() => import('./endpoints/versions.ts'))).versionOfNew();
-  const whole = context.codec.finished(resource.asRead?.(object) ?? object, resource);
-  checkObjectCount(context, resource, whole);
-  if (!dryRun) await checkStoredSize(context, whole);
-  const stored = resource.storedAs ? resource.storedAs.toStorage(whole) : whole;
+  const finalObject = context.codec.finished(resource.asRead?.(object) ?? object, resource);
+  checkObjectCount(context, resource, finalObject);
+  if (!dryRun) await checkStoredSize(context, finalObject);
+  const stored = resource.storedAs ? resource.storedAs.toStorage(finalObject) : finalObject;
   server.storage.setOwnership(stored, owned);
   return context.storage.create(resource, stored, { dryRun });
 }
@@ -120,11 +123,11 @@ export async function createObject(
  * Fills in a new object's metadata, and retries if the generated name is taken.
  * Source: registry/generic/registry/store.go, `Create`.
  */
-function withFreeName(server: Server, resource: Resource, given: ObjectMeta): ObjectMeta {
+function withFreeName(server: Server, resource: Resource, requested: ObjectMeta): ObjectMeta {
   for (let attempt = 1; ; attempt++) {
-    const metadata = metadataFor(server, given);
+    const metadata = metadataFor(server, requested);
     const { namespace = '', name = '' } = metadata;
-    if (given.name || attempt === NAME_ATTEMPTS_MAX || !server.storage.cached(resource, namespace, name))
+    if (requested.name || attempt === NAME_ATTEMPTS_MAX || !server.storage.cached(resource, namespace, name))
       return metadata;
   }
 }

@@ -53,7 +53,7 @@ export function admissionRecordOf(events: Iterable<TraceEvent>, name: string): A
   for (const event of create.events) {
     if (event.kind === 'admission.mutated' || event.kind === 'object.defaulted') after = event.data.object;
   }
-  return new AdmissionRecord(create.key, linksOf(create.events), create.before, after);
+  return new AdmissionRecord(create.key, buildLinks(create.events), create.before, after);
 }
 
 type AdmissionEvent = TraceEvent<
@@ -64,7 +64,7 @@ const isAdmission = (event: TraceEvent): event is AdmissionEvent =>
   /^(?:hook\.called|admission\.(?:mutated|failed|validated))$/.test(event.kind);
 
 /** The plugins that run when a Pod is created, limited to those that the simulation implements. */
-const onPods = [
+const podPlugins = [
   'NamespaceLifecycle',
   'ServiceAccount',
   'Priority',
@@ -72,7 +72,7 @@ const onPods = [
   'RuntimeClass',
 ];
 
-function linksOf(events: readonly TraceEvent[]): ChainLink[] {
+function buildLinks(events: readonly TraceEvent[]): ChainLink[] {
   const links: ChainLink[] = [];
   const mutating = pluginOrder.map(({ name }) => name);
   const disabled = events.flatMap(({ kind, data }) =>
@@ -83,21 +83,21 @@ function linksOf(events: readonly TraceEvent[]): ChainLink[] {
   const passUnchanged = (until: number): void => {
     for (; position < until; position++) {
       const name = mutating[position] ?? '';
-      if (onPods.includes(name) && !disabled.includes(name))
+      if (podPlugins.includes(name) && !disabled.includes(name))
         links.push({ name, phase: 'mutating', outcome: 'unchanged' });
     }
   };
   let round = 1;
-  let over = false;
+  let isMutationDone = false;
   for (const event of events) {
-    if (event.kind === 'object.validated' && !over) {
+    if (event.kind === 'object.validated' && !isMutationDone) {
       if (round === 1) passUnchanged(mutating.length);
-      over = true;
+      isMutationDone = true;
     }
     if (!isAdmission(event)) continue;
     const { plugin } = event.data;
     const at = mutating.indexOf(plugin);
-    if (!over && at >= 0) {
+    if (!isMutationDone && at >= 0) {
       if (at < position - 1) {
         if (round === 1) passUnchanged(mutating.length);
         round++;
@@ -108,17 +108,21 @@ function linksOf(events: readonly TraceEvent[]): ChainLink[] {
         position = at + 1;
       }
     }
-    const phase = over || plugin === VALIDATING_WEBHOOKS ? 'validating' : 'mutating';
-    add(links, event, phase, round);
+    const phase = isMutationDone || plugin === VALIDATING_WEBHOOKS ? 'validating' : 'mutating';
+    addLink(links, event, phase, round);
   }
-  if (!over && round === 1 && links.every(({ outcome }) => outcome !== 'denied' && outcome !== 'failed')) {
+  if (
+    !isMutationDone &&
+    round === 1 &&
+    links.every(({ outcome }) => outcome !== 'denied' && outcome !== 'failed')
+  ) {
     passUnchanged(mutating.length);
   }
   return links;
 }
 
 /** Adds a trace event's outcome to `links`. A webhook call adds an entry, which the answer overwrites. */
-function add(links: ChainLink[], event: AdmissionEvent, phase: ChainLink['phase'], round: number): void {
+function addLink(links: ChainLink[], event: AdmissionEvent, phase: ChainLink['phase'], round: number): void {
   const binding = 'binding' in event.data ? ` (${event.data.binding})` : '';
   const name = `${event.data.hook ?? event.data.plugin}${binding}`;
   const again = round > 1 && phase === 'mutating' ? 'called again because a webhook changed the object' : '';

@@ -1,6 +1,7 @@
 /**
- * A request that writes has 34 seconds, including all of its webhooks. After that, it fails whatever their
- * failurePolicy says. Source: k8s.io/apiserver/pkg/endpoints/handlers, `requestTimeoutUpperBound` and finisher, 1.36.4.
+ * Enforces the 34-second deadline for a write request, including all of its webhooks. A request that misses
+ * the deadline fails, whatever their failurePolicy says.
+ * Source: k8s.io/apiserver/pkg/endpoints/handlers, `requestTimeoutUpperBound` and finisher, 1.36.4.
  */
 import { StatusError } from '../../api/status.ts';
 import type { AdmissionContext } from '../../plugin-api/admission/admission.ts';

@@ -9,10 +9,11 @@ import type { UserInfo } from '../../plugin-api/authorization/user-info.ts';
 export function targetOf(attributes: AdmissionAttributes, kindName: string) {
   const { resource, subresource, requested, object } = attributes;
   const { group, version } = resource;
-  // The kind of a subresource may be of another group: an Eviction is of `policy`.
-  const [own = version, ownGroup = ''] = object?.apiVersion.split('/').reverse() ?? [];
-  const home = subresource && object ? { group: ownGroup, version: own } : { group, version };
-  const kind = { ...home, kind: kindName };
+  // A subresource's kind may be in another API group. For example, a Pod's Eviction is in `policy`.
+  const [objectVersion = version, objectGroup = ''] = object?.apiVersion.split('/').reverse() ?? [];
+  const groupVersion =
+    subresource && object ? { group: objectGroup, version: objectVersion } : { group, version };
+  const kind = { ...groupVersion, kind: kindName };
   const plural = { group, version, resource: resource.resource };
   const [askedKind, asked] = [requested ?? kind, requested ?? plural];
   return {

@@ -1,11 +1,13 @@
-/** Says what's wrong with the answer of a reader's hook, and what to return instead. It loads on demand. */
+/**
+ * Explains what's wrong with the response of a reader's hook, and what to return instead. Loads on demand.
+ */
 import { nearest } from '../../api/validation/spelling.ts';
 
 const FIELDS = ['allowed', 'patch', 'status', 'warnings', 'auditAnnotations'];
-const USUAL =
+const DEFAULT_ADVICE =
   "return { allowed: true } or { allowed: false, status: { message: '…' } }, with a patch if you like";
 
-/** For an answer that the API server can't read. */
+/** Explains why the API server can't read a hook's response. */
 export function whyUnreadable(answer: unknown): string {
   const { patch, warnings, status } = Object(answer);
   if (typeof patch === 'string')
@@ -15,10 +17,10 @@ export function whyUnreadable(answer: unknown): string {
   if (typeof status === 'string')
     return `status has fields. Return status: { message: ${JSON.stringify(status)} }`;
   const shown = typeof answer === 'object' && answer !== null ? JSON.stringify(answer) : String(answer);
-  return `review returned ${shown}: ${USUAL}`;
+  return `review returned ${shown}: ${DEFAULT_ADVICE}`;
 }
 
-/** For a field that the API server ignores. */
+/** Says that the API server ignores a field of a hook's response, and suggests the likely spelling. */
 export function whyIgnored(field: string): string {
   const meant =
     FIELDS.find((each) => field.startsWith(each) || each.startsWith(field)) ?? nearest(field, FIELDS);

@@ -35,7 +35,7 @@ export async function callServer(
   return responseIn(answer, request.uid, mutates);
 }
 
-/** Source: k8s.io/apiserver/pkg/util/webhook/client.go. */
+/** Adds the `timeout` query parameter to a URL. Source: k8s.io/apiserver/pkg/util/webhook/client.go. */
 function withTimeout(url: string, timeoutSeconds: number): string {
   const [, origin = url, path = '', query = ''] = /^(https?:\/\/[^/?]*)([^?]*)\??(.*)$/.exec(url) ?? [];
   return `${origin}${path || '/'}?${query && `${query}&`}timeout=${timeoutSeconds}s`;

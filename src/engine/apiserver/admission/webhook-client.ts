@@ -66,14 +66,17 @@ export function reviewBody(
   return { kind: 'AdmissionReview', apiVersion, request: Object.fromEntries(fields) as never };
 }
 
-/** The first version in the list that the server knows. Source: plugin/webhook/request `CreateAdmissionObjects`. */
+/**
+ * Picks the first of a webhook's `admissionReviewVersions` that the API server supports.
+ * Source: plugin/webhook/request `CreateAdmissionObjects`.
+ */
 function reviewVersion({ admissionReviewVersions = [] }: StoredWebhook): ReviewVersion {
   const version = admissionReviewVersions.find((each) => each === 'v1' || each === 'v1beta1');
   return version === 'v1beta1' ? 'admission.k8s.io/v1beta1' : V1;
 }
 
 /** Parses the AdmissionReview in a webhook's response. Throws CallFailed. */
-function readAnswer(answer: WebhookAnswer, asked: ReviewVersion): Record<string, unknown> {
+function readAnswer(answer: WebhookAnswer, requestVersion: ReviewVersion): Record<string, unknown> {
   const { status = 200, body } = answer;
   checkAnswerStatus(answer, fail);
   if (body === '') fail(`0-length response with status code: ${status} and content type: application/json`);
@@ -84,17 +87,17 @@ function readAnswer(answer: WebhookAnswer, asked: ReviewVersion): Record<string,
   }
   const review = value as Record<string, unknown>;
   // A missing kind or apiVersion defaults to the one in the request.
-  const { kind = 'AdmissionReview', apiVersion = asked } = review;
+  const { kind = 'AdmissionReview', apiVersion = requestVersion } = review;
   const [, version] = /^admission\.k8s\.io\/(v1|v1beta1)$/.exec(String(apiVersion)) ?? [];
   if (kind !== 'AdmissionReview' || !version)
     fail(
       `no kind ${goQuote(String(kind))} is registered for version ${goQuote(String(apiVersion))} in scheme "pkg/util/webhook/client.go:71"`,
     );
   const { patch } = (review['response'] ?? {}) as { patch?: unknown };
-  const wrong = typeof patch === 'string' ? readBase64(patch).error : undefined;
-  if (wrong) fail(wrong.message);
-  if (apiVersion !== asked) {
-    const [, wanted] = asked.split('/');
+  const base64Error = typeof patch === 'string' ? readBase64(patch).error : undefined;
+  if (base64Error) fail(base64Error.message);
+  if (apiVersion !== requestVersion) {
+    const [, wanted] = requestVersion.split('/');
     fail(`converting (${version}.AdmissionReview) to (${wanted}.AdmissionReview): unknown conversion`);
   }
   return review;
@@ -105,17 +108,17 @@ export function responseIn(
   answer: WebhookAnswer,
   uid: string,
   mutates: boolean,
-  asked: ReviewVersion = V1,
+  requestVersion: ReviewVersion = V1,
 ): ReviewResponse {
-  const review = readAnswer(answer, asked);
+  const review = readAnswer(answer, requestVersion);
   if (!review.response) return invalid('webhook response was absent');
   // Go reads null as a field that isn't there.
   const response: Record<string, unknown> = Object.fromEntries(
     Object.entries(review.response).filter(([, value]) => value !== null),
   );
   const { allowed, patch = '', status, warnings, auditAnnotations } = response;
-  const isV1 = asked === V1;
-  // An answer in v1beta1 doesn't have to name the request, and its patch is always a JSON patch.
+  const isV1 = requestVersion === V1;
+  // In v1beta1, the response needn't echo the request's uid, and its patch is always a JSON patch.
   const patchType = isV1 ? response.patchType : patch && 'JSONPatch';
   const wrongType = (field: string, type: string): never =>
     fail(
@@ -126,7 +129,9 @@ export function responseIn(
   if (isV1) checkV1(response, review, uid, mutates);
   return {
     allowed: allowed === true,
-    ...(patch !== '' && mutates && allowed === true && { patch: patchOf(String(patch), String(patchType)) }),
+    ...(patch !== '' &&
+      mutates &&
+      allowed === true && { patch: decodePatch(String(patch), String(patchType)) }),
     ...(status !== undefined && { status: status as NonNullable<ReviewResponse['status']> }),
     ...(Array.isArray(warnings) && { warnings: warnings.map(String) }),
     ...(auditAnnotations !== undefined && { auditAnnotations: auditAnnotations as Record<string, string> }),
@@ -134,12 +139,13 @@ export function responseIn(
 }
 
 function checkV1(
-  { uid: given = '', patch = '', patchType }: Record<string, unknown>,
+  { uid: responseUid = '', patch = '', patchType }: Record<string, unknown>,
   { apiVersion, kind }: Record<string, unknown>,
   uid: string,
   mutates: boolean,
 ): void {
-  if (given !== uid) invalid(`expected response.uid=${goQuote(uid)}, got ${goQuote(String(given))}`);
+  if (responseUid !== uid)
+    invalid(`expected response.uid=${goQuote(uid)}, got ${goQuote(String(responseUid))}`);
   if (!apiVersion || !kind)
     invalid(
       `expected webhook response of admission.k8s.io/v1, Kind=AdmissionReview, got ${apiVersion ?? '/'}, Kind=${kind ?? ''}`,
@@ -152,15 +158,15 @@ function checkV1(
   if (patchType === '') invalid('webhook returned invalid response.patchType of ""');
 }
 
-/** A patch is sent as base64 of JSON. */
-function patchOf(base64: string, type: string): readonly PatchOperation[] {
+/** Decodes a response's patch, which is base64-encoded JSON. Throws CallFailed if it's invalid. */
+function decodePatch(base64: string, type: string): readonly PatchOperation[] {
   const unreadable = (why: string): never => {
     throw new CallFailed(`received undecodable patch in webhook response: ${why}`);
   };
   let patch: unknown;
   try {
     const text = textOrBytes(fromBase64(base64));
-    // This parser has Go's messages, but keeps numbers as they were written.
+    // Use `parseJson` only for its Go-style errors, because it keeps numbers as they were written.
     parseJson(text);
     patch = JSON.parse(text) ?? [];
   } catch (error) {

@@ -31,15 +31,15 @@ import { optionsOf, targetOf, userInfoOf } from './request-parts.ts';
 import { CallFailed, type Webhook } from './webhook.ts';
 
 /** The object of a request. It's undefined for DELETE. */
-type Reviewed = DeepReadonly<KubeObject> | undefined;
+type ReviewedObject = DeepReadonly<KubeObject> | undefined;
 
 /** Calls the mutating webhooks in order for one request, and tracks which of them must run again. */
 export class MutatingRound {
   readonly #webhooks: readonly Webhook[];
   readonly #reinvocation: Reinvocation;
   #reinvocable = new Set<Webhook>();
-  #due = new Set<Webhook>();
-  #output: Reviewed;
+  #toReinvoke = new Set<Webhook>();
+  #output: ReviewedObject;
 
   constructor(webhooks: readonly Webhook[], reinvocation: Reinvocation) {
     this.#webhooks = webhooks;
@@ -48,17 +48,17 @@ export class MutatingRound {
 
   async admit(attributes: AdmissionAttributes, context: AdmissionContext): Promise<AdmissionAttributes> {
     const { second } = this.#reinvocation;
-    if (second && !deepEqual(this.#output, attributes.object)) this.#askAgain();
+    if (second && !deepEqual(this.#output, attributes.object)) this.#requireReinvocation();
     let current = attributes;
     for (const [index, webhook] of this.#webhooks.entries()) {
       const matched =
-        second && !this.#due.has(webhook) ? undefined : await matchedBy(webhook, current, context);
+        second && !this.#toReinvoke.has(webhook) ? undefined : await matchWebhook(webhook, current, context);
       if (!matched) continue;
       const where = `round_${second ? 1 : 0}_index_${index}`;
-      const object = await this.#ask(webhook, matched, context, where);
+      const object = await this.#callAndPatch(webhook, matched, context, where);
       if (object !== matched.object) {
         current = { ...current, object: asRequested(object, matched) };
-        this.#askAgain();
+        this.#requireReinvocation();
         this.#reinvocation.wanted = true;
       }
       if (webhook.reinvocationPolicy === 'IfNeeded') this.#reinvocable.add(webhook);
@@ -68,16 +68,16 @@ export class MutatingRound {
   }
 
   /** Calls one webhook, and returns the object with the webhook's patch applied. */
-  async #ask(
+  async #callAndPatch(
     webhook: Webhook,
     attributes: AdmissionAttributes,
     context: AdmissionContext,
     where: string,
-  ): Promise<Reviewed> {
+  ): Promise<ReviewedObject> {
     const { name, configuration } = webhook;
     let mutated = false;
     try {
-      const response = await ask(webhook, attributes, context, MUTATING_WEBHOOKS);
+      const response = await callWebhook(webhook, attributes, context, MUTATING_WEBHOOKS);
       if (!response)
         context.auditAnnotations[`failed-open.mutation.webhook.admission.k8s.io/${where}`] = name;
       const object = response ? await applyPatch(name, response, attributes, context) : attributes.object;
@@ -89,8 +89,8 @@ export class MutatingRound {
     }
   }
 
-  #askAgain(): void {
-    for (const webhook of this.#reinvocable) this.#due.add(webhook);
+  #requireReinvocation(): void {
+    for (const webhook of this.#reinvocable) this.#toReinvoke.add(webhook);
     this.#reinvocable.clear();
   }
 }
@@ -105,14 +105,14 @@ export async function askValidatingWebhooks(
   const { sim } = context.server;
   const asked: (readonly [Webhook, AdmissionAttributes])[] = [];
   for (const webhook of webhooks) {
-    const matched = await matchedBy(webhook, attributes, context);
+    const matched = await matchWebhook(webhook, attributes, context);
     if (matched) asked.push([webhook, matched]);
   }
   const refusals: unknown[] = [];
   const processes = asked.map(([webhook, matched], index) =>
     sim.spawn(`call of webhook ${webhook.name}`, async () => {
       try {
-        const response = await ask(webhook, matched, context, VALIDATING_WEBHOOKS);
+        const response = await callWebhook(webhook, matched, context, VALIDATING_WEBHOOKS);
         const where = `failed-open.validating.webhook.admission.k8s.io/round_0_index_${index}`;
         if (!response) context.auditAnnotations[where] = webhook.name;
       } catch (error) {
@@ -129,7 +129,7 @@ export async function askValidatingWebhooks(
  * Returns the request converted to the webhook's version, or undefined if the webhook doesn't match.
  * Source: webhook/predicates, webhook/matchconditions.
  */
-async function matchedBy(
+async function matchWebhook(
   webhook: Webhook,
   attributes: AdmissionAttributes,
   context: AdmissionContext,
@@ -155,7 +155,7 @@ async function matchedBy(
 }
 
 /** Calls a webhook. Returns undefined if a failed call is ignored, and throws a StatusError for a denial. */
-async function ask(
+async function callWebhook(
   webhook: Webhook,
   attributes: AdmissionAttributes,
   context: AdmissionContext,
@@ -165,7 +165,7 @@ async function ask(
   if (attributes.dryRun && (sideEffects === 'Some' || sideEffects === 'Unknown')) {
     throw badRequest(`admission webhook "${hook}" does not support dry run`);
   }
-  const review = reviewOf(attributes, context);
+  const review = buildReview(attributes, context);
   context.emit('hook.called', { plugin, hook, review });
   let response: ReviewResponse;
   try {
@@ -189,7 +189,7 @@ async function ask(
     context.warnings.push(message);
     context.emit('hook.remarked', { hook, message, isWarning: true });
   }
-  const refusal = response.allowed ? undefined : denial(hook, response.status);
+  const refusal = response.allowed ? undefined : denialError(hook, response.status);
   if (plugin === VALIDATING_WEBHOOKS || refusal) {
     context.emit('admission.validated', {
       plugin,
@@ -204,18 +204,21 @@ async function ask(
 
 const reasonIn = (status: ReviewResponse['status']): string => status?.message || status?.reason || '';
 
-/** Source: webhook/errors/statuserror.go `ToStatusErr`. */
-function denial(name: string, status: ReviewResponse['status']): StatusError {
+/** Builds the error for a webhook's denial. Source: webhook/errors/statuserror.go `ToStatusErr`. */
+function denialError(name: string, status: ReviewResponse['status']): StatusError {
   const { code = 0, reason = '', details } = status ?? {};
   const why = reasonIn(status);
   const text = `admission webhook "${name}" denied the request${why ? `: ${why}` : ' without explanation'}`;
   return new StatusError(Math.max(code, 400), reason, text, details);
 }
 
-function reviewOf(attributes: AdmissionAttributes, context: AdmissionContext): AdmissionRequest<KubeObject> {
+function buildReview(
+  attributes: AdmissionAttributes,
+  context: AdmissionContext,
+): AdmissionRequest<KubeObject> {
   const { resource, name, namespace, operation, user, object, oldObject, dryRun } = attributes;
   const target = targetOf(attributes, object?.kind ?? resource.kind);
-  const shown = (each: Reviewed): DeepReadonly<KubeObject> | null =>
+  const shown = (each: ReviewedObject): DeepReadonly<KubeObject> | null =>
     each ? (context.codec?.finished(each as KubeObject, target.kind) ?? each) : null;
   return deepFreeze({
     uid: context.server.random.uuid(),
@@ -237,7 +240,7 @@ async function applyPatch(
   { patch = [] }: ReviewResponse,
   { object: before, resource }: AdmissionAttributes,
   context: AdmissionContext,
-): Promise<Reviewed> {
+): Promise<ReviewedObject> {
   if (patch.length === 0) return before;
   if (!before)
     throw internalError(
@@ -290,7 +293,7 @@ async function applyPatch(
 
 const NOT_A_STRING = /cannot unmarshal (?:number|bool) .* of type string$/;
 
-/** Why a patched object can't be decoded, such as a number in a label. */
+/** Returns the error from decoding a patched object, if any, such as for a number in a label. */
 function decodeError(object: unknown, kind: ExpectedKind): string | undefined {
   try {
     goCodec.draft(object, kind);

@@ -1,4 +1,4 @@
-/** The servers that webhook configurations name. */
+/** Types for the simulated servers that webhook configurations point to. */
 import type { KubeObject } from '../../api/object.ts';
 import type { AdmissionRequest } from './hooks.ts';
 
@@ -12,20 +12,20 @@ export interface AdmissionReview {
   readonly request: AdmissionRequest<KubeObject>;
 }
 
-/** An HTTP answer. A body that is no text is sent as JSON. */
+/** A webhook's HTTP response. A body that isn't a string is sent as JSON. */
 export interface WebhookAnswer {
-  /** Default 200. */
+  /** The HTTP status code. Defaults to 200. */
   readonly status?: number;
   readonly body: unknown;
 }
 
 export interface WebhookServer<Review = AdmissionReview> {
   /**
-   * `127.0.0.1:9443`, or `hook.default.svc:443` for a Service. Where that Service has a selector, the server answers
-   * while a ready Pod is selected.
+   * Where the server listens: `127.0.0.1:9443`, or `hook.default.svc:443` for a Service. If that Service has
+   * a selector, the server only responds while the selector matches a ready Pod.
    */
   readonly address: string;
-  /** The authority that has signed its certificate, as configurations name it in `caBundle`; without it any will do. */
+  /** The CA that signed the server's certificate. If set, a configuration's `caBundle` must equal it. */
   readonly caBundle?: string;
   /** Answers a POST. `path` is what follows the address, with the query. */
   post(path: string, review: Review): WebhookAnswer | Promise<WebhookAnswer>;

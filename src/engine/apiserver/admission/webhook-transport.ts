@@ -22,7 +22,7 @@ export interface WebhookCall<Review> {
   readonly review: Review;
 }
 
-/** If there's no answer, `refuse` gets the reason in Go's words. */
+/** Posts a review and returns the response. If the call fails, calls `refuse` with Go's error message. */
 export async function postReview<Review>(
   { name, clientConfig, timeoutSeconds, review }: WebhookCall<Review>,
   servers: readonly WebhookServer<Review>[],
@@ -47,15 +47,17 @@ export async function postReview<Review>(
     const answer = await callLocalServer(sim, { name, url, body: review, timeoutSeconds, tls });
     return 'failure' in answer ? fail(failureWords(url, answer) ?? 'context deadline exceeded') : answer;
   }
-  const found = servers.find((each) => each.address === address);
-  const podFailure = backend && !found && (await callPod(server, backend, port, name));
+  const webhookServer = servers.find((each) => each.address === address);
+  const podFailure = backend && !webhookServer && (await callPod(server, backend, port, name));
   if (podFailure) fail(podFailure);
-  if (!found || (backend && !isServed(backend, server)))
-    return fail(unreachable(backend ? `${backend.spec?.clusterIP}:${port}` : address));
-  if (found.caBundle !== undefined && found.caBundle !== caBundle)
+  if (!webhookServer || (backend && !isServed(backend, server)))
+    return fail(describeDialError(backend ? `${backend.spec?.clusterIP}:${port}` : address));
+  if (webhookServer.caBundle !== undefined && webhookServer.caBundle !== caBundle)
     fail('tls: failed to verify certificate: x509: certificate signed by unknown authority');
-  const asked = `${path}?timeout=${timeoutSeconds}s`;
-  const outcome = await callReaderCode(sim, name, timeoutSeconds, () => found.post(asked, review));
+  const requestPath = `${path}?timeout=${timeoutSeconds}s`;
+  const outcome = await callReaderCode(sim, name, timeoutSeconds, () =>
+    webhookServer.post(requestPath, review),
+  );
   if (!outcome) return fail('context deadline exceeded');
   return 'error' in outcome ? fail('EOF') : outcome.value;
 }
@@ -82,7 +84,10 @@ function isServed({ metadata, spec }: Service, server: AdmissionContext['server'
     .some((pod) => pod.status.conditions?.some(({ type, status }) => type === 'Ready' && status === 'True'));
 }
 
-/** Why the server in a Service's Pod gives no review. Undefined if nothing listens there. */
+/**
+ * Connects to a Pod behind a Service, and returns the error message for the call, which always fails because
+ * webhooks in Pods aren't simulated. Returns undefined if nothing listens there.
+ */
 async function callPod(
   server: AdmissionContext['server'],
   { metadata, spec }: Service,
@@ -107,7 +112,7 @@ async function callPod(
   return 'EOF';
 }
 
-function unreachable(address: string): string {
+function describeDialError(address: string): string {
   const [name = ''] = address.split(':');
   return /^[\d.]+$/.test(name)
     ? `dial tcp ${address}: connect: connection refused`
@@ -116,23 +121,26 @@ function unreachable(address: string): string {
 
 export function checkAnswerStatus(answer: WebhookAnswer, refuse: (why: string) => never): void {
   const { status = 200, body } = answer;
-  if (status < 200 || status > 206) refuse(refusalOf(status, body));
+  if (status < 200 || status > 206) refuse(describeHttpError(status, body));
 }
 
-/** Source: k8s.io/apimachinery/pkg/api/errors `NewGenericServerResponse`. */
-function refusalOf(status: number, body: unknown): string {
+/**
+ * Returns the error message for an HTTP response with a failure status.
+ * Source: k8s.io/apimachinery/pkg/api/errors `NewGenericServerResponse`.
+ */
+function describeHttpError(status: number, body: unknown): string {
   const value = typeof body === 'string' ? readBody(body) : body;
   if ((value as { kind?: unknown } | null)?.kind === 'Status')
     return String((value as { message?: unknown }).message ?? '');
   const text = typeof body === 'string' ? body : JSON.stringify(body);
-  const known = refusals[status];
+  const known = statusMessages[status];
   if (known) return known;
   if (status >= 500)
     return `an error on the server (${goQuote(text)}) has prevented the request from succeeding`;
   return `the server responded with the status code ${status} but did not return more information`;
 }
 
-const refusals: Readonly<Record<number, string>> = {
+const statusMessages: Readonly<Record<number, string>> = {
   400: 'the server rejected our request for an unknown reason',
   401: 'the server has asked for the client to provide credentials',
   403: 'the server does not allow access to the requested resource',

@@ -21,14 +21,14 @@ export interface Webhook extends Selectors {
   /** The name of the webhook's configuration. For a reader's hook, it's the hook's own name. */
   readonly configuration: string;
   readonly rules?: readonly HookRule[];
-  /** `Exact`, or by default `Equivalent`. */
+  /** How `rules` match API versions: `Exact`, or `Equivalent` (the default). */
   readonly matchPolicy?: string;
   readonly failurePolicy?: 'Fail' | 'Ignore' | undefined;
   readonly sideEffects?: string | undefined;
   readonly reinvocationPolicy?: string | undefined;
   /** CEL expressions that must all be true for the webhook to be called. */
   readonly matchConditions?: readonly MatchCondition[];
-  /** Throws CallFailed if there is no answer that can be read. */
+  /** Sends a review to the webhook. Throws CallFailed if there's no readable response. */
   call(review: AdmissionRequest<KubeObject>, context: AdmissionContext): Promise<ReviewResponse>;
 }
 
@@ -37,10 +37,10 @@ export interface MatchCondition {
   readonly expression: string;
 }
 
-/** The webhook could not be asked, or gave no answer that can be read. */
+/** Thrown when a webhook can't be reached, or its response can't be read. */
 export class CallFailed extends Error {
   override readonly name = 'CallFailed';
-  /** The cause in short, such as the error that a hook threw. */
+  /** A short form of the cause, such as the error that a hook threw. */
   readonly reason: string;
 
   constructor(message: string, reason = message) {

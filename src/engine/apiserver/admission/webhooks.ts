@@ -11,8 +11,8 @@ export class Webhooks {
   readonly #hooks: readonly AnyHook[];
   readonly #servers: readonly WebhookServer[];
   /** Caches the webhooks of each MutatingWebhookConfiguration or ValidatingWebhookConfiguration. */
-  readonly #stored = new WeakMap<KubeObject, readonly Webhook[]>();
-  #own: readonly Webhook[] | undefined;
+  readonly #cache = new WeakMap<KubeObject, readonly Webhook[]>();
+  #customWebhooks: readonly Webhook[] | undefined;
 
   constructor(
     phase: 'mutating' | 'validating',
@@ -27,18 +27,18 @@ export class Webhooks {
   /** Returns the custom hooks (functions wrapped as webhooks), then the cluster's configured webhooks. */
   async all({ server }: AdmissionContext): Promise<readonly Webhook[]> {
     const configurations = server.list<KubeObject>(POLICY_GROUP, `${this.#phase}webhookconfigurations`);
-    if (this.#hooks.length > 0 && !this.#own) {
+    if (this.#hooks.length > 0 && !this.#customWebhooks) {
       const { webhookOf } = await server.sim.load(() => import('./hook-call.ts'));
-      this.#own = this.#hooks.map((hook) => webhookOf(hook, this.#phase === 'mutating'));
+      this.#customWebhooks = this.#hooks.map((hook) => webhookOf(hook, this.#phase === 'mutating'));
     }
-    const own = this.#own ?? [];
-    if (configurations.length === 0) return own;
+    const custom = this.#customWebhooks ?? [];
+    if (configurations.length === 0) return custom;
     const { webhooksOf } = await server.sim.load(() => import('./webhook-client.ts'));
     const stored = sortedByName(configurations).flatMap((configuration) => {
-      const known = this.#stored.get(configuration) ?? webhooksOf(configuration, this.#servers);
-      this.#stored.set(configuration, known);
-      return known;
+      const webhooks = this.#cache.get(configuration) ?? webhooksOf(configuration, this.#servers);
+      this.#cache.set(configuration, webhooks);
+      return webhooks;
     });
-    return [...own, ...stored];
+    return [...custom, ...stored];
   }
 }

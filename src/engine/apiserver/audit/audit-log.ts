@@ -21,7 +21,7 @@ export function auditorOf(policy: AuditPolicy, context: RequestContext): Auditor
   const auditID = server.sim.random('audit').uuid();
   const requestReceivedTimestamp = rfc3339Micro(server.sim.now);
   const logsRequest = level !== 'Metadata';
-  const objectOf = logsRequest ? sentObject(context) : () => undefined;
+  const objectOf = logsRequest ? captureRequestObject(context) : () => undefined;
   const query = Object.entries(request.query ?? {}).map(
     ([name, value]) => `${name}=${encodeURIComponent(value)}`,
   );
@@ -54,12 +54,12 @@ export function auditorOf(policy: AuditPolicy, context: RequestContext): Auditor
 }
 
 /** Returns a function that gives the request's object with its defaults, once it has been decoded. */
-function sentObject(context: RequestContext): () => unknown {
+function captureRequestObject(context: RequestContext): () => unknown {
   const { emit, request, info } = context;
   let object: unknown = info.verb === 'patch' ? request.body : undefined;
-  context.emit = (kind, ...said) => {
-    if (kind === 'object.defaulted') object ??= (said.at(-1) as { object?: unknown }).object;
-    emit(kind, ...said);
+  context.emit = (kind, ...args) => {
+    if (kind === 'object.defaulted') object ??= (args.at(-1) as { object?: unknown }).object;
+    emit(kind, ...args);
   };
   return () => object;
 }
@@ -107,9 +107,9 @@ function referenceOf({ info }: RequestContext): unknown {
 }
 
 function statusOf({ status: code, body }: ApiResponse): unknown {
-  const given = body as Partial<ApiStatus> | undefined;
-  if (given?.kind !== 'Status') return { metadata: {}, code };
-  const { status, message, reason, details } = given;
+  const apiStatus = body as Partial<ApiStatus> | undefined;
+  if (apiStatus?.kind !== 'Status') return { metadata: {}, code };
+  const { status, message, reason, details } = apiStatus;
   return {
     metadata: {},
     ...(status && { status }),

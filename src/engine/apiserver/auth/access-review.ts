@@ -55,7 +55,7 @@ export function answerAccessReview(
 ): KubeObject {
   if (kind === 'LocalSubjectAccessReview' && !context.info.namespace)
     throw badRequest('namespace is required on this type: ');
-  return reviewed(context, review, kind === 'SelfSubjectAccessReview' ? context.user : subjectOf(review));
+  return withDecision(context, review, kind === 'SelfSubjectAccessReview' ? context.user : subjectOf(review));
 }
 
 const subjectOf = ({ spec }: Review): UserInfo => ({
@@ -65,7 +65,7 @@ const subjectOf = ({ spec }: Review): UserInfo => ({
   ...(spec.extra && { extra: spec.extra }),
 });
 
-function reviewed({ server }: RequestContext, review: Review, user: UserInfo): KubeObject {
+function withDecision({ server }: RequestContext, review: Review, user: UserInfo): KubeObject {
   const { attributes, errors } = attributesOf(review, user);
   const { decision, reason } = server.authorize(attributes);
   return {
@@ -127,22 +127,22 @@ function requirementsOf(selector: SelectorAttributes | undefined): {
   }
   const all = selector?.requirements ?? [];
   const fieldSelector = all.flatMap(({ key, operator, values = [] }): FieldRequirement[] => {
-    const known = values.length === 1 && (operator === 'In' || operator === 'NotIn');
+    const isSupported = values.length === 1 && (operator === 'In' || operator === 'NotIn');
     const value = values[0] as string;
-    return known ? [{ field: key, operator: operator === 'In' ? '=' : '!=', value }] : [];
+    return isSupported ? [{ field: key, operator: operator === 'In' ? '=' : '!=', value }] : [];
   });
   return { fieldSelector, broken: fieldSelector.length < all.length };
 }
 
 /** nonResourceAttributes with Go's field names, as error messages show them. */
-const inGo = ({ path = '', verb = '' }) => ({ Path: path, Verb: verb });
+const withGoFieldNames = ({ path = '', verb = '' }) => ({ Path: path, Verb: verb });
 
 function specErrors({ spec }: Review, namesUser: boolean): readonly ReasonCause[] {
   const errors = new ErrorList();
   const { resourceAttributes: asked, nonResourceAttributes: path, user = '', groups = [] } = spec;
   if (asked && path) {
     const why = 'cannot be specified in combination with resourceAttributes';
-    errors.invalid('spec.nonResourceAttributes', inGo(path), why);
+    errors.invalid('spec.nonResourceAttributes', withGoFieldNames(path), why);
   }
   if (!asked && !path) {
     const why = 'exactly one of nonResourceAttributes or resourceAttributes must be specified';
@@ -167,11 +167,11 @@ function selectorErrors(field: string, selector: SelectorAttributes | undefined,
     );
 }
 
-function metadataErrors({ metadata }: Review, but = ''): readonly ReasonCause[] {
+function metadataErrors({ metadata }: Review, exception = ''): readonly ReasonCause[] {
   const { managedFields: _, namespace, ...rest } = metadata;
   const errors = new ErrorList();
-  if (Object.values(but ? rest : { ...rest, namespace }).some((value) => value !== undefined))
-    errors.invalid('metadata', metadata, `must be empty${but}`);
+  if (Object.values(exception ? rest : { ...rest, namespace }).some((value) => value !== undefined))
+    errors.invalid('metadata', metadata, `must be empty${exception}`);
   return errors.causes;
 }
 
@@ -182,6 +182,11 @@ function localErrors(review: Review): readonly ReasonCause[] {
   const namespace = asked?.namespace ?? '';
   if (asked && namespace !== (metadata.namespace ?? ''))
     errors.invalid('spec.resourceAttributes.namespace', namespace, 'must match metadata.namespace');
-  if (path) errors.invalid('spec.nonResourceAttributes', inGo(path), 'disallowed on this kind of request');
+  if (path)
+    errors.invalid(
+      'spec.nonResourceAttributes',
+      withGoFieldNames(path),
+      'disallowed on this kind of request',
+    );
   return [...metadataErrors(review, ' except for namespace'), ...errors.causes];
 }

@@ -21,7 +21,7 @@ export function confirmRole(
   old?: DeepReadonly<Role>,
 ): void {
   const { user, info } = context;
-  if (user.groups.includes('system:masters') || onlyForTheCollector(role, old)) return;
+  if (user.groups.includes('system:masters') || onlyChangesGcFields(role, old)) return;
   if (isAllowed(context, 'escalate', info.resource, info.name)) return;
   confirmNoEscalation(context, role, role.rules ?? []);
   confirmAggregation(context, role, old);
@@ -34,7 +34,10 @@ const everything: readonly PolicyRule[] = [
   { verbs: ['*'], nonResourceURLs: ['*'] },
 ];
 
-/** An aggregationRule can collect any rule, so only a user who may do everything can write a role that has one. */
+/**
+ * Throws a 403 if the role has or had an aggregationRule, unless the user has every permission. Aggregation
+ * could add any rule to the role.
+ */
 function confirmAggregation(
   context: RequestContext,
   role: DeepReadonly<ClusterRole>,
@@ -57,7 +60,7 @@ export function confirmBinding(
   old?: DeepReadonly<RoleBinding>,
 ): void {
   const { user, info, server } = context;
-  if (user.groups.includes('system:masters') || onlyForTheCollector(binding, old)) return;
+  if (user.groups.includes('system:masters') || onlyChangesGcFields(binding, old)) return;
   const { roleRef } = binding;
   const bound = roleRef.kind === 'Role' ? 'roles' : 'clusterroles';
   if (isAllowed(context, 'bind', bound, roleRef.name)) return;
@@ -67,10 +70,10 @@ export function confirmBinding(
 }
 
 /** Whether an update only changes ownerReferences and finalizers, which can't grant any permissions. */
-function onlyForTheCollector(object: DeepReadonly<KubeObject>, old?: DeepReadonly<KubeObject>): boolean {
+function onlyChangesGcFields(object: DeepReadonly<KubeObject>, old?: DeepReadonly<KubeObject>): boolean {
   const rest = ({ metadata, ...others }: DeepReadonly<KubeObject>): unknown => {
-    const { ownerReferences: _, finalizers: __, managedFields: ___, ...kept } = metadata;
-    return { ...others, metadata: kept };
+    const { ownerReferences: _, finalizers: __, managedFields: ___, ...otherMetadata } = metadata;
+    return { ...others, metadata: otherMetadata };
   };
   return old !== undefined && deepEqual(rest(object), rest(old));
 }
@@ -93,11 +96,11 @@ function confirmNoEscalation(
       errors.push(notFound({ group: GROUP, resource: info.resource }, granted.missing.name).message);
     else held.push(granted.rule);
   }
-  const missing = rules.flatMap(brokenDown).filter((part) => !held.some((rule) => covers(rule, part)));
+  const missing = rules.flatMap(breakDownRule).filter((part) => !held.some((rule) => covers(rule, part)));
   if (missing.length === 0) return;
   const groups = user.groups.map(goQuote).join(' ');
-  const lines = [...new Set(compacted(missing).map(described))].sort();
-  const unresolved = errors.length > 0 ? `; resolution errors: [${aggregated(errors)}]` : '';
+  const lines = [...new Set(compactRules(missing).map(formatRule))].sort();
+  const unresolved = errors.length > 0 ? `; resolution errors: [${joinErrors(errors)}]` : '';
   throw forbidden(
     { group: GROUP, resource: info.resource },
     metadata.name ?? '',
@@ -105,11 +108,11 @@ function confirmNoEscalation(
   );
 }
 
-const aggregated = (errors: readonly string[]): string =>
+const joinErrors = (errors: readonly string[]): string =>
   errors.length === 1 ? (errors[0] as string) : `[${[...new Set(errors)].join(', ')}]`;
 
 /** Splits a rule into rules that each have one verb, and one resource and name or one URL. */
-function brokenDown(rule: DeepReadonly<PolicyRule>): PolicyRule[] {
+function breakDownRule(rule: DeepReadonly<PolicyRule>): PolicyRule[] {
   const { verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule;
   const names = resourceNames.length > 0 ? resourceNames.map((name) => ({ resourceNames: [name] })) : [{}];
   return [
@@ -145,7 +148,7 @@ function covers(rule: PolicyRule, part: PolicyRule): boolean {
 }
 
 /** Merges the rules for the same resource into one rule with all their verbs. */
-function compacted(parts: readonly PolicyRule[]): PolicyRule[] {
+function compactRules(parts: readonly PolicyRule[]): PolicyRule[] {
   const byResource = new Map<string, PolicyRule>();
   for (const part of parts.filter((each) => !each.nonResourceURLs)) {
     const key = JSON.stringify([part.apiGroups, part.resources, part.resourceNames]);
@@ -155,7 +158,7 @@ function compacted(parts: readonly PolicyRule[]): PolicyRule[] {
   return [...parts.filter((each) => each.nonResourceURLs), ...byResource.values()];
 }
 
-function described({ apiGroups, resources, nonResourceURLs, resourceNames, verbs }: PolicyRule): string {
+function formatRule({ apiGroups, resources, nonResourceURLs, resourceNames, verbs }: PolicyRule): string {
   const lists = {
     APIGroups: apiGroups,
     Resources: resources,

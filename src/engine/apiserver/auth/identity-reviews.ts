@@ -18,7 +18,7 @@ export interface TokenReview extends KubeObject {
   spec?: { token?: string; audiences?: readonly string[] };
 }
 
-/** Throws a StatusError for a review without a namespace. */
+/** Answers a SelfSubjectRulesReview with the user's permissions. Throws a 400 if it has no namespace. */
 export function rulesOfUser(
   { user, server }: RequestContext,
   { spec }: DeepReadonly<SelfSubjectRulesReview>,
@@ -53,18 +53,24 @@ export function rulesOfUser(
   } as KubeObject;
 }
 
-/** Throws a StatusError for a review without a token. */
+/**
+ * Answers a TokenReview with the token's user, or with why it's invalid. Throws a 400 if there's no token.
+ */
 export function whose({ server }: RequestContext, review: DeepReadonly<TokenReview>): KubeObject {
   const { token, audiences: asked } = review.spec ?? {};
   if (!token) throw badRequest('token is required for TokenReview in authentication');
   const audiences = asked?.length ? asked : [SERVICE_ACCOUNT_ISSUER];
-  const found = userOfToken(token, audiences, server);
-  if (!found)
+  const identity = userOfToken(token, audiences, server);
+  if (!identity)
     return {
       ...review,
       status: { user: {}, error: tokenError(token, audiences, server) },
     } as unknown as KubeObject;
-  const { name: username, uid, groups, extra } = withGroup(found.user, 'system:authenticated');
-  const status = { authenticated: true, user: { username, uid, groups, extra }, audiences: found.audiences };
+  const { name: username, uid, groups, extra } = withGroup(identity.user, 'system:authenticated');
+  const status = {
+    authenticated: true,
+    user: { username, uid, groups, extra },
+    audiences: identity.audiences,
+  };
   return { ...review, status } as unknown as KubeObject;
 }

@@ -51,7 +51,7 @@ export class TokenIssuer {
     this.#random = sim.random('service-account-tokens');
   }
 
-  /** Seconds since 1970. */
+  /** Returns the simulated time, in seconds since 1970. */
   now(): number {
     return EPOCH_SECONDS + Math.floor(this.#sim.now / 1_000_000);
   }

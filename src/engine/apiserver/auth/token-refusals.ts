@@ -6,20 +6,20 @@ import { ErrorList } from '../../api/validation/field-errors.ts';
 
 const KIND = { group: 'authentication.k8s.io', kind: 'TokenRequest' };
 
-/** The TokenRequest's name differs from the service account in its URL. */
-export const otherAccount = (given: ObjectMeta, name: string): StatusError =>
-  refusal('metadata.name', given.name, 'must match the service account name if specified', name);
+/** The error for a TokenRequest whose name differs from the service account in its URL. */
+export const otherAccount = (metadata: ObjectMeta, name: string): StatusError =>
+  invalidField('metadata.name', metadata.name, 'must match the service account name if specified', name);
 
-export const otherUid = (given: string, uid: string, name: string): StatusError =>
+export const otherUid = (requestedUid: string, uid: string, name: string): StatusError =>
   conflict(
     { group: KIND.group, resource: KIND.kind },
     name,
-    `the UID in the token request (${given}) does not match the UID of the service account (${uid})`,
+    `the UID in the token request (${requestedUid}) does not match the UID of the service account (${uid})`,
   );
 
 export function wrongDuration(seconds: number): StatusError {
   const limit = seconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
-  return refusal('spec.expirationSeconds', seconds, `may not specify a duration ${limit}`);
+  return invalidField('spec.expirationSeconds', seconds, `may not specify a duration ${limit}`);
 }
 
 export const otherBoundUid = (kind: string, name: string, uid: string): StatusError =>
@@ -39,7 +39,7 @@ export const unboundKind = (apiVersion: string, kind: string): StatusError =>
     `cannot bind token to object of type ${apiVersion.includes('/') ? '' : '/'}${apiVersion}, Kind=${kind}`,
   );
 
-function refusal(field: string, value: unknown, why: string, name = ''): StatusError {
+function invalidField(field: string, value: unknown, why: string, name = ''): StatusError {
   const errors = new ErrorList();
   errors.invalid(field, value, why);
   return invalid(KIND, name, errors.causes);

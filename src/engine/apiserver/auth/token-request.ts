@@ -20,6 +20,8 @@ interface TokenRequest extends KubeObject {
 }
 
 const EXPIRATION_SECONDS_DEFAULT = 3600;
+const EXPIRATION_SECONDS_MIN = 600;
+const EXPIRATION_SECONDS_MAX = 0x1_0000_0000;
 /**
  * The kubelet requests tokens that last 3607 seconds. The API server treats that number specially, and makes
  * the token valid for a year. Using the token after 3607 seconds only causes a warning.
@@ -27,7 +29,7 @@ const EXPIRATION_SECONDS_DEFAULT = 3600;
 const WARN_ONLY_SECONDS = 3607;
 const EXTENDED_SECONDS = 31_536_000;
 
-const refusalsOf = ({ sim }: Server): Promise<typeof import('./token-refusals.ts')> =>
+const loadErrors = ({ sim }: Server): Promise<typeof import('./token-refusals.ts')> =>
   sim.load(() => import('./token-refusals.ts'));
 
 export function defaultTokenRequest(draft: KubeObject): void {
@@ -56,15 +58,15 @@ export async function issueToken(
   const { server, info } = context;
   const { metadata, spec = {} } = body as TokenRequest;
   const { namespace, name } = info;
-  if (metadata.name !== name) throw (await refusalsOf(server)).otherAccount(metadata, name);
+  if (metadata.name !== name) throw (await loadErrors(server)).otherAccount(metadata, name);
   const account = await server.storage.get(accounts, namespace, name);
   const uid = account.metadata.uid as string;
   if (metadata.uid && metadata.uid !== uid)
-    throw (await refusalsOf(server)).otherUid(metadata.uid, uid, name);
+    throw (await loadErrors(server)).otherUid(metadata.uid, uid, name);
   const audiences = spec.audiences as readonly string[];
   const { expirationSeconds = EXPIRATION_SECONDS_DEFAULT, boundObjectRef = null } = spec;
-  if (expirationSeconds < 600 || expirationSeconds > 0x1_0000_0000)
-    throw (await refusalsOf(server)).wrongDuration(expirationSeconds);
+  if (expirationSeconds < EXPIRATION_SECONDS_MIN || expirationSeconds > EXPIRATION_SECONDS_MAX)
+    throw (await loadErrors(server)).wrongDuration(expirationSeconds);
   const bound = boundObjectRef ? await boundObject(context, boundObjectRef) : {};
   const extended =
     bound.pod !== undefined &&
@@ -103,13 +105,13 @@ async function boundObject(
 ): Promise<Pick<Claims['kubernetes.io'], 'node' | 'pod' | 'secret'>> {
   const resource =
     apiVersion === 'v1' && ['Node', 'Pod', 'Secret'].includes(kind) && `${kind.toLowerCase()}s`;
-  if (!resource) throw (await refusalsOf(server)).unboundKind(apiVersion, kind);
+  if (!resource) throw (await loadErrors(server)).unboundKind(apiVersion, kind);
   const object = server.lookup<KubeObject>('', resource, kind === 'Node' ? '' : info.namespace, name);
   if (!object) throw notFound({ group: '', resource }, name);
-  if (uid && uid !== object.metadata.uid) throw (await refusalsOf(server)).otherBoundUid(kind, name, uid);
+  if (uid && uid !== object.metadata.uid) throw (await loadErrors(server)).otherBoundUid(kind, name, uid);
   if (kind !== 'Pod') return { [kind.toLowerCase()]: reference(object) };
   const { nodeName, serviceAccountName } = (object as Pod).spec;
-  if (serviceAccountName !== info.name) throw (await refusalsOf(server)).podOfOtherAccount(info.name);
+  if (serviceAccountName !== info.name) throw (await loadErrors(server)).podOfOtherAccount(info.name);
   const node = nodeName ? server.lookup<KubeObject>('', 'nodes', '', nodeName) : undefined;
   return { ...(nodeName && { node: node ? reference(node) : { name: nodeName } }), pod: reference(object) };
 }

@@ -12,7 +12,7 @@ import type { TokenIssuer } from '../auth/token-issuer.ts';
 /** What the server knows about a client's connection. */
 export interface Connection {
   readonly id: number;
-  /** Undefined if the client didn't present a certificate. */
+  /** The client's TLS certificate, if it presented one. */
   readonly certificate: ClientCertificate | undefined;
 }
 

@@ -68,18 +68,18 @@ function isValid(claims: Claims, credentials: Credentials): boolean {
   if (claims.nbf > now + LEEWAY_SECONDS) return false;
   if (claims.exp < now - LEEWAY_SECONDS) return false;
   const { namespace, serviceaccount, pod, secret, node } = claims['kubernetes.io'];
-  const isThere = (resource: string, home: string, { name, uid }: { name: string; uid?: string }) => {
-    const object = credentials.lookup<KubeObject>('', resource, home, name);
-    // A finalizer or a slow shutdown can keep an object, but its tokens end a minute after its deletionTimestamp.
+  const exists = (resource: string, scope: string, { name, uid }: { name: string; uid?: string }) => {
+    const object = credentials.lookup<KubeObject>('', resource, scope, name);
+    // Tokens expire a minute after the object's deletionTimestamp, even if the object still exists.
     const deleted = parseRfc3339(object?.metadata.deletionTimestamp ?? '');
     if (deleted !== undefined && deleted < now - LEEWAY_SECONDS) return false;
     return object?.metadata.uid === uid;
   };
   return (
-    isThere('serviceaccounts', namespace, serviceaccount) &&
-    (!pod || isThere('pods', namespace, pod)) &&
-    (!secret || isThere('secrets', namespace, secret)) &&
-    (!node || pod !== undefined || isThere('nodes', '', node))
+    exists('serviceaccounts', namespace, serviceaccount) &&
+    (!pod || exists('pods', namespace, pod)) &&
+    (!secret || exists('secrets', namespace, secret)) &&
+    (!node || pod !== undefined || exists('nodes', '', node))
   );
 }
 // endregion

@@ -29,9 +29,9 @@ export const Node = {
     if (node === undefined) return noOpinion();
     if (node === '') return noOpinion(`unknown node for user "${attributes.user.name}"`);
     const { isResourceRequest, group, resource } = attributes;
-    const judge = isResourceRequest ? judges[group ? `${resource}.${group}` : resource] : undefined;
-    if (judge) {
-      const objection = judge({ node, attributes, objects });
+    const check = isResourceRequest ? resourceChecks[group ? `${resource}.${group}` : resource] : undefined;
+    if (check) {
+      const objection = check({ node, attributes, objects });
       return objection === allowed ? allow() : noOpinion(objection);
     }
     return bootstrapRules('system:node').some((rule) => ruleAllows(attributes, rule)) ? allow() : noOpinion();
@@ -55,24 +55,24 @@ type Objection = string | typeof allowed;
 type IsRelated = (question: Question) => boolean;
 
 /** One check for each resource type where a kubelet may only access certain objects. */
-const judges: Readonly<Record<string, (question: Question) => Objection>> = {
+const resourceChecks: Readonly<Record<string, (question: Question) => Objection>> = {
   secrets: (question) => readNamespaced(question, needsSecret),
-  configmaps: (question) => readNamespaced(question, needsBy(configMapNamesOf)),
+  configmaps: (question) => readNamespaced(question, referencedBy(configMapNamesOf)),
   persistentvolumeclaims(question) {
     const { subresource, verb } = question.attributes;
-    if (subresource !== 'status') return getOnly(question, needsBy(claimsOf));
+    if (subresource !== 'status') return getOnly(question, referencedBy(claimsOf));
     return ['update', 'patch'].includes(verb)
-      ? related(question, needsBy(claimsOf))
+      ? allowIfRelated(question, referencedBy(claimsOf))
       : 'can only get/update/patch this type';
   },
   persistentvolumes: (question) => getOnly(question, needsVolume),
   'volumeattachments.storage.k8s.io': (question) => getOnly(question, namesNode),
-  'resourceclaims.resource.k8s.io': (question) => getOnly(question, needsBy(deviceClaimsOf)),
+  'resourceclaims.resource.k8s.io': (question) => getOnly(question, referencedBy(deviceClaimsOf)),
   'resourceslices.resource.k8s.io'(question) {
     const { verb, subresource } = question.attributes;
     if (subresource) return 'cannot authorize ResourceSlice subresources';
     if (verb === 'create') return allowed;
-    if (ownVerbs.includes(verb)) return related(question, namesNode);
+    if (singleObjectVerbs.includes(verb)) return allowIfRelated(question, namesNode);
     return selectsNode(question)
       ? allowed
       : 'can only list/watch/deletecollection resourceslices with nodeName field selector';
@@ -82,20 +82,21 @@ const judges: Readonly<Record<string, (question: Question) => Objection>> = {
     if (verb === 'get' && subresource === '') return readNamespaced(question, runsAs);
     if (verb !== 'create' || name === '') return 'can only create tokens for individual service accounts';
     if (subresource !== 'token') return 'can only create token subresource of serviceaccount';
-    return related(question, runsAs);
+    return allowIfRelated(question, runsAs);
   },
   'leases.coordination.k8s.io'({ node, attributes: { verb, namespace, name } }) {
-    if (!ownVerbs.includes(verb)) return 'can only get, create, update, patch, or delete a node lease';
+    if (!singleObjectVerbs.includes(verb))
+      return 'can only get, create, update, patch, or delete a node lease';
     if (namespace !== 'kube-node-lease')
       return 'can only access leases in the "kube-node-lease" system namespace';
-    const own = verb === 'create' || name === node;
-    return own ? allowed : 'can only access node lease with the same name as the requesting node';
+    const isOwnObject = verb === 'create' || name === node;
+    return isOwnObject ? allowed : 'can only access node lease with the same name as the requesting node';
   },
   'csinodes.storage.k8s.io'({ node, attributes: { verb, subresource, name } }) {
-    if (!ownVerbs.includes(verb)) return 'can only get, create, update, patch, or delete a CSINode';
+    if (!singleObjectVerbs.includes(verb)) return 'can only get, create, update, patch, or delete a CSINode';
     if (subresource) return 'cannot authorize CSINode subresources';
-    const own = verb === 'create' || name === node;
-    return own ? allowed : 'can only access CSINode with the same name as the requesting node';
+    const isOwnObject = verb === 'create' || name === node;
+    return isOwnObject ? allowed : 'can only access CSINode with the same name as the requesting node';
   },
   nodes({ node, attributes: { verb, subresource, name } }) {
     const writes = ['update', 'patch', ...(subresource === '' ? ['create'] : [])];
@@ -109,15 +110,17 @@ const judges: Readonly<Record<string, (question: Question) => Objection>> = {
     const writes = writesOfPods[subresource];
     if (writes?.includes(verb)) return allowed;
     if (subresource !== '') return '';
-    if (verb === 'get') return getOnly(question, isHere);
+    if (verb === 'get') return getOnly(question, isPodOnNode);
     if (!['list', 'watch'].includes(verb)) return '';
     if (selectsNode(question)) return allowed;
-    return name ? related(question, isHere) : 'can only list/watch pods with spec.nodeName field selector';
+    return name
+      ? allowIfRelated(question, isPodOnNode)
+      : 'can only list/watch pods with spec.nodeName field selector';
   },
 };
 
 const reads = ['get', 'list', 'watch'];
-const ownVerbs = ['get', 'create', 'update', 'patch', 'delete'];
+const singleObjectVerbs = ['get', 'create', 'update', 'patch', 'delete'];
 /** The write verbs that a kubelet may use on Pods, by subresource. */
 const writesOfPods: Readonly<Record<string, readonly string[]>> = {
   '': ['create', 'delete'],
@@ -130,16 +133,16 @@ function readNamespaced(question: Question, isRelated: IsRelated): Objection {
   if (!reads.includes(verb)) return 'can only read resources of this type';
   if (subresource) return 'cannot read subresource';
   if (namespace === '') return 'can only read namespaced object of this type';
-  return related(question, isRelated);
+  return allowIfRelated(question, isRelated);
 }
 
 function getOnly(question: Question, isRelated: IsRelated): Objection {
   const { verb, subresource } = question.attributes;
   if (verb !== 'get') return 'can only get individual resources of this type';
-  return subresource ? 'cannot get subresource' : related(question, isRelated);
+  return subresource ? 'cannot get subresource' : allowIfRelated(question, isRelated);
 }
 
-function related(question: Question, isRelated: IsRelated): Objection {
+function allowIfRelated(question: Question, isRelated: IsRelated): Objection {
   if (question.attributes.name === '') return 'No Object name found';
   if (isRelated(question)) return allowed;
   return `no relationship found between node '${question.node}' and this object`;
@@ -150,7 +153,7 @@ const selectsNode = ({ node, attributes }: Question): boolean =>
     ({ field, operator, value }) => field === 'spec.nodeName' && operator === '=' && value === node,
   );
 
-const podsHere = (
+const podsOnNode = (
   { node, objects, attributes }: Question,
   namespace = attributes.namespace,
 ): readonly Pod[] => objects.list<Pod>('', 'pods', namespace, node);
@@ -159,16 +162,16 @@ const podsHere = (
  * Whether a kubelet may read the objects that this Pod names. False for mirror Pods, which a kubelet
  * creates itself: the kubelet could name any Secret in a mirror Pod and then read that Secret.
  */
-const trusted = ({ metadata }: Pod): boolean =>
+const isTrusted = ({ metadata }: Pod): boolean =>
   metadata.annotations?.['kubernetes.io/config.mirror'] === undefined;
 
-const isHere = (question: Question): boolean =>
-  podsHere(question).some(({ metadata }) => metadata.name === question.attributes.name);
+const isPodOnNode = (question: Question): boolean =>
+  podsOnNode(question).some(({ metadata }) => metadata.name === question.attributes.name);
 
-const needsBy =
+const referencedBy =
   (names: (pod: Pod) => readonly string[]): IsRelated =>
   (question) =>
-    podsHere(question).some((pod) => trusted(pod) && names(pod).includes(question.attributes.name));
+    podsOnNode(question).some((pod) => isTrusted(pod) && names(pod).includes(question.attributes.name));
 
 const claimsOf = (pod: Pod): string[] =>
   (pod.spec.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? []);
@@ -181,12 +184,14 @@ const deviceClaimsOf = ({ spec, status }: Pod): string[] =>
   ].flatMap((claim) => claim?.resourceClaimName ?? []);
 
 const runsAs: IsRelated = (question) =>
-  podsHere(question).some((pod) => trusted(pod) && pod.spec.serviceAccountName === question.attributes.name);
+  podsOnNode(question).some(
+    (pod) => isTrusted(pod) && pod.spec.serviceAccountName === question.attributes.name,
+  );
 
 /** Whether a Pod on the node uses the Secret, either directly or through a PersistentVolume. */
 const needsSecret: IsRelated = (question) =>
-  needsBy(secretNamesOf)(question) ||
-  volumesHere(question).some(({ spec }) => {
+  referencedBy(secretNamesOf)(question) ||
+  volumesOnNode(question).some(({ spec }) => {
     const { nodePublishSecretRef, nodeStageSecretRef, nodeExpandSecretRef } = spec?.csi ?? {};
     const { namespace, name } = question.attributes;
     return [nodePublishSecretRef, nodeStageSecretRef, nodeExpandSecretRef].some(
@@ -195,12 +200,12 @@ const needsSecret: IsRelated = (question) =>
   });
 
 const needsVolume: IsRelated = (question) =>
-  volumesHere(question).some(({ metadata }) => metadata.name === question.attributes.name);
+  volumesOnNode(question).some(({ metadata }) => metadata.name === question.attributes.name);
 
-function volumesHere(question: Question): PersistentVolume[] {
+function volumesOnNode(question: Question): PersistentVolume[] {
   const claims = new Set(
-    podsHere(question, '')
-      .filter(trusted)
+    podsOnNode(question, '')
+      .filter(isTrusted)
       .flatMap((pod) => claimsOf(pod).map((name) => `${pod.metadata.namespace}/${name}`)),
   );
   return question.objects

@@ -22,9 +22,9 @@ export const RBAC = {
     for (const granted of rulesGranted(attributes.user, attributes.namespace, objects)) {
       if ('missing' in granted) errors.push(notFound(granted.missing));
       else if (ruleAllows(attributes, granted.rule))
-        return allow(`RBAC: allowed by ${described(granted.binding, granted.subject)}`);
+        return allow(`RBAC: allowed by ${describeBinding(granted.binding, granted.subject)}`);
     }
-    return noOpinion(errors.length > 0 ? `RBAC: ${aggregated(errors)}` : '');
+    return noOpinion(errors.length > 0 ? `RBAC: ${joinErrors(errors)}` : '');
   },
 
   rulesFor(user, namespace, objects) {
@@ -34,14 +34,14 @@ export const RBAC = {
       if ('missing' in granted) errors.push(notFound(granted.missing));
       else rules.push(granted.rule);
     }
-    return { rules, incomplete: false, errors: errors.length > 0 ? [aggregated(errors)] : [] };
+    return { rules, incomplete: false, errors: errors.length > 0 ? [joinErrors(errors)] : [] };
   },
 } satisfies Authorizer;
 
-function described({ kind, metadata, roleRef }: RoleBinding, subject: Subject): string {
+function describeBinding({ kind, metadata, roleRef }: RoleBinding, subject: Subject): string {
   const { name, namespace } = metadata;
-  const home = subject.namespace ?? namespace;
-  const who = subject.kind === 'ServiceAccount' ? `${subject.name}/${home}` : subject.name;
+  const subjectNamespace = subject.namespace ?? namespace;
+  const who = subject.kind === 'ServiceAccount' ? `${subject.name}/${subjectNamespace}` : subject.name;
   const binding = `${kind} "${namespace ? `${name}/${namespace}` : name}"`;
   return `${binding} of ${roleRef.kind} "${roleRef.name}" to ${subject.kind} "${who}"`;
 }
@@ -50,7 +50,7 @@ const notFound = ({ kind, name }: RoleRef): string =>
   `${kind.toLowerCase()}.rbac.authorization.k8s.io "${name}" not found`;
 
 /** Combines several errors into one. Source: k8s.io/apimachinery/pkg/util/errors `NewAggregate`. */
-function aggregated(errors: readonly string[]): string {
+function joinErrors(errors: readonly string[]): string {
   const distinct = [...new Set(errors)];
   return distinct.length === 1 ? (distinct[0] as string) : `[${distinct.join(', ')}]`;
 }

@@ -10,10 +10,10 @@ import { SystemMasters } from './system-masters.ts';
 // region: order
 export const authorizers: readonly Authorizer[] = [SystemMasters, Node, RBAC];
 
-/** A custom authorizer replaces the built-in one of the same name. Other custom ones run just before RBAC. */
-export function authorizersInOrder(own: readonly Authorizer[], sim: Simulation): readonly Authorizer[] {
-  if (own.length === 0) return authorizers;
-  const guarded = own.map((authorizer) => guard(authorizer, sim));
+/** Adds custom authorizers. Each replaces the built-in one of the same name, or runs just before RBAC. */
+export function authorizersInOrder(custom: readonly Authorizer[], sim: Simulation): readonly Authorizer[] {
+  if (custom.length === 0) return authorizers;
+  const guarded = custom.map((authorizer) => guard(authorizer, sim));
   const replaced = authorizers.map((each) => guarded.find(({ name }) => name === each.name) ?? each);
   const more = guarded.filter((each) => !replaced.includes(each));
   return [...replaced.slice(0, -1), ...more, ...replaced.slice(-1)];

@@ -1,6 +1,7 @@
 /**
- * The types and values that a schema's rules see: a `number` is a double, and a string with the format `duration` is a
- * duration. Source: k8s.io/apiserver/pkg/cel/common/{schemas,values}.go, pkg/cel/escaping.go.
+ * Maps a custom resource's schema and values to CEL, for its validation rules. For example, a `number`
+ * becomes a double, and a string with the format `duration` becomes a duration.
+ * Source: k8s.io/apiserver/pkg/cel/common/{schemas,values}.go, pkg/cel/escaping.go.
  */
 import { fromBase64 } from '../../api/encoding/base64-text.ts';
 import * as cel from '../../cel/cel-type.ts';
@@ -32,14 +33,14 @@ const resourceFields: Schema = {
 
 const escapes: Readonly<Record<string, string>> = { underscores: '__', dot: '.', dash: '-', slash: '/' };
 
-/** The property that a field in a rule stands for: `a__dash__b` is `a-b`, and `__if__` is `if`. */
+/** Converts a CEL field name to the property's name: `a__dash__b` is `a-b`, and `__if__` is `if`. */
 export const unescaped = (field: string): string =>
   field.replace(/__([a-z]+)__/g, (_, word: string) => escapes[word] ?? word);
 
 export const fieldOf = (schema: Schema, name: string): Schema | undefined =>
   (isEmbedded(schema) ? propertyOf(resourceFields, name) : undefined) ?? propertyOf(schema, name);
 
-/** The type of `self`, and the structs in it. */
+/** Derives from a schema the CEL type of a rule's `self` variable, and the struct types nested in it. */
 export function celTypesOf(root: Schema): { readonly self: cel.CelType; readonly structs: StructTypes } {
   const objects = new Map<string, Schema>();
   function typeOf(schema: Schema, name: string): cel.CelType {
@@ -57,8 +58,8 @@ export function celTypesOf(root: Schema): { readonly self: cel.CelType; readonly
     structs: {
       has: (name) => objects.has(name),
       field(name, field) {
-        const own = fieldOf(objects.get(name) ?? {}, unescaped(field));
-        return own && typeOf(own, `${name}.${field}`);
+        const fieldSchema = fieldOf(objects.get(name) ?? {}, unescaped(field));
+        return fieldSchema && typeOf(fieldSchema, `${name}.${field}`);
       },
       make: (name) => new CelError(`unknown type '${name}'`),
     },
@@ -73,7 +74,7 @@ export function celValueOf(value: unknown, schema: Schema): CelValue {
     return list;
   }
   if (typeof value === 'number' && schema.type === 'number') return value;
-  if (typeof value === 'string') return formatted(value, schema.format);
+  if (typeof value === 'string') return parseByFormat(value, schema.format);
   if (!isObject(value)) return fromJson(value);
   const additional = additionalOf(schema);
   // A field that's null counts as missing, but an entry of a map doesn't.
@@ -90,7 +91,7 @@ export function celValueOf(value: unknown, schema: Schema): CelValue {
   });
 }
 
-function formatted(value: string, format: string | undefined): CelValue {
+function parseByFormat(value: string, format: string | undefined): CelValue {
   const wrong = (): CelError => new CelError(`Invalid ${format} formatted string ${value}`);
   if (format === 'byte') return Uint8Array.from(fromBase64(value), (byte) => byte.charCodeAt(0));
   if (format === 'date') return parseTimestamp(`${value}T00:00:00Z`) ?? wrong();

@@ -13,7 +13,7 @@ export function isIsbn13(text: string): boolean {
   return /^\d{13}$/.test(digits) && sumOf(digits, (digit, index) => digit * (index % 2 ? 3 : 1)) % 10 === 0;
 }
 
-/** How the numbers of each issuer start, and how long they are. */
+/** The prefixes and lengths of each credit card issuer's numbers. */
 const issuers: readonly (readonly [prefix: RegExp, lengths: readonly number[]])[] = [
   [/^4/, [13, 16]],
   [/^(5[1-5]|6011|65|35)/, [16]],
@@ -21,7 +21,7 @@ const issuers: readonly (readonly [prefix: RegExp, lengths: readonly number[]])[
   [/^(30[0-5]|3[68])/, [14]],
 ];
 
-/** Luhn's check: every second digit from the right counts double, and then by the sum of its digits. */
+/** Whether a credit card number has a known issuer and a valid Luhn checksum. */
 export const isCardNumber = (digits: string): boolean =>
   issuers.some(([prefix, lengths]) => prefix.test(digits) && lengths.includes(digits.length)) &&
   sumOf(digits, (digit, index) => ((digits.length - index) % 2 ? digit : digit * 2 - (digit > 4 ? 9 : 0))) %

@@ -1,5 +1,5 @@
 /**
- * Asks a definition's webhook for objects in another version.
+ * Calls a CustomResourceDefinition's conversion webhook to convert objects to another version.
  * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/conversion/webhook_converter.go.
  */
 
@@ -39,18 +39,18 @@ export async function convertByWebhook(
   };
   const refuse = (why: string): never => fail(`failed: ${why}`);
   const version = conversionReviewVersions.find((each) => each === 'v1' || each === 'v1beta1');
-  const asked = { kind: 'ConversionReview', apiVersion: `apiextensions.k8s.io/${version}` };
+  const typeMeta = { kind: 'ConversionReview', apiVersion: `apiextensions.k8s.io/${version}` };
   const uid = server.random.uuid();
-  const review = { ...asked, request: { uid, desiredAPIVersion, objects } };
+  const review = { ...typeMeta, request: { uid, desiredAPIVersion, objects } };
   const call = { name: metadata.name ?? '', clientConfig, timeoutSeconds: TIMEOUT_SECONDS, review };
   const answer = await postReview(call, [], server, refuse);
   checkAnswerStatus(answer, refuse);
   const body = typeof answer.body === 'string' ? readBody(answer.body) : answer.body;
   const { kind = '', apiVersion = '/', response }: ConversionReview = isObject(body) ? body : {};
-  // An answer in v1beta1 doesn't have to name the request.
-  if (version === 'v1' && (kind !== asked.kind || apiVersion !== asked.apiVersion))
+  // Only a v1 response has to echo the request's kind, apiVersion and uid.
+  if (version === 'v1' && (kind !== typeMeta.kind || apiVersion !== typeMeta.apiVersion))
     refuse(
-      `expected webhook response of ${asked.apiVersion}, Kind=${asked.kind}, got ${apiVersion}, Kind=${kind}`,
+      `expected webhook response of ${typeMeta.apiVersion}, Kind=${typeMeta.kind}, got ${apiVersion}, Kind=${kind}`,
     );
   if (!response) return refuse('no response provided');
   if (version === 'v1' && response.uid !== uid)
@@ -61,21 +61,23 @@ export async function convertByWebhook(
   if (converted.length !== objects.length)
     fail(`returned ${converted.length} objects, expected ${objects.length}`);
   return objects.map((object, index) => {
-    const given: Partial<KubeObject> = converted[index] ?? {};
+    const result: Partial<KubeObject> = converted[index] ?? {};
     const at = `returned invalid object at index ${index}`;
-    if (given.apiVersion !== desiredAPIVersion)
-      fail(`${at}: invalid groupVersion (expected ${desiredAPIVersion}, received ${given.apiVersion ?? ''})`);
-    if (given.kind !== object.kind)
-      fail(`${at}: invalid kind (expected ${object.kind}, received ${given.kind ?? ''})`);
+    if (result.apiVersion !== desiredAPIVersion)
+      fail(
+        `${at}: invalid groupVersion (expected ${desiredAPIVersion}, received ${result.apiVersion ?? ''})`,
+      );
+    if (result.kind !== object.kind)
+      fail(`${at}: invalid kind (expected ${object.kind}, received ${result.kind ?? ''})`);
     for (const field of ['name', 'namespace', 'uid'] as const) {
-      const [was, is] = [object.metadata[field] ?? '', given.metadata?.[field] ?? ''];
+      const [was, is] = [object.metadata[field] ?? '', result.metadata?.[field] ?? ''];
       const label = field === 'uid' ? 'UID' : field;
       if (was !== is) fail(`returned invalid object: must have the same ${label}: ${was} != ${is}`);
     }
     // Labels and annotations are the only metadata that a webhook may change.
-    const { labels, annotations } = given.metadata ?? {};
-    const { labels: _, annotations: __, ...kept } = object.metadata;
-    const changed = { ...kept, ...(labels && { labels }), ...(annotations && { annotations }) };
-    return { ...(given as KubeObject), metadata: metadataInOrder(changed) };
+    const { labels, annotations } = result.metadata ?? {};
+    const { labels: _, annotations: __, ...preserved } = object.metadata;
+    const changed = { ...preserved, ...(labels && { labels }), ...(annotations && { annotations }) };
+    return { ...(result as KubeObject), metadata: metadataInOrder(changed) };
   });
 }

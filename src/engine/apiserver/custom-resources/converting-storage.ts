@@ -21,8 +21,8 @@ export function convertingStorage(
 ): RequestStorage {
   const { sim, storage } = server;
   const served = groupVersion(resource);
-  /** Like a real server's watch cache, this saves asking twice about the same stored state. */
-  const known = new WeakMap<KubeObject, KubeObject>();
+  /** Caches conversions, like a real server's watch cache, so the webhook sees each stored object once. */
+  const conversionCache = new WeakMap<KubeObject, KubeObject>();
 
   async function convert(objects: readonly KubeObject[], apiVersion: string): Promise<KubeObject[]> {
     const others = objects.filter((object) => object.apiVersion !== apiVersion);
@@ -36,27 +36,30 @@ export function convertingStorage(
   }
 
   async function readAll(stored: readonly KubeObject[]): Promise<KubeObject[]> {
-    const missing = stored.filter((object) => !known.has(object));
+    const missing = stored.filter((object) => !conversionCache.has(object));
     const defaulted = missing.map((object) => asRead(object, definition));
     const converted = await convert(defaulted, served);
     for (const [i, object] of missing.entries())
-      known.set(object, ownedAs(object, converted[i] as KubeObject));
-    return stored.map((object) => known.get(object) as KubeObject);
+      conversionCache.set(object, copyOwnership(object, converted[i] as KubeObject));
+    return stored.map((object) => conversionCache.get(object) as KubeObject);
   }
 
   const read = async (stored: KubeObject): Promise<KubeObject> => (await readAll([stored]))[0] as KubeObject;
 
   async function toStore(object: KubeObject): Promise<KubeObject> {
     const [converted] = await convert([object], storageVersion(definition));
-    return ownedAs(object, converted as KubeObject);
+    return copyOwnership(object, converted as KubeObject);
   }
 
-  function ownedAs(original: KubeObject, converted: KubeObject): KubeObject {
+  function copyOwnership(original: KubeObject, converted: KubeObject): KubeObject {
     storage.setOwnership(converted, storage.ownership(original));
     return deepFreeze(converted);
   }
 
-  /** Selectors see the stored version. The watch ends with an error if an object can't be converted. */
+  /**
+   * Opens a watch that converts each event's object, and ends with an error if a conversion fails. Selectors
+   * are matched against the stored version.
+   */
   const watch: WatchCache['watch'] = (options, start) => {
     const stored = new Channel<WatchEvent>(sim, `changes of ${definition.metadata.name}`);
     const stop = storage
@@ -83,9 +86,9 @@ export function convertingStorage(
   };
 
   return {
-    get: async (...asked) => read(await storage.get(...asked)),
-    async list(...asked) {
-      const page = await storage.list(...asked);
+    get: async (...args) => read(await storage.get(...args)),
+    async list(...args) {
+      const page = await storage.list(...args);
       return { ...page, objects: await readAll(page.objects) };
     },
     create: async (_, object, options) =>
@@ -98,7 +101,7 @@ export function convertingStorage(
       };
       return read(await storage.update(resource, namespace, name, changeStored, options));
     },
-    delete: async (...asked) => read(await storage.delete(...asked)),
+    delete: async (...args) => read(await storage.delete(...args)),
     cache: () => ({ watch }),
   };
 }

@@ -55,7 +55,7 @@ export function customResource(
     allowUnconditionalUpdate: false,
     goType: customType(kind, schema),
     ...(version.deprecated && { deprecated: version.deprecationWarning ?? deprecation(definition, version) }),
-    decodeOwn: (...given) => decodeCustom(names, schema, ...given),
+    decodeOwn: (...args) => decodeCustom(names, schema, ...args),
     defaults: (draft) => {
       prune(draft, schema);
       fillIn(draft, schema);
@@ -73,7 +73,7 @@ export function customResource(
     ...printerOf(version),
     ...selectableBy(version),
     subresources: subresourcesOf(version, schema),
-    // With a webhook, converting-storage.ts does the converting.
+    // If there's a conversion webhook, converting-storage.ts converts the objects instead.
     ...(hasWebhook(definition)
       ? { storedAs: { resource: stored as Resource, toStorage: unchanged, fromStorage: unchanged } }
       : {
@@ -126,10 +126,10 @@ function subresourcesOf(version: Version, schema: Schema): Record<string, Subres
   const update: UpdateStrategy = {
     allowUnconditionalUpdate: false,
     prepareForUpdate: (draft, old) => {
-      const given = statusOf(draft);
+      const newStatus = statusOf(draft);
       for (const key of Object.keys(draft)) delete (draft as KubeObject & Json)[key];
       Object.assign(draft, deepCopy<KubeObject>(old));
-      setStatus(draft, given);
+      setStatus(draft, newStatus);
     },
     loadValidation: async () => (await import('./validate-object.ts')).statusValidation(schema, version),
   };

@@ -20,22 +20,22 @@ import { below, childrenOf, isEmbedded, isObject, type Json, type Schema } from 
 export function decodeCustom(
   expected: ExpectedKind,
   schema: Schema,
-  given: Partial<KubeObject>,
+  input: Partial<KubeObject>,
   validation: FieldValidation,
   warnings: string[],
   fail: Fail,
   yamlDuplicates: readonly string[],
 ): KubeObject {
-  const { value } = decodeAs({ kind: 'any', name: 'interface {}' }, given);
+  const { value } = decodeAs({ kind: 'any', name: 'interface {}' }, input);
   const { apiVersion = '', kind, metadata, ...rest } = value as Json;
-  if (!kind) fail(`Object 'Kind' is missing in '${goJson(given, '', true)}'`);
+  if (!kind) fail(`Object 'Kind' is missing in '${goJson(input, '', true)}'`);
   if (apiVersion !== groupVersion(expected)) throw otherVersion(String(apiVersion), expected);
-  const errors = duplicateFields(given, '');
-  const known = metadataOf(metadata, '', errors, fail);
+  const errors = duplicateFields(input, '');
+  const objectMeta = decodeMetadata(metadata, '', errors, fail);
   if (kind !== expected.kind) {
     const message = `Invalid value: "${kind}": must be ${expected.kind}`;
     const causes = [{ reason: 'FieldValueInvalid', message, field: 'kind' }];
-    throw invalid({ group: expected.group, kind: String(kind) }, known.name ?? '', causes);
+    throw invalid({ group: expected.group, kind: String(kind) }, objectMeta.name ?? '', causes);
   }
   for (const path of prune(rest, schema).sort()) errors.push(`unknown field ${goQuote(path)}`);
   decodeEmbedded(rest, schema, '', errors, fail);
@@ -44,12 +44,12 @@ export function decodeCustom(
   if (inYaml.length + errors.length > 0 && validation === 'Strict')
     fail(`strict decoding error: ${[...inYaml, ...errors].join(', ')}`);
   if (validation === 'Warn') warnings.push(...yamlDuplicates, ...errors);
-  return { kind, apiVersion, metadata: known, ...rest } as KubeObject;
+  return { kind, apiVersion, metadata: objectMeta, ...rest } as KubeObject;
 }
 
-/** The metadata of the object at `path`. Its unknown fields are dropped, and added to `errors`. */
-function metadataOf(given: unknown, path: string, errors: string[], fail: Fail): ObjectMeta {
-  const { value, strictErrors } = decodeOrFail(goType('meta.ObjectMeta'), given ?? {}, fail);
+/** Decodes the metadata of the object at `path`. Drops unknown fields, and reports them in `errors`. */
+function decodeMetadata(input: unknown, path: string, errors: string[], fail: Fail): ObjectMeta {
+  const { value, strictErrors } = decodeOrFail(goType('meta.ObjectMeta'), input ?? {}, fail);
   errors.push(...strictErrors.map((text) => text.replace(' "', () => ` "${below(path, 'metadata')}.`)));
   return metadataInOrder(value as ObjectMeta);
 }
@@ -62,7 +62,7 @@ function decodeEmbedded(value: unknown, schema: Schema, path: string, errors: st
     for (const field of ['apiVersion', 'kind'])
       if (field in value && typeof value[field] !== 'string') refuse(field, 'must be a string');
     if ('metadata' in value)
-      value['metadata'] = metadataOf(value['metadata'], path, errors, (why) => refuse('metadata', why));
+      value['metadata'] = decodeMetadata(value['metadata'], path, errors, (why) => refuse('metadata', why));
   }
   for (const child of childrenOf(value, schema, path))
     decodeEmbedded(child.value, child.schema, child.path, errors, fail);

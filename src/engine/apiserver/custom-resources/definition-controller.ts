@@ -22,7 +22,7 @@ type Definition = DeepReadonly<CustomResourceDefinition>;
 
 const NAMES_ACCEPTED = 'the initial names have been accepted';
 
-/** `resourceOf` gives the resource in which the objects of a definition are stored. */
+/** Starts the controller. `resourceOf` returns the resource that stores a definition's objects. */
 export function startDefinitionController(
   server: Server,
   definitions: StoredResource,

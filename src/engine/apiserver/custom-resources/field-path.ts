@@ -1,6 +1,7 @@
 /**
- * Values at simple JSON paths, such as `.spec.replicas` or `.status.conditions[?(@.type=="Ready")].status`, which printer
- * columns, scales and selectable fields name. Source: k8s.io/client-go/util/jsonpath.
+ * Reads and writes values at simple JSONPaths, such as `.status.conditions[?(@.type=="Ready")].status`.
+ * Printer columns, the scale subresource and selectable fields use these paths.
+ * Source: k8s.io/client-go/util/jsonpath.
  */
 
 import { ownValue, setOwn } from '../../api/own-value.ts';
@@ -8,24 +9,25 @@ import { additionalOf, below, isObject, type Json, propertyOf, type Schema } fro
 
 /** Returns all values that the path matches, in order. */
 export function valuesAt(value: unknown, path: string): unknown[] {
-  let found: unknown[] = [value];
-  for (const [, name, quoted, index, star, filter] of path.matchAll(step)) {
+  let matches: unknown[] = [value];
+  for (const [, name, quoted, index, star, filter] of path.matchAll(pathSegment)) {
     const key = name ?? quoted?.replace(/\\(.)/g, '$1');
-    found = found.flatMap((each) => {
+    matches = matches.flatMap((each) => {
       if (key !== undefined) return isObject(each) && ownValue(each, key) !== undefined ? [each[key]] : [];
       if (star !== undefined) return isObject(each) ? Object.values(each) : Array.isArray(each) ? each : [];
       if (!Array.isArray(each)) return [];
       if (index !== undefined) return each.slice(Number(index)).slice(0, 1);
-      return each.filter((item) => passes(item, filter ?? ''));
+      return each.filter((item) => matchesFilter(item, filter ?? ''));
     });
   }
-  return found;
+  return matches;
 }
 
-/** `.name`, `['name']`, `[0]`, `[*]` or `[?(@.type=="Ready")]`. */
-const step = /\.((?:[^.[\]\\]|\\.)+)|\['((?:[^'\\]|\\.)+)'\]|\[(-?\d+)\]|(\[\*\]|\.\*)|\[\?\(@(.*?)\)\]/g;
+/** Matches one segment of a path: `.name`, `['name']`, `[0]`, `[*]` or `[?(@.type=="Ready")]`. */
+const pathSegment =
+  /\.((?:[^.[\]\\]|\\.)+)|\['((?:[^'\\]|\\.)+)'\]|\[(-?\d+)\]|(\[\*\]|\.\*)|\[\?\(@(.*?)\)\]/g;
 
-function passes(item: unknown, filter: string): boolean {
+function matchesFilter(item: unknown, filter: string): boolean {
   const [, path = filter, operator, text = ''] = /^(.*?)\s*(==|!=)\s*(.*)$/.exec(filter) ?? [];
   const [actual] = valuesAt(item, path);
   if (!operator) return actual !== undefined;
@@ -33,7 +35,7 @@ function passes(item: unknown, filter: string): boolean {
   return (actual === wanted) === (operator === '==');
 }
 
-/** Sets a value at a path of names, with the objects on the way there. */
+/** Sets the value at a dotted path such as `.spec.replicas`, creating any missing parent objects. */
 export function setAt(object: Json, path: string, value: unknown): void {
   const names = path.split('.').slice(1);
   let at = object;
@@ -45,22 +47,25 @@ export function setAt(object: Json, path: string, value: unknown): void {
   setOwn(at, names.at(-1) as string, value);
 }
 
-/** Where a path of names leads in a schema, and how errors name that field. Undefined if there's no such field. */
+/**
+ * Resolves a path such as `.spec.size` in a schema. Returns the field's schema and its path for error
+ * messages, or undefined if there's no such field.
+ */
 export function followPath(
   text: string,
   root: Schema,
   from = '',
 ): { schema: Schema; path: string } | undefined {
-  let found = { schema: root, path: from };
+  let current = { schema: root, path: from };
   let length = 0;
-  for (const [whole, plain, quoted] of text.matchAll(step)) {
+  for (const [whole, plain, quoted] of text.matchAll(pathSegment)) {
     const name = plain ?? quoted?.replace(/\\(.)/g, '$1');
     if (name === undefined) return undefined;
-    const property = propertyOf(found.schema, name);
-    const schema = property ?? additionalOf(found.schema);
+    const property = propertyOf(current.schema, name);
+    const schema = property ?? additionalOf(current.schema);
     if (!schema) return undefined;
-    found = { schema, path: property ? below(found.path, name) : `${found.path}[${name}]` };
+    current = { schema, path: property ? below(current.path, name) : `${current.path}[${name}]` };
     length += whole.length;
   }
-  return length === text.length ? found : undefined;
+  return length === text.length ? current : undefined;
 }

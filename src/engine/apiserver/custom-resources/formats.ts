@@ -41,7 +41,7 @@ const formats: Readonly<Record<string, (text: string) => boolean>> = {
 export const formatMatches = (format: string, text: string): boolean =>
   formats[format.replaceAll('-', '')]?.(text) ?? true;
 
-/** Nanoseconds, and how a unit may be written. */
+/** The units of a duration: each unit's length in nanoseconds, and a pattern for its spellings. */
 const units: readonly (readonly [bigint, RegExp])[] = [
   [1n, /^(ns$|nano)/],
   [1_000n, /^([uµ]s$|micro)/],
@@ -53,7 +53,7 @@ const units: readonly (readonly [bigint, RegExp])[] = [
   [604_800_000_000_000n, /^(wk?$|week)/],
 ];
 
-/** `1h30m` as in Go, or `3 days`. Undefined for another text. */
+/** Parses a duration such as `1h30m` or `3 days` into nanoseconds. Returns undefined if it's invalid. */
 export function durationNanos(text: string): bigint | undefined {
   let nanos = parseDuration(text)?.nanos;
   if (nanos !== undefined) return nanos;

@@ -1,6 +1,7 @@
 /**
- * The schema of a custom resource as a type like those of the built-in kinds, so that field managers and server-side apply
- * treat both alike. Source: k8s.io/apiextensions-apiserver/pkg/controller/openapi/builder, kube-openapi pkg/schemaconv.
+ * Converts a custom resource's schema to a GoType, so that field managers and server-side apply can treat it
+ * like a built-in kind.
+ * Source: k8s.io/apiextensions-apiserver/pkg/controller/openapi/builder, kube-openapi pkg/schemaconv.
  */
 import { type GoField, type GoType, goType } from '../../api/go-types/go-types.ts';
 import { deduced } from '../managed-fields/schema.ts';
@@ -14,8 +15,8 @@ export function customType(kind: string, schema: Schema): GoType {
     ['apiVersion', fieldOf('apiVersion', { type: 'string' })],
     ['metadata', { ...fieldOf('metadata', {}), type: goType('meta.ObjectMeta') }],
   ]);
-  for (const [name, own] of Object.entries(schema.properties ?? {}))
-    if (!fields.has(name)) fields.set(name, fieldOf(name, own));
+  for (const [name, property] of Object.entries(schema.properties ?? {}))
+    if (!fields.has(name)) fields.set(name, fieldOf(name, property));
   return { kind: 'struct', name: kind, fields, others: othersOf(schema), atomic: false };
 }
 
@@ -51,6 +52,8 @@ function typeOf(schema: Schema): GoType {
   if (additional && !schema.properties)
     return { kind: 'map', name: 'map[string]any', value: typeOf(additional) };
   if (!schema.properties) return deduced;
-  const fields = Object.entries(schema.properties).map(([name, own]) => [name, fieldOf(name, own)] as const);
+  const fields = Object.entries(schema.properties).map(
+    ([name, property]) => [name, fieldOf(name, property)] as const,
+  );
   return { kind: 'struct', name: 'object', fields: new Map(fields), others: othersOf(schema), atomic: false };
 }

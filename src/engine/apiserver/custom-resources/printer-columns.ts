@@ -7,10 +7,12 @@ import type { TableColumn, TablePrinter } from '../resource.ts';
 import { nameColumn } from '../resources/columns.ts';
 import { valuesAt } from './field-path.ts';
 
-const byAge = [{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }] as const;
+const defaultColumns = [{ name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' }] as const;
 
 export function printerOf(version: DeepReadonly<CustomResourceDefinitionVersion>): TablePrinter {
-  const columns = version.additionalPrinterColumns?.length ? version.additionalPrinterColumns : byAge;
+  const columns = version.additionalPrinterColumns?.length
+    ? version.additionalPrinterColumns
+    : defaultColumns;
   return {
     columns: [
       nameColumn,
@@ -21,7 +23,7 @@ export function printerOf(version: DeepReadonly<CustomResourceDefinitionVersion>
           name,
           type: type as TableColumn['type'],
           ...(format && { format }),
-          ...(columns !== byAge && { description: description || path }),
+          ...(columns !== defaultColumns && { description: description || path }),
           priority: priority ? 1 : 0,
         };
       }),
@@ -36,7 +38,9 @@ export function printerOf(version: DeepReadonly<CustomResourceDefinitionVersion>
   };
 }
 
-/** Null where there's no value of the column's type. */
+/**
+ * Converts a value to a table cell. Returns null if it's missing, or doesn't fit a number or boolean column.
+ */
 function cell(value: unknown, type: string): string | number | boolean {
   const none = null as unknown as string;
   if (value === undefined || value === null) return none;

@@ -29,8 +29,9 @@ export function prune(value: unknown, schema: Schema, path = '', isResource = pa
   const additional = additionalOf(schema);
   for (const key of Object.keys(value)) {
     if (isResource && typeMeta.includes(key)) continue;
-    const own = propertyOf(schema, key) ?? additional;
-    if (own) dropped.push(...prune(value[key], own, below(path, key), isEmbedded(own)));
+    const fieldSchema = propertyOf(schema, key) ?? additional;
+    if (fieldSchema)
+      dropped.push(...prune(value[key], fieldSchema, below(path, key), isEmbedded(fieldSchema)));
     else if (!keepsUnknown(schema)) {
       delete value[key];
       dropped.push(below(path, key));
@@ -52,11 +53,11 @@ export function fillIn(value: unknown, schema: Schema): void {
   }
   if (!isObject(value)) return;
   for (const key of new Set([...Object.keys(value), ...Object.keys(schema.properties ?? {})])) {
-    const own = propertyOf(schema, key) ?? additionalOf(schema);
-    if (!own) continue;
-    if (value[key] === null && own.type && !own.nullable) delete value[key];
-    if (!Object.hasOwn(value, key) && own.default !== undefined)
-      setOwn(value, key, deepCopy(own.default as Json));
-    fillIn(ownValue(value, key), own);
+    const fieldSchema = propertyOf(schema, key) ?? additionalOf(schema);
+    if (!fieldSchema) continue;
+    if (value[key] === null && fieldSchema.type && !fieldSchema.nullable) delete value[key];
+    if (!Object.hasOwn(value, key) && fieldSchema.default !== undefined)
+      setOwn(value, key, deepCopy(fieldSchema.default as Json));
+    fillIn(ownValue(value, key), fieldSchema);
   }
 }

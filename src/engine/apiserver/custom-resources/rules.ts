@@ -1,5 +1,5 @@
 /**
- * `x-kubernetes-validations`: rules in CEL, with `self` and, in updates, `oldSelf`.
+ * Evaluates a schema's `x-kubernetes-validations`: CEL rules that read `self` and, in updates, `oldSelf`.
  * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/{compilation,validation}.go.
  */
 
@@ -20,7 +20,7 @@ import { childrenOf, type Schema } from './schema.ts';
 
 export type Rule = DeepReadonly<ValidationRule>;
 
-/** Compiles a rule or its messageExpression. Throws an Error in cel-go's words. */
+/** Compiles a rule or its messageExpression. Throws an Error with cel-go's message if it's invalid. */
 export function compileRule(expression: string, { optionalOldSelf }: Rule, schema: Schema): Compiled {
   const { self, structs } = celTypesOf(schema);
   const variables = new Map([
@@ -34,32 +34,32 @@ export const usesOldSelf = ({ rule }: Rule): boolean =>
   rule.includes('oldSelf') &&
   [...walk(parse(rule).expression)].some((node) => node.kind === 'ident' && node.name === 'oldSelf');
 
-interface Runnable {
+interface CompiledRule {
   readonly test: Program;
   readonly message: Program | undefined;
   readonly isTransition: boolean;
 }
 
-const runnables = new WeakMap<Rule, Runnable>();
+const ruleCache = new WeakMap<Rule, CompiledRule>();
 
-/** The definition was validated, so its rules compile. */
-function runnable(rule: Rule, schema: Schema): Runnable {
-  let known = runnables.get(rule);
-  if (!known) {
+/** Compiles a rule and caches it. This can't fail, because the CustomResourceDefinition was validated. */
+function compileCached(rule: Rule, schema: Schema): CompiledRule {
+  let compiled = ruleCache.get(rule);
+  if (!compiled) {
     const { messageExpression } = rule;
-    known = {
+    compiled = {
       test: compileRule(rule.rule, rule, schema).program(),
       message: messageExpression ? compileRule(messageExpression, rule, schema).program() : undefined,
       isTransition: usesOldSelf(rule),
     };
-    runnables.set(rule, known);
+    ruleCache.set(rule, compiled);
   }
-  return known;
+  return compiled;
 }
 
 /**
- * `old` is undefined for a new value. A value that an update doesn't change may go on breaking a rule, unless the rule
- * looks at `oldSelf`.
+ * Checks a value and its children against their rules. `old` is undefined for a new value. If an update
+ * leaves a value unchanged, only rules that use `oldSelf` apply (validation ratcheting).
  */
 export function validateRules(
   value: unknown,
@@ -72,7 +72,7 @@ export function validateRules(
   if (value === undefined || value === null) return;
   const isUnchanged = isInUnchanged || deepEqual(value, old);
   for (const rule of schema['x-kubernetes-validations'] ?? []) {
-    const applies = runnable(rule, schema).isTransition
+    const applies = compileCached(rule, schema).isTransition
       ? (old ?? undefined) !== undefined || rule.optionalOldSelf
       : !isUnchanged;
     if (applies) validateRule(rule, value, old ?? undefined, schema, path, errors);
@@ -89,7 +89,7 @@ function validateRule(
   path: string,
   errors: ErrorList,
 ): void {
-  const { test, message } = runnable(rule, schema);
+  const { test, message } = compileCached(rule, schema);
   const { type = '' } = schema;
   const before = old === undefined ? undefined : celValueOf(old, schema);
   const optional = before === undefined ? Optional.none : Optional.of(before);

@@ -7,11 +7,11 @@ import { fieldOf, unescaped } from './cel-schema.ts';
 import { isObject, itemsOf, type Schema } from './schema.ts';
 
 const REQUEST_BYTES_MAX = 3 * 1_024 * 1_024;
-/** Without the brackets or quotes around a value. */
+/** The size limit for a value's content, without the two brackets or quotes around it. */
 const CONTENT_BYTES_MAX = REQUEST_BYTES_MAX - 2;
 const BYTES_PER_CHARACTER = 4;
 
-/** The shortest and longest JSON of strings with these formats. */
+/** The minimum and maximum JSON length of a string, by format. */
 const formats = new Map<string | undefined, readonly [least: number, most: number]>([
   ['duration', [3, 32]],
   ['date', [12, 12]],
@@ -21,24 +21,24 @@ const formats = new Map<string | undefined, readonly [least: number, most: numbe
 const valuesOf = ({ additionalProperties: values }: Schema): Schema | undefined =>
   isObject(values) ? values : undefined;
 
-/** The length of the shortest JSON that fits. */
-function leastBytes(schema: Schema): number {
+/** The length of the shortest JSON value that satisfies the schema. */
+function minJsonBytes(schema: Schema): number {
   const { type, format, required = [], properties = {} } = schema;
   if (type === 'boolean') return 4;
   if (type === 'string') return formats.get(format)?.[0] ?? 2;
   if (type !== 'array' && type !== 'object') return 1;
   return Object.entries(properties)
-    .filter(([name, own]) => required.includes(name) && (own.default ?? null) === null)
-    .filter(([, own]) => own.type || own['x-kubernetes-int-or-string'])
-    .reduce((sum, [name, own]) => sum + `"${name}":,`.length + leastBytes(own), 2);
+    .filter(([name, property]) => required.includes(name) && (property.default ?? null) === null)
+    .filter(([, property]) => property.type || property['x-kubernetes-int-or-string'])
+    .reduce((sum, [name, property]) => sum + `"${name}":,`.length + minJsonBytes(property), 2);
 }
 
 /** The most items, entries or bytes that a value can have. It's 0 for numbers, booleans and structs. */
-function mostElements(schema: Schema): number {
+function maxElements(schema: Schema): number {
   const { type, format, maxLength, maxItems, maxProperties, enum: choices = [] } = schema;
   const [items, values] = [itemsOf(schema), valuesOf(schema)];
-  if (items) return maxItems ?? Math.floor(CONTENT_BYTES_MAX / (leastBytes(items) + 1));
-  if (values) return maxProperties ?? Math.floor(CONTENT_BYTES_MAX / (leastBytes(values) + 6));
+  if (items) return maxItems ?? Math.floor(CONTENT_BYTES_MAX / (minJsonBytes(items) + 1));
+  if (values) return maxProperties ?? Math.floor(CONTENT_BYTES_MAX / (minJsonBytes(values) + 6));
   if (type !== 'string' && !schema['x-kubernetes-int-or-string']) return 0;
   const fixed = formats.get(format);
   if (fixed) return fixed[1];
@@ -49,19 +49,21 @@ function mostElements(schema: Schema): number {
 
 function stepInto(schema: Schema, name: string): Schema | undefined {
   if (name === '@items' || name === '@values') return itemsOf(schema) ?? valuesOf(schema);
-  // The real server takes a map's keys to be empty.
+  // The real server estimates a map's keys as having size 0.
   if (name === '@keys') return valuesOf(schema) && {};
   return fieldOf(schema, unescaped(name));
 }
 
-/** The first name in a path stands for the schema's own value. */
+/**
+ * Returns a function that gives the maximum size at a path. A path's first name, such as `self`, is `root`.
+ */
 export const sizesIn =
   (root: Schema): SizeAt =>
   ([, ...names]) => {
     const schema = names.reduce<Schema | undefined>((outer, name) => outer && stepInto(outer, name), root);
-    return schema && Math.max(0, mostElements(schema));
+    return schema && Math.max(0, maxElements(schema));
   };
 
 /** How many values of the schema fit in a request. */
 export const mostInRequest = (schema: Schema): number =>
-  Math.floor(REQUEST_BYTES_MAX / (leastBytes(schema) + 1));
+  Math.floor(REQUEST_BYTES_MAX / (minJsonBytes(schema) + 1));

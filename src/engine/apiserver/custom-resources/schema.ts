@@ -1,4 +1,7 @@
-/** Schemas of custom resources, as their definitions give them. Source: k8s.io/apiextensions-apiserver/pkg/apiserver/schema. */
+/**
+ * Helpers for reading the OpenAPI schema in a CustomResourceDefinition.
+ * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/schema.
+ */
 
 import type { JSONSchemaProps } from '../../api/generated/apiextensions-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
@@ -22,12 +25,12 @@ export function additionalOf({ additionalProperties: additional }: Schema): Sche
 export const keepsUnknown = (schema: Schema): boolean =>
   schema['x-kubernetes-preserve-unknown-fields'] === true;
 
-/** `spec.replicas`, or `replicas` at the root. */
+/** Appends a field name to a path: `spec.replicas`, or just `replicas` if the path is empty. */
 export const below = (path: string, name: string): string => (path === '' ? name : `${path}.${name}`);
 
 export const isEmbedded = (schema: Schema): boolean => schema['x-kubernetes-embedded-resource'] === true;
 
-/** A custom resource has apiVersion, kind and metadata, like one that's embedded in it. */
+/** Marks a root schema as an embedded resource, so that it implicitly has apiVersion, kind and metadata. */
 export const asResource = (schema: Schema): Schema => ({ ...schema, 'x-kubernetes-embedded-resource': true });
 
 export const propertyOf = ({ properties = {} }: Schema, name: string): Schema | undefined =>
@@ -37,7 +40,7 @@ export const propertyOf = ({ properties = {} }: Schema, name: string): Schema | 
 export const itemKey = (item: unknown, list: Schema): string =>
   JSON.stringify(item, [...(list['x-kubernetes-list-map-keys'] ?? [])].sort());
 
-/** An item, a field or an entry of a value. */
+/** A list item, object field or map entry, with its schema. */
 export interface Child {
   readonly key: string | number;
   readonly value: unknown;
@@ -51,8 +54,8 @@ export interface Child {
 export function childrenOf(value: unknown, schema: Schema, path: string, old?: unknown): Child[] {
   const items = itemsOf(schema);
   if (Array.isArray(value) && items) {
-    const known = schema['x-kubernetes-list-type'] === 'map' && Array.isArray(old) ? old : [];
-    const before = new Map(known.map((item) => [itemKey(item, schema), item]));
+    const oldItems = schema['x-kubernetes-list-type'] === 'map' && Array.isArray(old) ? old : [];
+    const before = new Map(oldItems.map((item) => [itemKey(item, schema), item]));
     return value.map((item, key) => {
       const was = before.size > 0 ? before.get(itemKey(item, schema)) : undefined;
       return { key, value: item, old: was, schema: items, path: `${path}[${key}]` };
@@ -63,9 +66,9 @@ export function childrenOf(value: unknown, schema: Schema, path: string, old?: u
     .sort()
     .flatMap((key) => {
       const property = propertyOf(schema, key);
-      const own = property ?? additionalOf(schema);
+      const childSchema = property ?? additionalOf(schema);
       const at = property ? below(path, key) : `${path}[${key}]`;
       const was = isObject(old) ? ownValue(old, key) : undefined;
-      return own ? { key, value: value[key], old: was, schema: own, path: at } : [];
+      return childSchema ? { key, value: value[key], old: was, schema: childSchema, path: at } : [];
     });
 }

@@ -1,4 +1,4 @@
-/** Errors of a custom resource. Source: k8s.io/apiextensions-apiserver/pkg/registry/customresource. */
+/** Validates custom resources. Source: k8s.io/apiextensions-apiserver/pkg/registry/customresource. */
 
 import { goJson, goText, goType } from '../../api/encoding/go-values.ts';
 import type { CustomResourceDefinitionVersion } from '../../api/generated/apiextensions-v1.ts';
@@ -36,7 +36,7 @@ export function objectValidation(schema: Schema, version: Version): Validation {
     for (const path of [specReplicasPath, statusReplicasPath]) validateReplicas(object, path, errors);
     for (const child of childrenOf(object, schema, ''))
       validateEmbedded(child.value, child.schema, child.path, errors);
-    return withListsAndRules(object, old, schema, errors);
+    return validateListsAndRules(object, old, schema, errors);
   }
   return { validate, validateUpdate: validate, warnings: finalizerWarnings };
 }
@@ -44,13 +44,13 @@ export function objectValidation(schema: Schema, version: Version): Validation {
 export function statusValidation(schema: Schema, version: Version): Validation {
   return {
     validateUpdate(object: Custom, old: Custom) {
-      const own = new ErrorList();
+      const statusErrors = new ErrorList();
       if (object.status !== undefined)
-        validateValue(object.status, propertyOf(schema, 'status') ?? {}, '', own, old.status);
+        validateValue(object.status, propertyOf(schema, 'status') ?? {}, '', statusErrors, old.status);
       const errors = new ErrorList();
-      errors.causes.push(...causesBelow('status', own));
+      errors.causes.push(...causesBelow('status', statusErrors));
       validateReplicas(object, version.subresources?.scale?.statusReplicasPath, errors);
-      return withListsAndRules(object, old, schema, errors);
+      return validateListsAndRules(object, old, schema, errors);
     },
   };
 }
@@ -83,12 +83,12 @@ function validateListTypes(value: unknown, schema: Schema, path: string, errors:
     validateListTypes(child.value, child.schema, child.path, errors);
 }
 
-function withListsAndRules(object: Custom, old: Custom | undefined, schema: Schema, errors: ErrorList) {
+function validateListsAndRules(object: Custom, old: Custom | undefined, schema: Schema, errors: ErrorList) {
   const before = new ErrorList();
   validateListTypes(old, schema, '', before);
   if (before.causes.length === 0) validateListTypes(object, schema, '', errors);
   if (!hasRules(schema)) return errors.causes;
-  // Rules count on the types and limits that the schema promises.
+  // These errors skip the CEL rules, which rely on the schema's types and size limits.
   const blocking = /(NotSupported|Required|TooLong|TooMany|TypeInvalid)$/;
   if (errors.causes.some(({ reason = '' }) => blocking.test(reason))) {
     const why =
@@ -108,7 +108,10 @@ function validateReplicas(object: Custom, path: string | undefined, errors: Erro
     errors.invalid(path, count, `should be less than or equal to ${REPLICAS_MAX}`);
 }
 
-/** Source: pkg/apiserver/schema/objectmeta/validation.go. */
+/**
+ * Validates the apiVersion, kind and metadata of embedded resources.
+ * Source: pkg/apiserver/schema/objectmeta/validation.go.
+ */
 function validateEmbedded(value: unknown, schema: Schema, path: string, errors: ErrorList): void {
   if (isEmbedded(schema) && isObject(value)) errors.causes.push(...causesBelow(path, resourceErrors(value)));
   for (const child of childrenOf(value, schema, path))

@@ -11,8 +11,8 @@ import { formatMatches } from './formats.ts';
 import { below, childrenOf, isObject, type Json, type Schema } from './schema.ts';
 
 /**
- * Adds the errors of a value. `path` is empty for the object itself. A part that an update leaves as it was in `old` has
- * no errors, even if the schema has become stricter.
+ * Validates a value and adds its errors to `errors`. `path` is empty for the root. Parts that are unchanged
+ * from `old` are skipped, even if the schema has become stricter (validation ratcheting).
  */
 export function validateValue(
   value: unknown,
@@ -111,34 +111,34 @@ function validateObject(value: Json, schema: Schema, path: string, errors: Error
   for (const key of required) if (!Object.hasOwn(value, key)) errors.required(below(path, key));
 }
 
-/** These errors have no field. */
-function withoutField(errors: ErrorList, path: string, rule: string): void {
+/** Adds an error whose field is `<nil>`, with the path in its message instead, as Kubernetes does. */
+function addErrorWithoutField(errors: ErrorList, path: string, rule: string): void {
   errors.invalid('<nil>', '', `${JSON.stringify(path)} must ${rule}`);
 }
 
 function validateCombinations(value: unknown, schema: Schema, path: string, errors: ErrorList): void {
   const errorsBy = (each: Schema): ErrorList['causes'] => {
-    const own = new ErrorList();
-    validateValue(value, each, path, own);
-    return own.causes;
+    const branchErrors = new ErrorList();
+    validateValue(value, each, path, branchErrors);
+    return branchErrors.causes;
   };
   const { anyOf = [], oneOf = [], allOf = [], not } = schema;
   const best = (results: readonly ErrorList['causes'][]): ErrorList['causes'] =>
     results.reduce((least, each) => (each.length < least.length ? each : least));
   const any = anyOf.map(errorsBy);
   if (any.length > 0 && any.every(({ length }) => length > 0)) {
-    withoutField(errors, path, 'validate at least one schema (anyOf)');
+    addErrorWithoutField(errors, path, 'validate at least one schema (anyOf)');
     errors.causes.push(...best(any));
   }
   const one = oneOf.map(errorsBy);
   const valid = one.filter(({ length }) => length === 0).length;
   if (one.length > 0 && valid !== 1) {
     const found = valid === 0 ? 'Found none valid' : `Found ${valid} valid alternatives`;
-    withoutField(errors, path, `validate one and only one schema (oneOf). ${found}`);
+    addErrorWithoutField(errors, path, `validate one and only one schema (oneOf). ${found}`);
     if (valid === 0) errors.causes.push(...best(one));
   }
   const all = allOf.flatMap(errorsBy);
   errors.causes.push(...all);
-  if (all.length > 0) withoutField(errors, path, 'validate all the schemas (allOf)');
-  if (not && errorsBy(not).length === 0) withoutField(errors, path, 'not validate the schema (not)');
+  if (all.length > 0) addErrorWithoutField(errors, path, 'validate all the schemas (allOf)');
+  if (not && errorsBy(not).length === 0) addErrorWithoutField(errors, path, 'not validate the schema (not)');
 }

@@ -1,8 +1,11 @@
-/** `v2`, `v1`, `v2beta1`, `v1alpha3`, and then names of other forms. Source: apimachinery pkg/version/helpers.go. */
+/**
+ * Sorts API versions by priority: `v2`, `v1`, `v2beta1`, `v1alpha3`, and then names of other forms.
+ * Source: apimachinery pkg/version/helpers.go.
+ */
 export const byPriority = <T extends { readonly name: string }>(versions: readonly T[]): T[] =>
   [...versions].sort((a, b) => compareVersions(b.name, a.name));
 
-/** Positive if the first one has priority. */
+/** Returns a positive number if version `a` has a higher priority than `b`. */
 function compareVersions(a: string, b: string): number {
   const [one, other] = [rankOf(a), rankOf(b)];
   if (!one || !other) return one ? 1 : other ? -1 : a < b ? 1 : -1;

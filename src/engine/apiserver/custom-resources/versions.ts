@@ -21,7 +21,7 @@ export const schemaOf = ({ spec }: Definition, apiVersion: string): Schema =>
     'x-kubernetes-preserve-unknown-fields': true,
   };
 
-/** A copy with only the fields that its version has. */
+/** Returns a copy of the object with only the fields in its version's schema. */
 export function pruned(object: Custom, definition: Definition): KubeObject {
   const copy = deepCopy<KubeObject>(object);
   prune(copy, schemaOf(definition, object.apiVersion));
@@ -35,6 +35,8 @@ export function asRead(stored: Custom, definition: Definition): KubeObject {
   return object;
 }
 
-/** Without a webhook, an object changes its version and loses the fields that the new one doesn't have. */
+/**
+ * Converts an object without a webhook: sets its apiVersion, and drops the fields that this version lacks.
+ */
 export const inVersion = (object: Custom, apiVersion: string, definition: Definition): KubeObject =>
   pruned({ ...object, apiVersion }, definition);

@@ -19,7 +19,7 @@ export interface ExpectedKind {
   readonly alsoVersions?: readonly string[];
   /** Decodes a custom resource, using the schema in its CustomResourceDefinition. */
   decodeOwn?(
-    given: Partial<KubeObject>,
+    input: Partial<KubeObject>,
     validation: FieldValidation,
     warnings: string[],
     fail: Fail,
@@ -67,7 +67,7 @@ export interface PatchCodec {
   ): KubeObject;
 }
 
-function copied(object: unknown): KubeObject {
+function copyAsDraft(object: unknown): KubeObject {
   const draft = deepCopy<KubeObject>(object as KubeObject);
   draft.metadata = metadataInOrder(draft.metadata ?? {});
   return draft;
@@ -75,10 +75,10 @@ function copied(object: unknown): KubeObject {
 
 export const typedCodec: Codec = {
   checkSize: () => {},
-  decode: ({ body }, _expected, readOptions) => ({ draft: copied(body), options: readOptions() }),
+  decode: ({ body }, _expected, readOptions) => ({ draft: copyAsDraft(body), options: readOptions() }),
   deleteOptions: ({ body }) => body as GivenDeleteOptions | undefined,
-  draft: copied,
+  draft: copyAsDraft,
   finished: (draft, kind) => kind.printAlways?.(draft) ?? draft,
 };
 
-export const typedPatchCodec: PatchCodec = { patchBody: ({ body }) => body, patched: copied };
+export const typedPatchCodec: PatchCodec = { patchBody: ({ body }) => body, patched: copyAsDraft };

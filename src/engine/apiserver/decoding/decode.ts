@@ -97,17 +97,17 @@ export function decodeObject(
   warnings: string[],
   duplicates: readonly string[] = [],
 ): KubeObject {
-  const given = (value ?? {}) as Partial<KubeObject>;
-  const actual = kindOf(given, expected);
+  const input = (value ?? {}) as Partial<KubeObject>;
+  const actual = kindOf(input, expected);
   const fail = (why: string): never => {
     throw badRequest(
       `${actual.kind} in version "${actual.version}" cannot be handled as a ${expected.kind}: ${why}`,
     );
   };
-  if (expected.decodeOwn) return expected.decodeOwn(given, validation, warnings, fail, duplicates);
+  if (expected.decodeOwn) return expected.decodeOwn(input, validation, warnings, fail, duplicates);
   const type = registeredType(actual, expected);
   if (!type) return refuseUnregistered(actual, expected, fail);
-  const decoded = decodeOrFail(type, given, fail);
+  const decoded = decodeOrFail(type, input, fail);
   if (actual.kind !== expected.kind) fail(unconvertible(type, expected));
   const { strictErrors } = decoded;
   const yamlError = duplicates.length > 0 ? [`yaml: unmarshal errors:\n  ${duplicates.join('\n  ')}`] : [];
@@ -135,8 +135,9 @@ export function decodeOrFail(type: GoType, value: unknown, fail: Fail): Decoded 
 export function kindOf({ kind, apiVersion }: Partial<KubeObject>, expected: ExpectedKind): ExpectedKind {
   const [first = '', second] = (apiVersion ?? '').split('/');
   const [group, version] = second === undefined ? ['', first] : [first, second];
-  const said = version === '' && (group === '' || group === expected.group) ? expected : { group, version };
-  return { group: said.group, version: said.version, kind: kind || expected.kind };
+  const resolved =
+    version === '' && (group === '' || group === expected.group) ? expected : { group, version };
+  return { group: resolved.group, version: resolved.version, kind: kind || expected.kind };
 }
 
 /** Returns the Go type for a group, version and kind, or undefined if the server doesn't know it. */
@@ -144,12 +145,19 @@ export function registeredType(actual: ExpectedKind, expected: ExpectedKind): Go
   const { group, version, kind } = actual;
   if (![expected.version, 'v1', ...(expected.alsoVersions ?? [])].includes(version)) return undefined;
   if (packageOf(group, version) === undefined) return undefined;
-  const own = kindType(group, kind, version);
-  if (own) return own;
+  const type = kindType(group, kind, version);
+  if (type) return type;
   if (kind.endsWith('List') && kindType(group, kind.slice(0, -4), version))
     return { ...goType('meta.List'), name: `v1.${kind}` };
-  return everywhere.has(kind) ? { ...goType(`meta.${kind}`), name: `v1.${kind}` } : undefined;
+  return universalKinds.has(kind) ? { ...goType(`meta.${kind}`), name: `v1.${kind}` } : undefined;
 }
 
 /** Kinds that exist in every group and version. */
-const everywhere = new Set(['Status', 'List', 'APIGroup', 'APIResourceList', 'DeleteOptions', 'ListOptions']);
+const universalKinds = new Set([
+  'Status',
+  'List',
+  'APIGroup',
+  'APIResourceList',
+  'DeleteOptions',
+  'ListOptions',
+]);

@@ -8,8 +8,8 @@ export function duplicateFields(value: unknown, path: string): string[] {
   const seen = new Set<string>();
   return entriesOf(value).flatMap(([key, item]) => {
     const at = path === '' ? key : `${path}.${key}`;
-    const own = seen.has(key) ? [`duplicate field ${goQuote(at)}`] : [];
+    const errors = seen.has(key) ? [`duplicate field ${goQuote(at)}`] : [];
     seen.add(key);
-    return [...own, ...duplicateFields(item, at)];
+    return [...errors, ...duplicateFields(item, at)];
   });
 }

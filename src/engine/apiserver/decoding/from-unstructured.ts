@@ -6,10 +6,10 @@
 import { DecodeError, decodeAs } from '../../api/go-json/go-decoder.ts';
 import type { GoType } from '../../api/go-types/go-types.ts';
 
-/** The first error in the order of the fields, or undefined. */
+/** Returns the first type error in a value, in field order, or undefined if there's none. */
 export function unstructuredError(type: GoType, value: unknown): string | undefined {
   if (value === null || value === undefined) return undefined;
-  const given = kindOf(value);
+  const actualKind = kindOf(value);
   switch (type.kind) {
     case 'any':
       return undefined;
@@ -17,37 +17,37 @@ export function unstructuredError(type: GoType, value: unknown): string | undefi
     case 'bool':
     case 'int':
     case 'float':
-      return scalarError(type, value, given);
+      return scalarError(type, value, actualKind);
     case 'bytes':
-      return given === 'string' ? undefined : `cannot restore slice from ${given}`;
+      return actualKind === 'string' ? undefined : `cannot restore slice from ${actualKind}`;
     case 'list':
-      if (!Array.isArray(value)) return `cannot restore slice from ${given}`;
-      return first(value, (item) => unstructuredError(type.item, item));
+      if (!Array.isArray(value)) return `cannot restore slice from ${actualKind}`;
+      return firstError(value, (item) => unstructuredError(type.item, item));
     case 'map':
-      if (given !== 'map') return `cannot restore map from ${given}`;
-      return first(Object.values(value), (item) => unstructuredError(type.value, item));
+      if (actualKind !== 'map') return `cannot restore map from ${actualKind}`;
+      return firstError(Object.values(value), (item) => unstructuredError(type.value, item));
     case 'struct':
-      if (given !== 'map') return `cannot restore struct from: ${given}`;
-      return first(type.fields.values(), (field) =>
+      if (actualKind !== 'map') return `cannot restore struct from: ${actualKind}`;
+      return firstError(type.fields.values(), (field) =>
         unstructuredError(field.type, (value as Record<string, unknown>)[field.name]),
       );
     default:
-      return ownError(type, value);
+      return customDecoderError(type, value);
   }
 }
 
 /** Checks a string, number or boolean. Go's conversion rules are slightly different from JSON's. */
-function scalarError(type: GoType, value: unknown, given: string): string | undefined {
+function scalarError(type: GoType, value: unknown, actualKind: string): string | undefined {
   const kind = type.kind === 'int' ? `int${type.bits}` : type.kind === 'float' ? 'float64' : type.kind;
-  const isNumber = given === 'int64' || given === 'float64';
+  const isNumber = actualKind === 'int64' || actualKind === 'float64';
   const fits = isNumber && (kind === 'float64' || (type.kind === 'int' && Number.isInteger(value)));
-  if (given === kind || fits) return undefined;
-  const convertible = type.kind === 'int' ? isNumber : type.kind === 'string' && given === 'int64';
-  return convertible ? `cannot convert ${given} to ${type.name}` : `unrecognized type: ${kind}`;
+  if (actualKind === kind || fits) return undefined;
+  const convertible = type.kind === 'int' ? isNumber : type.kind === 'string' && actualKind === 'int64';
+  return convertible ? `cannot convert ${actualKind} to ${type.name}` : `unrecognized type: ${kind}`;
 }
 
 /** Checks the types that have their own JSON decoder, such as times and quantities. */
-function ownError(type: GoType, value: unknown): string | undefined {
+function customDecoderError(type: GoType, value: unknown): string | undefined {
   try {
     decodeAs(type, value);
     return undefined;
@@ -57,7 +57,7 @@ function ownError(type: GoType, value: unknown): string | undefined {
   }
 }
 
-function first<T>(items: Iterable<T>, errorOf: (item: T) => string | undefined): string | undefined {
+function firstError<T>(items: Iterable<T>, errorOf: (item: T) => string | undefined): string | undefined {
   for (const item of items) {
     const error = errorOf(item);
     if (error !== undefined) return error;

@@ -6,18 +6,18 @@ import '../../api/go-types/other-tables.ts';
 import { zeroOf } from '../../api/go-json/go-printer.ts';
 import { type GoType, goType } from '../../api/go-types/go-types.ts';
 
-/** `type` is a name such as `batch.SuccessPolicy`. */
+/** Returns a copy of the value with Go's field names. `type` is a name such as `batch.SuccessPolicy`. */
 export const withGoNames = (type: string, value: unknown): unknown =>
-  value === undefined ? null : named(goType(type), value);
+  value === undefined ? null : renameFields(goType(type), value);
 
-function named(type: GoType, value: unknown): unknown {
-  if (type.kind === 'list' && value) return (value as unknown[]).map((item) => named(type.item, item));
+function renameFields(type: GoType, value: unknown): unknown {
+  if (type.kind === 'list' && value) return (value as unknown[]).map((item) => renameFields(type.item, item));
   if (type.kind !== 'struct') return value ?? zeroOf(type);
-  const given = (value ?? {}) as Readonly<Record<string, unknown>>;
+  const fields = (value ?? {}) as Readonly<Record<string, unknown>>;
   return Object.fromEntries(
-    [...type.fields.values()].map(({ name, type: own, pointer }) => [
+    [...type.fields.values()].map(({ name, type: fieldType, pointer }) => [
       name === 'cel' ? 'CEL' : name.charAt(0).toUpperCase() + name.slice(1),
-      pointer && given[name] === undefined ? null : named(own, given[name]),
+      pointer && fields[name] === undefined ? null : renameFields(fieldType, fields[name]),
     ]),
   );
 }

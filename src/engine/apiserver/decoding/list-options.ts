@@ -3,14 +3,17 @@
 import { invalid } from '../../api/status.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
 
-/** The rules of resourceVersionMatch and sendInitialEvents. Source: apimachinery metainternalversion/validation. */
+/**
+ * Throws a 422 if resourceVersionMatch or sendInitialEvents conflicts with the other options.
+ * Source: apimachinery metainternalversion/validation.
+ */
 export function checkListOptions(query: Readonly<Record<string, string>>, watching: boolean): void {
   const { resourceVersion, resourceVersionMatch: match, sendInitialEvents: initial } = query;
   const errors = new ErrorList();
   const forbid = (field: string, why: string): void => errors.forbidden(field, why);
   const field = 'resourceVersionMatch';
   const isNotOlder = match === 'NotOlderThan';
-  const continued = (): void => {
+  const forbidContinue = (): void => {
     if (query.continue) forbid(field, `${field} is forbidden when continue is provided`);
   };
   if (watching) {
@@ -22,11 +25,11 @@ export function checkListOptions(query: Readonly<Record<string, string>>, watchi
       if (!isNotOlder) errors.notSupported(field, match, ['NotOlderThan']);
     }
     // A watch without a revision asks for initial events, which implies a resourceVersionMatch.
-    if (match || (initial === undefined && (resourceVersion || '0') === '0')) continued();
+    if (match || (initial === undefined && (resourceVersion || '0') === '0')) forbidContinue();
   } else {
     if (match) {
       if (!resourceVersion) forbid(field, `${field} is forbidden unless resourceVersion is provided`);
-      continued();
+      forbidContinue();
       if (match !== 'Exact' && !isNotOlder) errors.notSupported(field, match, ['Exact', 'NotOlderThan', '']);
       if (match === 'Exact' && resourceVersion === '0')
         forbid(field, `${field} "exact" is forbidden for resourceVersion "0"`);

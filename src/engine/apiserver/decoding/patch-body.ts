@@ -20,7 +20,7 @@ import type { WriteRequestOptions } from './options.ts';
 import { shaped } from './shape.ts';
 import { unconvertible, unregistered } from './wrong-kind.ts';
 
-export const goPatchCodec: PatchCodec = { patchBody, patched: decodedPatch };
+export const goPatchCodec: PatchCodec = { patchBody, patched: decodePatchedObject };
 
 /** Parses the patch, and checks that it has the right shape for its type. */
 function patchBody(request: ApiRequest, type: PatchType): unknown {
@@ -42,23 +42,23 @@ function patchBody(request: ApiRequest, type: PatchType): unknown {
   }
   if (list && body !== null) checkOperations(body as unknown[], fail);
   if (body === null && type === 'application/merge-patch+json') throw badRequest('Invalid JSON Patch');
-  if (strategic && request.bodyText !== undefined) readNumbers(body);
+  if (strategic && request.bodyText !== undefined) normalizeNumbers(body);
   // Go reads null as a list of no operations.
   return list ? (body ?? []) : body;
 }
 
 /** Converts numbers such as `3.0` to `3`. It changes the value in place, so that duplicate fields can still be found. */
-function readNumbers(value: unknown): void {
+function normalizeNumbers(value: unknown): void {
   if (typeof value !== 'object' || value === null) return;
   for (const [key, item] of Object.entries(value)) {
     if (item instanceof NumberText) Reflect.set(value, key, Number(item.text));
-    else readNumbers(item);
+    else normalizeNumbers(item);
   }
 }
 
 const operationFields = ['op', 'path', 'from', 'value'];
 
-/** The unknown and duplicate fields of the patch itself. */
+/** Returns errors for unknown and duplicate fields in the patch itself, as opposed to the patched object. */
 function strictErrorsOf({ type, body }: GivenPatch): readonly string[] {
   if (type !== 'application/json-patch+json') return duplicateFields(body, '');
   return (body as readonly (object | null)[]).flatMap((operation, i) => {
@@ -89,7 +89,7 @@ function checkOperations(operations: readonly unknown[], fail: (why: string) => 
 }
 
 /** Decodes the patched object, and checks it against its kind's type. */
-function decodedPatch(
+function decodePatchedObject(
   patched: unknown,
   { type, body }: GivenPatch,
   resource: ExpectedKind,
@@ -105,9 +105,9 @@ function decodedPatch(
   };
   if (!goType) {
     const warnings: string[] = [];
-    const own = resource.decodeOwn?.(patched as KubeObject, fieldValidation, warnings, fail, []);
+    const customResource = resource.decodeOwn?.(patched as KubeObject, fieldValidation, warnings, fail, []);
     warn(warnings);
-    return shaped(own ?? (patched as KubeObject), resource, goType);
+    return shaped(customResource ?? (patched as KubeObject), resource, goType);
   }
   const error = isStrategic ? unstructuredError(goType, patched) : undefined;
   if (error !== undefined) return fail(error);

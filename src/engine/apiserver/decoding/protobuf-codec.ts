@@ -1,4 +1,6 @@
-/** Bodies in protobuf form. Source: k8s.io/apimachinery/pkg/runtime/serializer/protobuf/protobuf.go `Decode`. */
+/**
+ * Decodes protobuf bodies. Source: k8s.io/apimachinery/pkg/runtime/serializer/protobuf/protobuf.go `Decode`.
+ */
 import type { ApiRequest } from '../../api/client/client.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
 import { readObject } from '../../api/protobuf/envelope.ts';
@@ -11,8 +13,10 @@ import { goCodec } from './go-codec.ts';
 import type { GivenDeleteOptions } from './options.ts';
 import { unrecognized } from './wrong-kind.ts';
 
-/** What looks like JSON is quoted as text. */
-const OBJECT = 0x7b;
+/**
+ * The byte for `{`. A body that starts with it is probably JSON, so errors quote it as text instead of hex.
+ */
+const OPEN_BRACE = 0x7b;
 
 export const protobufCodec: Codec = {
   ...goCodec,
@@ -20,18 +24,21 @@ export const protobufCodec: Codec = {
     checkBodySize(request);
     const options = readOptions();
     const bytes = bytesOf(request);
-    const object = readOr(bytes, (why) =>
-      unrecognized(expected, why, bytes[0] === OBJECT ? textOf(bytes) : bytes),
+    const object = readOrThrow(bytes, (why) =>
+      unrecognized(expected, why, bytes[0] === OPEN_BRACE ? textOf(bytes) : bytes),
     );
     return { draft: decodeObject(object, expected, options.fieldValidation, warnings), options };
   },
   deleteOptions(request) {
     const bytes = bytesOf(request);
-    return bytes.length === 0 ? undefined : (readOr(bytes, badRequest) as unknown as GivenDeleteOptions);
+    return bytes.length === 0 ? undefined : (readOrThrow(bytes, badRequest) as unknown as GivenDeleteOptions);
   },
 };
 
-function readOr(bytes: Uint8Array, refuse: (why: string) => Error): ReturnType<typeof readObject>['object'] {
+function readOrThrow(
+  bytes: Uint8Array,
+  refuse: (why: string) => Error,
+): ReturnType<typeof readObject>['object'] {
   try {
     return readObject(bytes).object;
   } catch (error) {

@@ -48,7 +48,10 @@ export function refuseUnregistered(actual: ExpectedKind, expected: ExpectedKind,
   return fail(unregistered(actual, expected));
 }
 
-/** A scheme is a registry of kinds. Errors name it by the line that creates it, and these groups have their own. */
+/**
+ * The API groups that have their own scheme (registry of kinds). Error messages identify a scheme by the Go
+ * source line that creates it.
+ */
 const schemes: Readonly<Record<string, string>> = {
   'apiextensions.k8s.io': 'pkg/apiserver/apiserver.go:55',
   'apiregistration.k8s.io': 'pkg/apiserver/scheme/scheme.go:28',

@@ -1,4 +1,4 @@
-/** Bodies in YAML. Source: k8s.io/apimachinery/pkg/runtime/serializer/json/json.go, `Decode` with `Yaml: true`. */
+/** Decodes YAML bodies. Source: k8s.io/apimachinery/pkg/runtime/serializer/json/json.go, `Decode` with `Yaml: true`. */
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import type { Codec } from './codec.ts';
 import { bodyText, decodeBody } from './decode.ts';

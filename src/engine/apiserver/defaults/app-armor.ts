@@ -13,13 +13,13 @@ const LOCALHOST = 'localhost/';
 /** Copies each container's AppArmor annotation to its appArmorProfile, and adds a deprecation warning. */
 export function syncAppArmor({ metadata, spec }: Pod, warn: (text: string) => void): void {
   if (spec.os?.name === 'windows') return;
-  const ofPod = spec.securityContext?.appArmorProfile;
+  const podProfile = spec.securityContext?.appArmorProfile;
   for (const container of [...(spec.initContainers ?? []), ...spec.containers]) {
     const key = PREFIX + container.name;
     const annotation = metadata.annotations?.[key];
     if (annotation === undefined || container.securityContext?.appArmorProfile) continue;
     const profile = profileOf(annotation);
-    if (profile && !deepEqual(profile, ofPod))
+    if (profile && !deepEqual(profile, podProfile))
       container.securityContext = { ...container.securityContext, appArmorProfile: profile };
     else if (profile) continue;
     warn(`metadata.annotations[${key}]: deprecated since v1.30; use the "appArmorProfile" field instead`);

@@ -20,30 +20,30 @@ export interface ServedResource {
   readonly storageVersionHash?: string;
 }
 
-/** By group and version, such as `apps/v1`, in the server's order. */
+/** The served resources, keyed by group and version (such as `apps/v1`), in the server's order. */
 export type Served = ReadonlyMap<string, readonly ServedResource[]>;
 
 const served = new Map<string, readonly ServedResource[]>();
 
 const everyVerb = ['create', 'delete', 'deletecollection', 'get', 'list', 'patch', 'update', 'watch'];
-const halfVerbs = ['get', 'patch', 'update'];
+const subresourceVerbs = ['get', 'patch', 'update'];
 
 /** The built-in resources, which every server has. */
 export function builtIn(): Served {
   if (served.size > 0) return served;
   let resources: ServedResource[] = [];
   for (const line of servedResources.trim().split('\n')) {
-    if (line.includes(' ')) resources.push(resourceOf(line));
+    if (line.includes(' ')) resources.push(parseResource(line));
     else served.set(line, (resources = []));
   }
   return served;
 }
 
-function resourceOf(line: string): ServedResource {
+function parseResource(line: string): ServedResource {
   const words = line.split(' ');
   const [name = ''] = words;
-  const own = name.includes('/') ? ['', ...words.slice(1)] : words.slice(1);
-  const [singularName = '', spelledKind = '', scope, verbs = '', ...flags] = own;
+  const columns = name.includes('/') ? ['', ...words.slice(1)] : words.slice(1);
+  const [singularName = '', spelledKind = '', scope, verbs = '', ...flags] = columns;
   const [kind = '', version, group] = spelledKind.split('/').reverse();
   const flag = (mark: string): string | undefined => flags.find((text) => text.startsWith(mark))?.slice(1);
   const [shortNames, categories, hash] = [flag('+'), flag('&'), flag('#')];
@@ -54,7 +54,7 @@ function resourceOf(line: string): ServedResource {
     ...(group !== undefined && { group }),
     ...(version !== undefined && { version }),
     kind,
-    verbs: verbs === '*' ? everyVerb : verbs === '=' ? halfVerbs : verbs.split(','),
+    verbs: verbs === '*' ? everyVerb : verbs === '=' ? subresourceVerbs : verbs.split(','),
     ...(shortNames && { shortNames: shortNames.split(',') }),
     ...(categories && { categories: categories.split(',') }),
     ...(hash && { storageVersionHash: hash }),

@@ -1,4 +1,4 @@
-/** /healthz, /livez and /readyz with their checks. Source: k8s.io/apiserver/pkg/server/healthz. */
+/** Serves /healthz, /livez and /readyz. Source: k8s.io/apiserver/pkg/server/healthz. */
 import type { ApiRequest } from '../../api/client/client.ts';
 import { goQuote } from '../../api/encoding/go-quote.ts';
 import { runningMembers } from '../../etcd/members/running.ts';
@@ -22,17 +22,17 @@ const hooks = [
   ...['apiservice-registration-controller', 'apiservice-discovery-controller'],
   'kube-apiserver-autoregistration',
 ].map((name) => `poststarthook/${name}`);
-const after = [
+const lastChecks = [
   ...['autoregister-completion', 'poststarthook/apiservice-openapi-controller'],
   'poststarthook/apiservice-openapiv3-controller',
 ];
 
-const alive = ['ping', 'log', 'loopback-serving-certificate', 'etcd', ...hooks, ...after];
+const livenessChecks = ['ping', 'log', 'loopback-serving-certificate', 'etcd', ...hooks, ...lastChecks];
 
 export const healthChecks: Readonly<Record<string, readonly string[]>> = {
-  healthz: alive,
-  livez: alive,
-  readyz: ['ping', 'log', 'etcd', 'etcd-readiness', 'informer-sync', ...hooks, ...after, 'shutdown'],
+  healthz: livenessChecks,
+  livez: livenessChecks,
+  readyz: ['ping', 'log', 'etcd', 'etcd-readiness', 'informer-sync', ...hooks, ...lastChecks, 'shutdown'],
 };
 
 /** Answers a health request, or returns undefined for an unknown check. Only the etcd checks can fail. */
@@ -46,16 +46,16 @@ export async function health(
   const check = rest.join('/');
   if (check !== '' && !checks.includes(check)) return undefined;
   const excluded = repeatedQuery.exclude ?? (query.exclude === undefined ? [] : [query.exclude]);
-  const ofEtcd = (check ? [check] : checks).filter(
+  const etcdChecks = (check ? [check] : checks).filter(
     (name) => name.startsWith('etcd') && !excluded.includes(name),
   );
   const members = runningMembers(sim).operator?.members;
-  const fails = members !== undefined && ofEtcd.length > 0 && !(await members.isHealthy());
+  const fails = members !== undefined && etcdChecks.length > 0 && !(await members.isHealthy());
   if (!fails && (check !== '' || query.verbose === undefined)) return { status: 200, body: 'ok' };
   const timedOut = 'internal server error: error getting data from etcd: context deadline exceeded\n';
   if (check !== '') return { status: 500, body: timedOut };
   const lines = checks.map((name) =>
-    fails && ofEtcd.includes(name)
+    fails && etcdChecks.includes(name)
       ? `[-]${name} failed: reason withheld`
       : `[+]${name} ${excluded.includes(name) ? 'excluded: ' : ''}ok`,
   );

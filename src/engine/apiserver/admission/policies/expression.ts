@@ -17,7 +17,7 @@ import type { Variable } from './policy.ts';
 
 export interface CompiledExpression {
   readonly expression: string;
-  /** Undefined if the expression doesn't compile. */
+  /** The executable program, or undefined if the expression doesn't compile. */
   readonly program?: Program;
   readonly type?: CelType;
   /** Why the expression doesn't compile, worded as in Kubernetes. */
@@ -107,30 +107,30 @@ export const MATCH_CONDITIONS_BUDGET = 2_500_000;
 /** Evaluates expressions with the same variables, which share a budget. */
 export class Evaluator {
   readonly #activation: Activation;
-  #left: number;
+  #remainingBudget: number;
   #spentByVariables = 0;
 
   constructor(values: ReadonlyMap<string, CelValue>, variables: Variables, budget = POLICY_BUDGET) {
     const all = new Map(values);
     this.#activation = (name) => all.get(name);
-    all.set('variables', this.#lazily(variables));
-    this.#left = budget;
+    all.set('variables', this.#createLazyVariables(variables));
+    this.#remainingBudget = budget;
   }
 
-  /** Throws an OutOfBudget. */
+  /** Evaluates an expression and charges its cost to the budget. Throws OutOfBudget if that runs out. */
   evaluate({ expression, program, compileError }: CompiledExpression): ExpressionResult {
     if (!program) return { error: `compilation error: ${compileError}` };
     const { value, cost } = program.evaluate(this.#activation);
-    this.#left -= this.#spentByVariables + cost;
+    this.#remainingBudget -= this.#spentByVariables + cost;
     this.#spentByVariables = 0;
-    if (this.#left < 0) throw new OutOfBudget();
+    if (this.#remainingBudget < 0) throw new OutOfBudget();
     if (!(value instanceof CelError)) return { value };
     return { error: `expression '${expression}' resulted in error: ${value.message}` };
   }
 
   /** Builds the `variables` map. Each variable is evaluated when it's first used. */
-  #lazily(variables: Variables): CelValue {
-    const known = new Map<string, CelValue>();
+  #createLazyVariables(variables: Variables): CelValue {
+    const cache = new Map<string, CelValue>();
     return new CelMap({
       size: variables.size,
       keys: () => variables.keys(),
@@ -138,14 +138,14 @@ export class Evaluator {
         const name = shown(key);
         const variable = variables.get(name);
         if (!variable) return undefined;
-        const value = known.get(name) ?? this.#variable(name, variable);
-        known.set(name, value);
+        const value = cache.get(name) ?? this.#evaluateVariable(name, variable);
+        cache.set(name, value);
         return value;
       },
     });
   }
 
-  #variable(name: string, { program, compileError }: CompiledExpression): CelValue {
+  #evaluateVariable(name: string, { program, compileError }: CompiledExpression): CelValue {
     if (!program) return new CelError(`composited variable "${name}" fails to compile: ${compileError}`);
     const { value, cost } = program.evaluate(this.#activation);
     this.#spentByVariables += cost;

@@ -32,7 +32,7 @@ export interface CompiledConditions {
   readonly conditions: readonly CompiledExpression[];
 }
 
-/** Compiles the parts that both kinds of policy have. Use the returned compiler for the other expressions. */
+/** Compiles a policy's variables and matchConditions. Use the returned compiler for its other expressions. */
 export function compileConditions({ paramKind, variables, matchConditions = [] }: PolicySpec) {
   const compiler = new PolicyCompiler(paramKind !== undefined);
   for (const variable of variables ?? []) compiler.variable(variable);
@@ -72,7 +72,7 @@ export function conditionsHold(
   return { matches: false, error: errors.size > 1 ? `[${all}]` : all, unmet: unmetBy(failed) };
 }
 
-/** Evaluates conditions that hold once more, to find the fields that they read. */
+/** Re-evaluates matchConditions that have passed, to find the fields that they read. */
 export function readsOfConditions(
   { conditions, variables }: CompiledConditions,
   attributes: AdmissionAttributes,
@@ -86,8 +86,10 @@ export function readsOfConditions(
   return { conditionReads: reads.all.reads ?? [] };
 }
 
-export const compiledWebhookConditions = perObject((given: readonly MatchCondition[]): CompiledConditions => {
-  const compiler = new PolicyCompiler(false, false);
-  const conditions = given.map(({ expression }) => compiler.expression(expression, BOOLEAN));
-  return { variables: new Map(), conditions };
-});
+export const compiledWebhookConditions = perObject(
+  (declared: readonly MatchCondition[]): CompiledConditions => {
+    const compiler = new PolicyCompiler(false, false);
+    const conditions = declared.map(({ expression }) => compiler.expression(expression, BOOLEAN));
+    return { variables: new Map(), conditions };
+  },
+);

@@ -28,7 +28,7 @@ import type { MutatingAdmissionPolicy, Params } from './policy.ts';
 interface PolicyError {
   readonly invocation: Invocation<MutatingAdmissionPolicy>;
   readonly message: string;
-  /** Configuration errors don't have a reason. */
+  /** The reason for the Status response. Absent if the policy or its binding is misconfigured. */
   readonly reason?: 'Invalid';
   readonly unapplied?: PatchOperation | undefined;
   readonly reads?: Reads | undefined;
@@ -38,18 +38,21 @@ interface PolicyError {
 export class MutatingPolicyRound {
   readonly #reinvocation: Reinvocation;
   #reinvocable = new Set<string>();
-  #due = new Set<string>();
+  #toReinvoke = new Set<string>();
   #output: DeepReadonly<KubeObject> | undefined;
 
   constructor(reinvocation: Reinvocation) {
     this.#reinvocation = reinvocation;
   }
 
-  /** Throws a StatusError with the first thing that went wrong. */
+  /**
+   * Applies the matching policies, and returns the attributes with the mutated object. Throws a StatusError
+   * if a policy fails, unless its failurePolicy is Ignore.
+   */
   async admit(attributes: AdmissionAttributes, context: AdmissionContext): Promise<AdmissionAttributes> {
     if (attributes.operation === 'DELETE') return attributes;
     const { second } = this.#reinvocation;
-    if (second && !deepEqual(this.#output, attributes.object)) this.#askAgain();
+    if (second && !deepEqual(this.#output, attributes.object)) this.#requireReinvocation();
     const invocations = invocationsOf<MutatingAdmissionPolicy>('mutating', attributes, context);
     const errors: PolicyError[] = invocations.flatMap((invocation) =>
       invocation.error === undefined ? [] : [{ invocation, message: invocation.error }],
@@ -72,7 +75,7 @@ export class MutatingPolicyRound {
         context,
       );
     const fatal = errors.filter(({ invocation }) => invocation.policy.spec.failurePolicy !== 'Ignore');
-    if (fatal.length > 0) throw denial(fatal, attributes, context);
+    if (fatal.length > 0) throw reportDenial(fatal, attributes, context);
     return current;
   }
 
@@ -92,7 +95,7 @@ export class MutatingPolicyRound {
     else if (unmet) traceEvaluation(policy, { result: 'not matched', ...unmet }, attributes, context);
     if (!matches) return attributes;
     const key = keyOf(invocation, params);
-    if (this.#reinvocation.second && !this.#due.has(key)) return attributes;
+    if (this.#reinvocation.second && !this.#toReinvoke.has(key)) return attributes;
     let current = attributes;
     let read: Reads = {};
     for (const mutation of compiled.mutations) {
@@ -101,7 +104,7 @@ export class MutatingPolicyRound {
       try {
         current = {
           ...current,
-          object: apply(mutation, new Evaluator(reads.values, compiled.variables), current),
+          object: mutateAndDefault(mutation, new Evaluator(reads.values, compiled.variables), current),
         };
         read = { ...read, ...reads.all, reads: [read, reads.all].flatMap((each) => each.reads ?? []) };
       } catch (error) {
@@ -119,11 +122,11 @@ export class MutatingPolicyRound {
     }
     const hasChanged = !deepEqual(current.object, attributes.object);
     if (errors.at(-1)?.invocation !== invocation) {
-      const ofConditions = hasChanged && readsOfConditions(compiled, attributes, context, params);
-      traceEvaluation(policy, { result: 'allowed', ...read, ...ofConditions }, attributes, context);
+      const conditionReads = hasChanged && readsOfConditions(compiled, attributes, context, params);
+      traceEvaluation(policy, { result: 'allowed', ...read, ...conditionReads }, attributes, context);
     }
     if (hasChanged) {
-      this.#askAgain();
+      this.#requireReinvocation();
       this.#reinvocation.wanted = true;
       context.emit('admission.mutated', {
         plugin: MUTATING_POLICIES,
@@ -137,8 +140,8 @@ export class MutatingPolicyRound {
     return current;
   }
 
-  #askAgain(): void {
-    for (const key of this.#reinvocable) this.#due.add(key);
+  #requireReinvocation(): void {
+    for (const key of this.#reinvocable) this.#toReinvoke.add(key);
     this.#reinvocable.clear();
   }
 }
@@ -151,8 +154,8 @@ const compiledPolicy = perObject(({ spec }: MutatingAdmissionPolicy) => {
 const keyOf = ({ policy, binding }: Invocation<MutatingAdmissionPolicy>, params: Params): string =>
   [policy.metadata.name, binding?.metadata.name, params?.metadata.namespace, params?.metadata.name].join('/');
 
-/** The object after one mutation, decoded and defaulted. */
-function apply(
+/** Applies one mutation, and returns the resulting object, decoded and with its defaults filled in. */
+function mutateAndDefault(
   mutation: CompiledMutation,
   evaluator: Evaluator,
   attributes: AdmissionAttributes,
@@ -166,7 +169,7 @@ function apply(
   return deepFreeze(deepCopy<KubeObject>(draft));
 }
 
-function denial(
+function reportDenial(
   errors: readonly PolicyError[],
   attributes: AdmissionAttributes,
   context: AdmissionContext,

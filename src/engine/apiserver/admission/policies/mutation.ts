@@ -54,7 +54,7 @@ export function compileMutation(compiler: PolicyCompiler, mutation: Mutation): C
   return { patchType: isPatch ? 'JSONPatch' : 'ApplyConfiguration', expression };
 }
 
-/** Returns the mutated object. Throws a MutationFailed. */
+/** Applies a mutation and returns the resulting object. Throws MutationFailed if it can't be applied. */
 export function mutated(
   { patchType, expression }: CompiledMutation,
   object: KubeObject,
@@ -64,27 +64,29 @@ export function mutated(
   if (expression.compileError !== undefined) throw new MutationFailed(expression.compileError);
   const result = evaluator.evaluate(expression);
   if ('error' in result) throw new MutationFailed(result.error);
-  return patchType === 'JSONPatch' ? patched(object, result.value) : configured(object, result.value, kind);
+  return patchType === 'JSONPatch'
+    ? applyPatch(object, result.value)
+    : applyConfiguration(object, result.value, kind);
 }
 
-function configured(object: KubeObject, value: CelValue, { group, kind }: ObjectKind): unknown {
+function applyConfiguration(object: KubeObject, value: CelValue, { group, kind }: ObjectKind): unknown {
   checkNames(value, 'Object');
   const type = kindType(group, kind);
   if (!type) throw new MutationFailed(`Resource kind ${kind} not found.`);
   const { apiVersion } = object;
   const configuration = { ...(toJson(value) as object), apiVersion, kind };
   try {
-    return applied(schemaOf(type), object, configuration);
+    return mergeConfiguration(schemaOf(type), object, configuration);
   } catch (error) {
     throw new MutationFailed(`error applying patch: ${(error as Error).message}`);
   }
 }
 
 /** Merges the configuration into the object. Throws an Error if the configuration is invalid. */
-function applied(schema: Schema, object: KubeObject, configuration: object): unknown {
+function mergeConfiguration(schema: Schema, object: KubeObject, configuration: object): unknown {
   const error = errorsOfConfiguration(schema, configuration);
   if (error !== undefined) throw new Error(`failed to convert patch object to typed object: ${error}`);
-  const atomics = atomicParts(schema, configuration, '');
+  const atomics = findAtomicPaths(schema, configuration, '');
   if (atomics.length > 0)
     throw new Error(
       `invalid ApplyConfiguration: may not mutate atomic arrays, maps or structs: ${atomics.join(', ')}`,
@@ -93,28 +95,31 @@ function applied(schema: Schema, object: KubeObject, configuration: object): unk
 }
 
 /** The paths of the atomic lists, maps and structs that the configuration sets. */
-function atomicParts(schema: Schema, value: unknown, path: string): readonly string[] {
+function findAtomicPaths(schema: Schema, value: unknown, path: string): readonly string[] {
   const shape = shapeOf(schema);
   if (shape === 'scalar' || typeof value !== 'object' || value === null) return [];
-  const own = schema.atomic ? [path] : [];
+  const atomicHere = schema.atomic ? [path] : [];
   if (shape === 'list')
-    return own.concat(
-      listOf(value).flatMap((item, i) => atomicParts(itemSchema(schema), item, `${path}[${i}]`)),
+    return atomicHere.concat(
+      listOf(value).flatMap((item, i) => findAtomicPaths(itemSchema(schema), item, `${path}[${i}]`)),
     );
   const parts = entriesOf(value).flatMap(([key, item]) => {
     const field = fieldSchema(schema, key);
-    return field ? atomicParts(field, item, `${path}.${key}`) : [];
+    return field ? findAtomicPaths(field, item, `${path}.${key}`) : [];
   });
-  return [...own, ...parts];
+  return [...atomicHere, ...parts];
 }
 
-/** `root` is the type of the outermost object. The objects in it must be named after their fields. */
+/**
+ * Checks that nested CEL objects have type names that match their field paths, such as `Object.spec`. `root`
+ * is the type name of the outermost object.
+ */
 function checkNames(value: CelValue, root: string): void {
   const errors = misnamedTypes(value, root);
   if (errors.length > 0) throw new MutationFailed(`type mismatch: ${errors.join('\n')}`);
 }
 
-function patched(object: KubeObject, value: CelValue): unknown {
+function applyPatch(object: KubeObject, value: CelValue): unknown {
   const operations = (value as readonly CelValue[]).map(operationOf);
   let document: unknown = object;
   for (const operation of operations) {
@@ -123,7 +128,7 @@ function patched(object: KubeObject, value: CelValue): unknown {
     } catch (error) {
       if (!(error instanceof PatchError)) throw error;
       const why = patchError(document, operation);
-      // A `test` that finds another value cancels the whole patch. One whose path is missing is an error.
+      // A `test` operation whose value differs cancels the whole patch. A missing path is an error instead.
       if (why.endsWith('test failed')) return object;
       throw new MutationFailed(`JSON Patch: ${why}`, operation);
     }
@@ -134,13 +139,13 @@ function patched(object: KubeObject, value: CelValue): unknown {
 function operationOf(value: CelValue): PatchOperation {
   const { entries } = value as CelMap;
   const text = (name: string): string => String(entries.get(name) ?? '');
-  const given = entries.get('value');
-  if (given instanceof CelMap && given.type.kind === 'struct') checkNames(given, given.type.name);
+  const operand = entries.get('value');
+  if (operand instanceof CelMap && operand.type.kind === 'struct') checkNames(operand, operand.type.name);
   const from = text('from');
   return {
     op: text('op'),
     path: text('path'),
     ...(from && { from }),
-    ...(given !== undefined && { value: toJson(given) }),
+    ...(operand !== undefined && { value: toJson(operand) }),
   } as PatchOperation;
 }

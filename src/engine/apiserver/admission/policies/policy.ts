@@ -1,4 +1,6 @@
-/** The policies and bindings of admissionregistration.k8s.io/v1, as far as admission reads them. */
+/**
+ * Types for policies and bindings in admissionregistration.k8s.io/v1, with the fields that admission reads.
+ */
 
 import type { LabelSelector } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly, KubeObject } from '../../../api/object.ts';

@@ -48,7 +48,7 @@ interface PolicyResult {
   readonly denials: readonly (Denial | undefined)[];
   readonly annotations: readonly (readonly [key: string, value: string])[];
   readonly annotationErrors: readonly string[];
-  /** For the trace. Its result is that of a binding that denies. */
+  /** The outcome to record in the trace, assuming that the binding's action is Deny. */
   readonly evaluation: Evaluation;
 }
 
@@ -57,13 +57,13 @@ const ANNOTATION_BYTES_MAX = 10 * 1024;
 const FAILURE_ANNOTATION = 'validation.policy.admission.k8s.io/validation_failure';
 
 // region: policies
-/** Throws a StatusError for the first denial. */
+/** Checks a request against every matching policy. Throws a StatusError for the first denial. */
 export function validateByPolicies(attributes: AdmissionAttributes, context: AdmissionContext): void {
   const invocations = invocationsOf<ValidatingAdmissionPolicy>('validating', attributes, context);
   const denied: { invocation: Invocation<ValidatingAdmissionPolicy>; denial: Denial }[] = [];
   const annotations = new Map<string, Set<string>>();
   for (const invocation of invocations) {
-    const { denials, warned } = outcome(invocation, context, annotations);
+    const { denials, warned } = enforceBinding(invocation, context, annotations);
     denied.push(...denials.map((denial) => ({ invocation, denial })));
     const [first] = denials;
     const message = first?.message ?? warned;
@@ -76,11 +76,11 @@ export function validateByPolicies(attributes: AdmissionAttributes, context: Adm
   }
   for (const [key, values] of annotations) context.auditAnnotations[key] = [...values].join(', ');
   const [first] = denied;
-  if (first) throw refusal(first.invocation, first.denial, attributes);
+  if (first) throw denialError(first.invocation, first.denial, attributes);
 }
 // endregion
 
-function refusal(
+function denialError(
   { policy, binding }: Invocation<ValidatingAdmissionPolicy>,
   { message, reason = 'Invalid' }: Denial,
   attributes: AdmissionAttributes,
@@ -92,11 +92,13 @@ function refusal(
   return new StatusError(codes[reason] ?? 422, reason, whole, { ...details, causes: [{ message: text }] });
 }
 
-/** Source: policy/validating/errors.go `reasonToCode`. */
+/** The HTTP status code for each denial reason. Source: policy/validating/errors.go `reasonToCode`. */
 const codes: Record<string, number> = { Forbidden: 403, Unauthorized: 401, RequestEntityTooLarge: 413 };
 
-/** Applies a binding's validationActions. Returns the denials and the first warning. */
-function outcome(
+/**
+ * Evaluates a policy and applies its binding's validationActions. Returns the denials and the first warning.
+ */
+function enforceBinding(
   { policy, attributes, binding, params, error }: Invocation<ValidatingAdmissionPolicy>,
   context: AdmissionContext,
   annotations: Map<string, Set<string>>,
@@ -144,7 +146,10 @@ function outcome(
   return { denials, warned };
 }
 
-/** What becomes of an evaluation under a binding's actions, and with the policy's audit annotations. */
+/**
+ * Adjusts a traced evaluation for the binding's actions and the policy's audit annotations. For example,
+ * `denied` becomes `warned` if the action is Warn.
+ */
 function withActions(
   { evaluation, annotations, annotationErrors: [error] }: PolicyResult,
   actions: readonly string[] = [],
@@ -175,7 +180,7 @@ const compiledPolicy = perObject(({ spec }: ValidatingAdmissionPolicy) => {
   };
 });
 
-const nothing: Omit<PolicyResult, 'evaluation'> = { denials: [], annotations: [], annotationErrors: [] };
+const emptyResult: Omit<PolicyResult, 'evaluation'> = { denials: [], annotations: [], annotationErrors: [] };
 
 /** Evaluates a policy with one parameter object. */
 function evaluate(
@@ -188,38 +193,38 @@ function evaluate(
   const compiled = compiledPolicy(policy);
   const errorDenial = (message: string) => (spec.failurePolicy === 'Ignore' ? undefined : { message });
   const failed = (message: string, why?: MatchResult['unmet']): PolicyResult => ({
-    ...nothing,
+    ...emptyResult,
     denials: [errorDenial(message)],
     evaluation: { result: 'failed', message, ...why },
   });
   const { matches, error, unmet } = conditionsHold(compiled, attributes, context, params);
   if (error !== undefined) return failed(error, unmet);
-  if (!matches) return { ...nothing, evaluation: { result: 'not matched', ...unmet } };
+  if (!matches) return { ...emptyResult, evaluation: { result: 'not matched', ...unmet } };
   const values = activation(attributes, context, params);
   const reads = new FieldReads(values);
   const evaluator = new Evaluator(reads.values, compiled.variables);
   try {
     const results = compiled.validations.map((validation) => evaluator.evaluate(validation));
     const passed: Evaluation = { result: 'allowed', ...reads.all };
-    const messages = messagesOf(evaluator, compiled.messages);
+    const messages = evaluateMessages(evaluator, compiled.messages);
     const denials = results.map((result, index) => {
       if ('error' in result) return errorDenial(result.error);
       if (typeof messages === 'string') return errorDenial(`failed messageExpression: ${messages}`);
       return result.value === true ? undefined : denialOf(spec.validations?.[index], messages[index]);
     });
-    const failure = firstFailure(policy, results, denials, values);
+    const failure = findFirstFailure(policy, results, denials, values);
     const evaluation = failure
       ? { ...failure, ...readsOfConditions(compiled, attributes, context, params) }
       : passed;
-    return { denials, evaluation, ...annotationsOf(policy, new Evaluator(values, compiled.variables)) };
+    return { denials, evaluation, ...evaluateAnnotations(policy, new Evaluator(values, compiled.variables)) };
   } catch (error) {
     if (error instanceof OutOfBudget) return failed(error.message);
     throw error;
   }
 }
 
-/** Evaluates the first validation that didn't pass once more, by itself, to find the fields that it reads. */
-function firstFailure(
+/** Finds the first validation that didn't pass, and re-evaluates it alone to see which fields it reads. */
+function findFirstFailure(
   policy: ValidatingAdmissionPolicy,
   results: readonly ExpressionResult[],
   denials: PolicyResult['denials'],
@@ -239,7 +244,7 @@ function firstFailure(
 }
 
 /** Evaluates the messageExpressions. Returns an error message if the cost budget runs out. */
-function messagesOf(
+function evaluateMessages(
   evaluator: Evaluator,
   messages: readonly (CompiledExpression | undefined)[],
 ): readonly (ExpressionResult | undefined)[] | string {
@@ -253,18 +258,18 @@ function messagesOf(
 
 function denialOf(validation: Validation | undefined, evaluated: ExpressionResult | undefined): Denial {
   const { expression = '', message = '', reason } = validation ?? {};
-  const text = usable(evaluated) || message.trim() || `failed expression: ${expression.trim()}`;
+  const text = usableMessage(evaluated) || message.trim() || `failed expression: ${expression.trim()}`;
   return { message: text, ...(reason !== undefined && { reason }) };
 }
 
 /** The result of a messageExpression, or an empty string if it's too long or has several lines. */
-function usable(result: ExpressionResult | undefined): string {
+function usableMessage(result: ExpressionResult | undefined): string {
   if (!result || 'error' in result || typeof result.value !== 'string') return '';
   const text = result.value.trim();
   return text.includes('\n') || utf8(text).length > MESSAGE_BYTES_MAX ? '' : text;
 }
 
-function annotationsOf(
+function evaluateAnnotations(
   policy: ValidatingAdmissionPolicy,
   evaluator: Evaluator,
 ): Omit<PolicyResult, 'denials' | 'evaluation'> {
