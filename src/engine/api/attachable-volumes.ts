@@ -11,13 +11,16 @@ export const isDiskDriver = (driver: string): boolean => !SHARED_FOLDERS.test(dr
 const ZONAL_DISKS =
   /^(ebs\.csi\.|pd\.csi\.|disk\.csi\.|diskplugin\.csi\.|cinder\.csi\.|blockvolume\.csi\.|vpc\.block\.csi\.|csi\.(hetzner|scaleway)\.)/;
 
-/** Whether the driver is a cloud's, and creates each disk in one zone. A class can ask for a replicated disk instead. */
+/**
+ * Whether it's a cloud's driver that creates each disk in one zone. False if the StorageClass's `parameters`
+ * ask for a replicated disk.
+ */
 export const isZonalDriver = (driver: string, parameters: Readonly<Record<string, string>> = {}): boolean =>
   ZONAL_DISKS.test(driver) && !Object.values(parameters).some((value) => /_ZRS$|^regional-pd$/i.test(value));
 
 /**
- * A volume's name in a Node's `volumesAttached` and `volumesInUse`. It's undefined for a volume that isn't attached,
- * and for one that the stand-in didn't create, because that has no driver.
+ * Returns a volume's name for a Node's `volumesAttached` and `volumesInUse`. Undefined if it needs no
+ * attaching, or if the simulated provisioner didn't create it, because it then has no driver.
  * @param driver the CSIDriver object of the volume's driver, if there is one
  */
 export function attachableName(

@@ -24,7 +24,7 @@ const BINARY_MAX = (1n << 63n) - 1n;
 /** Caps exponents, so that a quantity such as `1e999999999` doesn't build a huge number. */
 const EXPONENT_MAX = 400;
 
-interface Part {
+interface QuantityParts {
   readonly sign: string;
   /** The digits before the decimal point, without leading zeros. It's `0` if there are no such digits. */
   readonly whole: string;
@@ -35,7 +35,7 @@ interface Part {
   readonly format: Format;
 }
 
-function partOf(text: string): Part | undefined {
+function splitQuantity(text: string): QuantityParts | undefined {
   const part = pattern.exec(text);
   if (!part) return undefined;
   const [, sign = '', whole = '', fraction = '', binary, decimal = '', exponent] = part;
@@ -46,7 +46,7 @@ function partOf(text: string): Part | undefined {
 }
 
 /** Whether the number has few enough digits for Kubernetes' quick parser. Longer ones get reformatted. */
-function isQuick({ whole, fraction, binary, exponent }: Part): boolean {
+function fitsFastPath({ whole, fraction, binary, exponent }: QuantityParts): boolean {
   if (binary === undefined) return whole.length + fraction.length <= 18 && exponent - fraction.length >= -9;
   return fraction === '' && whole.length + 3 * (1 + 'KMGTPE'.indexOf(binary)) <= 14;
 }
@@ -54,9 +54,11 @@ function isQuick({ whole, fraction, binary, exponent }: Part): boolean {
 /** Why a value isn't a valid quantity, or undefined if it's valid. */
 export function quantityError(value: unknown): string | undefined {
   const text = typeof value === 'string' || typeof value === 'number' ? String(value) : '!';
-  const part = text === '' ? undefined : partOf(text);
+  const part = text === '' ? undefined : splitQuantity(text);
   if (part)
-    return isQuick(part) || /^[+-]?\.?\d/.test(text) ? undefined : 'unable to parse numeric part of quantity';
+    return fitsFastPath(part) || /^[+-]?\.?\d/.test(text)
+      ? undefined
+      : 'unable to parse numeric part of quantity';
   if (text !== '' && /^[+-]?\d*(\.\d*)?[eEinumkKMGTP]*[-+]?\d*$/.test(text))
     return "unable to parse quantity's suffix";
   return "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
@@ -64,11 +66,12 @@ export function quantityError(value: unknown): string | undefined {
 
 /** The quantity as it's stored, rounded up to thousandths. An invalid quantity is returned unchanged. */
 export function canonicalQuantity(text: Quantity): Quantity {
-  const part = partOf(text);
+  const part = splitQuantity(text);
   if (!part) return text;
   const { whole, fraction, binary, exponent } = part;
   const digits = `${whole}${fraction}`;
-  if (isQuick(part)) {
+  if (fitsFastPath(part)) {
+    // Go's rough check: a number that isn't a multiple of 8 can't be written with a larger binary suffix.
     if (binary !== undefined && (BigInt(digits) & 7n) !== 0n) return text;
     const scale = exponent - fraction.length;
     const looksCanonical = scale % 3 === 0 && !digits.endsWith('000') && !digits.startsWith('0');
@@ -92,11 +95,11 @@ export function subtractQuantities(first: Quantity, second: Quantity): Quantity 
 }
 
 function parse(text: Quantity): Amount | undefined {
-  const part = partOf(text);
+  const part = splitQuantity(text);
   return part && amountOf(part);
 }
 
-function amountOf({ sign, whole, fraction, binary, exponent, format }: Part): Amount {
+function amountOf({ sign, whole, fraction, binary, exponent, format }: QuantityParts): Amount {
   let nano = BigInt(whole + fraction) * NANO;
   if (binary !== undefined) nano <<= BigInt(10 * (1 + 'KMGTPE'.indexOf(binary)));
   const tens = (binary === undefined ? exponent : 0) - fraction.length;

@@ -6,69 +6,69 @@ import type { Counter } from './members.ts';
 import { changeOf } from './shift.ts';
 import { shortName } from './short-name.ts';
 
-/** A metric's values on each day. */
+/** A metric's value on each day, without the reader's scheduling rule and with it. */
 export type Sides = Pick<Series, Side>;
 
 const NAMES_MAX = 2;
 
 export const inDays = (count: number): string => (count === 1 ? '1 day' : `${count} days`);
 
-/** A resource such as `nvidia.com/gpu` keeps its spelling. */
-export const capitalized = (words: string): string =>
-  words.replace(/^[a-z](?![^\s]*[/-])/, (first) => first.toUpperCase());
+/** Capitalizes the first letter, unless the text starts with a name such as `nvidia.com/gpu`. */
+export const capitalized = (text: string): string =>
+  text.replace(/^[a-z](?![^\s]*[/-])/, (first) => first.toUpperCase());
 
-export function fromTo(sides: Sides, shown = shortNumber): string {
+export function fromTo(sides: Sides, format = shortNumber): string {
   const varies = new Set(sides.without).size > 1 || new Set(sides.with).size > 1;
-  return `from ${shown(meanOf(sides.without))} to ${shown(meanOf(sides.with))}${varies ? ' on average' : ''}`;
+  return `from ${format(meanOf(sides.without))} to ${format(meanOf(sides.with))}${varies ? ' on average' : ''}`;
 }
 
-function rangeOf(values: readonly number[]): string {
+function formatRange(values: readonly number[]): string {
   const [least, most] = [Math.min(...values), Math.max(...values)];
   return least === most ? `${least}` : least === 0 ? `up to ${most}` : `${least}–${most}`;
 }
 
-/** A change, and the days on which it happens if those are only some. */
-export type Clause = readonly [words: string, when?: string];
+/** A phrase that describes a change. `when`, such as "on 3 of 30 days", is set if only some days have it. */
+export type Clause = readonly [text: string, when?: string];
 
 export function nodesInWords(sides: Sides, { nodes, days }: Comparison): Clause {
   const sign = Math.sign(changeOf(sides));
   const changes = sides.with.map((each, day) => sign * (each - (sides.without[day] ?? 0)));
   const isMixed = changes.some((change) => change < 0);
-  const amount = isMixed ? shortNumber(meanOf(changes)) : rangeOf(changes);
+  const amount = isMixed ? shortNumber(meanOf(changes)) : formatRange(changes);
   if (amount === 'up to 1')
     return [
       sign < 0 ? 'frees a node' : 'it takes one more node',
       `on ${changes.filter(Boolean).length} of ${inDays(days.length)}`,
     ];
   const more = amount === '1' ? 'one more node' : `${amount} more nodes`;
-  const words = sign < 0 ? `frees ${amount} of ${nodes.length} nodes` : `it takes ${more}`;
-  return [isMixed ? `${words} on average` : words];
+  const text = sign < 0 ? `frees ${amount} of ${nodes.length} nodes` : `it takes ${more}`;
+  return [isMixed ? `${text} on average` : text];
 }
 
-/** A problem that apps can have, such as a Pod without a node. */
+/** A problem that apps can have, such as a Pod without a node, and the phrases that describe it. */
 export interface Trouble {
   readonly counter: Counter;
   readonly thing: 'Pod' | 'app';
-  /** What happens to one such thing, and to several. */
+  /** The verb phrase in the singular, such as "lacks a node". `many` is the plural. */
   readonly one: string;
   readonly many: string;
-  /** What a rule does that spares these apps. */
+  /** Describes how a rule solves the problem for these apps, such as "makes room for web". */
   relief(apps: string): string;
 }
 
-export function reliefInWords(trouble: Trouble, comparison: Comparison): string {
-  const { names, days } = appsBehind(trouble, 'better', comparison);
-  const apps = listed(names, NAMES_MAX) || `more ${trouble.thing}s`;
-  return `${trouble.relief(apps)}${days.some(Boolean) ? ' more often' : ''}`;
+export function reliefInWords(problem: Trouble, comparison: Comparison): string {
+  const { names, days } = findAffectedApps(problem, 'better', comparison);
+  const apps = listed(names, NAMES_MAX) || `more ${problem.thing}s`;
+  return `${problem.relief(apps)}${days.some(Boolean) ? ' more often' : ''}`;
 }
 
-export function troubleInWords(trouble: Trouble, sides: Sides, comparison: Comparison): string {
-  const { thing, one, many } = trouble;
-  const { names, days, isNew } = appsBehind(trouble, 'worse', comparison);
-  // A longer list would read as if all of them were hit on the same day.
+export function troubleInWords(problem: Trouble, sides: Sides, comparison: Comparison): string {
+  const { thing, one, many } = problem;
+  const { names, days, isNew } = findAffectedApps(problem, 'worse', comparison);
+  // Give a count instead of a long list, which would read as if all its apps were affected on the same day.
   if (names.length === 0 || names.length > NAMES_MAX) {
     if (sides.without.some(Boolean)) return `more ${thing}s ${many}`;
-    const range = rangeOf(sides.with);
+    const range = formatRange(sides.with);
     return Math.max(...sides.with) > 1
       ? `${range} ${thing}s ${many}`
       : `one ${thing} ${range === '1' ? '' : 'often '}${one}`;
@@ -80,21 +80,25 @@ export function troubleInWords(trouble: Trouble, sides: Sides, comparison: Compa
   return `${listed(names)} ${often}${verb}`;
 }
 
-interface Apps {
+interface AffectedApps {
   readonly names: readonly string[];
   /** On how many days each app has the problem, with the rule. */
   readonly days: readonly number[];
-  /** Without the rule, none of them ever has it. */
+  /** Whether none of these apps ever has the problem without the rule. */
   readonly isNew: boolean;
 }
 
-/** The apps for which the problem has this verdict, the clearest first. */
-function appsBehind({ counter }: Trouble, verdict: Series['verdict'], comparison: Comparison): Apps {
+/** Finds the apps for which the problem gets better or worse (`verdict`), with the largest change first. */
+function findAffectedApps(
+  { counter }: Trouble,
+  verdict: Series['verdict'],
+  comparison: Comparison,
+): AffectedApps {
   const { pods, days } = comparison;
   const appsOn = (side: Side): string[][] =>
     days.map((day) => counter(day[side], comparison).map(([app]) => app));
   const hit = { without: appsOn('without'), with: appsOn('with') };
-  const found = [...new Set([...hit.without, ...hit.with].flat())].flatMap((app) => {
+  const affected = [...new Set([...hit.without, ...hit.with].flat())].flatMap((app) => {
     const on = (side: Side): number[] => hit[side].map((apps) => apps.filter((each) => each === app).length);
     const [before, after] = [on('without'), on('with')];
     const size = Math.abs(meanOf(after) - meanOf(before));
@@ -102,8 +106,8 @@ function appsBehind({ counter }: Trouble, verdict: Series['verdict'], comparison
   });
   const all = [...new Set(pods.map(({ app }) => app))];
   return {
-    names: found.sort((a, b) => b.size - a.size).map(({ app }) => shortName(app, all)),
-    days: found.map((each) => each.days),
-    isNew: !found.some(({ app }) => hit.without.some((apps) => apps.includes(app))),
+    names: affected.sort((a, b) => b.size - a.size).map(({ app }) => shortName(app, all)),
+    days: affected.map((each) => each.days),
+    isNew: !affected.some(({ app }) => hit.without.some((apps) => apps.includes(app))),
   };
 }

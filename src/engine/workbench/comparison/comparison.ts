@@ -1,4 +1,7 @@
-/** What goes into a comparison of two schedulers, and what comes out. */
+/**
+ * The options and results of `compareSchedulers`, which compares the default scheduler with a custom one
+ * (your "rule"). A "day" is one round, in which both schedulers place all Pods from scratch.
+ */
 import type { Node } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../api/object.ts';
 import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
@@ -15,19 +18,22 @@ export interface ComparisonOptions {
   readonly cluster: string;
   /** Your plugins and your KubeSchedulerConfiguration, as for `new Cluster`. */
   readonly scheduler?: ReaderPlugins & { readonly config?: string | SchedulerConfiguration };
-  /** Gives every Pod to the configuration's profile with this `schedulerName`, whichever one it asks for. */
+  /** The `schedulerName` of the profile that schedules every Pod, whichever scheduler the Pod asks for. */
   readonly profile?: string;
-  /** Your own metrics, by name. Each function gets the nodes at the end of a day. The table's verdict takes less as better. */
+  /**
+   * Your own metrics, by name. Each function gets the nodes at the end of a day. The printed table treats a
+   * lower value as better.
+   */
   readonly figures?: Readonly<Record<string, (nodes: NodeInfo[]) => number>>;
-  /** From 1 to 100. The default is 30. */
+  /** How many days to simulate, from 1 to 100. The default is 30. */
   readonly days?: number;
   /** Decides each day's order of Pods and nodes. The default is `host.seed`. */
   readonly seed?: number;
-  /** The time between two Pods. The default is `10ms`. With `0s`, they're all in the queue at once. */
+  /** The time between the arrivals of two Pods. The default is `10ms`. With `0s`, all arrive at once. */
   readonly interval?: Duration;
 }
 
-/** How a day of a comparison ended, in numbers. */
+/** The metrics at the end of one day of a comparison. */
 export interface DayFigures {
   /** Pods that didn't fit, or were preempted and didn't come back. */
   readonly pending: number;
@@ -42,7 +48,7 @@ export interface DayFigures {
   readonly appsInOneZone: number;
   /** The sum of the label `price` over the nodes in use, if any node has that label. */
   readonly cost?: number;
-  /** What your own functions returned. */
+  /** The values of your own metrics (the `figures` option), by name. */
   readonly own?: Readonly<Record<string, number>>;
 }
 
@@ -54,9 +60,9 @@ export interface DayOutcome {
   readonly unplaced?: readonly { readonly reason: string; readonly pods: readonly number[] }[];
   /** An index into the comparison's `pods` for each preemption, even if the Pod came back. */
   readonly preempted?: readonly number[];
-  /** Pods kept preempting each other. To end the day, the victims weren't replaced anymore. */
+  /** Whether Pods kept preempting each other, so that the day had to stop replacing the victims. */
   readonly keepsPreempting?: boolean;
-  /** The custom plugins, as the first profile that has any ran them. */
+  /** The custom plugins of the first profile that has any. */
   readonly plugins?: readonly {
     readonly name: string;
     /** Its extension points, such as `Filter` and `PostBind`. */
@@ -66,7 +72,9 @@ export interface DayOutcome {
   readonly figures: DayFigures;
   /** Whether a custom plugin did more than let every node through, with equal scores. */
   readonly hasPluginActed: boolean;
-  /** If a custom plugin has a filter, how often that rejected a node. Each try of a Pod counts. */
+  /**
+   * How often a custom filter rejected a node, over all scheduling attempts. Undefined without such a filter.
+   */
   readonly rejections?: number;
   /** The scheduler's message, if a plugin failed. */
   readonly error?: string;
@@ -80,31 +88,36 @@ export interface ComparedDay {
   readonly with: DayOutcome;
 }
 
-/** Something that your code needs, and that a comparison's days don't have. */
+/** A field or feature that your code needs, but that the comparison doesn't provide. */
 export interface UntestedField {
   readonly kind?: 'Pod' | 'Node';
-  /** Such as `status.nodeInfo`. Without a `kind`, it's a few words, such as `volume limits`. */
+  /**
+   * The field's path, such as `status.nodeInfo`. If there's no `kind`, a feature, such as `volume limits`.
+   */
   readonly path: string;
-  /** A paste `removed` it, it's `absent` from the file, only a Pod that has started has it, or a day leaves it out. */
+  /**
+   * Why it's missing: it was `removed` when the cluster was pasted, it's `absent` from the cluster file, it
+   * only exists once a Pod has started (`unstarted`), or the comparison leaves it out (`unsimulated`).
+   */
   readonly cause: 'removed' | 'absent' | 'unstarted' | 'unsimulated';
-  /** The name of your metric, if that reads the field, and not your rule. */
+  /** The name of the custom metric that reads the field. Undefined if your rule needs the field. */
   readonly figure?: string;
 }
 
-/** Something that your plugin read, and that no Pod or no node has. */
+/** A field that your plugin read, but that no Pod or node in the cluster has. */
 export interface AbsentRead {
   readonly kind: 'Pod' | 'Node';
-  /** Such as `metadata.labels`. */
+  /** The field's path, such as `metadata.labels`. */
   readonly path: string;
   /** The missing key, if the field is a map. */
   readonly key?: string;
 }
 
-/** An amount that your plugin looked for in the wrong place, so it got undefined. */
+/** A resource amount that your plugin read from the wrong property, so it got undefined. */
 export interface Misread {
-  /** Such as `node.allocatable.cpu`. */
+  /** What the plugin read, such as `node.allocatable.cpu`. */
   readonly read: string;
-  /** Such as `node.allocatable.milliCpu`. */
+  /** What it should have read, such as `node.allocatable.milliCpu`. */
   readonly instead: string;
 }
 
@@ -112,22 +125,25 @@ export interface Misread {
 export interface Comparison {
   readonly nodes: readonly DeepReadonly<Node>[];
   readonly pods: readonly {
-    /** Such as `default/web-1`. */
+    /** The Pod's namespace and name, such as `default/web-1`. */
     readonly key: string;
     /** The name of the Pod's owner, with its namespace unless that's `default`. */
     readonly app: string;
-    /** Such as `Deployment` or `Job`. It's empty for a Pod without an owner. */
+    /** The kind of the Pod's owner, such as `Deployment` or `Job`. Empty if it has no owner. */
     readonly ownerKind?: string;
     /** Its `priorityClassName`, or else its priority. */
     readonly priorityClass?: string;
-    /** As `podRequests` counts them. */
+    /** The Pod's total resource requests, as computed by `podRequests`. */
     readonly requests: Readonly<Record<string, number>>;
     readonly nodeSelector?: Readonly<Record<string, string>>;
-    /** A DaemonSet's Pod or a static Pod, which stays on its node. */
+    /** Whether it's a DaemonSet's Pod or a static Pod, which stays on its node. */
     readonly isFixed: boolean;
-    /** The default filters refuse the Pod on the node where it runs, for this reason. It stays there on both sides. */
+    /**
+     * Why the default filters reject the node where the Pod really runs. If set, neither scheduler moves the
+     * Pod.
+     */
     readonly keptBecause?: string;
-    /** The Pod has a volume claim, so it stays in this zone. */
+    /** The zone that the Pod must stay in, because it has a volume claim. */
     readonly diskZone?: string;
   }[];
   readonly seed: number;
@@ -141,9 +157,9 @@ export interface Comparison {
   readonly unusedProfiles?: readonly string[];
   /** What the rule needs and the cluster file lacks, such as `annotations` or `images`. That part wasn't tested. */
   readonly missing?: readonly string[];
-  /** The same in detail. */
+  /** Details of what couldn't be tested: each missing field or feature, and why it's missing. */
   readonly untested?: readonly UntestedField[];
-  /** What your plugin read, and no object has. Unlike `untested`, this never changes a verdict. */
+  /** The fields that your plugin read but no object has. Unlike `untested`, they never change a verdict. */
   readonly absent?: readonly AbsentRead[];
   readonly misread?: readonly Misread[];
   /** The labels that your plugin read from a node, and that some node has. */

@@ -1,6 +1,6 @@
 /**
- * Adds the fields that follow from the cluster file. It invents nothing that only the reader knows, such as a node's
- * age or version: the same value on every node would hide that a rule wasn't tested.
+ * Fills in the fields of Pods and nodes that can be derived from the cluster file. Other fields, such as a
+ * node's age or version, stay unset: a made-up value on every node would hide that a rule wasn't tested.
  */
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import { deepCopy, deepFreeze } from '../../api/object.ts';
@@ -11,20 +11,25 @@ import { checksum, inNamespace, type Owner, ownerOf } from '../export/owners.ts'
 import type { Workload } from './workload.ts';
 
 /**
- * Call it after taking the digest, which the book's goals know.
- * @param isTrimmed a paste has removed real values, and defaults mustn't take their place
+ * Returns the workload with defaults, statuses and controllers' labels added. Call this after computing the
+ * workload's digest, because the book's goals expect specific digests.
+ * @param isTrimmed whether fields were stripped from a pasted export. Defaults mustn't replace those values.
  */
 export function withCompleteObjects(workload: Workload, file: ClusterFile, isTrimmed: boolean): Workload {
-  const written = new Set(file.ofKind<Pod>('Pod').map((pod) => inNamespace(pod, pod.metadata.name)));
+  const podsInFile = new Set(file.ofKind<Pod>('Pod').map((pod) => inNamespace(pod, pod.metadata.name)));
   const owners = new Map(
     file
       .ofKind<Owner>('StatefulSet', 'DaemonSet', 'Job')
       .map((owner) => [`${owner.kind} ${inNamespace(owner, owner.metadata.name)}`, { owner, count: 0 }]),
   );
-  const pods = workload.pods.map((given) => {
-    const made = owners.get(`${ownerOf(given)?.kind} ${inNamespace(given, ownerOf(given)?.name)}`);
-    const isMade = made && !written.has(inNamespace(given, given.metadata.name));
-    const pod = isMade ? fromController(given, made.owner, made.count++) : given;
+  const pods = workload.pods.map((original) => {
+    const controller = owners.get(
+      `${ownerOf(original)?.kind} ${inNamespace(original, ownerOf(original)?.name)}`,
+    );
+    const isFromTemplate = controller && !podsInFile.has(inNamespace(original, original.metadata.name));
+    const pod = isFromTemplate
+      ? withControllerFields(original, controller.owner, controller.count++)
+      : original;
     const spec = isTrimmed ? pod.spec : withDefaults(pod.spec);
     return { ...pod, spec, status: { ...pod.status, qosClass: qosClass(pod) } };
   });
@@ -35,13 +40,16 @@ export function withCompleteObjects(workload: Workload, file: ClusterFile, isTri
   });
 }
 
-/** Adds what tells an owner's Pods apart. A StatefulSet's claims stay out, because nothing would bind them. */
-function fromController(
-  given: Pod,
+/**
+ * Adds the labels, annotations and hostname that the owner's controller would set on its Pod. Leaves out a
+ * StatefulSet's volume claims, because nothing would bind them.
+ */
+function withControllerFields(
+  original: Pod,
   { kind, metadata: { name = '' }, spec: owner }: Owner,
   index: number,
 ): Pod {
-  const pod = deepCopy<Pod>(given);
+  const pod = deepCopy<Pod>(original);
   const { metadata, spec } = pod;
   const hash = checksum(inNamespace(pod, name));
   const labels: Record<string, string> = {};
@@ -68,8 +76,8 @@ function fromController(
   return pod;
 }
 
-function withDefaults(given: Pod['spec']): Pod['spec'] {
-  const spec = deepCopy<Pod['spec']>(given);
+function withDefaults(original: Pod['spec']): Pod['spec'] {
+  const spec = deepCopy<Pod['spec']>(original);
   spec.serviceAccountName ??= spec.serviceAccount ?? 'default';
   spec.enableServiceLinks ??= true;
   try {
@@ -86,7 +94,7 @@ const PRESSURES = {
   PIDPressure: 'pid-pressure',
 };
 
-/** A node is healthy unless it has the taint that goes with a bad condition. */
+/** Adds default capacity and conditions. A node is healthy unless it has the taint for a bad condition. */
 function withStatus(node: Node): Node {
   const has = (taint: string): boolean =>
     node.spec?.taints?.some(({ key }) => key === `node.kubernetes.io/${taint}`) ?? false;

@@ -1,23 +1,26 @@
 /**
- * Finds the line of a mistake in a scheduler's configuration. kube-scheduler's messages come in many forms, and most
- * have no line. The mistake is in the innermost field that the message mentions, and without which it would change.
+ * Finds the line of a mistake in a scheduler configuration, because most of kube-scheduler's errors have no
+ * line number. Blames the innermost field that the error mentions and whose removal changes the error.
  */
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { API_VERSION } from '../../scheduler/configuration/configuration.ts';
 import { configurationIn } from './configuration.ts';
 
-/** A key, and the start of its value. */
+/** Matches a YAML key, and captures the start of its value too. */
 const FIELD = /([\w./-]+)(?=["']? *:(?: *["']?([^\s,{}[\]"'#]*)))/g;
-/** A field gets this key for a moment, which shows where it ends up when the text is parsed. */
+/** A temporary replacement for a key, which lets us find that field in the parsed YAML. */
 const MARK = 'one-pod-mark';
-/** Removing one of these changes any message. */
-const RIGHT_VALUES = [API_VERSION, 'KubeSchedulerConfiguration'];
+/** The correct `apiVersion` and `kind`. They're never blamed, because removing them changes every error. */
+const REQUIRED_VALUES = [API_VERSION, 'KubeSchedulerConfiguration'];
 
-/** @param messageWith loads a configuration, and returns its error's message */
+/**
+ * Returns the line in `pasted` that causes the error `message`, counting from 1.
+ * @param errorFor loads a configuration, and returns its error message, if any
+ */
 export async function lineOfMistake(
   pasted: string,
   message: string,
-  messageWith: (config: string) => Promise<string | undefined>,
+  errorFor: (config: string) => Promise<string | undefined>,
 ): Promise<number> {
   const line = /\bline (\d+): /.exec(message)?.[1];
   if (line) return Number(line);
@@ -27,17 +30,24 @@ export async function lineOfMistake(
     part !== '' && (words.has(part) || message.includes(`"${part}"`));
   const fields = [...text.matchAll(FIELD)].flatMap(({ 1: key = '', 2: value = '', index }) => {
     const mentions = Number(isMentioned(key)) + Number(isMentioned(value));
-    const rest = mentions > 0 && !RIGHT_VALUES.includes(value) && without(text, index, key.length);
+    const rest = mentions > 0 && !REQUIRED_VALUES.includes(value) && removeField(text, index, key.length);
     return rest ? { ...rest, mentions, index } : [];
   });
   fields.sort((a, b) => b.depth - a.depth || b.mentions - a.mentions || b.index - a.index);
   const lineAt = (index: number): number => text.slice(0, index).split('\n').length;
-  for (const { config, index } of fields) if ((await messageWith(config)) !== message) return lineAt(index);
+  for (const { config, index } of fields) if ((await errorFor(config)) !== message) return lineAt(index);
   return lineAt(Math.max(0, text.search(/^[^\s#]/m)));
 }
 
-/** The configuration without the field whose key is here, and that field's depth. Undefined if it's no key. */
-function without(text: string, at: number, length: number): { config: string; depth: number } | undefined {
+/**
+ * Removes the field whose key starts at offset `at`. Returns the remaining configuration as JSON and the
+ * field's depth, or undefined if the text at that offset isn't a key.
+ */
+function removeField(
+  text: string,
+  at: number,
+  length: number,
+): { config: string; depth: number } | undefined {
   const { value } = readYaml(text.slice(0, at) + MARK + text.slice(at + length));
   const depthIn = (part: unknown): number => {
     if (typeof part !== 'object' || part === null) return Number.NEGATIVE_INFINITY;

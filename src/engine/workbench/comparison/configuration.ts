@@ -8,8 +8,8 @@ const KIND = /(?:\b|\\n)kind\\?["']?:[\s\\]*["']?KubeSchedulerConfiguration\b/;
 const OLD_VERSION = /^[^#\n]*(?:kubescheduler\.config\.k8s\.io|componentconfig)\/(v1(?:alpha|beta)\d)/m;
 
 /**
- * Its text, after enough empty lines to keep the file's line numbers. It's empty if the file has only comments. Throws
- * a PasteError if the file isn't YAML, or has an old version.
+ * Returns the configuration's text, padded with empty lines to preserve the file's line numbers, or '' if the
+ * file has only comments. Throws a PasteError for invalid YAML or an obsolete API version.
  */
 export function configurationIn(pasted: string): string {
   const documents = readPasted(pasted).filter(({ value }) => value !== null);
@@ -34,7 +34,7 @@ export function configurationIn(pasted: string): string {
   return text;
 }
 
-/** A configuration, or a part of one, without its entries for these plugins. */
+/** Copies a configuration, or a part of one, without the list entries for the named plugins. */
 export const withoutPlugins = <T>(configuration: T, names: readonly string[]): T =>
   JSON.parse(
     JSON.stringify(configuration, (_, value: unknown) => {

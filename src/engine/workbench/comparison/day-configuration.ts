@@ -1,4 +1,7 @@
-/** Loads a reader's configuration as kube-scheduler does, but doesn't stop for a setting that a day doesn't use. */
+/**
+ * Loads a scheduler configuration like kube-scheduler, but tolerates errors in settings that a comparison
+ * ignores.
+ */
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { isJsonObject } from '../../api/object.ts';
 import { loadConfiguration } from '../../scheduler/configuration/configuration.ts';
@@ -9,7 +12,7 @@ import type {
 } from '../../scheduler/configuration/scheduler-configuration.ts';
 import { configurationIn } from './configuration.ts';
 
-/** These don't decide where a Pod goes. The two addresses are from versions before v1. */
+/** The settings that don't affect where a Pod goes. The two addresses only exist in versions before v1. */
 const UNUSED = [
   'clientConnection',
   'delayCacheUntilActive',
@@ -24,19 +27,23 @@ const UNUSED = [
 interface DayConfiguration {
   readonly config: SchedulerConfiguration | null | undefined;
   readonly complete: CompleteConfiguration;
-  /** kube-scheduler's message about the unused settings, which `config` then lacks. */
+  /**
+   * kube-scheduler's error, if it rejects one of the `UNUSED` settings. They're then removed from `config`.
+   */
   readonly refusal?: string;
 }
 
-/** Throws an Error with kube-scheduler's message if the rest is invalid. */
+/**
+ * Parses and validates a configuration. Throws kube-scheduler's error unless it's about an `UNUSED` setting.
+ */
 export function loadForDay(pasted: string | SchedulerConfiguration | undefined): DayConfiguration {
   const text = typeof pasted === 'string' ? configurationIn(pasted) : undefined;
   const { value, duplicates } = text === undefined ? { value: pasted, duplicates: [] } : readYaml(text);
-  const given = value as DayConfiguration['config'];
+  const parsed = value as DayConfiguration['config'];
   try {
     return {
-      config: given,
-      complete: given && text ? loadConfigurationText(text) : loadConfiguration(given ?? {}),
+      config: parsed,
+      complete: parsed && text ? loadConfigurationText(text) : loadConfiguration(parsed ?? {}),
     };
   } catch (error) {
     if (!isJsonObject(value) || duplicates.length > 0 || !UNUSED.some((key) => key in value)) throw error;

@@ -1,17 +1,23 @@
-/** An export of nodes and Pods has no volumes. We assume that each claim has a disk in the zone where its Pod runs. */
+/**
+ * Creates the PersistentVolumes and claims that an export of nodes and Pods lacks. We assume that each claim
+ * has a disk in the zone where its Pod runs.
+ */
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { bindCompleted } from '../../plugin-api/scheduling/persistent-volumes.ts';
 import { ZONE_LABEL } from './figures.ts';
 
 export class Disks {
-  /** The zone of each Pod that has a disk, by its index. */
+  /** The zone of each Pod that has a disk, by the Pod's index. */
   readonly zones: Record<number, string> = {};
   /** The claims and their volumes. */
   readonly objects: KubeObject[] = [];
   readonly #claims = new Map<string, string>();
 
-  /** Binds the Pod's claims. Without a zone, its disks can go anywhere. Ephemeral volumes would be made anew, so they go. */
+  /**
+   * Binds the Pod's claims to volumes in `zone`, or to volumes that work anywhere if `zone` is empty. Removes
+   * the Pod's ephemeral volumes, because a rescheduled Pod would get new ones.
+   */
   add(pod: Pod, index: number, zone: string): void {
     const { spec, metadata } = pod;
     if (spec.volumes) spec.volumes = spec.volumes.filter(({ ephemeral }) => !ephemeral);

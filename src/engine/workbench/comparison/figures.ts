@@ -1,4 +1,7 @@
-/** The figures of a day, and whether a difference between the two sides is more than chance. */
+/**
+ * Computes the metrics ("figures") for each day of a scheduler comparison, and tests whether the results
+ * without and with the reader's rule differ significantly.
+ */
 import type { Comparison, DayFigures, DayOutcome } from './comparison.ts';
 
 export type Side = 'without' | 'with';
@@ -16,7 +19,7 @@ export function priceOf(node: ComparedNode): number | undefined {
 
 type Places = DayOutcome['places'];
 
-/** Their indexes. DaemonSets' Pods and static Pods don't count. */
+/** Returns the indexes of the nodes that have a Pod. DaemonSets' Pods and static Pods don't count. */
 export const nodesInUse = ({ pods }: Cluster, places: Places): number[] => [
   ...new Set(
     places.filter((place, index): place is number => typeof place === 'number' && !pods[index]?.isFixed),
@@ -58,22 +61,22 @@ export function figuresOf(cluster: Cluster, places: Places): DayFigures {
   };
 }
 
-/** One figure on every day. Less is better. */
+/** One metric's value on each day, without and with the rule. Lower is better. */
 export interface Series extends Readonly<Record<Side, readonly number[]>> {
   readonly figure: 'pending' | 'waiting' | 'nodes' | 'zones' | 'cost' | 'own';
   readonly name: string;
-  /** `fewer Pods`: the figure is lower, but so is the number of Pods that got a node. */
+  /** The rule's effect. `fewer Pods` means that the metric improved, but fewer Pods got a node. */
   readonly verdict: 'better' | 'worse' | 'same' | 'could be chance' | 'fewer Pods';
 }
 
-/** Whether more Pods lack a node with the rule, by more than chance. */
+/** Whether significantly more Pods lack a node with the rule than without it. */
 export function placesFewer(days: Comparison['days']): boolean {
   const on = (side: Side): number[] =>
     days.map((day) => day[side].figures.pending + day[side].figures.waiting);
   return verdictOf(on('without'), on('with')) === 'worse';
 }
 
-/** The figures that say something about this cluster, with the reader's own last. */
+/** Builds a series for each metric that applies to this cluster. The reader's custom metrics come last. */
 export function seriesOf(
   { nodes, days }: Pick<Comparison, 'nodes' | 'days'>,
   zones: 'appsInOneZone' | 'appsAtRisk' = 'appsInOneZone',
@@ -106,15 +109,16 @@ export function seriesOf(
 export const meanOf = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / (values.length || 1);
 
-/** With three digits at most, or as a whole number. */
+/** Formats a number briefly: 123.4 as "123", 12.34 as "12.3", and 0.0123 as "0.01". */
 export const shortNumber = (value: number): string =>
   `${Math.abs(value) >= 100 ? Math.round(value) : Number(Math.abs(value) < 0.1 ? value.toPrecision(1) : value.toFixed(1))}`;
 
-const CHANCE_MAX = 0.01;
+const SIGNIFICANCE_LEVEL = 0.01;
 
 /**
- * A sign test: how often would tossing a coin for each day that differs give a result this one-sided?
- * @param tries how many figures were searched for a difference. Each one is another chance to be lucky.
+ * Compares two series with a two-sided sign test: how often would tossing a coin for each day that differs
+ * give a result this lopsided?
+ * @param tries how many metrics were searched for a difference, for a Bonferroni correction
  */
 export function verdictOf(before: readonly number[], after: readonly number[], tries = 1): Series['verdict'] {
   const wins = after.filter((value, day) => value < (before[day] ?? 0)).length;
@@ -127,7 +131,7 @@ export function verdictOf(before: readonly number[], after: readonly number[], t
     ways = (ways * (tosses - heads)) / (heads + 1);
   }
   for (let toss = 0; toss < tosses; toss++) chance /= 2;
-  if (chance * tries > CHANCE_MAX || wins > losses !== meanOf(after) < meanOf(before))
+  if (chance * tries > SIGNIFICANCE_LEVEL || wins > losses !== meanOf(after) < meanOf(before))
     return 'could be chance';
   return wins > losses ? 'better' : 'worse';
 }

@@ -1,4 +1,4 @@
-/** What a rule changes, in a sentence or two. It only names differences that chance doesn't explain. */
+/** Writes a comparison's headline: a sentence or two on the significant effects of the reader's rule. */
 import { capitalized, fromTo, inDays } from './change-words.ts';
 import type { Comparison } from './comparison.ts';
 import { placesFewer, type Side } from './figures.ts';
@@ -8,12 +8,14 @@ import { changeOf, type Shift } from './shift.ts';
 import { lackOf } from './untested-words.ts';
 
 const NAMES_MAX = 2;
-/** More wouldn't make a headline. The table has the rest. */
+/** The most changes that a headline mentions. The results table shows the rest. */
 const FACTS_MAX = 3;
-/** With fewer days, a headline that finds nothing says how many there were. */
+/** A headline that reports no change mentions the number of days if there were fewer than this. */
 const DAYS_ENOUGH = 30;
 
-/** The page says "metric". Saved programs print "figure". */
+/**
+ * The word for a metric. The workbench page says "metric", while the output of saved programs says "figure".
+ */
 export type MetricWord = 'figure' | 'metric';
 
 export function findingOf(
@@ -25,28 +27,30 @@ export function findingOf(
   if (result.outcome === 'untested') return `Your rule couldn’t be tested, because ${lackOf(gaps)}.`;
   if (result.outcome === 'failed')
     return `A plugin failed on day ${comparison.days.length}, so the comparison stopped there.`;
-  const found =
-    result.outcome === 'changed' ? changesOf(comparison, result) : noChangeOf(comparison, result, word);
-  if (gaps.length > 0) return `${found} Part of your rule couldn’t be tested: ${lackOf(gaps)}.`;
+  const headline =
+    result.outcome === 'changed'
+      ? describeChanges(comparison, result)
+      : describeNoChange(comparison, result, word);
+  if (gaps.length > 0) return `${headline} Part of your rule couldn’t be tested: ${lackOf(gaps)}.`;
   return result.untested.length > 0
-    ? `${found} Your ${word} couldn’t be counted: ${lackOf(result.untested)}.`
-    : found;
+    ? `${headline} Your ${word} couldn’t be counted: ${lackOf(result.untested)}.`
+    : headline;
 }
 
-function noChangeOf(
+function describeNoChange(
   { days, changesPreemption }: Comparison,
   { outcome, rows }: ComparisonResult,
   word: MetricWord,
 ): string {
   const after = `After ${inDays(days.length)}, `;
   if (outcome === 'unmoved') return `${after}every ${word} is the same on both sides.`;
-  const hasOwn = rows.some((row) => isOwn(row) && row.verdict !== 'not tested');
-  const none = `${hasOwn ? `neither our ${word}s nor yours` : `none of our ${word}s`} changed by more than chance.`;
+  const hasCustomMetric = rows.some((row) => isOwn(row) && row.verdict !== 'not tested');
+  const none = `${hasCustomMetric ? `neither our ${word}s nor yours` : `none of our ${word}s`} changed by more than chance.`;
   const sentence = days.length < DAYS_ENOUGH ? after + none : capitalized(none);
   return changesPreemption ? `${preemptionsOf(days)} ${sentence}` : sentence;
 }
 
-/** Preemption is rare, so a rule about it seldom gets enough days to rule out chance. */
+/** Says on how many days Pods were preempted. Preemption is so rare that a change is seldom significant. */
 export function preemptionsOf(days: Comparison['days']): string {
   const on = (side: Side): number => days.filter((day) => day[side].preempted).length;
   return on('without') + on('with') === 0
@@ -54,22 +58,22 @@ export function preemptionsOf(days: Comparison['days']): string {
     : `Pods are preempted on ${on('without')} of ${inDays(days.length)} without your rule, and on ${on('with') || 'none'} with it.`;
 }
 
-function changesOf(comparison: Comparison, { rows, leading, shift }: ComparisonResult): string {
-  const those = (verdict: Row['verdict']): Row[] => rows.filter((each) => each.verdict === verdict);
-  const own = rows.filter((row) => isOwn(row) && isChange(row)).slice(0, NAMES_MAX);
-  const allCosts = those('worse').flatMap((row) => metricOf(row).judged?.loss(row, comparison) ?? []);
-  // Pods that don't fit and Pods that wait may only rule out chance together.
-  const namesUnplaced = those('worse').some((row) => metricOf(row).isUnplaced);
+function describeChanges(comparison: Comparison, { rows, leading, shift }: ComparisonResult): string {
+  const rowsWith = (verdict: Row['verdict']): Row[] => rows.filter((each) => each.verdict === verdict);
+  const customRows = rows.filter((row) => isOwn(row) && isChange(row)).slice(0, NAMES_MAX);
+  const allCosts = rowsWith('worse').flatMap((row) => metricOf(row).judged?.loss(row, comparison) ?? []);
+  // The sum of pending and waiting Pods can rise significantly even if neither count does by itself.
+  const namesUnplaced = rowsWith('worse').some((row) => metricOf(row).isUnplaced);
   if (!namesUnplaced && placesFewer(comparison.days)) allCosts.unshift('fewer Pods get a node');
-  if (own.length + those('better').length > 0)
-    allCosts.push(...those('rises').flatMap((row) => metricOf(row).sideEffect ?? []));
-  // A gain is never named without its first cost.
-  const room = FACTS_MAX - own.length;
-  const gains = those('better').slice(0, Math.min(2, room - Math.min(1, allCosts.length)));
+  if (customRows.length + rowsWith('better').length > 0)
+    allCosts.push(...rowsWith('rises').flatMap((row) => metricOf(row).sideEffect ?? []));
+  // If there are any costs, leave room to mention at least one next to the gains.
+  const room = FACTS_MAX - customRows.length;
+  const gains = rowsWith('better').slice(0, Math.min(2, room - Math.min(1, allCosts.length)));
   const lost = allCosts.slice(0, Math.min(2, room - gains.length)).join(', and ');
   const gained = [
-    own.map((row) => movementOf(row)).join(', and '),
-    capitalized(gainsInWords(gains, comparison)),
+    customRows.map((row) => movementOf(row)).join(', and '),
+    capitalized(describeGains(gains, comparison)),
   ].filter(Boolean);
   // We can't tell whether a change in the reader's own metric is a gain.
   const link = gains.length > 0 ? 'but' : 'and';
@@ -78,14 +82,14 @@ function changesOf(comparison: Comparison, { rows, leading, shift }: ComparisonR
   return `${movementOf(leading, shift)}${lost && `, and ${lost}`}.`;
 }
 
-function gainsInWords(rows: readonly Row[], comparison: Comparison): string {
-  const [first = [], [words, when] = []] = rows.map((row) => metricOf(row).judged?.gain(row, comparison));
-  // At the end, the second gain's days would seem to apply to the first gain too.
-  if (when) return `${first.join(' ')}, and ${when} also ${words}`;
-  return words ? `${first.join(' ')} and ${words}` : first.join(' ');
+function describeGains(rows: readonly Row[], comparison: Comparison): string {
+  const [first = [], [second, when] = []] = rows.map((row) => metricOf(row).judged?.gain(row, comparison));
+  // Put "on 3 of 30 days" before the second gain. At the end, it would seem to apply to both gains.
+  if (when) return `${first.join(' ')}, and ${when} also ${second}`;
+  return second ? `${first.join(' ')} and ${second}` : first.join(' ');
 }
 
-/** Such as "Nodes with Job Pods fall from 7.1 to 3 on average". */
+/** Describes a metric's change, such as "Nodes with Job Pods fall from 7.1 to 3 on average". */
 export function movementOf(row: Omit<Row, 'verdict'>, shift?: Pick<Shift, 'words'>): string {
   const { subject } = metricOf(row);
   const verb = `${changeOf(row) > 0 ? 'rise' : 'fall'}${subject?.isSingular ? 's' : ''}`;

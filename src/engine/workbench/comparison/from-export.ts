@@ -1,12 +1,13 @@
-/** Makes a busy day's cluster.yaml from the output of `kubectl get`. */
+/** Converts the output of `kubectl get` to the cluster.yaml that a scheduler comparison uses. */
 import { ClusterFile } from '../export/cluster-file.ts';
 import { shortYamlOf } from '../export/cluster-yaml.ts';
 import { type Pieces, readExport } from '../export/read-export.ts';
 import { workloadOf } from './workload.ts';
 
 /**
- * Throws an InputError if a comparison couldn't use the export. It stops reading once the cluster is too large.
- * @param pause is awaited between the steps that take long
+ * Returns the shortened YAML, and the numbers of nodes and Pods. Throws an InputError if a comparison
+ * couldn't use the export, and stops reading as soon as the cluster is too large.
+ * @param pause awaited between the slow steps, so that the caller can yield
  */
 export async function clusterYamlOf(
   pieces: Pieces,

@@ -1,4 +1,7 @@
-/** Puts an error about a text on its line, if the text is one of the program's files. */
+/**
+ * Adds a file name and a line to errors in a cluster or a scheduler configuration, if that text is one of the
+ * program's files.
+ */
 
 import { FileError } from '../../sim/file-error.ts';
 import { host } from '../../sim/host.ts';
@@ -13,6 +16,7 @@ import { Rule } from './rule.ts';
 const fileOf = (text: unknown): string | undefined =>
   Object.entries(host.files ?? {}).find(([, each]) => each === text)?.[0];
 
+/** Calls `read`. If `text` is one of the program's files, rethrows an error as a FileError. */
 export function fromFile<T>(text: string, read: () => T): T {
   try {
     return read();
@@ -29,8 +33,8 @@ export function fromFile<T>(text: string, read: () => T): T {
 
 const EMPTY = { nodes: [], pods: [], others: [], runsOn: {}, diskZones: {}, kept: {} };
 
-/** Some mistakes, such as a plugin that doesn't exist, only show when a scheduler starts. */
-async function started(scheduler: ComparisonOptions['scheduler'], profile?: string): Promise<Rule> {
+/** Creates a rule and starts a scheduler with it, to reveal errors such as a plugin that doesn't exist. */
+async function createCheckedRule(scheduler: ComparisonOptions['scheduler'], profile?: string): Promise<Rule> {
   const rule = new Rule(scheduler, profile);
   if (rule.options.config) await scheduleDay(EMPTY, { seed: 0, nodes: [], order: [] }, rule, micros(0));
   return rule;
@@ -42,23 +46,26 @@ export async function ruleFromFile(
 ): Promise<Rule> {
   const file = fileOf(scheduler.config);
   if (!file) return new Rule(scheduler, profile);
-  const messageWith = (config: string): Promise<string | undefined> =>
-    started({ ...scheduler, config }).then(
+  const errorFor = (config: string): Promise<string | undefined> =>
+    createCheckedRule({ ...scheduler, config }).then(
       () => undefined,
       (error) => error?.message,
     );
   try {
-    return await started(scheduler, profile);
+    return await createCheckedRule(scheduler, profile);
   } catch (error) {
     if (error instanceof PasteError) throw new FileError(file, error.line, error.message);
-    // If the reader's own plugin is the cause, the first day points to its line.
-    if (!(error instanceof Error) || error.message === (await messageWith(ONE_PROFILE)))
+    // If a valid configuration fails the same way, the reader's plugin is the cause. The first day will
+    // report that error, with the plugin's line.
+    if (!(error instanceof Error) || error.message === (await errorFor(ONE_PROFILE)))
       return new Rule(scheduler, profile);
-    const line = await lineOfMistake(`${scheduler.config}`, error.message, messageWith);
+    const line = await lineOfMistake(`${scheduler.config}`, error.message, errorFor);
     throw new FileError(file, line, error.message);
   }
 }
 
-/** It differs from the default, so a scheduler starts with it. */
+/**
+ * A minimal valid configuration. It differs from the default, so that `createCheckedRule` starts a scheduler.
+ */
 const ONE_PROFILE =
   '{ apiVersion: kubescheduler.config.k8s.io/v1, kind: KubeSchedulerConfiguration, profiles: [{ schedulerName: a }] }';

@@ -1,4 +1,4 @@
-/** What only happens to an app with the reader's rule. It matters even if it's too rare to rule out chance. */
+/** Finds problems that an app only has with the reader's rule, even if they're too rare to be significant. */
 import type { Comparison, DayOutcome } from './comparison.ts';
 import { appsInOneZone, zoneOf } from './figures.ts';
 import type { MetricKey } from './metrics.ts';
@@ -7,28 +7,34 @@ export interface Harm {
   readonly app: string;
   readonly kind: 'no node' | 'one zone';
   readonly days: number;
-  /** The rows of the table that count it. */
+  /** The metrics that count this problem. */
   readonly figures: readonly MetricKey[];
 }
 
 type Hit = readonly [app: string, figure: MetricKey];
 
-/** Even a rule that only breaks ties can put some app in one zone once. */
+/**
+ * "One zone" is only reported from this many days, because even a rule that only breaks ties can cause it
+ * once.
+ */
 const ONE_ZONE_DAYS_MIN = 2;
 
-/** It goes by app, because one app's gain can hide another's loss. The most frequent come first. */
+/**
+ * Returns the problems, most frequent first. Checks each app, because in a total one app's gain can hide
+ * another's loss.
+ */
 export function harmsOf(comparison: Comparison): Harm[] {
   const { nodes, pods, days } = comparison;
   const onlyWithRule = (kind: Harm['kind'], hitsOf: (outcome: DayOutcome) => Hit[]): Harm[] => {
-    const anyway = new Set(days.flatMap((day) => hitsOf(day.without).map(([app]) => app)));
-    const found = new Map<string, { days: Set<number>; figures: Set<MetricKey> }>();
+    const affectedWithoutRule = new Set(days.flatMap((day) => hitsOf(day.without).map(([app]) => app)));
+    const byApp = new Map<string, { days: Set<number>; figures: Set<MetricKey> }>();
     for (const [number, day] of days.entries())
       for (const [app, figure] of hitsOf(day.with)) {
-        if (anyway.has(app)) continue;
-        const seen = found.get(app) ?? { days: new Set<number>(), figures: new Set<MetricKey>() };
-        found.set(app, { days: seen.days.add(number), figures: seen.figures.add(figure) });
+        if (affectedWithoutRule.has(app)) continue;
+        const seen = byApp.get(app) ?? { days: new Set<number>(), figures: new Set<MetricKey>() };
+        byApp.set(app, { days: seen.days.add(number), figures: seen.figures.add(figure) });
       }
-    return [...found].map(([app, seen]) => ({ app, kind, days: seen.days.size, figures: [...seen.figures] }));
+    return [...byApp].map(([app, seen]) => ({ app, kind, days: seen.days.size, figures: [...seen.figures] }));
   };
   const unplaced = onlyWithRule('no node', ({ places }) =>
     places.flatMap((place, at): Hit[] => (typeof place === 'number' ? [] : [[pods[at]?.app ?? '', place]])),

@@ -1,6 +1,6 @@
 /**
- * Checks our model against where an export's Pods run. If the default filters refuse a Pod on its own node, the export
- * lacks something, or the cluster has changed since. Such a Pod stays where it is, on both sides.
+ * Checks that the default filters accept each exported Pod on the node where it really runs. If they don't,
+ * the export is incomplete or the cluster has changed, so the Pod is pinned to its node for both schedulers.
  */
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { deepFreeze, objectKey } from '../../api/object.ts';
@@ -12,21 +12,25 @@ import { Simulation } from '../../sim/simulation.ts';
 import { isFixed } from '../export/owners.ts';
 import type { Workload } from './workload.ts';
 
-/** Above every PriorityClass, so that nothing preempts a Pod that couldn't come back. */
-const KEPT_PRIORITY = 2_000_002_000;
+/**
+ * The priority of a pinned Pod. It's above every PriorityClass, because such a Pod couldn't be rescheduled
+ * after a preemption.
+ */
+const PINNED_PRIORITY = 2_000_002_000;
 
 export async function withKeptPods(workload: Workload): Promise<Workload> {
-  const kept = await refusals(workload);
+  const kept = await findRejections(workload);
   const pods = workload.pods.map((pod, index) => {
     const nodeName = workload.runsOn[index];
     return kept[index] && nodeName
-      ? { ...pod, spec: { ...pod.spec, nodeName, priority: KEPT_PRIORITY } }
+      ? { ...pod, spec: { ...pod.spec, nodeName, priority: PINNED_PRIORITY } }
       : pod;
   });
   return deepFreeze({ ...workload, pods, kept });
 }
 
-async function refusals({ nodes, pods, others, runsOn }: Workload): Promise<Record<number, string>> {
+/** Returns the filter's message for each Pod that's rejected on its own node, by the Pod's index. */
+async function findRejections({ nodes, pods, others, runsOn }: Workload): Promise<Record<number, string>> {
   const cache = new SchedulerCache();
   const { snapshot } = cache;
   for (const node of nodes) cache.addNode(node);

@@ -1,6 +1,6 @@
 /**
- * The default scheduler's days only depend on the digest. A page that has seen them hands them to the next run as a
- * file, so an edit only has to run the reader's side.
+ * Caches the default scheduler's results in a comparison, keyed by the digest of its inputs. The page passes
+ * them to the next run as a file, so that only the reader's scheduler has to run again after an edit.
  */
 import { jsonIfValid } from '../../api/encoding/json-if-valid.ts';
 import { host } from '../../sim/host.ts';

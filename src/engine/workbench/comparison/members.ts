@@ -2,7 +2,10 @@
 import type { Comparison, DayOutcome } from './comparison.ts';
 import { appsInOneZone, nodesInUse, priceOf, type Side, zoneOf } from './figures.ts';
 
-/** An app appears once for each of its Pods that counts. Its note is the scheduler's reason. */
+/**
+ * Lists the apps or nodes that a metric counts on one day, each with a note (see `MetricMember`). A metric
+ * that counts Pods lists the app once per Pod.
+ */
 export type Counter = (
   outcome: DayOutcome,
   comparison: Comparison,
@@ -33,20 +36,21 @@ export const usedNodes: Counter = ({ places }, comparison) =>
     return [[node.metadata.name ?? '', note] as const];
   });
 
+/** An app or a node, and on how many days a metric counted it, without and with the reader's rule. */
 export interface Member extends Record<Side, number> {
   readonly name: string;
-  /** For an app's Pods, the scheduler's reason. For a node, its zone, type and price. */
+  /** For an app, why the scheduler didn't place its Pods. For a node, its zone, type and price. */
   note: string;
 }
 
-/** The largest differences come first. Pods are listed by app, because replicas are alike. */
+/** Lists the apps or nodes behind a metric, with the largest difference between the schedulers first. */
 export function membersOf(comparison: Comparison, counter: Counter): Member[] {
   const members = new Map<string, Member>();
   for (const side of ['without', 'with'] as const)
     for (const day of comparison.days)
       for (const [name, note] of new Map(counter(day[side], comparison))) {
         const member = members.get(name) ?? { name, note, without: 0, with: 0 };
-        // The reason on the reader's side is the one that they can do something about.
+        // Prefer the note from the reader's scheduler, because that's the one that they can act on.
         if (member[side]++ === 0) member.note = note;
         members.set(name, member);
       }

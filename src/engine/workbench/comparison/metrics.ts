@@ -1,4 +1,7 @@
-/** Describes each metric of a comparison. Other code asks this table, and never compares a metric's key with a literal. */
+/**
+ * Defines each metric of a scheduler comparison, and its wording. Other code should look up a metric's
+ * properties here, and never compare its key with a literal.
+ */
 import {
   type Clause,
   capitalized,
@@ -13,60 +16,74 @@ import type { Comparison } from './comparison.ts';
 import { type Series, shortNumber } from './figures.ts';
 import { appsThatAre, type Counter, confinedApps, preemptedApps, usedNodes } from './members.ts';
 
-/** Released types call a metric a figure. */
+/** Identifies a metric. The public types call a metric a "figure". */
 export type MetricKey = Series['figure'] | 'preempted' | 'shift' | 'fullest' | 'spread' | 'stack';
 
 export interface Metric {
-  /** We always measure a `main` metric. A `searched` one only appears if it changed. */
+  /**
+   * A `main` metric is always measured, an `own` one is the reader's, and a `searched` one only appears if it
+   * changed.
+   */
   readonly source: 'main' | 'own' | 'searched';
   readonly unit: 'count' | 'percent' | 'dollars';
-  /** What an opened metric lists: what it counts, its value on each day, or the groups of nodes that trade Pods. */
+  /**
+   * What the metric's expanded row lists: the apps or nodes that it counts, its value on each day, or the
+   * groups of nodes that gained or lost Pods.
+   */
   readonly members: Counter | 'days' | 'groups';
-  /** The heading of that list, and the sentence for an empty one. */
+  /** The heading of the `members` list, and the text to show if the list is empty. */
   readonly listing: readonly [heading: string, none?: string];
-  /** If less is better, the printed title's words. Otherwise, the metric only rises or falls. */
-  readonly judged: Judged | undefined;
-  /** Of `rises` and `falls`, those that may be bad news. */
+  /**
+   * Phrases for a gain and a loss in the printed headline, if lower is better. Undefined for a neutral
+   * metric.
+   */
+  readonly judged: GainAndLossPhrases | undefined;
+  /** The directions of change (`rises`, `falls`) that may be bad news. */
   readonly suspect?: readonly string[];
-  /** Its Pods have no node. */
+  /** Whether the metric counts Pods that have no node. */
   readonly isUnplaced?: true;
-  /** The workbench has a sentence that names the apps behind this metric, if only the rule causes it. */
+  /** Whether the workbench has a separate sentence for the apps that only have this problem with the rule. */
   readonly isToldByApp?: true;
-  /** The printed title's words for a rise, next to a gain. */
+  /** How the printed headline mentions a rise in this metric, next to a gain in another. */
   readonly sideEffect?: string;
-  /** The subject of "rise" or "fall". The default is the row's name, as a plural. */
+  /**
+   * The grammatical subject in "… rises" or "… falls". The default is the row's name, treated as a plural.
+   */
   readonly subject?: { readonly isSingular: boolean; of(name: string, nodes?: string): string };
-  /** Undefined if the workbench's headline is never about it, or only says that it rises or falls. */
+  /**
+   * Phrases for the workbench's headline. Undefined if the headline never mentions this metric, or only says
+   * that it rises or falls.
+   */
   readonly lead: Lead | undefined;
 }
 
-interface Judged {
+interface GainAndLossPhrases {
   gain(sides: Sides, comparison: Comparison): Clause;
   loss(sides: Sides, comparison: Comparison): string;
 }
 
-/** The workbench's words. Their numbers are already formatted. */
+/** The phrases for a metric in the workbench's headline. The arguments are formatted numbers. */
 export interface Lead {
   /** Of the metrics that changed, the lowest rank gets the headline. */
   readonly rank: number;
-  /** Follows "An average day" or "Your plugin". */
+  /** Completes "An average day …" or "Your plugin …", such as ["uses", "5 nodes"]. */
   does(value: string): readonly [verb: string, amount: string];
-  /** Follows "Your plugin", if `does` wouldn't make a good headline. */
+  /** Completes "Your plugin …", for metrics where `does` wouldn't make a good headline. */
   changes?(before: string, after: string, falls: boolean): string;
-  /** A day on which the metric isn't 0. Counting such days is clearer than "0.9 apps". */
+  /** Describes a day on which the metric isn't 0. Counting such days is clearer than "0.9 apps". */
   readonly occurs?: string;
-  /** Follows "Day 4:". */
+  /** Completes "Day 4: …", such as "it uses 5 nodes instead of 6". */
   onDay(after: string, before: string): string;
 }
 
-const some = (value: string, thing: string): string => `${value} ${thing}${value === '1' ? '' : 's'}`;
+const formatCount = (value: string, thing: string): string => `${value} ${thing}${value === '1' ? '' : 's'}`;
 
 export const insteadOf = (after: string, before: string): string =>
   before === after ? 'either way' : `instead of ${before}`;
 
-const byApp = (trouble: Trouble): Judged => ({
-  gain: (_, comparison) => [reliefInWords(trouble, comparison)],
-  loss: (sides, comparison) => troubleInWords(trouble, sides, comparison),
+const byApp = (problem: Trouble): GainAndLossPhrases => ({
+  gain: (_, comparison) => [reliefInWords(problem, comparison)],
+  loss: (sides, comparison) => troubleInWords(problem, sides, comparison),
 });
 
 const pendingApps = appsThatAre('pending');
@@ -89,7 +106,7 @@ export const metrics: Readonly<Record<MetricKey, Metric>> = {
     isUnplaced: true,
     lead: {
       rank: 0,
-      does: (value) => ['leaves', `${some(value, 'Pod')} without a node`],
+      does: (value) => ['leaves', `${formatCount(value, 'Pod')} without a node`],
       onDay(after, before) {
         if (after === '0') return before === after ? 'every Pod fits either way' : 'every Pod now fits';
         const pods = after === '1' ? 'one Pod gets' : `${after} Pods get`;
@@ -132,8 +149,8 @@ export const metrics: Readonly<Record<MetricKey, Metric>> = {
     judged: { gain: nodesInWords, loss: (sides, comparison) => nodesInWords(sides, comparison).join(' ') },
     lead: {
       rank: 2,
-      does: (value) => ['uses', some(value, 'node')],
-      onDay: (after, before) => `it uses ${some(after, 'node')} ${insteadOf(after, before)}`,
+      does: (value) => ['uses', formatCount(value, 'node')],
+      onDay: (after, before) => `it uses ${formatCount(after, 'node')} ${insteadOf(after, before)}`,
     },
   },
   zones: {
@@ -151,10 +168,10 @@ export const metrics: Readonly<Record<MetricKey, Metric>> = {
     isToldByApp: true,
     lead: {
       rank: 3,
-      does: (value) => ['confines', `${some(value, 'app')} to a single zone`],
+      does: (value) => ['confines', `${formatCount(value, 'app')} to a single zone`],
       occurs: 'an app has all its Pods in one zone',
       onDay: (after, before) =>
-        `${some(after, 'app')} ${after === '1' ? 'is' : 'are'} confined to a single zone ${insteadOf(after, before)}`,
+        `${formatCount(after, 'app')} ${after === '1' ? 'is' : 'are'} confined to a single zone ${insteadOf(after, before)}`,
     },
   },
   preempted: {
@@ -162,13 +179,13 @@ export const metrics: Readonly<Record<MetricKey, Metric>> = {
     source: 'main',
     members: preemptedApps,
     listing: ['Days on which a Pod of each app was preempted'],
-    // Preemption may be what the reader wants.
+    // More preemption isn't judged as worse, because it may be what the reader wants.
     suspect: ['rises'],
     sideEffect: 'more Pods are preempted',
     lead: {
       rank: 4,
-      does: (value) => ['preempts', some(value, 'Pod')],
-      onDay: (after, before) => `it preempts ${some(after, 'Pod')} ${insteadOf(after, before)}`,
+      does: (value) => ['preempts', formatCount(value, 'Pod')],
+      onDay: (after, before) => `it preempts ${formatCount(after, 'Pod')} ${insteadOf(after, before)}`,
     },
   },
   own: {
@@ -194,9 +211,9 @@ export const metrics: Readonly<Record<MetricKey, Metric>> = {
     listing: ['The share that its Pods request on each day'],
     subject: { isSingular: true, of: capitalized },
   },
-  /** The nodes that some Pods use. */
+  /** How many nodes a group of Pods, such as all Job Pods, is spread over. */
   spread: { ...neutral, source: 'searched', members: 'days', listing: EACH_DAY },
-  /** The most of those Pods on one node. */
+  /** The largest number of a group's Pods on one node. */
   stack: {
     ...neutral,
     source: 'searched',
@@ -219,11 +236,11 @@ export const isSearched = (row: Keyed): boolean => metricOf(row).source === 'sea
 /** Whether the metric counts Pods that went from some nodes to others. */
 export const isShift = (row: Keyed): boolean => metricOf(row).members === 'groups';
 
-/** Without a currency, as the printed text has it. */
+/** Formats a metric's value for the printed output, which has no currency sign. */
 export const shownNumber = (row: Keyed, value: number): string =>
   metricOf(row).unit === 'percent' ? `${Math.round(value)}%` : shortNumber(value);
 
-/** A price keeps its cents unless it's large. */
+/** Formats a metric's value with its unit. A price shows cents unless it's whole, or at least $100. */
 export const valueInWords = (row: Keyed, value: number): string =>
   metricOf(row).unit === 'dollars'
     ? `$${Number.isInteger(value) || value >= 100 ? Math.round(value) : value.toFixed(2)}`

@@ -4,20 +4,24 @@ import type { Misread } from './comparison.ts';
 
 export const POD_REQUESTS = 'state.podRequests';
 
-/** Printing an object probes for all kinds of keys, so only those that sound like a resource count. */
+/**
+ * Matches keys that look like a resource. Others are ignored, because printing an object probes for many
+ * keys.
+ */
 const RESOURCE = /cpu|gpu|mem|storage|^pods$|^scalar$/i;
 
 /**
- * @param amounts such as `node.allocatable`, or `state.podRequests`
- * @param within `.scalar` if the plugin read the key from that Map
+ * Returns the wrong expression and its correction, or undefined if `key` doesn't look like a resource.
+ * @param amounts the object that the plugin read, such as `node.allocatable` or `state.podRequests`
+ * @param within `.scalar` if the plugin read the key as a property of that Map
  */
 export function misreadOf(amounts: string, key: string, within = ''): Misread | undefined {
   if (!RESOURCE.test(key) && !isScalarResource(key)) return undefined;
   const access = /^\w+$/.test(key) ? `.${key}` : `['${key}']`;
-  return { read: amounts + within + access, instead: placeOf(amounts, key) };
+  return { read: amounts + within + access, instead: correctExpression(amounts, key) };
 }
 
-function placeOf(amounts: string, key: string): string {
+function correctExpression(amounts: string, key: string): string {
   const map = amounts === POD_REQUESTS ? amounts : `${amounts}.scalar`;
   if (isScalarResource(key)) return `${map}.get('${key}')`;
   if (/cpu/i.test(key)) return `${amounts}.milliCpu`;

@@ -1,4 +1,7 @@
-/** Watches which fields of Pods and nodes the reader's code reads without finding them, and which labels of nodes it reads. */
+/**
+ * Records which missing fields of Pods and nodes the reader's code tries to read, and which node labels it
+ * reads. A path is a kind followed by field names, such as `Pod spec volumes`.
+ */
 import { type GoType, kindType } from '../../api/go-types/go-types.ts';
 import { isJsonObject, type KubeObject } from '../../api/object.ts';
 import { CycleState } from '../../plugin-api/scheduling/framework.ts';
@@ -10,27 +13,29 @@ import { misreadOf, POD_REQUESTS } from './misread-amounts.ts';
 
 export const NODE_LABELS = 'Node metadata labels';
 export const IMAGES = 'Node status images';
-/** Stands for all of a Pod's requests, as `state.podRequests` adds them up. */
+/** The pseudo-path for a Pod's total requests (`state.podRequests`). */
 export const REQUESTS = 'Pod requests';
 
-/** `podRequests` reads both of these, once each, of any Pod. */
+/** Fields that each call of `podRequests` reads once. Equal read counts are attributed to that function. */
 const CONTAINER_STATUSES = ['Pod status containerStatuses', 'Pod status initContainerStatuses'];
 /** The optional fields that `podRequests` reads. */
 const FOR_REQUESTS =
   /^Pod spec (?:initContainers|overhead|resources|\w+ (?:restartPolicy|resources requests))$/;
-/** The parts of a Pod's status that don't wait for a kubelet. */
+/** The fields of a Pod's status that are set before a kubelet starts the Pod. */
 const EARLY_STATUS = ['nominatedNodeName', 'qosClass'];
 
-/** Hands the reader's code copies of Pods and nodes, which record each read of a field that a day may lack. */
+/**
+ * Gives the reader's code proxies of Pods and nodes, which record reads of fields that a comparison may lack.
+ */
 export class MissedReads {
   readonly nodeLabels: Set<string> = new Set();
-  /** By the code that was wrong. */
+  /** Resources that were read from the wrong property, keyed by the wrong expression. */
   readonly misread: Map<string, Misread> = new Map();
   readonly #counts = new Map<string, number>();
-  readonly #copies = new WeakMap<object, unknown>();
+  readonly #proxies = new WeakMap<object, unknown>();
   readonly #absent = new Map<string, { path: string; key?: string }>();
 
-  /** The fields, and the keys of maps, that some object didn't have. */
+  /** The fields and map keys that the code read from an object that didn't have them. */
   get absent(): { path: string; key?: string }[] {
     const hasSummed = CONTAINER_STATUSES.every((path) => this.#counts.has(path));
     return [...this.#absent.values()].filter(
@@ -38,7 +43,10 @@ export class MissedReads {
     );
   }
 
-  /** The fields that a paste removes, or that only a started Pod has. */
+  /**
+   * The fields that the code read, but that are stripped from a pasted export or only exist once a Pod
+   * starts.
+   */
   get paths(): string[] {
     const byRequests = Math.min(...CONTAINER_STATUSES.map((path) => this.#counts.get(path) ?? 0));
     return [...this.#counts].flatMap(([path, count]) =>
@@ -46,107 +54,113 @@ export class MissedReads {
     );
   }
 
-  #read(path: string): void {
+  #recordRead(path: string): void {
     this.#counts.set(path, 1 + (this.#counts.get(path) ?? 0));
   }
 
-  #miss(path: string, key?: string): void {
+  #recordMiss(path: string, key?: string): void {
     this.#absent.set(`${path} ${key}`, { path, ...(key !== undefined && { key }) });
   }
 
-  /** The same plugin, factory or figures, whose functions get such copies. */
+  /**
+   * Wraps a plugin, a plugin factory or the custom metrics, so that their functions receive recording
+   * proxies.
+   */
   readonly watch = <T extends object>(code: T): T =>
     new Proxy({} as T, {
       has: (_, key) => key in code,
-      // The scheduler gives a factory's plugin its name.
+      // Forward writes, because the scheduler sets the name of a plugin that a factory created.
       set: (_, key, value) => Reflect.set(code, key, value),
       get: (_, key) => {
         const member: unknown = Reflect.get(code, key);
         if (typeof member !== 'function') return member;
         if (key === 'create')
-          return (args: unknown, handle: object) => this.watch(member.call(code, args, this.#handle(handle)));
-        return (...args: unknown[]) => member.apply(code, args.map(this.#copy));
+          return (args: unknown, handle: object) =>
+            this.watch(member.call(code, args, this.#wrapHandle(handle)));
+        return (...args: unknown[]) => member.apply(code, args.map(this.#wrap));
       },
     });
 
-  #handle(handle: object): object {
+  #wrapHandle(handle: object): object {
     return new Proxy(handle, {
       get: (_, key) => {
         const member: unknown = Reflect.get(handle, key);
-        return typeof member === 'function' ? (...args: unknown[]) => this.#copy(member(...args)) : member;
+        return typeof member === 'function' ? (...args: unknown[]) => this.#wrap(member(...args)) : member;
       },
     });
   }
 
-  #state(state: CycleState): CycleState {
+  #wrapState(state: CycleState): CycleState {
     return new Proxy(state, {
       get: (_, key) => {
         if (key === 'podRequests')
-          return this.#spelled(this.#amounts(state.podRequests, REQUESTS), POD_REQUESTS);
-        const member: unknown = key === 'handle' ? this.#handle(state.handle) : Reflect.get(state, key);
+          return this.#detectMisreads(this.#wrapAmounts(state.podRequests, REQUESTS), POD_REQUESTS);
+        const member: unknown = key === 'handle' ? this.#wrapHandle(state.handle) : Reflect.get(state, key);
         return typeof member === 'function' ? member.bind(state) : member;
       },
     });
   }
 
-  readonly #copy = (value: unknown): unknown => {
+  readonly #wrap = (value: unknown): unknown => {
     if (value instanceof CycleState) {
-      if (!this.#copies.has(value)) this.#copies.set(value, this.#state(value));
-      return this.#copies.get(value);
+      if (!this.#proxies.has(value)) this.#proxies.set(value, this.#wrapState(value));
+      return this.#proxies.get(value);
     }
     if (Array.isArray(value))
-      return value.some((each) => this.#copy(each) !== each) ? value.map(this.#copy) : value;
+      return value.some((each) => this.#wrap(each) !== each) ? value.map(this.#wrap) : value;
     const { kind = '' } = Object(value) as Partial<KubeObject>;
     if (!(value instanceof NodeInfo) && kind !== 'Pod' && kind !== 'Node') return value;
     const copy =
-      this.#copies.get(value as object) ??
+      this.#proxies.get(value as object) ??
       (value instanceof NodeInfo
-        ? this.#nodeInfo(value)
-        : this.#fields(value, kind, kindType('', kind), clusterKinds.get(kind)?.fields));
-    this.#copies.set(value as object, copy).set(copy as object, copy);
+        ? this.#wrapNodeInfo(value)
+        : this.#wrapFields(value, kind, kindType('', kind), clusterKinds.get(kind)?.fields));
+    this.#proxies.set(value as object, copy).set(copy as object, copy);
     return copy;
   };
 
-  #nodeInfo(node: NodeInfo): NodeInfo {
-    const labels = this.#map(node.labels, NODE_LABELS);
-    const scalar = this.#amounts(node.allocatable.scalar, 'Node status allocatable');
-    const allocatable = this.#spelled(
+  #wrapNodeInfo(node: NodeInfo): NodeInfo {
+    const labels = this.#wrapMap(node.labels, NODE_LABELS);
+    const scalar = this.#wrapAmounts(node.allocatable.scalar, 'Node status allocatable');
+    const allocatable = this.#detectMisreads(
       Object.assign(node.allocatable.clone(), { scalar }),
       'node.allocatable',
     );
     return new Proxy(node, {
       get: (_, key) => {
-        if (key === 'images') this.#read(IMAGES);
-        if (key === 'images' && node.images.size === 0) this.#miss(IMAGES);
-        if (key === 'taints' && node.taints.length === 0) this.#miss('Node spec taints');
+        if (key === 'images') this.#recordRead(IMAGES);
+        if (key === 'images' && node.images.size === 0) this.#recordMiss(IMAGES);
+        if (key === 'taints' && node.taints.length === 0) this.#recordMiss('Node spec taints');
         if (key === 'labels') return labels;
         if (key === 'allocatable') return allocatable;
-        if (key === 'requested' || key === 'nonZeroRequested') return this.#spelled(node[key], `node.${key}`);
-        return key === 'node' || key === 'pods' ? this.#copy(node[key]) : Reflect.get(node, key);
+        if (key === 'requested' || key === 'nonZeroRequested')
+          return this.#detectMisreads(node[key], `node.${key}`);
+        return key === 'node' || key === 'pods' ? this.#wrap(node[key]) : Reflect.get(node, key);
       },
     });
   }
 
-  /** Watches for resources that are read as fields, which these amounts don't have. */
-  #spelled(amounts: object, name: string, within = ''): object {
+  /** Wraps resource amounts to detect reads of a wrong property, such as `cpu` instead of `milliCpu`. */
+  #detectMisreads(amounts: object, name: string, within = ''): object {
     return new Proxy(amounts, {
       get: (_, key) => {
         const member: unknown = Reflect.get(amounts, key);
         const wrong = member === undefined && typeof key === 'string' && misreadOf(name, key, within);
         if (wrong) this.misread.set(wrong.read, wrong);
-        if (key === 'scalar' && member) return this.#spelled(member, name, '.scalar');
+        if (key === 'scalar' && member) return this.#detectMisreads(member, name, '.scalar');
         return typeof member === 'function' && key !== 'constructor' ? member.bind(amounts) : member;
       },
     });
   }
 
-  /** Watches a map in an object, such as its labels. */
-  #map(map: object, path: string): object {
-    // Printing or copying a map lists its keys, and then reads them in that order.
+  /** Wraps a map field, such as `labels`, to record reads of missing keys and of node labels. */
+  #wrapMap(map: object, path: string): object {
+    // Printing or copying a map lists its keys and then reads them in order. That doesn't count as using a
+    // label.
     let listed: string[] = [];
     const has = (copy: object, key: string | symbol): boolean => {
       if (typeof key !== 'string') return key in copy;
-      if (!(key in copy) && key !== 'toJSON') this.#miss(path, key);
+      if (!(key in copy) && key !== 'toJSON') this.#recordMiss(path, key);
       if (path === NODE_LABELS && listed.shift() !== key) this.nodeLabels.add(key);
       return key in copy;
     };
@@ -160,33 +174,37 @@ export class MissedReads {
     );
   }
 
-  /** Watches a `Map` of resources. */
-  #amounts(amounts: ReadonlyMap<string, number>, path: string): object {
+  /** Wraps a `Map` of resources, to record calls of `get` and `has` for missing keys. */
+  #wrapAmounts(amounts: ReadonlyMap<string, number>, path: string): object {
     return new Proxy(amounts, {
       get: (_, key) => {
         const member: unknown = Reflect.get(amounts, key);
         if (typeof member !== 'function' || key === 'constructor') return member;
         return (...args: [string]) => {
-          if ((key === 'get' || key === 'has') && !amounts.has(args[0])) this.#miss(path, String(args[0]));
+          if ((key === 'get' || key === 'has') && !amounts.has(args[0]))
+            this.#recordMiss(path, String(args[0]));
           return member.apply(amounts, args);
         };
       },
     });
   }
 
-  /** @param kept the part of the value that an export keeps */
-  #fields(value: unknown, path: string, type: GoType | undefined, kept: Shape | undefined): unknown {
+  /**
+   * Wraps a value recursively, to record reads of missing fields.
+   * @param retained the fields of this value that aren't stripped from a pasted export
+   */
+  #wrapFields(value: unknown, path: string, type: GoType | undefined, retained: Shape | undefined): unknown {
     if (type?.kind === 'list' && Array.isArray(value))
       return value.map((item) =>
-        this.#fields(item, path, type.item, kept && isList(kept) ? kept[0] : undefined),
+        this.#wrapFields(item, path, type.item, retained && isList(retained) ? retained[0] : undefined),
       );
-    if (type?.kind === 'map' && isJsonObject(value)) return this.#map(value, path);
+    if (type?.kind === 'map' && isJsonObject(value)) return this.#wrapMap(value, path);
     if (type?.kind !== 'struct' || !isJsonObject(value)) return value;
-    const keptOf = (key: string): Shape | undefined =>
-      typeof kept === 'object' && !isList(kept) ? shapeOfField(kept, key) : undefined;
+    const retainedShapeOf = (key: string): Shape | undefined =>
+      typeof retained === 'object' && !isList(retained) ? shapeOfField(retained, key) : undefined;
     const fields = Object.entries(value).map(([key, field]) => [
       key,
-      this.#fields(field, `${path} ${key}`, type.fields.get(key)?.type, keptOf(key)),
+      this.#wrapFields(field, `${path} ${key}`, type.fields.get(key)?.type, retainedShapeOf(key)),
     ]);
     // Printing or copying an object lists its keys and then reads each one, which doesn't make a rule depend on them.
     let listed = new Set<string>();
@@ -195,12 +213,13 @@ export class MissedReads {
       get: (copy, key) => {
         if (typeof key !== 'string' || !type.fields.has(key) || listed.delete(key)) return copy[key];
         // An export drops every volume that isn't a claim.
-        const isRemoved = !(key in copy) && (!keptOf(key) || key === 'volumes');
-        if (path === 'Pod status' ? !EARLY_STATUS.includes(key) : isRemoved) this.#read(`${path} ${key}`);
+        const isRemoved = !(key in copy) && (!retainedShapeOf(key) || key === 'volumes');
+        if (path === 'Pod status' ? !EARLY_STATUS.includes(key) : isRemoved)
+          this.#recordRead(`${path} ${key}`);
         if (key in copy || path === 'Pod status') return copy[key];
-        this.#miss(`${path} ${key}`);
-        // Without a map, `annotations?.['team']` would never reveal its key.
-        return key === 'annotations' || key === 'labels' ? this.#map({}, `${path} ${key}`) : undefined;
+        this.#recordMiss(`${path} ${key}`);
+        // Return an empty proxy, so that we learn which key `annotations?.['team']` asks for.
+        return key === 'annotations' || key === 'labels' ? this.#wrapMap({}, `${path} ${key}`) : undefined;
       },
     });
   }

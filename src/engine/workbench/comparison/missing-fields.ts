@@ -1,6 +1,6 @@
 /**
- * Finds what a rule needs and a day lacks. A pasted export loses most fields, and no Pod ever starts. A short extra
- * day shows which of those fields the reader's plugins and figures try to read.
+ * Finds the fields that the reader's rule needs but a comparison lacks: a pasted export is stripped of most
+ * fields, and no Pod ever starts. A short extra day of scheduling shows what their plugins and metrics read.
  */
 import { podInfoOf } from '../../plugin-api/scheduling/node-info.ts';
 import { host } from '../../sim/host.ts';
@@ -13,21 +13,21 @@ import { type Figures, measure } from './own-figures.ts';
 import type { Rule } from './rule.ts';
 import type { Workload } from './workload.ts';
 
-/** What the built-in plugins need, apart from the fields that an export keeps. */
-const needs: Readonly<Record<string, string>> = {
+/** The features that built-in plugins need and a comparison doesn't simulate, by plugin name. */
+const unsimulatedNeeds: Readonly<Record<string, string>> = {
   DynamicResources: 'devices',
   NodeVolumeLimits: 'volume limits',
   VolumeBinding: 'PersistentVolumes',
   VolumeZone: 'PersistentVolumes',
 };
 
-/** What the built-in plugins that the configuration changes would need. */
+/** Returns what's missing to test the built-in plugins that the reader's configuration changes. */
 export function missingForConfiguration(rule: Rule, workload: Workload, isTrimmed: boolean): UntestedField[] {
   const images = rule.changes('ImageLocality') ? [IMAGES, 'Pod spec containers image'] : [];
   const lacking = hasField(workload, IMAGES) ? [] : images.filter((path) => !hasField(workload, path));
   return [
     ...lacking.map((path) => fieldAt(path, isTrimmed ? 'removed' : 'absent')),
-    ...Object.entries(needs).flatMap(([plugin, path]): UntestedField | [] =>
+    ...Object.entries(unsimulatedNeeds).flatMap(([plugin, path]): UntestedField | [] =>
       rule.changes(plugin) ? { path, cause: 'unsimulated' } : [],
     ),
   ];
@@ -40,17 +40,18 @@ function split(path: string): AbsentRead {
   return { kind: kind === 'Node' ? kind : 'Pod', path: keys.join('.') };
 }
 
-/** A Pod only gets these during a day. */
+/** Matches the Pod fields that the workload lacks because they're only set during scheduling. */
 const SET_LATER = /^Pod (?:metadata (?:creationTimestamp|resourceVersion)|spec nodeName)$/;
-/** A plugin can compute any number of keys. */
+/** The limit on reported reads, because a plugin can compute any number of keys. */
 const ABSENT_MAX = 50;
 
-/** The extra day has a Pod of each app, and then more Pods up to this number. */
+/** The extra day schedules one Pod of each app, and then more Pods until it reaches this number. */
 export const PODS_ENOUGH = 200;
 
 /**
- * The fields that the reader's code reads in vain, unless the reader has added them to some object.
- * @param isTrimmed the file is from a paste. Any other file has all the fields that its author wanted.
+ * Runs the extra day, and returns the fields that the reader's code read but no object has.
+ * @param isTrimmed whether the cluster file is a stripped export. Any other file has all the fields that its
+ * author wanted.
  */
 export async function missingForCode(
   rule: Rule,
@@ -63,13 +64,13 @@ export async function missingForCode(
     return { untested: [], absent: [], misread: [], labelsRead: [] };
   const reads = new MissedReads();
   const byFigure = Object.keys(figures).map((figure) => ({ figure, reads: new MissedReads() }));
-  const firsts = new Map(workload.pods.map((pod, index) => [appOf(pod), index]));
+  const onePodPerApp = new Map(workload.pods.map((pod, index) => [appOf(pod), index]));
   const arriving = new Set(plan.order);
-  const order = [...new Set([...firsts.values(), ...plan.order])]
+  const order = [...new Set([...onePodPerApp.values(), ...plan.order])]
     .filter((index) => arriving.has(index))
-    .slice(0, Math.max(firsts.size, PODS_ENOUGH));
+    .slice(0, Math.max(onePodPerApp.size, PODS_ENOUGH));
   const { readerError } = host;
-  // The real days report the same errors.
+  // Suppress errors in the reader's code, because the regular days will report them.
   host.readerError = () => {};
   try {
     const day = await scheduleDay(workload, { ...plan, order }, rule.withPlugins(reads.watch), micros(0));
@@ -98,7 +99,10 @@ export async function missingForCode(
   return { untested, absent, misread: [...reads.misread.values()].slice(0, ABSENT_MAX), labelsRead };
 }
 
-/** @param path a kind and its fields, such as `Pod spec containers image` */
+/**
+ * Whether any Pod or node has the field, or has `mapKey` in it.
+ * @param path a kind followed by field names, such as `Pod spec containers image`
+ */
 function hasField({ nodes, pods }: Workload, path: string, mapKey?: string): boolean {
   if (path === REQUESTS) return pods.some((pod) => podInfoOf(pod).requests.has(mapKey ?? ''));
   const [kind, ...keys] = path.split(' ').concat(mapKey ?? []);

@@ -1,4 +1,6 @@
-/** Looks for what a rule is about, among figures that would be too many for a table. */
+/**
+ * Searches many extra metrics, too many to show in a table, for those that the reader's rule changes most.
+ */
 import { allocatableOf } from '../../plugin-api/scheduling/pod-requests.ts';
 import type { Comparison, DayOutcome } from './comparison.ts';
 import { meanOf, type Series, type Side, verdictOf } from './figures.ts';
@@ -23,10 +25,10 @@ export function relativeChangeOf(series: Pick<Series, Side>): number {
   return Math.abs(after - before) / (Math.max(before, after) || 1);
 }
 
-/** The two largest changes that chance doesn't explain. */
+/** Returns the extra metrics with the largest significant changes, at most `SHOWN_MAX` of them. */
 export function moreFiguresOf(comparison: Cluster & Pick<Comparison, 'days'>): MoreFigure[] {
   const measures = measuresOf(comparison);
-  const isClear = (each: MoreFigure): boolean =>
+  const isSignificant = (each: MoreFigure): boolean =>
     ['better', 'worse'].includes(verdictOf(each.without, each.with, measures.length)) &&
     shownNumber(each, meanOf(each.without)) !== shownNumber(each, meanOf(each.with));
   return measures
@@ -34,22 +36,23 @@ export function moreFiguresOf(comparison: Cluster & Pick<Comparison, 'days'>): M
       const on = (side: Side): number[] => comparison.days.map((day) => of(day[side].places));
       return { figure, name, without: on('without'), with: on('with') };
     })
-    .filter(isClear)
+    .filter(isSignificant)
     .sort((a, b) => relativeChangeOf(b) - relativeChangeOf(a))
     .slice(0, SHOWN_MAX);
 }
 
-/** A page asks again after each day, with the same objects for the Pods and the earlier days. */
-const known = new WeakMap<Cluster['pods'], Measure[]>();
+/** Caches each cluster's measures, because the page asks again after each day, with the same objects. */
+const measureCache = new WeakMap<Cluster['pods'], Measure[]>();
 
 function measuresOf(cluster: Cluster): Measure[] {
   const measures =
-    known.get(cluster.pods) ?? [...fullestNodes(cluster), ...groupsOfPods(cluster)].map(remembering);
-  known.set(cluster.pods, measures);
+    measureCache.get(cluster.pods) ??
+    [...fullestNodeMeasures(cluster), ...podGroupMeasures(cluster)].map(memoize);
+  measureCache.set(cluster.pods, measures);
   return measures;
 }
 
-function remembering(measure: Measure): Measure {
+function memoize(measure: Measure): Measure {
   const values = new WeakMap<Places, number>();
   const of = (places: Places): number => {
     const value = values.get(places) ?? measure.of(places);
@@ -71,7 +74,7 @@ function sumsOf({ nodes }: Cluster, amounts: readonly number[], places: Places):
 
 const resourceNames: Readonly<Record<string, string>> = { cpu: 'CPU', 'ephemeral-storage': 'disk use' };
 
-function fullestNodes(cluster: Cluster): Measure[] {
+function fullestNodeMeasures(cluster: Cluster): Measure[] {
   const { nodes, pods } = cluster;
   const allocatables = nodes.map(({ status }) => {
     const { milliCpu, memory, ephemeralStorage, scalar } = allocatableOf(status?.allocatable);
@@ -94,8 +97,11 @@ function fullestNodes(cluster: Cluster): Measure[] {
   });
 }
 
-/** All Pods, and those of each kind of owner and each priority. Groups with the same Pods count once. */
-function groupsOfPods(cluster: Cluster): Measure[] {
+/**
+ * Creates measures for groups of Pods: all Pods, each kind of owner, and each priority. Skips duplicate
+ * groups.
+ */
+function podGroupMeasures(cluster: Cluster): Measure[] {
   const groupsByPod = cluster.pods.map(({ isFixed, ownerKind, priorityClass }) =>
     isFixed || !priorityClass
       ? []
@@ -119,7 +125,7 @@ function groupsOfPods(cluster: Cluster): Measure[] {
       name: `nodes with ${group}`,
       of: (places) => countsOf(places).filter(Boolean).length,
     };
-    // The table has the nodes in use.
+    // For all Pods, `spread` would duplicate the main metric "nodes in use".
     return group === 'Pods' ? [stack] : [spread, stack];
   });
 }

@@ -1,4 +1,6 @@
-/** What a comparison assumed about the reader's cluster, in words. */
+/**
+ * Writes the notes that tell the reader what a scheduler comparison ignored or assumed about their cluster.
+ */
 import type { Node } from '../../api/generated/core-v1.ts';
 import { listed } from '../../display/listed.ts';
 import type { ClusterFile } from '../export/cluster-file.ts';
@@ -8,7 +10,9 @@ import { priceOf } from './figures.ts';
 const NAMES_MAX = 3;
 const REASONS_MAX = 5;
 
-/** What the comparison can't use. */
+/**
+ * Returns notes about what's ignored in the cluster file: unknown fields, unusable prices and other kinds.
+ */
 export function notesOnFile(file: ClusterFile): string[] {
   const unknown = [...file.unknownFields]
     .slice(0, REASONS_MAX)
@@ -40,14 +44,14 @@ export function notesOn({
   unusedProfiles = [],
 }: Pick<Comparison, 'pods' | 'unusedProfiles'>): string[] {
   const reasons = [...new Set(pods.flatMap(({ keptBecause }) => keptBecause ?? []))];
-  const kept = reasons.slice(0, REASONS_MAX).map((reason) => {
+  const pinnedNotes = reasons.slice(0, REASONS_MAX).map((reason) => {
     const keys = pods.filter(({ keptBecause }) => keptBecause === reason).map(({ key }) => key);
     const [stay, them] = keys.length > 1 ? ['stay where they run', 'them'] : ['stays where it runs', 'it'];
     return `${listed(keys, NAMES_MAX)} ${stay}, on both sides, because the default filters would refuse ${them} there: ${reason}.`;
   });
   const withDisks = [...new Set(pods.filter(({ diskZone }) => diskZone).map(({ app }) => app))];
   return [
-    ...kept,
+    ...pinnedNotes,
     reasons.length > REASONS_MAX && 'More Pods stay for other reasons.',
     withDisks.length > 0 &&
       `The Pods of ${listed(withDisks, NAMES_MAX)} have volume claims. We assumed that their disks can't move, so each Pod stays in its zone.`,

@@ -1,4 +1,7 @@
-/** Runs one day on the engine's own scheduler, with its queue, Permit and preemption, but without the rest of a cluster. */
+/**
+ * Runs one "day" of a comparison, in which all Pods are scheduled from scratch. Uses the engine's scheduler,
+ * with its queue, Permit and preemption, but without the rest of a cluster.
+ */
 import { ApiClient } from '../../api/client/client.ts';
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import { objectKey } from '../../api/object.ts';
@@ -25,7 +28,10 @@ export interface DayPlan {
   readonly order: readonly number[];
 }
 
-/** If the file says where its Pods run, they arrive app by app. Otherwise, they arrive one by one. */
+/**
+ * Shuffles the nodes and Pods for a day. If the file says where its Pods run, each app's Pods arrive
+ * together.
+ */
 export function planDay({ nodes, pods, runsOn }: Workload, seed: number, day: number): DayPlan {
   const random = new RandomStream(seed, `day ${day}`);
   const shuffled = <T>(items: readonly T[]): T[] =>
@@ -48,11 +54,11 @@ export interface ScheduledDay extends Omit<DayOutcome, 'figures'> {
   readonly events: readonly TraceEvent[];
 }
 
-/** The scheduler is done when no Pod has changed for this long, or else after so many rounds. */
-const QUIET = '2s';
+/** The scheduler counts as idle once no Pod has changed for this long. We wait at most `ROUNDS_MAX` times. */
+const IDLE_PERIOD = '2s';
 const ROUNDS_MAX = 30;
-/** By then, the scheduler has tried each pending Pod again, even if no event told it to. */
-const RETRY = micros(UNSCHEDULABLE_MICROS_MAX + UNSCHEDULABLE_FLUSH_MICROS);
+/** The time within which the scheduler retries every unschedulable Pod, even without a cluster event. */
+const RETRY_PERIOD = micros(UNSCHEDULABLE_MICROS_MAX + UNSCHEDULABLE_FLUSH_MICROS);
 const RETRIES_MAX = 5;
 
 export async function scheduleDay(
@@ -66,7 +72,7 @@ export async function scheduleDay(
   trace.omits = (_actor, kind) => kind.startsWith('queue.');
   const store = new PodStore(sim, [...plan.nodes, ...workload.others]);
   for (const pod of workload.pods) if (pod.spec.nodeName) store.put(pod);
-  // The scheduler fails on these Pods with or without the rule, so they only count as Pending.
+  // Pods with an invalid node affinity cause an error in either scheduler, so they just count as Pending.
   const invalid = new Set(workload.pods.filter(preferredNodeAffinityError).map(objectKey));
   const errorOf = (): string | undefined =>
     trace
@@ -75,12 +81,12 @@ export async function scheduleDay(
   const settle = async (): Promise<number> => {
     for (let round = 0, seen = -1; seen !== store.revision && round < ROUNDS_MAX; round++) {
       seen = store.revision;
-      await sim.sleep(QUIET);
+      await sim.sleep(IDLE_PERIOD);
     }
     return [...store.pods.values()].filter(({ spec }) => !spec.nodeName).length;
   };
   const plugins = await sim.call('compareSchedulers(…)', async () => {
-    // In here, a plugin's factory gets the day's random numbers.
+    // Create the scheduler inside `sim.call`, so that a plugin's factory gets this day's random numbers.
     const client = new ApiClient(store, 'kube-scheduler');
     const scheduler = new Scheduler({ ...rule.options, sim, trace, client });
     await scheduler.start();
@@ -93,10 +99,10 @@ export async function scheduleDay(
       store.put({ ...pod, metadata, spec: { ...pod.spec, schedulerName: rule.profileOf(pod) } });
       if (interval > 0) await sim.sleep(interval);
     }
-    // A Pod that a retry places may be the one that another Pod needs.
+    // Retry while it helps, because placing one Pod can make another schedulable.
     let [before, left] = [Number.POSITIVE_INFINITY, await settle()];
     for (let retry = 0; left > 0 && left < before && retry < RETRIES_MAX && !errorOf(); retry++) {
-      await sim.sleep(RETRY);
+      await sim.sleep(RETRY_PERIOD);
       [before, left] = [left, await settle()];
     }
     const profiles = rule.schedulerNames.filter((name) =>
@@ -110,7 +116,7 @@ export async function scheduleDay(
   );
   const preempted = store.deleted.flatMap((key) => indexes.get(key) ?? []);
   return {
-    ...placesOf(workload, store, trace, rule),
+    ...readPlacements(workload, store, trace, rule),
     ...(preempted.length > 0 && { preempted }),
     ...(store.looping.size > 0 && { keepsPreempting: true }),
     ...(plugins && { plugins }),
@@ -123,8 +129,11 @@ export async function scheduleDay(
   };
 }
 
-/** A Pod didn't fit if its last attempt found no node. Any other Pod without a node is held back. */
-function placesOf(
+/**
+ * Returns each Pod's node, or why it has none. It's `pending` if its last attempt found no node or it was
+ * preempted for good, and `waiting` otherwise.
+ */
+function readPlacements(
   { nodes, pods }: Workload,
   store: PodStore,
   trace: Trace,
@@ -132,7 +141,10 @@ function placesOf(
 ): Pick<DayOutcome, 'places' | 'unplaced'> {
   const unfit = new Set<string>();
   const messages = new Map<string, string>();
-  /** How many nodes a custom plugin refused a Pod. A retry with fewer has only found them filled by later Pods. */
+  /**
+   * For each Pod, how many nodes the custom plugins rejected. A retry with fewer rejections doesn't replace
+   * the message, because it only means that later Pods have filled those nodes.
+   */
   const refusals = new Map<string, number>();
   let filtered: TraceEvent<'nodes.filtered'> | undefined;
   for (const event of trace.ofKind('cycle.started', 'nodes.filtered', 'pod.assumed', 'cycle.failed')) {

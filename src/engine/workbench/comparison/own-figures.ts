@@ -1,4 +1,6 @@
-/** Calls the reader's own figures with the nodes at the end of a day. */
+/**
+ * Calls the reader's custom metrics (the `figures` option) with the nodes at the end of a comparison's day.
+ */
 import { NodeInfo, podInfoOf } from '../../plugin-api/scheduling/node-info.ts';
 import { host } from '../../sim/host.ts';
 import type { ComparisonOptions, DayOutcome } from './comparison.ts';

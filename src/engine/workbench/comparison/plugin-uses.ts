@@ -1,4 +1,6 @@
-/** How a scheduler runs the reader's plugins, once their factories and its configuration have had their say. */
+/**
+ * Lists the extension points and weights of the reader's plugins, as a running scheduler has configured them.
+ */
 import { points } from '../../scheduler/framework/extension-points.ts';
 import type { Framework } from '../../scheduler/framework/framework-runtime.ts';
 import type { DayOutcome } from './comparison.ts';

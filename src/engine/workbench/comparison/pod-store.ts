@@ -1,4 +1,7 @@
-/** Stands in for the API server during a day. It lists objects, and lets the scheduler watch, bind and delete Pods. */
+/**
+ * A fake API server for a scheduler comparison. It lists objects, and lets the scheduler watch, bind and
+ * delete Pods.
+ */
 import type { ApiRequest, ApiResponse, Transport, Watch } from '../../api/client/client.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { deepFreeze, type KubeObject, objectKey, type WatchEvent } from '../../api/object.ts';
@@ -14,7 +17,9 @@ const statusOf = ({ status: { qosClass } = {} }: Pod): Pod['status'] => ({
   ...(qosClass && { qosClass }),
 });
 
-/** A Pod that's preempted this often, while no Pod gets its first node, is in a loop. */
+/**
+ * A Pod is in a preemption loop if it's preempted this many times while no Pod is bound for the first time.
+ */
 const PREEMPTIONS_MAX = 10;
 
 export class PodStore implements Transport {
@@ -23,10 +28,10 @@ export class PodStore implements Transport {
   revision = 0;
   /** The key of each Pod that was deleted, once for each time. */
   readonly deleted: string[] = [];
-  /** The keys of the Pods that weren't replaced, because the day would never have ended. */
+  /** The keys of the Pods that were in a preemption loop, and so weren't replaced. */
   readonly looping: Set<string> = new Set();
   readonly #everBound = new Set<string>();
-  /** How often each Pod was deleted since a Pod last got its first node. */
+  /** How often each Pod has been deleted since any Pod was bound for the first time. */
   readonly #streaks = new Map<string, number>();
   readonly #sim: Simulation;
   readonly #objects: readonly KubeObject[];
@@ -56,7 +61,7 @@ export class PodStore implements Transport {
     const [, , , , namespace, resource = '', name = '', subresource] = path.split('/');
     const key = `${namespace}/${name}`;
     const pod = resource === 'pods' && this.pods.get(key);
-    if (subresource === 'binding' && this.#isLate(key, body as Partial<KubeObject>)) return ok(body);
+    if (subresource === 'binding' && this.#isStaleBinding(key, body as Partial<KubeObject>)) return ok(body);
     if (!pod) throw notFound({ group: '', resource }, name);
     if (method === 'DELETE') this.#replace(pod);
     else if (subresource === 'binding') {
@@ -85,13 +90,19 @@ export class PodStore implements Transport {
     return this.#objects.filter(({ kind }) => `${kind.toLowerCase()}s` === resource);
   }
 
-  /** Whether a Pod was preempted on its way to a node. Its replacement has the same name, and mustn't get its Binding. */
-  #isLate(key: string, { metadata }: Partial<KubeObject>): boolean {
+  /**
+   * Whether a Binding is for a Pod that has since been preempted. Its replacement has the same name, and
+   * mustn't be bound instead.
+   */
+  #isStaleBinding(key: string, { metadata }: Partial<KubeObject>): boolean {
     const pod = this.pods.get(key);
     return pod ? Boolean(metadata?.uid) && metadata?.uid !== pod.metadata.uid : this.deleted.includes(key);
   }
 
-  /** A preempted Pod is gone at once, and its owner creates another. A DaemonSet's could only go to the same, full node. */
+  /**
+   * Deletes a preempted Pod at once, and creates a replacement as its owner would. DaemonSets' Pods and
+   * static Pods aren't replaced, because they could only go to the same, full node.
+   */
   #replace(pod: Pod): void {
     const key = objectKey(pod);
     this.pods.delete(key);

@@ -1,4 +1,4 @@
-/** Sentences about what the reader's code read: fields that no object has, and the clock. Code is in backquotes. */
+/** Writes notes that the reader's code read the clock, or fields that no object has. Backticks mark code. */
 import { dateInWords } from '../../display/date-words.ts';
 import { listed } from '../../display/listed.ts';
 import { rfc3339 } from '../../sim/time.ts';
@@ -6,12 +6,15 @@ import type { AbsentRead, Comparison } from './comparison.ts';
 import type { ComparisonResult } from './result.ts';
 
 const NAMES_MAX = 3;
-/** Every real node has these. Other fields, such as `taints`, are often missing on a real cluster too. */
+/**
+ * Matches the fields that every real node has. Others, such as `taints`, are often missing in real clusters
+ * too.
+ */
 const ON_EVERY_NODE = /^(?:metadata\.(?:creationTimestamp|uid)|status\.(?:nodeInfo|addresses|images))/;
 
 export const readsInWords = (comparison: Comparison, result: ComparisonResult): string[] => [
-  ...(needsExplaining(comparison, result) ? absentInWords(comparison) : []),
-  ...clockInWords(comparison),
+  ...(needsExplaining(comparison, result) ? describeAbsentFields(comparison) : []),
+  ...describeClockRead(comparison),
 ];
 
 /** Whether the rule failed, changed nothing, or left the same Pod without a node on every day. */
@@ -23,13 +26,16 @@ function needsExplaining({ days }: Comparison, { outcome }: ComparisonResult): b
   return outcome === 'failed' || outcome === 'unmoved' || (days[0]?.with.places.some(isStranded) ?? false);
 }
 
-/** States the fact without blaming it, because a rule may expect a label to be missing. */
-function absentInWords({ absent = [] }: Comparison): string[] {
-  const telling = absent.filter(({ path, key }) => key !== undefined || ON_EVERY_NODE.test(path));
+/**
+ * Lists the missing fields that the plugin read. The wording is neutral, because a rule may expect them to be
+ * missing.
+ */
+function describeAbsentFields({ absent = [] }: Comparison): string[] {
+  const notable = absent.filter(({ path, key }) => key !== undefined || ON_EVERY_NODE.test(path));
   const clauses = (['Pod', 'Node'] as const).flatMap((kind) => {
-    const names = (telling.length > 0 ? telling : absent)
+    const names = (notable.length > 0 ? notable : absent)
       .filter((read) => read.kind === kind)
-      .map(fieldInWords);
+      .map(describeField);
     if (names.length === 0) return [];
     return `${listed([...new Set(names)], NAMES_MAX)}, which no ${kind === 'Node' ? 'node' : kind} has`;
   });
@@ -45,13 +51,13 @@ const entryNames: Readonly<Record<string, string>> = {
   limits: 'a limit for',
 };
 
-function fieldInWords({ path, key }: AbsentRead): string {
+function describeField({ path, key }: AbsentRead): string {
   if (key === undefined) return `\`${path}\``;
   const entry = entryNames[path.replace(/.*\./, '')];
   return entry ? `${entry} \`${key}\`` : `\`${key}\` in \`${path}\``;
 }
 
-function clockInWords({ dateReadAt, nodes }: Comparison): string[] {
+function describeClockRead({ dateReadAt, nodes }: Comparison): string[] {
   if (dateReadAt === undefined) return [];
   const later = nodes.filter(
     ({ metadata }) => (metadata.creationTimestamp ?? '') > rfc3339(dateReadAt),

@@ -1,4 +1,6 @@
-/** What a comparison found. The headline, the sentences below it and the table all come from this, so they agree. */
+/**
+ * Analyzes a scheduler comparison. The headline, the notes and the table all use this result, so they agree.
+ */
 import type { Comparison, UntestedField } from './comparison.ts';
 import { placesFewer, type Series, type Side, seriesOf, verdictOf } from './figures.ts';
 import { type Harm, harmsOf } from './harms.ts';
@@ -9,18 +11,23 @@ import { changeOf, type Shift, shiftOf } from './shift.ts';
 
 export interface Row extends Pick<Series, 'name' | Side> {
   readonly figure: MetricKey;
-  /** If we can't tell whether more is better, a figure only rises or falls. */
+  /** The rule's effect on the metric. It's `rises` or `falls` if we can't tell which direction is better. */
   readonly verdict: Series['verdict'] | 'rises' | 'falls' | 'not tested';
-  /** It counts one of the result's `harms`, whatever its verdict. */
+  /** Whether the metric counts one of the result's `harms`, even if its change isn't significant. */
   readonly hasHarm?: boolean;
 }
 
 export interface ComparisonResult {
-  /** `untested`: the days say nothing about the rule. `unmoved`: both sides put every Pod in the same place. */
+  /**
+   * The overall result. `untested`: the rule needs missing fields. `failed`: a plugin failed. `chance`: no
+   * change is significant. `unmoved`: both schedulers put every Pod in the same place.
+   */
   readonly outcome: 'untested' | 'failed' | 'changed' | 'chance' | 'unmoved';
   readonly hasMovedPods: boolean;
   readonly rows: readonly Row[];
-  /** The most telling row that rises or falls: the reader's own, preempted Pods, or else the largest change. */
+  /**
+   * The most relevant row that rises or falls: a custom metric, preempted Pods, or else the largest change.
+   */
   readonly leading: Row | undefined;
   readonly shift: Shift | undefined;
   readonly untested: readonly UntestedField[];
@@ -40,7 +47,8 @@ export function resultOf(comparison: Comparison): ComparisonResult {
   );
   const hasFewer = placesFewer(days);
   const gaps = untested.filter(({ figure }) => figure === undefined);
-  // Without a field, a rule often refuses every node, or treats all alike. With a wrong status, it can do anything.
+  // A rule that lacks a field tends to fail, reject every node or treat all alike, so those results mean
+  // nothing. If it reads the status of Pods that never started, no result can be trusted.
   const isUntested =
     gaps.some(({ cause }) => cause === 'unstarted') ||
     (gaps.length > 0 && (hasFailed || !hasMovedPods || hasFewer));
@@ -59,25 +67,28 @@ export function resultOf(comparison: Comparison): ComparisonResult {
       harms: [],
     };
   }
-  const isBlind = (name: string): boolean => untested.some(({ figure }) => figure === name);
+  const lacksFields = (name: string): boolean => untested.some(({ figure }) => figure === name);
   const harms = hasMovedPods ? harmsOf(comparison) : [];
   const table = series.map((row): Row => {
     if (harms.some(({ figures }) => figures.includes(row.figure))) return { ...row, hasHarm: true };
     if (!isOwn(row)) return row;
-    return neutral({ ...row, verdict: isBlind(row.name) ? 'not tested' : verdictOf(row.without, row.with) });
+    return withNeutralVerdict({
+      ...row,
+      verdict: lacksFields(row.name) ? 'not tested' : verdictOf(row.without, row.with),
+    });
   });
   const shift = hasMovedPods ? shiftOf(comparison) : undefined;
-  const found = [
+  const searchedRows = [
     ...(shift ? [{ figure: 'shift' as const, name: `Pods on ${shift.name}`, ...sidesOf(shift) }] : []),
     ...(hasMovedPods ? moreFiguresOf(comparison) : []),
   ].map((row) =>
-    neutral({
+    withNeutralVerdict({
       ...row,
       verdict: hasFewer && !isShift(row) && changeOf(row) < 0 ? 'fewer Pods' : 'better',
     }),
   );
-  const rows = [...table, ...preemptions(comparison), ...found];
-  // One group's gain is another's loss, and the smaller group shows better how much has moved.
+  const rows = [...table, ...preemptionRows(comparison), ...searchedRows];
+  // For a shift between groups of nodes, use the group with the largest relative change.
   const sizeOf = (row: Row): number =>
     Math.max(...(isShift(row) ? (shift?.groups ?? []) : [row]).map(relativeChangeOf));
   const moving = rows.filter(({ verdict }) => verdict === 'rises' || verdict === 'falls');
@@ -106,15 +117,23 @@ const sidesOf = (series: Pick<Series, Side>): Pick<Series, Side> => ({
   with: series.with,
 });
 
-const neutral = (row: Row): Row =>
+const withNeutralVerdict = (row: Row): Row =>
   !metricOf(row).judged && (row.verdict === 'better' || row.verdict === 'worse')
     ? { ...row, verdict: changeOf(row) > 0 ? 'rises' : 'falls' }
     : row;
 
-function preemptions({ days }: Comparison): Row[] {
+function preemptionRows({ days }: Comparison): Row[] {
   const on = (side: Side): number[] => days.map((day) => day[side].preempted?.length ?? 0);
   const [before, after] = [on('without'), on('with')];
   if (![...before, ...after].some(Boolean)) return [];
   const verdict = verdictOf(before, after);
-  return [neutral({ figure: 'preempted', name: 'preempted Pods', without: before, with: after, verdict })];
+  return [
+    withNeutralVerdict({
+      figure: 'preempted',
+      name: 'preempted Pods',
+      without: before,
+      with: after,
+      verdict,
+    }),
+  ];
 }

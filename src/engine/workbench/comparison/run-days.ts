@@ -1,4 +1,6 @@
-/** Runs a comparison's days, and reports each one in a trace as soon as it's over. */
+/**
+ * Implements `compareSchedulers`: runs each day with both schedulers, and emits its result as a trace event.
+ */
 import { deepEqual, deepFreeze, objectKey } from '../../api/object.ts';
 import {
   anything,
@@ -52,27 +54,29 @@ const checkComparison = options<ComparisonOptions>(
   'cluster',
 );
 
-/** The trace has the scheduler's attempts until it has covered this many pairs of a Pod and a node. */
+/**
+ * Limits the trace's size: it only includes scheduling attempts while days × nodes × Pods is at most this.
+ */
 const TRACED_PAIRS_MAX = 30_000;
 
 export async function runDays(
-  given: ComparisonOptions,
+  settings: ComparisonOptions,
 ): Promise<Comparison & Displayable & { readonly findings: Displayable }> {
-  checkComparison(given, 'options');
+  checkComparison(settings, 'options');
   simulateRandom(host);
-  const { scheduler = {}, figures = {}, days: plannedDays = 30, seed = host.seed } = given;
-  const interval = parseDuration(given.interval ?? '10ms');
-  const file = fromFile(given.cluster, () => readClusterFile(given.cluster));
+  const { scheduler = {}, figures = {}, days: plannedDays = 30, seed = host.seed } = settings;
+  const interval = parseDuration(settings.interval ?? '10ms');
+  const file = fromFile(settings.cluster, () => readClusterFile(settings.cluster));
   for (const note of notesOnFile(file)) host.note(note);
-  const read = fromFile(given.cluster, () => workloadOf(file));
-  const kept = await withKeptPods(read);
-  const [standard, rule] = [new Rule(), await ruleFromFile(scheduler, given.profile)];
-  const digest = checksum(JSON.stringify([kept, seed, interval]));
-  const isPasted = isTrimmed(given.cluster);
-  const workload = withCompleteObjects(kept, file, isPasted);
+  const original = fromFile(settings.cluster, () => workloadOf(file));
+  const pinned = await withKeptPods(original);
+  const [standard, rule] = [new Rule(), await ruleFromFile(scheduler, settings.profile)];
+  const digest = checksum(JSON.stringify([pinned, seed, interval]));
+  const isPasted = isTrimmed(settings.cluster);
+  const workload = withCompleteObjects(pinned, file, isPasted);
   const { nodes } = workload;
   const used = new Set(workload.pods.filter(({ spec }) => !spec.nodeName).map((pod) => rule.profileOf(pod)));
-  const isChosen = rule.schedulerNames.includes(given.profile ?? '');
+  const isChosen = rule.schedulerNames.includes(settings.profile ?? '');
   const findMissing = async (): Promise<
     Pick<Comparison, 'missing' | 'untested' | 'absent' | 'misread' | 'labelsRead'>
   > => {
@@ -85,16 +89,18 @@ export async function runDays(
       ...(code.labelsRead.length > 0 && { labelsRead: code.labelsRead }),
     };
   };
-  // A page reports a real cluster's days as they come. For a small one, the first day shouldn't have to wait.
+  // For a real cluster, look for missing fields first, because the page shows results as the days finish. For
+  // a small one, do it last, so that the first day isn't delayed.
   const isReal = isPasted || workload.pods.length > PODS_ENOUGH;
-  // Day 1 has to be the first to call the plugin, or repeating it might not reveal the plugin's state.
+  // Run day 1 before `findMissing` calls the plugin. Otherwise, repeating day 1 might not reveal that the
+  // plugin keeps state.
   const first =
     isReal &&
-    (await recordingDay(1, () => scheduleDay(workload, planDay(workload, seed, 0), rule, interval)));
+    (await runRecordedDay(1, () => scheduleDay(workload, planDay(workload, seed, 0), rule, interval)));
   const missing = isReal ? await findMissing() : undefined;
   const start = deepFreeze({
     nodes,
-    pods: podsOf({ ...workload, pods: read.pods }),
+    pods: podsOf({ ...workload, pods: original.pods }),
     seed,
     digest,
     isConfigured: rule.isConfigured,
@@ -109,7 +115,7 @@ export async function runDays(
       `A real kube-scheduler wouldn't start, because of a setting that a day doesn't use: ${rule.refusal}`,
     );
   if (isChosen)
-    host.note(`Every Pod goes to the profile ${given.profile}, because of the option \`profile\`.`);
+    host.note(`Every Pod goes to the profile ${settings.profile}, because of the option \`profile\`.`);
   const trace = new Trace(new Simulation());
   const emit = trace.emitter('kube-scheduler');
   host.traceCreated?.(trace);
@@ -122,18 +128,23 @@ export async function runDays(
     ...day,
     figures: { ...figuresOf(start, day.places), own: measure(figures, workload, day) },
   });
-  const known = knownDays(digest);
+  const cachedDays = knownDays(digest);
   const days: ComparedDay[] = [];
   while (days.length < plannedDays && !days.at(-1)?.with.error) {
     const plan = planDay(workload, seed, days.length);
-    const without = outcomeOf(known[days.length] ?? (await scheduleDay(workload, plan, standard, interval)));
+    const without = outcomeOf(
+      cachedDays[days.length] ?? (await scheduleDay(workload, plan, standard, interval)),
+    );
     const scheduled =
       (days.length === 0 && first) ||
-      (await recordingDay(days.length + 1, () => scheduleDay(workload, plan, rule, interval)));
+      (await runRecordedDay(days.length + 1, () => scheduleDay(workload, plan, rule, interval)));
     const day = deepFreeze({ order: plan.order, without, with: outcomeOf(scheduled) });
     days.push(day);
     const isTraced = days.length * nodes.length * plan.order.length <= TRACED_PAIRS_MAX;
-    emit('comparison.day', 14, { ...day, ...(isTraced && { attempts: attemptsIn(scheduled.events) }) });
+    emit('comparison.day', 14, {
+      ...day,
+      ...(isTraced && { attempts: serializeAttempts(scheduled.events) }),
+    });
     await host.checkpoint?.();
   }
 
@@ -168,12 +179,14 @@ const podsOf = ({ pods, kept, diskZones }: Workload): Comparison['pods'] =>
     ...(diskZones[index] && { diskZone: diskZones[index] }),
   }));
 
-/** One string is much quicker to send to a page than thousands of objects, of which it opens a few. */
-const attemptsIn = (events: readonly TraceEvent[]): string =>
+/** Serializes events as one string, which is much faster to send to the page than thousands of objects. */
+const serializeAttempts = (events: readonly TraceEvent[]): string =>
   JSON.stringify(events.map(({ kind, data }) => ({ kind, data })));
 
-/** The host keeps a plugin's calls on the days that count, and not on those that only check something. */
-async function recordingDay(day: number, schedule: () => Promise<ScheduledDay>): Promise<ScheduledDay> {
+/**
+ * Runs a day while the host records the plugin's calls. Extra days that only check something aren't recorded.
+ */
+async function runRecordedDay(day: number, schedule: () => Promise<ScheduledDay>): Promise<ScheduledDay> {
   host.calls?.setDay(day);
   const scheduled = await schedule();
   host.calls?.setDay();

@@ -1,17 +1,17 @@
-/** Where the Pods went: the group of nodes that gains or loses the most Pods, if chance doesn't explain that. */
+/** Finds where the reader's rule moves Pods: the group of nodes with the largest significant gain or loss. */
 import type { Comparison } from './comparison.ts';
 import { meanOf, type Series, type Side, verdictOf } from './figures.ts';
 import { shortName } from './short-name.ts';
 
-/** A label with more values says little about a node. Not having the label counts as one value. */
+/** Nodes are only grouped by labels with at most this many values. A missing label counts as one value. */
 const VALUES_MAX = 6;
 const HOSTNAME_LABEL = 'kubernetes.io/hostname';
 
 /** The number of Pods on one group of nodes, on each day. */
 export interface NodeGroup extends Readonly<Record<Side, readonly number[]>> {
-  /** Such as `disk=ssd`, or `no disk` for the nodes without that label. */
+  /** A short name, such as `disk=ssd`, or `no disk` for the nodes without that label. */
   readonly name: string;
-  /** Such as `nodes with disk=ssd`. */
+  /** The name to use in a sentence, such as `nodes with disk=ssd`. */
   readonly words: string;
   readonly label: string;
   /** Indexes into the comparison's `nodes`. */
@@ -19,21 +19,21 @@ export interface NodeGroup extends Readonly<Record<Side, readonly number[]>> {
 }
 
 export interface Shift extends NodeGroup {
-  /** All the groups of its label. */
+  /** The groups for all values of the same label, including this one. */
   readonly groups: readonly NodeGroup[];
 }
 
 export const changeOf = (series: Pick<Series, Side>): number => meanOf(series.with) - meanOf(series.without);
 
 export function shiftOf(comparison: Pick<Comparison, 'nodes' | 'pods' | 'days'>): Shift | undefined {
-  const all = groupsOf(comparison);
-  // Several labels often mark the same nodes. The first one stands for them.
+  const all = groupNodes(comparison);
+  // Several labels often select the same nodes. Keep only the first such group.
   const distinct = [...new Map(all.toReversed().map((group) => [`${group.nodes}`, group])).values()];
   const isLabeled = ({ label, nodes: [node = 0] }: NodeGroup): number =>
     Number(comparison.nodes[node]?.metadata.labels?.[label] !== undefined);
   const total = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0);
   const gain = (group: NodeGroup): number => total(group.with) - total(group.without);
-  // A Pod that loses its node, or finally gets one, hasn't gone anywhere else.
+  // A gain or loss must exceed the change in the number of placed Pods, or no Pod need have moved.
   const placed = (side: Side): number =>
     total(comparison.days.map((day) => day[side].places.filter((place) => typeof place === 'number').length));
   const least = Math.abs(placed('with') - placed('without'));
@@ -46,8 +46,8 @@ export function shiftOf(comparison: Pick<Comparison, 'nodes' | 'pods' | 'days'>)
   return largest && { ...largest, groups: all.filter(({ label }) => label === largest.label) };
 }
 
-/** The labels with the fewest values come first. */
-function groupsOf({ nodes, pods, days }: Pick<Comparison, 'nodes' | 'pods' | 'days'>): NodeGroup[] {
+/** Groups the nodes by the values of each label. The labels with the fewest values come first. */
+function groupNodes({ nodes, pods, days }: Pick<Comparison, 'nodes' | 'pods' | 'days'>): NodeGroup[] {
   const podsByNode = (side: Side): number[][] =>
     days.map((day) => {
       const counts = nodes.map(() => 0);
@@ -64,7 +64,8 @@ function groupsOf({ nodes, pods, days }: Pick<Comparison, 'nodes' | 'pods' | 'da
     .filter(({ distinct }) => distinct.length > 1 && distinct.length <= VALUES_MAX)
     .sort((a, b) => a.distinct.length - b.distinct.length);
   return columns.flatMap(({ label, values, distinct }) => {
-    // A cloud may repeat a label, such as the zone, with a prefix of its own.
+    // A cloud may repeat a label, such as the zone, under its own prefix. That doesn't make the short name
+    // ambiguous.
     const others = columns.filter((other) => `${other.values}` !== `${values}`).map((other) => other.label);
     return distinct.map((value) => {
       const members = values.flatMap((each, node) => (each === value ? node : []));

@@ -1,4 +1,4 @@
-/** A comparison as a table. */
+/** Builds the tables and captions that `display` shows for a scheduler comparison. */
 import type { View } from '../../display/display.ts';
 import { inDays } from './change-words.ts';
 import type { Comparison } from './comparison.ts';
@@ -10,7 +10,8 @@ import { adviceFor } from './untested-words.ts';
 import { warningOf } from './warning.ts';
 
 /**
- * What makes the two sides differ. A plugin that treats all nodes alike gets no credit.
+ * Names what differs from the default scheduler: "your plugin", "your configuration" or both. Next to a
+ * configuration, a plugin that treats all nodes alike isn't mentioned.
  * @param both the name for a plugin and a configuration together
  */
 export function ruleNameOf({ isConfigured, days }: Comparison, both = 'your changes'): string {
@@ -18,7 +19,7 @@ export function ruleNameOf({ isConfigured, days }: Comparison, both = 'your chan
   return days.some((day) => day.with.hasPluginActed) ? both : 'your configuration';
 }
 
-/** What limits a comparison's answer. Code is in backquotes. */
+/** Returns sentences about the limits of a comparison's result. Backticks mark code. */
 export const caveatsOf = (comparison: Comparison, result: ComparisonResult, word: MetricWord): string[] => [
   ...adviceFor(result.untested),
   ...readsInWords(comparison, result),
@@ -35,7 +36,7 @@ const hasLoop = ({ days }: Comparison): boolean =>
 export const shortReason = (message: string): string =>
   message.replace(/ (?:no new claims to deallocate|preemption: ).*/, '');
 
-/** The sentences that neither the headline nor the table has. */
+/** Returns the caveats, and a sentence about the app that's worst affected by lacking a node. */
 export function remarksOf(comparison: Comparison, result: ComparisonResult): string[] {
   const { unfit, hasMovedPods } = result;
   const caveats = caveatsOf(comparison, result, 'figure');
@@ -50,7 +51,10 @@ export function remarksOf(comparison: Comparison, result: ComparisonResult): str
 const LOOPING =
   'A preempted Pod kept coming back, only to be preempted again. To end the day, we stopped replacing it, so it counts as a Pod that doesn’t fit.';
 
-/** What `display(comparison.findings)` shows. Saved programs print its rows, so other figures go in the caption. */
+/**
+ * Builds the view for `display(comparison.findings)`. The rows must stay the same for saved programs, so
+ * additional metrics go in the caption.
+ */
 export function findingsOf(comparison: Comparison): View {
   const result = resultOf(comparison);
   const title = findingOf(comparison, result);
@@ -59,10 +63,11 @@ export function findingsOf(comparison: Comparison): View {
     .slice(series.length)
     .filter(({ verdict }) => verdict === 'rises' || verdict === 'falls')
     .map((row) => movementOf(row, result.shift))
-    .flatMap((words) => (title.includes(words) ? [] : `${words}.`));
+    .flatMap((sentence) => (title.includes(sentence) ? [] : `${sentence}.`));
   const caveat = 'Each day places the Pods from scratch, but a real scheduler never moves a running Pod.';
   return {
-    // This table takes less as better for the reader's own figures.
+    // Use the verdicts in `series`, which treat a lower custom metric as better. Those in `result` are
+    // neutral.
     ...tableOf(
       series.map((each, at) => (result.rows[at]?.verdict === 'not tested' ? result.rows[at] : each)),
     ),
@@ -73,7 +78,7 @@ export function findingsOf(comparison: Comparison): View {
   };
 }
 
-/** What `display(comparison)` shows. Saved programs print this, so it stays as it is. */
+/** Builds the view for `display(comparison)`. Saved programs print this, so it mustn't change. */
 export function countsOf(comparison: Comparison): View {
   const { days } = comparison;
   const fits = (side: Side): number => days.filter((day) => day[side].figures.pending === 0).length;

@@ -1,17 +1,19 @@
-/** Why a day can't test a part of the reader's code, and what they can do about it. */
+/**
+ * Explains why a scheduler comparison can't test a part of the reader's code, and what they can do about it.
+ */
 import { listed } from '../../display/listed.ts';
 import type { UntestedField } from './comparison.ts';
 
 const NAMES_MAX = 2;
 
-/** Such as `annotations`, for `metadata.annotations`. */
+/** Returns a field's short name, such as `annotations` for `metadata.annotations`. */
 export const shortFieldOf = ({ path }: UntestedField): string =>
   path.replace(/.*\./, '').replace(/^image$/, 'images');
 
 const namesOf = (fields: readonly UntestedField[], nameOf: (field: UntestedField) => string): string =>
   listed([...new Set(fields.map(nameOf))], NAMES_MAX);
 
-/** It follows "because". */
+/** Completes "… couldn't be tested, because", such as "the paste removed annotations". */
 export function lackOf(fields: readonly UntestedField[]): string {
   const cause = fields.find((field) => field.cause === 'unstarted')?.cause ?? fields[0]?.cause;
   const names = namesOf(
@@ -23,7 +25,7 @@ export function lackOf(fields: readonly UntestedField[]): string {
   return `${cause === 'absent' ? 'this cluster file' : 'a day'} has no ${names.replace(' and ', ' or ')}`;
 }
 
-/** A sentence for each thing to do. Code is in backquotes. */
+/** Returns sentences that suggest how to test the missing fields. Backticks mark code. */
 export function adviceFor(fields: readonly UntestedField[]): string[] {
   const addable = fields.filter(({ cause }) => cause === 'removed' || cause === 'absent');
   const additions = (['Node', 'Pod'] as const).flatMap((kind) => {

@@ -1,4 +1,7 @@
-/** The warning below a comparison's headline: the harm that a rule does, however seldom. */
+/**
+ * Writes the warning below a comparison's headline, about problems that the reader's rule causes, however
+ * rarely.
+ */
 
 import { inDays } from './change-words.ts';
 import type { Comparison } from './comparison.ts';
@@ -10,7 +13,7 @@ const NAMES_MAX = 3;
 
 const verbs = { 'no node': 'lacks a node', 'one zone': 'ends up in one zone' } as const;
 
-/** Empty if there's nothing to warn about. */
+/** Returns the warning, or '' if there's nothing to warn about. */
 export function warningOf({ pods, days }: Comparison, harms: readonly Harm[]): string {
   const all = [...new Set(pods.map(({ app }) => app))];
   const ofAll = `of ${inDays(days.length)}`;

@@ -1,4 +1,7 @@
-/** Turns a cluster file into what the scheduler would see: the work of the controllers and the API server. */
+/**
+ * Turns a cluster file into the objects that a scheduler would see, by doing the work of the controllers and
+ * the API server.
+ */
 
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import { deepCopy, deepFreeze, type KubeObject, objectKey } from '../../api/object.ts';
@@ -21,17 +24,21 @@ import { zoneOf } from './figures.ts';
 
 export interface Workload {
   readonly nodes: readonly Node[];
-  /** Only the Pods that stay where they are have a `nodeName`. */
+  /** All Pods. Only those that aren't rescheduled, such as DaemonSets' Pods, have a `nodeName`. */
   readonly pods: readonly Pod[];
   /** The other objects that plugins read, such as the ReplicaSets that the default spreading needs. */
   readonly others: readonly KubeObject[];
-  /** By a Pod's index: the node that it has in the file, the zone of its disks, and why it stays (kept-pods.ts). */
+  /** The node that each Pod has in the cluster file, by the Pod's index. */
   readonly runsOn: Readonly<Record<number, string>>;
+  /** The zone of each Pod's disks, by the Pod's index. */
   readonly diskZones: Readonly<Record<number, string>>;
+  /** Why a Pod is pinned to its node (see kept-pods.ts), by the Pod's index. */
   readonly kept: Readonly<Record<number, string>>;
 }
 
-/** Throws a ClusterFileError if there's nothing to compare, or too much. */
+/**
+ * Builds the workload. Throws a ClusterFileError if it has no nodes, no Pods to schedule, or too many Pods.
+ */
 export function workloadOf(file: ClusterFile): Workload {
   const nodes = file.ofKind<Node>('Node').map((node) => completeNode(deepCopy(node), file.objects.get(node)));
   const byName = new Map(nodes.map((node) => [node.metadata.name, node]));
@@ -50,13 +57,16 @@ export function workloadOf(file: ClusterFile): Workload {
     completePod(pod, classes);
     if (!isFixed(pod)) disks.add(pod, index, zoneOf(node));
   }
-  const given = deepCopy(file.ofKind<KubeObject>('Service', 'PodDisruptionBudget'));
-  for (const object of given) setDefaults(object);
-  const others = [...namespacesOf(file, pods), ...given, ...ownersOf(pods), ...disks.objects];
+  const declared = deepCopy(file.ofKind<KubeObject>('Service', 'PodDisruptionBudget'));
+  for (const object of declared) setDefaults(object);
+  const others = [...namespacesOf(file, pods), ...declared, ...reconstructOwners(pods), ...disks.objects];
   return deepFreeze({ nodes, pods, others, runsOn, diskZones: disks.zones, kept: {} });
 }
 
-/** An owner whose Pods are in the file makes no more, unless it lists others. */
+/**
+ * Returns the file's Pods, plus those that its Deployments and other owners would create. Skips an owner
+ * whose Pods are already in the file, unless it has a `LISTED_PODS` annotation.
+ */
 function allPods(file: ClusterFile, nodes: readonly Node[]): Pod[] {
   const pods = deepCopy(file.ofKind<Pod>('Pod'));
   const isCovered = coveredBy(pods);
@@ -67,15 +77,15 @@ function allPods(file: ClusterFile, nodes: readonly Node[]): Pod[] {
   return pods;
 }
 
-/** The API server gives each namespace a label with its name, which a `namespaceSelector` can use. */
+/** Returns all namespaces, with the name label that the API server adds and a `namespaceSelector` can use. */
 function namespacesOf(file: ClusterFile, pods: readonly Pod[]): KubeObject[] {
-  const given = new Map(
+  const declared = new Map(
     file.ofKind<KubeObject>('Namespace').map(({ metadata }) => [metadata.name, metadata]),
   );
-  const names = new Set([...given.keys(), ...pods.map(({ metadata }) => metadata.namespace)]);
+  const names = new Set([...declared.keys(), ...pods.map(({ metadata }) => metadata.namespace)]);
   return [...names].map((name = '') => {
-    const labels = { ...given.get(name)?.labels, 'kubernetes.io/metadata.name': name };
-    return { apiVersion: 'v1', kind: 'Namespace', metadata: { ...given.get(name), name, labels } };
+    const labels = { ...declared.get(name)?.labels, 'kubernetes.io/metadata.name': name };
+    return { apiVersion: 'v1', kind: 'Namespace', metadata: { ...declared.get(name), name, labels } };
   });
 }
 
@@ -98,7 +108,7 @@ function completePod(pod: Pod, classes: readonly PriorityClass[]): void {
   const priorityClass = classes.find(({ metadata, globalDefault }) =>
     spec.priorityClassName ? metadata.name === spec.priorityClassName : globalDefault,
   );
-  // A pasted export loses its owners' UIDs. The hash tells a Deployment's ReplicaSets apart.
+  // Make up the owner UIDs that a pasted export has lost. The hash tells a Deployment's ReplicaSets apart.
   const hash = pod.metadata.labels?.['pod-template-hash'];
   for (const owner of pod.metadata.ownerReferences ?? [])
     owner.uid ||= [owner.kind, owner === ownerOf(pod) ? appOf(pod) : owner.name, hash].join(' ').trim();
@@ -111,8 +121,11 @@ function completePod(pod: Pod, classes: readonly PriorityClass[]): void {
   pod.status = { phase: 'Pending' };
 }
 
-/** An export of Pods doesn't have their owners, so each owner selects the labels that all of its Pods share. */
-function ownersOf(pods: readonly Pod[]): KubeObject[] {
+/**
+ * Reconstructs the ReplicaSets and StatefulSets that an export lacks. Each selects the labels that all its
+ * Pods share.
+ */
+function reconstructOwners(pods: readonly Pod[]): KubeObject[] {
   const owners = new Map<
     string,
     KubeObject & { spec: { selector: { matchLabels: Record<string, string> } } }

@@ -1,4 +1,6 @@
-/** Reads a comparison's cluster file, and checks the fields that scheduling needs. An export keeps only those. */
+/**
+ * Reads the cluster file of a scheduler comparison, and checks the types of the fields that scheduling needs.
+ */
 
 import { isJsonObject, type KubeObject, objectKey } from '../../api/object.ts';
 import { type Kinds, labelSelector, nodeAffinity, readKinds, texts } from './fields.ts';
@@ -53,7 +55,7 @@ const metadata: Fields = {
 const template: Shape = { metadata: { labels }, spec: podSpec };
 const owner: Fields = { spec: { replicas: 'number', selector: labelSelector, template } };
 
-/** The fields that an export keeps. */
+/** The fields that scheduling needs, by kind. All others are stripped from a pasted export. */
 export const clusterKinds: Kinds = new Map(
   Object.entries<Fields>({
     Node: {
@@ -76,8 +78,8 @@ export const clusterKinds: Kinds = new Map(
   }).map(([kind, fields]) => [kind, { fields: { ...texts('apiVersion', 'kind'), ...fields, metadata } }]),
 );
 
-/** An export loses these, but the scheduler or the comparison reads them if they're typed in. */
-const typedFields: Fields = {
+/** Fields that are stripped from an export, but are checked and used if the reader adds them by hand. */
+const handAddedFields: Fields = {
   metadata: { annotations: labels },
   spec: { containers: [texts('image')], template: { spec: { containers: [texts('image')] } } },
   status: { images: [{ names: ['text'], sizeBytes: 'number' }] },
@@ -85,7 +87,7 @@ const typedFields: Fields = {
 
 /** A mistake in the cluster file. */
 export class ClusterFileError extends InputError {
-  /** Where the object with the mistake starts. */
+  /** The line on which the invalid object starts. */
   readonly line: number;
   /** The path of the field with the mistake, if there is one. */
   readonly path: readonly string[];
@@ -115,7 +117,7 @@ export class ClusterFile implements ObjectSink {
   #pods = 0;
   readonly #keepsAll: boolean;
 
-  /** @param keeps which fields of an object to keep */
+  /** @param keeps whether to keep all of an object's fields, or only those in `clusterKinds` */
   constructor(keeps: 'all' | 'needed') {
     this.#keepsAll = keeps === 'all';
   }
@@ -136,8 +138,10 @@ export class ClusterFile implements ObjectSink {
     }
     try {
       const needed = pick(value, fields);
-      const object = this.#keepsAll ? overlaid(overlaid(value, needed), pick(value, typedFields)) : needed;
-      this.#keep({ ...(object as KubeObject), kind }, line);
+      const object = this.#keepsAll
+        ? overlaid(overlaid(value, needed), pick(value, handAddedFields))
+        : needed;
+      this.#store({ ...(object as KubeObject), kind }, line);
     } catch (error) {
       if (!(error instanceof FieldError)) throw error;
       throw new ClusterFileError(
@@ -148,7 +152,7 @@ export class ClusterFile implements ObjectSink {
     }
   }
 
-  #keep(object: KubeObject, line: number): void {
+  #store(object: KubeObject, line: number): void {
     const { kind, metadata } = object;
     if (hasEnded(object)) return;
     const name = `${kind} ${metadata.namespace ?? 'default'}/${metadata.name}`;
@@ -168,10 +172,10 @@ export class ClusterFile implements ObjectSink {
   }
 }
 
-/** With one of these, a Job starts no more Pods. */
+/** The condition types that mean a Job starts no more Pods. */
 const JOB_ENDINGS = ['Complete', 'Failed', 'FailureTarget', 'SuccessCriteriaMet'];
 
-/** A suspended Job counts too, because it has no Pods until it's resumed. */
+/** Whether an object has finished or is being deleted. A suspended Job counts too, because it has no Pods. */
 function hasEnded(object: KubeObject): boolean {
   const { kind, metadata, spec, status } = Object(object);
   if (metadata?.deletionTimestamp) return true;
@@ -181,7 +185,7 @@ function hasEnded(object: KubeObject): boolean {
   return Boolean(spec?.suspend || status?.completionTime || status?.conditions?.some(isEnding));
 }
 
-/** A value without its nulls, and with the checked fields of `picked` in place of its own. */
+/** Copies `value` without its nulls, preferring the checked and normalized fields in `picked`. */
 function overlaid(value: unknown, picked: unknown): unknown {
   if (Array.isArray(value)) return value.map((item, index) => overlaid(item, Object(picked)[index]));
   if (!isJsonObject(value)) return picked ?? value;
@@ -192,19 +196,19 @@ function overlaid(value: unknown, picked: unknown): unknown {
   return Object.fromEntries(fields.filter(([, field]) => field !== null));
 }
 
-/** A shorter file goes through the full parser, which finds every mistake. */
-const LARGE_FROM = 30_000;
+/** The length above which a file is read with the fast parser. Only the full parser finds every mistake. */
+const LARGE_FILE_LENGTH = 30_000;
 
-/** Throws a ClusterFileError if the text has a mistake, or is beyond the limits. */
+/** Parses a cluster file. Throws a ClusterFileError if it's invalid, or has too many nodes or Pods. */
 export function readClusterFile(text: string): ClusterFile {
   const file = new ClusterFile('all');
   try {
-    const parse = text.length > LARGE_FROM ? quickParser() : parseYamlOrJson;
-    for (const { value, text: own, firstLine } of readPasted(text, parse))
+    const parse = text.length > LARGE_FILE_LENGTH ? createFastParser() : parseYamlOrJson;
+    for (const { value, text: documentText, firstLine } of readPasted(text, parse))
       file.add(
         value,
         undefined,
-        firstLine - 1 + own.slice(0, own.search(/^ *[^\s#]/m) + 1).split('\n').length,
+        firstLine - 1 + documentText.slice(0, documentText.search(/^ *[^\s#]/m) + 1).split('\n').length,
       );
   } catch (error) {
     throw error instanceof PasteError ? new ClusterFileError(error.line, error.message) : error;
@@ -215,11 +219,11 @@ export function readClusterFile(text: string): ClusterFile {
 const wholeKinds: Kinds = new Map([...clusterKinds.keys()].map((kind) => [kind, { fields: allFields }]));
 
 /**
- * Reads a List one item at a time, with the shortcut for what kubectl prints. Once it has seen too many nodes or Pods,
- * it skips the rest of the file, which `ClusterFile` is going to refuse.
+ * Creates a parser that reads a List one item at a time, with the fast path in kubectl-yaml.ts. After too
+ * many nodes or Pods, it skips the rest of the file, which `ClusterFile` will reject anyway.
  */
-function quickParser(): (text: string) => unknown {
-  // These have names, because a text in a code fence is parsed twice.
+function createFastParser(): (text: string) => unknown {
+  // Collect names instead of counting, because text in a code fence is parsed twice.
   const seen = { Node: new Set<string>(), Pod: new Set<string>() };
   const isFull = (): boolean => seen.Node.size > NODES_MAX || seen.Pod.size > PODS_MAX;
   return (text) => {

@@ -1,4 +1,6 @@
-/** Turns an export into a busy day's cluster.yaml, which has only the fields that scheduling needs. */
+/**
+ * Turns a cluster export into the cluster.yaml of a comparison, with only the fields that scheduling needs.
+ */
 import { toYaml } from '../../api/encoding/yaml.ts';
 import type { Node, Pod } from '../../api/generated/core-v1.ts';
 import type { ClusterFile } from './cluster-file.ts';
@@ -8,7 +10,7 @@ export const REMOVED_FIELDS = 'env, command, args, images, annotations and the d
 
 const MARK = '# From an export';
 
-/** Whether a cluster.yaml came from `shortYamlOf`, and so has lost fields. */
+/** Whether a cluster.yaml came from `buildTrimmedYaml`, and so has lost fields. */
 export const isTrimmed = (text: string): boolean => text.includes(MARK);
 
 const HEADER = `${MARK}, with only what scheduling needs. It has no
@@ -16,7 +18,7 @@ const HEADER = `${MARK}, with only what scheduling needs. It has no
 # What you add here reaches your plugin.
 `;
 
-/** @param pause is awaited between the steps that take long */
+/** Returns the text of cluster.yaml. Awaits `pause` regularly, so that the caller can yield. */
 export async function shortYamlOf(
   file: ClusterFile,
   nodes: readonly Node[],
@@ -28,7 +30,7 @@ export async function shortYamlOf(
   const documents = others.map((object) => toYaml(object));
   for (const [index, [app, replicas]] of [...apps].entries()) {
     if (index % 20 === 0) await pause();
-    documents.push(...shortened(app, replicas, nodes).map((object) => toYaml(object)));
+    documents.push(...collapseReplicas(app, replicas, nodes).map((object) => toYaml(object)));
   }
   return HEADER + documents.join('---\n').trimEnd();
 }
@@ -42,8 +44,11 @@ function groupsOf(pods: readonly Pod[], keyOf: (pod: Pod) => string): Map<string
   return groups;
 }
 
-/** An app's largest group of equal Pods becomes one Deployment or DaemonSet, which is shorter and easier to edit. */
-function shortened(app: string, all: readonly Pod[], nodes: readonly Node[]): object[] {
+/**
+ * Replaces an app's largest group of identical Pods with one Deployment or DaemonSet, which is easier to
+ * edit.
+ */
+function collapseReplicas(app: string, all: readonly Pod[], nodes: readonly Node[]): object[] {
   const pods = all.map(withOnlyClaims);
   const alike = pods.filter((pod) => /^(?:Replica|Daemon)Set$/.test(ownerOf(pod)?.kind ?? ''));
   const groups = groupsOf(alike, (pod) => JSON.stringify([ownerOf(pod)?.kind, templateOf(pod)]));
@@ -73,22 +78,27 @@ function shortened(app: string, all: readonly Pod[], nodes: readonly Node[]): ob
   return [owner, ...rest];
 }
 
-/** Only a claim matters for where a Pod goes, and each Pod's token volume has another name. */
+/**
+ * Removes all volumes but claims. Others don't affect scheduling, and token volumes make replicas differ by
+ * name.
+ */
 function withOnlyClaims(pod: Pod): Pod {
   const { volumes = [], ...spec } = pod.spec ?? {};
   const claims = volumes.filter(({ persistentVolumeClaim }) => persistentVolumeClaim);
   return { ...pod, spec: { ...spec, ...(claims.length > 0 && { volumes: claims }) } };
 }
 
-/** The DaemonSet controller ties each Pod to its node with a node affinity, which isn't part of the template. */
+/**
+ * Reconstructs a Pod's template. Drops the node affinity with which a DaemonSet ties each Pod to its node.
+ */
 function templateOf(pod: Pod): Pod {
   const { nodeName: _, affinity, ...spec } = pod.spec;
   const isDaemon = ownerOf(pod)?.kind === 'DaemonSet';
   const { nodeAffinity: __, ...betweenPods } = affinity ?? {};
-  const kept = isDaemon ? betweenPods : (affinity ?? {});
+  const templateAffinity = isDaemon ? betweenPods : (affinity ?? {});
   const { labels = {} } = pod.metadata;
   return {
     metadata: { labels },
-    spec: { ...spec, ...(Object.keys(kept).length > 0 && { affinity: kept }) },
+    spec: { ...spec, ...(Object.keys(templateAffinity).length > 0 && { affinity: templateAffinity }) },
   } as Pod;
 }

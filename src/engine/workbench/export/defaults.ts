@@ -1,4 +1,4 @@
-/** Fills in what the API server would have, since a file can be shortened or written by hand. */
+/** Sets the defaults that the API server would have set, since a file can be shortened or written by hand. */
 
 import type { Event, Node, ObjectReference, Pod } from '../../api/generated/core-v1.ts';
 import { type KubeObject, objectKey } from '../../api/object.ts';
@@ -29,7 +29,7 @@ function setPodDefaults(pod: Pod): void {
   }
 }
 
-/** What events.k8s.io calls the fields. */
+/** The Event fields that have a different name in events.k8s.io than in the core API. */
 interface RenamedFields {
   regarding?: ObjectReference;
   note?: string;

@@ -1,6 +1,6 @@
 /**
- * Every field that's read from a reader's file. Environment variables, commands, arguments and nearly all annotations
- * aren't listed, because they can contain secrets. Neither are other kinds, such as Secrets.
+ * Lists every field that's read from a reader's cluster export. Environment variables, commands, arguments,
+ * nearly all annotations and kinds such as Secret are left out, because they can contain secrets.
  */
 import { bindCompleted, selectedNode } from '../../plugin-api/scheduling/persistent-volumes.ts';
 import { classAnnotation } from '../../plugin-api/scheduling/volume-claims.ts';
@@ -116,7 +116,7 @@ const storage: Fields = {
   accessModes: ['text'],
 };
 
-/** By resource: its kind, and the fields besides `metadata`. */
+/** Maps each resource to its kind and the fields to read. `metadata` is added unless it's listed. */
 const kinds = {
   pods: ['Pod', pod],
   nodes: [
@@ -139,7 +139,7 @@ const kinds = {
       reportingComponent: 'text',
       source: texts('component'),
       series: texts('lastObservedTime'),
-      // The same fields in events.k8s.io.
+      // The names that events.k8s.io uses for the fields above.
       ...texts('note', 'deprecatedFirstTimestamp', 'deprecatedLastTimestamp'),
       regarding: reference,
     },
@@ -195,7 +195,7 @@ const kinds = {
     'PodDisruptionBudget',
     { spec: { selector: labelSelector }, status: { disruptionsAllowed: 'number', disruptedPods: labels } },
   ],
-  // A configuration's default spread constraints apply to the Pods that these select.
+  // A scheduler's default spread constraints apply to the Pods that the following kinds select.
   services: ['Service', { spec: { selector: labels } }],
   replicationcontrollers: ['ReplicationController', { spec: { selector: labels } }],
   replicasets: ['ReplicaSet', { spec: { selector: labelSelector } }],

@@ -1,4 +1,6 @@
-/** Splits JSON into the items of its Lists. A large cluster's export is longer than a JavaScript string can be. */
+/**
+ * A streaming JSON reader that parses a List item by item, because a large export doesn't fit in one string.
+ */
 
 import { parseJson } from '../../api/go-json/json-text.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';
@@ -7,9 +9,9 @@ import { InputError } from './shape.ts';
 import type { ObjectSink } from './yaml-objects.ts';
 
 const [QUOTE, BACKSLASH, OPEN_LIST, CLOSE_LIST, OPEN_MAP, CLOSE_MAP] = [34, 92, 91, 93, 123, 125];
-/** A List's items are inside an object and an array. */
+/** The nesting depth of a List's items: inside the List object and its `items` array. */
 const ITEM_DEPTH = 2;
-/** The most space between a value's first bracket and its first key. */
+/** The most whitespace that we expect between a top-level value's first bracket and its first key. */
 const GAP_MAX = 200;
 
 export class JsonObjects {
@@ -23,9 +25,9 @@ export class JsonObjects {
   /** The line that `#outer` starts on. */
   #line: number;
   #item = '';
-  /** The end of the last piece, if a value may start there. */
+  /** The tail of the previous chunk, if it could be the start of a top-level value. */
   #between = '';
-  /** The API server leaves `kind` out of the items of a PodList. */
+  /** The items' kind, derived from the List's. The API server leaves `kind` out of the items of a PodList. */
   #itemKind: string | undefined;
 
   constructor(cluster: ObjectSink, firstLine: number) {
@@ -37,13 +39,17 @@ export class JsonObjects {
     const text = this.#between + chunk;
     this.#between = '';
     let from = 0;
-    for (let at = this.#next(text, 0); at < text.length; at = this.#next(text, at + 1)) {
+    for (
+      let at = this.#nextJsonBracket(text, 0);
+      at < text.length;
+      at = this.#nextJsonBracket(text, at + 1)
+    ) {
       const opens = text[at] === '{' || text[at] === '[';
       const depth = opens ? this.#depth++ : --this.#depth;
       if (depth > ITEM_DEPTH || (depth === ITEM_DEPTH && !this.#inItems)) continue;
       const to = opens ? at : at + 1;
-      if (opens) this.#opened(depth, text.slice(from, to));
-      else this.#closed(depth, text.slice(from, to));
+      if (opens) this.#handleOpen(depth, text.slice(from, to));
+      else this.#handleClose(depth, text.slice(from, to));
       from = to;
     }
     if (this.#inItems && this.#depth > ITEM_DEPTH) this.#item += text.slice(from);
@@ -55,11 +61,12 @@ export class JsonObjects {
     if (this.#depth === 0 && !this.#between.includes('{')) return;
     // A missing quote or bracket also leaves the value open.
     const mistake =
-      this.#depth > 0 && (this.#mistakeIn(this.#outer) ?? this.#mistakeIn(this.#item, this.#outer));
+      this.#depth > 0 &&
+      (this.#findSyntaxError(this.#outer) ?? this.#findSyntaxError(this.#item, this.#outer));
     throw mistake || new InputError('The JSON ends too early. Was the file cut off?');
   }
 
-  #opened(depth: number, before: string): void {
+  #handleOpen(depth: number, before: string): void {
     if (depth === 0) this.#line += lineBreaksIn(this.#outer + before);
     this.#outer = depth === 0 ? '' : this.#outer + before;
     if (depth !== 1) return;
@@ -67,7 +74,7 @@ export class JsonObjects {
     if (this.#inItems) this.#itemKind = /"kind"\s*:\s*"(\w+)List"/.exec(this.#outer)?.[1];
   }
 
-  #closed(depth: number, rest: string): void {
+  #handleClose(depth: number, rest: string): void {
     if (depth === ITEM_DEPTH) {
       const item = this.#item + rest;
       this.#cluster.add(this.#parse(item, this.#outer), this.#itemKind);
@@ -80,17 +87,25 @@ export class JsonObjects {
     if (depth <= 0) this.#cluster.add(this.#parse(this.#outer));
   }
 
-  /** @param before the part of the outermost value that's in front of `text` */
+  /**
+   * Parses JSON or throws an InputError. `before` is the preceding part of the outermost value, for line
+   * numbers.
+   */
   #parse(text: string, before = ''): unknown {
     try {
       return JSON.parse(text);
     } catch {
-      throw this.#mistakeIn(text, before) ?? new InputError("The JSON isn't valid. Was the file cut off?");
+      throw (
+        this.#findSyntaxError(text, before) ?? new InputError("The JSON isn't valid. Was the file cut off?")
+      );
     }
   }
 
-  /** Names the line of a mistake that's before the text's end. The parser's own message would quote the file. */
-  #mistakeIn(text: string, before = ''): InputError | undefined {
+  /**
+   * Returns an error with the line of a syntax error, or undefined if the text is valid or merely cut off.
+   * Doesn't use the parser's message, which would quote the file.
+   */
+  #findSyntaxError(text: string, before = ''): InputError | undefined {
     try {
       parseJson(text);
     } catch (error) {
@@ -103,8 +118,11 @@ export class JsonObjects {
     return undefined;
   }
 
-  /** Between two values, there may be a prompt such as `[user@host ~]$`, whose brackets and quotes don't count. */
-  #next(text: string, from: number): number {
+  /**
+   * Returns the position of the next bracket that belongs to the JSON, or the text's length. Skips anything
+   * between top-level values, such as the prompt `[user@host ~]$`.
+   */
+  #nextJsonBracket(text: string, from: number): number {
     if (this.#depth > 0) return this.#nextBracket(text, from);
     const rest = text.slice(from);
     const start = rest.search(/(?:\[\s*)?\{\s*["/]/);

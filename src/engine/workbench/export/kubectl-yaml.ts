@@ -1,6 +1,6 @@
 /**
- * A shortcut for YAML in the block style that kubectl prints. It skips the fields that aren't needed by their
- * indentation, and leaves anything unusual to `readYaml`: docs/decisions/094-reading-a-cluster-export.md.
+ * A fast parser for the block-style YAML that kubectl prints. It uses indentation to skip unneeded fields,
+ * and leaves anything unusual to `readYaml`. See docs/decisions/094-reading-a-cluster-export.md.
  */
 import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { scalarValue } from '../../api/go-yaml/scalars.ts';
@@ -30,23 +30,29 @@ export const isDash = (line: string, at: number): boolean =>
 export const isEmpty = (line: string, indent: number): boolean =>
   indent === line.length || line[indent] === '#';
 
-/** The needed fields of the object in these lines, or undefined if it takes a full parser to tell. */
+/** Parses one object's fields that `kinds` lists. Returns undefined if the full parser is needed. */
 export function readKubectlYaml(lines: readonly string[], kinds: Kinds = readKinds): unknown {
   const indent = indentOf(lines[0] ?? '');
   const start = `${' '.repeat(indent)}kind: `;
   const kind = kinds.get(lines.find((line) => line.startsWith(start))?.slice(start.length) ?? '');
   if (!kind) return undefined;
   try {
-    return new Block(lines).map(0, lines.length, indent, kind.fields);
+    return new BlockParser(lines).map(0, lines.length, indent, kind.fields);
   } catch {
     return undefined;
   }
 }
 
-/** Each method reads the lines from `from` up to `to`, and throws if they're unusual. */
-class Block {
+/**
+ * Parses block-style YAML. Its methods read the lines from `from` up to `to`, and throw on unsupported
+ * syntax.
+ */
+class BlockParser {
   readonly #lines: readonly string[];
-  /** An empty line belongs to whatever is above it, so its indentation is infinite. */
+  /**
+   * Each line's indentation. It's Infinity for blank lines and comments, so that they belong to the value
+   * above.
+   */
   readonly #indents: readonly number[];
 
   constructor(lines: readonly string[]) {
@@ -101,7 +107,7 @@ class Block {
     return (readYaml(entry.join('\n')).value as { value: unknown }).value;
   }
 
-  /** A value that's folded over several lines, on one line. It's empty if one of the lines is. */
+  /** Joins the lines of a folded value with spaces. Returns '' if a line is blank or a comment. */
   #unfolded(first: string, from: number, to: number): string {
     let text = first.trimEnd();
     for (let at = from + 1; at < to; at++) {

@@ -8,7 +8,7 @@ import { ClusterFileError, PODS_MAX, tooLarge } from './cluster-file.ts';
 
 export const OWNER_KINDS: readonly string[] = ['Deployment', 'ReplicaSet', 'StatefulSet', 'Job', 'DaemonSet'];
 
-/** An owner's annotation with a line for each of its Pods: the name, the node or `-`, and maybe the creationTimestamp. */
+/** An annotation that lists an owner's Pods, one per line: `<name> <node or -> [creationTimestamp]`. */
 export const LISTED_PODS = 'one-pod/pods';
 
 export interface Owner extends KubeObject {
@@ -28,25 +28,35 @@ export interface Owner extends KubeObject {
 export const ownerOf = ({ metadata }: KubeObject): { kind: string; name: string } | undefined =>
   metadata.ownerReferences?.find(({ controller }) => controller) ?? metadata.ownerReferences?.[0];
 
+/** Whether a Pod is tied to its node, because it's a DaemonSet's Pod or a static Pod. */
 export const isFixed = (pod: Pod): boolean => ['DaemonSet', 'Node'].includes(ownerOf(pod)?.kind ?? '');
 
 export const inNamespace = ({ metadata: { namespace = 'default' } }: KubeObject, name = ''): string =>
   namespace === 'default' ? name : `${namespace}/${name}`;
 
-/** A Pod's app is its owner. A Deployment names its ReplicaSets after itself and a hash, which is left out. */
+/**
+ * Returns the name of a Pod's app: its owner's name without a ReplicaSet's hash, or else its app label or its
+ * own name. The namespace is prefixed unless it's `default`.
+ */
 export function appOf(pod: Pod): string {
   const { name, labels = {} } = pod.metadata;
   const owner = ownerOf(pod)?.name.replace(`-${labels['pod-template-hash']}`, '');
   return inNamespace(pod, owner ?? labels['app'] ?? labels['app.kubernetes.io/name'] ?? name);
 }
 
-/** A ReplicaSet whose Pods have a template's hash stands for its Deployment. */
+/**
+ * Returns the kind of a Pod's owner. A ReplicaSet counts as a Deployment if the Pod has a
+ * `pod-template-hash`.
+ */
 export function ownerKindOf(pod: Pod): string | undefined {
   const kind = ownerOf(pod)?.kind;
   return kind === 'ReplicaSet' && pod.metadata.labels?.['pod-template-hash'] ? 'Deployment' : kind;
 }
 
-/** Tells whether an object makes no Pods of its own, because these Pods or its Deployment already stand for it. */
+/**
+ * Returns a predicate for owners that need no Pods generated: those that own one of `pods`, and ReplicaSets
+ * that belong to a Deployment.
+ */
 export function coveredBy(pods: readonly Pod[]): (object: KubeObject) => boolean {
   const owners = new Set(
     pods.flatMap((pod) => {
@@ -79,7 +89,10 @@ export const daemonNodes = (template: Pod, nodes: readonly Node[]): string[] =>
     })
     .map(({ metadata }) => metadata.name ?? '');
 
-/** @param keys the names that are taken. The new Pods' names are added. */
+/**
+ * Creates an owner's Pods from its template.
+ * @param keys the Pod names that are taken. The new names are added to it.
+ */
 export function podsOf(owner: Owner, nodes: readonly Node[], keys: Set<string>, line = 1): Pod[] {
   const { name, namespace = 'default' } = owner.metadata;
   const { template } = owner.spec ?? {};
@@ -104,19 +117,19 @@ export function podsOf(owner: Owner, nodes: readonly Node[], keys: Set<string>, 
   const shared = { ...template.metadata, uid: undefined, namespace, labels, ownerReferences };
   let number = kind === 'StatefulSet' ? 0 : 1;
   return Array.from({ length: replicas }, (_, index) => {
-    let [own = '', nodeName, creationTimestamp] = listed[index] ?? [];
-    while (!own || keys.has(inNamespace(owner, own))) own = `${name}-${number++}`;
-    keys.add(inNamespace(owner, own));
+    let [podName = '', nodeName, creationTimestamp] = listed[index] ?? [];
+    while (!podName || keys.has(inNamespace(owner, podName))) podName = `${name}-${number++}`;
+    keys.add(inNamespace(owner, podName));
     return deepCopy<Pod>({
       apiVersion: 'v1',
       kind: 'Pod',
-      metadata: { ...shared, name: own, ...(creationTimestamp && { creationTimestamp }) },
+      metadata: { ...shared, name: podName, ...(creationTimestamp && { creationTimestamp }) },
       spec: { ...template.spec, ...(nodeName && { nodeName }) },
     } as unknown as Pod);
   });
 }
 
-/** A Job doesn't start more Pods than it still needs. */
+/** Returns how many Pods a Job runs at once: its parallelism, limited by the remaining completions. */
 function podsAtOnce({ spec, status }: Owner): number {
   const { parallelism = 1, completions = Number.POSITIVE_INFINITY } = spec ?? {};
   return Math.min(parallelism, Math.max(0, completions - (status?.succeeded ?? 0)));

@@ -1,11 +1,11 @@
 /** Says why pasted text can't be read: it's a template, it has a stray line or character, or it isn't YAML. */
 import { InputError } from './shape.ts';
 
-/** The message has `code` in backticks, and never quotes the text. */
+/** An error in pasted text. Its message marks code with backticks, and never quotes the text. */
 export class PasteError extends InputError {
-  /** Counted from 1. */
+  /** The line of the error, counting from 1. */
   readonly line: number;
-  /** What the parser said, which may quote the text. */
+  /** The parser's original message, which may quote the text. */
   readonly quote: string | undefined;
 
   constructor(message: string, line: number, quote?: string) {
@@ -20,12 +20,15 @@ interface Document {
   readonly firstLine: number;
 }
 
-/** @param whole the text of all documents */
-export function syntaxError({ text, firstLine }: Document, said: string, whole: string): PasteError {
-  const inner = Number(/line (\d+)/.exec(said)?.[1] ?? 1);
+/**
+ * Turns a parser's message into a PasteError that names the likely cause. `whole` is the text of all
+ * documents.
+ */
+export function syntaxError({ text, firstLine }: Document, parserMessage: string, whole: string): PasteError {
+  const inner = Number(/line (\d+)/.exec(parserMessage)?.[1] ?? 1);
   const line = firstLine - 1 + inner;
-  const quote = said.replace(/line \d+/, `line ${line}`);
-  const cause = wrongSpace(text, firstLine, inner) ?? strayLine(text, firstLine);
+  const quote = parserMessage.replace(/line \d+/, `line ${line}`);
+  const cause = wrongSpace(text, firstLine, inner) ?? findStrayLine(text, firstLine);
   if (cause) return new PasteError(cause.message, cause.line, quote);
   const isTemplate = withoutBlockStrings(text).split('\n').some(isTemplateLine);
   return new PasteError(
@@ -47,7 +50,7 @@ export function checkValue({ text, firstLine }: Document, value: unknown, whole:
 
 const HELM = /\{\{[^}\n]{0,200}(?:\.(?:Values|Release|Chart|Capabilities|Files)\b|\binclude "|\bnindent\b)/;
 
-/** What to do with a text that needs rendering. */
+/** Returns advice on how to render a template, with specific advice for Helm. */
 const templateAdvice = (text: string): string =>
   HELM.test(text)
     ? 'This looks like a Helm template. Run `helm template` on the chart, and use its output.'
@@ -57,7 +60,7 @@ const templateAdvice = (text: string): string =>
 const isTemplateLine = (line: string): boolean =>
   /^[^"'#]*(?:\{\?? ?\{|\{%|\{#|<%|%\{)|"\{\{[^}]*"|^\s*\$\{?\w[^:]*$/.test(line);
 
-/** A template in a block string is ordinary text, as in Prometheus's rules. */
+/** Removes block strings (`|` and `>`), where template syntax is ordinary text, as in Prometheus's rules. */
 const withoutBlockStrings = (part: string): string =>
   part.replace(/^( *)\S.* [|>][+-]? *\n(?:\1 .*\n|\n)*/gm, '');
 
@@ -67,8 +70,8 @@ const JSON_COMMENT = /^(?:[^"]|"(?:[^"\\]|\\.)*")*?(?<!:)\/[/*]/;
 export const commentInJson = (line: number): string =>
   `Line ${line} has a comment, which JSON doesn't allow. Remove it.`;
 
-/** Names a command that was copied along with its output, or a comment in JSON. */
-function strayLine(part: string, firstLine: number): { message: string; line: number } | undefined {
+/** Finds a shell command that was copied along with its output, or a comment in JSON. */
+function findStrayLine(part: string, firstLine: number): { message: string; line: number } | undefined {
   const isJson = /^\s*(?:\/[/*].*\s*)*[{[]/.test(part);
   for (const [index, text] of part.split('\n').entries()) {
     const line = firstLine + index;
@@ -85,26 +88,29 @@ const hasOddKey = (value: unknown): boolean =>
   typeof value === 'object' &&
   Object.entries(value ?? {}).some(([key, inner]) => ODD_SPACE.test(key) || hasOddKey(inner));
 
-/** Names a character that looks like a space. A tab is fine in a script, so it only counts next to the error. */
+/**
+ * Finds a tab or a Unicode space where YAML needs an ordinary space. Tabs are valid in an embedded script, so
+ * they only count within a line of `errorLine`.
+ */
 export function wrongSpace(
   part: string,
   firstLine: number,
   errorLine = Number.NaN,
 ): { message: string; line: number } | undefined {
   for (const [index, line] of part.split('\n').entries()) {
-    const found = (what: string) => ({
+    const problem = (what: string) => ({
       message: `Line ${firstLine + index} ${what}`,
       line: firstLine + index,
     });
     if (Math.abs(index + 1 - errorLine) <= 1 && /^[ -]*\t/.test(line))
-      return found(`is indented with a tab, which YAML doesn't allow. Replace each tab with spaces.`);
+      return problem(`is indented with a tab, which YAML doesn't allow. Replace each tab with spaces.`);
     const start = /^[ -]*(?:[\w./-]+:)?./.exec(line)?.[0] ?? '';
     const code = ODD_SPACE.exec(start)?.[0].charCodeAt(0).toString(16).toUpperCase().padStart(4, '0');
     if (!code) continue;
     const name = { '00A0': 'a no-break space', '202F': 'a no-break space', '200B': 'a zero-width space' }[
       code
     ];
-    return found(
+    return problem(
       `has ${name ?? 'a special space'} (U+${code}), which often comes from a web page or a chat. YAML doesn't count it as a space. Replace each one with an ordinary space.`,
     );
   }

@@ -1,8 +1,8 @@
 /** Undoes what terminals, browsers and chats do to text that's copied from them. */
 
-/** Colors, and characters without a width. */
+/** Matches ANSI color codes and zero-width characters. */
 const invisible = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*[mK]|[\\u200b\\u2060\\ufeff]`, 'g');
-/** The marks of a quotation in mail or Markdown, and the frame of a window in k9s. */
+/** Matches the `>` that marks a quotation in mail or Markdown, and the window borders of k9s. */
 const margins = /^ ?(?:> ?)*> ?|^│ ?|(?<! ) *│$/g;
 
 const command =
@@ -12,11 +12,11 @@ const emptyPrompt =
 const remark =
   /^(?:```|~~~|Error from server|Warning: (?!FailedScheduling)|No resources found|[EW]\d{4} (?!.*nodes are available))/;
 
-/** Whether a line was only copied along: a prompt, the command, kubectl's errors, or a code fence. */
+/** Whether a line isn't part of the data: a prompt, a kubectl command, kubectl's errors, or a code fence. */
 export const isNoise = (line: string): boolean =>
   line[0] !== ' ' && (remark.test(line) || emptyPrompt.test(line) || command.test(line));
 
-/** A line as kubectl printed it, as far as that's the same in every format. */
+/** Removes invisible characters and margins, and normalizes spaces. This is safe for every output format. */
 export const cleanLine = (line: string): string =>
   line
     .replace(invisible, '')
@@ -35,13 +35,18 @@ const replacements: Readonly<Record<string, string>> = {
   '”': '"',
 };
 
-/** A line of a description or a table, with plain quotes, and with spaces in place of tabs. */
+/**
+ * Normalizes a line of `kubectl describe` or a table: decodes HTML entities, straightens quotes and expands
+ * tabs.
+ */
 export const plainLine = (line: string): string =>
   line
-    .replace(/&#?\w+;|[‘’“”]/g, (found) => replacements[found] ?? found)
+    .replace(/&#?\w+;|[‘’“”]/g, (match) => replacements[match] ?? match)
     .replace(/(?<=^|\t)([^\t]*)\t/g, (_, cell: string) => cell.padEnd(cell.length + 8 - (cell.length % 8)));
 
-/** If there are code fences, the lines outside them become empty, so that the others keep their numbers. */
+/**
+ * Blanks the lines outside code fences, which preserves line numbers. Does nothing if there are no fences.
+ */
 export function insideFences(lines: readonly string[]): readonly string[] {
   const isFence = (line: string): boolean => /^(?:```|~~~)/.test(line);
   if (lines.filter(isFence).length < 2) return lines;
@@ -52,12 +57,15 @@ export function insideFences(lines: readonly string[]): readonly string[] {
   });
 }
 
-/** Shorter lines weren't wrapped. */
+/** The narrowest terminal that we expect. Shorter lines aren't treated as wrapped. */
 export const WIDTH_MIN = 40;
 export const widthOf = (lines: readonly string[]): number =>
   lines.reduce((most, { length }) => Math.max(most, length), 0);
 
-/** In YAML, the rest of a line that a terminal broke is neither indented nor a key. */
+/**
+ * Rejoins YAML lines that a terminal wrapped. A continuation follows a full-width line, and is neither
+ * indented nor a key.
+ */
 export function unwrapYaml(lines: readonly string[]): string[] {
   const width = widthOf(lines);
   const joined: string[] = [];

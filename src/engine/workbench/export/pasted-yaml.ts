@@ -13,10 +13,10 @@ import { unwrapped } from './wrappers.ts';
 export { PasteError };
 
 export interface PastedDocument<T = unknown> {
-  /** What's in front of `text`. All separators and texts in a row are the whole file. */
+  /** The separator before `text`. Concatenating all separators and texts gives the whole file. */
   readonly separator: '---' | '';
   readonly text: string;
-  /** Counted from 1. */
+  /** The line on which the document starts, counting from 1. */
   readonly firstLine: number;
   readonly value: T;
 }
@@ -24,14 +24,14 @@ export interface PastedDocument<T = unknown> {
 export const parseYamlOrJson = (text: string): unknown => jsonIfValid(text) ?? readYaml(text).value;
 
 /**
- * Throws a PasteError that names the line and the cause.
- * @param parse reads one document. Its errors name a line of that document, as go-yaml's do.
+ * Splits pasted text into documents and parses them. Throws a PasteError with the line and the cause.
+ * @param parse parses one document. Its errors must name a line within that document, as go-yaml's do.
  */
 export function readPasted<T = unknown>(
   pasted: string,
   parse: (text: string) => T = parseYamlOrJson as () => T,
 ): PastedDocument<T>[] {
-  const text = plainText(pasted);
+  const text = normalizeText(pasted);
   const read = (yaml: string): PastedDocument<T>[] =>
     documentsIn(yaml).map((document) => {
       let value: T;
@@ -53,7 +53,7 @@ export function readPasted<T = unknown>(
   }
 }
 
-/** A document's objects, each with its path there. A List, as `kubectl get -o yaml` prints it, stands for its items. */
+/** Returns the objects in a document, each with its path. A List is replaced by its items. */
 export function itemsOf(
   value: unknown,
   path: readonly (string | number)[] = [],
@@ -64,23 +64,23 @@ export function itemsOf(
   return [{ value, path }];
 }
 
-function plainText(pasted: string): string {
+function normalizeText(pasted: string): string {
   let text = '\0';
   try {
     text = decoded(pasted);
   } catch {
-    // It's UTF-16 that has lost characters, which gets the message below.
+    // The text is damaged UTF-16. It stays '\0', which triggers the error below.
   }
   if (text.includes('\0')) throw new PasteError("This isn't UTF-8 text. Save the file as UTF-8.", 1);
   return text.replace(/\r+\n?/g, '\n').replace(/^%YAML .*/gm, '');
 }
 
-/** Splits a text without parsing it. */
+/** Splits text into documents at each `---`, and between objects that lack one. Doesn't validate them. */
 export function documentsIn(text: string): Omit<PastedDocument, 'value'>[] {
   let nextLine = 1;
   return text.split(/^---(?=\s|$)/m).flatMap((between, index) =>
-    jsonObjects(between)
-      .flatMap(yamlObjects)
+    splitJsonObjects(between)
+      .flatMap(splitYamlObjects)
       .map((part, at) => {
         const firstLine = nextLine;
         nextLine += part.split('\n').length - 1;
@@ -89,8 +89,10 @@ export function documentsIn(text: string): Omit<PastedDocument, 'value'>[] {
   );
 }
 
-/** YAML's parser would ignore an object that follows one in JSON. */
-function jsonObjects(text: string): string[] {
+/**
+ * Splits off JSON objects at the start of the text, because the YAML parser would ignore what follows one.
+ */
+function splitJsonObjects(text: string): string[] {
   const parts: string[] = [];
   let from = 0;
   let start = /^(?:\s|#.*\n)*(?=\{\s*")/.exec(text)?.[0].length;
@@ -110,8 +112,11 @@ function jsonObjects(text: string): string[] {
   return [...parts, text.slice(from)];
 }
 
-/** An object that has its kind and its metadata is over when one of its first keys comes again. */
-function yamlObjects(text: string): string[] {
+/**
+ * Splits YAML objects that have no `---` between them. A new object starts where a top-level key such as
+ * `kind` repeats, once the current object has a kind and metadata or items.
+ */
+function splitYamlObjects(text: string): string[] {
   const [, indent = '', first] = /^( *)([^\s#])/m.exec(text) ?? [];
   // Inside one object, there would be a comma between `}` and `{`.
   if (first === '{') return text.split(/(?<=\}\n)(?=\s*\{)/);

@@ -18,12 +18,12 @@ interface Reader {
 
 /** The format is chosen after this many characters. */
 const HEAD_LENGTH = 100_000;
-/** The API server doesn't accept a whole object of this size. */
+/** The longest line that we accept. It's more than the API server allows for a whole object. */
 const LINE_LENGTH_MAX = 4_000_000;
 
 /**
- * Throws an InputError if the text has a mistake.
- * @param other gets a text that's neither YAML nor JSON, such as the output of `kubectl describe`
+ * Detects an export's format, and adds its objects to `cluster`. Throws an InputError if it's invalid.
+ * @param other receives text that's neither YAML nor JSON, such as the output of `kubectl describe`
  */
 export async function readExport(pieces: Pieces, cluster: ObjectSink, other?: LineReader): Promise<void> {
   let head = '';
@@ -38,7 +38,8 @@ export async function readExport(pieces: Pieces, cluster: ObjectSink, other?: Li
 function startReading(head: string, cluster: ObjectSink, other?: LineReader): Reader {
   if (head.includes('\0')) throw new InputError("It isn't a text file. If it's compressed, unpack it first.");
   const isLarge = head.length > HEAD_LENGTH;
-  // Text that's pasted is short. A large file goes on after `head`, so its lines stay as they are.
+  // Only clean up short input, which may have been pasted. A large file continues after `head`, so it's left
+  // as is.
   const pasted = isLarge ? undefined : head.split(/\r*\n|\r/).map(cleanLine);
   const lines = pasted ?? head.split('\n');
   const text = lines.join('\n');
@@ -60,7 +61,7 @@ function startReading(head: string, cluster: ObjectSink, other?: LineReader): Re
   return started(byLine(new YamlObjects(cluster, isLarge)), yaml);
 }
 
-/** JSON may start with a comment, or have one before its first key. */
+/** Whether the text looks like JSON, even if it has a comment before its first key. */
 const isJson = (text: string): boolean =>
   /^[\s[]*\{\s*"/.test(text) ||
   (/^[\s[{]*\/[/*]/.test(text) && /"\s*:/.test(text) && !/^(?:apiVersion|kind|Name):/m.test(text));

@@ -3,7 +3,7 @@
 import { isJsonObject } from '../../api/object.ts';
 import { isQuantity } from '../../api/quantities.ts';
 
-/** A kind of value, a list of one shape, or an object's fields. The field `*` stands for any key. */
+/** A schema: a scalar type, a list of one shape, or an object's fields. The field `*` matches any key. */
 export type Shape = 'text' | 'number' | 'boolean' | 'quantity' | readonly [Shape] | Fields;
 export interface Fields {
   readonly [field: string]: Shape;

@@ -5,7 +5,7 @@ import { isJsonObject } from '../../api/object.ts';
 
 const GROUPS = ['', 'apps', 'batch', 'policy', 'scheduling.k8s.io'];
 
-/** Their paths, such as `spec.containers[0].requests`. */
+/** Returns the paths of an object's unknown fields, such as `spec.containers[0].requests`. */
 export const unknownFieldsOf = (object: object, kind: string): string[] =>
   GROUPS.flatMap((group) => unknownIn(object, kindType(group, kind), ''));
 

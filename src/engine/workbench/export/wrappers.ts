@@ -3,10 +3,13 @@
 const FENCE = /^([ \t>]*)(`{3,}|~{3,})\s*([\w-]*)[^`]*$/;
 const HERE_DOCUMENT = /^(?=.*\b(?:kubectl|k|oc|cat)\b).*<<-?\s*['"]?(\w+)/;
 
-/** The lines outside of code fences and here-documents become empty. Undefined if no such block has a manifest. */
+/**
+ * Blanks every line outside the code fences and here-documents that contain a manifest. Returns undefined if
+ * there's nothing to extract.
+ */
 export function unwrapped(text: string): string | undefined {
   const lines = text.split('\n');
-  const kept = lines.map(() => '');
+  const output = lines.map(() => '');
   for (let start = 0; start < lines.length; start++) {
     const [, margin = '', fence] = FENCE.exec(lines[start] ?? '') ?? [];
     const mark = fence ?? HERE_DOCUMENT.exec(lines[start] ?? '')?.[1];
@@ -15,15 +18,15 @@ export function unwrapped(text: string): string | undefined {
       margin.startsWith(line.slice(0, margin.length)) ? line.slice(margin.length) : line;
     let end = start + 1;
     while (end < lines.length && inside(lines[end]).trimEnd() !== mark) end++;
-    const own = lines.slice(start + 1, end).map(inside);
-    const isScript = fence && own.some((line) => /^\S/.test(line) && HERE_DOCUMENT.test(line));
-    const block = isScript ? (unwrapped(own.join('\n'))?.split('\n') ?? []) : own;
+    const blockLines = lines.slice(start + 1, end).map(inside);
+    const isScript = fence && blockLines.some((line) => /^\S/.test(line) && HERE_DOCUMENT.test(line));
+    const block = isScript ? (unwrapped(blockLines.join('\n'))?.split('\n') ?? []) : blockLines;
     if (block.some((line) => /^\s*\{?\s*"?(?:kind|apiVersion)"?\s*:/.test(line)))
-      for (const [index, line] of ['---', ...block].entries()) kept[start + index] = line;
+      for (const [index, line] of ['---', ...block].entries()) output[start + index] = line;
     start = end;
   }
-  if (kept.includes('---')) return kept.join('\n');
-  // Only the closing fence was copied.
+  if (output.includes('---')) return output.join('\n');
+  // Handle text where only the closing fence was copied.
   const last = lines.findLastIndex((line) => line.trim() !== '');
   return last > 0 && FENCE.test(lines[last] ?? '') ? lines.slice(0, last).join('\n') : undefined;
 }

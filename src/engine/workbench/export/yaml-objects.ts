@@ -5,7 +5,7 @@ import { indentOf, isDash, isEmpty, readKubectlYaml } from './kubectl-yaml.ts';
 import { wrongSpace } from './paste-mistakes.ts';
 import { InputError } from './shape.ts';
 
-/** Takes the objects of a file, each with the line that it starts on. */
+/** Receives the parsed objects of a file, each with the line that it starts on. */
 export interface ObjectSink {
   readonly kinds: Kinds;
   add(value: unknown, itemKind?: string, line?: number): void;
@@ -26,7 +26,7 @@ export class YamlObjects {
   #inItems = false;
   #itemIndent: number | undefined;
 
-  /** @param isLarge if not, the full parser gets whole documents, and so it finds every mistake */
+  /** @param isLarge whether to split Lists and use the fast parser, which doesn't find every mistake */
   constructor(cluster: ObjectSink, isLarge: boolean) {
     this.#cluster = cluster;
     this.#isLarge = isLarge;
@@ -59,7 +59,7 @@ export class YamlObjects {
     this.#itemIndent = undefined;
   }
 
-  /** Takes a line after `items:`. Returns false if the items have ended. */
+  /** Handles a line after `items:`. Returns false if the items have ended. */
   #itemLine(line: string): boolean {
     const indent = indentOf(line);
     if (isEmpty(line, indent) || indent > (this.#itemIndent ??= indent)) {
@@ -79,13 +79,13 @@ export class YamlObjects {
 
   #parse({ lines, firstLine }: Part): unknown {
     const quick = this.#isLarge ? readKubectlYaml(lines, this.#cluster.kinds) : undefined;
-    // The copy has strings of its own. Slices would keep the whole file in memory.
+    // Copy the strings, because slices would keep the whole file in memory.
     if (quick) return JSON.parse(JSON.stringify(quick));
     const text = `${lines.join('\n')}\n`;
     try {
       return readYaml(text).value;
     } catch (error) {
-      // The rest of the parser's message can quote the file.
+      // Only use the line number, because the rest of the parser's message can quote the file.
       const inner = Number(/^yaml: line (\d+)/.exec((error as Error).message)?.[1] ?? 1);
       const cause = wrongSpace(text, firstLine, inner)?.message ?? 'Was the file edited or cut off?';
       throw new InputError(`The YAML isn't valid near line ${firstLine - 1 + inner}. ${cause}`);

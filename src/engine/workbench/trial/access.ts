@@ -1,4 +1,7 @@
-/** Opens two doors in the API server while a trial runs: one around the reader's rules, and one around RBAC. */
+/**
+ * Installs two bypasses in the simulated API server during a trial: setup requests skip the reader's
+ * admission rules, and the trial's chosen user skips RBAC.
+ */
 import { createAdmissionChain } from '../../apiserver/admission/chain.ts';
 import { isPlace } from '../../apiserver/admission/links.ts';
 import { pluginOrder } from '../../apiserver/admission/order.ts';
@@ -6,41 +9,44 @@ import type { AdmissionAttributes, AdmissionChain } from '../../plugin-api/admis
 import { type Authorizer, allow, noOpinion } from '../../plugin-api/authorization/authorizer.ts';
 import type { TrialParts } from './parts.ts';
 
-/** No policy, webhook, quota or security level applies to this user's requests. */
+/** The user for setup requests. No policy, webhook, quota or Pod Security level applies to them. */
 export const SETUP_USER = 'one-pod-setup';
 
 /**
- * Returns a function that closes both again.
- * @param watched wraps the chain that has the reader's rules
+ * Installs both bypasses, and returns a function that removes them.
+ * @param instrument wraps the admission chain that has the reader's rules
  */
 export function openAccess(
   { server, options }: TrialParts,
   user: string | undefined,
-  watched: (chain: AdmissionChain) => AdmissionChain,
+  instrument: (chain: AdmissionChain) => AdmissionChain,
 ): () => void {
   const { admission, authorizers } = server;
   const places = pluginOrder.map(({ name }) => name).filter(isPlace);
   const withoutRules = createAdmissionChain({
     disabled: [...(options.admission?.disabled ?? []), ...places, 'PodSecurity', 'ResourceQuota'],
   });
-  const withRules = watched(admission);
+  const withRules = instrument(admission);
   const chainFor = (attributes: AdmissionAttributes): AdmissionChain =>
     attributes.user.name === SETUP_USER ? withoutRules : withRules;
-  const either: AdmissionChain = {
+  const chainByUser: AdmissionChain = {
     ...admission,
     admit: (attributes, context) => chainFor(attributes).admit(attributes, context),
     validate: (attributes, context) => chainFor(attributes).validate(attributes, context),
   };
-  server.admission = either;
-  if (user) server.authorizers = [allowing(user), ...authorizers];
+  server.admission = chainByUser;
+  if (user) server.authorizers = [allowUser(user), ...authorizers];
   return () => {
-    // The reader's code may have been replaced in the meantime.
-    if (server.admission === either) Object.assign(server, { admission, authorizers });
+    // Don't restore the old chain if the reader's code has been replaced in the meantime.
+    if (server.admission === chainByUser) Object.assign(server, { admission, authorizers });
   };
 }
 
-/** A policy's own `authorizer` checks have no path, so they still get RBAC's answer. */
-const allowing = (name: string): Authorizer => ({
+/**
+ * Creates an authorizer that allows this user's resource requests. A policy's `authorizer` checks have no
+ * path, so RBAC still answers those.
+ */
+const allowUser = (name: string): Authorizer => ({
   name: 'sendEach',
   authorize: ({ user, isResourceRequest, path, verb }) =>
     user.name === name && isResourceRequest && (path !== '' || verb === 'escalate' || verb === 'bind')

@@ -1,4 +1,7 @@
-/** An exported object has fields that its cluster filled in, and that another cluster may refuse. */
+/**
+ * Removes fields that an exported object got from its cluster, such as `clusterIP`, if our cluster rejects
+ * them.
+ */
 import { deepCopy, deepEqual, type KubeObject } from '../../api/object.ts';
 import type { ApiStatus } from '../../api/status.ts';
 
@@ -6,7 +9,10 @@ interface AssignedField {
   readonly kind: string;
   /** Matches a field that didn't pass validation, or an admission plugin's message. */
   readonly refused: RegExp;
-  /** The first one names them all. `*` is each item of a list. */
+  /**
+   * The paths to remove, with spaces between keys and `*` for each list item. Notes only mention the first
+   * path.
+   */
   readonly paths: readonly string[];
 }
 
@@ -40,7 +46,10 @@ const assignedFields: readonly AssignedField[] = [
   },
 ];
 
-/** The object without the field that got it refused. Undefined if the refusal has another reason. */
+/**
+ * Returns the object without the rejected field, and that field's name. Undefined if the error has another
+ * cause.
+ */
 export function withoutAssignedField(
   original: KubeObject,
   { message = '', details }: ApiStatus,

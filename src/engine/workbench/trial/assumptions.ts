@@ -1,4 +1,7 @@
-/** Stores what an object needs and the cluster lacks, so that it isn't refused before a rule sees it. */
+/**
+ * Creates missing prerequisites for a trial's objects, such as their namespaces, so that the objects aren't
+ * rejected before the reader's admission rule sees them.
+ */
 import type { LabelSelector } from '../../api/generated/core-v1.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { labelSelector } from '../../api/selectors.ts';
@@ -26,33 +29,36 @@ export class Assumptions {
     this.#defaultClasses = manifests.filter(({ object }) => isDefault(object) && sender.typeOf(object));
   }
 
-  /** Throws a FileError if the object can't be sent. */
+  /**
+   * Creates an object's missing CRD, namespace, ServiceAccount and classes. Throws a FileError if it can't be
+   * sent.
+   */
   async provideFor(manifest: Manifest): Promise<void> {
     const { object } = manifest;
     // By convention, a kind such as ClusterIssuer has no namespace.
     await this.define(object, manifest, !!object.metadata.namespace || !/^Cluster[A-Z]/.test(object.kind));
     const { namespace } = this.#sender.placeOf(manifest);
     if (!namespace) return;
-    await this.#need(manifest, 'namespace', {
+    await this.#ensureExists(manifest, 'namespace', {
       apiVersion: 'v1',
       kind: 'Namespace',
       metadata: { name: namespace },
     });
-    for (const each of this.#defaultClasses) await this.#need(each, undefined, each.object);
+    for (const each of this.#defaultClasses) await this.#ensureExists(each, undefined, each.object);
     const pod = podSpecOf(object);
     if (!pod) return;
     const name = String(pod.serviceAccountName || pod.serviceAccount || 'default');
     const account = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name, namespace } };
     // Every namespace has the account `default`, but its controller may be late, or denied by a rule.
-    await this.#need(manifest, name === 'default' ? undefined : 'service account', account);
-    // An exported Pod has the values of its classes.
+    await this.#ensureExists(manifest, name === 'default' ? undefined : 'service account', account);
+    // Exported Pods reveal the values of their PriorityClass and RuntimeClass.
     const pods = this.#manifests.flatMap(({ object }) => (object.kind === 'Pod' && podSpecOf(object)) || []);
     const { priorityClassName, runtimeClassName } = pod;
     if (priorityClassName) {
       const { priority, preemptionPolicy } =
         pods.find((each) => each.priorityClassName === priorityClassName && each.priority !== undefined) ??
         {};
-      const isAssumed = await this.#need(manifest, 'PriorityClass', {
+      const isAssumed = await this.#ensureExists(manifest, 'PriorityClass', {
         apiVersion: 'scheduling.k8s.io/v1',
         kind: 'PriorityClass',
         metadata: { name: String(priorityClassName) },
@@ -63,7 +69,7 @@ export class Assumptions {
     if (runtimeClassName) {
       const { overhead } =
         pods.find((each) => each.runtimeClassName === runtimeClassName && each.overhead) ?? {};
-      const isAssumed = await this.#need(manifest, 'RuntimeClass', {
+      const isAssumed = await this.#ensureExists(manifest, 'RuntimeClass', {
         apiVersion: 'node.k8s.io/v1',
         kind: 'RuntimeClass',
         metadata: { name: String(runtimeClassName) },
@@ -74,32 +80,33 @@ export class Assumptions {
   }
 
   /**
-   * Returns whether it had to make the object up.
-   * @param what how the note calls it. Without that, there's no note.
+   * Stores a prerequisite if it's missing, preferring the file's version. Returns whether it used the
+   * placeholder `object`.
+   * @param what its kind in the note to the reader, or undefined for no note
    */
-  async #need(manifest: Manifest, what: string | undefined, object: KubeObject): Promise<boolean> {
+  async #ensureExists(manifest: Manifest, what: string | undefined, object: KubeObject): Promise<boolean> {
     const sender = this.#sender;
     const { name, namespace = 'default' } = object.metadata;
     if (sender.stored({ ...manifest, object })) return false;
-    const isIt = ({ kind, metadata }: KubeObject): boolean =>
+    const isMatch = ({ kind, metadata }: KubeObject): boolean =>
       kind === object.kind &&
       metadata.name === name &&
       (kind !== 'ServiceAccount' || (metadata.namespace || 'default') === namespace);
-    if (await this.#storeFromFile(isIt)) return false;
+    if (await this.#storeFromFile(isMatch)) return false;
     if (what)
       await sender.assume(manifest, object, `There's no ${what} ${name}, so we assumed one.`, 'aside');
     else await sender.store({ ...manifest, object }, 'assumed');
     return true;
   }
 
-  async #storeFromFile(isIt: (object: KubeObject) => boolean): Promise<boolean> {
-    const own = this.#manifests.find(({ object }) => isIt(object) && this.#sender.typeOf(object));
-    return own !== undefined && !(await this.#sender.store(own, 'assumed')).refusal;
+  async #storeFromFile(isMatch: (object: KubeObject) => boolean): Promise<boolean> {
+    const declared = this.#manifests.find(({ object }) => isMatch(object) && this.#sender.typeOf(object));
+    return declared !== undefined && !(await this.#sender.store(declared, 'assumed')).refusal;
   }
 
   /**
-   * A custom kind without a definition gets one that accepts any fields.
-   * @param isNamespaced counts if no rule names a scope
+   * Makes sure that a custom kind has a CRD: the file's, or else one that accepts any fields.
+   * @param isNamespaced the scope to use if no admission rule names one
    */
   async define(wanted: Kind, manifest: Manifest<unknown>, isNamespaced: boolean): Promise<void> {
     const sender = this.#sender;
@@ -108,17 +115,17 @@ export class Assumptions {
     if (!group.includes('.') || resourceTypes.some((type) => type.group === group)) return;
     if (sender.parts.server.moreKinds?.custom().some((each) => each.group === group && each.kind === kind))
       return;
-    const isIt = (object: KubeObject): boolean => {
+    const isMatch = (object: KubeObject): boolean => {
       const { spec } = Object(object);
       return object.kind === 'CustomResourceDefinition' && spec?.group === group && spec.names?.kind === kind;
     };
-    if (await this.#storeFromFile(isIt)) return;
+    if (await this.#storeFromFile(isMatch)) return;
     const {
       plural,
       scope = isNamespaced ? 'Namespaced' : 'Cluster',
       subresources,
       apiVersions,
-    } = this.#namedByRules(group, kind);
+    } = this.#inferFromRules(group, kind);
     const others = this.#manifests.flatMap(({ object }) =>
       object.kind === kind && object.apiVersion.startsWith(`${group}/`)
         ? object.apiVersion.slice(group.length + 1)
@@ -141,13 +148,13 @@ export class Assumptions {
     const parts = subresources.length > 0 ? ` with ${subresources.join(' and ')}, and` : '';
     const isWidened = apiVersions.some((name) => name !== version && !others.includes(name));
     const served = isWidened ? ` in ${versions.map(({ name }) => name).join(' and ')}` : '';
-    const words = `${kind} has no CustomResourceDefinition, so we assumed ${scope === 'Cluster' ? 'a cluster-scoped' : 'a namespaced'} one${served}${parts} without a schema or defaults.`;
+    const message = `${kind} has no CustomResourceDefinition, so we assumed ${scope === 'Cluster' ? 'a cluster-scoped' : 'a namespaced'} one${served}${parts} without a schema or defaults.`;
     this.#guesses.addDefinition(wanted);
-    await sender.assume(manifest, definition, words, 'aside');
+    await sender.assume(manifest, definition, message, 'aside');
   }
 
-  /** The rules may know a kind's irregular plural, its scope, its subresources and its other versions. */
-  #namedByRules(
+  /** Infers a kind's plural, scope, subresources and versions from the admission rules that mention it. */
+  #inferFromRules(
     group: string,
     kind: string,
   ): { plural: string; scope: string | undefined; subresources: string[]; apiVersions: string[] } {
@@ -174,13 +181,16 @@ export class Assumptions {
     };
   }
 
-  /** A published binding often selects namespaces by a label. If none has it, the policy would match nothing. */
+  /**
+   * Labels the first object's namespace to match each `namespaceSelector` that would otherwise select
+   * nothing. Published policy bindings often have such a selector.
+   */
   async labelNamespace(objects: readonly Manifest[]): Promise<void> {
     const sender = this.#sender;
     const first = objects.find(
       ({ object }) => object.metadata.namespace || sender.typeOf(object)?.namespaced !== false,
     );
-    // A file that brings its own namespaces has chosen their labels.
+    // If the file defines namespaces, leave their labels as they are.
     if (!first || this.#manifests.some(({ object }) => object.kind === 'Namespace')) return;
     const name = first.object.metadata.namespace || 'default';
     if (this.#guesses.hasNamespace(name)) return;
@@ -197,10 +207,10 @@ export class Assumptions {
         )
           continue;
         Object.assign(assumed, Object.fromEntries(labels));
-        const words = `${rule.name} only applies to namespaces with ${labels.map((label) => label.join('=')).join(', ')}, so we assumed that ${name} is one.`;
+        const message = `${rule.name} only applies to namespaces with ${labels.map((label) => label.join('=')).join(', ')}, so we assumed that ${name} is one.`;
         const namespace = { apiVersion: 'v1', kind: 'Namespace', metadata: { name, labels: { ...assumed } } };
         this.#guesses.addLabels(name, Object.keys(assumed));
-        await sender.assume(first, namespace, words);
+        await sender.assume(first, namespace, message);
       }
   }
 }

@@ -1,4 +1,4 @@
-/** What creating objects and the other requests have in common. */
+/** Helpers for a trial's requests, shared by create-each.ts and request-each.ts. */
 import type { KubeObject } from '../../api/object.ts';
 import { FileError } from '../../workstation/program-files.ts';
 import type { Assumptions } from './assumptions.ts';
@@ -16,7 +16,10 @@ export interface Trial {
   readonly options: SendOptions;
 }
 
-/** Makes room for the object, and provides what it needs. If it can't be sent, this reports why and returns false. */
+/**
+ * Creates an object's prerequisites, and deletes an existing Pod with its name. If the object can't be sent,
+ * reports why and returns false.
+ */
 export async function prepare({ sender, assumptions, options }: Trial, manifest: Manifest): Promise<boolean> {
   try {
     await assumptions.provideFor(manifest);
@@ -27,13 +30,13 @@ export async function prepare({ sender, assumptions, options }: Trial, manifest:
   }
   if (manifest.object.kind === 'Pod' && sender.stored(manifest) && !sender.isOwn(manifest)) {
     await sender.remove(manifest);
-    const words = `There already was a Pod ${manifestName(manifest.object)}. We deleted it to make room for yours.`;
-    sender.note(manifest, manifest.lineOf(), words, 'aside');
+    const message = `There already was a Pod ${manifestName(manifest.object)}. We deleted it to make room for yours.`;
+    sender.note(manifest, manifest.lineOf(), message, 'aside');
   }
   return true;
 }
 
-/** The API server may have generated the name. */
+/** Copies the stored object's name into the manifest, because the API server may have generated it. */
 export const named = (manifest: Manifest, { metadata: { name = '' } }: KubeObject): Manifest => ({
   ...manifest,
   object: { ...manifest.object, metadata: { ...manifest.object.metadata, name } },
@@ -42,7 +45,10 @@ export const named = (manifest: Manifest, { metadata: { name = '' } }: KubeObjec
 export const isWebhookConfiguration = ({ kind }: KubeObject): boolean =>
   kind.endsWith('ingWebhookConfiguration');
 
-/** A chart's own webhook has no server here, so it would fail every request that it covers. Says so, if it's one. */
+/**
+ * Whether the object configures a webhook that has no server here, such as a Helm chart's. It would fail
+ * every request that it matches. If so, also adds a note for the reader.
+ */
 export function isUnservedWebhook({ sender }: Trial, manifest: Manifest): boolean {
   const { object } = manifest;
   if (!isWebhookConfiguration(object) || sender.parts.options.admission?.servers?.length) return false;
@@ -51,9 +57,10 @@ export function isUnservedWebhook({ sender }: Trial, manifest: Manifest): boolea
 }
 
 /**
- * Sends what a workload's controllers would create, as dry runs. Like them, it stops at the first refusal.
- * @param workload the id of its `manifest.tried`
- * @param podOnly its ReplicaSet and its revision exist already
+ * Sends the objects that a workload's controllers would create, as dry runs, and stops at the first
+ * rejection.
+ * @param workload the ID of the workload's `manifest.tried` event
+ * @param podOnly only sends the Pod and its claims, because the ReplicaSet or revision already exists
  */
 export async function tryTemplate(
   { sender }: Trial,
@@ -66,12 +73,12 @@ export async function tryTemplate(
     if (podOnly && !['Pod', 'PersistentVolumeClaim'].includes(object.kind)) continue;
     const dependent = { ...manifest, object };
     const answer = await sender.write(dependent, 'create', creator, true);
-    // Admission comes before the check for a taken name.
+    // AlreadyExists means that the object was admitted, because admission runs before that check.
     const refusal = answer.refusal?.reason === 'AlreadyExists' ? undefined : answer.refusal;
     sender.report(dependent, { ...answer, refusal }, workload);
     if (object.kind === 'Pod') {
-      const words = `For the ${stored.kind} ${manifestName(stored)}, we made a Pod from its template and sent it as a dry run.`;
-      sender.note(manifest, manifest.lineOf(), words, 'aside');
+      const message = `For the ${stored.kind} ${manifestName(stored)}, we made a Pod from its template and sent it as a dry run.`;
+      sender.note(manifest, manifest.lineOf(), message, 'aside');
     }
     if (refusal) return;
   }

@@ -1,12 +1,15 @@
-/** Puts the errors and warnings of CEL's type check on their lines in a policy's file. */
+/** Maps the errors and warnings of CEL's type check to lines in a policy's file. */
 import { ApiClient } from '../../api/client/client.ts';
 import type { ValidatingAdmissionPolicy } from '../../apiserver/admission/policies/policy.ts';
 import { typeWarnings } from '../../controllers/policy/policy-type-checker.ts';
 import type { Manifest } from './manifest-file.ts';
 import type { Sender } from './sender.ts';
 
-/** Kubernetes' own check calls a quantity undefined, and each field of a kind without a schema. Both can be read. */
-const isOpen = (schema: { readonly type?: string }): boolean =>
+/**
+ * Whether a schema accepts any type, as for a quantity or a kind without a schema. Kubernetes' type check
+ * reports such fields as undefined, although a policy can read them.
+ */
+const isUntyped = (schema: { readonly type?: string }): boolean =>
   !schema.type || 'x-kubernetes-preserve-unknown-fields' in schema;
 
 interface Issue {
@@ -17,7 +20,9 @@ interface Issue {
 const expressionAt = ({ object }: Manifest, field: string): string =>
   String((field.match(/[^.[\]]+/g) ?? []).reduce((inner: unknown, key) => Object(inner)[key], object) ?? '');
 
-/** @param text has lines such as `ERROR: <input>:2:9: undefined field 'x'`, about the expression in `field` */
+/**
+ * Parses CEL's messages about the expression in `field`, such as `ERROR: <input>:2:9: undefined field 'x'`.
+ */
 export function celIssuesIn(text: string, manifest: Manifest, field: string): Issue[] {
   const lines = expressionAt(manifest, field).split('\n');
   return [...text.matchAll(/<input>:(\d+):(\d+): (.*)/g)].map(([, row, column, message = '']) => {
@@ -26,7 +31,10 @@ export function celIssuesIn(text: string, manifest: Manifest, field: string): Is
   });
 }
 
-/** Kubernetes only checks the validations. A misspelled field does as much harm elsewhere, so this looks there too. */
+/**
+ * Type-checks a policy, and adds a note for each warning. Kubernetes only checks the validations, but this
+ * also looks for misspelled fields in match conditions and variables.
+ */
 export async function noteTypeWarnings(
   sender: Sender,
   policy: Manifest<ValidatingAdmissionPolicy>,
@@ -37,7 +45,11 @@ export async function noteTypeWarnings(
     .flatMap((item) => [`${item}.expression`, `${item}.messageExpression`]);
   const validations = fields.map((field) => ({ expression: expressionAt(policy, field) }));
   const client = new ApiClient(sender.transport, 'one-pod');
-  const warnings = await typeWarnings(client, { ...policy.object, spec: { ...spec, validations } }, isOpen);
+  const warnings = await typeWarnings(
+    client,
+    { ...policy.object, spec: { ...spec, validations } },
+    isUntyped,
+  );
   const resources = new Set(
     spec.matchConstraints?.resourceRules
       ?.flatMap((rule) => rule.resources)
@@ -57,19 +69,21 @@ export async function noteTypeWarnings(
       // A line gets one warning. The issue that most kinds have is the likeliest mistake.
       const [issue] = issues.filter((each) => each.line === line).sort((a, b) => b.kinds.size - a.kinds.size);
       if (!issue) continue;
-      const words = `${issue.message} in ${[...issue.kinds].join(', ')}`;
+      const description = `${issue.message} in ${[...issue.kinds].join(', ')}`;
       const isForSome = issue.kinds.size < resources.size;
       sender.note(
         policy,
         line,
-        `Type check: ${words}.${isForSome ? " That's harmless if the rule checks for it first." : ''}`,
+        `Type check: ${description}.${isForSome ? " That's harmless if the rule checks for it first." : ''}`,
         'warning',
       );
     }
   }
 }
 
-/** A warning repeats an issue for each kind that has it. */
+/**
+ * Parses a warning, which repeats each issue for every affected kind, into distinct issues with their kinds.
+ */
 function issuesWithKinds(
   warning: string,
   policy: Manifest,

@@ -18,7 +18,7 @@ export async function createEach(trial: Trial, manifests: readonly Manifest[]): 
   const { sender } = trial;
   const { sim, trace } = sender.parts;
   const pods = new FirstPods(sim);
-  /** The workloads whose Pods haven't been waited for, by their uids. */
+  /** The workloads whose Pods we haven't waited for yet, by UID. */
   const waiting = new Map<string, Workload>();
   const kinds = new Set<string>();
   let started = 0;
@@ -31,7 +31,8 @@ export async function createEach(trial: Trial, manifests: readonly Manifest[]): 
   const unsubscribe = trace.subscribe((event) => pods.see(event));
   try {
     for (const manifest of manifests) {
-      // In the trace, all that a new controller finds has the same cause, so let it start before the next object is sent.
+      // A new kind may start a controller. Let it start before sending the next object, because the trace
+      // gives the same cause to everything that a controller finds at startup.
       if (kinds.size > started) await sim.sleep('100ms');
       started = kinds.size;
       if (!(await prepare(trial, manifest))) continue;
@@ -47,7 +48,8 @@ export async function createEach(trial: Trial, manifests: readonly Manifest[]): 
       const stored = answer.body ?? sender.stored(manifest);
       if (!stored || !templateOf(stored)) continue;
       const { uid = '', name = '', ownerReferences } = stored.metadata;
-      // No Pods may come if the workload was there before, or if its owner is on another cluster.
+      // Send the template ourselves if the controller may create no Pods: the workload already existed, or
+      // its owner is in another cluster.
       if (ownerReferences || !answer.body) {
         await tryTemplate(trial, manifest, id, stored);
         continue;
@@ -60,7 +62,7 @@ export async function createEach(trial: Trial, manifests: readonly Manifest[]): 
         hasNewTemplate: !deepEqual(before && templateOf(before), templateOf(stored)),
       });
       if (stored.kind !== 'CronJob') continue;
-      // A CronJob may not be due for days.
+      // Create the Job now, because the CronJob may not be due for days.
       const job = { ...manifest, object: jobOf(stored) };
       sender.report(job, await sender.write(job, 'create', asController('cronjob-controller')), id);
       sender.note(
@@ -77,7 +79,10 @@ export async function createEach(trial: Trial, manifests: readonly Manifest[]): 
   }
 }
 
-/** Admission comes before the check for a taken name, so an object such as the namespace `default` gets a verdict, too. */
+/**
+ * Creates an object. AlreadyExists, as for the namespace `default`, counts as admitted, because admission
+ * runs before that check.
+ */
 async function create(trial: Trial, manifest: Manifest): Promise<Reply> {
   const { sender, options } = trial;
   const answer = await sender.write(manifest, 'create', options, isUnservedWebhook(trial, manifest));
@@ -89,8 +94,8 @@ async function create(trial: Trial, manifest: Manifest): Promise<Reply> {
 function update({ sender, options }: Trial, manifest: Manifest): Promise<Reply> {
   const { object } = manifest;
   if (Object.keys(sender.patchFor(manifest)).length === 0) {
-    const words = `This copy of the ${object.kind} ${manifestName(object)} changes nothing. We sent it as an update, but kubectl apply would skip it.`;
-    sender.note(manifest, manifest.lineOf(), words);
+    const message = `This copy of the ${object.kind} ${manifestName(object)} changes nothing. We sent it as an update, but kubectl apply would skip it.`;
+    sender.note(manifest, manifest.lineOf(), message);
   }
   return sender.write(manifest, 'update', options);
 }

@@ -1,4 +1,7 @@
-/** A cluster can have a default StorageClass and IngressClass. Admission writes its name into an object that names none. */
+/**
+ * Detects when a trial's result depends on a default StorageClass or IngressClass that the reader hasn't
+ * supplied. Admission assigns the default class to objects that don't name one.
+ */
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import { perSimulation } from '../../sim/per-simulation.ts';
 import type { TrialParts } from './parts.ts';
@@ -14,7 +17,7 @@ const CLASSES = [
 /** The simulated provisioner adds this default class when the first claim needs one. */
 const SIMULATED_CLASS = 'standard';
 
-/** The kinds for which the reader has pasted a default, into any file. */
+/** The kinds of class for which the reader has supplied a default, in any file. */
 const pastedKinds = perSimulation(() => new Set<string>());
 
 export const isDefault = ({ kind, metadata }: Subject): boolean =>
@@ -28,26 +31,28 @@ const keyOf = ({ kind, metadata }: Subject): string =>
 
 export class DefaultClasses {
   readonly #parts: TrialParts;
-  /** The objects that came without a class. */
+  /** The keys of the claims and Ingresses that named no class before admission. */
   readonly #classless = new Set<string>();
 
   constructor(parts: TrialParts) {
     this.#parts = parts;
   }
 
-  /** Call this for each of the reader's objects. */
+  /** Records one of the reader's objects, which may be a default class or need one. */
   settleWith(object: Subject): void {
     if (isDefault(object)) pastedKinds(this.#parts.sim).add(object.kind);
     this.see(object);
   }
 
-  /** Call this for each object before admission changes it. */
+  /** Records whether an object lacks a class. Call this before admission changes the object. */
   see(object: Subject): void {
     const { field } = CLASSES.find(({ of }) => of === object.kind) ?? {};
     if (field && Object(object).spec?.[field] === undefined) this.#classless.add(keyOf(object));
   }
 
-  /** @param field of the object's `spec` */
+  /**
+   * Returns a guess if the object's `spec[field]` depends on a default class that the reader hasn't supplied.
+   */
   guessIn(object: Subject, field: string | undefined): Guess | undefined {
     const wanted = CLASSES.find((each) => each.of === object.kind && each.field === field);
     if (!wanted) return undefined;

@@ -6,19 +6,22 @@ import { isWebhookConfiguration, named, type Trial } from './attempt.ts';
 import type { Manifest } from './manifest-file.ts';
 import { dependentsOf } from './workloads.ts';
 
-interface Stored {
+interface StoredDependent {
   readonly dependent: Manifest;
-  /** Why a stand-in couldn't be stored. */
+  /** The error, if a placeholder object couldn't be stored. */
   readonly refusal?: ApiStatus | undefined;
 }
 
-/** Stores them without asking the rules. Some are from the file, and the others are stand-ins. */
+/**
+ * Stores the objects that would be deleted with `stored`, bypassing the reader's admission rules. Uses the
+ * file's objects, plus placeholders for what controllers would create.
+ */
 export async function storeDependents(
   trial: Trial,
   manifest: Manifest,
   stored: KubeObject,
   manifests: readonly Manifest[],
-): Promise<Stored[]> {
+): Promise<StoredDependent[]> {
   const { sender } = trial;
   const isNamespace = stored.kind === 'Namespace';
   const { name = '' } = stored.metadata;
@@ -28,29 +31,32 @@ export async function storeDependents(
           sender.typeOf(object)?.namespaced && (object.metadata.namespace || 'default') === name,
       )
     : ownedIn(manifests, stored);
-  const found: Stored[] = [];
+  const dependents: StoredDependent[] = [];
   const standIns = isNamespace
     ? [{ apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: name } }]
     : standInsFor(stored);
   for (const each of pasted) {
-    // An object that can't be stored says so in its own row.
+    // Skip an object that can't be stored. Its own row in the results reports the error.
     const object = await storePasted(trial, each);
-    if (object) found.push({ dependent: named(each, object) });
+    if (object) dependents.push({ dependent: named(each, object) });
     if (object && isNamespace) standIns.push(...dependentsOf(object).map(({ object }) => object));
   }
   for (const object of standIns) {
     const dependent = { ...manifest, object };
-    if (found.some((each) => sender.placeOf(each.dependent).path === sender.placeOf(dependent).path))
+    if (dependents.some((each) => sender.placeOf(each.dependent).path === sender.placeOf(dependent).path))
       continue;
-    found.push({
+    dependents.push({
       dependent,
       refusal: sender.stored(dependent) ? undefined : (await sender.store(dependent, 'assumed')).refusal,
     });
   }
-  return found;
+  return dependents;
 }
 
-/** A StatefulSet's claims have no owner, and by default they stay. */
+/**
+ * Returns placeholders for an object's dependents. A StatefulSet's claims only count if its retention policy
+ * deletes them.
+ */
 function standInsFor(stored: KubeObject): KubeObject[] {
   const deletesClaims = Object(stored).spec?.persistentVolumeClaimRetentionPolicy?.whenDeleted === 'Delete';
   return dependentsOf(stored).flatMap(({ object }) =>
@@ -58,10 +64,13 @@ function standInsFor(stored: KubeObject): KubeObject[] {
   );
 }
 
-/** The file's objects that name this owner, directly or through others. An export's uids are from another cluster. */
+/**
+ * Finds the file's objects that `root` owns, directly or indirectly. Matches by name, because an export's
+ * UIDs are from another cluster.
+ */
 function ownedIn(manifests: readonly Manifest[], root: KubeObject): Manifest[] {
   const [owners, owned] = [[root], new Set<Manifest>()];
-  const homeOf = ({ metadata }: KubeObject): string => metadata.namespace || 'default';
+  const namespaceOf = ({ metadata }: KubeObject): string => metadata.namespace || 'default';
   for (const owner of owners)
     for (const manifest of manifests) {
       const { object } = manifest;
@@ -70,7 +79,7 @@ function ownedIn(manifests: readonly Manifest[], root: KubeObject): Manifest[] {
       if (owned.has(manifest) || ownerReferences?.length !== 1 || isWebhookConfiguration(object)) continue;
       const { kind, name } = Object(ownerReferences[0]);
       if (kind !== owner.kind || name !== owner.metadata.name) continue;
-      if (root.metadata.namespace && homeOf(object) !== homeOf(root)) continue;
+      if (root.metadata.namespace && namespaceOf(object) !== namespaceOf(root)) continue;
       if (kind === object.kind && name === object.metadata.name) continue;
       owned.add(manifest);
       owners.push(object);

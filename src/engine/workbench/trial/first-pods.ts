@@ -1,24 +1,32 @@
-/** Waits until controllers have tried to create the Pods of the workloads that were sent, and all else. */
+/**
+ * Waits until the controllers have tried to create a Pod for each of a trial's workloads, and have gone idle.
+ */
 import type { KubeObject } from '../../api/object.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 import { millis, seconds } from '../../sim/time.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 
 /** A workload may never get a Pod, so the wait ends when no new owner has created anything for this long. */
-const PATIENCE_MICROS = seconds(5);
-/** Controllers are limited to 20 requests a second, and one object can take several. */
+const TIMEOUT_MICROS = seconds(5);
+/**
+ * The time without new objects after which the controllers count as idle. They're limited to 20 requests a
+ * second, and one object can take several.
+ */
 const QUIET_MICROS = millis(500);
 
-/** Objects go by their uids, because an exported Pod names an owner from another cluster. */
+/**
+ * Follows the controllers through the trace. Uses UIDs, because an exported Pod names an owner from another
+ * cluster.
+ */
 export class FirstPods {
   readonly #sim: Simulation;
   readonly #expected = new Set<string>();
-  /** The workload of each ReplicaSet and Job that has one. */
+  /** Maps the UID of a ReplicaSet or Job to the UID of its owner. */
   readonly #ownerOf = new Map<string, string>();
   readonly #ownersWithPods = new Set<string>();
-  /** What was sent so far. A retry, or a further replica with a generated name, adds nothing. */
+  /** The keys of the objects sent so far. Retries, and replicas with the same `generateName`, share a key. */
   readonly #sent = new Set<string>();
-  #lastNews = 0;
+  #lastProgress = 0;
   #lastSent = 0;
 
   constructor(sim: Simulation) {
@@ -27,7 +35,7 @@ export class FirstPods {
 
   expect(uid: string): void {
     this.#expected.add(uid);
-    this.#lastNews = this.#sim.now;
+    this.#lastProgress = this.#sim.now;
   }
 
   see({ kind, data }: TraceEvent): void {
@@ -48,19 +56,19 @@ export class FirstPods {
       this.#expected.delete(this.#ownerOf.get(owner) ?? '');
     } else if (uid && !this.#ownerOf.has(uid)) this.#ownerOf.set(uid, owner);
     else return;
-    this.#lastNews = this.#sim.now;
+    this.#lastProgress = this.#sim.now;
   }
 
   /** Waits for a workload's first Pod, and returns whether one was sent. */
   async wait(uid: string): Promise<boolean> {
-    while (this.#expected.has(uid) && this.#sim.now - this.#lastNews < PATIENCE_MICROS)
+    while (this.#expected.has(uid) && this.#sim.now - this.#lastProgress < TIMEOUT_MICROS)
       await this.#sim.sleep('100ms');
     return !this.#expected.delete(uid);
   }
 
-  /** Waits until the controllers have stopped sending new objects, or for at most `PATIENCE_MICROS`. */
+  /** Waits until the controllers have stopped sending new objects, or for at most `TIMEOUT_MICROS`. */
   async waitForQuiet(): Promise<void> {
-    const end = this.#sim.now + PATIENCE_MICROS;
+    const end = this.#sim.now + TIMEOUT_MICROS;
     do await this.#sim.sleep('100ms');
     while (this.#sim.now - this.#lastSent < QUIET_MICROS && this.#sim.now < end);
   }

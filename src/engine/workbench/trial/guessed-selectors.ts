@@ -1,4 +1,7 @@
-/** Finds the guess that made a rule's `namespaceSelector` skip a request, or match it. */
+/**
+ * Detects when a rule's `namespaceSelector` skipped or matched a request because of a guess: a namespace or a
+ * label that the reader didn't supply.
+ */
 import type { Namespace } from '../../api/generated/core-v1.ts';
 import { labelSelector } from '../../api/selectors.ts';
 import { matchedBy } from '../../apiserver/admission/policies/bound-policies.ts';
@@ -12,13 +15,16 @@ import type { Guess } from './trace-events.ts';
 type Requirement = NonNullable<NonNullable<MatchResources['namespaceSelector']>['matchExpressions']>[number];
 
 interface SelectorGuesses {
-  /** With another value, one more of the rule's bindings would match. */
+  /** A guess that kept one of the rule's bindings from matching. */
   readonly skipped?: Guess | undefined;
-  /** With another value, the bindings that gave the rule's answer wouldn't match. */
+  /** A guess without which the bindings that decided the rule's answer wouldn't have matched. */
   readonly matched?: Guess | undefined;
 }
 
-/** @param events those of this request */
+/**
+ * Finds the guesses that affected the rule's selectors for one request. `events` are that request's trace
+ * events.
+ */
 export function selectorGuesses(
   rule: Rule,
   attributes: AdmissionAttributes,
@@ -27,7 +33,7 @@ export function selectorGuesses(
   events: readonly TraceEvent[],
 ): SelectorGuesses {
   const { namespace, resource } = attributes;
-  // A webhook has no bindings.
+  // A webhook has no bindings, so treat it as having one that matches everything.
   const all = (rule.bindings.length > 0 ? rule.bindings : [{}]).map((binding: Rule['bindings'][number]) => ({
     binding,
     requirements: [rule.match, binding].flatMap(requirementsOf),
@@ -52,7 +58,7 @@ export function selectorGuesses(
   const skipping = bindings.filter(({ unmet }) => unmet.length > 0);
   const lacking = skipping.find(({ unmet }) => unmet.every(isGuessed))?.unmet;
   const skipped = lacking
-    ? labelsGuess(namespace, lacking.map((each) => wordsFor(each, true)).join(' and '))
+    ? labelsGuess(namespace, lacking.map((each) => describeRequirement(each, true)).join(' and '))
     : skipping[0] && ofNamespace;
 
   const matching = bindings.filter(({ unmet }) => unmet.length === 0);
@@ -61,7 +67,7 @@ export function selectorGuesses(
   const needAll = (test: (requirement: Requirement) => boolean): boolean =>
     deciding.length > 0 && deciding.every(({ requirements }) => requirements.some(test));
   if (!needAll(isGuessed)) return { skipped, matched: needAll(needsLabel) ? ofNamespace : undefined };
-  const ways = deciding[0]?.requirements.filter(isGuessed).map((each) => wordsFor(each, false));
+  const ways = deciding[0]?.requirements.filter(isGuessed).map((each) => describeRequirement(each, false));
   return { skipped, matched: labelsGuess(namespace, [...new Set(ways)].join(' or ')) };
 }
 
@@ -84,8 +90,10 @@ function requirementsOf({ namespaceSelector = {} }: MatchResources): Requirement
 
 const needsLabel = ({ operator }: Requirement): boolean => operator === 'In' || operator === 'Exists';
 
-/** What a namespace has or lacks, if it meets the requirement or if it doesn't. */
-function wordsFor(requirement: Requirement, isMet: boolean): string {
+/**
+ * Describes a namespace that meets or fails a requirement, such as "has `env=prod`" or "lacks `env=prod`".
+ */
+function describeRequirement(requirement: Requirement, isMet: boolean): string {
   const { key, values = [] } = requirement;
   const labels = (values.length > 0 ? values.map((value) => `${key}=${value}`) : [key]).map(
     (each) => `\`${each}\``,

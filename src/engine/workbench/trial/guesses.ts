@@ -1,4 +1,7 @@
-/** Knows which values are guesses. A guess is a value that the reader didn't supply, and that their cluster may not have. */
+/**
+ * Tracks the guesses in an admission trial. A guess is a value that the reader didn't supply, and that may be
+ * different in their cluster, such as a namespace's labels.
+ */
 import type { Namespace, Pod } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 import type { FieldRead } from '../../apiserver/trace-events.ts';
@@ -17,14 +20,17 @@ import { podSpecOf } from './workloads.ts';
 type Kind = { readonly apiVersion?: string; readonly kind?: string };
 type RoleBinding = KubeObject & { readonly subjects?: readonly Readonly<Record<string, string>>[] };
 
-/** This outlives a trial, because policy.yaml may supply a namespace for objects.yaml. */
+/**
+ * What was supplied and what was assumed. It outlives a trial, because policy.yaml may supply a namespace for
+ * objects.yaml.
+ */
 const factsOf = perSimulation(() => ({
   suppliedNamespaces: new Set<string>(),
-  /** Such as `shop env`. */
+  /** Each entry is a namespace and a label key, such as `shop env`. */
   assumedLabels: new Set<string>(),
-  /** Such as `example.com Widget`. */
+  /** Each entry is a CRD's group and kind, such as `example.com Widget`. */
   assumedDefinitions: new Set<string>(),
-  /** Such as `PriorityClass high`. */
+  /** Each entry is a kind and a name, such as `PriorityClass high`. */
   assumedClasses: new Set<string>(),
 }));
 
@@ -40,24 +46,24 @@ const POD_CLASSES = [
   },
 ] as const;
 
-/** One field of a `spec` for each kind of class. */
+/** A representative `spec` field for each of PriorityClass, RuntimeClass, StorageClass and IngressClass. */
 const CLASS_FIELDS = ['priority', 'overhead', 'storageClassName', 'ingressClassName'];
 
 export class Guesses {
   readonly #parts: TrialParts;
-  readonly #given: SendOptions;
+  readonly #options: SendOptions;
   readonly #defaults: DefaultClasses;
   readonly #facts: ReturnType<typeof factsOf>;
-  /** The uids of the objects that have the status that they were pasted with. */
+  /** The UIDs of the objects whose status the reader supplied. */
   readonly #withStatus = new Set<string | undefined>();
-  /** For the objects in `default`, by keys such as `Pod web`: whether the reader named that namespace. */
-  readonly #placed = new Map<string, boolean>();
-  #hasUnplacedWorkload = false;
-  readonly #leavesOut = new Map<Rule, boolean>();
+  /** Whether each object in `default` names that namespace explicitly. The keys look like `Pod web`. */
+  readonly #hasExplicitNamespace = new Map<string, boolean>();
+  #workloadLacksNamespace = false;
+  readonly #onlyExemptsCache = new Map<Rule, boolean>();
 
-  constructor(parts: TrialParts, given: SendOptions) {
+  constructor(parts: TrialParts, options: SendOptions) {
     this.#parts = parts;
-    this.#given = given;
+    this.#options = options;
     this.#defaults = new DefaultClasses(parts);
     this.#facts = factsOf(parts.sim);
     for (const path of createdIn(parts.trace).keys()) {
@@ -66,14 +72,15 @@ export class Guesses {
     }
   }
 
-  /** What a file has is no longer a guess. */
+  /** Records the objects in the reader's file, so that their values no longer count as guesses. */
   settleWith(manifests: readonly Manifest[]): void {
     const { suppliedNamespaces, assumedDefinitions, assumedClasses } = this.#facts;
     for (const { object } of manifests) {
       const { spec } = Object(object);
       const { name = '', namespace } = object.metadata;
-      if ((namespace || 'default') === 'default') this.#placed.set(`${object.kind} ${name}`, !!namespace);
-      this.#hasUnplacedWorkload ||= !namespace && podSpecOf(object) !== undefined;
+      if ((namespace || 'default') === 'default')
+        this.#hasExplicitNamespace.set(`${object.kind} ${name}`, !!namespace);
+      this.#workloadLacksNamespace ||= !namespace && podSpecOf(object) !== undefined;
       this.#defaults.settleWith(object);
       assumedClasses.delete(`${object.kind} ${name}`);
       if (object.kind === 'Namespace') suppliedNamespaces.add(name);
@@ -102,28 +109,36 @@ export class Guesses {
     this.#facts.assumedClasses.add(`${kind} ${name}`);
   }
 
-  /** Call this for each request. What a controller makes for an object goes wherever that object goes. */
+  /**
+   * Records a request, before admission changes it. An object inherits from its owner whether its namespace
+   * is explicit.
+   */
   see({ namespace, object }: AdmissionAttributes): void {
     if (!object?.metadata) return;
     this.#defaults.see(object);
     if (namespace !== 'default') return;
     const [owner] = object.metadata.ownerReferences ?? [];
     const key = `${object.kind} ${object.metadata.name}`;
-    const isPlaced = owner && this.#placed.get(`${owner.kind} ${owner.name}`);
-    if (isPlaced !== undefined && !this.#placed.has(key)) this.#placed.set(key, isPlaced);
+    const isExplicit = owner && this.#hasExplicitNamespace.get(`${owner.kind} ${owner.name}`);
+    if (isExplicit !== undefined && !this.#hasExplicitNamespace.has(key))
+      this.#hasExplicitNamespace.set(key, isExplicit);
   }
 
   /** Whether the request only goes to `default` because the reader's object names no namespace. */
   lacksNamespace({ namespace, resource, name, object, oldObject }: AdmissionAttributes): boolean {
     if (namespace !== 'default' || resource.resource === 'namespaces') return false;
     const [owner] = (object ?? oldObject)?.metadata?.ownerReferences ?? [];
-    const isPlaced =
-      this.#placed.get(`${resource.kind} ${name}`) ?? this.#placed.get(`${owner?.kind} ${owner?.name}`);
-    // A StatefulSet's claims have no owner.
-    return isPlaced === undefined ? this.#hasUnplacedWorkload : !isPlaced;
+    const isExplicit =
+      this.#hasExplicitNamespace.get(`${resource.kind} ${name}`) ??
+      this.#hasExplicitNamespace.get(`${owner?.kind} ${owner?.name}`);
+    // Without a known owner, as for a StatefulSet's claims, go by whether any workload lacks a namespace.
+    return isExplicit === undefined ? this.#workloadLacksNamespace : !isExplicit;
   }
 
-  /** The API server sets the name's label, and a program can set others with kubectl. */
+  /**
+   * Whether a namespace's label is known rather than guessed: the reader supplied the namespace, or the API
+   * server or kubectl set the label.
+   */
   knowsLabel(namespace: string, key: string): boolean {
     if (this.hasNamespace(namespace)) return true;
     const labels =
@@ -131,31 +146,34 @@ export class Guesses {
     return Object.hasOwn(labels, key) && !this.#facts.assumedLabels.has(`${namespace} ${key}`);
   }
 
-  /** That the namespace has no PodSecurity level of its own. */
+  /** Returns the guess that a namespace sets no Pod Security level, or undefined if its level is known. */
   levelGuess(namespace: string): Guess | undefined {
     const isKnown = this.knowsLabel(namespace, 'pod-security.kubernetes.io/enforce');
     return isKnown ? undefined : labelsGuess(namespace, 'sets its own level');
   }
 
-  /** Every guess in the request that a hook gets. */
+  /** Lists all guessed values in a request that a hook receives. */
   filledIn(attributes: AdmissionAttributes): FilledIn {
     const { object, oldObject, user, namespace } = attributes;
     const subject = object?.metadata ? object : oldObject;
-    const isUnplaced = this.lacksNamespace(attributes);
+    const lacksNamespace = this.lacksNamespace(attributes);
     const guesses = [
       ...CLASS_FIELDS.map((field) => subject && this.#classGuess(subject, field)),
       oldObject && 'status' in oldObject ? this.#statusGuess({ path: [] }, oldObject) : undefined,
       this.#definitionGuess({ path: [] }, subject),
     ];
     const values = [
-      isUnplaced && `the namespace \`${namespace}\``,
-      this.#isReader(user.name) && !this.#given.user && `the user \`${user.name}\``,
+      lacksNamespace && `the namespace \`${namespace}\``,
+      this.#isReader(user.name) && !this.#options.user && `the user \`${user.name}\``,
       ...guesses.map((guess) => guess?.about),
     ];
-    return { values: values.flatMap((value) => value || []), ...(isUnplaced && { namespace }) };
+    return { values: values.flatMap((value) => value || []), ...(lacksNamespace && { namespace }) };
   }
 
-  /** @param reads all that the rule read for this request */
+  /**
+   * Returns the guess behind a field that a rule read, if any. `reads` has all of the rule's reads for this
+   * request.
+   */
   guessIn(
     read: FieldRead,
     rule: Rule,
@@ -183,7 +201,7 @@ export class Guesses {
         const ofClass = field === 'spec' && subject && this.#classGuess(subject, inner);
         if (ofClass) return ofClass;
         if (field !== 'status') return this.#definitionGuess(read, subject);
-        // The definition decides whether a new object keeps its status.
+        // The CRD decides whether a new object keeps its status.
         return oldObject
           ? this.#statusGuess(read, oldObject)
           : this.#definitionGuess({ path: read.path }, object);
@@ -197,12 +215,12 @@ export class Guesses {
     reads: readonly FieldRead[],
   ): Guess | undefined {
     if (!this.lacksNamespace(attributes)) return undefined;
-    const leavesOut = this.#leavesOut.get(rule) ?? onlyLeavesOut(rule);
-    this.#leavesOut.set(rule, leavesOut);
+    const onlyExempts = this.#onlyExemptsCache.get(rule) ?? onlyLeavesOut(rule);
+    this.#onlyExemptsCache.set(rule, onlyExempts);
     const isDefaultInParams = reads.some(
       ({ path, value }) => path[0] === 'params' && value && /\bdefault\b/.test(`${path.at(-1)} ${value}`),
     );
-    return leavesOut && !isDefaultInParams ? undefined : NAMESPACE_GUESS;
+    return onlyExempts && !isDefaultInParams ? undefined : NAMESPACE_GUESS;
   }
 
   #labelGuess(
@@ -218,7 +236,10 @@ export class Guesses {
     return labelsGuess(namespace, `has ${has}`, what);
   }
 
-  /** @param field of the object's `spec` */
+  /**
+   * Returns a guess if the object's `spec[field]` comes from a class, such as a PriorityClass, that we
+   * assumed.
+   */
   #classGuess(object: DeepReadonly<KubeObject>, field: string | undefined): Guess | undefined {
     const spec: Pod['spec'] & Record<string, unknown> = Object(Object(object).spec);
     const ofPod =
@@ -232,13 +253,16 @@ export class Guesses {
     return this.#defaults.guessIn(object, field);
   }
 
-  /** A controller's name and permissions are the same on every cluster. */
+  /**
+   * Whether the user represents the reader. A controller's name and permissions are the same in every
+   * cluster, so they aren't guesses.
+   */
   #isReader(username: string): boolean {
-    return username === this.#given.user || !username.startsWith('system:');
+    return username === this.#options.user || !username.startsWith('system:');
   }
 
   #userGuess(field: string | undefined): Guess | undefined {
-    const { user = '', groups = [], extra = {} } = this.#given;
+    const { user = '', groups = [], extra = {} } = this.#options;
     if (field === 'extra')
       return Object.keys(extra).length > 0
         ? undefined
@@ -267,11 +291,11 @@ export class Guesses {
     { path: [, , account], value }: FieldRead,
     { user }: AdmissionAttributes,
   ): Guess | undefined {
-    const { user: typed, groups = [] } = this.#given;
+    const { user: typed, groups = [] } = this.#options;
     if (!account && !this.#isReader(user.name)) return undefined;
     if (!account && !typed && groups.length === 0) return USER_GUESS;
     const subjects = account ? [String(account)] : [user.name, ...groups];
-    // More bindings can't take a permission away.
+    // An allowed check is never a guess, because more role bindings can't take a permission away.
     if (value === 'true' || subjects.some((each) => this.#isBound(each))) return undefined;
     return {
       about: `the permissions of ${subjects[0]}`,
@@ -294,7 +318,7 @@ export class Guesses {
 
   #statusGuess(read: FieldRead, stored: DeepReadonly<KubeObject>): Guess | undefined {
     if (this.#withStatus.has(stored.metadata.uid)) return this.#definitionGuess(read, stored);
-    const choice = (this.#given.request ?? 'create') === 'create' ? ', and choose the request update' : '';
+    const choice = (this.#options.request ?? 'create') === 'create' ? ', and choose the request update' : '';
     const kind = stored.kind === 'Scale' ? 'object' : stored.kind;
     return {
       about: `the ${kind}'s status`,
@@ -303,7 +327,10 @@ export class Guesses {
     };
   }
 
-  /** The real definition may have a default for a missing field. */
+  /**
+   * Returns a guess if a field is missing and we made up the CRD, because the real CRD may have a default for
+   * it.
+   */
   #definitionGuess({ path: [, field], value }: FieldRead, kind: Kind | undefined): Guess | undefined {
     if (!kind || value !== undefined || field === 'metadata') return undefined;
     if (!this.#facts.assumedDefinitions.has(kindKey(kind))) return undefined;
@@ -333,7 +360,10 @@ export const NAMESPACE_GUESS: Guess = {
   unless: 'it goes to another namespace',
 };
 
-/** @param unless what the namespace would have to do, such as "has `exempt`" */
+/**
+ * Creates a guess about a namespace's labels or annotations.
+ * @param unless completes "unless the namespace …", such as "has `exempt`"
+ */
 export const labelsGuess = (namespace: string, unless: string, what = 'labels'): Guess => ({
   about: `the ${what} of the namespace ${namespace}`,
   advice: 'Paste that Namespace into objects.yaml.',

@@ -19,7 +19,7 @@ export const isPolicy = (manifest: Manifest): manifest is Policy =>
 const isBinding = (manifest: Manifest): manifest is Binding =>
   /^(?:Validating|Mutating)AdmissionPolicyBinding$/.test(manifest.object.kind);
 
-/** A namespace or a definition comes before the objects that need it. */
+/** Whether the object is a Namespace or a CRD, which must exist before the objects that use it. */
 export const isFoundation = ({ object }: Manifest): boolean =>
   object.kind === 'Namespace' || object.kind === 'CustomResourceDefinition';
 
@@ -31,7 +31,10 @@ function selects({ object: binding }: Binding, { object: { metadata } }: Manifes
   return selector ? labelSelector(selector).matches(metadata.labels ?? {}) : name === metadata.name;
 }
 
-/** Returns the manifests to try the policies on. Throws a FileError if the API server refuses a part of a policy. */
+/**
+ * Installs the file's policies, bindings and params, and returns the remaining objects, which are to be
+ * tested. Throws a FileError if the API server rejects any part of a policy.
+ */
 export async function installPolicies(
   sender: Sender,
   assumptions: Assumptions,
@@ -53,37 +56,37 @@ export async function installPolicies(
   const store = async (manifest: Manifest): Promise<void> => {
     await assumptions.provideFor(manifest);
     const answer = await sender.store(manifest, 'policy');
-    if (answer.refusal) throw refusalOf(manifest, answer.refusal.message ?? '');
+    if (answer.refusal) throw toFileError(manifest, answer.refusal.message ?? '');
     if (!isFoundation(manifest)) sender.print(manifest, answer);
   };
 
-  // A binding with a misspelled kind mustn't pass for an object to try.
+  // This throws for a binding with a misspelled kind, which would otherwise be treated as an object to test.
   for (const manifest of manifests) if (manifest.object.apiVersion === API_VERSION) sender.placeOf(manifest);
   for (const manifest of manifests.filter(isFoundation)) await store(manifest);
   for (const policy of policies) {
-    await store(inVersion1(sender, policy));
+    await store(upgradeToV1(sender, policy));
     const { apiVersion, kind } = policy.object.spec.paramKind ?? {};
     if (!apiVersion || !kind) continue;
-    const own = manifests.filter((each) => hasParamKind(policy, each));
+    const paramObjects = manifests.filter((each) => hasParamKind(policy, each));
     const isNamespaced =
-      own.some(({ object }) => object.metadata.namespace) ||
+      paramObjects.some(({ object }) => object.metadata.namespace) ||
       bindingsOf(policy).some(({ object }) => object.spec.paramRef?.namespace);
     await assumptions.define({ apiVersion, kind }, policy, isNamespaced);
-    if (own.length > 0) continue;
-    const words = `This policy takes its params from a ${kind}, but ${policy.file} has none. Add one below a line with ---.`;
-    sender.note(policy, policy.lineOf('spec.paramKind'), words, 'warning');
+    if (paramObjects.length > 0) continue;
+    const message = `This policy takes its params from a ${kind}, but ${policy.file} has none. Add one below a line with ---.`;
+    sender.note(policy, policy.lineOf('spec.paramKind'), message, 'warning');
   }
   for (const binding of bindings) {
-    await store(withActions(sender, inVersion1(sender, binding)));
+    await store(withActions(sender, upgradeToV1(sender, binding)));
     if (policies.some((policy) => bindingsOf(policy).includes(binding))) continue;
-    const words = `This binding is for the policy ${binding.object.spec.policyName}, which isn't in ${binding.file}.`;
-    sender.note(binding, binding.lineOf('spec.policyName'), words, 'warning');
+    const message = `This binding is for the policy ${binding.object.spec.policyName}, which isn't in ${binding.file}.`;
+    sender.note(binding, binding.lineOf('spec.policyName'), message, 'warning');
   }
   const params = new Set(policies.flatMap(paramsOf));
   for (const manifest of params) {
     await store(manifest);
-    const words = `The ${manifest.object.kind} ${manifestName(manifest.object)} in ${manifest.file} was only used as params.`;
-    sender.note(manifest, manifest.lineOf(), words, 'aside');
+    const message = `The ${manifest.object.kind} ${manifestName(manifest.object)} in ${manifest.file} was only used as params.`;
+    sender.note(manifest, manifest.lineOf(), message, 'aside');
   }
   for (const policy of policies) {
     if (bindingsOf(policy).length === 0) await assumeBinding(sender, policy, paramsOf(policy)[0]);
@@ -92,23 +95,26 @@ export async function installPolicies(
   return manifests.filter((each) => !params.has(each) && !isPolicy(each) && !isBinding(each));
 }
 
-function refusalOf(manifest: Manifest, refusal: string): FileError {
+function toFileError(manifest: Manifest, refusal: string): FileError {
   const field = /(?:is invalid: \[?|unknown field "|struct field \w*\.)([\w.[\]]+)/.exec(refusal)?.[1] ?? '';
   const [issue] = celIssuesIn(refusal, manifest, field);
   const message = issue ? `The API server can't compile this expression: ${issue.message}` : refusal;
   return new FileError(manifest.file, issue?.line ?? manifest.lineOf(field), message);
 }
 
-function inVersion1<T extends KubeObject>(sender: Sender, manifest: Manifest<T>): Manifest<T> {
+function upgradeToV1<T extends KubeObject>(sender: Sender, manifest: Manifest<T>): Manifest<T> {
   const { apiVersion, kind } = manifest.object;
   if (![`${API_VERSION}alpha1`, `${API_VERSION}beta1`].includes(apiVersion)) return manifest;
-  const words = `This cluster doesn't serve policies in ${apiVersion.split('/')[1]}, so we read that as v1.`;
+  const message = `This cluster doesn't serve policies in ${apiVersion.split('/')[1]}, so we read that as v1.`;
   const pasted = { apiVersion, kind, name: manifestName(manifest.object) };
-  sender.note(manifest, manifest.lineOf('apiVersion'), words, 'aside', pasted);
+  sender.note(manifest, manifest.lineOf('apiVersion'), message, 'aside', pasted);
   return { ...manifest, object: { ...manifest.object, apiVersion: API_VERSION } };
 }
 
-/** Older bindings could leave out two fields that v1 requires. */
+/**
+ * Defaults `validationActions` and `parameterNotFoundAction` to Deny. Older bindings lack them, but v1
+ * requires them.
+ */
 function withActions(sender: Sender, binding: Binding): Binding {
   const spec = { ...binding.object.spec };
   const note = (field: string): void =>

@@ -1,6 +1,6 @@
 /**
- * Tells whether a policy only reads the namespace to leave out a few, such as kube-system. Its answer for an object in
- * `default` then holds in all the others.
+ * Analyzes a policy's CEL to see whether it only uses the namespace to exempt a few, such as kube-system. If
+ * so, its answer for an object in `default` also holds in other namespaces.
  */
 import type {
   MutatingAdmissionPolicy,
@@ -13,19 +13,24 @@ import type { Rule } from './rules.ts';
 type Spec = ValidatingAdmissionPolicy['spec'] & MutatingAdmissionPolicy['spec'];
 
 export const NAME_LABEL = 'kubernetes.io/metadata.name';
-/** A pattern can match any number of namespaces, unless it's about the cluster's own. */
+/**
+ * Recognizes system namespaces. A test such as `startsWith` with any other text could match many namespaces.
+ */
 const SYSTEM_PATTERN = /kube-|system/;
 
 export const onlyLeavesOut = ({ source }: Rule): boolean =>
-  new PolicyAnalysis(JSON.parse(source)).onlyLeavesOut();
+  new PolicyAnalysis(JSON.parse(source)).onlyExemptsNamespaces();
 
-/** Where an expression is in a policy. */
+/** The context of a subexpression within a policy. */
 interface Position {
   /** The value that lets the request pass. */
   readonly passesIf: boolean;
-  /** The request can also pass in another way. Otherwise, a test of the namespace is the rule itself. */
+  /**
+   * Whether the request can pass in some other way. If not, a namespace test is the rule itself, not an
+   * exemption.
+   */
   readonly hasOtherWay: boolean;
-  /** The lists that the surrounding macros go through. */
+  /** The lists that the enclosing macros, such as `all` and `exists`, iterate over. */
   readonly lists: readonly Expression[];
 }
 
@@ -40,10 +45,10 @@ class PolicyAnalysis {
       this.#variables.set(`variables.${name}`, this.#resolved(parse(expression).expression));
   }
 
-  onlyLeavesOut(): boolean {
+  onlyExemptsNamespaces(): boolean {
     const { matchConditions = [], validations = [], mutations = [] } = this.#spec;
     const holds = (expression: string, passesIf: boolean): boolean =>
-      this.#leavesOut(parse(expression).expression, { passesIf, hasOtherWay: !passesIf, lists: [] });
+      this.#onlyExempts(parse(expression).expression, { passesIf, hasOtherWay: !passesIf, lists: [] });
     return (
       matchConditions.every(({ expression }) => holds(expression, false)) &&
       validations.every(({ expression }) => holds(expression, true)) &&
@@ -53,35 +58,37 @@ class PolicyAnalysis {
     );
   }
 
-  #leavesOut(given: Expression, position: Position): boolean {
-    const node = this.#resolved(given);
+  #onlyExempts(expression: Expression, position: Position): boolean {
+    const node = this.#resolved(expression);
     if (!this.#usesNamespace(node)) return true;
     if (node.kind === 'comprehension') {
-      // Only `all` and `exists` have such a step.
+      // Only the macros `all` and `exists` expand to a loop step with `&&` or `||`.
       const [, predicate] = isCall(node.step, '_&&_', '_||_') ? node.step.args : [];
       const lists = [...position.lists, node.range];
       return (
-        !!predicate && !this.#usesNamespace(node.range) && this.#leavesOut(predicate, { ...position, lists })
+        !!predicate &&
+        !this.#usesNamespace(node.range) &&
+        this.#onlyExempts(predicate, { ...position, lists })
       );
     }
     if (node.kind !== 'call') return false;
     const { passesIf } = position;
     const [first, second, third] = node.args as [Expression, Expression, Expression];
-    if (node.name === '!_') return this.#leavesOut(first, { ...position, passesIf: !passesIf });
+    if (node.name === '!_') return this.#onlyExempts(first, { ...position, passesIf: !passesIf });
     if (node.name === '_?_:_') {
       const passes = [second, third].findIndex((each) => each.kind === 'literal' && each.value === passesIf);
       const isFine =
         passes < 0
           ? !this.#usesNamespace(first)
-          : this.#leavesOut(first, { ...position, passesIf: passes === 0, hasOtherWay: true });
-      return isFine && [second, third].every((each) => this.#leavesOut(each, position));
+          : this.#onlyExempts(first, { ...position, passesIf: passes === 0, hasOtherWay: true });
+      return isFine && [second, third].every((each) => this.#onlyExempts(each, position));
     }
     if (node.name !== '_&&_' && node.name !== '_||_') return this.#isExemption(node, position);
     const operands = operandsOf(node, node.name);
     const isChoice = (node.name === '_||_') === passesIf;
     const hasOtherWay =
       position.hasOtherWay || (isChoice && operands.some((each) => !this.#usesNamespace(each)));
-    return operands.every((each) => this.#leavesOut(each, { ...position, hasOtherWay }));
+    return operands.every((each) => this.#onlyExempts(each, { ...position, hasOtherWay }));
   }
 
   /** Whether it's a test that lets a few namespaces pass, which don't include `default`. */
@@ -90,7 +97,7 @@ class PolicyAnalysis {
     const others = operands.filter((each) => !this.#isNamespace(each));
     const [other] = others;
     if (!other || others.length !== operands.length - 1 || this.#usesNamespace(other)) return false;
-    // An object without a namespace is cluster-scoped on every cluster.
+    // Comparing with '' tests for a cluster-scoped object, which has the same result in every cluster.
     if (other.kind === 'literal' && other.value === '') return true;
     const nodes = [other, ...lists].flatMap((each) => [...this.#nodesIn(each)]);
     const names = nodes.flatMap((each) => (each.kind === 'literal' ? String(each.value) : []));
@@ -102,7 +109,7 @@ class PolicyAnalysis {
       hasOtherWay &&
       (test.name !== '_!=_') === passesIf &&
       !names.some((name) => /\bdefault\b/.test(name)) &&
-      !this.#has(other, /^(?:object|oldObject|request)$/)
+      !this.#usesIdentifier(other, /^(?:object|oldObject|request)$/)
     );
   }
 
@@ -110,23 +117,23 @@ class PolicyAnalysis {
     return [...this.#nodesIn(node)].some((each) => this.#isNamespace(each));
   }
 
-  #isNamespace(given: Expression): boolean {
-    const node = this.#resolved(given);
+  #isNamespace(expression: Expression): boolean {
+    const node = this.#resolved(expression);
     if (node.kind === 'call' && /^(?:orValue|value)$/.test(node.name))
       return !!node.target && this.#isNamespace(node.target);
     const [operand] = children(node);
     const field = fieldOf(node);
-    if (field === 'name') return !!operand && this.#has(operand, /^namespaceObject$/);
+    if (field === 'name') return !!operand && this.#usesIdentifier(operand, /^namespaceObject$/);
     return field === 'namespace' || field === NAME_LABEL;
   }
 
-  #has(node: Expression, name: RegExp): boolean {
+  #usesIdentifier(node: Expression, name: RegExp): boolean {
     return [...this.#nodesIn(node)].some((each) => each.kind === 'ident' && name.test(each.name));
   }
 
-  /** With the nodes of the variables that it uses. */
-  #nodesIn(given: Expression): ReadonlySet<Expression> {
-    const node = this.#resolved(given);
+  /** Returns all syntax nodes in an expression, including those of the variables that it uses. */
+  #nodesIn(expression: Expression): ReadonlySet<Expression> {
+    const node = this.#resolved(expression);
     const nodes =
       this.#nodes.get(node) ?? new Set([node, ...children(node).flatMap((each) => [...this.#nodesIn(each)])]);
     this.#nodes.set(node, nodes);

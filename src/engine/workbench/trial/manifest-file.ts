@@ -8,13 +8,13 @@ export const OBJECTS_MAX = 500;
 const CHARACTERS_MAX = 2_000_000;
 
 export interface Manifest<T = KubeObject> {
-  /** Without its `status`. */
+  /** The object, without its `status` and the metadata that the API server sets. */
   readonly object: T;
   readonly status?: unknown;
   readonly file: string;
   /**
-   * The line of a field such as `spec.validations[0]`, or else of the nearest field around it.
-   * @param before the start of the field's text, to get the line on which it goes on
+   * Returns the line of a field such as `spec.validations[0]`, or else of its nearest existing parent.
+   * @param before a prefix of a multi-line value, to get the line where that prefix ends
    */
   lineOf(field?: string, before?: string): number;
 }
@@ -28,13 +28,16 @@ interface Document {
 export const errorIn = (manifest: Manifest<unknown>, field: string, message: string): FileError =>
   new FileError(manifest.file, manifest.lineOf(field), message);
 
-/** Throws a FileError if the file is too large, or has anything else than Kubernetes objects. */
+/**
+ * Parses a file's objects. Throws a FileError if it's too large, or has anything other than Kubernetes
+ * objects.
+ */
 export function manifestsIn(file: string, text: string): Manifest[] {
   const refuse = (what: string): never => {
     throw new FileError(file, 1, `${file} has more than ${what}, which is the limit. Try a part of it.`);
   };
   if (text.length > CHARACTERS_MAX) refuse('2 million characters');
-  // Counting is much quicker than parsing.
+  // Estimate the count first, which is much faster than parsing.
   if ((text.match(/^(?:- )?apiVersion:/gm)?.length ?? 0) > OBJECTS_MAX + 1) refuse(`${OBJECTS_MAX} objects`);
   try {
     const items = readPasted(text).flatMap((document) =>
@@ -50,9 +53,9 @@ export function manifestsIn(file: string, text: string): Manifest[] {
 function manifestOf(value: unknown, document: Document, prefix: string): Manifest {
   const { status, ...fields } = isJsonObject(value) ? value : ({} as Record<string, unknown>);
   const { apiVersion, kind, metadata } = fields;
-  const own = Object.entries(metadata ?? {}).filter(([key]) => !SET_BY_SERVER.includes(key));
+  const userMetadata = Object.entries(metadata ?? {}).filter(([key]) => !SET_BY_SERVER.includes(key));
   const manifest: Manifest = {
-    object: { ...fields, metadata: Object.fromEntries(own) } as KubeObject,
+    object: { ...fields, metadata: Object.fromEntries(userMetadata) } as KubeObject,
     status,
     file: document.file,
     lineOf: (field = '', before) => lineIn(document, `${prefix}.${field}`, before),
@@ -69,7 +72,10 @@ function manifestOf(value: unknown, document: Document, prefix: string): Manifes
   return manifest;
 }
 
-/** Throws a FileError for another tool's policy. Among the objects to send, it's just a custom resource. */
+/**
+ * Throws a FileError for a Kyverno or Gatekeeper policy. Only use this on a policy file: among the objects to
+ * send, such a policy is an ordinary custom resource.
+ */
 export function refuseForeignPolicy(manifest: Manifest): void {
   const { apiVersion, kind } = manifest.object;
   const tool = /kyverno\.io\//.test(apiVersion)

@@ -1,4 +1,4 @@
-/** Reads from a rule and its bindings which requests it's about. */
+/** Works out which types of request an admission rule and its bindings match, such as `create` or `exec`. */
 import { ruleMatches } from '../../apiserver/admission/matching.ts';
 import type { MatchResources, NamedRule } from '../../apiserver/admission/policies/policy.ts';
 import type { AdmissionAttributes } from '../../plugin-api/admission/admission.ts';
@@ -35,11 +35,11 @@ export function matchedRequests(
       return operations.some((each) => each === '*' || each === 'UPDATE') ? 'status' : [];
     }),
   );
-  // Only a wildcard matches a resource that doesn't exist.
+  // Probe with a resource that doesn't exist, which only a wildcard matches.
   const getsAll = ['CREATE', 'UPDATE', 'DELETE'].some((operation) => gets(operation, 'any.test', 'any'));
   const getsPodUpdates = gets('UPDATE', '', 'pods') || gets('UPDATE', '', 'pods', 'status');
   return {
-    requests: TRIAL_REQUESTS.filter((request) => isNamed((rule) => names(rule, request))),
+    requests: TRIAL_REQUESTS.filter((request) => isNamed((rule) => coversRequest(rule, request))),
     otherRequests: [...new Set(subresources)].filter(
       (name) => !TRIAL_REQUESTS.includes(name as TrialRequest),
     ),
@@ -48,7 +48,7 @@ export function matchedRequests(
 }
 
 export const namesPodUpdates = (rule: NamedRule): boolean =>
-  names(rule, 'update') &&
+  coversRequest(rule, 'update') &&
   (rule.apiGroups ?? ['']).some((group) => group === '' || group === '*') &&
   rule.resources.some((resource) => /^(?:pods|\*)(?:\/\*)?$/.test(resource));
 
@@ -64,7 +64,7 @@ const operationOf: Readonly<Record<TrialRequest, string>> = {
   eviction: 'CREATE',
 };
 
-function names({ operations, resources }: NamedRule, request: TrialRequest): boolean {
+function coversRequest({ operations, resources }: NamedRule, request: TrialRequest): boolean {
   const operation = operationOf[request];
   const wanted = operation.toLowerCase() === request ? '' : request;
   return (

@@ -4,7 +4,7 @@ import type { Simulation } from '../../sim/simulation.ts';
 import type { Trace } from '../../trace/trace.ts';
 import type { Network } from '../../wire/dial-tcp-tls.ts';
 
-/** What a trial needs of the cluster that it sends objects to. */
+/** The parts of the cluster that an admission trial uses. */
 export interface TrialParts {
   readonly sim: Simulation;
   readonly trace: Trace;

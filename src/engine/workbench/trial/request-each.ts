@@ -1,4 +1,7 @@
-/** Sends a request such as a deletion for each of a file's objects, which are stored first without asking the rules. */
+/**
+ * Sends a request other than `create`, such as `delete`, for each object in a file. Each object is stored
+ * first, bypassing the reader's admission rules.
+ */
 import type { ApiRequest } from '../../api/client/client.ts';
 import { deepEqual, type KubeObject } from '../../api/object.ts';
 import { isUnservedWebhook, named, prepare, type Trial, tryTemplate } from './attempt.ts';
@@ -29,17 +32,17 @@ export async function requestEach(
   const { sender } = trial;
   const [first] = manifests;
   if (!first) return;
-  // What we put into a request can decide its answer, unless the file says what to update.
-  const isGiven = operation === 'update' && copiesIn(manifests).some(({ length }) => length > 1);
+  // Make the note prominent if we made up the request's content, because that can decide the answer.
+  const fileHasUpdate = operation === 'update' && groupCopies(manifests).some(({ length }) => length > 1);
   sender.note(
     first,
     1,
     `We stored each object first, as if it were older than your rules. ${notes[operation] ?? ''}`.trim(),
-    notes[operation] && !isGiven ? 'note' : 'aside',
+    notes[operation] && !fileHasUpdate ? 'note' : 'aside',
   );
-  // Deleting a namespace or a definition takes other objects with it, so those come last.
+  // Deleting a namespace or a CRD deletes other objects too, so those come last.
   const rank = (manifest: Manifest): number => Number(operation === 'delete' && isFoundation(manifest));
-  for (const copies of copiesIn(manifests.toSorted((a, b) => rank(a) - rank(b)))) {
+  for (const copies of groupCopies(manifests.toSorted((a, b) => rank(a) - rank(b)))) {
     if (!(await prepare(trial, copies[0]))) continue;
     for (const copy of copies.slice(1)) await trial.assumptions.provideFor(copy);
     const original = operation === 'update' ? copies[0] : (copies.at(-1) ?? copies[0]);
@@ -56,13 +59,13 @@ export async function requestEach(
     const status = manifest.status ?? copies.find((copy) => copy.status)?.status;
     if (await sender.storeStatus({ ...manifest, status })) trial.guesses.settleStatus(body);
     if (operation === 'delete') await remove(trial, manifest, body, manifests);
-    else if (operation !== 'update') await request(trial, manifest, body, operation);
+    else if (operation !== 'update') await requestSubresource(trial, manifest, body, operation);
     else await updateWith(trial, copies.length === 1 ? [manifest] : copies.slice(isThere ? 0 : 1), body);
     if (isUnservedWebhook(trial, manifest)) await sender.remove(manifest);
   }
 }
 
-function copiesIn(manifests: readonly Manifest[]): Copies[] {
+function groupCopies(manifests: readonly Manifest[]): Copies[] {
   const copies = new Map<unknown, Copies>();
   for (const manifest of manifests) {
     const { apiVersion, kind, metadata } = manifest.object;
@@ -92,8 +95,8 @@ async function updateWith(trial: Trial, copies: readonly Manifest[], stored: Kub
 }
 
 /**
- * Updates a Pod that the workload already had, if a rule is about that. The update changes nothing.
- * @param workload the id of its `manifest.tried`
+ * Sends an empty update for one of a workload's existing Pods, if any rule matches Pod updates.
+ * @param workload the ID of the workload's `manifest.tried` event
  */
 async function updatePod(
   { sender, options }: Trial,
@@ -112,7 +115,7 @@ async function updatePod(
 
 const replicasOf = (object: KubeObject): number => Number(Object(object).spec?.replicas ?? 1);
 
-async function request(
+async function requestSubresource(
   trial: Trial,
   manifest: Manifest,
   stored: KubeObject,
@@ -138,7 +141,7 @@ async function remove(
   manifests: readonly Manifest[],
 ): Promise<void> {
   const { sender, options } = trial;
-  // They're stored first, because a namespace that's being deleted takes no new objects.
+  // Store the dependents first, because a terminating namespace accepts no new objects.
   const dependents = await storeDependents(trial, manifest, stored, manifests);
   const answer = await send(sender, manifest, 'delete', options);
   const id = sender.report(manifest, answer);
@@ -154,7 +157,7 @@ async function remove(
   }
 }
 
-/** A connection fails this way after admission has allowed it. */
+/** Matches the errors that exec, attach and portforward get after admission has allowed them. */
 const NOT_CONNECTED = /^(?:pod \S+ does not have a host assigned|Upgrade request required)$/;
 
 async function send(sender: Sender, manifest: Manifest, operation: Operation, who: Who): Promise<Reply> {

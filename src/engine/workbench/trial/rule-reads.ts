@@ -1,4 +1,7 @@
-/** Collects the reads that may explain a rule's answers: the clock, and the fields that no object has. */
+/**
+ * Records reads that may explain an admission rule's answers: reads of the clock, and of fields that no
+ * object has.
+ */
 import { type DeepReadonly, isJsonObject, type KubeObject } from '../../api/object.ts';
 import type { AdmissionRequest } from '../../apiserver/admission/hooks.ts';
 import type { FieldRead } from '../../apiserver/trace-events.ts';
@@ -15,10 +18,10 @@ type Keys = readonly string[];
 /** One call of a hook, or one evaluation of a policy. */
 export interface RuleAnswer {
   readonly reads: readonly FieldRead[];
-  /** It objected, or changed the object. */
+  /** Whether the rule objected to the request or changed the object. */
   readonly hasActed: boolean;
   readonly hasFailed: boolean;
-  /** It failed because there's no field with this name. */
+  /** The name of the missing field that made the rule fail, if any. */
   readonly missingKey?: string | undefined;
 }
 
@@ -31,11 +34,11 @@ export class RuleReads {
   readonly #objects: DeepReadonly<KubeObject>[] = [];
   /** The kinds that the rule ran on. */
   readonly #kinds = new Set<string>();
-  /** The fields that some object lacked, by their paths. */
+  /** The fields that the rule read from an object that lacked them, by path. */
   readonly #missed = new Map<string, Keys>();
-  /** The last of those before each failure. */
+  /** The last missing field that the rule read before each failure, by path. */
   readonly #missedLast = new Map<string, Keys>();
-  readonly #root = new WatchedField((keys) => this.#miss(keys));
+  readonly #root = new WatchedField((keys) => this.#recordMiss(keys));
   #last: Keys | undefined;
   #hasActed = false;
 
@@ -43,30 +46,30 @@ export class RuleReads {
     this.rule = rule;
   }
 
-  /** The same review, whose objects report the fields that they lack. */
+  /** Returns a copy of the review whose objects record reads of missing fields. */
   watched(review: AdmissionRequest<KubeObject>): AdmissionRequest<KubeObject> {
     const { object, oldObject } = review;
     return { ...review, object: this.#root.copy(object), oldObject: this.#root.copy(oldObject) };
   }
 
-  /** Adds one request. It has no answers if the rule didn't run. */
+  /** Records one request. `answers` is empty if the rule didn't run. */
   add(objects: DeepReadonly<KubeObject[]>, answers: readonly RuleAnswer[]): void {
     this.#objects.push(...objects);
     for (const { reads, hasActed, hasFailed } of answers) {
       for (const { kind } of objects) this.#kinds.add(kind);
       for (const { path, value } of reads)
         if (value === undefined && (path[0] === 'object' || path[0] === 'oldObject'))
-          this.#miss(path.slice(1).filter((key) => typeof key === 'string'));
+          this.#recordMiss(path.slice(1).filter((key) => typeof key === 'string'));
       if (hasFailed && this.#last) this.#missedLast.set(this.#last.join(), this.#last);
       this.#hasActed ||= hasActed;
       this.#last = undefined;
     }
   }
 
-  /** Undefined if there's nothing to say. */
+  /** The data for a `trial.read` event, or undefined if there's nothing to report. */
   get summary(): EventData['trial.read'] | undefined {
     const { rule } = this;
-    // A hook may also use a date from the top of its file.
+    // Fall back to the program's first read, because a hook may use a date from its file's top level.
     const time = rule.isHook && this.#kinds.size > 0 ? (this.dateReadAt ?? host.dateReadAt) : undefined;
     const objects = this.#objects.filter(({ kind }) => this.#kinds.has(kind));
     const absent = [...(this.#hasActed ? this.#missedLast : this.#missed).values()]
@@ -81,13 +84,13 @@ export class RuleReads {
     };
   }
 
-  #miss(keys: Keys): void {
+  #recordMiss(keys: Keys): void {
     this.#last = keys;
     this.#missed.set(keys.join(), keys);
   }
 }
 
-/** A list has the field if one of its items does. */
+/** Whether a value has the field at `keys`. A list has it if any item does. */
 function hasField(value: unknown, keys: Keys): boolean {
   const [key, ...rest] = keys;
   if (key === undefined) return value !== undefined;
@@ -95,7 +98,7 @@ function hasField(value: unknown, keys: Keys): boolean {
   return isJsonObject(value) && hasField(value[key], rest);
 }
 
-/** Notes when a hook reads the clock. Returns the function that stops this. */
+/** Replaces `Date` to record when each hook first reads the clock. Returns a function that restores it. */
 export function watchClock(sim: Simulation, all: readonly RuleReads[]): () => void {
   // biome-ignore lint/style/noRestrictedGlobals: the reader's hook gets its date from this global
   const globals = globalThis;
@@ -107,7 +110,7 @@ export function watchClock(sim: Simulation, all: readonly RuleReads[]): () => vo
   });
   const watched = globals.Date;
   return () => {
-    // Another cluster may have replaced it since.
+    // Another cluster may have replaced `Date` in the meantime.
     if (globals.Date === watched) globals.Date = original;
   };
 }

@@ -1,4 +1,7 @@
-/** Lists the reader's policies and webhooks, with the requests that each one is about. */
+/**
+ * Lists the reader's admission policies and webhooks (their "rules"), and describes the requests that each
+ * matches.
+ */
 import type { LabelSelector } from '../../api/generated/core-v1.ts';
 import { POLICY_GROUP } from '../../apiserver/admission/links.ts';
 import type {
@@ -20,10 +23,10 @@ export interface Rule {
   /** The `matchResources` of a policy's bindings, with their names. */
   readonly bindings: readonly (MatchResources & { readonly name?: string | undefined })[];
   readonly conditions: readonly string[];
-  /** Each of its bindings skips a request for which it finds no params. */
+  /** Whether all of the policy's bindings skip a request for which they find no params. */
   readonly needsParams?: boolean;
   readonly paramKind?: ParamKind | undefined;
-  /** A policy's `spec` as JSON. It's empty for a hook, which is only judged by running it. */
+  /** A policy's `spec` as JSON, for static analysis. Empty for a hook. */
   readonly source: string;
 }
 
@@ -66,9 +69,9 @@ export const resourceRulesOf = (rules: readonly Rule[]): NamedRule[] =>
 
 export function summaryOf(rule: Rule): TrialRule {
   const { name, isValidating, isHook = false, match, bindings, conditions, needsParams, source } = rule;
-  const ofBindings = bindings.map((each) => limitsOf(each, 'only ').join(', '));
+  const ofBindings = bindings.map((each) => describeMatch(each, 'only ').join(', '));
   const limits = [
-    ...limitsOf(match, ''),
+    ...describeMatch(match, ''),
     ofBindings.includes('') ? '' : ofBindings.join(', or '),
     needsParams ? 'if its binding finds params' : '',
     ...conditions.map((expression) => `if \`${expression.trim().replace(/\s+/g, ' ')}\``),
@@ -83,17 +86,17 @@ export function summaryOf(rule: Rule): TrialRule {
   };
 }
 
-function limitsOf(match: MatchResources, prefix: string): string[] {
+function describeMatch(match: MatchResources, prefix: string): string[] {
   const { resourceRules = [], excludeResourceRules = [], namespaceSelector, objectSelector } = match;
   return [
-    [prefix, resourceRules.map(ruleWords).join(', or ')],
-    ['but not ', excludeResourceRules.map(ruleWords).join(' or ')],
-    ['in namespaces with ', selectorWords(namespaceSelector)],
-    ['with the labels ', selectorWords(objectSelector)],
-  ].flatMap(([before, words]) => (words ? `${before}${words}` : []));
+    [prefix, resourceRules.map(describeResourceRule).join(', or ')],
+    ['but not ', excludeResourceRules.map(describeResourceRule).join(' or ')],
+    ['in namespaces with ', describeSelector(namespaceSelector)],
+    ['with the labels ', describeSelector(objectSelector)],
+  ].flatMap(([before, text]) => (text ? `${before}${text}` : []));
 }
 
-function ruleWords(rule: NamedRule): string {
+function describeResourceRule(rule: NamedRule): string {
   const { operations, apiGroups = ['*'], apiVersions = ['*'], resources, resourceNames = [], scope } = rule;
   const groups = apiGroups.filter((group) => group !== '' && group !== '*');
   return [
@@ -108,12 +111,12 @@ function ruleWords(rule: NamedRule): string {
     .join(' ');
 }
 
-const selectorWords = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string =>
+const describeSelector = ({ matchLabels = {}, matchExpressions = [] }: LabelSelector = {}): string =>
   [
     ...Object.entries(matchLabels).map((label) => label.join('=')),
     ...matchExpressions.map(({ key, operator, values = [] }) =>
       `${key} ${operator} ${values.join(', ')}`.trim(),
     ),
   ]
-    .map((words) => `\`${words}\``)
+    .map((text) => `\`${text}\``)
     .join(' and ');

@@ -15,7 +15,10 @@ export type TrialRequest = (typeof TRIAL_REQUESTS)[number];
 
 /** The options of `cluster.sendEach`: which request it sends for each object, and as which user. */
 export interface SendOptions {
-  /** The default is `create`. For any other request, each object is stored first, as if it were older than your rules. */
+  /**
+   * The request to send, `create` by default. For any other, each object is stored first, as if it were older
+   * than your rules.
+   */
   readonly request?: TrialRequest;
   /** Who sends the requests, instead of the administrator. This user needs no permissions. */
   readonly user?: string;

@@ -23,52 +23,63 @@ import { errorIn, type Manifest } from './manifest-file.ts';
 import type { TrialParts } from './parts.ts';
 import type { SendOptions, TrialRequest } from './send-options.ts';
 
-/** Without a user, that's the administrator. The rules don't see the requests of `assumed` and `policy`. */
+/**
+ * Who sends a request: a user to impersonate, or the administrator if `user` is unset. `assumed` and `policy`
+ * mark setup requests, which bypass the reader's admission rules.
+ */
 export type Who = 'assumed' | 'policy' | Pick<SendOptions, 'user' | 'groups' | 'extra'>;
 
 export interface Place {
   readonly type: ResourceType;
   readonly namespace: string;
   readonly collection: string;
-  /** Empty if the API server still has to generate the name. */
+  /** The object's URL path. Empty if the API server has yet to generate its name. */
   readonly path: string;
 }
 
 export interface Reply {
   readonly operation: TrialRequest;
-  /** The id of the request's `manifest.sent`. */
+  /** The ID of the request's `manifest.sent` event. Undefined if it wasn't sent. */
   readonly sent?: number;
   readonly refusal?: ApiStatus | undefined;
   readonly body?: KubeObject;
 }
 
-/** A `note` may decide a result, and an `aside` only says how the trial was set up. */
+/**
+ * How prominent a note is. A `note` may affect a result, while an `aside` only describes the trial's setup.
+ */
 type NoteLevel = 'warning' | 'note' | 'aside';
 
 const STRICT = { fieldValidation: 'Strict' };
-/** The limit for all of an object's annotations. */
+/** The API server's limit on the total size of an object's annotations. */
 const ANNOTATIONS_BYTES_MAX = 256 * 1024;
-/** Other objects need what a controller does for these kinds, such as a quota's `status`. */
+/**
+ * The kinds that only take effect once a controller has processed them, such as by setting a quota's
+ * `status`.
+ */
 const NEEDS_CONTROLLER = ['CustomResourceDefinition', 'Namespace', 'ResourceQuota'];
 
 export class Sender {
   readonly parts: TrialParts;
   readonly transport: Transport;
   readonly emit: Emit;
-  /** What there is to print, line by line. */
+  /** The lines of the trial's printed output. */
   readonly output: string[] = [];
   /** The paths of the objects that the reader has created, with the last manifest that was accepted for each. */
-  readonly #own: Map<string, KubeObject | undefined>;
+  readonly #lastApplied: Map<string, KubeObject | undefined>;
   #setup: Transport | undefined;
 
   constructor(parts: TrialParts, transport: Transport) {
     this.parts = parts;
     this.transport = transport;
     this.emit = parts.trace.emitter('program');
-    this.#own = createdIn(parts.trace);
+    this.#lastApplied = createdIn(parts.trace);
   }
 
-  /** Prints each note once. The trace gets one for each `pasted` object. */
+  /**
+   * Adds a note to the output and the trace, skipping duplicates. A note with `pasted` always goes in the
+   * trace.
+   */
   note(
     { file }: Pick<Manifest, 'file'>,
     line: number,
@@ -91,7 +102,10 @@ export class Sender {
     if (isNew) this.output.push(text);
   }
 
-  /** Throws a FileError if the cluster doesn't have the kind, or if no path can hold the name. */
+  /**
+   * Returns an object's resource type and URL paths. Throws a FileError if its kind is unknown, or its name
+   * isn't valid in a URL.
+   */
   placeOf(manifest: Manifest): Place {
     const { apiVersion, kind, metadata } = manifest.object;
     const type = this.typeOf(manifest.object);
@@ -124,43 +138,49 @@ export class Sender {
 
   /** Whether the reader has created this object, so that sending it again is an update. */
   isOwn(manifest: Manifest): boolean {
-    return this.#own.has(this.placeOf(manifest).path) && this.stored(manifest) !== undefined;
+    return this.#lastApplied.has(this.placeOf(manifest).path) && this.stored(manifest) !== undefined;
   }
 
   /** What `kubectl apply` would change in the stored object. */
   patchFor(manifest: Manifest): object {
     const { type, path } = this.placeOf(manifest);
     const stored = this.stored(manifest) ?? manifest.object;
-    return threeWayPatch(this.#own.get(path), manifest.object, stored, patchSchema(type.group, type.kind));
+    return threeWayPatch(
+      this.#lastApplied.get(path),
+      manifest.object,
+      stored,
+      patchSchema(type.group, type.kind),
+    );
   }
 
   /** The manifest as `kubectl apply` sends it: with its namespace, and with a copy of itself in an annotation. */
   applied(manifest: Manifest): Manifest {
     const { type, namespace } = this.placeOf(manifest);
     const { namespace: _, ...metadata } = manifest.object.metadata;
-    // The API server drops the status of the other kinds.
+    // On creation, the API server drops the status of every built-in kind but Node.
     const status = type.kind === 'Node' || !resourceTypes.includes(type) ? manifest.status : undefined;
-    const given = {
+    const unannotated = {
       ...manifest.object,
       metadata: { ...metadata, ...(namespace && { namespace }) },
       ...(isJsonObject(status) && { status }),
     };
-    if (!metadata.name || !isJsonObject(metadata.annotations ?? {})) return { ...manifest, object: given };
-    const object = withLastApplied(given);
+    if (!metadata.name || !isJsonObject(metadata.annotations ?? {}))
+      return { ...manifest, object: unannotated };
+    const object = withLastApplied(unannotated);
     const bytes = utf8(
       Object.entries(object.metadata.annotations ?? {})
         .flat()
         .join(''),
     ).length;
     if (bytes <= ANNOTATIONS_BYTES_MAX) return { ...manifest, object };
-    const words = `The ${object.kind} ${metadata.name} is too large for kubectl apply's annotation, so we left that out, as --server-side does.`;
-    this.note(manifest, manifest.lineOf(), words, 'aside');
-    return { ...manifest, object: given };
+    const message = `The ${object.kind} ${metadata.name} is too large for kubectl apply's annotation, so we left that out, as --server-side does.`;
+    this.note(manifest, manifest.lineOf(), message, 'aside');
+    return { ...manifest, object: unannotated };
   }
 
   async send(object: KubeObject, request: ApiRequest, who: Who, operation: TrialRequest): Promise<Reply> {
     const isSetup = typeof who === 'string';
-    // Policies don't apply to policies, so those need no other connection.
+    // Policies and bindings are exempt from policies, so they don't need the setup user's connection.
     const transport =
       isSetup && !/AdmissionPolicy/.test(object.kind) ? await this.#dialSetup() : this.transport;
     const sent = this.emit('manifest.sent', 4, { object, purpose: isSetup ? who : 'trial' });
@@ -169,7 +189,10 @@ export class Sender {
     return { operation, sent, refusal: { code: status, message: String(body), ...Object(body) } };
   }
 
-  /** Creates or updates the object. If a field from another cluster gets it refused, it's sent again without. */
+  /**
+   * Creates or updates an object. If it's rejected for a field that another cluster assigned, retries without
+   * that field.
+   */
   async write(
     manifest: Manifest,
     operation: 'create' | 'update',
@@ -192,9 +215,9 @@ export class Sender {
     const answer = await this.send(object, request, who, operation);
     const without = answer.refusal && withoutAssignedField(object, answer.refusal);
     if (without) {
-      const words = `The ${object.kind} ${manifestName(object)} would be refused here because of its ${without.field}, so we left that out.`;
-      this.note(manifest, manifest.lineOf(), words);
-      // Otherwise, the patch would delete the value that this cluster has filled in.
+      const message = `The ${object.kind} ${manifestName(object)} would be refused here because of its ${without.field}, so we left that out.`;
+      this.note(manifest, manifest.lineOf(), message);
+      // Drop the field from the last applied manifest too, or the patch would delete this cluster's value.
       if (operation === 'update') this.adopt({ ...manifest, object: without.object });
       return this.write({ ...manifest, object: without.object }, operation, who, isDryRun);
     }
@@ -205,7 +228,7 @@ export class Sender {
     return answer;
   }
 
-  /** A chart's conversion webhook has no server here, so it would fail every object in another version. */
+  /** Turns off a CRD's conversion webhook if it has no server here, because every conversion would fail. */
   async #skipConversionWebhook(manifest: Manifest): Promise<void> {
     const { object } = manifest;
     if (
@@ -220,16 +243,19 @@ export class Sender {
       body: { spec: { conversion: { strategy: 'None', webhook: null } } },
     };
     await this.send(object, request, 'assumed', 'update');
-    const words = `The conversion webhook of ${manifestName(object)} doesn't run here, so its objects keep their fields in every version.`;
-    this.note(manifest, manifest.lineOf(), words);
+    const message = `The conversion webhook of ${manifestName(object)} doesn't run here, so its objects keep their fields in every version.`;
+    this.note(manifest, manifest.lineOf(), message);
   }
 
-  /** Stores the object without asking the rules. */
+  /** Creates or updates an object, bypassing the reader's rules. */
   store(manifest: Manifest, purpose: 'assumed' | 'policy'): Promise<Reply> {
     return this.write(manifest, this.stored(manifest) ? 'update' : 'create', purpose);
   }
 
-  /** Gives a stored object the status that it was pasted with, and returns whether it has that now. */
+  /**
+   * Writes the manifest's status to the stored object. Returns false if there's no status or the write
+   * failed.
+   */
   async storeStatus(manifest: Manifest): Promise<boolean> {
     const { object, status } = manifest;
     if (!isJsonObject(status) || Object.keys(status).length === 0) return false;
@@ -240,7 +266,7 @@ export class Sender {
       body: { status },
     };
     const { refusal } = await this.send(object, request, 'assumed', 'update');
-    // Without that subresource, the status was stored with the object.
+    // NotFound means that the kind has no status subresource, so the status was stored with the object.
     if (!refusal || refusal.reason === 'NotFound') return true;
     this.note(
       manifest,
@@ -251,19 +277,19 @@ export class Sender {
     return false;
   }
 
-  /** Stores an object that `manifest` needs, and says so. */
+  /** Stores a made-up object that `manifest` needs, and adds `explanation` as a note. */
   async assume(
     manifest: Manifest<unknown>,
     object: KubeObject,
-    words: string,
+    explanation: string,
     level?: NoteLevel,
   ): Promise<void> {
     const { refusal } = await this.store({ ...manifest, object }, 'assumed');
-    const message = refusal ? `${words} But that failed: ${refusal.message}` : words;
+    const message = refusal ? `${explanation} But that failed: ${refusal.message}` : explanation;
     this.note(manifest, manifest.lineOf(), message, refusal ? 'warning' : level);
   }
 
-  /** Deletes the object at once, without asking the rules. */
+  /** Deletes an object at once, bypassing the reader's rules. */
   async remove(manifest: Manifest): Promise<void> {
     const request = {
       method: 'DELETE',
@@ -273,22 +299,27 @@ export class Sender {
     await this.send(manifest.object, request, 'assumed', 'delete');
   }
 
-  /** From now on, sending this object again is an update. */
+  /**
+   * Records the manifest as the reader's last applied version, so that sending the object again is an update.
+   */
   adopt(manifest: Manifest): void {
-    this.#own.set(this.placeOf(manifest).path, manifest.object);
+    this.#lastApplied.set(this.placeOf(manifest).path, manifest.object);
   }
 
   print({ object }: Manifest, { operation, sent, refusal }: Reply): void {
     const type = this.typeOf(object) ?? { kind: object.kind, group: '' };
     const title = `${kindName(type)}/${manifestName(object)}`;
-    if (!refusal) this.output.push(`${title} ${pastOf[operation] ?? `${operation} allowed`}`);
+    if (!refusal) this.output.push(`${title} ${pastTense[operation] ?? `${operation} allowed`}`);
     else
       this.output.push(
         `${sent === undefined ? `${title} wasn't tested` : 'Error from server'}: ${refusal.message}`,
       );
   }
 
-  /** Makes this answer the object's result, and returns the id of that event. */
+  /**
+   * Emits an object's result as a `manifest.tried` event, and returns the event's ID. Also prints the result,
+   * unless the object was generated for a `workload`.
+   */
   report(manifest: Manifest, answer: Reply, workload?: number): number {
     const { object } = manifest;
     const { operation, sent, refusal } = answer;
@@ -309,7 +340,7 @@ export class Sender {
   }
 }
 
-const pastOf: Partial<Record<TrialRequest, string>> = {
+const pastTense: Partial<Record<TrialRequest, string>> = {
   create: 'created',
   update: 'configured',
   delete: 'deleted',
@@ -319,7 +350,7 @@ const pastOf: Partial<Record<TrialRequest, string>> = {
 export const manifestName = ({ metadata }: KubeObject): string =>
   metadata.name ?? metadata.generateName ?? '';
 
-/** The answer for an object that never gets to the API server. */
+/** Creates the reply for an object that couldn't be sent to the API server. */
 export const unsent = (operation: TrialRequest, message = ''): Reply => ({
   operation,
   refusal: { code: 400, message } as ApiStatus,
@@ -335,7 +366,10 @@ const impersonating = (request: ApiRequest, { user, groups = [], extra = {} }: S
   return { ...request, headers: { ...request.headers, ...headers }, repeatedHeaders };
 };
 
-/** A Pod can hardly be updated, so one that kubectl created, such as the book's nginx, doesn't count. */
+/**
+ * Returns the paths of the objects that the reader has created so far. Leaves out Pods from outside a trial,
+ * such as the book's nginx, because most of a Pod can't be updated.
+ */
 export function createdIn(trace: Trace): Map<string, undefined> {
   const paths = new Map<string, undefined>();
   for (const { actor, cause = 0, data } of trace.ofKind('request.sent')) {

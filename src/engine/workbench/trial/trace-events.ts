@@ -8,48 +8,51 @@ export interface TrialRule {
   readonly name: string;
   readonly isValidating: boolean;
   readonly isHook: boolean;
-  /** Such as `DELETE of pods, in namespaces with env=prod`. */
+  /** Describes the requests that the rule matches, such as `DELETE of pods, in namespaces with env=prod`. */
   readonly waitsFor: string;
-  /** The requests of `sendEach` that it names. */
+  /** The types of request that the rule matches and `sendEach` can send. */
   readonly requests: readonly TrialRequest[];
-  /** The subresources that it names, and that `sendEach` can't send, such as `status`. */
+  /** The subresources that the rule matches but `sendEach` can't send, such as `status`. */
   readonly otherRequests: readonly string[];
-  /** It matches requests that the cluster's own parts send all the time. */
+  /** Set if the rule matches requests that the cluster's components send all the time. */
   readonly busyWith?: 'pod updates' | 'every resource' | undefined;
-  /** Only a policy tells this before it runs. For a hook, see `isUser` in `admission.guessed`. */
+  /** Whether the rule's CEL mentions the user. A hook's reads only show at run time, as `Guess.isUser`. */
   readonly readsUser: boolean;
 }
 
-/** A value that the reader didn't supply. */
+/** A value that the trial had to assume, because the reader didn't supply it. */
 export interface Guess {
-  /** Such as `the labels of the namespace shop`. */
+  /** What was guessed, such as `the labels of the namespace shop`. */
   readonly about: string;
-  /** What to paste or type to settle it. */
+  /** What the reader can paste or type to supply the real value. */
   readonly advice: string;
-  /** How it could be wrong, such as "the namespace has `exempt`". */
+  /** How the guess could be wrong, such as "the namespace has `exempt`". */
   readonly unless: string;
-  /** It's a field of the request's `userInfo`. */
+  /** Whether the value is a field of the request's `userInfo`. */
   readonly isUser?: true;
 }
 
 /** The values in a request that the reader didn't supply. */
 export interface FilledIn {
-  /** Such as `the values of the PriorityClass high`. Code is in backquotes. */
+  /** A description of each value, such as `the values of the PriorityClass high`. Backticks mark code. */
   readonly values: readonly string[];
-  /** Where the request went, if its object names no namespace. */
+  /** The namespace that the request went to, if its object doesn't name one. */
   readonly namespace?: string;
 }
 
 export interface TrialEvents {
-  /** A rule read a guess, or a guess decided whether it ran. */
+  /** A rule read a guessed value, or such a value decided whether the rule ran. */
   'admission.guessed': Guess & {
     readonly request: number;
     readonly rule: string;
     readonly isValidating: boolean;
-    /** What the rule made of the guess. A change counts as `objected`. `missing` is an error, because the guess lacks a field. */
+    /**
+     * The rule's answer. A mutation counts as `objected`. `missing` means that it failed on a field that the
+     * guess lacks.
+     */
     readonly outcome: 'passed' | 'objected' | 'missing';
   };
-  /** A hook got these values. We can't tell whether its answer rests on them. */
+  /** A hook received these guessed values. We can't tell whether its answer depends on them. */
   'admission.filled': FilledIn & { readonly request: number };
   /** The rules are in place, and a file's objects are sent next. */
   'trial.started': {
@@ -63,7 +66,10 @@ export interface TrialEvents {
     readonly rule: string;
     /** The kinds of the objects that the rule ran on. */
     readonly kinds: readonly string[];
-    /** If the rule failed or had no effect: the fields that it read and no object has, such as `['spec', 'hostPID']`. */
+    /**
+     * The fields that the rule read but no object has, such as `['spec', 'hostPID']`. Only filled in if the
+     * rule failed or had no effect.
+     */
     readonly absent: readonly (readonly string[])[];
     /** The simulated time at which a hook first read `Date`, if it did. */
     readonly dateReadAt?: Micros;
@@ -73,25 +79,33 @@ export interface TrialEvents {
     readonly file: string;
     readonly line: number;
     readonly message: string;
-    /** Its objects were read, but the API server refused a part of a policy. */
+    /**
+     * Whether the file was parsed successfully, so the error is the API server's rejection of a part of a
+     * policy.
+     */
     readonly wasRead: boolean;
   };
-  /** This is the cause of the program's next request, which is about this object. */
+  /** The program is about to send a request for this object. This event is that request's cause. */
   'manifest.sent': {
     readonly object: KubeObject;
-    /** A policy's bindings and params count as `policy`. The rules don't see an `assumed` object, which the trial needs. */
+    /**
+     * Why it's sent: as a `policy`, binding or params, as an `assumed` prerequisite that bypasses the rules,
+     * or as an object under `trial`.
+     */
     readonly purpose: 'policy' | 'assumed' | 'trial';
   };
-  /** What became of an object. There's one for each line of the result. */
+  /** The result for one object. There's one such event for each row of the results. */
   'manifest.tried': {
     readonly object: KubeObject;
     readonly namespace: string;
     readonly operation: TrialRequest;
-    /** The id of the `manifest.sent` that counts. It's missing if the object couldn't be sent. */
+    /** The ID of the final attempt's `manifest.sent` event. Undefined if the object couldn't be sent. */
     readonly sent?: number;
-    /** Missing if admission let the request through. */
+    /** The error message. Undefined if the request was admitted. */
     readonly refusal?: string;
-    /** For a Job or a Pod that stands in for a controller's: the id of its workload's `manifest.tried`. */
+    /**
+     * The ID of the owner's `manifest.tried` event, if the trial sent this object on behalf of a controller.
+     */
     readonly workload?: number;
   };
   /** A warning about a line of a file, or what was assumed for it. */
@@ -100,9 +114,12 @@ export interface TrialEvents {
     readonly line: number;
     readonly message: string;
     readonly isWarning: boolean;
-    /** It only says how the trial was set up. Where that decides a result, the result names its guess. */
+    /**
+     * Whether the note only describes the trial's setup. A result that depends on the setup reports its own
+     * guess.
+     */
     readonly isAside?: true;
-    /** It's about a policy or a binding in an older version, which was read as `v1`. */
+    /** The policy or binding as it was pasted, if the note says that its older version was read as `v1`. */
     readonly pasted?: { readonly apiVersion: string; readonly kind: string; readonly name: string };
   };
 }

@@ -19,33 +19,36 @@ import { webhookAdvice } from './webhook-advice.ts';
 
 type Wanted = 'policies' | 'objects';
 
-/** Either kind of file can have both policies and other objects. `wanted` says what it must have. */
+/**
+ * Installs a file's policies, sends its other objects, and returns the text to print. Any file can contain
+ * both, and `wanted` says which it must contain.
+ */
 export async function tryFile(
   parts: TrialParts,
   transport: Transport,
   file: string,
   wanted: Wanted,
-  given: SendOptions = {},
+  sendOptions: SendOptions = {},
 ): Promise<string> {
-  const { request = 'create', groups = [], extra = {} } = given;
-  const user = given.user || (groups.length + Object.keys(extra).length > 0 ? 'kubernetes-admin' : '');
+  const { request = 'create', groups = [], extra = {} } = sendOptions;
+  const user = sendOptions.user || (groups.length + Object.keys(extra).length > 0 ? 'kubernetes-admin' : '');
   if (!TRIAL_REQUESTS.includes(request))
     throw new TypeError(
       `cluster.sendEach can't send '${request}'. Use one of these: ${TRIAL_REQUESTS.join(', ')}.`,
     );
   const sender = new Sender(parts, transport);
-  const guesses = new Guesses(parts, given);
+  const guesses = new Guesses(parts, sendOptions);
   const watch = new RuleWatch(parts.trace, guesses);
-  const closeAccess = openAccess(parts, user, (chain) => watch.watched(chain));
+  const removeBypasses = openAccess(parts, user, (chain) => watch.watched(chain));
   const { outages } = parts.sim;
   const before = outages.names;
-  // Starting the Pods would take several times as long as admitting them, so the scheduler waits. Objects that are only
-  // stored for another request must stay as they are, so then the controllers wait, too.
+  // Pause the scheduler, because starting Pods takes several times as long as admitting them. For requests
+  // other than `create`, also pause the controllers, so that the stored objects don't change.
   outages.set([...before, 'kube-scheduler', ...(request === 'create' ? [] : ['kube-controller-manager'])]);
   let wasRead = false;
   try {
     const manifests = manifestsIn(file, readFile(file));
-    // A hook is a rule too, so its program doesn't need a policy.
+    // A program with a hook may have an empty policy file.
     if (wanted === 'policies' && manifests.length === 0 && rulesOf(parts).some(({ isHook }) => isHook))
       return '';
     check(file, wanted, manifests);
@@ -61,7 +64,7 @@ export async function tryFile(
     throw error;
   } finally {
     outages.set(before);
-    closeAccess();
+    removeBypasses();
   }
 }
 
@@ -70,8 +73,8 @@ function check(file: string, wanted: Wanted, manifests: readonly Manifest[]): vo
   if (wanted === 'policies' && !manifests.some(isPolicy)) {
     const webhooks = manifests.find(({ object }) => isWebhookConfiguration(object));
     if (webhooks) throw errorIn(webhooks, 'kind', webhookAdvice(webhooks.object.kind));
-    const words = `${file} has no ValidatingAdmissionPolicy or MutatingAdmissionPolicy. Paste one here.`;
-    throw new FileError(file, 1, words);
+    const message = `${file} has no ValidatingAdmissionPolicy or MutatingAdmissionPolicy. Paste one here.`;
+    throw new FileError(file, 1, message);
   }
   if (manifests.length === 0) throw new FileError(file, 1, `${file} has no objects. Paste a manifest here.`);
 }
@@ -87,13 +90,13 @@ async function run(
   const { request = 'create' } = trial.options;
   const objects = await installPolicies(sender, assumptions, manifests);
   if (wanted === 'objects' && objects.length === 0) {
-    const words =
+    const message =
       "This file has a policy, but no objects to try it on. Add some below a line with ---, or paste the policy into step 9's policy.yaml.";
-    sender.note({ file }, 1, words, 'warning');
+    sender.note({ file }, 1, message, 'warning');
   } else if (wanted === 'objects')
     for (const policy of manifests.filter(isPolicy)) {
-      const words = `${manifestName(policy.object)} in ${file} is a policy, so it runs as one of your rules and isn't tested itself.`;
-      sender.note(policy, policy.lineOf(), words);
+      const message = `${manifestName(policy.object)} in ${file} is a policy, so it runs as one of your rules and isn't tested itself.`;
+      sender.note(policy, policy.lineOf(), message);
     }
   const rules = rulesOf(sender.parts);
   watch.reads = rules.map((rule) => new RuleReads(rule));

@@ -1,4 +1,7 @@
-/** Finds the reads that aren't in the trace: a hook's reads of the user, and those of a policy that read too much to record. */
+/**
+ * Finds the field reads that the trace doesn't record: a hook's reads of `userInfo`, and the reads of a
+ * policy that exceeded the recording limit.
+ */
 import type { KubeObject } from '../../api/object.ts';
 import type { AdmissionRequest } from '../../apiserver/admission/hooks.ts';
 import type { FieldRead } from '../../apiserver/trace-events.ts';
@@ -21,15 +24,18 @@ const PATHS_BY_WORD: readonly (readonly [word: RegExp, path: string])[] = [
   [/params/, 'params.spec'],
 ];
 
-/** The guesses that a policy may read, by the words in its expressions. */
+/** Estimates which assumed fields a policy reads, from keywords in its expressions. */
 export const likelyReads = ({ source }: Rule): FieldRead[] =>
   PATHS_BY_WORD.flatMap(([word, path]) => (word.test(source) ? { path: path.split('.') } : []));
 
-/** What the hooks read of one request's user. */
+/** Records which fields of `userInfo` each hook reads during one request. */
 export class HookReads {
   readonly #reads = new Map<string, Set<string>>();
 
-  /** The same review, which records those reads. It uses getters, because `structuredClone` refuses a Proxy. */
+  /**
+   * Returns a copy of the review that records reads of `userInfo`. Uses getters, because `structuredClone`
+   * rejects a Proxy.
+   */
   watched(hook: string, review: Review): Review {
     const reads = this.#reads.get(hook) ?? new Set();
     this.#reads.set(hook, reads);

@@ -1,6 +1,6 @@
 /**
- * Records each guess that a rule's answer rests on: the rule read it, or it decided whether the rule ran.
- * explain/questions/admission-guesses.ts decides what that means for the request's result.
+ * Records each guess (a value that the reader didn't supply) that an admission rule read, or that decided
+ * whether it ran. explain/questions/admission-guesses.ts decides what that means for the request's result.
  */
 import type { WatchedContext } from '../../apiserver/admission/hook-call.ts';
 import type { RequestContext } from '../../apiserver/request/request-context.ts';
@@ -20,7 +20,7 @@ import { HookReads, likelyReads } from './unseen-reads.ts';
 
 type GuessOutcome = EventData['admission.guessed']['outcome'];
 
-/** One request's way through either mutating or validating admission. */
+/** What happened to one request in one phase of admission, mutating or validating. */
 interface Phase {
   readonly attributes: AdmissionAttributes;
   readonly context: AdmissionContext;
@@ -30,9 +30,9 @@ interface Phase {
 }
 
 export class RuleWatch {
-  /** One for each of the reader's rules. */
+  /** The recorded reads for each of the reader's rules. */
   reads: readonly RuleReads[] = [];
-  /** One line for each guess that counted. */
+  /** The lines to print, one for each guess that affected a rule. */
   readonly notes = new Set<string>();
   readonly #trace: Trace;
   readonly #guesses: Guesses;
@@ -42,7 +42,7 @@ export class RuleWatch {
     this.#guesses = guesses;
   }
 
-  /** The same chain, which also emits `admission.guessed` and `admission.filled`. */
+  /** Wraps an admission chain, so that it also emits `admission.guessed` and `admission.filled`. */
   watched(chain: AdmissionChain): AdmissionChain {
     const watch =
       <T>(
@@ -51,10 +51,10 @@ export class RuleWatch {
       ) =>
       async (attributes: AdmissionAttributes, context: WatchedContext): Promise<T> => {
         const start = this.#trace.events.length;
-        const own = this.reads.filter(({ rule }) => rule.isValidating === isValidating);
+        const phaseReads = this.reads.filter(({ rule }) => rule.isValidating === isValidating);
         const hookReads = new HookReads();
         context.watchReview = (hook, review) => {
-          const reads = own.find(({ rule }) => rule.name === hook);
+          const reads = phaseReads.find(({ rule }) => rule.name === hook);
           return hookReads.watched(hook, reads?.watched(review) ?? review);
         };
         if (!isValidating) this.#guesses.see(attributes);
@@ -68,7 +68,7 @@ export class RuleWatch {
           const events = this.#trace.events.slice(start).filter(({ data }) => Object(data).request === id);
           const phase = { attributes, context, events, hookReads, isRefused };
           const objects = [attributes.object ?? [], attributes.oldObject ?? []].flat();
-          for (const reads of own) {
+          for (const reads of phaseReads) {
             const { rule } = reads;
             const answers = rule.isHook ? hookAnswers(rule, phase) : policyAnswers(rule, events);
             reads.add(objects, answers);
@@ -90,7 +90,8 @@ export class RuleWatch {
   #check(rule: Rule, answers: readonly RuleAnswer[], phase: Phase): void {
     const { attributes, context, events, isRefused } = phase;
     const { skipped, matched } = selectorGuesses(rule, attributes, context, this.#guesses, events);
-    // A mutation that comes after a refusal couldn't have prevented it.
+    // Ignore a skipped mutating rule if this phase rejected the request, which a later mutation couldn't
+    // prevent.
     if (skipped && (rule.isValidating || !isRefused)) this.#record(rule, skipped, 'passed', phase);
     if (matched && answers.some(({ hasActed }) => hasActed)) this.#record(rule, matched, 'objected', phase);
     for (const { reads, hasActed, missingKey } of answers)
@@ -140,11 +141,11 @@ const policyAnswers = (rule: Rule, events: readonly TraceEvent[]): RuleAnswer[] 
   });
 
 function hookAnswers(rule: Rule, { events, hookReads }: Phase): RuleAnswer[] {
-  const own = events.filter(({ data }) => Object(data).hook === rule.name);
-  if (own.length === 0) return [];
-  const hasActed = own.some(({ kind, data }) =>
+  const hookEvents = events.filter(({ data }) => Object(data).hook === rule.name);
+  if (hookEvents.length === 0) return [];
+  const hasActed = hookEvents.some(({ kind, data }) =>
     kind === 'admission.validated' ? !data.allowed : /^(?:admission\.|hook\.remarked)/.test(kind),
   );
-  const hasFailed = own.some(({ kind }) => kind === 'admission.failed');
+  const hasFailed = hookEvents.some(({ kind }) => kind === 'admission.failed');
   return [{ reads: hookReads.of(rule), hasActed, hasFailed, missingKey: hasFailed ? 'extra' : undefined }];
 }

@@ -5,10 +5,13 @@
 import { isJsonObject } from '../../api/object.ts';
 import { DRAFT } from '../../apiserver/admission/patched.ts';
 
-/** JavaScript itself looks for these. */
+/** Keys that `JSON.stringify` and `await` look for, which don't count as the hook's reads. */
 const PROBES = ['toJSON', 'then'];
 
-/** One field of all the objects that a hook gets, such as `metadata.labels`. A list's items share the list's field. */
+/**
+ * Watches one field path, such as `metadata.labels`, in all objects that a hook gets. List items share their
+ * list's path.
+ */
 export class WatchedField {
   readonly #keys: readonly string[];
   readonly #onMiss: (keys: readonly string[]) => void;
@@ -30,7 +33,10 @@ export class WatchedField {
     this.#prototype = new Proxy({}, { has, get });
   }
 
-  /** @param isDraft the copy is writable, even if the value is frozen */
+  /**
+   * Returns a deep copy that reports reads of missing fields. It's frozen like the original, unless `isDraft`
+   * is set.
+   */
   copy<T>(value: T, isDraft = false): T {
     let copy: unknown = value;
     if (Array.isArray(value)) copy = value.map((item) => this.copy(item, isDraft));

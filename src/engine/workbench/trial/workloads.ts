@@ -27,7 +27,7 @@ const controllerOf = ({ apiVersion, kind }: KubeObject): string | undefined =>
 
 export const asController = (name: string): Who => ({ user: `system:serviceaccount:kube-system:${name}` });
 
-/** Undefined if the object isn't a workload. */
+/** Returns a workload's Pod template, or undefined if the object isn't a workload. */
 export function templateOf(object: KubeObject): Template | undefined {
   const { spec } = Object(object);
   return controllerOf(object) ? (spec?.jobTemplate?.spec ?? spec)?.template : undefined;
@@ -44,8 +44,13 @@ export interface Dependent {
 /** Stands in for a template's hash, and for the random part of a name. */
 const suffixOf = ({ metadata }: KubeObject): string => metadata.uid?.slice(0, 5) ?? '';
 
-/** @param suffix what the name adds to its owner's */
-function ownedBy(owner: KubeObject, type: string, suffix: string, fields: Template | object): KubeObject {
+/** Builds an object that `owner` controls, named `<owner>-<suffix>`. `type` looks like `batch/v1 Job`. */
+function buildOwnedObject(
+  owner: KubeObject,
+  type: string,
+  suffix: string,
+  fields: Template | object,
+): KubeObject {
   const [apiVersion = '', kind = ''] = type.split(' ');
   const { name, namespace = '' } = owner.metadata;
   const metadata = {
@@ -57,15 +62,15 @@ function ownedBy(owner: KubeObject, type: string, suffix: string, fields: Templa
   return { apiVersion, kind, ...fields, metadata };
 }
 
-/** Like `kubectl create job --from`. */
+/** Builds a Job from a CronJob, like `kubectl create job --from`. */
 export const jobOf = (cronJob: KubeObject, suffix = `${cronJob.metadata.generation}`): KubeObject =>
-  ownedBy(cronJob, 'batch/v1 Job', suffix, (cronJob as CronJob).spec?.jobTemplate ?? {});
+  buildOwnedObject(cronJob, 'batch/v1 Job', suffix, (cronJob as CronJob).spec?.jobTemplate ?? {});
 
 function replicaSetOf(deployment: KubeObject): KubeObject {
   const { replicas, selector, template } = Object(deployment).spec;
   const hash = { 'pod-template-hash': suffixOf(deployment) };
   const labels = { ...template.metadata?.labels, ...hash };
-  return ownedBy(deployment, 'apps/v1 ReplicaSet', suffixOf(deployment), {
+  return buildOwnedObject(deployment, 'apps/v1 ReplicaSet', suffixOf(deployment), {
     metadata: { labels, annotations: deployment.metadata.annotations },
     spec: {
       replicas,
@@ -75,7 +80,7 @@ function replicaSetOf(deployment: KubeObject): KubeObject {
   });
 }
 
-/** What's between a workload and its Pods, if anything. */
+/** Builds a Deployment's ReplicaSet or a CronJob's Job. Other workloads own their Pods directly. */
 function intermediateOf(workload: KubeObject): Dependent | undefined {
   if (workload.kind === 'Deployment')
     return { object: replicaSetOf(workload), creator: asController('deployment-controller') };
@@ -89,7 +94,7 @@ export function podOf(workload: KubeObject): KubeObject {
   const suffix = suffixOf(workload);
   const { name, namespace = '', uid = '' } = workload.metadata;
   const between = intermediateOf(workload)?.object;
-  // An owner reference needs a uid, and a stand-in has none.
+  // An owner reference needs a UID. The ReplicaSet or Job isn't stored, so it borrows the workload's.
   const owner = between ? { ...between, metadata: { ...between.metadata, uid } } : workload;
   let pod = controlledPod(Object(templateOf(owner)), owner);
   if (workload.kind === 'DaemonSet') pod = daemonPod(workload as DaemonSet, 'node-1', suffix);
@@ -103,7 +108,7 @@ const ephemeralClaimsOf = (pod: KubeObject, uid = ''): Dependent[] =>
     const owner = { ...pod, metadata: { ...pod.metadata, uid } };
     const template = Object(ephemeral).volumeClaimTemplate;
     if (!template) return [];
-    const object = ownedBy(owner, 'v1 PersistentVolumeClaim', name, template);
+    const object = buildOwnedObject(owner, 'v1 PersistentVolumeClaim', name, template);
     return { object, creator: asController('ephemeral-volume-controller') };
   });
 
@@ -114,7 +119,7 @@ function revisionOf(workload: KubeObject): KubeObject {
     data: { spec: { template } },
     revision: 1,
   };
-  return ownedBy(workload, 'apps/v1 ControllerRevision', suffixOf(workload), fields);
+  return buildOwnedObject(workload, 'apps/v1 ControllerRevision', suffixOf(workload), fields);
 }
 
 function endpointSliceOf(service: KubeObject): KubeObject {
@@ -124,10 +129,13 @@ function endpointSliceOf(service: KubeObject): KubeObject {
     'endpointslice.kubernetes.io/managed-by': 'endpointslice-controller.k8s.io',
   };
   const fields = { metadata: { labels }, addressType: 'IPv4', endpoints: [] };
-  return ownedBy(service, 'discovery.k8s.io/v1 EndpointSlice', suffixOf(service), fields);
+  return buildOwnedObject(service, 'discovery.k8s.io/v1 EndpointSlice', suffixOf(service), fields);
 }
 
-/** What controllers make for a stored object, in their order. Of a workload's Pods, there's one. */
+/**
+ * Builds the objects that controllers would create for a stored object, in order. A workload gets just one
+ * Pod.
+ */
 export function dependentsOf(stored: KubeObject): Dependent[] {
   const { apiVersion, kind, metadata } = stored;
   if (apiVersion === 'v1' && kind === 'Pod') return ephemeralClaimsOf(stored, metadata.uid);
@@ -135,7 +143,7 @@ export function dependentsOf(stored: KubeObject): Dependent[] {
     return [{ object: endpointSliceOf(stored), creator: asController('endpointslice-controller') }];
   if (!templateOf(stored)) return [];
   const pod = podOf(stored);
-  const made = [
+  const objects = [
     ...(kind === 'StatefulSet' || kind === 'DaemonSet' ? [revisionOf(stored)] : []),
     ...(kind === 'StatefulSet' ? claimsOf(Object(stored), 0) : []),
     pod,
@@ -143,7 +151,7 @@ export function dependentsOf(stored: KubeObject): Dependent[] {
   const creator = asController(controllerOf(stored) ?? '');
   return [
     intermediateOf(stored) ?? [],
-    made.map((object) => ({ object, creator })),
+    objects.map((object) => ({ object, creator })),
     ephemeralClaimsOf(pod, metadata.uid),
   ].flat();
 }
