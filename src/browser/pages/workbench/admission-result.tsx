@@ -1,4 +1,4 @@
-/** The words above the table on the Mutate and Validate workbenches. */
+/** The summary above the table of results on the Mutate and Validate workbenches. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import { isObjection } from '../../../explain/questions/rule-verdicts.ts';
@@ -30,9 +30,9 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
       {alarm && outcome.groups.some(isObjection) && <p>{headlineFor(outcome)}</p>}
       {asides.length > 0 && <p>{withCode(asides.join(' '))}</p>}
       <p class="caveat">
-        {progressOf(table, startups) ?? (
+        {renderProgress(table, startups) ?? (
           <>
-            {withCode(caveatOf(table, startups, alarm !== undefined))} {paste}
+            {withCode(describeCaveat(table, startups, alarm !== undefined))} {paste}
           </>
         )}
       </p>
@@ -42,7 +42,7 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
 
 const NO_ERROR = 'The API server accepts the change, so `kubectl apply` shows no error.';
 
-function caveatOf(table: Table, startups: Startups, hasAlarm: boolean): string {
+function describeCaveat(table: Table, startups: Startups, hasAlarm: boolean): string {
   const checked = checkedWords(table, startups);
   if (hasAlarm) return [NO_ERROR, ...checked].join(' ');
   if (startups.results.size > 0) return checked.join(' ');
@@ -50,8 +50,11 @@ function caveatOf(table: Table, startups: Startups, hasAlarm: boolean): string {
   return [sent, 'Select one for details.', ...checked].join(' ');
 }
 
-/** Undefined once all changed Pods have been checked. */
-function progressOf(table: Table, startups: Startups): ComponentChildren {
+/**
+ * Renders the progress of the check that the changed Pods still run. Returns undefined once all have been
+ * checked.
+ */
+function renderProgress(table: Table, startups: Startups): ComponentChildren {
   const { status, results, checkAll } = startups;
   const left = uncheckedIn(table, startups);
   const total = count(results.size + left, 'changed Pod');
@@ -70,7 +73,7 @@ function progressOf(table: Table, startups: Startups): ComponentChildren {
       <button
         type="button"
         onClick={({ currentTarget }) => {
-          // The button goes away.
+          // This button is about to be removed, so move the focus to the result.
           currentTarget.closest<HTMLElement>('#picture')?.focus({ preventScroll: true });
           checkAll();
         }}

@@ -1,4 +1,4 @@
-/** The button that opens a workbench's calls and logs. */
+/** The button that toggles the panel with each call to the reader's plugin or hook, and its logs. */
 import type { VNode } from 'preact';
 import type { Cell } from '../../widgets/cell/cell.ts';
 

@@ -1,4 +1,4 @@
-/** Puts a starter into a workbench's card. */
+/** Loads a starter (an example plugin, hook or policy to build on) into a workbench's card. */
 
 import { fileIn, isYaml } from '../../../runtime/card-text.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
@@ -7,23 +7,27 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Starter } from '../../widgets/cell/source.ts';
 import { readersFiles, withStarter } from './files/with-rule.ts';
 
-/** A program in one file has no place for a starter's file, so the card asks before it replaces that program. */
+/**
+ * Applies a starter. If the reader's rule is inside their main program, the starter has to replace that whole
+ * program, so a notice asks first.
+ */
 export async function chooseStarter(cell: Cell, starter: Starter): Promise<void> {
   const [closeUp] = await Promise.all([loadCloseUpOf(cell.source.key), cell.keep()]);
   const book = { ...cell.source, places: closeUp?.settings };
-  const take = async (): Promise<void> => {
+  const applyStarter = async (): Promise<void> => {
     cell.notices.show('starter', undefined);
     const before = cell.text.peek();
     await cell.write(withStarter(before, book, starter), 'solution');
     cell.tabs.pick(starter.tab);
-    tellOfResetTabs(cell, starter, before);
+    warnAboutResetTabs(cell, starter, before);
   };
   const { kind } = parseCard(cell.text.peek());
-  if (kind === 'rule') return take();
+  if (kind === 'rule') return applyStarter();
   const replace = (): void => {
-    // Undo skips earlier starters, and doesn't know a text that's only in a link.
+    // Save the current text as typed, so that Undo returns to it. Undo skips starters and unsaved text from a
+    // link.
     cell.draft.write(cell.text.peek(), 'typed');
-    void take();
+    void applyStarter();
   };
   const yaml = isYaml(starter.tab) ? ` and ${starter.tab}. Your other YAML stays` : '. Your YAML stays';
   cell.notices.show('starter', {
@@ -33,8 +37,10 @@ export async function chooseStarter(cell: Cell, starter: Starter): Promise<void>
   });
 }
 
-/** The reader sees the starter's own tab change, but not the others. */
-function tellOfResetTabs(cell: Cell, { title, tab }: Starter, before: string): void {
+/**
+ * Warns if the starter also reset other tabs that the reader had edited, since only its own tab is visible.
+ */
+function warnAboutResetTabs(cell: Cell, { title, tab }: Starter, before: string): void {
   const after = cell.text.peek();
   const reset = Object.keys(readersFiles(before, cell.source)).filter(
     (name) => name !== tab && fileIn(after, name) !== fileIn(before, name),

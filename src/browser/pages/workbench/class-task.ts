@@ -1,5 +1,5 @@
 import { type Signal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 
-/** What a class shows on a workbench, in place of the goal for people who read alone. */
+/** The instructor's task during a class. A workbench shows it instead of its usual goal. */
 export const classTask: Signal<ComponentChildren> = signal(undefined);

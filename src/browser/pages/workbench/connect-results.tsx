@@ -1,4 +1,4 @@
-/** Connects a workbench's card to its picture and its report. The page has one run, which is the card's. */
+/** Connects a workbench's card to the views of its run: the result picture and the list of problems. */
 import { computed, effect } from '@preact/signals';
 import type { VNode } from 'preact';
 import { nameOf } from '../../../explain/questions/run.ts';
@@ -33,11 +33,11 @@ export async function connectResults(element: CellElement): Promise<void> {
   const built: { scene: Scene; outputs: Output[] } = JSON.parse(element.dataset['built'] ?? '');
   const closeUp = await loadCloseUpOf(source.key);
   if (!closeUp) return;
-  // Only the lesson has a control for the favorite node.
+  // Don't highlight the `favorite` setting in the code, because only the lesson has a control for it.
   cell.extensions.add({ controls: new CardControls(closeUp.settings, ['favorite']) });
-  const warm = whileReading().then(() => warmProgram(cell));
+  const programWarmedUp = whileReading().then(() => warmProgram(cell));
   void whileReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
-  const state = new CloseUpState(withReport(closeUp), built.scene, store, programOf(cell, warm));
+  const state = new CloseUpState(withReport(closeUp), built.scene, store, programOf(cell, programWarmedUp));
   const playback = createPlayback(
     closeUp,
     goodScene(state, () => firstError(store.run.value) !== undefined),
@@ -45,7 +45,7 @@ export async function connectResults(element: CellElement): Promise<void> {
   const { clock } = playback;
   const status = runStatusOf(cell, workbench, state, playback.scene);
 
-  // A table has no clock, and the first picture is the build's result.
+  // Skip the animation for the prerendered first result, for tables, and while days are still being computed.
   clock.seek(clock.end.peek());
   playback.scene.subscribe(
     (scene) => (busyDayIn(scene).table || state.isFillingIn.peek()) && clock.seek(clock.end.peek()),
@@ -65,11 +65,11 @@ export async function connectResults(element: CellElement): Promise<void> {
   prepareProgram(cell);
   connectSampleWebhook(cell, closeUp.settings);
   repeatEarlyPresses(clock);
-  void warm.then(() => store.runtimes.warmParser()).catch(console.warn);
+  void programWarmedUp.then(() => store.runtimes.warmParser()).catch(console.warn);
   await runSavedProgram(cell);
 }
 
-/** After an error, the card's result leaves out what was printed later. */
+/** Returns all outputs of the card's last run. The card's own result omits those that came after an error. */
 function allOutputs({ runs, store }: Cell): readonly Output[] | undefined {
   const result = runs.result.value;
   const run = store.latest.peek();

@@ -1,4 +1,7 @@
-/** Adapts a workbench's card. The card has the code and buttons, and its results are in views of their own. */
+/**
+ * Sets up the card on a workbench page. It only shows the code and buttons, and separate views show the
+ * results.
+ */
 
 import type { VNode } from 'preact';
 import { whileOpening } from '../../base/dom/opening.ts';

@@ -1,4 +1,7 @@
-/** A menu on a workbench. Pressing one of its own buttons closes it, but using a control inside doesn't. */
+/**
+ * A dropdown menu on a workbench. Pressing a top-level button in it closes it, but using a nested control
+ * doesn't.
+ */
 import type { ComponentChildren, RenderableProps, VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
 import { closeWhenLeft } from '../../base/dom/close-when-left.ts';

@@ -1,4 +1,7 @@
-/** The words at the top of a workbench's result: the outcome, a line for each gain or harm, and one caveat. */
+/**
+ * The summary at the top of a workbench's result: a headline, a line for each improvement or regression, and
+ * a caveat.
+ */
 import type { ComponentChildren, RenderableProps, VNode } from 'preact';
 
 interface Props {
@@ -6,7 +9,7 @@ interface Props {
   readonly caveat?: ComponentChildren;
 }
 
-/** Each child is a `<p>`, in which a button looks like a link. */
+/** Renders the summary. Each child should be a `<p>`. Buttons inside are styled as links. */
 export const Finding = ({ headline, caveat, children }: RenderableProps<Props>): VNode => (
   <>
     <h2>{headline}</h2>
@@ -17,9 +20,9 @@ export const Finding = ({ headline, caveat, children }: RenderableProps<Props>):
 
 export const Gain = ({ children }: RenderableProps<object>): VNode => <b class="gain">{children}</b>;
 
-/** Only for what the reader's rule caused. */
+/** Highlights a regression in red. Only use it for problems that the reader's rule caused. */
 export const Harm = ({ children }: RenderableProps<object>): VNode => <b class="harm">{children}</b>;
 
 /** Formats the parts in backquotes as code. */
-export const withCode = (words: string): ComponentChildren =>
-  words.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part));
+export const withCode = (text: string): ComponentChildren =>
+  text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part));

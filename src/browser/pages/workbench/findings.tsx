@@ -1,4 +1,7 @@
-/** A workbench's result: the finding, the three dots, the picture, and the goal. The build draws it too. */
+/**
+ * Renders a workbench's result: the summary, the options menu, the picture and the goal. The build also
+ * prerenders it.
+ */
 import type { ComponentChildren, VNode } from 'preact';
 import type { Workbench } from '../../../explain/workbenches.ts';
 import { useLasting } from '../../base/dom/use-lasting.ts';
@@ -23,20 +26,20 @@ import { busyDayIn } from './words.ts';
 
 interface Props extends FrameProps {
   readonly workbench: Workbench;
-  /** The text whose settings the controls show. It differs from `program` while it waits for Run. */
+  /** The program whose settings the controls show. It differs from `program` until the reader has run it. */
   readonly controlled?: string;
-  /** Takes the finding's place, once the reader has stopped typing. */
+  /** An error to show instead of the summary. It's only set once the reader has paused typing. */
   readonly trouble?: { readonly headline: string } | undefined;
-  /** The editor's code has failed, so the scene is from the last run that worked. */
+  /** Whether the editor's code has failed, so that `scene` is from the last run that worked. */
   readonly isOld?: boolean;
-  /** Only the scene is left of that run, so no other day can be drawn. */
+  /** Whether the run behind `scene` has been discarded, so that no other day can be selected. */
   readonly isFrozen?: boolean;
-  /** The scene is from a run that has ended without errors. */
+  /** Whether `scene` is from a run that ended without errors, so that it can be checked against the goal. */
   readonly isJudged?: boolean;
-  /** The code is someone else's, so the picture isn't about it yet. */
+  /** Whether the editor has code that won't run until the reader presses Run, such as code from a link. */
   readonly waitsForRun?: boolean;
   readonly reachedGoals?: readonly boolean[];
-  /** A class's task, which leads the result and hides the goal. */
+  /** The instructor's task during a class. It's shown above the result, and hides the goal. */
   readonly task?: ComponentChildren;
   readonly starters?: readonly Starter[] | undefined;
   readonly onStart?: (starter: Starter) => void;
@@ -44,13 +47,15 @@ interface Props extends FrameProps {
   readonly onAddFigure?: (() => void) | undefined;
 }
 
-/** The book's own 30 days usually take less, so typing doesn't make the result flicker. */
+/**
+ * The delay before a result is marked as running or stale. Most runs are faster, so typing causes no flicker.
+ */
 const WAITING_MS = 700;
 
 export function Findings(props: Props): VNode {
   const { workbench, closeUp, scene, clock, program, original, label, trouble, stop, actions } = props;
   const isSlow = useLasting(props.isPending === true, WAITING_MS);
-  // Half-typed code fails all the time.
+  // Delay marking the result as stale, because half-typed code fails all the time.
   const isOld = useLasting(props.isOld === true, WAITING_MS) || (props.isOld && trouble !== undefined);
   const isWaiting = isSlow && !(stop && isPartial(scene));
   const { day, report, table } = busyDayIn(scene);
@@ -65,7 +70,7 @@ export function Findings(props: Props): VNode {
         data-failed={trouble && ''}
         data-old={isWaiting || (isOld && !trouble) || undefined}
       >
-        <Words {...props} />
+        <Summary {...props} />
       </div>
       <Options {...props} />
       {program === original && starters}
@@ -121,7 +126,7 @@ function isPartial(scene: Scene): boolean {
   return day !== undefined && day.repeats === undefined;
 }
 
-function Words(props: Props): VNode {
+function Summary(props: Props): VNode {
   const { workbench, scene, trouble, actions } = props;
   const { day, report, table } = busyDayIn(scene);
   if (props.waitsForRun) return <Finding headline="This code hasn’t run yet. Read it, and press Run." />;
@@ -132,14 +137,14 @@ function Words(props: Props): VNode {
         caveat={props.isOld && day?.hasMovedPods && `Before that: ${report?.headline}`}
       />
     );
-  if (table) return <AdmissionFinding table={table} paste={<Paste {...props} />} />;
+  if (table) return <AdmissionFinding table={table} paste={<PasteButton {...props} />} />;
   if (day && report)
-    return <DaysFinding day={day} report={report} pick={actions?.pick} paste={<Paste {...props} />} />;
+    return <DaysFinding day={day} report={report} pick={actions?.pick} paste={<PasteButton {...props} />} />;
   const lack = workbench.kind === 'scheduling' ? 'compares no schedulers' : 'sends no objects to your rule';
   return <Finding headline={`This program ${lack}.`} />;
 }
 
-function Paste({ workbench: { kind }, onEdit }: Props): VNode {
+function PasteButton({ workbench: { kind }, onEdit }: Props): VNode {
   return (
     <button type="button" onClick={() => onEdit?.(kind === 'scheduling' ? 'cluster.yaml' : 'objects.yaml')}>
       Paste your {kind === 'scheduling' ? 'cluster' : 'manifests'}

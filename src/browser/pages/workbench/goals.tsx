@@ -1,4 +1,7 @@
-/** A workbench's goals, one at a time. It opens on the first one that the reader hasn't reached. */
+/**
+ * Shows a workbench's goals one at a time, starting with the one after the hardest that the reader has
+ * reached.
+ */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Goal } from '../../pictures/close-ups/close-up.ts';
@@ -18,7 +21,7 @@ export function Goals({ goals, scene, reached = [], isAttempt, isJudged }: Props
   const last = goals.length - 1;
   const [opening] = useState(() => Math.min(last, reached.lastIndexOf(true) + 1));
   const [chosen, choose] = useState<number>();
-  // A rule that meets the last goal has met the easier ones on the way.
+  // Jump to the last goal if the run meets it, because that implies the easier ones.
   const index = chosen ?? (isJudged && meetsGoal(goals[last], scene) ? last : opening);
   const next = index < last ? index + 1 : 0;
   return (

@@ -1,4 +1,7 @@
-/** Which run a workbench draws: the last one that worked. A run's first days only appear if the others take long. */
+/**
+ * Chooses the scene that a workbench draws: that of the last run that worked. A comparison's partial results
+ * only appear if it takes longer than `SLOW_DAYS_MS`.
+ */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
@@ -6,7 +9,9 @@ import { busyDayIn } from './words.ts';
 
 export const SLOW_DAYS_MS = 2_000;
 
-/** @param hasError whether the run in the state's scene has an error */
+/**
+ * Returns a signal with the scene to draw. `hasError` says whether the run behind `state.scene` has an error.
+ */
 export function goodScene(
   state: Pick<CloseUpState, 'scene' | 'isFillingIn'>,
   hasError: () => boolean,

@@ -1,4 +1,7 @@
-/** The headline for a run in which a hook failed. While the reader types, the table may still show an older run. */
+/**
+ * Builds the headline for a run in which an admission hook failed. It uses the run itself, because the table
+ * on screen may still be from an older one.
+ */
 import { admissionsOf } from '../../../explain/questions/admission.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isBooksObject } from '../../pictures/close-ups/steps/admission/book-objects.ts';
@@ -6,7 +9,9 @@ import { headlineFor } from '../../pictures/close-ups/steps/admission/outcome-wo
 import { byTitle, tableOf } from '../../pictures/close-ups/steps/admission/rows.ts';
 import type { PageRun } from '../../state/run/run.ts';
 
-/** Undefined if the program itself failed, or if no hook did. */
+/**
+ * Returns the headline, and hints about the cause. Undefined if no hook failed, or if the whole program did.
+ */
 export function hookFailureIn(run: PageRun | undefined): { headline: string; clues: string } | undefined {
   if (run?.status !== 'done' || ofKind(run.events, 'admission.failed').length === 0) return undefined;
   const { outcome, reads } = tableOf(run, byTitle(admissionsOf(run, isBooksObject)), '');

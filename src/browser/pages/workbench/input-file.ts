@@ -1,26 +1,31 @@
-/** The file that a workbench's rule is tried on. */
+/**
+ * Identifies the YAML file that a workbench tests the reader's rule on, such as cluster.yaml or objects.yaml.
+ */
 import { fileIn } from '../../../runtime/card-text.ts';
 
-const READS = /(?:\bcluster:\s*readFile|\.sendEach)\(\s*['"`]([\w.-]+)/;
+const INPUT_FILE_CALL = /(?:\bcluster:\s*readFile|\.sendEach)\(\s*['"`]([\w.-]+)/;
 
-/** In a class, the program may read another cluster. */
+/** Returns the name of the input file that the program reads. In a class, that may not be the default one. */
 export const fileTriedOn = (text: string): string =>
-  READS.exec(fileIn(text) ?? '')?.[1] ??
+  INPUT_FILE_CALL.exec(fileIn(text) ?? '')?.[1] ??
   (fileIn(text, 'objects.yaml') === undefined ? 'cluster.yaml' : 'objects.yaml');
 
-/** Comments and empty lines don't count. */
+/** Whether the input file is still the book's, ignoring comment lines and empty lines. */
 export function hasBooksInput(text: string, original: string): boolean {
   const file = fileTriedOn(text);
   const contentIn = (card: string): string | undefined =>
     fileIn(card, file)
       ?.replace(/^\s*(?:#.*)?(?:\n|$)/gm, '')
       .trimEnd();
-  const own = contentIn(text);
-  const books = contentIn(original);
-  return own === books || (books !== undefined && own === withOldSamples(books));
+  const current = contentIn(text);
+  const bookContent = contentIn(original);
+  return current === bookContent || (bookContent !== undefined && current === withOldSamples(bookContent));
 }
 
-/** Saved work may have these versions of the Pods `digest`, `no-labels` and `has-sidecar`. */
+/**
+ * Rewrites the sample Pods `digest`, `no-labels` and `has-sidecar` to the older versions that saved work may
+ * have.
+ */
 const withOldSamples = (objects: string): string =>
   objects
     .replace(/@sha256:\w+/, `@sha256:${'4c0f'.repeat(16)}`)

@@ -1,11 +1,17 @@
-/** Hands a large cluster's next run the default scheduler's days from the last ones, which halves its time. */
+/**
+ * Caches the default scheduler's results in a comparison, and passes them to the next run. For a large
+ * cluster, that halves the run's time.
+ */
 import type { Comparison } from '#engine';
 import { KNOWN_DAYS_FILE, knownDaysText } from '../../../engine/workbench/comparison/known-days.ts';
 import { comparisonOf } from '../../../explain/questions/comparison.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
-/** A run that was stopped early may know fewer days than the one before it. */
+/**
+ * The comparison with the most days for the current input. The latest may have fewer, if it was stopped
+ * early.
+ */
 let longest: Comparison | undefined;
 
 export function withKnownDays(program: Program, { run }: PageStore): Program {

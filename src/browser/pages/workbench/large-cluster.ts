@@ -1,4 +1,7 @@
-/** One day of a large cluster takes seconds, even with a quick plugin. So its run gets more time, and the days that are known. */
+/**
+ * Gives runs on a large cluster a longer timeout, and the default scheduler's cached results. Each simulated
+ * day takes seconds there, even with a fast plugin.
+ */
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';

@@ -1,4 +1,6 @@
-/** Draws a workbench's findings from the card's run, and connects their buttons to the card. */
+/**
+ * Renders a workbench's result from the card's current run, and connects the result's buttons to the card.
+ */
 import { computed } from '@preact/signals';
 import type { VNode } from 'preact';
 import type { Workbench } from '../../../explain/workbenches.ts';
@@ -89,7 +91,7 @@ export function showFindings(
           actions={actions}
           starters={source.starters}
           onStart={(starter) => {
-            // The button goes away.
+            // The starter's button is about to be removed, so move the focus to the result.
             picture.focus({ preventScroll: true });
             void startWith(cell, starter);
           }}

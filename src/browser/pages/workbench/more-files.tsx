@@ -1,4 +1,7 @@
-/** The files that most readers never edit wait in a menu, until they're open or edited. */
+/**
+ * The "More files" menu. It holds the files that most readers never edit, which only get a tab while open or
+ * edited.
+ */
 import type { VNode } from 'preact';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { type CellSource, fileNameOf, shownTabs, tabsOf } from '../../widgets/cell/source.ts';
@@ -20,7 +23,10 @@ export function foldedFiles(source: CellSource, text: string, open?: string): st
   );
 }
 
-/** The page itself switches the webhook on and off in the program, and that doesn't count as an edit. */
+/**
+ * Returns the names of the files in a cell's menu. Settings that the page changes by itself, such as
+ * switching the webhook on, don't count as edits.
+ */
 export function foldedIn({ source, text, tabs, extensions }: Cell): string[] {
   const typed = extensions.get('controls')?.withQuietSettings(text.value, source.original) ?? text.value;
   return foldedFiles(source, typed, fileNameOf(tabs.file));
@@ -31,7 +37,7 @@ export function MoreFiles({ cell }: { readonly cell: Cell }): VNode | null {
   if (names.length === 0) return null;
   const open = (name: string): void => {
     cell.tabs.pick(name);
-    // The menu goes away with its last file, so the focus moves to the new tab.
+    // Move the focus to the new tab, because the menu disappears if this was its last file.
     requestAnimationFrame(() => document.querySelector<HTMLElement>(`[data-tab="${name}"]`)?.focus());
   };
   return (

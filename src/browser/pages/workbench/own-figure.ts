@@ -1,14 +1,18 @@
-/** Gives the reader a figure of their own to edit. */
+/** Adds an example of a custom metric (a "figure") to a workbench's program, for the reader to edit. */
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 
 const FILE = 'figures.ts';
 const NO_FIGURES = /^((?:export )?const figures\b.* = )\{\s*\};/m;
 
-/** The card with an example, and where to edit that. Undefined unless it has an empty `figures`. */
+/**
+ * Returns the card's text with the example inserted, and the file and line to edit. Returns undefined unless
+ * the card has an empty `figures` object.
+ */
 export function withOwnFigure(
   text: string,
 ): { text: string; file: string | undefined; line: number } | undefined {
-  // A program in one file has its figures there, without a type.
+  // A single-file program declares `figures` itself, without a type, so there the example needs an
+  // annotation.
   const file = fileIn(text, FILE) === undefined ? undefined : FILE;
   const code = fileIn(text, file) ?? '';
   const at = code.search(NO_FIGURES);

@@ -1,4 +1,7 @@
-/** Score and Filter offer each other's cluster.yaml, if the reader has only changed the other one's. */
+/**
+ * If the reader has their own cluster.yaml on only one of the Filter and Score workbenches, offers it on the
+ * other.
+ */
 import { computed } from '@preact/signals';
 import { workbenches, workbenchKey, workbenchOf } from '../../../explain/workbenches.ts';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
@@ -11,8 +14,8 @@ const FILE = 'cluster.yaml';
 
 export async function offerPastedCluster(cell: Cell): Promise<void> {
   const { key, original } = cell.source;
-  const own = workbenchOf(key);
-  const other = workbenches.find((each) => each !== own && each.kind === own?.kind);
+  const current = workbenchOf(key);
+  const other = workbenches.find((each) => each !== current && each.kind === current?.kind);
   if (!other || !fileIn(original, FILE) || !readMarker().texts.includes(workbenchKey(other))) return;
   const newest = (await (await cell.keep())?.history(workbenchKey(other)))?.at(-1);
   const cluster = fileIn(newest?.text ?? '', FILE);

@@ -1,4 +1,7 @@
-/** What the reader's rule does to the changed Pods, and what we checked, in sentences. */
+/**
+ * Describes the side effects on the Pods that the reader's webhook or policy changed, and which checks were
+ * run.
+ */
 import { qosClass } from '../../../engine/api/qos-class.ts';
 import { capitalized, count, series } from '../../../explain/words.ts';
 import { groupsOf } from '../../pictures/close-ups/steps/admission/groups.ts';
@@ -10,7 +13,10 @@ import {
   uncheckedIn,
 } from '../../pictures/close-ups/steps/admission/startups.ts';
 
-/** The first sentence is the headline. There's none if we found nothing. */
+/**
+ * Describes the problems found, such as Pods that no longer start. The first sentence, if any, is the
+ * headline.
+ */
 export function alarmsOf(table: Table, startups: Startups): string[] {
   const results = [...startups.results.values()];
   const pods = (amount: number, noun = 'Pod'): string =>
@@ -22,7 +28,7 @@ export function alarmsOf(table: Table, startups: Startups): string[] {
   const needy = results.filter(({ kind }) => kind === 'needs').length;
   const clauses = [
     series(failures.map((same) => `${pods(same.length)} ${symptomWords(same[0].symptom, same.length)}`)),
-    lossWords(table),
+    describeLostOwners(table),
     needy > 0 &&
       `${pods(needy, failures.length > 0 ? 'other Pod' : 'Pod')} ${needy === 1 ? 'needs' : 'need'} something that your cluster may lack`,
   ].filter((clause): clause is string => Boolean(clause));
@@ -31,7 +37,7 @@ export function alarmsOf(table: Table, startups: Startups): string[] {
   );
 }
 
-function lossWords({ rows }: Table): string {
+function describeLostOwners({ rows }: Table): string {
   const lost = rows
     .map(({ losses = [] }) => [
       ...new Set(losses.map(({ kind }) => (kind === 'Service' ? kind : 'controller'))),
@@ -44,7 +50,7 @@ function lossWords({ rows }: Table): string {
   return clauses.join(', and ');
 }
 
-/** What we checked without finding anything, and what we couldn't check. */
+/** Describes the checks that found no problem, and how many Pods couldn't be checked. */
 export function checkedWords({ rows }: Table, { results }: Startups): string[] {
   const startups = rows.flatMap(({ title, losses }) => (losses?.length ? [] : (results.get(title) ?? [])));
   const times = startups.flatMap((each) => (each.kind === 'quiet' ? each.minutes : []));

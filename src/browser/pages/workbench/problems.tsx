@@ -1,17 +1,18 @@
-/** Everything that's wrong with a workbench's program, in one list: its types, its run, and its YAML files. */
+/** Lists the problems in a workbench's program: type errors, runtime errors, and errors in its YAML files. */
 import type { VNode } from 'preact';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { FileProblem } from '../../widgets/editor/editor.ts';
 import { withCode } from './finding.tsx';
 
-/** “Calls and logs” has the rest. */
+/** How many log lines from before an error are shown. The "Calls and logs" panel has the rest. */
 const LAST_LINES = 3;
 
 /**
- * Undefined if there are none.
- * @param hasFailed the headline is red, so this may be too
- * @param clues what a failed plugin read. They go here, because an opened call hides the result.
+ * Renders the list of problems, or returns undefined if there are none.
+ * @param hasFailed Whether the result's headline reports a failure, which also turns this list red.
+ * @param clues Hints about why a plugin or hook failed. They go here, because opening a call hides the
+ * result.
  */
 export function problemsOf(
   cell: Cell,
@@ -27,7 +28,7 @@ export function problemsOf(
     code = cell.source.original,
   } = cell.runs.result.value ?? {};
   const errors = outputs.filter(({ kind }) => kind === 'error');
-  // A program runs without its types, so a type error often names the cause of the run's error.
+  // Programs run despite type errors, so a type error often explains the runtime error.
   const typeProblem = code === cell.text.value ? cell.editors.typeProblem.value : undefined;
   const isSyntax = outputs.some((output) => output.kind === 'error' && output.error.name === 'SyntaxError');
   const ending = errors.length + problems.length === 0 ? ' This didn’t stop the run.' : '';
@@ -36,7 +37,8 @@ export function problemsOf(
     ...problems,
   ];
   if (errors.length + listed.length === 0 && !advice && !clues) return undefined;
-  // While the reader types, the result has the error first, and then only what was logged before it.
+  // Find the logs from before the error. A run that typing triggered only has those, but lists the error
+  // first.
   const errorAt = outputs.findIndex(({ kind }) => kind === 'error');
   const before = wasAskedFor ? outputs.slice(0, errorAt) : outputs;
   const logs = errorAt < 0 ? [] : before.filter((output) => output.kind === 'log');
@@ -71,7 +73,10 @@ export function problemsOf(
   );
 }
 
-/** The problems take their room from the editor's end, where the reader may be typing. */
+/**
+ * Keeps the editor's cursor visible when the list of problems grows, which shrinks the editor from the
+ * bottom.
+ */
 export function keepCursorInView(cell: Cell, report: HTMLElement): void {
   const reveal = (): void => cell.editors.current.peek()?.revealCursor();
   new ResizeObserver(() => requestAnimationFrame(reveal)).observe(report);

@@ -1,8 +1,8 @@
-/** Offers to try a pasted scheduler's profile that no Pod asks for. */
+/** If scheduler.yaml has a profile that no Pod names in its `schedulerName`, offers to try it on all Pods. */
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 
-/** The program with a comparison that gives every Pod to this profile. */
+/** Sets the `profile` option in the program's `compareSchedulers` call, so that it schedules every Pod. */
 export const withProfile = (text: string, profile: string): string =>
   withFile(
     text,

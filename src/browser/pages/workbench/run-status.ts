@@ -1,4 +1,4 @@
-/** How the card's last run ended, and whether the picture is about that run. */
+/** Tracks how the last run of a workbench's card ended, and whether the picture shows that run. */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { Workbench } from '../../../explain/workbenches.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
@@ -15,13 +15,13 @@ interface Failure {
 }
 
 export interface RunStatus {
-  /** The picture doesn't show the run of the card's result. */
+  /** Whether the card's latest result is newer than the run that the picture shows. */
   readonly isSetAside: ReadonlySignal<boolean>;
-  /** The last run that ended, if it failed and so isn't drawn. */
+  /** The scene of the last finished run, if that run failed and so isn't drawn. */
   readonly failed: ReadonlySignal<Scene | undefined>;
-  /** Takes the finding's place. */
+  /** The error to show instead of the result's summary. */
   readonly failure: ReadonlySignal<Failure | undefined>;
-  /** The run of the card's current text, once it has ended. */
+  /** The id of the run of the card's current text, once that run has ended. */
   readonly finalRun: ReadonlySignal<number | undefined>;
 }
 
@@ -35,7 +35,7 @@ export function runStatusOf(
     const run = runs.result.value?.run;
     return run !== undefined && run > (store.run.value?.id ?? 0);
   });
-  const trouble = settledTrouble(text, runs.result, isSetAside);
+  const runError = settledTrouble(text, runs.result, isSetAside);
   const finalRun = computed(() =>
     !runs.running.value && runs.result.value?.code === text.value && store.latest.value?.status !== 'stopped'
       ? runs.result.value.run
@@ -46,17 +46,17 @@ export function runStatusOf(
   );
   const failureOfRun = computed((): Failure | undefined => {
     const { day, report } = failed.value && !isSetAside.value ? busyDayIn(failed.value) : {};
-    // A plugin can also fail by returning an error's Status, which the card doesn't list.
+    // The card only lists thrown errors. A plugin can also fail by returning an error Status.
     const isListed = firstError(store.run.value) !== undefined;
-    if (trouble.value && workbench.kind !== 'scheduling')
-      return hookFailureIn(store.latest.peek()) ?? trouble.value;
-    if (!report || (isListed && !trouble.value)) return trouble.value;
+    if (runError.value && workbench.kind !== 'scheduling')
+      return hookFailureIn(store.latest.peek()) ?? runError.value;
+    if (!report || (isListed && !runError.value)) return runError.value;
     return {
       headline: report.headline,
       clues: [...(isListed ? [] : [day?.error]), ...report.caveats].join(' '),
     };
   });
-  // The words stay until the next run has something to draw.
+  // Keep showing the failure until the next run has something to draw.
   const failure = signal(failureOfRun.peek());
   effect(() => {
     if (!state.isFillingIn.value) failure.value = failureOfRun.value;
@@ -65,7 +65,10 @@ export function runStatusOf(
   return { isSetAside, failed, failure, finalRun };
 }
 
-/** Code from a link, and code whose run couldn't start, don't run by themselves. */
+/**
+ * Whether the code won't run until the reader presses Run: it came from a link, or its last run couldn't
+ * start.
+ */
 export function waitsForRun({ text, runs, origin, source }: Cell): boolean {
   const hasRun = text.value === (runs.result.value?.code ?? source.original);
   return origin.value.waitsForRun ? text.value !== source.original : !hasRun && runs.didNotStart.value;

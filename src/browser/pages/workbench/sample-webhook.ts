@@ -14,14 +14,14 @@ const POLICY = /^[^#\n]*\bkind["']? *: *["']?(?:Mutating|Validating)AdmissionPol
 const hasPolicy = (text: string): boolean =>
   Object.entries(splitFiles(text).others).some(([name, content]) => isYaml(name) && POLICY.test(content));
 
-/** Returns a function that comments out the sample policy if it's untouched, and says so. */
+/** Returns a function that comments out the sample policy if it's unedited, and shows a notice about that. */
 function connectSamplePolicy(
   cell: Pick<Cell, 'source' | 'text' | 'notices' | 'write'>,
 ): (text: string) => string {
   const sample = fileIn(cell.source.original, POLICY_FILE) ?? '';
   const commented = sample.replace(/^(?=.)/gm, '# ');
   const press = (): void => void cell.write(withFile(cell.text.peek(), POLICY_FILE, sample), 'typed');
-  // The button mustn't replace a policy that the reader has written since.
+  // Close the notice once policy.yaml changes, so that its button can't overwrite the reader's own policy.
   cell.text.subscribe((text) => {
     if (fileIn(text, POLICY_FILE) !== commented) cell.notices.show('policy', undefined);
   });
@@ -50,7 +50,7 @@ export function connectSampleWebhook(
   const isOff = (text: string): boolean => settingsIn(text, { hasWebhook })['hasWebhook'] === false;
   const switched = (text: string, isOn: boolean): string => withSettings(text, { hasWebhook: isOn }, places);
   const press = (): void => void cell.write(switched(cell.text.peek(), true), 'typed');
-  const say = (words: string | undefined): void =>
+  const showNotice = (words: string | undefined): void =>
     cell.notices.show(
       'webhook',
       words ? { tone: 'plain', words, actions: [{ label: 'Switch it on', press }] } : undefined,
@@ -64,11 +64,12 @@ export function connectSampleWebhook(
       if (!isSample(before)) return text;
       return switched(isSample(text) ? text : withoutSamplePolicy(text), true);
     }
-    // A reader who has run both keeps both, even while they replace their policy.
+    // Only switch the webhook off for the first policy, so that replacing a policy doesn't switch it off
+    // again.
     hadPolicy = (hadPolicy && before !== original) || hasPolicy(before);
     if (hadPolicy || !hasPolicy(text) || !isSample(text)) return text;
     const amended = switched(text, false);
-    if (amended !== text) say('We switched off our sample webhook, so only your policy runs.');
+    if (amended !== text) showNotice('We switched off our sample webhook, so only your policy runs.');
     return amended;
   };
   cell.extensions.add({ amendEdit });
@@ -79,8 +80,8 @@ export function connectSampleWebhook(
   });
   let last = 'on';
   state.subscribe((now) => {
-    if (now === 'own off') say('Your webhook is switched off.');
-    else if (now === 'on' || last === 'own off') say(undefined);
+    if (now === 'own off') showNotice('Your webhook is switched off.');
+    else if (now === 'on' || last === 'own off') showNotice(undefined);
     last = now;
   });
 }

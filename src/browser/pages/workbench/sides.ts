@@ -1,4 +1,6 @@
-/** A narrow window shows either the code or the result. layout.css reads which from `data-side`. */
+/**
+ * Switches a narrow workbench between its code and its result, by setting `data-side` for the style sheets.
+ */
 
 const buttons = (): HTMLButtonElement[] => [
   ...document.querySelectorAll<HTMLButtonElement>('.workbench-sides button'),

@@ -1,4 +1,7 @@
-/** Makes a workbench's offers about the saved program, and then runs it if it differs from the book's. */
+/**
+ * Starts a workbench: shows suggestions about the reader's saved program, and runs it if it differs from the
+ * book's.
+ */
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { bookRequest } from '../../widgets/close-up/book-request.ts';
 import { offerNewerProgram } from '../../widgets/close-up/offer-newer-program.ts';

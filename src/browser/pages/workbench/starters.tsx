@@ -1,11 +1,14 @@
-/** A workbench's starters: a menu above the code, and buttons on the untouched page. */
+/**
+ * Offers a workbench's starters (example rules to build on) in a menu, and as buttons until the code is
+ * edited.
+ */
 import type { VNode } from 'preact';
 import { fileIn } from '../../../runtime/card-text.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Starter } from '../../widgets/cell/source.ts';
 import { Dropdown } from './dropdown.tsx';
 
-const BUTTONS = 3;
+const BUTTONS_MAX = 3;
 
 export const startWith = (cell: Cell, starter: Starter): Promise<void> =>
   cell.load('the starter', async () => (await import('./choose-starter.ts')).chooseStarter(cell, starter));
@@ -19,7 +22,7 @@ interface ButtonsProps {
 export function StarterButtons({ starters, onChoose }: ButtonsProps): VNode {
   return (
     <fieldset class="starter-buttons" aria-label="Starters">
-      {starters.slice(0, BUTTONS).map((starter) => (
+      {starters.slice(0, BUTTONS_MAX).map((starter) => (
         <button key={starter.title} type="button" disabled={!onChoose} onClick={() => onChoose?.(starter)}>
           {starter.title}
         </button>
@@ -28,7 +31,7 @@ export function StarterButtons({ starters, onChoose }: ButtonsProps): VNode {
   );
 }
 
-/** The menu marks the starter that the card has. */
+/** The menu of starters. It marks the one that's currently in the card. */
 export function Starters({ cell }: { readonly cell: Cell }): VNode {
   const { starters = [] } = cell.source;
   const isUsed = ({ tab, files }: Starter): boolean => fileIn(cell.text.value, tab) === files[tab];

@@ -1,16 +1,22 @@
-/** Checks the table's changed Pods once the table is on the screen. The next edit cancels the check. */
+/**
+ * Checks in the background whether the Pods that the reader's webhook or policy changed still start. An edit
+ * cancels the check.
+ */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { Startup, StartupQuestion } from '../../../explain/admission/startup/check.ts';
 import type { Table } from '../../pictures/close-ups/steps/admission/rows.ts';
 import type { Startups } from '../../pictures/close-ups/steps/admission/startups.ts';
 
-/** Resolves to one result for each Pod, or rejects. */
+/** Checks whether a batch of Pods starts. Resolves to one result for each Pod, or rejects. */
 export type CheckPods = (question: StartupQuestion, signal: AbortSignal) => Promise<Startup[]>;
 
-/** This many Pods are checked unasked. The others follow in batches of the same size. */
-const BATCH = 10;
+/** The number of Pods per batch. The first batch is checked automatically, and the rest on request. */
+const BATCH_SIZE = 10;
 
-/** @param isCurrent the table is about the text in the editor */
+/**
+ * Returns a signal with the results so far. Checks only run while `isCurrent` says that `table` matches the
+ * editor.
+ */
 export function checkStartups(
   table: ReadonlySignal<Table | undefined>,
   isCurrent: ReadonlySignal<boolean>,
@@ -19,32 +25,32 @@ export function checkStartups(
   const rows = computed(
     () => table.value?.rows.flatMap(({ title, pod }) => (pod ? { title, pod } : [])) ?? [],
   );
-  // Opening a row makes a new table, and many edits leave the Pods as they were. Neither starts the check over.
+  // Key the progress by the Pods' contents, so that a new table with the same Pods doesn't restart the check.
   const key = computed(() => JSON.stringify([rows.value, table.value?.provided]));
   const progress = computed(() => ({
     key: key.value,
-    wanted: signal(BATCH),
-    found: signal<readonly Startup[]>([]),
+    wanted: signal(BATCH_SIZE),
+    checked: signal<readonly Startup[]>([]),
     hasFailed: signal(false),
   }));
   const isRunning = computed(() => {
-    const { wanted, found, hasFailed } = progress.value;
+    const { wanted, checked, hasFailed } = progress.value;
     return (
-      isCurrent.value && !hasFailed.value && found.value.length < Math.min(wanted.value, rows.value.length)
+      isCurrent.value && !hasFailed.value && checked.value.length < Math.min(wanted.value, rows.value.length)
     );
   });
   effect(() => {
     if (!isRunning.value) return undefined;
-    const { found, hasFailed } = progress.value;
-    const earlier = found.value;
+    const { checked, hasFailed } = progress.value;
+    const earlier = checked.value;
     const pods = rows
       .peek()
-      .slice(earlier.length, earlier.length + BATCH)
+      .slice(earlier.length, earlier.length + BATCH_SIZE)
       .map(({ pod }) => pod);
     const controller = new AbortController();
     check({ pods, provided: table.peek()?.provided ?? [] }, controller.signal).then(
       (results) => {
-        if (!controller.signal.aborted) found.value = [...earlier, ...results];
+        if (!controller.signal.aborted) checked.value = [...earlier, ...results];
       },
       () => {
         if (!controller.signal.aborted) hasFailed.value = true;
@@ -53,13 +59,13 @@ export function checkStartups(
     return () => controller.abort();
   });
   return computed((): Startups => {
-    const { wanted, found, hasFailed } = progress.value;
+    const { wanted, checked, hasFailed } = progress.value;
     const checkAll = (): void => {
       wanted.value = Number.POSITIVE_INFINITY;
       hasFailed.value = false;
     };
     return {
-      results: new Map(found.value.map((result, index) => [`${rows.value[index]?.title}`, result])),
+      results: new Map(checked.value.map((result, index) => [`${rows.value[index]?.title}`, result])),
       status: hasFailed.value ? 'failed' : isRunning.value ? 'running' : 'idle',
       ...(isCurrent.value && { checkAll }),
     };

@@ -1,4 +1,7 @@
-/** Starts changed Pods in a sandbox of their own, so that the reader's next run never waits for its worker. */
+/**
+ * Checks whether mutated Pods still start. It uses a separate sandbox, so that it never delays the reader's
+ * next run.
+ */
 import type { Startup } from '../../../explain/admission/startup/check.ts';
 import { type LoadAsset, prefetchEngine, STARTUP } from '../../../runtime/assets.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
@@ -8,11 +11,13 @@ import type { CheckPods } from './startup-check.ts';
 
 const MAIN = `const { showStartups } = await ${CHUNK_LOADER}('${STARTUP}');\nawait showStartups('pods.yaml');`;
 
-/** The page draws the table first, and a reader who is still typing needs the processor. */
+/**
+ * The delay before a check, which lets the table render first and leaves the CPU free while the reader types.
+ */
 const PAUSE_MS = 200;
 
 export function checkInSandbox(load: LoadAsset): CheckPods {
-  // The program has no types, so this sandbox never loads the parser.
+  // The program is plain JavaScript, so stub `typesOf` to avoid loading the TypeScript parser.
   const sandbox = createSandbox({ load, typesOf: () => '' });
   return async (question, signal) => {
     await new Promise((resolve) => setTimeout(resolve, PAUSE_MS));

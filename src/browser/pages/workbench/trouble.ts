@@ -1,4 +1,7 @@
-/** The error that takes the headline's place. Half-typed code has errors too, so it waits for a pause in the typing. */
+/**
+ * Chooses the error that replaces a workbench's headline. It's debounced, because half-typed code usually has
+ * errors.
+ */
 import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import { isYaml } from '../../../runtime/card-text.ts';
 import type { Result } from '../../widgets/cell/runs.ts';
@@ -8,10 +11,10 @@ export interface Trouble {
   readonly message: string;
 }
 
-/** After this long without a key, the reader is waiting for an answer. */
+/** How long the reader has to stop typing before an error is shown. */
 export const SETTLED_MS = 1_500;
 
-function troubleIn({ outputs, problems = [] }: Result, isSetAside: boolean): Trouble | undefined {
+function readRunError({ outputs, problems = [] }: Result, isSetAside: boolean): Trouble | undefined {
   const error = outputs.find((output) => output.kind === 'error')?.error;
   const where = error?.file && isYaml(error.file) ? error.file : 'program';
   if (error?.failure) return { headline: 'Couldn’t run your program.', message: error.message };
@@ -26,8 +29,8 @@ function troubleIn({ outputs, problems = [] }: Result, isSetAside: boolean): Tro
 }
 
 /**
- * Once it's shown, it stays until a run works, so it doesn't flash either way.
- * @param isSetAside the picture doesn't show the result's run
+ * Returns a signal with the error to show. To avoid flicker, an error stays until a run succeeds.
+ * @param isSetAside Whether `result` is newer than the run that the picture shows.
  */
 export function settledTrouble(
   text: ReadonlySignal<string>,
@@ -38,9 +41,9 @@ export function settledTrouble(
   effect(() => {
     const [last, code] = [result.value, text.value];
     if (last?.code !== code) return undefined;
-    const trouble = troubleIn(last, isSetAside.value);
-    const show = (): void => void (shown.value = trouble);
-    if (!trouble || last.wasAskedFor) return show();
+    const runError = readRunError(last, isSetAside.value);
+    const show = (): void => void (shown.value = runError);
+    if (!runError || last.wasAskedFor) return show();
     const timer = setTimeout(show, SETTLED_MS);
     return () => clearTimeout(timer);
   });

@@ -1,4 +1,4 @@
-/** What a workbench reads from a scene. */
+/** Gives typed access to the facts that a workbench reads from a close-up's scene. */
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import type { Table } from '../../pictures/close-ups/steps/admission/rows.ts';
 import type { Day } from '../../pictures/close-ups/steps/scheduling/day/facts.ts';
@@ -10,5 +10,8 @@ interface WorkbenchFacts {
   readonly table?: Table;
 }
 
-/** A program that the reader has rewritten may have neither days nor a table. */
+/**
+ * Returns a scene's scheduler comparison (`day` and `report`) or admission `table`. A program that the reader
+ * has rewritten may produce neither.
+ */
 export const busyDayIn = ({ facts }: Scene): WorkbenchFacts => facts ?? {};

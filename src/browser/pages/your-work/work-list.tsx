@@ -1,4 +1,4 @@
-/** One item for each program that the reader has changed or solved. */
+/** Lists each program that the reader has changed or solved, on the "Your work" page. */
 import type { VNode } from 'preact';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
 import { counted } from '../../base/words/count-words.ts';
@@ -43,7 +43,7 @@ export function WorkList({ contents, places, onRestore }: WorkListProps): VNode 
           <li key={cell}>
             <code>{cell}</code> {place && <a href={place.href}>{place.title}</a>}
             <small>{details.filter(Boolean).join('; ')}</small>
-            {/* Only a card has a History button, so other texts are restored here. */}
+            {/* Programs in a card are restored with its History button. Other texts get buttons here. */}
             {hasNoCard(cell) &&
               otherTexts(versions).map(([text, at]) => (
                 <button key={text} type="button" class="plain-button" onClick={() => onRestore(cell, text)}>

@@ -17,8 +17,8 @@ export function showWork(element: HTMLElement): void {
   render(<YourWork places={JSON.parse(element.dataset['places'] ?? '{}') as CellPlaces} />, element);
 }
 
-/** Reading a work file takes a validator, which loads when it's needed. */
-const workFile = () => import('../../state/saved-work/work-file.ts');
+/** Imports the code that reads work files. It includes a validator, so it only loads on demand. */
+const loadWorkFileModule = () => import('../../state/saved-work/work-file.ts');
 
 function YourWork({ places }: { readonly places: CellPlaces }): VNode {
   const [contents, setContents] = useState<Contents>();
@@ -26,7 +26,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
   const lastAction = useRef(Promise.resolve());
 
   /** Runs an action, reloads the list, and shows the action's message or its error. */
-  const actNow = async (action: () => Promise<string>): Promise<void> => {
+  const runAction = async (action: () => Promise<string>): Promise<void> => {
     try {
       const message = await action();
       setContents(await exportWork(await pageWork()));
@@ -35,9 +35,12 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
       setStatus((error as Error).message);
     }
   };
-  /** Waits for the action before it, so that "Delete all" can't overtake a file that's still being saved. */
-  const act = (action: () => Promise<string>): Promise<void> => {
-    lastAction.current = lastAction.current.then(() => actNow(action));
+  /**
+   * Queues an action behind the previous one, so that "Delete all" can't run while a file is still being
+   * saved.
+   */
+  const queueAction = (action: () => Promise<string>): Promise<void> => {
+    lastAction.current = lastAction.current.then(() => runAction(action));
     return lastAction.current;
   };
 
@@ -57,11 +60,11 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
 
   const open = async ({ currentTarget: input }: { currentTarget: HTMLInputElement }): Promise<void> => {
     const file = input.files?.[0];
-    if (file) await act(() => addFile(file));
+    if (file) await queueAction(() => addFile(file));
     input.value = '';
   };
   const restore = (cell: string, text: string): Promise<void> =>
-    act(async () => (await restoreText(await pageWork(), cell, text)) ?? 'Restored.');
+    queueAction(async () => (await restoreText(await pageWork(), cell, text)) ?? 'Restored.');
 
   return (
     <>
@@ -74,9 +77,9 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
       )}
       <ButtonsWithDeleteAll
         warning="This deletes all your programs and your progress in this browser. You can’t undo it, but you can open a saved file."
-        onDelete={() => act(deleteAll)}
+        onDelete={() => queueAction(deleteAll)}
       >
-        <button type="button" class="main-button" onClick={() => act(saveFile)}>
+        <button type="button" class="main-button" onClick={() => queueAction(saveFile)}>
           Save as a file, with its history
         </button>
         <label class="file plain-button">
@@ -107,16 +110,16 @@ async function saveFile(): Promise<string> {
     import('../../widgets/cell/save-work-file.ts'),
   ]);
   const contents = await saveWorkFile(work);
-  return `Saved: ${sizeOf(contents)}.`;
+  return `Saved: ${describeContents(contents)}.`;
 }
 
 async function addFile(file: File): Promise<string> {
-  const [work, { openWorkFile }] = await Promise.all([pageWork(), workFile()]);
+  const [work, { openWorkFile }] = await Promise.all([pageWork(), loadWorkFileModule()]);
   const contents = await openWorkFile(file);
   const notes = await importWork(work, contents);
   return (
     work.trouble ??
-    [`Added ${sizeOf(contents)}. Your work in this browser is still here, too.`, ...notes].join(' ')
+    [`Added ${describeContents(contents)}. Your work in this browser is still here, too.`, ...notes].join(' ')
   );
 }
 
@@ -125,7 +128,7 @@ async function deleteAll(): Promise<string> {
   return 'Deleted.';
 }
 
-function sizeOf({ revisions, solved, read }: Contents): string {
+function describeContents({ revisions, solved, read }: Contents): string {
   const cells = new Set(revisions.map(({ cell }) => cell)).size;
   const keys = solved.map(({ cell }) => cell);
   const [goals, questions] = [countOfKind(keys, 'goal'), countOfKind(keys, 'question')];

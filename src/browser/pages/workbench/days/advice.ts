@@ -1,4 +1,7 @@
-/** What the workbench says about the reader's code itself: how often its filter rejected a node, and likely mistakes. */
+/**
+ * Generates feedback on the reader's scheduler plugin: how often its filter rejected a node, and likely
+ * mistakes.
+ */
 import type { Comparison } from '#engine';
 import type { ComparisonResult } from '../../../../engine/workbench/comparison/result.ts';
 import { caveatsOf } from '../../../../engine/workbench/comparison/summary.ts';
@@ -6,26 +9,28 @@ import { lackOf } from '../../../../engine/workbench/comparison/untested-words.t
 
 const MISREADS_MAX = 2;
 
-/** Undefined if the reader has no filter. */
-const rejectionsIn = ({ days }: Comparison): number | undefined =>
+/** Counts how often the reader's filter rejected a node, over all days. Undefined if they have no filter. */
+const countRejections = ({ days }: Comparison): number | undefined =>
   days[0]?.with.rejections === undefined
     ? undefined
     : days.reduce((sum, day) => sum + (day.with.rejections ?? 0), 0);
 
-const times = (count: number): string =>
+const formatTimes = (count: number): string =>
   ['not at all', 'once', 'twice'][count] ?? `${count.toLocaleString('en')} times`;
 
-/** Empty unless a filter of the reader's rejected a node. */
+/**
+ * Says how often the reader's filter rejected a node, in total and on day `number`. Empty if it never did.
+ */
 export function rejectionsInWords(comparison: Comparison, number: number): string {
   const { days } = comparison;
-  const all = rejectionsIn(comparison);
+  const all = countRejections(comparison);
   if (!all) return '';
-  const today = times(days[number - 1]?.with.rejections ?? 0);
+  const today = formatTimes(days[number - 1]?.with.rejections ?? 0);
   if (days.length === 1) return `Your filter rejected a node ${today}.`;
-  return `Your filter rejected a node ${times(all)} in ${days.length} days, and ${today} on this day.`;
+  return `Your filter rejected a node ${formatTimes(all)} in ${days.length} days, and ${today} on this day.`;
 }
 
-/** Code is in backquotes. */
+/** Returns sentences about likely mistakes and the limits of the comparison. Backticks in them mark code. */
 export function adviceOn(comparison: Comparison, result: ComparisonResult): string[] {
   const { days, plannedDays, misread = [] } = comparison;
   const { outcome, untested } = result;
@@ -47,9 +52,10 @@ export function adviceOn(comparison: Comparison, result: ComparisonResult): stri
 }
 
 function guessWhyUnmoved(comparison: Comparison): string {
-  const rejections = rejectionsIn(comparison);
+  const rejections = countRejections(comparison);
   if (rejections) return '';
-  // The Score workbench's plugin or a configuration may be what the reader is working on.
+  // Only blame the filter if there's no active scoring plugin or configuration that the reader may be working
+  // on.
   const onlyFilters = !comparison.isConfigured && comparison.days.every((day) => !day.with.hasPluginActed);
   return rejections === 0 && onlyFilters
     ? 'Your filter never rejected a node. To reject one, it has to `return Status.unschedulable(…)`.'

@@ -1,4 +1,7 @@
-/** Below a day's charts: each app's Pods by the value of a label that the plugin reads. "All metrics" has the rest. */
+/**
+ * Lists, below a day's charts, where each app's Pods ran, grouped by the node labels that the reader's plugin
+ * reads. Long lists are cut short, and the "All metrics" panel has the rest.
+ */
 import type { VNode } from 'preact';
 import { listed } from '../../../../engine/display/listed.ts';
 import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
@@ -23,7 +26,7 @@ export function ByLabel({ day }: { readonly day: Day }): VNode {
             <ul key={side} aria-label={side === 'with' ? `With ${day.ruleName}` : 'Default scheduler'}>
               {values.slice(0, VALUES_MAX).map((value) => (
                 <li key={value.name}>
-                  <b translate={false}>{value.name}:</b> {podsOn(value, side)}
+                  <b translate={false}>{value.name}:</b> {formatPodCounts(value, side)}
                 </li>
               ))}
             </ul>
@@ -34,8 +37,8 @@ export function ByLabel({ day }: { readonly day: Day }): VNode {
   );
 }
 
-/** Such as "10 web and 3 db". */
-function podsOn({ apps }: LabelValue, side: Side): string {
+/** Formats the Pod counts for one label value, such as "10 web and 3 db". */
+function formatPodCounts({ apps }: LabelValue, side: Side): string {
   const present = apps.filter((app) => app[side] > 0).sort((a, b) => b[side] - a[side]);
   const others = present.splice(present.length > APPS_MAX ? APPS_MAX - 1 : APPS_MAX);
   const counts = present.map((each) => `${each[side]}\u00a0${each.app}`);

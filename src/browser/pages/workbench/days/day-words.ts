@@ -1,4 +1,7 @@
-/** The caption of the day in view: why it was chosen, and why a Pod got no node. */
+/**
+ * Builds the caption for the selected day of a scheduler comparison: why it's shown, and why a Pod got no
+ * node.
+ */
 import type { Comparison } from '#engine';
 import { appsInOneZone, type Side } from '../../../../engine/workbench/comparison/figures.ts';
 import { insteadOf, metricOf, valueInWords } from '../../../../engine/workbench/comparison/metrics.ts';
@@ -9,23 +12,30 @@ import { counted } from '../../../base/words/count-words.ts';
 import { ruleOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { type Measure, tellingDay } from './measure.ts';
 
-/** The first sentence follows "Day 4". */
+/**
+ * Describes day `number`, counted from 1. The summary continues a label such as "Day 4", as in ": every Pod
+ * fits."
+ */
 export function dayInWords(
   comparison: Comparison,
   result: ComparisonResult,
   measure: Measure,
   number: number,
-): [summary: string, trouble: string] {
-  if (!result.hasMovedPods) return [`: ${refusalOn(comparison, number, 'with') ?? 'every Pod fits.'}`, ''];
+): [summary: string, problem: string] {
+  if (!result.hasMovedPods)
+    return [`: ${describeUnplacedPod(comparison, number, 'with') ?? 'every Pod fits.'}`, ''];
   const kind = measure.verdict === 'better' ? 'gain' : measure.verdict === 'worse' ? 'loss' : 'difference';
   const isBiggest =
     result.outcome === 'changed' && isChange(measure) && number === tellingDay(comparison, measure);
   const varies = new Set(measure.with.map((value, day) => value - (measure.without[day] ?? 0))).size > 1;
   const choice = varies ? ` shows the biggest ${kind}` : ` shows the same ${kind} as every day`;
-  return [`${isBiggest ? choice : ''}: ${valuesOn(measure, number)}.`, troubleOn(comparison, result, number)];
+  return [
+    `${isBiggest ? choice : ''}: ${describeValues(measure, number)}.`,
+    describeWorstProblem(comparison, result, number),
+  ];
 }
 
-function valuesOn(measure: Measure, number: number): string {
+function describeValues(measure: Measure, number: number): string {
   const before = valueInWords(measure, measure.without[number - 1] ?? 0);
   const after = valueInWords(measure, measure.with[number - 1] ?? 0);
   return (
@@ -34,11 +44,14 @@ function valuesOn(measure: Measure, number: number): string {
   );
 }
 
-/** The worst thing that happens with the rule on this day, or else without it. */
-function troubleOn(comparison: Comparison, { harms }: ComparisonResult, number: number): string {
+/**
+ * Describes the day's worst problem with the reader's rule, or with the default scheduler if the rule has
+ * none.
+ */
+function describeWorstProblem(comparison: Comparison, { harms }: ComparisonResult, number: number): string {
   const rule = ruleOf(comparison);
-  const refusal = refusalOn(comparison, number, 'with');
-  const usual = refusalOn(comparison, number, 'without');
+  const refusal = describeUnplacedPod(comparison, number, 'with');
+  const usual = describeUnplacedPod(comparison, number, 'without');
   const exposed = appsInOneZone(comparison, comparison.days[number - 1]?.with.places ?? []).find((app) =>
     harms.some((harm) => harm.kind === 'one zone' && harm.app === app),
   );
@@ -47,11 +60,15 @@ function troubleOn(comparison: Comparison, { harms }: ComparisonResult, number: 
   return usual ? `With the default scheduler, ${usual}` : '';
 }
 
-function refusalOn({ days, nodes, pods }: Comparison, number: number, side: Side): string | undefined {
+function describeUnplacedPod(
+  { days, nodes, pods }: Comparison,
+  number: number,
+  side: Side,
+): string | undefined {
   const day = days[number - 1];
   const unplaced =
     day?.[side].unplaced?.flatMap(({ reason, pods }) => pods.map((index) => ({ reason, index }))) ?? [];
-  // A Pod that the default scheduler places says the most about the rule.
+  // Prefer a Pod that the default scheduler did place, because it best shows the effect of the reader's rule.
   const first = unplaced.find(({ index }) => typeof day?.without.places[index] === 'number') ?? unplaced[0];
   const pod = first && pods[first.index];
   if (!pod) return undefined;

@@ -1,4 +1,7 @@
-/** The words above the 30 days. Until there's a rule to judge, they state the problem. */
+/**
+ * The summary above a 30-day scheduler comparison. Until the reader has written a rule, it says how the
+ * default scheduler does.
+ */
 import type { ComponentChildren, VNode } from 'preact';
 import { inDays } from '../../../../engine/workbench/comparison/change-words.ts';
 import { counted, countOf } from '../../../base/words/count-words.ts';
@@ -12,7 +15,7 @@ import type { DaysReport } from './with-report.ts';
 export interface DaysProps {
   readonly day: Day;
   readonly report: DaysReport;
-  /** Undefined until the page's script has loaded. */
+  /** Selects what the picture shows, such as another day. Undefined until the page's script has loaded. */
   readonly pick: ((subject: string) => void) | undefined;
 }
 
@@ -38,7 +41,7 @@ export function DaysFinding(props: Props): VNode {
     <Finding headline={headline} caveat={caveats.join(' ')}>
       {lines.map(({ phrases, day: example }, index) => (
         <p key={index}>
-          {phrases.map(marked)}{' '}
+          {phrases.map(renderPhrase)}{' '}
           {example && (
             <button type="button" onClick={() => pick?.(BUSY_DAY + VIEW + viewOf(example, day.resource))}>
               Show such a day
@@ -51,7 +54,7 @@ export function DaysFinding(props: Props): VNode {
   );
 }
 
-function marked(phrase: Phrase): ComponentChildren {
+function renderPhrase(phrase: Phrase): ComponentChildren {
   if (typeof phrase === 'string') return phrase;
   return phrase.isGain ? <Gain>{phrase.words}</Gain> : <Harm>{phrase.words}</Harm>;
 }

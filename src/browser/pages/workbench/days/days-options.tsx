@@ -1,4 +1,4 @@
-/** What the three dots offer for the 30 days. */
+/** The items that a 30-day scheduler comparison adds to the result's options menu. */
 import type { VNode } from 'preact';
 import { VIEW } from '../../../pictures/close-ups/close-up.ts';
 import { resourceWords } from '../../../pictures/close-ups/steps/scheduling/day/columns.ts';

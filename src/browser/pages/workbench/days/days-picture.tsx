@@ -1,4 +1,7 @@
-/** The strip of days, and the nodes on one of those days. Until the rule moves a Pod, the starters replace its chart. */
+/**
+ * Draws a scheduler comparison: a strip of all days, and the nodes on the selected day with and without the
+ * reader's rule. Until the rule moves a Pod, buttons for example rules replace its chart.
+ */
 
 import type { ComponentChildren, VNode } from 'preact';
 import { useRef } from 'preact/hooks';
@@ -25,7 +28,7 @@ interface Props extends DaysProps {
   readonly point: ExtensionPoint;
   readonly clock: Clock;
   readonly starters: ComponentChildren;
-  /** Undefined if the program has no place for a first metric. */
+  /** Adds an example metric to the program. Undefined unless the program has an empty `figures` object. */
   readonly onAddFigure: (() => void) | undefined;
 }
 
@@ -56,7 +59,7 @@ export function DaysPicture(props: Props): VNode {
       <div class="day-charts">
         <div>
           <h3>Default scheduler</h3>
-          {/* If both sides are the same, this draws the one whose Pods can be opened. */}
+          {/* If no Pod moved, both sides are equal. Draw `with`, because only its Pods are clickable. */}
           <Chart day={day} side={isUnmoved ? 'with' : 'without'} clock={clock} />
         </div>
         <div class={isUnmoved ? 'yours unmoved' : 'yours'}>
@@ -78,12 +81,12 @@ export function DaysPicture(props: Props): VNode {
   );
 }
 
-/** The build can't measure, so it draws for a laptop. */
-const USUAL_SIZE = { width: 322, height: 310 };
+/** A chart's size on a typical laptop. It's used until the chart can be measured, such as at build time. */
+const DEFAULT_SIZE = { width: 322, height: 310 };
 
 function Chart({ day, side, clock }: { day: Day; side: Side; clock: Clock }): VNode {
   const box = useRef<HTMLDivElement>(null);
-  const { width, height } = useSize(box) ?? USUAL_SIZE;
+  const { width, height } = useSize(box) ?? DEFAULT_SIZE;
   return (
     <div ref={box} class="day-chart">
       {/* biome-ignore lint/a11y/useSemanticElements: SVG has no fieldset. */}

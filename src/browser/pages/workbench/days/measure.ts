@@ -1,4 +1,7 @@
-/** Chooses the one metric that a comparison's headline and its strip of days are about, and the day that shows it best. */
+/**
+ * Chooses the metric that a scheduler comparison's headline and strip of days show, and the day that
+ * illustrates it best.
+ */
 import type { Comparison } from '#engine';
 import { type Side, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';
 import { isOwn, type Lead, metricOf } from '../../../../engine/workbench/comparison/metrics.ts';
@@ -6,21 +9,23 @@ import { type ComparisonResult, isChange, type Row } from '../../../../engine/wo
 import { changeOf } from '../../../../engine/workbench/comparison/shift.ts';
 
 export interface Measure extends Row {
-  /** The headline counts the days on which all Pods fit, so the strip has marks instead of bars. */
+  /**
+   * Whether the headline counts the days on which all Pods fit. If so, the strip shows marks instead of bars.
+   */
   readonly countsDays?: boolean;
 }
 
 export const fittingDays = (unplaced: readonly number[]): number =>
   unplaced.filter((pods) => pods === 0).length;
 
-/** The Pods that don't fit, together with those that are held back. */
+/** Builds the "Pods without a node" metric, which adds up each day's pending and waiting Pods. */
 export function unplacedOf({ days }: Comparison): Measure {
   const on = (side: Side): number[] =>
     days.map(({ [side]: { figures } }) => figures.pending + figures.waiting);
   const sides = { without: on('without'), with: on('with') };
   const verdict = verdictOf(sides.without, sides.with);
   const row: Row = { figure: 'pending', name: 'Pods without a node', verdict, ...sides };
-  // If some Pod never fits, the number of good days hides the change.
+  // Only count days if that shows the change. If one Pod never fits, both sides have 0 days on which all fit.
   const daysAgree = (fittingDays(row.with) - fittingDays(row.without)) * changeOf(row) < 0;
   return { ...row, countsDays: daysAgree || !isChange(row) };
 }
@@ -28,12 +33,12 @@ export function unplacedOf({ days }: Comparison): Measure {
 export const ownRows = ({ rows }: ComparisonResult): Row[] =>
   rows.filter((row) => isOwn(row) && row.verdict !== 'not tested');
 
-/** A main metric that changed by more than chance, with its words. */
+/** A main metric that changed by more than chance. `lead` has its rank and the phrases that describe it. */
 export interface Change extends Measure {
   readonly lead: Lead;
 }
 
-/** The most important come first. */
+/** Returns the main metrics that changed by more than chance, with the most important first. */
 export const changedRows = (comparison: Comparison, { rows }: ComparisonResult): Change[] =>
   [unplacedOf(comparison), ...rows.filter((row) => !metricOf(row).isUnplaced)]
     .flatMap((row) => {
@@ -43,11 +48,14 @@ export const changedRows = (comparison: Comparison, { rows }: ComparisonResult):
     .sort((a, b) => a.lead.rank - b.lead.rank);
 
 export function measureOf(comparison: Comparison, result: ComparisonResult): Measure {
-  const own = ownRows(result);
-  return own.find(isChange) ?? own[0] ?? changedRows(comparison, result)[0] ?? unplacedOf(comparison);
+  const custom = ownRows(result);
+  return custom.find(isChange) ?? custom[0] ?? changedRows(comparison, result)[0] ?? unplacedOf(comparison);
 }
 
-/** The day with the biggest difference, counted from 1. If the metric didn't change, it's a day that ends alike on both sides. */
+/**
+ * Returns the day, counted from 1, on which the metric differs most between the two schedulers. If it didn't
+ * change overall, returns a day on which they're closest.
+ */
 export function tellingDay(comparison: Comparison, measure: Measure): number {
   const direction = Math.sign(changeOf(measure));
   const ranks = measure.with.map((after, day) => {
@@ -56,7 +64,7 @@ export function tellingDay(comparison: Comparison, measure: Measure): number {
     return measure.countsDays && before > 0 && after > 0 ? 0 : direction * (after - before);
   });
   const best = ranks.flatMap((rank, day) => (rank === Math.max(...ranks) ? day : []));
-  // Among equals, the two charts should differ, and a day on which every Pod fits distracts least.
+  // To break ties, prefer a day on which a Pod moved, and then one on which every Pod fits.
   const moved = best.filter((day) => {
     const sides = comparison.days[day];
     return sides?.with.places.some(

@@ -1,4 +1,7 @@
-/** Puts a comparison into words: the headline, and a line each for the gains and the harms. */
+/**
+ * Describes the result of a scheduler comparison: a headline, and lines for what the reader's rule made
+ * better and worse.
+ */
 import type { Comparison, DayOutcome } from '#engine';
 import { capitalized, inDays } from '../../../../engine/workbench/comparison/change-words.ts';
 import { appsInOneZone, meanOf, verdictOf } from '../../../../engine/workbench/comparison/figures.ts';
@@ -19,7 +22,7 @@ export type Phrase = string | { readonly words: string; readonly isGain: boolean
 
 export interface OutcomeLine {
   readonly phrases: readonly Phrase[];
-  /** A day on which it happens, counted from 1. */
+  /** An example day that shows what this line describes, counted from 1. */
   readonly day?: number;
 }
 
@@ -32,28 +35,31 @@ const APPS_MAX = 3;
 
 export function outcomeOf(comparison: Comparison, result: ComparisonResult, measure: Measure): DaysOutcome {
   const rule = ruleOf(comparison);
-  const alone = (headline: string): DaysOutcome => ({ headline, lines: [] });
-  if (result.outcome === 'untested') return alone(findingOf(comparison, result, 'metric'));
-  if (result.outcome === 'failed') return alone(`Your plugin failed on day ${comparison.days.length}.`);
+  const headlineOnly = (headline: string): DaysOutcome => ({ headline, lines: [] });
+  if (result.outcome === 'untested') return headlineOnly(findingOf(comparison, result, 'metric'));
+  if (result.outcome === 'failed')
+    return headlineOnly(`Your plugin failed on day ${comparison.days.length}.`);
   if (result.outcome === 'unmoved')
-    return alone(isOwn(measure) ? ownInWords(measure) : `${capitalized(rule)} didn’t move any Pod.`);
+    return headlineOnly(
+      isOwn(measure) ? describeCustomMetric(measure) : `${capitalized(rule)} didn’t move any Pod.`,
+    );
 
   const changed = changedRows(comparison, result);
   const fit = changed.find(({ figure, countsDays }) => countsDays && figure !== measure.figure);
   const others = changed.filter((row) => row.figure !== measure.figure && row !== fit);
   const gains = others.filter((row) => changeOf(row) < 0);
-  const harms = appHarms(comparison, result);
+  const harms = describeAppHarms(comparison, result);
   const isToldByApp = (row: Row) => metricOf(row).isToldByApp && row.hasHarm && !row.without.some(Boolean);
   const costs = others.filter((row) => changeOf(row) > 0 && !isToldByApp(row));
   const isGoodSoFar = gains.length > 0 || (fit ?? measure).verdict !== 'worse';
   const remarks = [
-    ...ownRows(result).flatMap((row) => (row === measure ? [] : ownInWords(row))),
-    ...(changed.length === 0 ? lesserEffects(comparison, result, measure) : []),
+    ...ownRows(result).flatMap((row) => (row === measure ? [] : describeCustomMetric(row))),
+    ...(changed.length === 0 ? describeMinorEffects(comparison, result, measure) : []),
   ];
   const lines: OutcomeLine[] = [];
   if (remarks.length > 0) lines.push({ phrases: [remarks.join(' ')] });
-  if (fit) lines.push(fitLine(fit));
-  lines.push(...changeLines(gains, false), ...changeLines(costs, isGoodSoFar));
+  if (fit) lines.push(buildFitLine(fit));
+  lines.push(...buildChangeLines(gains, false), ...buildChangeLines(costs, isGoodSoFar));
   for (const [index, { words, rest, day }] of harms.entries()) {
     const opening = isGoodSoFar && costs.length + index === 0 ? 'But ' : 'Also, ';
     lines.push({ phrases: [opening, { words, isGain: false }, rest], day });
@@ -64,17 +70,17 @@ export function outcomeOf(comparison: Comparison, result: ComparisonResult, meas
         measure.verdict === 'worse' ? 'We measured no gain in return.' : 'No metric got clearly worse.',
       ],
     });
-  return { headline: headlineOf(rule, measure, changed[0], result), lines };
+  return { headline: buildHeadline(rule, measure, changed[0], result), lines };
 }
 
-function headlineOf(
+function buildHeadline(
   rule: string,
   measure: Measure,
   change: Change | undefined,
   { hasMovedPods }: ComparisonResult,
 ): string {
   const subject = capitalized(rule);
-  if (isOwn(measure)) return ownInWords(measure);
+  if (isOwn(measure)) return describeCustomMetric(measure);
   if (missesTheProblem(measure))
     return `${subject} ${hasMovedPods ? 'moves Pods, but doesn’t help more of them' : 'doesn’t help more Pods'} fit.`;
   if (mayGain(measure)) return `${subject} may help, but the gain could be chance.`;
@@ -82,8 +88,8 @@ function headlineOf(
     return hasMovedPods
       ? `${subject} moves Pods, but no metric clearly changed.`
       : 'No metric clearly changed.';
-  if (measure.countsDays) return `${subject} fits all Pods on ${fitInWords(measure).join('')}`;
-  const occurrence = occurrenceOf(change);
+  if (measure.countsDays) return `${subject} fits all Pods on ${describeFit(measure).join('')}`;
+  const occurrence = describeOccurrence(change);
   if (occurrence) return `With ${rule}, ${occurrence.words}${occurrence.rest}`;
   const { before, after } = meansOf(change);
   const falls = changeOf(change) < 0;
@@ -104,35 +110,35 @@ const missesTheProblem = (unplaced: Measure): boolean =>
 const mayGain = (unplaced: Measure): boolean =>
   !isChange(unplaced) && fittingDays(unplaced.with) > fittingDays(unplaced.without);
 
-function fitInWords(unplaced: Measure): [days: string, rest: string] {
+function describeFit(unplaced: Measure): [days: string, rest: string] {
   const before = fittingDays(unplaced.without);
   const after = fittingDays(unplaced.with);
   const rest = after === before ? ' either way' : `, ${after > before ? 'up' : 'down'} from ${before}`;
-  // The headline already doubts a gain.
+  // Only say that a loss could be chance. For a gain, the headline already says so.
   const doubt = after >= before || isChange(unplaced) ? '' : ', which could be chance';
   return [`${after} of ${inDays(unplaced.with.length)}`, `${rest}${doubt}.`];
 }
 
-function fitLine(unplaced: Measure): OutcomeLine {
-  const [words, rest] = fitInWords(unplaced);
+function buildFitLine(unplaced: Measure): OutcomeLine {
+  const [words, rest] = describeFit(unplaced);
   const isGain = unplaced.verdict === 'better';
   return { phrases: [isGain ? 'All Pods fit on ' : 'But all Pods fit on ', { words, isGain }, rest] };
 }
 
-function ownInWords(row: Row): string {
+function describeCustomMetric(row: Row): string {
   if (isChange(row)) return `${movementOf(row)}.`;
   return `“${row.name}” didn’t change${row.verdict === 'same' ? '' : ' by more than chance'}.`;
 }
 
-/** What there is to say if none of our metrics changed. */
-function lesserEffects(
+/** Describes minor effects of the rule. It's used when none of the main metrics changed. */
+function describeMinorEffects(
   comparison: Comparison,
   { rows, leading, shift }: ComparisonResult,
   measure: Measure,
 ): string[] {
   const lesser = [leading, ...rows].find((row) => row && isSearched(row) && isChange(row));
   return [
-    ...(isOwn(measure) ? [] : [`All Pods fit on ${fitInWords(measure).join('')}`]),
+    ...(isOwn(measure) ? [] : [`All Pods fit on ${describeFit(measure).join('')}`]),
     ...(isOwn(measure) || missesTheProblem(measure) ? ['The main metrics didn’t clearly change.'] : []),
     ...(comparison.changesPreemption ? [preemptionsOf(comparison.days)] : []),
     ...(lesser && !isChange(measure) ? [`${movementOf(lesser, shift)}.`] : []),
@@ -144,47 +150,59 @@ const meansOf = (row: Row): { before: string; after: string } => ({
   after: valueInWords(row, meanOf(row.with)),
 });
 
-/** The words to mark, and the rest of their sentence. */
+/** A sentence split into the part to highlight (`words`) and the rest. */
 interface Statement {
   readonly words: string;
   readonly rest: string;
 }
 
-/** Undefined unless the number of days on which it happens shows the change. */
-function occurrenceOf(row: Change): Statement | undefined {
+/**
+ * Describes a change as a number of days, such as "… on 12 of 30 days, up from 3". Returns undefined if that
+ * count doesn't reflect the change.
+ */
+function describeOccurrence(row: Change): Statement | undefined {
   const [before, after] = [row.without.filter(Boolean).length, row.with.filter(Boolean).length];
   if (!row.lead.occurs || (after - before) * changeOf(row) <= 0) return undefined;
   const rest = ` on ${after} of ${inDays(row.with.length)}, ${after > before ? 'up' : 'down'} from ${before}.`;
   return { words: row.lead.occurs, rest };
 }
 
-/** One line has the averages. A change that's clearer as a number of days gets its own. */
-function changeLines(rows: readonly Change[], contrasts: boolean): OutcomeLine[] {
-  const averaged = rows.filter((row) => !occurrenceOf(row));
-  const lines = averaged.length > 0 ? [averageDay(contrasts ? 'But an' : 'An', averaged)] : [];
+/**
+ * Builds one line for all changes in averages, and one for each change that's clearer as a number of days. If
+ * `contrasts` is true, the first line starts with "But".
+ */
+function buildChangeLines(rows: readonly Change[], contrasts: boolean): OutcomeLine[] {
+  const averaged = rows.filter((row) => !describeOccurrence(row));
+  const lines = averaged.length > 0 ? [buildAverageLine(contrasts ? 'But an' : 'An', averaged)] : [];
   for (const row of rows) {
-    const { words, rest = '' } = occurrenceOf(row) ?? {};
+    const { words, rest = '' } = describeOccurrence(row) ?? {};
     const opening = contrasts && lines.length === 0 ? 'But ' : 'Also, ';
-    if (words) lines.push({ phrases: [opening, marked(row, words), rest] });
+    if (words) lines.push({ phrases: [opening, highlight(row, words), rest] });
   }
   return lines;
 }
 
-const marked = (row: Row, words: string): Phrase =>
+const highlight = (row: Row, words: string): Phrase =>
   metricOf(row).judged ? { words, isGain: row.verdict === 'better' } : words;
 
-function averageDay(article: string, rows: readonly Change[]): OutcomeLine {
+function buildAverageLine(article: string, rows: readonly Change[]): OutcomeLine {
   const clauses = rows.flatMap((row, index): Phrase[] => {
     const { before, after } = meansOf(row);
     const [verb, amount] = row.lead.does(after);
     const link = index === 0 ? '' : index === rows.length - 1 ? ', and ' : ', ';
-    return [`${link}${verb} `, marked(row, amount), ` instead of ${before}`];
+    return [`${link}${verb} `, highlight(row, amount), ` instead of ${before}`];
   });
   return { phrases: [`${article} average day `, ...clauses, '.'] };
 }
 
-/** What happens to an app only with the rule, however seldom. */
-function appHarms(comparison: Comparison, { harms }: ComparisonResult): (Statement & { day: number })[] {
+/**
+ * Describes the problems that an app only has with the rule, however rarely: a Pod without a node, or all
+ * Pods in one zone.
+ */
+function describeAppHarms(
+  comparison: Comparison,
+  { harms }: ComparisonResult,
+): (Statement & { day: number })[] {
   const { pods, days } = comparison;
   const all = [...new Set(pods.map(({ app }) => app))];
   return (['no node', 'one zone'] as const).flatMap((kind) => {

@@ -1,4 +1,6 @@
-/** The headline's figure on each day. An invisible slider lies over it, and picks the day. */
+/**
+ * Draws the main metric for each day of a scheduler comparison. An invisible slider on top selects the day.
+ */
 import { Fragment, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
@@ -9,7 +11,8 @@ import type { DaysProps } from './days-finding.tsx';
 
 export function Strip({ day, report, pick }: DaysProps): VNode {
   const { measure, rule, caption } = report;
-  // The first pick has to wait for a run, and the slider mustn't jump back meanwhile.
+  // Remember the requested day. The first selection waits for a run, and the slider mustn't jump back
+  // meanwhile.
   const [wanted, setWanted] = useState({ day, number: day.number });
   const number = wanted.day === day ? wanted.number : day.number;
   const sides: Side[] = day.outcome === 'unmoved' ? ['without'] : ['without', 'with'];
@@ -66,7 +69,8 @@ export function Strip({ day, report, pick }: DaysProps): VNode {
           max={day.plannedDays}
           value={number}
           onInput={({ currentTarget }) => choose(currentTarget.valueAsNumber)}
-          // A click on the day in view changes no value, but it does pick that day.
+          // Clicking the day that's already shown fires no `input` event, but should still count as picking
+          // it.
           onClick={({ currentTarget }) => report.picked || choose(currentTarget.valueAsNumber)}
         />
       </div>

@@ -1,4 +1,7 @@
-/** Adds a workbench's words to a close-up of 30 days, and draws the most telling day until the reader picks one. */
+/**
+ * Wraps the close-up of a scheduler comparison to add a written report, and to show the best example day
+ * until the reader picks one.
+ */
 import type { Comparison } from '#engine';
 import type { Run } from '../../../../explain/questions/run.ts';
 import type { CloseUp } from '../../../pictures/close-ups/close-up.ts';
@@ -14,17 +17,17 @@ import { type Measure, measureOf, tellingDay, unplacedOf } from './measure.ts';
 import { type DaysOutcome, outcomeOf } from './outcome.ts';
 
 export interface DaysReport extends DaysOutcome {
-  /** Such as "your plugin". */
+  /** What the text calls the reader's rule, such as "your plugin". */
   readonly rule: string;
   readonly measure: Measure;
   readonly unplaced: Measure;
-  /** Code is in backquotes. */
+  /** Sentences about likely mistakes and the limits of the comparison. Backticks mark code. */
   readonly caveats: readonly string[];
-  /** How often the reader's filter rejected a node. */
+  /** A sentence about how often the reader's filter rejected a node, or an empty string. */
   readonly rejections: string;
-  /** The summary follows "Day 4". */
-  readonly caption: readonly [summary: string, trouble: string];
-  /** The reader has changed the book's code, or has a plugin that acts. */
+  /** The selected day's caption. The summary continues a label such as "Day 4". */
+  readonly caption: readonly [summary: string, problem: string];
+  /** Whether the reader has changed the book's code, or their plugin had an effect on any day. */
   readonly isEdited: boolean;
   /** The day that the reader picked, or 0. */
   readonly picked: number;
@@ -43,7 +46,7 @@ export function withReport(closeUp: CloseUp): CloseUp {
       if (!facts || !comparison) return facts;
       return {
         ...facts,
-        report: reportOf(comparison, dayNumberOf(comparison, shown), pickedIn(view), isEdited),
+        report: buildReport(comparison, dayNumberOf(comparison, shown), pickedIn(view), isEdited),
       };
     },
   };
@@ -51,14 +54,17 @@ export function withReport(closeUp: CloseUp): CloseUp {
 
 const pickedIn = (view = ''): number => Number.parseInt(view, 10) || 0;
 
-/** Puts the most telling day into a view that has no day, or day 0. */
+/**
+ * Fills in the best example day if `view` has none. A view starts with the day's number, or 0 if none was
+ * picked.
+ */
 function withDay(run: Run, view = '0'): string {
   const comparison = daysOf(run);
   if (!comparison || pickedIn(view)) return view;
   return view.replace('0', `${tellingDay(comparison, measureOf(comparison, cachedResultOf(comparison)))}`);
 }
 
-function reportOf(comparison: Comparison, number: number, picked: number, isEdited = false): DaysReport {
+function buildReport(comparison: Comparison, number: number, picked: number, isEdited = false): DaysReport {
   const result = cachedResultOf(comparison);
   const measure = measureOf(comparison, result);
   return {

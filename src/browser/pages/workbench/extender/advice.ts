@@ -1,4 +1,7 @@
-/** What `one-pod extender` needs to give the same answer as a workbench's run. */
+/**
+ * Works out the flags and warnings for running the reader's plugin with `one-pod extender`, so that it
+ * behaves as it did on the workbench.
+ */
 import { extenderRefusal } from '../../../../explain/extender-refusal.ts';
 import { comparisonOf } from '../../../../explain/questions/comparison.ts';
 import type { Run } from '../../../../explain/questions/run.ts';
@@ -11,11 +14,11 @@ export interface ExtenderAdvice {
   /** What the reader should know before the download. */
   readonly words?: string;
   readonly isRefused?: boolean;
-  /** They follow the file's name in the command. */
+  /** The flags to add after the file name in the command, such as `--weight 5`. */
   readonly flags?: string;
 }
 
-/** @param run the run of this text, if it has one */
+/** Builds the advice for the card's `text`. `run` is the run of that text, if there is one. */
 export function extenderAdvice(text: string, run: Pick<Run, 'events'> | undefined): ExtenderAdvice {
   const day = run && comparisonOf(run)?.days[0];
   if (!day)
@@ -24,7 +27,7 @@ export function extenderAdvice(text: string, run: Pick<Run, 'events'> | undefine
         'This code has no result yet. Run it first, so that we can check your plugin, and put its weight in the command.',
     };
   const { plugins } = day.with;
-  // A configuration by itself needs no extender.
+  // Without plugins, the reader only has a scheduler configuration, which needs no extender.
   if (!plugins) return {};
   const refusal = extenderRefusal(plugins, PLUGIN_FILE);
   if (refusal) return { words: `The extender will refuse this file. ${refusal}`, isRefused: true };
@@ -32,7 +35,8 @@ export function extenderAdvice(text: string, run: Pick<Run, 'events'> | undefine
     plugins.flatMap((each) => (each.points.includes('Score') ? each.weight : [])),
   );
   const file = fileIn(text, PLUGIN_FILE);
-  // A program in one file is downloaded whole, with its weights.
+  // No flag is needed without a Score plugin, or for a single-file program, whose download includes its
+  // weights.
   if (weight === undefined || file === undefined) return {};
   if (other !== undefined)
     return {
@@ -45,13 +49,13 @@ export function extenderAdvice(text: string, run: Pick<Run, 'events'> | undefine
   };
 }
 
-/** If in doubt, it's false: a flag that repeats the file's weight does no harm. */
+/** Whether `file` exports this weight. An exported weight that isn't a number literal is assumed to match. */
 function exportsWeight(file: string, weight: number): boolean {
   const match = codeOf(file)
     .matches('export const weight')
     .find(({ isCode }) => isCode);
   if (!match) return false;
-  // The program or its configuration may have used another number.
+  // Compare the values, because the program or its configuration may have overridden the exported weight.
   const written = /^[^=]*=\s*(\d+)\s*(?:;|$)/.exec(file.slice(match.range[1]))?.[1];
   return Number(written ?? weight) === weight;
 }

@@ -1,4 +1,7 @@
-/** Makes "Use it on your cluster" follow the run of the reader's plugin, while it's open. */
+/**
+ * While the "Use it on your cluster" section is open, keeps its command and note in sync with the plugin's
+ * last run.
+ */
 import { effect, signal } from '@preact/signals';
 import type { CellElement } from '../../../widgets/cell/cell-element.tsx';
 import { type ExtenderAdvice, extenderAdvice, PLUGIN_FILE } from './advice.ts';
@@ -21,7 +24,10 @@ export async function connectExtender(details: HTMLDetailsElement, note: HTMLEle
   });
 }
 
-/** Each new day updates the run. That mustn't end a selection, or make a screen reader repeat itself. */
+/**
+ * Sets the text only if it differs. The run updates after every simulated day, and rewriting the text would
+ * clear the reader's selection and make screen readers repeat it.
+ */
 function setText(element: Element | undefined, text: string): void {
   if (element && element.textContent !== text) element.textContent = text;
 }

@@ -1,7 +1,7 @@
-/** Recognizes a cluster in what the reader pastes or drops. */
+/** Detects whether pasted or dropped text is a kubectl export of a cluster. */
 export const CLUSTER_FILE = 'cluster.yaml';
 
-/** kubectl prints a List, in YAML or JSON. One that was cut off still starts like one. */
+/** Matches the start of the `items` of a List in YAML or JSON, so it also detects a truncated export. */
 const LIST = /^(?:items:\s*\n\s*- |\s*"items": *\[)/m;
 export const NODE = /\bkind\W+Node\b/;
 

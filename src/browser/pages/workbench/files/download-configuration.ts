@@ -1,4 +1,4 @@
-/** The scheduler.yaml of steps 13 and 14, as a file for a real kube-scheduler. */
+/** Converts the scheduler.yaml of the Filter and Score workbenches into a file for a real kube-scheduler. */
 
 import { toYaml } from '../../../../engine/api/encoding/yaml.ts';
 import { readYaml } from '../../../../engine/api/go-yaml/read-yaml.ts';
@@ -9,20 +9,20 @@ import { fileIn } from '../../../../runtime/card-text.ts';
 export const CONFIGURATION_FILE = 'scheduler-config.yaml';
 
 /**
- * Undefined if the reader hasn't changed the book's. If the program tries one profile on all Pods, it's the only one.
- * Throws if the file isn't YAML.
- * @param hasPlugin the reader's plugin goes along, so its settings stay
+ * Returns the reader's scheduler configuration as YAML, or undefined if it equals the book's. If the program
+ * uses one profile for all Pods, the other profiles are dropped. Throws if the file isn't valid YAML.
+ * @param hasPlugin Whether the reader's plugin is downloaded too. If not, its settings are removed.
  */
 export function configurationOf(text: string, original: string, hasPlugin: boolean): string | undefined {
-  const [own, books] = [text, original].map(
+  const [edited, bookConfiguration] = [text, original].map(
     (each) =>
       readYaml(configurationIn(fileIn(each, 'scheduler.yaml') ?? '')).value as SchedulerConfiguration | null,
   );
-  if (!own || toYaml(own) === toYaml(books)) return undefined;
+  if (!edited || toYaml(edited) === toYaml(bookConfiguration)) return undefined;
   const name = /^\s*profile: ['"](.+)['"],$/m.exec(fileIn(text) ?? '')?.[1];
-  const tried = name && own.profiles?.find(({ schedulerName }) => schedulerName === name);
+  const tried = name && edited.profiles?.find(({ schedulerName }) => schedulerName === name);
   const configuration = tried
-    ? { ...own, profiles: [{ ...tried, schedulerName: 'default-scheduler' }] }
-    : own;
+    ? { ...edited, profiles: [{ ...tried, schedulerName: 'default-scheduler' }] }
+    : edited;
   return toYaml(withoutPlugins(configuration, hasPlugin ? [] : ['Yours']));
 }

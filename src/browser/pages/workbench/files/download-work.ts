@@ -1,4 +1,4 @@
-/** Hands the reader what they wrote on a workbench, as files for a real cluster. */
+/** Downloads what the reader wrote on a workbench, as files for a real cluster. */
 
 import { clusterUseWarning } from '../../../../explain/admission/advice.ts';
 import { rulesThatRan } from '../../../../explain/admission/policy-file.ts';
@@ -14,7 +14,7 @@ import { PROFILE_LINE } from './with-rule.ts';
 
 const [WEBHOOK_FILE, POLICY_FILE] = ['webhook.ts', 'policy.yaml'];
 
-/** Returns what to tell the reader. `fileName` is the one that the button names, and other files may come with it. */
+/** Downloads `fileName`, which the button names, and any related files. Returns a message for the reader. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
   await cell.keep();
   if (cell.origin.peek().waitsForRun)
@@ -23,24 +23,27 @@ export async function downloadWork(cell: Cell, fileName: string): Promise<string
   const card = parseCard(text);
   if (!('scheduler.yaml' in card.others))
     return downloadAdmission(cell, ruleFiles(card, WEBHOOK_FILE), fileName);
-  // Trying a profile adds a line to the program, which isn't the reader's code.
+  // Ignore the `profile:` line, which the page adds when the reader tries a scheduler profile.
   const isEdited = hasEditedCode(text.replace(PROFILE_LINE, ''), cell.source.original, cell.places);
-  return downloadRule(cell, ruleFiles(card, fileName), isEdited);
+  return downloadScheduling(cell, ruleFiles(card, fileName), isEdited);
 }
 
-function save(files: Files): void {
+function downloadFiles(files: Files): void {
   for (const [name, text] of Object.entries(files))
     downloadAs(new Blob([text], { type: 'application/octet-stream' }), name);
 }
 
-function wordsOnImports(code: Files): string {
+function describeImports(code: Files): string {
   const [rule, ...imported] = Object.keys(code);
   if (imported.length === 0) return '';
   return `You also got ${new Intl.ListFormat('en').format(imported)}, which ${rule} needs. Keep the files in one folder.`;
 }
 
-/** A scheduling rule is a plugin, a configuration, or both. The book's plugin stays behind if it did nothing. */
-async function downloadRule(cell: Cell, code: Files, isEdited: boolean): Promise<string> {
+/**
+ * Downloads a scheduler plugin, a configuration, or both. If there's a configuration, an unedited plugin that
+ * had no effect is left out.
+ */
+async function downloadScheduling(cell: Cell, code: Files, isEdited: boolean): Promise<string> {
   const { CONFIGURATION_FILE, configurationOf } = await import('./download-configuration.ts');
   const [text, run] = [cell.text.peek(), cell.store.run.peek()];
   const comparison = run?.cell?.code === text ? comparisonOf(run) : undefined;
@@ -55,14 +58,17 @@ async function downloadRule(cell: Cell, code: Files, isEdited: boolean): Promise
     ...((hasPlugin || !configuration) && code),
     ...(configuration && { [CONFIGURATION_FILE]: configuration }),
   };
-  save(files);
-  if (!configuration) return wordsOnImports(code);
+  downloadFiles(files);
+  if (!configuration) return describeImports(code);
   return hasPlugin
-    ? `You also got your configuration. Add --config ${CONFIGURATION_FILE} to the extender’s command. ${wordsOnImports(code)}`.trim()
+    ? `You also got your configuration. Add --config ${CONFIGURATION_FILE} to the extender’s command. ${describeImports(code)}`.trim()
     : `Your plugin made no difference, so you got your configuration instead. It needs no extender: start kube-scheduler with --config ${CONFIGURATION_FILE}.`;
 }
 
-/** An admission rule is a webhook, a policy, or both. A run says which, and adds a policy's binding. */
+/**
+ * Downloads a webhook, a policy, or both. Runs the program first, to learn which it uses and to get the
+ * policy's binding.
+ */
 async function downloadAdmission(cell: Cell, code: Files, fileName: string): Promise<string> {
   const run = await freshRun(cell);
   if (longerMsOf(run)) return 'Your program took too long. Give it more time, and try again.';
@@ -72,14 +78,14 @@ async function downloadAdmission(cell: Cell, code: Files, fileName: string): Pro
     ...(policy && { [POLICY_FILE]: policy.text }),
     ...(hasWebhook && code),
   };
-  save(files);
+  downloadFiles(files);
   const other = [POLICY_FILE, WEBHOOK_FILE].find((name) => name in files && name !== fileName);
   const got =
     fileName in files
       ? `You also got your ${other}.`
       : `Only a ${policy ? 'policy' : 'webhook'} ran, so you got your ${other} instead.`;
   const warnings = [policy?.warning, clusterUseWarning(run?.events ?? [])?.replaceAll('`', '')];
-  return [other && got, hasWebhook && wordsOnImports(code), ...warnings].filter(Boolean).join(' ');
+  return [other && got, hasWebhook && describeImports(code), ...warnings].filter(Boolean).join(' ');
 }
 
 async function freshRun(cell: Cell): Promise<PageRun | undefined> {

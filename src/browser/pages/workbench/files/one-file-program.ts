@@ -1,11 +1,14 @@
-/** Older work has its rule and its program in one file. Where it travels, only the lines that try the rule change. */
+/**
+ * Converts programs saved by older releases, which have the reader's plugin or hook and the code that tests
+ * it in one file. Only the testing code changes.
+ */
 import type { Workbench } from '../../../../explain/workbenches.ts';
 import { codeOf } from '../../../pictures/close-ups/places/code.ts';
 import { type Statement, statementsOf, textOf } from '../../../pictures/close-ups/places/statements.ts';
 import { onBusyDay } from '../../../state/saved-work/home.ts';
 
-/** These need the card's YAML files, which don't belong on a real cluster. */
-const READING_FILES = ['compareSchedulers', 'applyPolicies', 'sendEach'];
+/** The functions that read the card's YAML files, which aren't available on a real cluster. */
+const FILE_READING_FUNCTIONS = ['compareSchedulers', 'applyPolicies', 'sendEach'];
 
 const DAY_IMPORTS = {
   compareSchedulers: '#engine',
@@ -24,7 +27,10 @@ const REQUESTS = `display(await cluster.applyPolicies('policy.yaml'));
 
 display(await cluster.sendEach('objects.yaml'));`;
 
-/** A lesson's program, with the busy day in place of nginx. Undefined if we can't find its cluster or its plugins. */
+/**
+ * Converts a lesson's program for a workbench, by replacing its cluster commands with the workbench's test.
+ * Returns undefined if it lacks a `cluster` or `plugins` declaration that this needs.
+ */
 export function asWorkbenchProgram({ kind }: Workbench, program: string): string | undefined {
   const switched = onBusyDay(program);
   if (switched !== program) return switched;
@@ -32,8 +38,8 @@ export function asWorkbenchProgram({ kind }: Workbench, program: string): string
   const indexOf = (name: string): number => statements.findIndex(({ names }) => names.includes(name));
   const end = indexOf('cluster') + 1;
   if (end === 0) return undefined;
-  const commands = dependingOn(
-    // Step 9 sets PodSecurity's level with a label.
+  const commands = findWithDependents(
+    // Keep `label namespace` commands, because step 9 sets the PodSecurity level with one.
     ({ uses, text }) => uses.has('cluster') && !text.includes('label namespace'),
     statements.slice(end).filter(({ names, text }) => names.length === 0 || !/\bfunction\b|=>/.test(text)),
   );
@@ -46,28 +52,34 @@ export function asWorkbenchProgram({ kind }: Workbench, program: string): string
   return `${imports.join('')}${rule}\n\n${DAYS}`;
 }
 
-/** A workbench's program for the `one-pod` command, without the statements that need the card's other files. */
+/**
+ * Prepares a workbench's program for the `one-pod` command, by removing statements that need the card's other
+ * files.
+ */
 export function withoutBusyDay(program: string): string {
   const statements = statementsOf(program);
   const calls = (text: string, name: string): boolean =>
     codeOf(text)
       .matches(`${name}(`)
       .some(({ isCode }) => isCode);
-  const day = dependingOn(
+  const day = findWithDependents(
     ({ text, isImport, names }) =>
       isImport
         ? text.includes(DAY_IMPORTS.figures) && names.join() === 'figures'
-        : READING_FILES.some((name) => calls(text, name)),
+        : FILE_READING_FUNCTIONS.some((name) => calls(text, name)),
     statements,
   );
   return textOf(statements.filter((each) => !day.includes(each)));
 }
 
-/** The statements that match, and later ones that need their results. */
-function dependingOn(matches: (each: Statement) => boolean, statements: readonly Statement[]): Statement[] {
-  const found: Statement[] = [];
+/** Returns the statements that match, and all later ones that depend on them. */
+function findWithDependents(
+  matches: (each: Statement) => boolean,
+  statements: readonly Statement[],
+): Statement[] {
+  const selected: Statement[] = [];
   for (const each of statements)
-    if (matches(each) || found.some(({ names }) => names.some((name) => each.uses.has(name))))
-      found.push(each);
-  return found;
+    if (matches(each) || selected.some(({ names }) => names.some((name) => each.uses.has(name))))
+      selected.push(each);
+  return selected;
 }

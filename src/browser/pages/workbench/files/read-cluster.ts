@@ -1,4 +1,7 @@
-/** Puts a whole export of the reader's cluster into a card's file, with only the fields that scheduling needs. */
+/**
+ * Imports an export of the reader's cluster into a card's cluster.yaml, with only the fields that scheduling
+ * needs.
+ */
 
 import { clusterYamlOf } from '../../../../engine/workbench/comparison/from-export.ts';
 import { REMOVED_FIELDS } from '../../../../engine/workbench/export/cluster-yaml.ts';
@@ -13,27 +16,29 @@ import { showDropped } from '../../../widgets/cell/drop-file.ts';
 import { CLUSTER_FILE, isWholeExport, NODE } from './cluster-file.ts';
 
 const MEGABYTES_MAX = 100;
-/** The page can answer keys and clicks between two chunks. */
+/** How much of the file is read at a time. Pausing between chunks keeps the page responsive. */
 const CHUNK_BYTES = 150_000;
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
-/** Nodes go to cluster.yaml from any tab. False if the files have none. */
+/** Imports dropped files into cluster.yaml, whichever tab is open. Returns false if they contain no Nodes. */
 export async function dropCluster(cell: Cell, files: readonly File[]): Promise<boolean> {
-  // Only an export is this large, and it's read piece by piece.
+  // A file this large must be a cluster export, so stream it instead of reading it all at once.
   if (files[0] && files[0].size > MANIFEST_CHARS_MAX) {
     await readCluster(cell, files[0]);
     return true;
   }
   const [content] = await Promise.all([textOfFiles(files), cell.keep()]);
   if (!NODE.test(content)) return false;
-  // A script may have split an export's List into documents.
+  // `resourceVersion` identifies an export whose List a script has split into separate documents.
   if (isWholeExport(content) || content.includes('resourceVersion'))
     await readCluster(cell, new Blob([content]));
   else await showDropped(cell, withFile(cell.text.peek(), CLUSTER_FILE, content.trimEnd()), CLUSTER_FILE);
   return true;
 }
 
-/** An export replaces the file. */
+/**
+ * Streams a cluster export into cluster.yaml, replacing its contents. Shows progress and errors as notices.
+ */
 export async function readCluster(cell: Cell, file: Blob): Promise<void> {
   const reading = new AbortController();
   async function* chunks(): AsyncIterable<Uint8Array> {
@@ -54,7 +59,7 @@ export async function readCluster(cell: Cell, file: Blob): Promise<void> {
     await pause();
     await cell.keep();
     const text = withFile(cell.text.peek(), CLUSTER_FILE, yaml);
-    // The function is what the reader edits next, and thousands of lines would take a while to show.
+    // Open the plugin's tab: the reader edits that next, and thousands of YAML lines would be slow to render.
     cell.tabs.pick(cell.source.tab);
     await cell.write(text, 'solution');
     cell.notices.show('cluster', {

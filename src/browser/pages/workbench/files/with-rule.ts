@@ -1,4 +1,7 @@
-/** Puts a starter or a lesson's rule on a workbench. Files move whole. */
+/**
+ * Puts a rule (a plugin, hook or policy) from a lesson or a starter example into a workbench's text. It
+ * replaces whole files, and never merges their lines.
+ */
 
 import { type Files, fileIn, isRule, joinFiles } from '../../../../runtime/card-text.ts';
 import { parseCard } from '../../../../runtime/parse-card.ts';
@@ -7,20 +10,22 @@ import { type Places, settingsIn, withSettings } from '../../../pictures/close-u
 import { isFormerBookFile } from '../../../state/saved-work/former-files.ts';
 import type { CellSource, Starter } from '../../../widgets/cell/source.ts';
 
-/** A workbench as the book has it. */
+/** The book's unedited version of a workbench's card. */
 export interface BookCard extends Pick<CellSource, 'original' | 'starters'> {
   readonly places?: Places | undefined;
 }
 
 const WEBHOOK = 'webhook.ts';
-/** Next to plugin.ts or webhook.ts, these are part of a rule. */
+/** The YAML files that count as part of a rule, along with plugin.ts or webhook.ts. */
 const RULE_YAML = ['scheduler.yaml', 'policy.yaml'];
-/** These say what a rule is tried on. */
+/** The settings that choose a rule's test input. They're preserved when the rule is replaced. */
 const INPUT_SETTINGS = ['request', 'user', 'groups', 'extra', 'level', 'disabled'];
-/** The line that tries one of scheduler.yaml's profiles on all Pods. */
+/**
+ * Matches the program's `profile:` option, which schedules all Pods with one of scheduler.yaml's profiles.
+ */
 export const PROFILE_LINE = /\n *profile: .*,$/m;
 
-/** The files next to the program that the reader has changed or added. */
+/** Returns the files that the reader has changed or added, not counting the main program. */
 export function readersFiles(text: string, { original, starters = [] }: BookCard): Files {
   const books = [parseCard(original).others, ...starters.map(({ files }) => files)];
   return Object.fromEntries(
@@ -30,7 +35,10 @@ export function readersFiles(text: string, { original, starters = [] }: BookCard
   );
 }
 
-/** The card with the rule's file. The reader's other files stay. A program with a rule of its own gives way to the book's. */
+/**
+ * Returns `current` with the rule's file in `tab`, keeping the reader's other files. A main program with an
+ * inline rule is replaced with the book's.
+ */
 export function withRule(current: string, book: BookCard, { tab, files }: Omit<Starter, 'title'>): string {
   const others: Files = {
     ...parseCard(book.original).others,
@@ -41,12 +49,15 @@ export function withRule(current: string, book: BookCard, { tab, files }: Omit<S
   const program =
     parseCard(current).kind === 'rule' ? current : withInputsOf(current, book.original, book.places);
   const text = joinFiles({ first: fileIn(program) ?? '', others });
-  // The book's webhook doesn't run next to a policy. The reader's keeps its switch.
+  // Switch the webhook on only if it's the new rule. Otherwise, an edited webhook keeps its current setting.
   const keepsSwitch = tab !== WEBHOOK && others[WEBHOOK] !== fileIn(book.original, WEBHOOK);
   return keepsSwitch ? text : withSettings(text, { hasWebhook: tab === WEBHOOK }, book.places ?? {});
 }
 
-/** A starter replaces the whole rule, so that the result is its own. Work in one file keeps its YAML. */
+/**
+ * Applies a starter, and resets the rule's other files so that they can't affect its result. A program with
+ * an inline rule keeps those files.
+ */
 export function withStarter(current: string, book: BookCard, starter: Starter): string {
   const { first, others, kind } = parseCard(current);
   if (kind !== 'rule') return withRule(current, book, starter);
@@ -60,9 +71,9 @@ export function withStarter(current: string, book: BookCard, starter: Starter): 
   return withRule(cleared, book, starter);
 }
 
-/** `text` with the cluster and the requests that `current` has chosen. */
+/** Copies the test input settings, such as the cluster file and the request, from `current` into `text`. */
 export function withInputsOf(current: string, text: string, places: Places = {}): string {
-  const kept = Object.entries(places).filter(([name]) => INPUT_SETTINGS.includes(name));
-  const inputs = { ...Object.fromEntries(kept), clusterFile: literal('cluster: readFile(') };
+  const inputPlaces = Object.entries(places).filter(([name]) => INPUT_SETTINGS.includes(name));
+  const inputs = { ...Object.fromEntries(inputPlaces), clusterFile: literal('cluster: readFile(') };
   return withSettings(text, settingsIn(current, inputs), inputs);
 }
