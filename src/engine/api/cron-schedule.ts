@@ -18,11 +18,11 @@ export interface CronSchedule {
   readonly anyDay: boolean;
   /** The interval of a schedule such as `@every 1h`. If it's set, the other fields are ignored. */
   readonly everySeconds?: number;
-  /** The default is UTC. */
+  /** The schedule's time zone. The default is UTC. */
   readonly zone?: TimeZone;
 }
 
-const DAYS_MAX = 5 * 366;
+const SEARCH_DAYS_MAX = 5 * 366;
 
 const monthNames = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const weekdayNames = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
@@ -132,7 +132,7 @@ function integer(text: string): number {
 export function nextTime(schedule: CronSchedule, seconds: number): number | undefined {
   const { everySeconds, zone = utc } = schedule;
   if (everySeconds !== undefined) return Math.floor(seconds) + everySeconds;
-  for (let after = Math.floor(seconds); after < seconds + DAYS_MAX * 86_400; ) {
+  for (let after = Math.floor(seconds); after < seconds + SEARCH_DAYS_MAX * 86_400; ) {
     const { offset, until } = zone(after + 1);
     const local = nextLocalTime(schedule, after + offset);
     if (local === undefined) break;
@@ -145,7 +145,7 @@ export function nextTime(schedule: CronSchedule, seconds: number): number | unde
 function nextLocalTime(schedule: CronSchedule, seconds: number): number | undefined {
   const { minutes, hours, days, months, weekdays, anyDay } = schedule;
   const start = Math.floor(seconds / 60) * 60 + 60;
-  for (let day = Math.floor(start / 86_400); day < start / 86_400 + DAYS_MAX; day++) {
+  for (let day = Math.floor(start / 86_400); day < start / 86_400 + SEARCH_DAYS_MAX; day++) {
     const { month, day: date } = civilDate(day);
     const [onDate, onWeekday] = [days.has(date), weekdays.has(weekdayOf(day))];
     if (!months.has(month) || !(anyDay ? onDate && onWeekday : onDate || onWeekday)) continue;

@@ -1,7 +1,10 @@
 import type { Container } from './generated/core-v1.ts';
 import type { DeepReadonly } from './object.ts';
 
-/** The ports that a container's `ports` and probes name, and those that its command and its `env` seem to. */
+/**
+ * Returns the ports in a container's `ports` and probes, plus any that its command, arguments or `env` seem
+ * to mention.
+ */
 export function declaredPorts(container: DeepReadonly<Container>): number[] {
   const { ports = [], command = [], args = [], env = [] } = container;
   const probes = [container.startupProbe, container.readinessProbe, container.livenessProbe];

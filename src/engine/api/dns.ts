@@ -1,16 +1,19 @@
-/** What a resolver and a DNS server exchange. Source: RFC 1035. */
+/** Types for DNS queries and answers. Source: RFC 1035. */
 
 export type RecordType = 'A' | 'AAAA' | 'CNAME' | 'MX' | 'PTR' | 'SRV' | 'TXT';
 
 export interface DnsRecord {
-  /** Without a dot at its end. */
+  /** The domain name, without a trailing dot. */
   readonly name: string;
   readonly type: RecordType;
-  /** As dig prints it: `10.96.0.1`, or `0 100 80 web.default.svc.cluster.local.` */
+  /** The record's data as dig prints it: `10.96.0.1`, or `0 100 80 web.default.svc.cluster.local.` */
   readonly value: string;
 }
 
-/** Undefined if there's no such name (NXDOMAIN). Empty if the name has no records of that type. */
+/**
+ * The matching records. Undefined if the name doesn't exist (NXDOMAIN), and empty if it has none of that
+ * type.
+ */
 export type DnsAnswer = readonly DnsRecord[] | undefined;
 
 export type DnsServer = (name: string, type: RecordType) => DnsAnswer;

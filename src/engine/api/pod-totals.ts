@@ -28,30 +28,30 @@ export function podTotals(
     }
     const running = { ...sidecars };
     if (restartPolicy !== 'Always') addTo(running, resources?.[what]);
-    raise(peak, running);
+    raiseToMax(peak, running);
   }
-  raise(sum, peak);
+  raiseToMax(sum, peak);
   return sum;
 }
 
 export function addTo(sum: ResourceList, more: Readonly<ResourceList> = {}): void {
   for (const [name, quantity] of Object.entries(more)) {
-    const own = sum[name];
-    sum[name] = own === undefined ? quantity : addQuantities(own, quantity);
+    const current = sum[name];
+    sum[name] = current === undefined ? quantity : addQuantities(current, quantity);
   }
 }
 
-function raise(sum: ResourceList, others: Readonly<ResourceList>): void {
+function raiseToMax(sum: ResourceList, others: Readonly<ResourceList>): void {
   for (const [name, quantity] of Object.entries(others)) {
-    const own = sum[name];
-    if (own === undefined || compareQuantities(own, quantity) < 0) sum[name] = quantity;
+    const current = sum[name];
+    if (current === undefined || compareQuantities(current, quantity) < 0) sum[name] = quantity;
   }
 }
 
 /** Like `podTotals`, but Pod-level values in `spec.resources` override the sums of the containers. */
 export function wholePodTotals(spec: DeepReadonly<PodSpec>, what: 'requests' | 'limits'): ResourceList {
-  const own = Object.entries(spec.resources?.[what] ?? {}).filter(
+  const podLevel = Object.entries(spec.resources?.[what] ?? {}).filter(
     ([name]) => name === 'cpu' || name === 'memory' || name.startsWith('hugepages-'),
   );
-  return { ...podTotals(spec, what), ...Object.fromEntries(own) };
+  return { ...podTotals(spec, what), ...Object.fromEntries(podLevel) };
 }

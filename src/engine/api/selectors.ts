@@ -60,7 +60,7 @@ export function requirementMatches(
   operator: string,
   values: readonly string[],
 ): boolean {
-  // For a key such as `constructor`, a missing label's value is an inherited function.
+  // Check the type, because a missing label such as `constructor` would give an inherited function.
   const exists = typeof value === 'string';
   if (operator === 'In') return exists && values.includes(value);
   if (operator === 'NotIn') return !exists || !values.includes(value);

@@ -4,11 +4,11 @@
  */
 import { deepEqual } from './object.ts';
 
-export const semanticEqual = (a: unknown, b: unknown): boolean => deepEqual(meaning(a), meaning(b));
+export const semanticEqual = (a: unknown, b: unknown): boolean => deepEqual(normalize(a), normalize(b));
 
-function meaning(value: unknown): unknown {
-  if (Array.isArray(value)) return value.length === 0 ? undefined : value.map(meaning);
+function normalize(value: unknown): unknown {
+  if (Array.isArray(value)) return value.length === 0 ? undefined : value.map(normalize);
   if (typeof value !== 'object' || value === null) return value ?? undefined;
-  const said = Object.entries(value).map(([key, item]) => [key, meaning(item)] as const);
-  return Object.fromEntries(said.filter(([, item]) => item !== undefined));
+  const entries = Object.entries(value).map(([key, item]) => [key, normalize(item)] as const);
+  return Object.fromEntries(entries.filter(([, item]) => item !== undefined));
 }

@@ -1,11 +1,11 @@
 /**
- * Time zones by name, such as `Europe/Berlin`. The engine has its own table, because browsers have different ones. It
- * only knows the rules from the instant at which runs begin. Times are in seconds since 1970.
+ * Time zones by name, such as `Europe/Berlin`. The engine has its own table, because browsers' tables differ.
+ * It has no rules from before the simulation's start date. Times are in seconds since 1970.
  */
 import { civilDate, daysSince1970 } from '../sim/civil-date.ts';
 import { timeZoneTable } from './generated/time-zone-table.ts';
 
-/** A stretch of time in which a zone's clocks don't change. */
+/** A range of time in which a zone's UTC offset doesn't change. */
 export interface Period {
   /** Seconds ahead of UTC. */
   readonly offset: number;
@@ -38,11 +38,14 @@ export function timeZoneNamed(name: string): TimeZone | undefined {
   return (at) => periods.find(({ until }) => at < until) ?? afterward(at);
 }
 
-/** Reads POSIX's `CET-1CEST,M3.5.0,M10.5.0/3`: two names with their offsets, and when the second starts and ends. */
+/**
+ * Parses a POSIX TZ string such as `CET-1CEST,M3.5.0,M10.5.0/3`: standard and daylight time with their
+ * offsets, and when daylight time starts and ends.
+ */
 function fromTzString(text: string): TimeZone {
   const [names = '', start, end] = text.split(',');
   const [, first = '', second] = names.split(/<[^>]+>|[A-Za-z]+/);
-  // POSIX counts the hours west of Greenwich.
+  // Negate the offset, because POSIX counts the hours west of Greenwich.
   const standard = 0 - secondsIn(first);
   if (!start || !end) return () => ({ offset: standard, until: Number.POSITIVE_INFINITY });
   const daylight = second ? 0 - secondsIn(second) : standard + 3_600;

@@ -1,4 +1,7 @@
-/** The volume that holds a service account's token. The ServiceAccount admission plugin adds it to Pods. */
+/**
+ * Whether this is the volume with the service account's token, which the ServiceAccount admission plugin
+ * adds.
+ */
 
 import type { ServiceAccountTokenProjection, Volume } from './generated/core-v1.ts';
 import type { DeepReadonly } from './object.ts';

@@ -5,7 +5,8 @@ export const allowsHttp2 = (env: Readonly<Record<string, string>> = {}): boolean
   !env.DISABLE_HTTP2 && !env.GODEBUG?.includes('http2client=0');
 
 /**
- * True if the client isn't authenticated. The API server then closes the HTTP/2 connection after responding.
+ * Whether the API server closes the HTTP/2 connection after this request, as it does for unauthenticated
+ * clients.
  * Source: k8s.io/apiserver/pkg/endpoints/filters/authentication.go.
  */
 export const isLastRequest = (

@@ -31,6 +31,7 @@ export class Informer<T extends KubeObject> {
   readonly #store = new Map<string, T>();
   #watch: Watch<T> | undefined;
   #connecting: Process | undefined;
+  /** Counts the calls of `stop`, so that an old watch loop can tell that it should end. */
   #stops = 0;
 
   constructor(sim: Simulation, client: ApiClient, path: string, query: Query = {}) {

@@ -11,7 +11,7 @@ export interface LocalCall {
   /** The name of the webhook or extender, for error messages. */
   readonly name: string;
   readonly url: string;
-  /** Sent as JSON. */
+  /** The request's body, which is sent as JSON. */
   readonly body: unknown;
   readonly timeoutSeconds: number;
   readonly tls?: TlsConfig;

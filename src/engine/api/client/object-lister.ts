@@ -1,6 +1,9 @@
 import type { KubeObject } from '../object.ts';
 
-/** Reads objects from the API server's own copy. `resource` is the plural name. */
+/**
+ * Reads objects directly from the API server, without a request. `resource` is the plural name, such as
+ * `pods`.
+ */
 export interface ObjectLister {
   lookup<T extends KubeObject>(
     group: string,

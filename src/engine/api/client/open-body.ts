@@ -1,4 +1,4 @@
-/** Responses that stay open, such as a watch that a client asks for by its URL. */
+/** Streaming HTTP responses, such as a watch that a client requests by its URL. */
 import { goJson } from '../encoding/go-values.ts';
 import { StatusError } from '../status.ts';
 import type { ApiRequest, ApiResponse, Transport, Watch } from './client.ts';
@@ -21,7 +21,7 @@ export function isWatch({ method, path, query }: ApiRequest): boolean {
   return method === 'GET' && (rest.startsWith('watch/') || (asks && COLLECTION.test(rest)));
 }
 
-/** A watch's body has one line of JSON for each event. */
+/** Turns a watch into a streaming body, with one line of JSON for each event. */
 export const bodyOfWatch = (watch: Watch): OpenBody => ({
   read: () => watch.events.receive().then((event) => event && `${goJson(event, '', false)}\n`),
   close: () => watch.stop(),

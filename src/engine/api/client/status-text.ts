@@ -23,5 +23,8 @@ const reasons: Readonly<Record<number, string>> = {
   504: 'Gateway Timeout',
 };
 
-/** The words after an HTTP status code, as Go writes them. Empty for a code that the API server doesn't use. */
+/**
+ * Returns an HTTP status code's reason phrase, such as `Not Found`, or '' if the API server doesn't use the
+ * code.
+ */
 export const statusText = (status: number): string => reasons[status] ?? '';

@@ -70,8 +70,8 @@ export function kubeletError(
   const isNode = subject.get(attributes.commonName)?.at(-1)?.startsWith('system:node:');
   if (!isNode) return 'subject common name does not begin with system:node:';
   const required = ['digital signature', 'key encipherment', purpose].sort();
-  const given = new Set([...usages, 'key encipherment']);
-  return [...given].sort().join() === required.join()
+  const requested = new Set([...usages, 'key encipherment']);
+  return [...requested].sort().join() === required.join()
     ? undefined
     : `usages did not match [${required.join(' ')}]`;
 }

@@ -38,12 +38,12 @@ export const name = (values: readonly (readonly [type: string, texts: readonly s
     tags.sequence,
     ...values.flatMap(([type, texts]) =>
       texts.length > 0
-        ? [der(SET, ...texts.map((text) => der(tags.sequence, objectIdentifier(type), string(text))))]
+        ? [der(SET, ...texts.map((text) => der(tags.sequence, objectIdentifier(type), encodeString(text))))]
         : [],
     ),
   );
 
-const string = (text: string): Bytes =>
+const encodeString = (text: string): Bytes =>
   der(/^[\w '()+,\-./:=?]*$/.test(text) && !text.includes('_') ? PRINTABLE_STRING : UTF8_STRING, utf8(text));
 
 /** Encodes an RFC 3339 time in UTC. Until 2049, the year has two digits: `261224211722Z`. */

@@ -1,12 +1,12 @@
 /** Decodes a reader's file. PowerShell saves UTF-16, and old editors on Windows save Latin-1. */
 
-/** The engine is compiled without the types of Node.js or the DOM. */
+/** Declared here because the engine is compiled without the types of Node.js or the DOM. */
 declare const TextDecoder: new (
   encoding: string,
   options?: { fatal: boolean },
 ) => { decode(bytes: Uint8Array, options?: { stream: boolean }): string };
 
-/** The text, without a byte order mark. */
+/** Decodes a whole file, and strips its byte order mark. */
 export const fileText = (bytes: Uint8Array): string => fileDecoder()(bytes, false);
 
 /** Returns a function that decodes one file, chunk by chunk. */
@@ -14,7 +14,7 @@ export function fileDecoder(): (chunk: Uint8Array, hasMore: boolean) => string {
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   return (chunk, stream) => {
     const [first, second] = chunk;
-    // Without a byte order mark, the first character's high byte is zero.
+    // Detect UTF-16 by its byte order mark, or else by the zero high byte of an ASCII first character.
     const encoding =
       first === 0xfe || (first === 0 && second)
         ? 'utf-16be'

@@ -1,4 +1,4 @@
-/** The range and the errors of Go's time.ParseDuration. */
+/** Parses durations such as `1h30m`, with the range and error messages of Go's `time.ParseDuration`. */
 import { scanDuration } from '../../sim/time.ts';
 import { goQuote } from './go-quote.ts';
 

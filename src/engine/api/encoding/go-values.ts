@@ -54,8 +54,8 @@ export function goJson(value: unknown, indent: string, sorted: boolean): string 
     if (!isJsonObject(item)) return jsonScalar(item);
     // Go sorts a map's keys, but not a struct's fields. Only a map can have a key that starts with a digit.
     // JavaScript lists integer keys first, so we check the first key.
-    const own = Object.keys(item);
-    const keys = sorted || /^\d/.test(own[0] ?? '') ? own.sort() : own;
+    const itemKeys = Object.keys(item);
+    const keys = sorted || /^\d/.test(itemKeys[0] ?? '') ? itemKeys.sort() : itemKeys;
     const colon = indent ? ': ' : ':';
     const fields = keys.map((key) => `${jsonScalar(key)}${colon}${write(item[key], inner)}`);
     return wrap('{', fields, '}');

@@ -51,7 +51,7 @@ const words = new Int32Array(64);
 
 const rotated = (word: number, by: number): number => (word >>> by) | (word << (32 - by));
 
-function extended(i: number): number {
+function messageScheduleWord(i: number): number {
   const a = words[i - 15] as number;
   const b = words[i - 2] as number;
   const small = rotated(a, 7) ^ rotated(a, 18) ^ (a >>> 3);
@@ -61,7 +61,7 @@ function extended(i: number): number {
 
 /** Mixes the block in `words` into `hash`. */
 function compress(): void {
-  for (let i = 16; i < 64; i++) words[i] = extended(i);
+  for (let i = 16; i < 64; i++) words[i] = messageScheduleWord(i);
   let [a = 0, b = 0, c = 0, d = 0, e = 0, f = 0, g = 0, h = 0] = hash;
   for (let i = 0; i < 64; i++) {
     const sum = rotated(e, 6) ^ rotated(e, 11) ^ rotated(e, 25);

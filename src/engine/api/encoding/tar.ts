@@ -38,6 +38,7 @@ export function unpackTar(archive: string): TarEntry[] | undefined {
   };
   const long = new Map<string, string>();
   while (at < archive.length && archive[at] !== '\0') {
+    // The numbers are the widths of the ustar header's fields, in bytes.
     const [name = '', mode = '', , size = '', , type, target = '', magic = '', , prefix] = [
       100, 8, 16, 12, 20, 1, 100, 8, 80, 167,
     ].map((bytes) => untilNul(take(bytes)));

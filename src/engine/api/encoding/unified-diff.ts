@@ -3,21 +3,24 @@
  * keeps the longest run of equal lines, and then does the same above and below that run.
  */
 const CONTEXT = 3;
-/** From this many lines on, a line that makes up more than about 1% of the new text can only extend a run. */
+/**
+ * In a new text of at least this many lines, a line that makes up over 1% of it can extend a match, but not
+ * start one.
+ */
 const LONG_TEXT_LINES = 200;
 
-/** A line of the old text (`from`), and a line of the new one (`to`), counted from zero. */
-interface Place {
+/** A pair of line indexes, in the old text (`from`) and the new one (`to`). */
+interface LinePair {
   readonly from: number;
   readonly to: number;
 }
 
-/** Lines that both texts have in a row. */
-interface CommonLines extends Place {
+/** A run of consecutive lines that both texts have. */
+interface CommonLines extends LinePair {
   readonly length: number;
 }
 
-interface Row extends Place {
+interface Row extends LinePair {
   readonly mark: ' ' | '-' | '+';
   readonly text: string | undefined;
 }
@@ -37,9 +40,9 @@ export function unifiedDiff(before: string, after: string): string {
 }
 
 function printHunk(rows: readonly Row[]): string {
-  const range = (side: keyof Place, other: Row['mark']): string => {
+  const range = (side: keyof LinePair, other: Row['mark']): string => {
     const count = rows.filter(({ mark }) => mark !== other).length;
-    // An empty range names the line before it.
+    // In the unified format, an empty range has the number of the line before it.
     const first = (rows[0]?.[side] ?? 0) + Math.min(count, 1);
     return count === 1 ? `${first}` : `${first},${count}`;
   };
@@ -51,14 +54,15 @@ function printHunk(rows: readonly Row[]): string {
 function rowsOf(old: readonly string[], updated: readonly string[]): Row[] {
   const rows: Row[] = [];
   let [from, to] = [0, 0];
-  const agreeAt = (place: Place): boolean => old[place.from] === updated[place.to];
+  const agreeAt = (place: LinePair): boolean => old[place.from] === updated[place.to];
   // Adds the rows above the longest run, then the run itself, and then the rest.
-  const addUpTo = (end: Place, candidates: readonly CommonLines[]): void => {
+  const addUpTo = (end: LinePair, candidates: readonly CommonLines[]): void => {
     const runs = candidates.map((run) => clipped(run, { from, to }, end)).filter(({ length }) => length > 0);
-    let kept: Place | undefined = runs.length > 0 ? runs.reduce(longer) : undefined;
-    if (kept) {
-      while (kept.from > from && kept.to > to && agreeAt(moved(kept, -1))) kept = moved(kept, -1);
-      addUpTo(kept, runs);
+    let longest: LinePair | undefined = runs.length > 0 ? runs.reduce(longer) : undefined;
+    if (longest) {
+      while (longest.from > from && longest.to > to && agreeAt(moved(longest, -1)))
+        longest = moved(longest, -1);
+      addUpTo(longest, runs);
     }
     const length = rows.length;
     while (from < end.from && to < end.to && agreeAt({ from, to }))
@@ -90,14 +94,14 @@ function commonRuns(old: readonly string[], updated: readonly string[]): CommonL
   );
 }
 
-const moved = ({ from, to }: Place, lines: number): Place => ({ from: from + lines, to: to + lines });
+const moved = ({ from, to }: LinePair, lines: number): LinePair => ({ from: from + lines, to: to + lines });
 
-/** The part of a run between two places. Its length is zero or less if there's none. */
-function clipped(run: CommonLines, start: Place, end: Place): CommonLines {
+/** Returns the part of a run between two positions. Its length is zero or less if there's none. */
+function clipped(run: CommonLines, start: LinePair, end: LinePair): CommonLines {
   const cut = Math.max(start.from - run.from, start.to - run.to, 0);
   return { ...moved(run, cut), length: Math.min(run.length, end.from - run.from, end.to - run.to) - cut };
 }
 
-/** Of two runs with the same length, the earlier one wins. */
+/** Returns the longer run, or the earlier one in a tie. */
 const longer = (a: CommonLines, b: CommonLines): CommonLines =>
   (b.length - a.length || a.from - b.from || a.to - b.to) > 0 ? b : a;

@@ -8,7 +8,7 @@ export function utf8Length(text: string): number {
   return bytes;
 }
 
-/** A string can't hold a part of a character, so a character that doesn't fit is left out. */
+/** Truncates text to at most `count` bytes, without splitting a character. */
 export function firstBytes(text: string, count: number): string {
   if (text.length * 3 <= count) return text;
   let bytes = 0;

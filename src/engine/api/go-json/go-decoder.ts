@@ -46,10 +46,10 @@ class Decoder {
         return plain(value);
       case 'Time':
       case 'MicroTime':
-        if (typeof value !== 'string') return this.#stop(value, 'string');
+        if (typeof value !== 'string') return this.#throwMismatch(value, 'string');
         return readTime(value, type.kind === 'Time' ? 0 : 6);
       case 'Duration':
-        return typeof value === 'string' ? value : this.#stop(value, 'string');
+        return typeof value === 'string' ? value : this.#throwMismatch(value, 'string');
       case 'Quantity':
         return readQuantity(value);
       case 'IntOrString':
@@ -59,20 +59,20 @@ class Decoder {
       case 'float':
         return typeof value === 'number' || value instanceof NumberText
           ? Number(numberText(value))
-          : this.#mismatch(value, type.name);
+          : this.#recordMismatch(value, type.name);
       case 'string':
       case 'bool':
         return typeof value === (type.kind === 'bool' ? 'boolean' : 'string')
           ? value
-          : this.#mismatch(value, type.name);
+          : this.#recordMismatch(value, type.name);
       case 'bytes':
-        return typeof value === 'string' ? this.#base64(value) : this.#mismatch(value, type.name);
+        return typeof value === 'string' ? this.#base64(value) : this.#recordMismatch(value, type.name);
       case 'list':
-        return Array.isArray(value) ? this.#list(value, type.item) : this.#mismatch(value, type.name);
+        return Array.isArray(value) ? this.#list(value, type.item) : this.#recordMismatch(value, type.name);
       case 'map':
-        return isObject(value) ? this.#map(value, type.value) : this.#mismatch(value, type.name);
+        return isObject(value) ? this.#map(value, type.value) : this.#recordMismatch(value, type.name);
       case 'struct':
-        return isObject(value) ? this.#structure(value, type) : this.#mismatch(value, type.name);
+        return isObject(value) ? this.#structure(value, type) : this.#recordMismatch(value, type.name);
     }
   }
 
@@ -91,8 +91,8 @@ class Decoder {
     const out: [string, unknown][] = [];
     const seen = new Set<string>();
     for (const [key, item] of entriesOf(object)) {
-      this.#path = below(path, key);
-      if (seen.has(key)) this.#strict('duplicate', this.#path);
+      this.#path = joinPath(path, key);
+      if (seen.has(key)) this.#recordStrictError('duplicate', this.#path);
       seen.add(key);
       out.push([key, this.value(item, type) ?? zeroOf(type)]);
     }
@@ -107,12 +107,12 @@ class Decoder {
     const seen = new Set<string>();
     for (const [key, item] of entriesOf(object)) {
       const field = fields.get(key);
-      this.#path = below(path, key);
+      this.#path = joinPath(path, key);
       if (!field) {
-        this.#strict('unknown', this.#path);
+        this.#recordStrictError('unknown', this.#path);
         continue;
       }
-      if (seen.has(key)) this.#strict('duplicate', this.#path);
+      if (seen.has(key)) this.#recordStrictError('duplicate', this.#path);
       this.#struct = name;
       this.#fields.push(field);
       const value = this.value(item, field.type);
@@ -129,14 +129,14 @@ class Decoder {
 
   #integer(value: unknown, name: string, bits: 32 | 64, stop: boolean): number | undefined {
     if (typeof value !== 'number' && !(value instanceof NumberText))
-      return stop ? this.#stop(value, name) : this.#mismatch(value, name);
+      return stop ? this.#throwMismatch(value, name) : this.#recordMismatch(value, name);
     // Accept 2^63, although it's out of range: JavaScript rounds the largest int64 up to 2^63.
     if (bits === 64 && typeof value === 'number' && Math.abs(value) === INT64_ROUNDED) return value;
     const text = numberText(value);
     const limit = bits === 32 ? 0x8000_0000n : 0x8000_0000_0000_0000n;
     if (/^-?\d+$/.test(text) && BigInt(text) < limit && BigInt(text) >= -limit) return Number(text);
     const what = `number ${text}`;
-    return stop ? this.#stop(value, name, what) : this.#mismatch(value, name, what);
+    return stop ? this.#throwMismatch(value, name, what) : this.#recordMismatch(value, name, what);
   }
 
   #base64(text: string): string | undefined {
@@ -145,29 +145,29 @@ class Decoder {
     return error ? undefined : bare;
   }
 
-  #strict(kind: 'unknown' | 'duplicate', path: string): void {
+  #recordStrictError(kind: 'unknown' | 'duplicate', path: string): void {
     if (this.strictErrors.size < STRICT_ERRORS_MAX) this.strictErrors.add(`${kind} field ${goQuote(path)}`);
   }
 
-  #mismatch(value: unknown, type: string, what = jsonKind(value)): undefined {
-    this.error ??= this.#wrong(type, what);
+  #recordMismatch(value: unknown, type: string, what = jsonKind(value)): undefined {
+    this.error ??= this.#typeError(type, what);
     return undefined;
   }
 
   /** Throws instead of saving the error for later. Go does the same when a type's own decoder fails. */
-  #stop(value: unknown, type: string, what = jsonKind(value)): never {
-    throw this.#wrong(type, what);
+  #throwMismatch(value: unknown, type: string, what = jsonKind(value)): never {
+    throw this.#typeError(type, what);
   }
 
-  #wrong(type: string, what: string): DecodeError {
+  #typeError(type: string, what: string): DecodeError {
     const struct = this.#struct.slice(this.#struct.indexOf('.') + 1);
-    const way = this.#fields.flatMap(({ embedded, name }) => [...embedded, name]).join('.');
-    const where = way ? `struct field ${struct}.${way}` : 'value';
+    const fieldPath = this.#fields.flatMap(({ embedded, name }) => [...embedded, name]).join('.');
+    const where = fieldPath ? `struct field ${struct}.${fieldPath}` : 'value';
     return new DecodeError(`json: cannot unmarshal ${what} into Go ${where} of type ${type}`);
   }
 }
 
-const below = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
+const joinPath = (path: string, key: string): string => (path === '' ? key : `${path}.${key}`);
 
 const isObject = (value: unknown): value is object =>
   typeof value === 'object' && value !== null && !Array.isArray(value) && !(value instanceof NumberText);

@@ -18,9 +18,11 @@ export function printedAs(type: GoType, value: unknown, form: 'draft' | 'whole')
   const out: Record<string, unknown> = {};
   const present = Object.keys(value ?? out);
   for (const field of type.fields.values()) {
-    const own = present.includes(field.name) ? (value as Record<string, unknown>)[field.name] : undefined;
-    if (own !== undefined && !(own === null && field.pointer))
-      out[field.name] = printedAs(field.type, own, form);
+    const fieldValue = present.includes(field.name)
+      ? (value as Record<string, unknown>)[field.name]
+      : undefined;
+    if (fieldValue !== undefined && !(fieldValue === null && field.pointer))
+      out[field.name] = printedAs(field.type, fieldValue, form);
     else if (field.pointer) {
       if (field.always && form === 'whole') out[field.name] = null;
     } else if (!field.omitZero && (field.always || structs.has(field.type.kind))) {

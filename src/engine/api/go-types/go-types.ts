@@ -85,12 +85,12 @@ export function kindType(group: string, kind: string, version?: string): GoStruc
 export function goType(name: string): GoType {
   const known = builtIn[name] ?? types.get(name);
   if (known) return known;
-  const made = madeType(name);
-  types.set(name, made);
-  return made;
+  const type = buildType(name);
+  types.set(name, type);
+  return type;
 }
 
-function madeType(name: string): GoType {
+function buildType(name: string): GoType {
   if (name.startsWith('[]')) {
     const itemName = name.slice(2).replace('*', '');
     const item = (): GoType => goType(itemName);
@@ -117,15 +117,15 @@ function madeType(name: string): GoType {
       },
     };
   }
-  const [from = '', own = ''] = name.split('.');
-  const line = lineOf(from, own);
+  const [from = '', typeName = ''] = name.split('.');
+  const line = lineOf(from, typeName);
   if (line === undefined) throw new Error(`there is no Go type ${name} in the tables of api/go-types`);
-  const goName = `${/v\d$/.exec(from) ?? 'v1'}.${own}`;
-  const isAlias = line[own.length] === '=';
-  if (isAlias) return { ...goType(inPackage(from, line.slice(own.length + 1))), name: goName };
+  const goName = `${/v\d$/.exec(from) ?? 'v1'}.${typeName}`;
+  const isAlias = line[typeName.length] === '=';
+  if (isAlias) return { ...goType(inPackage(from, line.slice(typeName.length + 1))), name: goName };
   const fields = new Map<string, GoField>();
   for (const field of fieldsOf(from, line)) fields.set(field.name, Object.assign(new LazyField(), field));
-  return { kind: 'struct', name: goName, fields, atomic: line[own.length] === '%' };
+  return { kind: 'struct', name: goName, fields, atomic: line[typeName.length] === '%' };
 }
 
 interface FieldLine extends Omit<GoField, 'type'> {
@@ -151,9 +151,9 @@ const fieldsOf = (from: string, line: string): readonly FieldLine[] =>
     .flatMap((text) => (text.startsWith('+') ? embeddedFields(from, text) : fieldOf(from, text)));
 
 function embeddedFields(from: string, text: string): readonly FieldLine[] {
-  const [inner = '', own = ''] = inPackage(from, text.slice(1).replace('*', '')).split('.');
-  const fields = fieldsOf(inner, lineOf(inner, own) ?? '');
-  return fields.map((field) => ({ ...field, embedded: [own, ...field.embedded] }));
+  const [inner = '', typeName = ''] = inPackage(from, text.slice(1).replace('*', '')).split('.');
+  const fields = fieldsOf(inner, lineOf(inner, typeName) ?? '');
+  return fields.map((field) => ({ ...field, embedded: [typeName, ...field.embedded] }));
 }
 
 function fieldOf(from: string, text: string): FieldLine {
@@ -194,8 +194,8 @@ const lineOf = (packageName: string, type: string): string | undefined => linesO
 const linesOf = memoized((packageName): ReadonlyMap<string, string> => {
   const lines = new Map<string, string>();
   for (const line of tableOf(packageName).split('\n')) {
-    const own = /^\w+/.exec(line)?.[0];
-    if (own) lines.set(own, line);
+    const typeName = /^\w+/.exec(line)?.[0];
+    if (typeName) lines.set(typeName, line);
   }
   return lines;
 });

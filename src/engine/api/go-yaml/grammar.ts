@@ -10,7 +10,7 @@ import { type Piece, pieceAt, skipPiece, skipSpace } from './scanner.ts';
 /** The deepest nesting allowed. go-yaml allows 10,000 levels, which would overflow a worker's stack. */
 export const DEPTH_MAX = 500;
 
-/** What comes next in a block. A `list` or `map` is indented further, and `outdent` ends the block. */
+/** The next token in a block. `list` and `map` start a nested block, and `outdent` ends the current one. */
 type Next = Piece | 'list' | 'map' | 'key' | 'outdent';
 
 const boundaries: readonly Next[] = ['end', 'directive', '---', '...'];
@@ -36,7 +36,7 @@ class Grammar {
   readonly #here: Position;
   readonly #handles = new Set<string>();
   readonly #anchors = new Set<string>();
-  /** Where the entries in the open brackets start. */
+  /** The start of the current entry in each open pair of brackets. */
   readonly #entries: Position[] = [];
   /** The index of the colon after the block key that's being read. */
   #colon: number | undefined;
@@ -52,7 +52,7 @@ class Grammar {
     const hasStart = this.#is(-1, 'directive', '---');
     if (hasStart) {
       this.#directives();
-      if (!this.#takes(-1, '---')) this.#fail(-1, 'did not find expected <document start>');
+      if (!this.#accept(-1, '---')) this.#fail(-1, 'did not find expected <document start>');
     }
     if (!this.#is(-1, ...(hasStart ? boundaries : ['end' as const]))) this.#node(-1);
     this.#lookAhead(-1);
@@ -70,7 +70,7 @@ class Grammar {
         if (!/^0?1\.0?1$/.test(word)) this.#fail(-1, 'found incompatible YAML document');
         hasVersion = true;
       }
-      this.#take(-1);
+      this.#consume(-1);
     }
   }
 
@@ -79,7 +79,7 @@ class Grammar {
     if (this.#is(indent, 'alias')) return this.#alias(indent);
     const hasProperties = this.#properties(indent);
     const next = this.#next(indent);
-    if (next === 'plain' || next === 'quoted' || next === 'block scalar') this.#take(indent);
+    if (next === 'plain' || next === 'quoted' || next === 'block scalar') this.#consume(indent);
     else if (next === '[' || next === '{')
       this.#nested(() => this.#brackets(indent, next === '[' ? ']' : '}'));
     else if (next === 'list') this.#nested(() => this.#list(this.#here.column));
@@ -95,7 +95,7 @@ class Grammar {
   }
 
   #alias(indent: number): void {
-    const name = this.#take(indent);
+    const name = this.#consume(indent);
     if (!this.#anchors.has(name)) throw new ParseError(`yaml: unknown anchor '${name}' referenced`);
   }
 
@@ -105,14 +105,14 @@ class Grammar {
     if (!this.#is(indent, 'tag')) return hasAnchor;
     const [handle] = /^![\w-]+!/.exec(skipPiece(this.#here.copy(), indent)) ?? [];
     if (handle && !this.#handles.has(handle)) this.#fail(indent, 'found undefined tag handle');
-    this.#take(indent);
+    this.#consume(indent);
     if (!hasAnchor) this.#anchor(indent);
     return true;
   }
 
   #anchor(indent: number): boolean {
     if (!this.#is(indent, 'anchor')) return false;
-    this.#anchors.add(this.#take(indent));
+    this.#anchors.add(this.#consume(indent));
     return true;
   }
 
@@ -121,9 +121,9 @@ class Grammar {
     if (!this.#is(indent, 'outdent')) this.#fail(indent, "did not find expected '-' indicator");
   }
 
-  /** @param siblings what else may follow an empty item */
+  /** Checks a block list's items. `siblings` are the other tokens that may follow an empty item. */
   #items(indent: number, ...siblings: readonly Next[]): void {
-    while (this.#takes(indent, '-')) if (!this.#is(indent, '-', 'outdent', ...siblings)) this.#node(indent);
+    while (this.#accept(indent, '-')) if (!this.#is(indent, '-', 'outdent', ...siblings)) this.#node(indent);
   }
 
   #map(indent: number): void {
@@ -131,65 +131,68 @@ class Grammar {
       if (!this.#is(indent, 'key', '?', ':', 'outdent')) this.#node(indent, true);
     };
     while (this.#is(indent, 'key', '?')) {
-      if (!this.#takes(indent, '?')) {
+      if (!this.#accept(indent, '?')) {
         this.#colon = colonOfKey(this.#here, indent);
         this.#here.startsEntry = false;
       }
       optionalNode();
-      if (this.#takes(indent, ':')) optionalNode();
+      if (this.#accept(indent, ':')) optionalNode();
     }
     if (!this.#is(indent, 'outdent')) this.#fail(indent, 'did not find expected key');
   }
 
   /** Checks a list or a map in brackets. A list may contain `key: value` pairs, too. */
   #brackets(indent: number, end: ']' | '}'): void {
-    this.#take(indent);
-    while (!this.#takes(indent, end)) this.#entry(indent, end);
+    this.#consume(indent);
+    while (!this.#accept(indent, end)) this.#entry(indent, end);
   }
 
   #entry(indent: number, end: ']' | '}'): void {
     const start = this.#here.copy();
     this.#entries.push(start);
-    const isKey = this.#takes(indent, '?');
+    const isKey = this.#accept(indent, '?');
     if (!isKey || !this.#is(indent, ':', ',', end)) this.#node(indent);
-    const hasValue = (isKey || fitsKey(start, this.#here)) && this.#takes(indent, ':');
+    const hasValue = (isKey || fitsKey(start, this.#here)) && this.#accept(indent, ':');
     if (hasValue && !this.#is(indent, ',', end)) this.#node(indent);
-    if (!this.#takes(indent, ',') && !this.#is(indent, end))
+    if (!this.#accept(indent, ',') && !this.#is(indent, end))
       this.#fail(indent, `did not find expected ',' or '${end}'`);
     this.#entries.pop();
   }
 
-  /** Says what comes next. Outside brackets, that depends on the indentation. */
+  /** Classifies the next token without consuming it. Outside brackets, that depends on the indentation. */
   #next(indent: number): Next {
     const here = this.#here;
-    const piece = pieceAt(here);
-    if (here.brackets > 0 || here.at === this.#colon) return piece;
-    if (here.column < indent || (indent >= 0 && boundaries.includes(piece))) return 'outdent';
+    const token = pieceAt(here);
+    if (here.brackets > 0 || here.at === this.#colon) return token;
+    if (here.column < indent || (indent >= 0 && boundaries.includes(token))) return 'outdent';
     checkIndicator(here);
     const isKey = colonOfKey(here, indent) !== undefined;
-    if (here.column === indent) return isKey ? 'key' : piece;
-    if (isKey || piece === '?' || piece === ':') return 'map';
-    return piece === '-' ? 'list' : piece;
+    if (here.column === indent) return isKey ? 'key' : token;
+    if (isKey || token === '?' || token === ':') return 'map';
+    return token === '-' ? 'list' : token;
   }
 
   #is(indent: number, ...expected: readonly Next[]): boolean {
     return expected.includes(this.#next(indent));
   }
 
-  #take(indent: number): string {
+  #consume(indent: number): string {
     const text = skipPiece(this.#here, indent);
     skipSpace(this.#here, indent);
     return text;
   }
 
-  /** Consumes the next piece if it's this one, and returns whether it did. */
-  #takes(indent: number, piece: Piece): boolean {
-    if (!this.#is(indent, piece)) return false;
-    this.#take(indent);
+  /** Consumes the next token if it's the given one, and returns whether it did. */
+  #accept(indent: number, token: Piece): boolean {
+    if (!this.#is(indent, token)) return false;
+    this.#consume(indent);
     return true;
   }
 
-  /** Throws if the next piece is malformed, or the rest of a possible key. go-yaml reports those errors first. */
+  /**
+   * Throws if the next token, or the rest of a possible key, is malformed. go-yaml reports those errors
+   * first.
+   */
   #lookAhead(indent: number): void {
     for (const start of this.#entries) colonOfKey(start, indent);
     this.#next(indent);
@@ -198,7 +201,7 @@ class Grammar {
 
   #fail(indent: number, problem: string): never {
     this.#lookAhead(indent);
-    // For these errors, go-yaml counts lines from zero and leaves out the first one.
+    // For grammar errors, go-yaml counts lines from zero, and omits the number for line 0.
     const { line } = this.#here;
     throw new ParseError(`yaml: ${line > 0 ? `line ${line}: ` : ''}${problem}`);
   }

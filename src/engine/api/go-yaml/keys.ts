@@ -16,8 +16,8 @@ export const fitsKey = (start: Position, end: Position): boolean =>
   end.line === start.line && end.at - start.at <= KEY_LENGTH_MAX;
 
 /**
- * If a key starts here, returns the index of its colon. It throws a ParseError for any bad piece on the way, and
- * for text without a colon in the column of the surrounding block's entries.
+ * If a key starts here, returns the index of its colon. Throws a ParseError for a malformed token, or if the
+ * indentation requires a key but there's no colon.
  */
 export function colonOfKey(start: Position, indent: number): number | undefined {
   if (!start.startsEntry || !partsOfKey.includes(pieceAt(start))) return undefined;
@@ -28,10 +28,10 @@ export function colonOfKey(start: Position, indent: number): number | undefined 
   for (skipPiece(ahead, indent); fitsKey(start, ahead); skipPiece(ahead, indent)) {
     skipSpace(ahead, indent);
     if (ahead.brackets > start.brackets) continue;
-    const piece = pieceAt(ahead);
-    if (piece === ':') return fitsKey(start, ahead) ? ahead.at : noKey();
+    const token = pieceAt(ahead);
+    if (token === ':') return fitsKey(start, ahead) ? ahead.at : noKey();
     checkIndicator(ahead);
-    if (ahead.startsEntry || !partsOfKey.includes(piece)) {
+    if (ahead.startsEntry || !partsOfKey.includes(token)) {
       noKey();
       if (ahead.column >= indent) skipPiece(ahead, indent);
       return undefined;

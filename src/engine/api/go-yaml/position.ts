@@ -9,7 +9,7 @@ const documentMark = /(?:---|\.\.\.)(?![^ \t\n])/y;
 export class Position {
   readonly text: string;
   at = 0;
-  /** Counted from zero. */
+  /** The current line, counting from zero. */
   line = 0;
   lineStart = 0;
   /** How many brackets are open here. */
@@ -23,7 +23,7 @@ export class Position {
     this.text = text;
   }
 
-  /** Returns a copy for looking ahead. Its edits don't count. */
+  /** Returns a copy for looking ahead. Edits made through the copy are discarded. */
   copy(): Position {
     return Object.assign(new Position(this.text), this, { edits: [] });
   }
@@ -32,7 +32,7 @@ export class Position {
     return this.at - this.lineStart;
   }
 
-  /** Undefined at the end of the text. */
+  /** The current character, or undefined at the end of the text. */
   get character(): string | undefined {
     return this.text[this.at];
   }
@@ -54,9 +54,9 @@ export class Position {
 
   /** Moves past what a sticky pattern matches here, and returns it. It must not match a line break. */
   take(pattern: RegExp): string {
-    const found = this.peek(pattern);
-    this.at += found.length;
-    return found;
+    const match = this.peek(pattern);
+    this.at += match.length;
+    return match;
   }
 
   /** Moves past a line break, and returns whether there was one. */
@@ -73,11 +73,12 @@ export class Position {
 
   /** Indents a line inside brackets or quotes past its block. YAML 1.2 requires that, but YAML 1.1 doesn't. */
   indentPast(indent: number): void {
-    const found = this.peek(/ */y).length;
-    if (found <= indent && this.text[this.at + found] !== '\n') this.insert(' '.repeat(indent + 1 - found));
+    const spaces = this.peek(/ */y).length;
+    if (spaces <= indent && this.text[this.at + spaces] !== '\n')
+      this.insert(' '.repeat(indent + 1 - spaces));
   }
 
-  /** Throws an error about this line. go-yaml doesn't name the first line. */
+  /** Throws a ParseError for the current line. Like go-yaml, omits the line number on the first line. */
   fail(problem: string): never {
     throw new ParseError(`yaml: ${this.line > 0 ? `line ${this.line + 1}: ` : ''}${problem}`);
   }

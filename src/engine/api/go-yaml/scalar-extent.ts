@@ -8,15 +8,15 @@ import type { Position } from './position.ts';
 const plainInBlock = /(?:[^:#\n]+|:(?=[^ \t\n])|(?<![ \t\n])#)*/y;
 const plainInBrackets = /(?:[^:#\n,?[\]{}]+|:(?=[^ \t\n])|(?<![ \t\n])#)*/y;
 const singleQuoted = /(?:[^'\n]+|'')*/y;
-/** Up to the closing quote, the end of the line, or an escape that needs a closer look. */
+/** Matches up to the closing quote, the end of the line, or an escape that `skipEscape` has to check. */
 const doubleQuoted = /(?:[^"\\\n]+|\\[0abt\tnvfre "\\N_LP]|\\(?=\n))*/y;
 const hexEscape = /\\(?:x[\da-fA-F]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8})/y;
 
 export function skipPlain(here: Position, indent: number): void {
   const inBrackets = here.brackets > 0;
-  const words = inBrackets ? plainInBrackets : plainInBlock;
+  const pattern = inBrackets ? plainInBrackets : plainInBlock;
   const start = here.at;
-  const first = here.take(words);
+  const first = here.take(pattern);
   // Inside brackets, YAML 1.2 would read this dash or colon as an indicator.
   if (inBrackets && /^-$|^[^']*:$/.test(first) && !here.isBlank())
     here.edits.push([start, first.length, `'${first}'`]);
@@ -26,7 +26,7 @@ export function skipPlain(here: Position, indent: number): void {
     const tab = here.take(/[ \t]*/y).indexOf('\t');
     if (tab >= 0 && tab <= indent) here.fail('found a tab character that violates indentation');
     const continues = (inBrackets || here.column > indent) && !here.isAtDocumentMark;
-    if (continues && here.take(words) !== '') here.startsEntry = false;
+    if (continues && here.take(pattern) !== '') here.startsEntry = false;
   }
 }
 

@@ -7,7 +7,7 @@ import { ParseError } from '../go-json/json-values.ts';
 
 const TAGS = 'tag:yaml.org,2002:';
 
-const words: ReadonlyMap<string, readonly [type: string, value: unknown]> = new Map(
+const keywords: ReadonlyMap<string, readonly [type: string, value: unknown]> = new Map(
   [
     ['bool', true, 'y Y yes Yes YES true True TRUE on On ON'],
     ['bool', false, 'n N no No NO false False FALSE off Off OFF'],
@@ -27,18 +27,19 @@ const words: ReadonlyMap<string, readonly [type: string, value: unknown]> = new 
  * tag is always a string.
  */
 export function scalarValue(text: string, tag: string | undefined, plain: boolean): unknown {
-  if (tag === undefined) return plain ? resolved(text)[1] : text;
+  if (tag === undefined) return plain ? resolvePlain(text)[1] : text;
   const wanted = tag.startsWith(TAGS) ? tag.slice(TAGS.length) : '';
   if (wanted === 'binary') return binary(text);
   if (!['bool', 'int', 'float', 'null', 'timestamp'].includes(wanted)) return text;
-  const [type, value] = wanted === 'timestamp' && isTimestamp(text) ? ['timestamp', text] : resolved(text);
+  const [type, value] =
+    wanted === 'timestamp' && isTimestamp(text) ? ['timestamp', text] : resolvePlain(text);
   if (type === wanted || (wanted === 'float' && type === 'int')) return value;
   throw new ParseError(`yaml: cannot decode !!${type} \`${text}\` as a !!${wanted}`);
 }
 
-function resolved(text: string): readonly [type: string, value: unknown] {
+function resolvePlain(text: string): readonly [type: string, value: unknown] {
   if (text === '') return ['null', null];
-  const word = words.get(text);
+  const word = keywords.get(text);
   if (word) return word;
   if (/^[-+.\d]/.test(text)) {
     const digits = text.startsWith('.') ? text : text.replaceAll('_', '');

@@ -1,4 +1,7 @@
-/** Names and skips the pieces of a YAML text, with go-yaml's messages. grammar.ts checks how they fit together. */
+/**
+ * Identifies and skips the tokens of a YAML text, with go-yaml's error messages. grammar.ts checks their
+ * order.
+ */
 import type { Position } from './position.ts';
 import { skipBlockScalar, skipPlain, skipQuoted } from './scalar-extent.ts';
 
@@ -21,7 +24,10 @@ const byFirstCharacter: Readonly<Record<string, Piece>> = {
 
 const tag = /!(?:<[\w;/?:@&=+$,.!~*'()[\]%-]*>?|[\w;/?:@&=+$,.!~*'()[\]%-]*)/y;
 
-/** Says which piece starts here. Throws a ParseError if none can. */
+/**
+ * Returns the type of the token that starts here. Throws a ParseError if no token can start with this
+ * character.
+ */
 export function pieceAt(here: Position): Piece {
   const { character } = here;
   if (character === undefined) return 'end';
@@ -35,22 +41,22 @@ export function pieceAt(here: Position): Piece {
   return byFirstCharacter[character] ?? 'plain';
 }
 
-/** Moves past one piece. Returns the text of a directive or tag, or the name of an anchor or alias. */
+/** Moves past one token. Returns the text of a directive or tag, or the name of an anchor or alias. */
 export function skipPiece(here: Position, indent: number): string {
-  const piece = pieceAt(here);
-  const isBlockIndicator = here.brackets === 0 && (piece === '?' || piece === ':');
-  if (!isBlockIndicator) here.startsEntry = ['[', '{', ',', '-', 'block scalar'].includes(piece);
-  if (piece === 'directive') return takeDirective(here);
-  if (piece === 'tag') return takeTag(here);
-  if (piece === 'anchor' || piece === 'alias') return takeName(here);
-  if (piece === 'plain') skipPlain(here, indent);
-  else if (piece === 'quoted') skipQuoted(here, indent);
-  else if (piece === 'block scalar') skipBlockScalar(here, indent);
-  else if (piece !== 'end') here.at += piece.length;
-  if (piece === '[' || piece === '{') here.brackets++;
-  if ((piece === ']' || piece === '}') && here.brackets > 0) here.brackets--;
-  // In YAML 1.2, `?a` is a scalar.
-  if (piece === '?' && !here.isBlank()) here.insert(' ');
+  const token = pieceAt(here);
+  const isBlockIndicator = here.brackets === 0 && (token === '?' || token === ':');
+  if (!isBlockIndicator) here.startsEntry = ['[', '{', ',', '-', 'block scalar'].includes(token);
+  if (token === 'directive') return takeDirective(here);
+  if (token === 'tag') return takeTag(here);
+  if (token === 'anchor' || token === 'alias') return takeName(here);
+  if (token === 'plain') skipPlain(here, indent);
+  else if (token === 'quoted') skipQuoted(here, indent);
+  else if (token === 'block scalar') skipBlockScalar(here, indent);
+  else if (token !== 'end') here.at += token.length;
+  if (token === '[' || token === '{') here.brackets++;
+  if ((token === ']' || token === '}') && here.brackets > 0) here.brackets--;
+  // Insert a space, because YAML 1.2 would read `?a` as a scalar.
+  if (token === '?' && !here.isBlank()) here.insert(' ');
   return '';
 }
 
@@ -75,7 +81,7 @@ export function skipSpace(here: Position, indent: number): void {
 function takeName(here: Position): string {
   const name = here.take(/[&*][\w-]+(?![^ \t\n?:,\]}%@`])/y).slice(1);
   if (name === '') here.fail('did not find expected alphabetic or numeric character');
-  // In YAML 1.2, a colon would belong to the name.
+  // Insert a space, because YAML 1.2 would read a following colon as part of the name.
   if (!here.isBlank()) here.insert(' ');
   return name;
 }
@@ -88,7 +94,7 @@ function takeTag(here: Position): string {
   return text;
 }
 
-/** What a directive must look like, and the message if it doesn't. The first rule that it breaks counts. */
+/** Patterns that a directive must match, each with its error message. The first mismatch is reported. */
 const directiveRules: readonly (readonly [RegExp, string])[] = [
   [/^%[\w-]/, 'could not find expected directive name'],
   [/^%[\w-]+(?:[ \t]|$)/, 'found unexpected non-alphabetical character'],

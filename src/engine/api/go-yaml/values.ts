@@ -17,7 +17,7 @@ export class Values {
   readonly #anchors = new Map<string, Node>();
   /** The node that each alias refers to. It's remembered because a later anchor may reuse the name. */
   readonly #targets = new Map<Alias, Node>();
-  readonly #open = new Set<Alias>();
+  readonly #expandingAliases = new Set<Alias>();
   #depth = 0;
   #count = 0;
   #countInAliases = 0;
@@ -29,7 +29,7 @@ export class Values {
   /** Converts a node to a JSON value. Throws a ParseError if it can't. */
   of(node: unknown): unknown {
     this.#count++;
-    if (this.#open.size > 0) this.#countInAliases++;
+    if (this.#expandingAliases.size > 0) this.#countInAliases++;
     this.#checkAliasing();
     if (++this.#depth > DEPTH_MAX) throw new ParseError(`yaml: exceeded max depth of ${DEPTH_MAX}`);
     const value = this.#value(node);
@@ -39,7 +39,7 @@ export class Values {
 
   #value(node: unknown): unknown {
     if (isAlias(node)) return this.#aliased(node, (target) => this.of(target));
-    this.#remember(node);
+    this.#recordAnchor(node);
     if (isMap(node)) {
       const fields: Fields = new Map();
       this.#fill(fields, node);
@@ -53,22 +53,26 @@ export class Values {
     return value;
   }
 
-  #remember(node: unknown): void {
+  #recordAnchor(node: unknown): void {
     const { anchor } = (node ?? {}) as { anchor?: string };
     if (anchor !== undefined) this.#anchors.set(anchor, node as Node);
   }
 
   #aliased<T>(alias: Alias, read: (target: Node) => T): T {
     const target = this.#targets.get(alias) ?? (this.#anchors.get(alias.source) as Node);
-    if (this.#open.has(alias)) throw new ParseError(`yaml: anchor '${alias.source}' value contains itself`);
+    if (this.#expandingAliases.has(alias))
+      throw new ParseError(`yaml: anchor '${alias.source}' value contains itself`);
     this.#targets.set(alias, target);
-    this.#open.add(alias);
+    this.#expandingAliases.add(alias);
     const value = read(target);
-    this.#open.delete(alias);
+    this.#expandingAliases.delete(alias);
     return value;
   }
 
-  /** Source: `decoder.unmarshal` and `allowedAliasRatio`. */
+  /**
+   * Throws if too many nodes come from aliases, as in a "billion laughs" document.
+   * Source: `decoder.unmarshal` and `allowedAliasRatio`.
+   */
   #checkAliasing(): void {
     if (this.#countInAliases <= 100 || this.#count <= 1000) return;
     const above = Math.min(Math.max(this.#count - 400_000, 0) / 3_600_000, 1);
@@ -102,7 +106,7 @@ export class Values {
   #mergeMap(fields: Fields, from: unknown): void {
     if (isAlias(from)) return this.#aliased(from, (target) => this.#mergeMap(fields, target));
     if (!isMap(from)) throw new ParseError('yaml: map merge requires map or sequence of maps as the value');
-    this.#remember(from);
+    this.#recordAnchor(from);
     this.#fill(fields, from);
   }
 
@@ -129,7 +133,7 @@ const isMergeKey = (key: unknown): boolean =>
 
 const goNumber = (value: number): string => (Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf');
 
-/** Source: strconv.FormatFloat(value, 'g', -1, 32), as sigs.k8s.io/yaml calls it for keys. */
+/** Formats a float key like `strconv.FormatFloat(value, 'g', -1, 32)`, as sigs.k8s.io/yaml does. */
 function float32Text(value: number): string {
   const single = Math.fround(value);
   const shortest = [1, 2, 3, 4, 5, 6, 7, 8].find(

@@ -24,20 +24,20 @@ export interface MessageField {
 }
 
 const scalars: ReadonlySet<string> = new Set<Scalar>(['string', 'bytes', 'bool', 'int32', 'int64', 'double']);
-const known = new Map<string, readonly MessageField[]>();
+const messageCache = new Map<string, readonly MessageField[]>();
 
 /** The fields of a message such as `core.Pod`, or undefined if the schema has no such message. */
 export function messageOf(name: string): readonly MessageField[] | undefined {
-  if (!known.has(name)) {
-    const [from = '', own = ''] = name.split('.');
+  if (!messageCache.has(name)) {
+    const [from = '', messageName = ''] = name.split('.');
     const line = messageTables[from]
       ?.split('\n')
-      .find((text) => text !== '' && text.split(' ', 1)[0] === own);
+      .find((text) => text !== '' && text.split(' ', 1)[0] === messageName);
     const texts = line?.split(' ').slice(1);
     const fields = texts?.map((text) => fieldOf(from, text));
-    if (fields) known.set(name, fields);
+    if (fields) messageCache.set(name, fields);
   }
-  return known.get(name);
+  return messageCache.get(name);
 }
 
 /** The package of an API group's messages: `core`, `apps`, `rbac`, `autoscalingv2` … */
@@ -47,8 +47,8 @@ export const packageOfGroup = (group: string, version = 'v1'): string =>
 /** The name of a kind's message, or undefined if the kind has no protobuf form, like Table. */
 export function messageOfKind(apiVersion: string, kind: string): string | undefined {
   const [group, version] = apiVersion.includes('/') ? apiVersion.split('/') : ['', apiVersion];
-  const own = `${packageOfGroup(group as string, version)}.${kind}`;
-  if (messageOf(own)) return own;
+  const messageName = `${packageOfGroup(group as string, version)}.${kind}`;
+  if (messageOf(messageName)) return messageName;
   return messageOf(`meta.${kind}`) && `meta.${kind}`;
 }
 

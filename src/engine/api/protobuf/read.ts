@@ -43,7 +43,7 @@ export function readMessage(
   start = 0,
   end = bytes.length,
 ): WireField[] {
-  const found: WireField[] = [];
+  const wireFields: WireField[] = [];
   let offset = start;
   const varint = (): number => {
     let value = 0n;
@@ -67,7 +67,12 @@ export function readMessage(
     if (wireType === 0) {
       const valueOffset = offset;
       const value = varint();
-      found.push({ ...place, valueOffset, end: offset, value: field?.type === 'bool' ? value !== 0 : value });
+      wireFields.push({
+        ...place,
+        valueOffset,
+        end: offset,
+        value: field?.type === 'bool' ? value !== 0 : value,
+      });
       continue;
     }
     const length = wireType === 2 ? varint() : wireType === 1 ? 8 : wireType === 5 ? 4 : undefined;
@@ -76,9 +81,9 @@ export function readMessage(
     const valueOffset = offset;
     offset += length;
     if (offset > end) throw new ProtobufError(END);
-    found.push({ ...place, valueOffset, end: offset, ...content(bytes, valueOffset, offset, field) });
+    wireFields.push({ ...place, valueOffset, end: offset, ...content(bytes, valueOffset, offset, field) });
   }
-  return found;
+  return wireFields;
 }
 
 function content(
@@ -90,13 +95,15 @@ function content(
   if (field?.repeated === 'map') return { fields: readMessage(bytes, entryOf(field), start, end) };
   if (field && typeof field.type !== 'string')
     return { fields: readMessage(bytes, messageOf(field.type.message) ?? [], start, end) };
-  const own = bytes.subarray(start, end);
+  const valueBytes = bytes.subarray(start, end);
   if (field?.type === 'double')
-    return { value: new DataView(own.buffer, own.byteOffset, own.length).getFloat64(0, true) };
-  return { value: field?.type === 'string' ? textOf(own) : own };
+    return {
+      value: new DataView(valueBytes.buffer, valueBytes.byteOffset, valueBytes.length).getFloat64(0, true),
+    };
+  return { value: field?.type === 'string' ? textOf(valueBytes) : valueBytes };
 }
 
-/** An entry of a map is a message of its key and its value. */
+/** Returns the schema of a map's entry, which protobuf encodes as a message with a key and a value. */
 const entryOf = ({ type }: MessageField): readonly MessageField[] => {
   const plain = { repeated: 'no', embedded: false, pointer: false, always: true, omitZero: false } as const;
   return [
@@ -115,22 +122,27 @@ const goName = (name: string): string => `${name.charAt(0).toUpperCase()}${name.
 type Json = Record<string, unknown>;
 
 /** Converts a message to JSON. Zero values are left out, unless Go prints them. */
-export function jsonOf(name: string, found: readonly WireField[]): unknown {
+export function jsonOf(name: string, wireFields: readonly WireField[]): unknown {
   const message = messageOf(name) ?? [];
   const form = jsonForms[name];
   if (form) {
-    const given = message.flatMap((field) => {
-      const own = found.filter(({ number }) => number === field.number);
-      if (own.length === 0) return [];
-      return [[field.name, typeof field.type === 'string' ? ownValue(field, own) : jsonValue(field, own)]];
+    const entries = message.flatMap((field) => {
+      const occurrences = wireFields.filter(({ number }) => number === field.number);
+      if (occurrences.length === 0) return [];
+      return [
+        [
+          field.name,
+          typeof field.type === 'string' ? rawValue(field, occurrences) : jsonValue(field, occurrences),
+        ],
+      ];
     });
-    return form.json(Object.fromEntries(given));
+    return form.json(Object.fromEntries(entries));
   }
   const out: Json = {};
   for (const field of message) {
-    const own = found.filter(({ number }) => number === field.number);
-    if (own.length === 0) continue;
-    const value = jsonValue(field, own);
+    const occurrences = wireFields.filter(({ number }) => number === field.number);
+    if (occurrences.length === 0) continue;
+    const value = jsonValue(field, occurrences);
     if (field.embedded && field.repeated === 'list') return value;
     if (field.embedded) Object.assign(out, value);
     else if (field.pointer || field.always || !leftOut(field, value)) out[field.name] = value;
@@ -139,14 +151,14 @@ export function jsonOf(name: string, found: readonly WireField[]): unknown {
 }
 
 /** A scalar field's raw value. Bytes aren't converted to base64. */
-const ownValue = ({ repeated }: MessageField, own: readonly WireField[]): unknown =>
-  repeated === 'list' ? own.map(({ value }) => value) : own.at(-1)?.value;
+const rawValue = ({ repeated }: MessageField, occurrences: readonly WireField[]): unknown =>
+  repeated === 'list' ? occurrences.map(({ value }) => value) : occurrences.at(-1)?.value;
 
-function jsonValue(field: MessageField, own: readonly WireField[]): unknown {
-  if (field.repeated === 'list') return own.map((item) => single(field.type, item));
-  if (field.repeated === 'no') return single(field.type, own.at(-1) as WireField);
+function jsonValue(field: MessageField, occurrences: readonly WireField[]): unknown {
+  if (field.repeated === 'list') return occurrences.map((item) => single(field.type, item));
+  if (field.repeated === 'no') return single(field.type, occurrences.at(-1) as WireField);
   return Object.fromEntries(
-    own.map(({ fields = [] }) => {
+    occurrences.map(({ fields = [] }) => {
       const [key, value] = [1, 2].map((number) => fields.find((part) => part.number === number));
       return [key?.value ?? '', value ? single(field.type, value) : zeroOf(field.type)];
     }),

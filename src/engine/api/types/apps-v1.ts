@@ -1,4 +1,7 @@
-/** What keeps up a number of equal Pods: of apps/v1, and the core group's older one. Source: k8s.io/api/apps/v1, 1.36.4. */
+/**
+ * Types for Deployments, ReplicaSets, StatefulSets and ReplicationControllers. Source: k8s.io/api/apps/v1,
+ * 1.36.4.
+ */
 
 import type { Condition, LabelSelector, PersistentVolumeClaim, PodSpec } from '../generated/core-v1.ts';
 import type { IntOrString, ObjectMeta, Time } from '../object.ts';

@@ -1,4 +1,4 @@
-/** One version of one key, as etcd answers with it (`mvccpb.KeyValue`). Values are frozen JSON; their stored bytes are another matter. */
+/** One version of a key in etcd (`mvccpb.KeyValue`). The value is frozen JSON here, rather than bytes. */
 export interface KeyValue {
   readonly key: string;
   readonly value: unknown;

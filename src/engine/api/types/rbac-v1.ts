@@ -17,10 +17,10 @@ export interface PolicyRule {
 
 export interface Subject {
   kind: string;
-  /** Empty for service accounts. */
+  /** The API group of the subject's kind. Empty for a service account. */
   apiGroup?: string;
   name: string;
-  /** Service accounts only. */
+  /** A service account's namespace. Users and groups have none. */
   namespace?: string;
 }
 

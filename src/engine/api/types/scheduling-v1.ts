@@ -1,7 +1,7 @@
 /** scheduling.k8s.io/v1. Source: k8s.io/api/scheduling/v1, 1.36.4. */
 import type { ObjectMeta } from '../object.ts';
 
-/** A name for a priority. */
+/** Maps a name, which Pods use as their `priorityClassName`, to a priority. */
 export interface PriorityClass {
   apiVersion: 'scheduling.k8s.io/v1';
   kind: 'PriorityClass';

@@ -1,4 +1,7 @@
-/** The kinds of storage.k8s.io/v1 that placing volumes is about. Source: k8s.io/api/storage/v1, 1.36.4. */
+/**
+ * The types of storage.k8s.io/v1 for provisioning and attaching volumes. Source: k8s.io/api/storage/v1,
+ * 1.36.4.
+ */
 
 import type { LabelSelector, PersistentVolumeSpec } from '../generated/core-v1.ts';
 import type { ObjectMeta, Quantity } from '../object.ts';

@@ -6,6 +6,7 @@ export function fieldSelectorError(text: string): string {
     const [, value] = /(?:!=|==?)([\s\S]*)$/.exec(term) ?? [];
     if (value === undefined) return `invalid selector: '${text}'; can't understand '${term}'`;
     const wrong = value.replace(/^(?:[^\\=]|\\[\\,=])*/, '');
+    // Go prints the character's code, which is 61 for `=`.
     if (wrong.startsWith('=')) return 'invalid field selector: unescaped character in value: 61';
     if (wrong) return `invalid field selector: invalid escape sequence: ${wrong.slice(0, 2)}`;
   }

@@ -8,7 +8,7 @@ export type Shape = (value: unknown, path: string) => void;
 /** One check for each field of the type `T`. */
 export type Fields<T> = { readonly [Key in keyof T]-?: Shape };
 
-function described(value: unknown): string {
+function describeValue(value: unknown): string {
   if (value === undefined) return 'missing';
   if (typeof value === 'string') return `the string '${value.slice(0, 40)}'`;
   if (typeof value === 'number') return `the number ${value}`;
@@ -22,7 +22,8 @@ function described(value: unknown): string {
 export const shape =
   (expected: string, isRight: (value: unknown) => boolean): Shape =>
   (value, path) => {
-    if (!isRight(value)) throw new TypeError(`${path} must be ${expected}, but it's ${described(value)}.`);
+    if (!isRight(value))
+      throw new TypeError(`${path} must be ${expected}, but it's ${describeValue(value)}.`);
   };
 
 export const anything: Shape = () => {};

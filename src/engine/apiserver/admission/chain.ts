@@ -54,8 +54,8 @@ export function createAdmissionChain(options: AdmissionOptions = {}): AdmissionC
   };
 }
 
-function linksInOrder(own: readonly AdmissionPlugin[]): Link[] {
-  const byName = new Map([...builtInPlugins, ...own].map((plugin) => [plugin.name, plugin]));
+function linksInOrder(extraPlugins: readonly AdmissionPlugin[]): Link[] {
+  const byName = new Map([...builtInPlugins, ...extraPlugins].map((plugin) => [plugin.name, plugin]));
   const links: Link[] = [];
   for (const { name } of pluginOrder) {
     const plugin = byName.get(name);

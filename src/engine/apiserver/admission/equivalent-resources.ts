@@ -21,20 +21,23 @@ export function matchedAs(
   isNamed: (attributes: AdmissionAttributes) => boolean,
 ): AdmissionAttributes | undefined {
   if (isNamed(attributes)) return attributes.subresource === 'scale' ? asScale(attributes) : attributes;
-  const own = declared(attributes.resource);
-  if (matchPolicy === 'Exact' || attributes.subresource !== '' || !own) return undefined;
-  const other = equivalents(own).find((each) => isNamed({ ...attributes, resource: each }));
+  const original = findResource(attributes.resource);
+  if (matchPolicy === 'Exact' || attributes.subresource !== '' || !original) return undefined;
+  const other = equivalents(original).find((each) => isNamed({ ...attributes, resource: each }));
   if (!other) return undefined;
   return {
     ...attributes,
     resource: other,
     requested: attributes.resource,
-    object: converted(attributes.object, own, other),
-    oldObject: converted(attributes.oldObject, own, other),
+    object: converted(attributes.object, original, other),
+    oldObject: converted(attributes.oldObject, original, other),
   };
 }
 
-/** A write to `/scale` is shown as a Scale. `scaled` is the write as it's stored. */
+/**
+ * A request as a webhook or policy sees it. For `/scale`, its object is a Scale, and `scaled` is the
+ * underlying write to the workload.
+ */
 type Matched = AdmissionAttributes & { readonly scaled?: AdmissionAttributes };
 
 const scalingOf = ({ resource }: AdmissionAttributes): Scaling =>
@@ -50,7 +53,7 @@ function asScale(scaled: AdmissionAttributes): Matched {
 
 /** Converts an object from the matched version back to the request's version. */
 export function asRequested(object: Stored, { resource, requested, scaled }: Matched): Stored {
-  if (!scaled) return requested ? converted(object, declared(resource), declared(requested)) : object;
+  if (!scaled) return requested ? converted(object, findResource(resource), findResource(requested)) : object;
   const draft = deepCopy<KubeObject>(scaled.object as KubeObject);
   scalingOf(scaled).write(draft, (object as Scale).spec?.replicas ?? 0);
   askedScales.set(draft, object as Scale);
@@ -60,10 +63,10 @@ export function asRequested(object: Stored, { resource, requested, scaled }: Mat
 /** Converts an object from the request's version to the matched version. */
 export function asMatched(object: Stored, { resource, requested, scaled }: Matched): Stored {
   if (scaled) return asScale({ ...scaled, object }).object;
-  return requested ? converted(object, declared(requested), declared(resource)) : object;
+  return requested ? converted(object, findResource(requested), findResource(resource)) : object;
 }
 
-function declared(named: AdmissionResource): Resource | undefined {
+function findResource(named: AdmissionResource): Resource | undefined {
   const { group, version, resource } = named;
   const known = (named as Resource).versions?.() ?? resources;
   return known.find((each) => each.resource === resource && each.group === group && each.version === version);

@@ -18,7 +18,9 @@ import { CallFailed, callReaderCode, TIMEOUT_SECONDS_DEFAULT, type Webhook } fro
 type HookFunction = MutatingHook<KubeObject> | ValidatingHook<KubeObject>;
 export type AnyHook = HookFunction | MutatingWebhook | ValidatingWebhook;
 
-/** A trial of the reader's rules sets this, to see what a hook reads. */
+/**
+ * An admission context with a callback that the workbench's trials set, to record which fields a hook reads.
+ */
 export interface WatchedContext extends AdmissionContext {
   watchReview?: (hook: string, review: AdmissionRequest<KubeObject>) => AdmissionRequest<KubeObject>;
 }
@@ -83,7 +85,11 @@ const loadAdvice = () => import('./response-advice.ts');
 
 const FIELD = /^(?:uid|allowed|patch|patchType|status|warnings|auditAnnotations)$/;
 
-/** Like Go, the API server skips a field that it doesn't know. For a misplaced reason, its refusal already says so. */
+/**
+ * Finds an unknown field in a hook's response, which the API server ignores. Doesn't report a misplaced
+ * `message` or `reason` in a denial, because the denial's error already shows that its explanation is
+ * missing.
+ */
 export const ignoredField = (response: ReviewResponse): string | undefined =>
   Object.keys(response).find(
     (key) => !FIELD.test(key) && (response.allowed || !/^(?:message|reason)$/.test(key)),

@@ -1,6 +1,6 @@
 /**
- * Hooks: admission from outside the API server. A hook has a webhook's contract: an AdmissionReview request goes in, a
- * verdict comes out, with a JSON Patch if the hook mutates. So the same hook can serve a real cluster.
+ * Types for custom admission hooks. Like a webhook, a hook receives an AdmissionReview request and returns a
+ * verdict, with a JSON Patch if it mutates. So the same hook can serve a real cluster.
  * Source: k8s.io/api/admission/v1, k8s.io/api/admissionregistration/v1, 1.36.4.
  */
 
@@ -13,9 +13,9 @@ import type { Operation } from '../../plugin-api/admission/admission.ts';
 /** The requests that a hook is called for. */
 export interface HookRule {
   readonly operations: readonly (Operation | '*')[];
-  /** `''` is the core group. The default is all groups. */
+  /** The API groups to match, where `''` is the core group. The default is all groups. */
   readonly apiGroups?: readonly string[];
-  /** The default is all versions. */
+  /** The API versions to match. The default is all versions. */
   readonly apiVersions?: readonly string[];
   /** Plural names, such as `pods`, `pods/status`, `pods/*` or `*`. */
   readonly resources: readonly string[];
@@ -32,7 +32,7 @@ export interface AdmissionRequest<T extends KubeObject = Pod> {
   readonly requestKind: { readonly group: string; readonly version: string; readonly kind: string };
   readonly requestResource: { readonly group: string; readonly version: string; readonly resource: string };
   readonly requestSubResource?: string;
-  /** Empty if the API server still has to generate it. */
+  /** The object's name. Empty if the API server still has to generate it. */
   readonly name: string;
   readonly namespace: string;
   readonly operation: Operation;
@@ -53,7 +53,7 @@ export interface AdmissionRequest<T extends KubeObject = Pod> {
 /** The `response` in an AdmissionReview, without its uid. */
 export interface ReviewResponse {
   readonly allowed: boolean;
-  /** Changes the object. Only mutating hooks can have one, and `patched` creates it for you. */
+  /** A JSON Patch for the object, which `patched` can create for you. Only mutating hooks can return one. */
   readonly patch?:
     | readonly (PatchOperation | (Omit<PatchOperation, 'op'> & { readonly op: string & {} }))[]
     | undefined;
@@ -81,7 +81,7 @@ export interface HookSettings {
    * What happens if the hook fails: the request fails, too, or it continues without the hook. The default is `Fail`.
    */
   readonly failurePolicy?: 'Fail' | 'Ignore';
-  /** From 1 to 30. The default is 10. */
+  /** How long the API server waits for the hook, from 1 to 30 seconds. The default is 10. */
   readonly timeoutSeconds?: number;
   /** Calls the hook only for objects in namespaces with these labels. */
   readonly namespaceSelector?: LabelSelector;
@@ -89,7 +89,10 @@ export interface HookSettings {
   readonly objectSelector?: LabelSelector;
   /** Calls the hook only if all of these CEL expressions are true. They can read `object`, `oldObject` and `request`. */
   readonly matchConditions?: readonly { readonly name: string; readonly expression: string }[];
-  /** With `Some`, a dry run fails instead of calling the hook. The default is `None`. */
+  /**
+   * Whether the hook has side effects. With `Some`, a dry run fails instead of calling it. The default is
+   * `None`.
+   */
   readonly sideEffects?: 'None' | 'NoneOnDryRun' | 'Some' | 'Unknown';
 }
 
@@ -124,5 +127,8 @@ export interface ValidatingWebhook extends HookSettings {
   readonly clientConfig: { readonly url: string };
 }
 
-/** The same as a ValidatingWebhook, except that the response can have a patch, as base64. */
+/**
+ * A mutating hook in a server of its own. It's like a ValidatingWebhook, but can return a base64-encoded
+ * patch.
+ */
 export interface MutatingWebhook extends ValidatingWebhook, Pick<MutatingHook, 'reinvocationPolicy'> {}

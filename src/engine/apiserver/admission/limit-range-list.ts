@@ -12,10 +12,10 @@ import type {
 import { perSimulation } from '../../sim/per-simulation.ts';
 import { seconds } from '../../sim/time.ts';
 
-const TRUSTED_FOR = seconds(30);
+const CACHE_TTL = seconds(30);
 
 /** For each namespace, when the cached answer "no LimitRanges here" expires. */
-const trustedUntil = perSimulation(() => new Map<string, number>());
+const cacheExpiry = perSimulation(() => new Map<string, number>());
 
 const needsList = (
   { operation, resource, subresource, namespace }: AdmissionAttributes,
@@ -24,7 +24,7 @@ const needsList = (
   operation === 'CREATE' &&
   !subresource &&
   (resource.resource === 'pods' || resource.resource === 'persistentvolumeclaims') &&
-  sim.now >= (trustedUntil(sim).get(namespace) ?? 0);
+  sim.now >= (cacheExpiry(sim).get(namespace) ?? 0);
 
 /** Wraps LimitRanger to simulate the etcd read that it makes when no LimitRange is cached for a namespace. */
 export const withLiveList = (plugin: AdmissionPlugin): AdmissionPlugin => ({
@@ -36,7 +36,7 @@ export const withLiveList = (plugin: AdmissionPlugin): AdmissionPlugin => ({
     const { namespace } = attributes;
     // This read fails while etcd is down. We skip the read unless individual etcd servers are simulated.
     await runningMembers(sim).operator?.members.readBeforeWrite(`/registry/limitranges/${namespace}/`);
-    trustedUntil(sim).set(namespace, sim.now + TRUSTED_FOR);
+    cacheExpiry(sim).set(namespace, sim.now + CACHE_TTL);
   },
   validate: (attributes, context) =>
     plugin.handles(attributes, context) ? plugin.validate?.(attributes, context) : undefined,

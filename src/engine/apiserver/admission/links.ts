@@ -8,12 +8,12 @@ export const POLICY_GROUP = 'admissionregistration.k8s.io';
 export const sortedByName = <T extends KubeObject>(objects: readonly T[]): T[] =>
   [...objects].sort((a, b) => ((a.metadata.name ?? '') < (b.metadata.name ?? '') ? -1 : 1));
 
-/** The places in the chain where policies and webhooks run. */
-const places = [MUTATING_POLICIES, MUTATING_WEBHOOKS, VALIDATING_POLICIES, VALIDATING_WEBHOOKS] as const;
-type Place = (typeof places)[number];
-export const isPlace = (name: string): name is Place => (places as readonly string[]).includes(name);
+/** The slots in the admission chain where policies and webhooks run. */
+const slots = [MUTATING_POLICIES, MUTATING_WEBHOOKS, VALIDATING_POLICIES, VALIDATING_WEBHOOKS] as const;
+type Slot = (typeof slots)[number];
+export const isPlace = (name: string): name is Slot => (slots as readonly string[]).includes(name);
 
-export type Link = AdmissionPlugin | Place;
+export type Link = AdmissionPlugin | Slot;
 
 export interface Chain {
   /** The plugins, policies and webhooks, in the order that order.ts defines. */

@@ -63,7 +63,10 @@ export function ruleMatches(
 export const isFromPerson = ({ user }: AdmissionAttributes, context: AdmissionContext): boolean =>
   !user.name.startsWith('system:') || 'impersonator' in context;
 
-/** Says in the trace why a webhook or a policy isn't asked about a person's request. */
+/**
+ * Emits a trace event that says why a webhook or policy skipped a request. Ignores the requests of system
+ * components.
+ */
 export function traceSkip(
   name: string,
   { namespaceSelector, objectSelector }: Selectors,

@@ -1,5 +1,6 @@
 /**
- * Two checks of NodeRestriction that need more than `#engine` exports.
+ * Two of NodeRestriction's checks. They live outside the plugin because they need code that the plugin API
+ * (`#engine`) doesn't export.
  * Source: plugin/pkg/admission/noderestriction, 1.36.4.
  */
 import { parseRequest, attributes as subjectAttributes } from '../../api/encoding/certificate-request.ts';
@@ -19,7 +20,7 @@ export function checkNodeWrite(attributes: MutableAttributes): void {
   if (objection) throw refused(attributes, objection);
 }
 
-/** A kubelet can only report how far it has come with resizing a volume. */
+/** Returns an error if a kubelet changes more of a claim than the progress of a resize, and '' otherwise. */
 function claimObjection({ object, oldObject }: MutableAttributes, node: string): string {
   const [before, after] = ([oldObject, object] as PersistentVolumeClaim[]).map((claim) => {
     const { resourceVersion: _, managedFields: __, ...metadata } = claim.metadata;
@@ -36,14 +37,14 @@ function claimObjection({ object, oldObject }: MutableAttributes, node: string):
 
 const kubeletSigners = ['kubernetes.io/kubelet-serving', 'kubernetes.io/kube-apiserver-client-kubelet'];
 
-/** A kubelet can't ask for another node's certificate. */
+/** Returns an error if a kubelet requests another node's certificate, and '' otherwise. */
 function requestObjection({ operation, object }: MutableAttributes, node: string): string {
   const { spec } = (object ?? {}) as CertificateSigningRequest;
   if (operation !== 'CREATE' || !spec || !kubeletSigners.includes(spec.signerName)) return '';
   const user = `system:node:${node}`;
   try {
-    const own = parseRequest(spec.request).subject.get(subjectAttributes.commonName)?.at(-1) === user;
-    return own ? '' : `can only create a node CSR with CN=${user}`;
+    const isOwnName = parseRequest(spec.request).subject.get(subjectAttributes.commonName)?.at(-1) === user;
+    return isOwnName ? '' : `can only create a node CSR with CN=${user}`;
   } catch {
     return 'unable to parse csr: PEM block type must be CERTIFICATE REQUEST';
   }

@@ -9,7 +9,7 @@ export function patchError(document: unknown, operation: PatchOperation | null):
   const { op, path } = operation;
   if (op === 'move' || op === 'copy') return transferError(document, operation);
   if (path === undefined) return undecodable(op, 'path');
-  const target = placeOf(document, path);
+  const target = resolvePointer(document, path);
   if (op === 'replace') return missing(op, `${target ? 'key' : 'path'}: ${path}`);
   if (op !== 'test')
     return target
@@ -22,13 +22,16 @@ export function patchError(document: unknown, operation: PatchOperation | null):
 
 function transferError(document: unknown, { op, from, path }: PatchOperation): string {
   if (from === undefined) return undecodable(op, 'from');
-  const source = placeOf(document, from);
+  const source = resolvePointer(document, from);
   if (!source) return missing(op, `from path: ${from}`);
   const isMove = op === 'move';
   const why = keyError(source, isMove ? 'remove' : op);
   if (why) return `error in ${op} for ${isMove ? `path: '${source.key}'` : `from: '${from}'`}: ${why}`;
   if (path === undefined) return undecodable(op, 'path');
-  const target = placeOf(isMove ? applyJsonPatch(document, [{ op: 'remove', path: from }]) : document, path);
+  const target = resolvePointer(
+    isMove ? applyJsonPatch(document, [{ op: 'remove', path: from }]) : document,
+    path,
+  );
   if (!target) return missing(op, `destination path: ${path}`);
   const where = isMove ? `error in move for path: '${path}'` : 'error while adding value during copy';
   return `${where}: ${keyError(target, 'add')}`;
@@ -43,12 +46,12 @@ function undecodable(op: string, field: 'path' | 'from'): string {
 }
 
 /** A pointer's last key, and the object or list in which that key belongs. */
-interface Place {
+interface PointerTarget {
   readonly parent: object;
   readonly key: string;
 }
 
-function placeOf(document: unknown, pointer: string): Place | undefined {
+function resolvePointer(document: unknown, pointer: string): PointerTarget | undefined {
   try {
     const keys = parsePointer(pointer);
     const parent = read(document, keys.slice(0, -1));
@@ -58,7 +61,7 @@ function placeOf(document: unknown, pointer: string): Place | undefined {
   }
 }
 
-function keyError({ parent, key }: Place, op: string): string | undefined {
+function keyError({ parent, key }: PointerTarget, op: string): string | undefined {
   if (!Array.isArray(parent))
     return op === 'remove' && !Object.hasOwn(parent, key)
       ? `Unable to remove nonexistent key: ${key}: missing value`

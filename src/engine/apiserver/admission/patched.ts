@@ -11,7 +11,9 @@ export type Draft<T> = T extends readonly (infer E)[]
     ? { -readonly [K in keyof T]: Draft<T[K]> }
     : T;
 
-/** In a trial, an object supplies its own draft, which tells the trial what a hook reads. */
+/**
+ * The key under which an object can supply its own draft. The workbench uses it to record what a hook reads.
+ */
 export const DRAFT: unique symbol = Symbol();
 
 /**

@@ -27,7 +27,7 @@ export const DefaultStorageClass = {
   },
 } satisfies AdmissionPlugin;
 
-/** If there are several defaults, the newest one wins. If they're equally old, it's the first by name. */
+/** Picks the newest of several default classes. In a tie, picks the first by name. */
 export const newestOf = (classes: KubeObject[]): KubeObject | undefined =>
   classes.sort((a, b) => (isBefore(a, b) ? -1 : 1))[0];
 

@@ -61,7 +61,9 @@ function applyDefaults(pod: Pod, items: readonly LimitRangeItem[]): void {
   pod.metadata.annotations = { ...pod.metadata.annotations, [ANNOTATION]: text };
 }
 
-/** Fills in what's missing, and returns a description of it. */
+/**
+ * Fills in a container's missing requests and limits, and returns descriptions of them for the annotation.
+ */
 function fill(container: Container, what: string, requests: ResourceList, limits: ResourceList): string[] {
   const resources = (container.resources ??= {});
   const parts = [
@@ -122,7 +124,9 @@ function minimumError(type: string, name: string, least: string, request?: strin
   return isBelow ? `${usage}, but limit is ${limit}` : undefined;
 }
 
-/** Only checks requests, because claims don't have limits. */
+/**
+ * Checks a claim against a LimitRange's bounds. Only requests are checked, because claims don't have limits.
+ */
 function claimErrors({ type, min = {}, max = {} }: Item, requests: Amounts): string[] {
   return [
     ...byResource(min, (name, least) => minimumError(type, name, least, requests[name])),

@@ -27,8 +27,13 @@ export const PersistentVolumeClaimResize: AdmissionPlugin = {
     if (compareQuantities(sizeOf(claim), sizeOf(old)) <= 0) return;
     if (old.status?.phase !== 'Bound')
       throw refused(attributes, 'Only bound persistent volume claims can be expanded');
-    const found = server.lookup<StorageClass>('storage.k8s.io', 'storageclasses', '', className(claim));
-    if (found?.allowVolumeExpansion && className(claim) === className(old)) return;
+    const storageClass = server.lookup<StorageClass>(
+      'storage.k8s.io',
+      'storageclasses',
+      '',
+      className(claim),
+    );
+    if (storageClass?.allowVolumeExpansion && className(claim) === className(old)) return;
     throw refused(
       attributes,
       'only dynamically provisioned pvc can be resized and the storageclass that provisions the pvc must support resize',

@@ -41,12 +41,13 @@ export const ResourceQuota: AdmissionPlugin = {
       quota,
       delta: deltaFor(quota, usage, attributes, evaluator, server.sim.now),
     }));
-    for (const { quota, delta } of charges) charged(quota, delta, attributes);
+    // Check every quota before updating any, so that a rejected request isn't charged.
+    for (const { quota, delta } of charges) chargeQuota(quota, delta, attributes);
     if (attributes.dryRun) return;
     for (const { quota, delta } of charges) {
-      if (charged(quota, delta, attributes) !== quota)
+      if (chargeQuota(quota, delta, attributes) !== quota)
         await server.amend<Quota>('', 'resourcequotas', quota, (current) =>
-          charged(current, delta, attributes),
+          chargeQuota(current, delta, attributes),
         );
     }
   },
@@ -78,7 +79,7 @@ function checkConstraints(
   }
 }
 
-/** What the request adds to the use: everything for a new object, and just the difference for a changed one. */
+/** Returns the usage that a request adds: all of a new object's usage, or the increase for an update. */
 function deltaFor(
   quota: StoredQuota,
   usage: Amounts,
@@ -94,8 +95,11 @@ function deltaFor(
   return Object.fromEntries(delta.filter(([, amount]) => compareQuantities(amount, '0') !== 0));
 }
 
-/** The quota with this use added, or the same object if nothing was added. Throws a 403 if it's too much. */
-function charged(quota: StoredQuota, delta: Amounts, attributes: AdmissionAttributes): StoredQuota {
+/**
+ * Returns the quota with `delta` added to its usage, or the same object if nothing changes. Throws a 403 if
+ * the quota is exceeded.
+ */
+function chargeQuota(quota: StoredQuota, delta: Amounts, attributes: AdmissionAttributes): StoredQuota {
   const { hard = {}, used = {} } = quota.status ?? {};
   const requested = Object.keys(delta).filter((name) => hard[name] !== undefined);
   if (requested.length === 0) return quota;

@@ -14,14 +14,14 @@ export const DefaultTolerationSeconds = {
 
   admit({ object }) {
     const { spec } = object as Pod;
-    const own = spec.tolerations ?? [];
+    const existing = spec.tolerations ?? [];
     const missing = taints.filter(
       (taint) =>
-        !own.some(({ key, effect }) => (!key || key === taint) && (!effect || effect === 'NoExecute')),
+        !existing.some(({ key, effect }) => (!key || key === taint) && (!effect || effect === 'NoExecute')),
     );
     if (missing.length === 0) return;
     spec.tolerations = [
-      ...own,
+      ...existing,
       ...missing.map((key) => ({
         key,
         operator: 'Exists',

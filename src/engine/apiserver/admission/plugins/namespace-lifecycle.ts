@@ -22,9 +22,9 @@ export const NamespaceLifecycle = {
     if (namespace === '' || operation === 'DELETE') return;
     // Skip the lookup for permission checks ("may this user…?"), so they don't reveal which namespaces exist.
     if (resource.resource === 'localsubjectaccessreviews') return;
-    const found = server.lookup<Namespace>('', 'namespaces', '', namespace);
-    if (!found) throw notFound({ group: '', resource: 'namespaces' }, namespace);
-    if (operation !== 'CREATE' || found.status?.phase !== 'Terminating') return;
+    const stored = server.lookup<Namespace>('', 'namespaces', '', namespace);
+    if (!stored) throw notFound({ group: '', resource: 'namespaces' }, namespace);
+    if (operation !== 'CREATE' || stored.status?.phase !== 'Terminating') return;
     const why = `unable to create new content in namespace ${namespace} because it is being terminated`;
     const { status } = forbidden(resource, name, why);
     const message = `namespace ${namespace} is being terminated`;

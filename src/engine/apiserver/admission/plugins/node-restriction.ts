@@ -19,7 +19,7 @@ import {
 } from '#engine';
 
 /** The labels reserved by Kubernetes that a kubelet may set. */
-const ownLabels = [
+const kubeletLabels = [
   'kubernetes.io/hostname',
   'kubernetes.io/arch',
   'kubernetes.io/os',
@@ -82,8 +82,8 @@ function podObjection(attributes: Write, node: string, { server }: AdmissionCont
   if (operation === 'DELETE') {
     // On a DELETE, mutating plugins don't receive `oldObject`, so fall back to the stored Pod.
     const pod = (oldObject as Pod | undefined) ?? findPod(server, namespace, name);
-    const own = pod.spec.nodeName === node;
-    return own ? '' : `${who} can only delete pods with spec.nodeName set to itself`;
+    const belongsToNode = pod.spec.nodeName === node;
+    return belongsToNode ? '' : `${who} can only delete pods with spec.nodeName set to itself`;
   }
   if (operation !== 'CREATE')
     return `unexpected operation "${operation}", ${who} can only create and delete mirror pods`;
@@ -98,9 +98,9 @@ function podObjection(attributes: Write, node: string, { server }: AdmissionCont
     return `${can} an owner reference set to itself`;
   if (!owner.controller) return `${can} a controller owner reference set to itself`;
   if (owner.blockOwnerDeletion) return `${who} must not set blockOwnerDeletion on an owner reference`;
-  const own = server.lookup<KubeObject>('', 'nodes', '', node);
-  if (!own) throw notFound({ group: '', resource: 'node' }, node);
-  const { uid } = own.metadata;
+  const storedNode = server.lookup<KubeObject>('', 'nodes', '', node);
+  if (!storedNode) throw notFound({ group: '', resource: 'node' }, node);
+  const { uid } = storedNode.metadata;
   if (owner.uid !== uid) return `node ${node} UID mismatch: expected ${owner.uid} got ${uid}`;
   const referenced = referencedBy(pod);
   return referenced ? `${who} can not create pods that reference ${referenced}` : '';
@@ -146,7 +146,7 @@ function statusObjection({ operation, object, oldObject }: Write, node: string):
   return same ? '' : `${who} cannot update extended resource claim status`;
 }
 
-/** Throws a 404 if the Pod doesn't exist. */
+/** Returns a stored Pod, or throws a 404 if it doesn't exist. */
 function findPod(server: AdmissionContext['server'], namespace: string, name: string): Pod {
   const pod = server.lookup<Pod>('', 'pods', namespace, name);
   if (!pod) throw notFound({ group: '', resource: 'pod' }, name);
@@ -156,8 +156,9 @@ function findPod(server: AdmissionContext['server'], namespace: string, name: st
 function evictionObjection(attributes: Write, node: string, { server }: AdmissionContext): string {
   const { operation, name, namespace, object } = attributes;
   if (operation !== 'CREATE') return `unexpected operation ${operation}`;
-  const own = findPod(server, namespace, name || (object.metadata.name ?? '')).spec.nodeName === node;
-  return own ? '' : `node ${node} can only evict pods with spec.nodeName set to itself`;
+  const belongsToNode =
+    findPod(server, namespace, name || (object.metadata.name ?? '')).spec.nodeName === node;
+  return belongsToNode ? '' : `node ${node} can only evict pods with spec.nodeName set to itself`;
 }
 
 interface TokenRequest extends KubeObject {
@@ -167,7 +168,10 @@ interface TokenRequest extends KubeObject {
   };
 }
 
-/** A kubelet only gets tokens for its own Pods. The token's recipient must be named in a Pod volume. */
+/**
+ * Checks a token request. A kubelet only gets tokens for its own Pods, and for audiences that their volumes
+ * name.
+ */
 function tokenObjection(attributes: Write, node: string, { server }: AdmissionContext): string {
   const { operation, subresource, namespace, object } = attributes;
   if (operation !== 'CREATE' || subresource !== 'token') return '';
@@ -226,20 +230,24 @@ function isReserved(label: string): boolean {
   const inDomain = (suffix: string): boolean => domain === suffix || domain.endsWith(`.${suffix}`);
   if (name === undefined || !(inDomain('kubernetes.io') || inDomain('k8s.io'))) return false;
   if (inDomain('node-restriction.kubernetes.io')) return true;
-  return !(ownLabels.includes(label) || inDomain('kubelet.kubernetes.io') || inDomain('node.kubernetes.io'));
+  return !(
+    kubeletLabels.includes(label) ||
+    inDomain('kubelet.kubernetes.io') ||
+    inDomain('node.kubernetes.io')
+  );
 }
 
 function leaseObjection({ namespace, name, object }: Write, node: string): string {
   if (namespace !== 'kube-node-lease')
     return 'can only access leases in the "kube-node-lease" system namespace';
-  const own = (object?.metadata.name ?? name) === node;
-  return own ? '' : 'can only access node lease with the same name as the requesting node';
+  const belongsToNode = (object?.metadata.name ?? name) === node;
+  return belongsToNode ? '' : 'can only access node lease with the same name as the requesting node';
 }
 
 function sliceObjection({ operation, object, oldObject }: Write, node: string): string {
   if (operation !== 'CREATE' && operation !== 'DELETE') return '';
-  const own = ((object ?? oldObject) as { spec?: { nodeName?: string } }).spec?.nodeName === node;
-  return own
+  const belongsToNode = ((object ?? oldObject) as { spec?: { nodeName?: string } }).spec?.nodeName === node;
+  return belongsToNode
     ? ''
     : `can only ${operation.toLowerCase()} ResourceSlice with the same NodeName as the requesting node`;
 }

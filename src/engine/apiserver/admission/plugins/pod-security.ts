@@ -64,9 +64,9 @@ export const podSecurity = ({ defaults = {}, exemptions = {} }: PodSecurityConfi
       };
       if (exemptions.namespaces?.includes(namespace)) return annotate('exempt', 'namespace');
       if (exemptions.usernames?.includes(user.name)) return annotate('exempt', 'user');
-      const home = context.server.lookup<Namespace & KubeObject>('', 'namespaces', '', namespace);
-      if (!home) throw internalError(`failed to lookup namespace "${namespace}"`);
-      const { policy, errors } = policyOf(home.metadata.labels, defaults);
+      const storedNamespace = context.server.lookup<Namespace & KubeObject>('', 'namespaces', '', namespace);
+      if (!storedNamespace) throw internalError(`failed to lookup namespace "${namespace}"`);
+      const { policy, errors } = policyOf(storedNamespace.metadata.labels, defaults);
       const isPrivileged = (mode: Mode): boolean => policy[mode].level === 'privileged';
       if (errors.length === 0 && isPrivileged('audit') && isPrivileged('warn')) {
         if (!isPod) return;
@@ -84,13 +84,13 @@ export const podSecurity = ({ defaults = {}, exemptions = {} }: PodSecurityConfi
           .map(([reason, detail]) => (detail ? `${reason} (${detail})` : reason))
           .join(', ');
       const enforced = isPod ? await violations('enforce') : '';
-      if (isPod) annotate('enforce-policy', shown(policy.enforce));
+      if (isPod) annotate('enforce-policy', formatLevel(policy.enforce));
       const audited = await violations('audit');
-      if (audited) annotate('audit-violations', would(policy.audit, audited));
+      if (audited) annotate('audit-violations', describeViolation(policy.audit, audited));
       if (enforced)
-        throw forbidden(resource, name, `violates PodSecurity "${shown(policy.enforce)}": ${enforced}`);
+        throw forbidden(resource, name, `violates PodSecurity "${formatLevel(policy.enforce)}": ${enforced}`);
       const warned = await violations('warn');
-      if (warned) context.warnings.push(would(policy.warn, warned));
+      if (warned) context.warnings.push(describeViolation(policy.warn, warned));
     },
   }) satisfies AdmissionPlugin;
 
@@ -133,9 +133,9 @@ const templateOf = (object: unknown): DeepReadonly<Pod> | undefined => {
 };
 
 const rank = ({ level }: LevelVersion): number => levels.indexOf(level);
-const shown = ({ level, version }: LevelVersion): string => `${level}:${version}`;
-const would = (policy: LevelVersion, why: string): string =>
-  `would violate PodSecurity "${shown(policy)}": ${why}`;
+const formatLevel = ({ level, version }: LevelVersion): string => `${level}:${version}`;
+const describeViolation = (policy: LevelVersion, why: string): string =>
+  `would violate PodSecurity "${formatLevel(policy)}": ${why}`;
 
 /** Validates a Namespace's Pod Security labels. If `enforce` gets stricter, warns about existing Pods. */
 async function checkNamespace(
@@ -160,7 +160,7 @@ async function checkNamespace(
     const isSet = (mode: Mode): boolean =>
       labels[PREFIX + mode] !== undefined || labels[`${PREFIX}${mode}-version`] !== undefined;
     const set = modes.filter((mode) => policy[mode].level !== 'privileged' && isSet(mode));
-    const what = set.map((mode) => `${mode}=${shown(policy[mode])}`).join(', ');
+    const what = set.map((mode) => `${mode}=${formatLevel(policy[mode])}`).join(', ');
     if (what)
       warnings.push(
         `namespace "${name}" is exempt from Pod Security, and the policy (${what}) will be ignored`,
@@ -198,7 +198,7 @@ async function warningsAbout(
   if (lines.length === 0) return cut;
   return [
     ...cut,
-    `existing pods in namespace "${namespace}" violate the new PodSecurity enforce level "${shown(enforce)}"`,
+    `existing pods in namespace "${namespace}" violate the new PodSecurity enforce level "${formatLevel(enforce)}"`,
     ...lines.sort(),
   ];
 }
@@ -237,8 +237,8 @@ function policyOf(
   const setsLevel = levels.includes(labels[`${PREFIX}enforce`] as Level);
   // If the Namespace has no `warn` label, raise its `warn` level to match its `enforce` level.
   if (labels[`${PREFIX}warn`] === undefined && setsLevel && rank(enforce) > rank(warn)) {
-    const own = labels[`${PREFIX}warn-version`] !== undefined;
-    policy.warn = { level: enforce.level, version: own ? warn.version : enforce.version };
+    const hasWarnVersion = labels[`${PREFIX}warn-version`] !== undefined;
+    policy.warn = { level: enforce.level, version: hasWarnVersion ? warn.version : enforce.version };
   }
   return { policy, errors };
 }

@@ -21,19 +21,22 @@ export const Priority = {
       return;
     }
     const name = spec.priorityClassName;
-    const found = name
+    const priorityClass = name
       ? server.lookup<PriorityClass>(GROUP, 'priorityclasses', '', name)
       : defaultClass(server);
-    if (name && !found) throw refused(attributes, `no PriorityClass with name ${name} was found`);
-    const value = found?.value ?? 0;
-    const policy = found?.preemptionPolicy ?? 'PreemptLowerPriority';
-    if (found?.metadata.name) spec.priorityClassName = found.metadata.name;
+    if (name && !priorityClass) throw refused(attributes, `no PriorityClass with name ${name} was found`);
+    const value = priorityClass?.value ?? 0;
+    const policy = priorityClass?.preemptionPolicy ?? 'PreemptLowerPriority';
+    if (priorityClass?.metadata.name) spec.priorityClassName = priorityClass.metadata.name;
     if (spec.priority !== undefined && spec.priority !== value) {
-      throw refused(attributes, computed('integer value of priority', spec.priority, value));
+      throw refused(attributes, describeMismatch('integer value of priority', spec.priority, value));
     }
     spec.priority = value;
     if (spec.preemptionPolicy !== undefined && spec.preemptionPolicy !== policy) {
-      throw refused(attributes, computed('string value of PreemptionPolicy', spec.preemptionPolicy, policy));
+      throw refused(
+        attributes,
+        describeMismatch('string value of PreemptionPolicy', spec.preemptionPolicy, policy),
+      );
     }
     spec.preemptionPolicy = policy;
   },
@@ -57,5 +60,5 @@ function defaultClass(server: { list: ListClasses }): PriorityClass | undefined 
 
 type ListClasses = <T extends PriorityClass>(group: string, resource: string) => readonly T[];
 
-const computed = (what: string, given: number | string, value: number | string): string =>
+const describeMismatch = (what: string, given: number | string, value: number | string): string =>
   `the ${what} (${given}) must not be provided in pod spec; priority admission controller computed ${value} from the given PriorityClass name`;

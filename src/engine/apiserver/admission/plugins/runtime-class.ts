@@ -33,24 +33,24 @@ export const RuntimeClass = {
     const name = spec.runtimeClassName;
     if (name === undefined) return;
     if (name === '') throw new StatusError(500, '', 'resource name may not be empty');
-    const found = server.lookup<RuntimeClassObject>('node.k8s.io', 'runtimeclasses', '', name);
-    if (!found) throw refused(attributes, `pod rejected: RuntimeClass "${name}" not found`);
-    const fixed = found.overhead?.podFixed;
+    const runtimeClass = server.lookup<RuntimeClassObject>('node.k8s.io', 'runtimeclasses', '', name);
+    if (!runtimeClass) throw refused(attributes, `pod rejected: RuntimeClass "${name}" not found`);
+    const fixed = runtimeClass.overhead?.podFixed;
     if (fixed) {
       if (spec.overhead && !deepEqual(spec.overhead, fixed)) throw refused(attributes, MISMATCH);
       spec.overhead = { ...fixed };
     }
-    schedule(spec, found, attributes);
+    setScheduling(spec, runtimeClass, attributes);
   },
 
   validate(attributes, { server }) {
     const { spec } = attributes.object as AdmissionAttributes<Pod>['object'] & object;
     const name = spec.runtimeClassName;
-    const found = name
+    const runtimeClass = name
       ? server.lookup<RuntimeClassObject>('node.k8s.io', 'runtimeclasses', '', name)
       : undefined;
-    if (found?.overhead) {
-      if (!deepEqual(found.overhead.podFixed, spec.overhead)) throw refused(attributes, MISMATCH);
+    if (runtimeClass?.overhead) {
+      if (!deepEqual(runtimeClass.overhead.podFixed, spec.overhead)) throw refused(attributes, MISMATCH);
     } else if (spec.overhead) {
       const why = 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead';
       throw refused(attributes, why);
@@ -60,12 +60,16 @@ export const RuntimeClass = {
 
 const MISMATCH = "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead";
 
-function schedule(spec: PodSpec, { scheduling }: RuntimeClassObject, attributes: AdmissionAttributes): void {
+function setScheduling(
+  spec: PodSpec,
+  { scheduling }: RuntimeClassObject,
+  attributes: AdmissionAttributes,
+): void {
   for (const [key, value] of Object.entries(scheduling?.nodeSelector ?? {})) {
-    const own = spec.nodeSelector?.[key];
-    if (typeof own === 'string' && own !== value) {
+    const podValue = spec.nodeSelector?.[key];
+    if (typeof podValue === 'string' && podValue !== value) {
       const wanted = `runtimeClass.scheduling.nodeSelector[${key}] = ${value}`;
-      throw refused(attributes, `conflict: ${wanted}; pod.spec.nodeSelector[${key}] = ${own}`);
+      throw refused(attributes, `conflict: ${wanted}; pod.spec.nodeSelector[${key}] = ${podValue}`);
     }
     spec.nodeSelector = { ...spec.nodeSelector, [key]: value };
   }

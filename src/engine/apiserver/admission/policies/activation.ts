@@ -21,7 +21,10 @@ import { goCodec } from '../../decoding/go-codec.ts';
 import { optionsOf, targetOf, userInfoOf } from '../request-parts.ts';
 import type { Params } from './policy.ts';
 
-/** `namespaceObject` is null in match conditions, and for objects that aren't in a namespace. */
+/**
+ * Builds the variables for one request. `namespaceObject` is null in match conditions and for cluster-scoped
+ * objects.
+ */
 export function activation(
   attributes: AdmissionAttributes,
   context: AdmissionContext,
@@ -33,8 +36,8 @@ export function activation(
   const authorize = authorizeFor(attributes, context);
   const check = { group, resource, subresource, namespace, name };
   return new Map<string, CelValue>([
-    ['object', printed(object, attributes)],
-    ['oldObject', printed(oldObject, attributes)],
+    ['object', toCelObject(object, attributes)],
+    ['oldObject', toCelObject(oldObject, attributes)],
     ['params', params ? fromJson(params) : null],
     ['request', fromJson(request(attributes))],
     ['namespaceObject', withNamespace ? namespaceObject(attributes, context) : null],
@@ -44,7 +47,10 @@ export function activation(
 }
 
 /** Converts an object to a CEL value, including the empty fields that Go always prints. */
-function printed(object: DeepReadonly<KubeObject> | undefined, { resource }: AdmissionAttributes): CelValue {
+function toCelObject(
+  object: DeepReadonly<KubeObject> | undefined,
+  { resource }: AdmissionAttributes,
+): CelValue {
   if (!object) return null;
   const { group, version } = resource;
   return fromJson(goCodec.finished(object as KubeObject, { group, version, kind: object.kind }));
@@ -72,10 +78,10 @@ function namespaceObject(
   { server }: AdmissionContext,
 ): CelValue {
   if (namespace === '' || (resource.group === '' && resource.resource === 'namespaces')) return null;
-  const found = server.lookup<Namespace>('', 'namespaces', '', namespace);
-  if (!found) return null;
-  const { ownerReferences: _owners, managedFields: _managers, ...metadata } = found.metadata;
-  return fromJson({ metadata, spec: found.spec, status: found.status });
+  const stored = server.lookup<Namespace>('', 'namespaces', '', namespace);
+  if (!stored) return null;
+  const { ownerReferences: _owners, managedFields: _managers, ...metadata } = stored.metadata;
+  return fromJson({ metadata, spec: stored.spec, status: stored.status });
 }
 
 function authorizeFor({ user }: AdmissionAttributes, { server }: AdmissionContext): Authorize {

@@ -22,7 +22,7 @@ export interface Invocation<P extends Policy> {
   readonly policy: P;
   /** The request, converted to the version that the policy's rules match. */
   readonly attributes: AdmissionAttributes;
-  /** Undefined if the error is in the policy itself. */
+  /** The policy's binding. Undefined if `error` is about the policy itself. */
   readonly binding: PolicyBinding | undefined;
   readonly params: readonly Params[];
   readonly error?: string;
@@ -56,13 +56,13 @@ export function invocationsOf<P extends Policy>(
         traceSkip(name, binding.spec.matchResources ?? {}, attributes, context, "Its binding's");
         continue;
       }
-      const found = paramsOf(policy.spec.paramKind, binding.spec.paramRef, attributes, context);
-      if (found.length === 0)
+      const params = paramsOf(policy.spec.paramKind, binding.spec.paramRef, attributes, context);
+      if (params.length === 0)
         context.emit('admission.skipped', { name, reason: 'Its binding found no params.' });
       const outcome =
-        typeof found === 'string'
-          ? { params: [], error: `failed to configure binding: ${found}` }
-          : { params: found };
+        typeof params === 'string'
+          ? { params: [], error: `failed to configure binding: ${params}` }
+          : { params };
       invocations.push({ policy, attributes: matched, binding, ...outcome });
     }
   }
@@ -89,7 +89,7 @@ function resourceOf(paramKind: ParamKind, { server }: AdmissionContext): StoredR
   return findKind(apiVersion, kind) ?? moreKinds?.findKind(apiVersion, kind);
 }
 
-/** What a policy found, in the terms of the trace. */
+/** The outcome of evaluating a policy, as recorded in a `policy.evaluated` trace event. */
 export type Evaluation = Omit<EventData['policy.evaluated'], 'request' | 'policy' | 'object'>;
 
 export function traceEvaluation(
@@ -105,14 +105,16 @@ export function traceEvaluation(
     ...evaluation,
     ...(evaluation.message !== undefined &&
       /^(?:failed|ignored)$/.test(result) &&
-      partsOf(evaluation.message)),
+      parseCelError(evaluation.message)),
     result,
     object: object ?? oldObject,
   });
 }
 
-/** Kubernetes wraps CEL's error in a sentence about the expression. */
-function partsOf(error: string): Pick<Evaluation, 'reason' | 'missingKey'> {
+/**
+ * Extracts CEL's error, and the name of any missing key, from the sentence that Kubernetes wraps around it.
+ */
+function parseCelError(error: string): Pick<Evaluation, 'reason' | 'missingKey'> {
   const missingKey = /no such key: (.+)$/.exec(error)?.[1];
   return {
     reason: error.replace(/^(?:Internal error occurred|expression '.*?' resulted in error): /s, ''),
@@ -120,7 +122,7 @@ function partsOf(error: string): Pick<Evaluation, 'reason' | 'missingKey'> {
   };
 }
 
-/** How the trace names the policy and its binding. */
+/** Returns the names of the policy and its binding, as fields for a trace event. */
 export const invocationNames = ({
   policy,
   binding,
@@ -158,17 +160,19 @@ function paramsOf(
   const resource = resourceOf(kind, context) as StoredResource;
   if (ref.namespace && !resource.namespaced)
     return 'paramRef.namespace must not be provided for a cluster-scoped `paramKind`';
-  const home = resource.namespaced ? ref.namespace || namespace : '';
-  if (resource.namespaced && home === '')
+  const paramsNamespace = resource.namespaced ? ref.namespace || namespace : '';
+  if (resource.namespaced && paramsNamespace === '')
     return 'cannot use namespaced paramRef in policy binding that matches cluster-scoped resources';
   const { group, resource: plural } = resource;
   const selector = ref.selector && labelSelector(ref.selector);
-  const found = ref.name
-    ? [server.lookup<KubeObject>(group, plural, home, ref.name)].filter((each) => each !== undefined)
+  const params = ref.name
+    ? [server.lookup<KubeObject>(group, plural, paramsNamespace, ref.name)].filter(
+        (each) => each !== undefined,
+      )
     : server
-        .list<KubeObject>(group, plural, home)
+        .list<KubeObject>(group, plural, paramsNamespace)
         .filter(({ metadata }) => selector?.matches(metadata.labels ?? {}));
-  if (found.length === 0 && ref.parameterNotFoundAction === 'Deny')
+  if (params.length === 0 && ref.parameterNotFoundAction === 'Deny')
     return 'no params found for policy binding with `Deny` parameterNotFoundAction';
-  return found;
+  return params;
 }
