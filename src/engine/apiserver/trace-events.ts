@@ -1,4 +1,4 @@
-/** The trace events of the API server: the handler chain in its order, then its watches. */
+/** The API server's trace events: first a request's events, in the order they occur, then watch events. */
 
 import type { ClientCertificate } from '../api/client/client.ts';
 import type { KubeObject } from '../api/object.ts';
@@ -11,7 +11,7 @@ type RequestId = number;
 
 /** A field that a CEL expression has read. */
 export interface FieldRead {
-  /** Such as `['object', 'spec', 'containers', 0, 'image']`. */
+  /** The path to the field, such as `['object', 'spec', 'containers', 0, 'image']`. */
   readonly path: readonly (string | number)[];
   /** The value as a short text. It's left out if there's no such field. */
   readonly value?: string;
@@ -57,14 +57,14 @@ export interface ApiServerEvents {
     readonly request: RequestId;
     readonly allowed: boolean;
     readonly reason: string;
-    /** What each authorizer said, in their order. */
+    /** Each authorizer's decision, by name, in the order that they're asked. */
     readonly decisions: Readonly<Record<string, 'Allow' | 'Deny' | 'NoOpinion' | 'Error' | 'NotAsked'>>;
     /** The user that the client acts as, with `--as`. */
     readonly impersonated?: { readonly name: string; readonly groups: readonly string[] };
   };
   'object.decoded': { readonly request: RequestId; readonly object: unknown };
   'object.defaulted': { readonly request: RequestId; readonly before: unknown; readonly object: unknown };
-  /** An AdmissionReview goes out to a hook. */
+  /** The API server has sent an AdmissionReview to a webhook. */
   'hook.called': {
     readonly request: RequestId;
     readonly plugin: string;
@@ -80,7 +80,7 @@ export interface ApiServerEvents {
     readonly body?: unknown;
     readonly failure?: string;
   };
-  /** A hook or a plugin has a warning, or a hook has an annotation for the audit log. */
+  /** A hook or a plugin has returned a warning, or a hook has added an annotation to the audit log. */
   'hook.remarked': {
     readonly request: RequestId;
     readonly hook: string;
@@ -89,29 +89,32 @@ export interface ApiServerEvents {
   };
   /** A hook has called a method of the simulated cluster. */
   'hook.queried': { readonly hook: string; readonly call: string };
-  /** A webhook or policy doesn't match a request. The components' many requests don't get this event. */
+  /**
+   * A webhook or policy was skipped, because it doesn't match the request or has no params. Mismatches aren't
+   * traced for the many requests from the cluster's own components.
+   */
   'admission.skipped': { readonly request: RequestId; readonly name: string; readonly reason: string };
   /** A policy's result for one binding and one parameter object. */
   'policy.evaluated': {
     readonly request: RequestId;
     readonly policy: string;
-    /** `ignored` is a failure that doesn't reject the request. */
+    /** The outcome. `ignored` means that the policy failed, but didn't reject the request. */
     readonly result: 'not matched' | 'allowed' | 'audited' | 'warned' | 'denied' | 'failed' | 'ignored';
     readonly message?: string;
-    /** For an error, the message without the expression. */
+    /** The message of an evaluation error, without the expression's text. */
     readonly reason?: string;
-    /** The error is that there's no field with this name. */
+    /** The name of the missing field, if reading it caused the error. */
     readonly missingKey?: string;
-    /** What it added to the response's warnings. */
+    /** The warnings that the policy added to the response. */
     readonly warnings?: readonly string[];
     readonly object?: unknown;
     /** The first expression that was false, or had an error. */
     readonly expression?: string;
-    /** The fields that this expression read. Without one, it's the fields that the whole policy read. */
+    /** The fields that `expression` read, or that the whole policy read if `expression` is unset. */
     readonly reads?: readonly FieldRead[];
-    /** If it objected or changed the object, the fields that its match conditions read. */
+    /** The fields that the match conditions read. Only set if the policy flagged or changed the object. */
     readonly conditionReads?: readonly FieldRead[];
-    /** It read more fields than `reads` can hold. */
+    /** Whether `reads` was truncated. */
     readonly hasMoreReads?: true;
     /** The operation of a mutating policy's JSON patch that couldn't be applied. */
     readonly unapplied?: PatchOperation;
@@ -121,14 +124,14 @@ export interface ApiServerEvents {
     readonly plugin: string;
     readonly hook?: string;
     /**
-     * If `hook` is a policy, the binding that applied it. Older releases put both names in `hook`, as
+     * The binding that applied the policy, if `hook` is a policy. Older releases put both names in `hook`, as
      * "policy (binding)". To get that text, use `binding ? hook + ' (' + binding + ')' : hook`.
      */
     readonly binding?: string;
     readonly before: unknown;
     readonly object: unknown;
     readonly patch: readonly PatchOperation[];
-    /** A webhook's own patch, as it was sent. `patch` is its effect on the object. */
+    /** The patch exactly as the webhook returned it. `patch` is its effect on the object. */
     readonly returned?: readonly PatchOperation[];
   };
   /** A mutating plugin was disabled, or a reader's plugin left the object unchanged. */
@@ -147,7 +150,7 @@ export interface ApiServerEvents {
     readonly unapplied?: {
       readonly operation: PatchOperation;
       readonly object: unknown;
-      /** It has a number or a boolean where a string belongs. */
+      /** Whether the operation has a number or a boolean where a string is required. */
       readonly needsQuotes?: boolean;
     };
   };
@@ -162,7 +165,7 @@ export interface ApiServerEvents {
     readonly plugin: string;
     readonly hook?: string;
     /**
-     * If `hook` is a policy, the binding that applied it. Older releases put both names in `hook`, as
+     * The binding that applied the policy, if `hook` is a policy. Older releases put both names in `hook`, as
      * "policy (binding)". To get that text, use `binding ? hook + ' (' + binding + ')' : hook`.
      */
     readonly binding?: string;
@@ -175,25 +178,25 @@ export interface ApiServerEvents {
   'kubelet.called': {
     readonly request: RequestId;
     readonly pod: string;
-    /** It's empty for a port-forward. */
+    /** The container's name, or `''` for a port-forward. */
     readonly container: string;
     readonly node: string;
-    /** Such as `172.18.0.3:10250`. */
+    /** The kubelet's address, such as `172.18.0.3:10250`. */
     readonly address: string;
     readonly path: string;
     readonly protocol: 'HTTPS' | 'WebSocket' | 'SPDY';
     readonly outcome: 'connected' | 'refused' | 'timed out';
-    /** How long the API server waited for that outcome. */
+    /** How long the connection attempt took. */
     readonly micros: number;
   };
-  /** That connection stays open, and the API server passes on what either side sends. */
+  /** The API server has started to proxy a stream between a client and a kubelet. */
   'stream.opened': { readonly request: RequestId; readonly pod: string };
   'stream.closed': {
     readonly request: RequestId;
     readonly pod: string;
     /** A command's exit code, if it has reached the API server. */
     readonly exitCode?: number;
-    /** The part whose failure has ended the stream. */
+    /** The component whose failure ended the stream. */
     readonly lost?: 'node' | 'kubelet' | 'containerd' | 'kube-apiserver';
   };
   'response.sent': {

@@ -13,13 +13,13 @@ import { serviceAccounts } from './core/serviceaccounts.ts';
 import { pods } from './pods/pods.ts';
 
 /** Even the simplest simulation stores objects of these kinds, so their code loads up front. */
-const inEveryRun = [events, leases, namespaces, newEvents, nodes, pods, serviceAccounts] as Resource[];
+const eagerResources = [events, leases, namespaces, newEvents, nodes, pods, serviceAccounts] as Resource[];
 
 /**
  * The kinds that load on demand, with one line per API version. `*` marks a cluster-scoped kind.
  * `Service:services/specs` means that etcd stores Services under `/registry/services/specs/`.
  */
-const others = `v1 *PersistentVolume PersistentVolumeClaim ConfigMap LimitRange ResourceQuota Secret ReplicationController:controllers Service:services/specs
+const lazyKinds = `v1 *PersistentVolume PersistentVolumeClaim ConfigMap LimitRange ResourceQuota Secret ReplicationController:controllers Service:services/specs
 apps/v1 Deployment ReplicaSet StatefulSet
 storage.k8s.io/v1 *CSIDriver *CSINode CSIStorageCapacity *StorageClass *VolumeAttachment
 node.k8s.io/v1 *RuntimeClass
@@ -29,8 +29,8 @@ rbac.authorization.k8s.io/v1 *ClusterRole *ClusterRoleBinding Role RoleBinding
 admissionregistration.k8s.io/v1 *MutatingAdmissionPolicy *MutatingAdmissionPolicyBinding *MutatingWebhookConfiguration *ValidatingAdmissionPolicy *ValidatingAdmissionPolicyBinding *ValidatingWebhookConfiguration`;
 
 export const resources: readonly Resource[] = [
-  ...inEveryRun,
-  ...others.split('\n').flatMap((line) => {
+  ...eagerResources,
+  ...lazyKinds.split('\n').flatMap((line) => {
     const [apiVersion = '', ...kinds] = line.split(' ');
     const [version = '', group = ''] = apiVersion.split('/').reverse();
     return kinds.map((text): Resource => {

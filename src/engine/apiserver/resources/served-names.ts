@@ -7,14 +7,14 @@ type Names = Pick<
   'group' | 'version' | 'resource' | 'kind' | 'singular' | 'namespaced' | 'shortNames' | 'categories'
 >;
 
-/** @param groupVersion such as `batch/v1` */
+/** Returns a built-in resource's names and scope. For example: `resourceNames('batch/v1', 'jobs')`. */
 export function served(groupVersion: string, resource: string): Names {
-  const found = builtIn()
+  const entry = builtIn()
     .get(groupVersion)
     ?.find(({ name }) => name === resource);
-  if (!found) throw new Error(`discovery has no ${resource} in ${groupVersion}`);
+  if (!entry) throw new Error(`discovery has no ${resource} in ${groupVersion}`);
   const [version = '', group = ''] = groupVersion.split('/').reverse();
-  const { kind, singularName, namespaced, shortNames, categories } = found;
+  const { kind, singularName, namespaced, shortNames, categories } = entry;
   return {
     group,
     version,

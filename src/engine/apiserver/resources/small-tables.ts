@@ -1,4 +1,4 @@
-/** The tables for Namespaces, Leases and ServiceAccounts. They load when a client asks for a table. */
+/** The `kubectl get` columns for Namespaces, Leases and ServiceAccounts. This file loads on demand. */
 
 import type { Namespace, ServiceAccount } from '../../api/generated/core-v1.ts';
 import type { KubeObject, MicroTime } from '../../api/object.ts';

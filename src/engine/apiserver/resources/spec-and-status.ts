@@ -1,16 +1,19 @@
-/** Strategies for kinds with a spec and a status. A normal update keeps the status, and a status update keeps the spec. */
+/**
+ * Shared create and update steps for kinds with a spec and a status. A normal update can't change the status,
+ * and a status update can't change the spec.
+ */
 import { type DeepReadonly, deepCopy, type KubeObject } from '../../api/object.ts';
 import { semanticEqual } from '../../api/semantic-equal.ts';
 import type { Subresource } from '../resource.ts';
 import { restoreField } from './kept-metadata.ts';
 
-type Halves = KubeObject & { spec?: object; status?: object };
+type WithSpecAndStatus = KubeObject & { spec?: object; status?: object };
 
 export function clearStatus(draft: KubeObject): void {
-  (draft as Halves).status = {};
+  (draft as WithSpecAndStatus).status = {};
 }
 
-/** Starts `metadata.generation`, which counts the changes to the spec. */
+/** Initializes `metadata.generation`, which counts the changes to the spec. */
 export function startCount({ metadata }: KubeObject): void {
   metadata.generation = 1;
 }
@@ -21,7 +24,7 @@ export function clearStatusAndStartCount(draft: KubeObject): void {
 }
 
 export function keepStatus<T extends KubeObject>(draft: T, old: DeepReadonly<T>): void {
-  (draft as Halves).status = deepCopy<object>((old as Halves).status ?? {});
+  (draft as WithSpecAndStatus).status = deepCopy<object>((old as WithSpecAndStatus).status ?? {});
 }
 
 /** Keeps the old status, and increments the generation if the spec has changed. */
@@ -32,11 +35,11 @@ export function keepStatusAndCount<T extends KubeObject>(draft: T, old: DeepRead
 
 /** Increments the generation if the spec has changed. */
 export function countChanges<T extends KubeObject>(draft: T, old: DeepReadonly<T>): void {
-  if (!semanticEqual((draft as Halves).spec, (old as Halves).spec))
+  if (!semanticEqual((draft as WithSpecAndStatus).spec, (old as WithSpecAndStatus).spec))
     draft.metadata.generation = (old.metadata.generation ?? 0) + 1;
 }
 
-/** For kinds whose metadata can't be changed through `status`. Source: metav1.ResetObjectMetaForStatus. */
+/** Discards the metadata changes in a status update. Source: metav1.ResetObjectMetaForStatus. */
 export function keepMetadata<T extends KubeObject>({ metadata }: T, old: DeepReadonly<T>): void {
   for (const key of ['labels', 'annotations', 'finalizers', 'ownerReferences'] as const)
     restoreField(metadata, (old as DeepReadonly<KubeObject>).metadata, key);
@@ -50,7 +53,7 @@ export const statusSubresource = <T extends KubeObject>(
       loadValidation: () => import('../validation/status.ts'),
       ...update,
       prepareForUpdate(draft, old) {
-        (draft as Halves).spec = deepCopy<object>((old as Halves).spec ?? {});
+        (draft as WithSpecAndStatus).spec = deepCopy<object>((old as WithSpecAndStatus).spec ?? {});
         update.prepareForUpdate?.(draft, old);
       },
     },

@@ -2,16 +2,16 @@
 import '../../api/go-types/other-tables.ts';
 import type { Resource } from '../resource.ts';
 
-type Part = () => Promise<{ readonly kinds: readonly Resource[] }>;
+type KindsLoader = () => Promise<{ readonly kinds: readonly Resource[] }>;
 
-const access: Part = () => import('./auth/access-kinds.ts');
-const policy: Part = () => import('./policy/policy-kinds.ts');
-const registration: Part = () => import('./extensions/registration-kinds.ts');
-const storage: Part = () => import('./storage/storage-kinds.ts');
-const workload: Part = () => import('./workloads/workload-kinds.ts');
+const access: KindsLoader = () => import('./auth/access-kinds.ts');
+const policy: KindsLoader = () => import('./policy/policy-kinds.ts');
+const registration: KindsLoader = () => import('./extensions/registration-kinds.ts');
+const storage: KindsLoader = () => import('./storage/storage-kinds.ts');
+const workload: KindsLoader = () => import('./workloads/workload-kinds.ts');
 
-/** The files by API group, or by kind for the core group. All other kinds are in policy-kinds.ts. */
-const parts: Readonly<Record<string, Part>> = {
+/** The loader for each API group, or for each kind in the core group. The default is policy-kinds.ts. */
+const loaders: Readonly<Record<string, KindsLoader>> = {
   'admissionregistration.k8s.io': registration,
   apps: workload,
   PersistentVolume: storage,
@@ -22,6 +22,6 @@ const parts: Readonly<Record<string, Part>> = {
 };
 
 export async function wholeKind(group: string, kind: string): Promise<Resource> {
-  const { kinds } = await (parts[group || kind] ?? policy)();
-  return kinds.find((whole) => whole.kind === kind) as Resource;
+  const { kinds } = await (loaders[group || kind] ?? policy)();
+  return kinds.find((resource) => resource.kind === kind) as Resource;
 }

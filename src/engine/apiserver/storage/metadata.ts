@@ -21,14 +21,14 @@ export function metadataInOrder(
   if (metadata.deletionTimestamp) ordered.deletionTimestamp = metadata.deletionTimestamp;
   if (typeof metadata.deletionGracePeriodSeconds === 'number')
     ordered.deletionGracePeriodSeconds = metadata.deletionGracePeriodSeconds;
-  if (isFilled(metadata.labels)) ordered.labels = metadata.labels;
-  if (isFilled(metadata.annotations)) ordered.annotations = metadata.annotations;
-  if (isFilled(metadata.ownerReferences)) ordered.ownerReferences = metadata.ownerReferences;
-  if (isFilled(metadata.finalizers)) ordered.finalizers = metadata.finalizers;
+  if (isNonEmpty(metadata.labels)) ordered.labels = metadata.labels;
+  if (isNonEmpty(metadata.annotations)) ordered.annotations = metadata.annotations;
+  if (isNonEmpty(metadata.ownerReferences)) ordered.ownerReferences = metadata.ownerReferences;
+  if (isNonEmpty(metadata.finalizers)) ordered.finalizers = metadata.finalizers;
   // Keep an empty list too. A client can send one to clear the stored managedFields.
   if (metadata.managedFields) ordered.managedFields = metadata.managedFields;
   return ordered;
 }
 
-const isFilled = <T extends object>(value: T | undefined): value is T =>
+const isNonEmpty = <T extends object>(value: T | undefined): value is T =>
   !!value && Object.keys(value).length > 0;

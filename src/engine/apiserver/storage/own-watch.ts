@@ -1,4 +1,4 @@
-/** Watches and writes of the API server's own controllers, which don't go through a client. */
+/** Helpers for the controllers inside the API server, which watch and write storage without an API client. */
 
 import { groupVersion } from '../../api/group-version.ts';
 import type { WatchEvent } from '../../api/object.ts';

@@ -13,8 +13,9 @@ export interface PodVersion {
   /** The revision of the write, which is also the Pod's `resourceVersion`. */
   readonly revision: number;
   readonly at: Micros;
-  /** The user who sent the request, and what it was: `create pods` or `patch pods/status`, for example. */
+  /** The user who sent the request. */
   readonly user: string;
+  /** The request's verb and resource, such as `create pods` or `patch pods/status`. */
   readonly request: string;
   readonly pod: DeepReadonly<Pod>;
 }
@@ -29,7 +30,7 @@ export class PodVersions implements Displayable {
     this.versions = versions;
   }
 
-  /** What's new in each version, in one line each. */
+  /** Builds a table of what each version changed, with one row per changed field. */
   view(): View {
     const { name, versions } = this;
     let before = new Map<string, string>();
@@ -55,7 +56,7 @@ export class PodVersions implements Displayable {
   }
 }
 
-/** @param key of the Pod: `default/nginx` */
+/** Extracts a Pod's versions from the trace. `key` is its namespace and name, such as `default/nginx`. */
 export function podVersions(trace: Trace, key: string): PodVersions {
   const users = new Map<number, string>();
   const requests = new Map<number, string>();
@@ -91,11 +92,11 @@ function fieldsOf({ spec, status }: DeepReadonly<Pod>): Map<string, string> {
     ...conditions.map(({ type, status }): [string, string] => [type, status]),
     ...[...initContainerStatuses, ...containerStatuses].map(({ name, state }): [string, string] => [
       `container ${name}`,
-      stateWord(state),
+      formatState(state),
     ]),
   ];
   return new Map(fields.flatMap(([field, value]) => (value ? [[field, value]] : [])));
 }
 
-const stateWord = ({ running, terminated, waiting }: DeepReadonly<ContainerState> = {}): string =>
+const formatState = ({ running, terminated, waiting }: DeepReadonly<ContainerState> = {}): string =>
   running ? 'running' : (terminated?.reason ?? waiting?.reason ?? '');

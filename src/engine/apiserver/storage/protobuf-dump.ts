@@ -8,13 +8,13 @@ import type { ByteRow } from '../../display/display.ts';
 /** Longer values are truncated to this many characters. */
 const CHARACTERS_SHOWN = 48;
 
-/** The rows cover every byte. A message's tag and length get one row, and its fields follow below. */
+/** Builds rows that cover every byte. A message's tag and length get one row, followed by its fields. */
 export function dumpRows(bytes: Uint8Array, { fields, kind }: ReadObject): ByteRow[] {
   const prefix = fields[0]?.offset ?? bytes.length;
   const rows = [byteRow(bytes, 0, prefix, 0, 'prefix: k8s\\0')];
   const add = (field: WireField, depth: number, name: string): void => {
     const { offset, valueOffset, end, fields: inner } = field;
-    const text = inner ? messageText(field, kind) : valueText(field);
+    const text = inner ? formatMessage(field, kind) : formatValue(field);
     rows.push(byteRow(bytes, offset, inner ? valueOffset : end, depth, `${name}: ${text}`));
     const counted = new Map<number, number>();
     for (const part of inner ?? []) {
@@ -32,8 +32,11 @@ function fieldNameOf({ field, number }: WireField, index: number): string {
   return field.repeated === 'list' ? `${field.name}[${index}]` : field.name;
 }
 
-/** `PodSpec, 529 bytes`, and what JSON has for it where that is one value: a time. */
-function messageText({ field, valueOffset, end, fields = [] }: WireField, kind: string): string {
+/**
+ * Formats a nested message as its type and size, such as `PodSpec, 529 bytes`. Appends the value if the type
+ * has a short JSON form, as a timestamp does.
+ */
+function formatMessage({ field, valueOffset, end, fields = [] }: WireField, kind: string): string {
   const type = typeof field?.type === 'object' ? field.type.message : undefined;
   const name = field?.repeated === 'map' ? 'entry' : (type?.split('.')[1] ?? kind);
   const form = type !== undefined && jsonForms[type] ? JSON.stringify(jsonOf(type, fields)) : '';
@@ -41,7 +44,7 @@ function messageText({ field, valueOffset, end, fields = [] }: WireField, kind: 
   return `${name}, ${end - valueOffset} byte${end - valueOffset === 1 ? '' : 's'}${isValue ? `: ${form}` : ''}`;
 }
 
-function valueText({ field, value }: WireField): string {
+function formatValue({ field, value }: WireField): string {
   const text = value instanceof Uint8Array ? textOf(value) : String(value);
   if (field?.type !== 'string' && field?.type !== 'bytes') return text;
   return JSON.stringify(text.length > CHARACTERS_SHOWN ? `${text.slice(0, CHARACTERS_SHOWN - 1)}…` : text);

@@ -23,8 +23,8 @@ export interface WriteOptions {
   /** Whether to run every step except the write to etcd. */
   readonly dryRun?: boolean;
   /**
-   * Whether an update with the same values must still be written. That's the case if it changes
-   * `metadata.managedFields`, which records which client set each field.
+   * Whether an update changes `metadata.managedFields`, which records which client set each field. If so, the
+   * update is written even though no values changed.
    */
   changesOwners?(changed: KubeObject, current: KubeObject): Promise<boolean>;
 }
@@ -136,8 +136,12 @@ export class Storage {
     const prefix = storageKey(resource, namespace, '');
     const { from = '', limit = 0, revision = 0, cached } = page;
     const rangeEnd = prefixEnd(prefix);
-    const found = await this.#etcd.range({ key: prefix + from, rangeEnd, limit, revision, cached });
-    return { revision: found.revision, count: found.count, objects: found.kvs.map((kv) => this.#decode(kv)) };
+    const result = await this.#etcd.range({ key: prefix + from, rangeEnd, limit, revision, cached });
+    return {
+      revision: result.revision,
+      count: result.count,
+      objects: result.kvs.map((kv) => this.#decode(kv)),
+    };
   }
 
   async create(
@@ -215,8 +219,8 @@ export class Storage {
         failure: [{ type: 'range', key }],
       });
       if (answer.succeeded) return this.#decode({ value: stripped, modRevision: answer.revision });
-      const [found] = answer.responses;
-      const kv: KeyValue | undefined = found?.type === 'range' ? found.kvs[0] : undefined;
+      const [reread] = answer.responses;
+      const kv: KeyValue | undefined = reread?.type === 'range' ? reread.kvs[0] : undefined;
       if (!kv) throw notFound(resource, name);
       current = this.#decode(kv);
       fresh = true;
@@ -246,8 +250,8 @@ export class Storage {
 
   /** Adds the resourceVersion to a value from etcd. The result is frozen, because all callers share it. */
   #decode({ value, modRevision }: { value: unknown; modRevision: number }): KubeObject {
-    const known = this.#decoded.get(value as object);
-    if (known?.revision === modRevision) return known.object;
+    const cached = this.#decoded.get(value as object);
+    if (cached?.revision === modRevision) return cached.object;
     const stored = value as KubeObject;
     const metadata = metadataInOrder(stored.metadata, String(modRevision));
     const object = Object.freeze({ ...stored, metadata: Object.freeze(metadata) });
@@ -262,19 +266,21 @@ export class Storage {
    * Source: k8s.io/apiserver/pkg/storage/etcd3/lease_manager.go.
    */
   async #leaseFor(ttlSeconds: number): Promise<number> {
-    const reuse = Math.min(60, Math.floor(ttlSeconds / 20));
+    // Extend the lease by 5% of the TTL, up to a minute, so that later writes can reuse it.
+    const reuseSeconds = Math.min(60, Math.floor(ttlSeconds / 20));
     const now = this.#sim.now / 1_000_000;
     const usable =
-      now + ttlSeconds < this.#lease.endsSeconds && now + ttlSeconds + reuse >= this.#lease.endsSeconds;
+      now + ttlSeconds < this.#lease.endsSeconds &&
+      now + ttlSeconds + reuseSeconds >= this.#lease.endsSeconds;
     if (!usable) {
-      const id = await this.#etcd.grantLease(ttlSeconds + reuse);
-      this.#lease = { id, endsSeconds: now + ttlSeconds + reuse };
+      const id = await this.#etcd.grantLease(ttlSeconds + reuseSeconds);
+      this.#lease = { id, endsSeconds: now + ttlSeconds + reuseSeconds };
     }
     return this.#lease.id;
   }
 }
 
-/** The resourceVersion isn't stored. Each read fills it in from etcd's revision. */
+/** Strips the resourceVersion, which isn't stored. Each read fills it in from etcd's revision. */
 function withoutResourceVersion(object: KubeObject): KubeObject {
   if (object.metadata.resourceVersion === undefined) return object;
   const { resourceVersion: _, ...metadata } = object.metadata;

@@ -3,7 +3,7 @@ import type { GoType } from '../../api/go-types/go-types.ts';
 import type { DeepReadonly, KubeObject } from '../../api/object.ts';
 
 export interface StoredResource {
-  /** `''` is the core group. */
+  /** The API group, such as `apps`, or `''` for the core group. */
   readonly group: string;
   readonly version: string;
   /** The plural name that's used in URLs, such as `pods`. */
@@ -25,7 +25,10 @@ export interface StoredResource {
   readonly ttlSeconds?: number;
   /** The field that the watch cache uses as an index, such as `spec.nodeName`, and a function that reads it. */
   readonly trigger?: { readonly field: string; of(object: DeepReadonly<KubeObject>): string };
-  /** Set if the resource shares its storage with another group or version, as `events.k8s.io` does with core Events. */
+  /**
+   * The resource whose storage this one shares, and the conversions between them. For example, the Events of
+   * `events.k8s.io` are stored as core Events.
+   */
   readonly storedAs?: {
     readonly resource: StoredResource;
     toStorage(object: DeepReadonly<KubeObject>): KubeObject;

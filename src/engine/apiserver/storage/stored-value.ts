@@ -1,4 +1,4 @@
-/** What etcd holds under a key, as the bytes that the real one would give: `etcdctl get KEY`. */
+/** Encodes a stored object as the bytes that `etcdctl get KEY` would return from a real etcd. */
 
 import type { KubeObject } from '../../api/object.ts';
 import { encodeObject, readObject } from '../../api/protobuf/envelope.ts';
@@ -11,14 +11,15 @@ import { findKind } from '../resources/registry.ts';
 import { dumpRows } from './protobuf-dump.ts';
 
 /** How many similar keys the error for a missing key lists. */
-const KEYS_NAMED = 5;
+const SUGGESTED_KEYS_MAX = 5;
 
 /** What etcd has stored for a key. `display` shows the bytes, field by field. */
 export class StoredValue implements Displayable {
   /** The key, such as `/registry/pods/default/nginx`. */
   readonly key: string;
-  /** The revision at which the key was created, and the one of its last change, which is the `resourceVersion`. */
+  /** The revision at which the key was created. */
   readonly createRevision: number;
+  /** The revision of the key's last change, which is also the object's `resourceVersion`. */
   readonly modRevision: number;
   /** How many times the key has been written since it was created, starting with 1. */
   readonly version: number;
@@ -33,7 +34,7 @@ export class StoredValue implements Displayable {
     this.bytes = bytes;
   }
 
-  /** The object in the bytes. It doesn't have a `resourceVersion`, because that's the revision of the write. */
+  /** The object, decoded from `bytes`. It has no `resourceVersion`, because that comes from `modRevision`. */
   get object(): KubeObject {
     return readObject(this.bytes).object;
   }
@@ -57,7 +58,7 @@ export async function storedValue(
   revision = 0,
 ): Promise<StoredValue> {
   const [kv] = etcd.peekRange({ key, revision });
-  if (!kv) throw new Error(noSuchKey(etcd, key, revision));
+  if (!kv) throw new Error(describeMissingKey(etcd, key, revision));
   const value = kv.value as KubeObject;
   const known =
     findKind(value.apiVersion, value.kind) ??
@@ -72,14 +73,15 @@ export async function storedValue(
   return new StoredValue(kv, bytes);
 }
 
-function noSuchKey(etcd: Etcd, key: string, revision: number): string {
+function describeMissingKey(etcd: Etcd, key: string, revision: number): string {
   const none = `etcd has no key ${key}${revision > 0 ? ` at revision ${revision}` : ''}`;
   const parts = key.split('/');
   for (let length = parts.length - 1; length > 1; length--) {
     const folder = `${parts.slice(0, length).join('/')}/`;
     const near = etcd.peekRange({ key: folder, rangeEnd: prefixEnd(folder), revision });
-    const names = near.slice(0, KEYS_NAMED).map((kv) => kv.key);
-    if (near.length > KEYS_NAMED) return `${none}; below ${folder} are ${names.join(', ')} and others`;
+    const names = near.slice(0, SUGGESTED_KEYS_MAX).map((kv) => kv.key);
+    if (near.length > SUGGESTED_KEYS_MAX)
+      return `${none}; below ${folder} are ${names.join(', ')} and others`;
     if (near.length > 0) return `${none}; below ${folder} there is ${names.join(', ')}`;
   }
   return `${none}: keys begin with /registry/, such as /registry/pods/default/nginx`;

@@ -94,7 +94,7 @@ function hasContainer(spec: DeepReadonly<PodSpec>, name: string): boolean {
 /** Checks that seccomp and AppArmor annotations agree with the fields that replace them. */
 export function validateAnnotationsMatch({ metadata, spec }: DeepReadonly<Pod>, errors: ErrorList): void {
   const { annotations = {} } = metadata;
-  const match = (
+  const checkMatch = (
     what: 'seccomp' | 'apparmor',
     annotation: string | undefined,
     profile: { readonly type?: string; readonly localhostProfile?: string } | undefined,
@@ -114,14 +114,14 @@ export function validateAnnotationsMatch({ metadata, spec }: DeepReadonly<Pod>, 
       errors.forbidden(`${field}.localhostProfile`, `${what} profile in annotation and field must match`);
   };
   const pod = spec.securityContext;
-  match('seccomp', annotations[SECCOMP_POD], pod?.seccompProfile, 'spec.securityContext.seccompProfile');
-  visitContainers(spec, ({ name, securityContext: own }, path) => {
+  checkMatch('seccomp', annotations[SECCOMP_POD], pod?.seccompProfile, 'spec.securityContext.seccompProfile');
+  visitContainers(spec, ({ name, securityContext: context }, path) => {
     const field = `${path}.securityContext.seccompProfile`;
-    match('seccomp', annotations[SECCOMP_CONTAINER + name], own?.seccompProfile, field);
+    checkMatch('seccomp', annotations[SECCOMP_CONTAINER + name], context?.seccompProfile, field);
   });
   if (spec.os?.name === 'windows') return;
-  visitContainers(spec, ({ name, securityContext: own }, path) => {
-    const profile = own?.appArmorProfile ?? pod?.appArmorProfile;
-    match('apparmor', annotations[APP_ARMOR + name], profile, `${path}.securityContext.appArmorProfile`);
+  visitContainers(spec, ({ name, securityContext: context }, path) => {
+    const profile = context?.appArmorProfile ?? pod?.appArmorProfile;
+    checkMatch('apparmor', annotations[APP_ARMOR + name], profile, `${path}.securityContext.appArmorProfile`);
   });
 }

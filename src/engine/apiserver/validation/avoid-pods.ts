@@ -1,4 +1,7 @@
-/** A Node's old `preferAvoidPods` annotation. Source: pkg/apis/core/validation `ValidateAvoidPodsInNodeAnnotations`. */
+/**
+ * Validates a Node's deprecated `preferAvoidPods` annotation.
+ * Source: pkg/apis/core/validation `ValidateAvoidPodsInNodeAnnotations`.
+ */
 
 import { DecodeError, decodeAs } from '../../api/go-json/go-decoder.ts';
 import { parseJson } from '../../api/go-json/json-text.ts';

@@ -11,6 +11,7 @@ import { validateSignerName } from './signer-name.ts';
 type Request = DeepReadonly<CertificateSigningRequest>;
 
 const EXPIRATION_SECONDS_MIN = 600;
+const ASN1_SEQUENCE_TAG = 0x30;
 
 const usages = [
   ...['any', 'cert sign', 'client auth', 'code signing', 'content commitment', 'crl sign'],
@@ -38,13 +39,13 @@ export const ofStatus: Validation<CertificateSigningRequest> = {
 
 function errorsOf({ metadata, spec, status }: Request): ErrorList {
   const errors = validateMetadata(metadata, () => []);
-  const { request = '', signerName = '', usages: given = [], expirationSeconds } = spec ?? {};
+  const { request = '', signerName = '', usages: requestedUsages = [], expirationSeconds } = spec ?? {};
   const error = requestError(request);
   if (error) errors.invalid('spec.request', request || null, error);
-  if (given.length === 0) errors.required('spec.usages');
-  eachItem(given, 'spec.usages', (usage, at) => errors.oneOf(at, usage, usages));
-  given.forEach((usage, i) => {
-    if (given.indexOf(usage) < i) errors.duplicate(`spec.usages[${i}]`, usage);
+  if (requestedUsages.length === 0) errors.required('spec.usages');
+  eachItem(requestedUsages, 'spec.usages', (usage, at) => errors.oneOf(at, usage, usages));
+  requestedUsages.forEach((usage, i) => {
+    if (requestedUsages.indexOf(usage) < i) errors.duplicate(`spec.usages[${i}]`, usage);
   });
   if (signerName === 'kubernetes.io/legacy-unknown') {
     const why = 'the legacy signerName is not allowed via this API version';
@@ -68,7 +69,7 @@ function requestError(request: string): string | undefined {
   );
   if (!block) return 'PEM block type must be CERTIFICATE REQUEST';
   const der = fromBase64((block[1] ?? '').replace(/\s/g, ''));
-  return der.charCodeAt(0) === 0x30 ? undefined : "asn1: structure error: tags don't match";
+  return der.charCodeAt(0) === ASN1_SEQUENCE_TAG ? undefined : "asn1: structure error: tags don't match";
 }
 
 function certificateError(certificate: string | undefined): string | undefined {
@@ -98,24 +99,24 @@ function validateConditions(conditions: Conditions, errors: ErrorList): void {
 
 function updateErrors(request: Request, old: Request, rights: Rights): ErrorList['causes'] {
   const errors = errorsOf(request);
-  const of = ({ status }: Request, type: string): Conditions =>
+  const conditionsOfType = ({ status }: Request, type: string): Conditions =>
     (status?.conditions ?? []).filter((condition) => condition.type === type);
   const field = 'status.conditions';
   for (const type of ['Approved', 'Denied', 'Failed'])
-    if (of(request, type).length < of(old, type).length)
+    if (conditionsOfType(request, type).length < conditionsOfType(old, type).length)
       errors.forbidden(field, `updates may not remove a condition of type "${type}"`);
   for (const type of rights.approval ? [] : ['Approved', 'Denied']) {
-    const [now, before] = [of(request, type), of(old, type)];
+    const [now, before] = [conditionsOfType(request, type), conditionsOfType(old, type)];
     if (now.length > before.length)
       errors.forbidden(field, `updates may not add a condition of type "${type}"`);
     else if (now.length === before.length && !deepEqual(now, before))
       errors.forbidden(field, `updates may not modify a condition of type "${type}"`);
   }
-  const [certificate, was] = [request.status?.certificate ?? '', old.status?.certificate ?? ''];
-  if (certificate !== was) {
+  const [certificate, oldCertificate] = [request.status?.certificate ?? '', old.status?.certificate ?? ''];
+  if (certificate !== oldCertificate) {
     if (!rights.certificate)
       errors.forbidden('status.certificate', 'updates may not set certificate content');
-    else if (was !== '')
+    else if (oldCertificate !== '')
       errors.forbidden('status.certificate', 'updates may not modify existing certificate content');
   }
   return errors.causes;

@@ -17,8 +17,8 @@ const NAME_LENGTH_MAX = 128;
 const NOTE_LENGTH_MAX = 1_024;
 
 export const coreEvent = {
-  validate: (event: DeepReadonly<Event>) => validateAny(event, 'reportingComponent').causes,
-  validateUpdate: (event: DeepReadonly<Event>) => validateAny(event, 'reportingComponent').causes,
+  validate: (event: DeepReadonly<Event>) => validateCommon(event, 'reportingComponent').causes,
+  validateUpdate: (event: DeepReadonly<Event>) => validateCommon(event, 'reportingComponent').causes,
 };
 
 /** Returns the validation for `events.k8s.io/v1` Events. `toCore` converts one to a core `v1` Event. */
@@ -30,19 +30,20 @@ export function newEvent(toCore: (event: DeepReadonly<NewEvent>) => Event): Vali
 }
 
 /** Runs the checks that core `v1` Events and `events.k8s.io/v1` Events share. */
-function validateAny(event: DeepReadonly<Event>, reporter: string): ErrorList {
+function validateCommon(event: DeepReadonly<Event>, reporterField: string): ErrorList {
   const errors = new ErrorList();
   const { metadata, involvedObject, eventTime, reason = '', message = '', action = '' } = event;
   const { namespace = '' } = metadata;
-  const about = involvedObject.namespace ?? '';
+  const involvedNamespace = involvedObject.namespace ?? '';
   const agrees = eventTime
-    ? about !== '' || namespace === 'default' || namespace === 'kube-system'
-    : about === namespace || (about === '' && namespace === 'default');
-  if (!agrees) errors.invalid('involvedObject.namespace', about, 'does not match event.namespace');
+    ? involvedNamespace !== '' || namespace === 'default' || namespace === 'kube-system'
+    : involvedNamespace === namespace || (involvedNamespace === '' && namespace === 'default');
+  if (!agrees)
+    errors.invalid('involvedObject.namespace', involvedNamespace, 'does not match event.namespace');
   if (eventTime) {
     const { reportingComponent = '', reportingInstance = '' } = event;
-    if (!reportingComponent) errors.required(reporter);
-    errors.allInvalid(reporter, reportingComponent, qualifiedNameErrors(reportingComponent));
+    if (!reportingComponent) errors.required(reporterField);
+    errors.allInvalid(reporterField, reportingComponent, qualifiedNameErrors(reportingComponent));
     const names = { reportingInstance, action, reason };
     for (const [field, value] of Object.entries(names)) {
       if (!value) errors.required(field);
@@ -54,12 +55,12 @@ function validateAny(event: DeepReadonly<Event>, reporter: string): ErrorList {
   return errors;
 }
 
-function validateLength(errors: ErrorList, field: string, value: string, most: number): void {
-  if (utf8(value).length > most) errors.invalid(field, '', `can have at most ${most} characters`);
+function validateLength(errors: ErrorList, field: string, value: string, maxBytes: number): void {
+  if (utf8(value).length > maxBytes) errors.invalid(field, '', `can have at most ${maxBytes} characters`);
 }
 
 const validateNew: Validate<Event> = (event) => {
-  const errors = validateAny(event, 'reportingController');
+  const errors = validateCommon(event, 'reportingController');
   validateMetadata(event.metadata, undefined, errors);
   validateSeries(event, errors);
   if (!event.eventTime) errors.required('eventTime');
@@ -78,14 +79,14 @@ function validateSeries({ series }: DeepReadonly<Event>, errors: ErrorList): voi
 }
 
 const validateChange: ValidateUpdate<Event> = (event, old) => {
-  const errors = validateAny(event, 'reportingController');
+  const errors = validateCommon(event, 'reportingController');
   if (JSON.stringify(event.series) !== JSON.stringify(old.series)) validateSeries(event, errors);
-  errors.immutable('involvedObject', reference(event.involvedObject), reference(old.involvedObject));
+  errors.immutable('involvedObject', toGoReference(event.involvedObject), toGoReference(old.involvedObject));
   const immutable = (field: keyof Event, none: unknown, name: string = field) =>
     errors.immutable(name, event[field] ?? none, old[field] ?? none);
   immutable('reason', '');
   immutable('message', '');
-  errors.immutable('source', source(event), source(old));
+  errors.immutable('source', toGoSource(event), toGoSource(old));
   immutable('firstTimestamp', null);
   immutable('lastTimestamp', null);
   immutable('count', 0);
@@ -93,15 +94,15 @@ const validateChange: ValidateUpdate<Event> = (event, old) => {
   immutable('type', '');
   immutable('eventTime', null);
   immutable('action', '');
-  const [related, oldRelated] = [event, old].map((each) => each.related && reference(each.related));
+  const [related, oldRelated] = [event, old].map((each) => each.related && toGoReference(each.related));
   errors.immutable('related', related, oldRelated);
   immutable('reportingComponent', '', 'reportingController');
   immutable('reportingInstance', '');
   return errors.causes;
 };
 
-/** Gives an Event's `involvedObject` the field names that it has in Go. Error messages use those names. */
-const reference = (to: DeepReadonly<Event>['involvedObject']): Record<string, string> => ({
+/** Converts an object reference to its Go field names, which error messages use. */
+const toGoReference = (to: DeepReadonly<Event>['involvedObject']): Record<string, string> => ({
   Kind: to.kind ?? '',
   Namespace: to.namespace ?? '',
   Name: to.name ?? '',
@@ -111,7 +112,7 @@ const reference = (to: DeepReadonly<Event>['involvedObject']): Record<string, st
   FieldPath: to.fieldPath ?? '',
 });
 
-const source = ({ source: from }: DeepReadonly<Event>): Record<string, string> => ({
+const toGoSource = ({ source: from }: DeepReadonly<Event>): Record<string, string> => ({
   Component: from?.component ?? '',
   Host: from?.host ?? '',
 });

@@ -1,4 +1,4 @@
-/** The Pod checks that load on demand, through `rareFields`. */
+/** Bundles the checks for less common Pod fields. pods/rare-fields.ts loads this file on demand. */
 export * from './annotations.ts';
 export * from './pods/affinity.ts';
 export * from './pods/container-fields.ts';

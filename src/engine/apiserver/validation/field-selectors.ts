@@ -44,17 +44,17 @@ export function validateFieldSelector(
   errors: ErrorList,
 ): void {
   if (!fieldPath) return errors.required(`${field}.fieldPath`);
-  const convert = (why: string): void =>
+  const reportConversionError = (why: string): void =>
     errors.invalid(`${field}.fieldPath`, fieldPath, `error converting fieldPath: ${why}`);
-  if (apiVersion !== 'v1') return convert(`unsupported pod version: ${apiVersion}`);
+  if (apiVersion !== 'v1') return reportConversionError(`unsupported pod version: ${apiVersion}`);
   const [, base, subscript] = /^(.+?)\['(.*)'\]$/s.exec(fieldPath) ?? [];
   if (base !== undefined && subscript !== undefined) {
     const keyed = base === 'metadata.annotations' || base === 'metadata.labels';
-    if (!keyed) return convert(`field label does not support subscript: ${fieldPath}`);
+    if (!keyed) return reportConversionError(`field label does not support subscript: ${fieldPath}`);
     const key = base === 'metadata.annotations' ? subscript.toLowerCase() : subscript;
     return errors.allInvalid(field, key, qualifiedNameErrors(key));
   }
   const path = fieldPath === 'spec.host' ? 'spec.nodeName' : fieldPath;
-  if (!known.includes(path)) return convert(`field label not supported: ${path}`);
+  if (!known.includes(path)) return reportConversionError(`field label not supported: ${path}`);
   if (!fieldsOf[use].includes(path)) errors.notSupported(`${field}.fieldPath`, path, fieldsOf[use]);
 }

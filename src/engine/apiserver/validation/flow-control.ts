@@ -66,15 +66,15 @@ const validateSubject: Check<Subject> = (subject, field, errors) => {
   const kinds = Object.keys(subjectFields) as (keyof typeof subjectFields)[];
   const kind = kinds.find((each) => each === subject.kind);
   if (!kind) return errors.notSupported(`${field}.kind`, subject.kind, kinds);
-  const own = subject[subjectFields[kind]];
+  const details = subject[subjectFields[kind]];
   const at = `${field}.${subjectFields[kind]}`;
-  if (!own) errors.required(at, `${subjectFields[kind]} is required when subject kind is '${kind}'`);
+  if (!details) errors.required(at, `${subjectFields[kind]} is required when subject kind is '${kind}'`);
   else {
-    if (!own.name) errors.required(`${at}.name`);
-    else if (kind === 'ServiceAccount' && own.name !== '*')
-      errors.allInvalid(`${at}.name`, own.name, dnsSubdomainErrors(own.name));
+    if (!details.name) errors.required(`${at}.name`);
+    else if (kind === 'ServiceAccount' && details.name !== '*')
+      errors.allInvalid(`${at}.name`, details.name, dnsSubdomainErrors(details.name));
     if (kind === 'ServiceAccount') {
-      const { namespace } = own as { namespace?: string };
+      const { namespace } = details as { namespace?: string };
       if (!namespace) errors.required(`${at}.namespace`, 'must specify namespace for service account');
       else errors.allInvalid(`${at}.namespace`, namespace, dnsLabelErrors(namespace));
     }
@@ -86,7 +86,7 @@ const validateSubject: Check<Subject> = (subject, field, errors) => {
   }
 };
 
-/** Checks that a list isn't empty, and that a `*` is its only item. */
+/** Checks that a list isn't empty, and that `*` isn't combined with other items. */
 function validateList(
   list: readonly string[],
   field: string,
@@ -98,13 +98,13 @@ function validateList(
     errors.invalid(field, list, `if '*' is present, must not specify other ${others}`);
 }
 
-const validateVerbs: Check<readonly string[]> = (given, field, errors) => {
-  validateList(given, field, errors, {
+const validateVerbs: Check<readonly string[]> = (ruleVerbs, field, errors) => {
+  validateList(ruleVerbs, field, errors, {
     missing: 'verbs must contain at least one value',
     others: 'verbs',
   });
-  if (!given.includes('*') && given.some((verb) => !verbs.includes(verb)))
-    errors.notSupported(field, given, verbs);
+  if (!ruleVerbs.includes('*') && ruleVerbs.some((verb) => !verbs.includes(verb)))
+    errors.notSupported(field, ruleVerbs, verbs);
 };
 
 const validateResourceRule: Check<ResourcePolicyRule> = (rule, field, errors) => {
@@ -165,8 +165,8 @@ export const priorityLevel: Validation<PriorityLevelConfiguration> = {
     if (type === 'Limited' && exempt) errors.forbidden('spec.exempt', 'must be nil if the type is Limited');
     if (type === 'Limited' && !limited)
       errors.required('spec.limited', 'must not be empty when type is Limited');
-    const [name, own] = type === 'Exempt' ? ['exempt', exempt] : ['limited', limited];
-    const { nominalConcurrencyShares: shares = 0, lendablePercent: lendable } = own ?? {};
+    const [name, config] = type === 'Exempt' ? ['exempt', exempt] : ['limited', limited];
+    const { nominalConcurrencyShares: shares = 0, lendablePercent: lendable } = config ?? {};
     const field = `spec.${name}`;
     if (shares < 0)
       errors.invalid(`${field}.nominalConcurrencyShares`, shares, 'must be a non-negative integer');
@@ -210,7 +210,10 @@ const validateLimitResponse: Check<LimitResponse | undefined> = (response, field
   }
 };
 
-/** How many bits it takes to number all possible hands of queues. Source: k8s.io/apiserver/pkg/util/shufflesharding. */
+/**
+ * Returns how many hash bits shuffle sharding needs to pick `handSize` queues out of `deckSize`.
+ * Source: k8s.io/apiserver/pkg/util/shufflesharding.
+ */
 function entropyBits(deckSize: number, handSize: number): number {
   let hands = 1n;
   for (let dealt = 0; dealt < handSize; dealt++) hands *= BigInt(deckSize - dealt);

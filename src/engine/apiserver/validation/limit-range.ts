@@ -1,4 +1,4 @@
-/** Source: pkg/apis/core/validation/validation.go `ValidateLimitRange`. */
+/** Validates a LimitRange. Source: pkg/apis/core/validation/validation.go `ValidateLimitRange`. */
 
 import type { LimitRange, LimitRangeItem } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly, Quantity } from '../../api/object.ts';
@@ -26,16 +26,16 @@ export const validateUpdate = validate;
 const types = ['Pod', 'Container', 'PersistentVolumeClaim'];
 
 const validateType: Check<string> = (type, field, errors) => {
-  const wrong = qualifiedNameErrors(type);
-  errors.allInvalid(field, type, wrong);
-  if (wrong.length === 0 && !type.includes('/') && !types.includes(type))
+  const messages = qualifiedNameErrors(type);
+  errors.allInvalid(field, type, messages);
+  if (messages.length === 0 && !type.includes('/') && !types.includes(type))
     errors.invalid(field, type, 'must be a standard limit type or fully qualified');
 };
 
 const validateItem: Check<LimitRangeItem> = (item, field, errors) => {
-  const ofPod = item.type === 'Pod';
+  const isPodLimit = item.type === 'Pod';
   const validateName =
-    ofPod || item.type === 'Container' ? validateContainerResourceName : validateResourceName;
+    isPodLimit || item.type === 'Container' ? validateContainerResourceName : validateResourceName;
   const resources = new Set<string>();
   const validateNames = (name: keyof LimitRangeItem, quantities: object = {}): void => {
     for (const resource of Object.keys(quantities)) {
@@ -48,7 +48,7 @@ const validateItem: Check<LimitRangeItem> = (item, field, errors) => {
   validateNames('min', min);
   for (const name of ['default', 'defaultRequest'] as const) {
     const quantities = item[name];
-    if (!ofPod) validateNames(name, quantities);
+    if (!isPodLimit) validateNames(name, quantities);
     else if (quantities && Object.keys(quantities).length > 0)
       errors.forbidden(`${field}.${name}`, "may not be specified when `type` is 'Pod'");
   }
@@ -58,12 +58,15 @@ const validateItem: Check<LimitRangeItem> = (item, field, errors) => {
       'either minimum or maximum storage value is required, but neither was provided',
     );
   validateNames('maxLimitRequestRatio', maxLimitRequestRatio);
-  for (const resource of resources) validateOrder(resource, item, ofPod, field, errors);
+  for (const resource of resources) validateOrder(resource, item, isPodLimit, field, errors);
 };
 
 type Bound = 'min' | 'max' | 'default' | 'defaultRequest';
 
-/** Each row has the lower bound, the upper bound, the field and value in the error, and the bounds' names. */
+/**
+ * The pairs of bounds that must be in order, such as min ≤ max. Each row has the lesser bound, the greater
+ * bound, the field to report, the bound whose value the error shows, and the pair's names in the message.
+ */
 const orders: readonly (readonly [Bound, Bound, Bound, Bound, string, string])[] = [
   ['min', 'max', 'min', 'min', 'min', 'max'],
   ['min', 'defaultRequest', 'defaultRequest', 'defaultRequest', 'min', 'default request'],
@@ -76,12 +79,12 @@ const orders: readonly (readonly [Bound, Bound, Bound, Bound, string, string])[]
 function validateOrder(
   resource: string,
   item: DeepReadonly<LimitRangeItem>,
-  ofPod: boolean,
+  isPodLimit: boolean,
   field: string,
   errors: ErrorList,
 ): void {
   const bound = (name: Bound): Quantity | undefined =>
-    ofPod && name.startsWith('default') ? undefined : ownValue(item[name], resource);
+    isPodLimit && name.startsWith('default') ? undefined : ownValue(item[name], resource);
   for (const [lesser, greater, at, shown, lesserName, greaterName] of orders) {
     const [less, most] = [bound(lesser), bound(greater)];
     if (less === undefined || most === undefined || compareQuantities(less, most) <= 0) continue;

@@ -14,7 +14,7 @@ export function validateMetadata(
   metadata: DeepReadonly<ObjectMeta>,
   nameErrors: NameErrors = dnsSubdomainErrors,
   errors: ErrorList = new ErrorList(),
-  anyFinalizer = false,
+  allowUnprefixedFinalizers = false,
 ): ErrorList {
   const { name, generateName, labels, annotations, ownerReferences, finalizers } = metadata;
   if (generateName) {
@@ -27,7 +27,7 @@ export function validateMetadata(
   validateLabels('metadata.labels', labels, errors);
   validateAnnotations(annotations, errors);
   if (ownerReferences) validateOwners(ownerReferences, errors);
-  if (finalizers) validateFinalizers(finalizers, errors, anyFinalizer);
+  if (finalizers) validateFinalizers(finalizers, errors, allowUnprefixedFinalizers);
   return errors;
 }
 

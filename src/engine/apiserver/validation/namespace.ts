@@ -9,9 +9,9 @@ import { eachItem, type Validate } from './checks.ts';
 import { validateMetadata } from './metadata.ts';
 import { validateFinalizerName } from './owners-and-finalizers.ts';
 
-type Checked = DeepReadonly<Namespace>;
+type ReadonlyNamespace = DeepReadonly<Namespace>;
 
-export const validate: Validate<Checked> = ({ metadata, spec }) => {
+export const validate: Validate<ReadonlyNamespace> = ({ metadata, spec }) => {
   const errors = validateMetadata(metadata, dnsLabelErrors);
   for (const name of spec?.finalizers ?? []) validateFinalizerName(name, 'spec.finalizers', errors);
   return errors.causes;
@@ -21,7 +21,7 @@ export const validate: Validate<Checked> = ({ metadata, spec }) => {
 export { validate as validateUpdate };
 
 export const finalize = {
-  validateUpdate({ spec }: Checked): readonly ReasonCause[] {
+  validateUpdate({ spec }: ReadonlyNamespace): readonly ReasonCause[] {
     const errors = new ErrorList();
     eachItem(spec?.finalizers, 'spec.finalizers', (name, at) => validateFinalizerName(name, at, errors));
     return errors.causes;
@@ -29,11 +29,11 @@ export const finalize = {
 };
 
 export const status = {
-  validateUpdate({ metadata, status: to }: Checked): readonly ReasonCause[] {
+  validateUpdate({ metadata, status: newStatus }: ReadonlyNamespace): readonly ReasonCause[] {
     const errors = new ErrorList();
     const [phase, is] = metadata.deletionTimestamp ? ['Terminating', 'not empty'] : ['Active', 'empty'];
     const why = `may only be '${phase}' if \`deletionTimestamp\` is ${is}`;
-    if (to?.phase !== phase) errors.invalid('status.Phase', to?.phase ?? '', why);
+    if (newStatus?.phase !== phase) errors.invalid('status.Phase', newStatus?.phase ?? '', why);
     return errors.causes;
   },
 };

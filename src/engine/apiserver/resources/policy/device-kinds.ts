@@ -1,4 +1,7 @@
-/** Devices, and claims for them. Source: pkg/registry/resource, pkg/apis/resource/v1/defaults.go. */
+/**
+ * Defines the resources for Dynamic Resource Allocation (DRA), which assigns devices such as GPUs to Pods.
+ * Source: pkg/registry/resource, pkg/apis/resource/v1/defaults.go.
+ */
 
 import type {
   DeviceClass,

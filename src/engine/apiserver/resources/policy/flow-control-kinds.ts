@@ -1,4 +1,7 @@
-/** How many requests the API server handles at once. Source: pkg/registry/flowcontrol, pkg/apis/flowcontrol/v1/defaults.go. */
+/**
+ * Defines the resources for API Priority and Fairness, which limits concurrent requests to the API server.
+ * Source: pkg/registry/flowcontrol, pkg/apis/flowcontrol/v1/defaults.go.
+ */
 
 import type { FlowSchema, PriorityLevelConfiguration } from '../../../api/generated/flowcontrol-v1.ts';
 import type { Server } from '../../request/request-context.ts';
@@ -13,17 +16,17 @@ import {
   statusSubresource,
 } from '../spec-and-status.ts';
 
-const PRECEDENCE = 1_000;
-const SHARES = 30;
+const DEFAULT_MATCHING_PRECEDENCE = 1_000;
+const DEFAULT_CONCURRENCY_SHARES = 30;
 
 export const flowSchemas: Resource<FlowSchema> = {
   ...served('flowcontrol.apiserver.k8s.io/v1', 'flowschemas'),
   defaults: ({ spec }) => {
-    if (spec) spec.matchingPrecedence ||= PRECEDENCE;
+    if (spec) spec.matchingPrecedence ||= DEFAULT_MATCHING_PRECEDENCE;
   },
   prepareForCreate: clearStatusAndStartCount,
   prepareForUpdate: keepStatusAndCount,
-  confirm: async ({ server }) => keepDangling(server),
+  confirm: async ({ server }) => maintainDanglingCondition(server),
   loadValidation: async () => (await import('../../validation/flow-control.ts')).flowSchema,
   ...table<FlowSchema>(
     nameColumn,
@@ -44,7 +47,11 @@ export const priorityLevelConfigurations: Resource<PriorityLevelConfiguration> =
   defaults: ({ spec }) => {
     if (spec?.exempt) spec.exempt = { nominalConcurrencyShares: 0, lendablePercent: 0, ...spec.exempt };
     if (!spec?.limited) return;
-    spec.limited = { nominalConcurrencyShares: SHARES, lendablePercent: 0, ...spec.limited };
+    spec.limited = {
+      nominalConcurrencyShares: DEFAULT_CONCURRENCY_SHARES,
+      lendablePercent: 0,
+      ...spec.limited,
+    };
     const { queuing } = spec.limited.limitResponse ?? {};
     if (!queuing) return;
     queuing.handSize ||= 8;
@@ -69,22 +76,25 @@ export const priorityLevelConfigurations: Resource<PriorityLevelConfiguration> =
   subresources: statusSubresource({ prepareForUpdate: keepMetadata }),
 };
 
-/** Whether a FlowSchema's priority level is missing. Source: k8s.io/apiserver/pkg/util/flowcontrol/apf_controller.go. */
-function keepDangling(server: Server): void {
+/**
+ * Keeps each FlowSchema's `Dangling` condition up to date. It's true while the priority level is missing.
+ * Source: k8s.io/apiserver/pkg/util/flowcontrol/apf_controller.go.
+ */
+function maintainDanglingCondition(server: Server): void {
   const { group, resource } = priorityLevelConfigurations;
-  // Looking a level up creates the built-in ones.
+  // This lookup is only for its side effect: it creates the built-in priority levels.
   server.lookup(group, resource, '', '');
   keepCondition<FlowSchema>(server, {
     resource: flowSchemas,
     inputs: [priorityLevelConfigurations],
     conditionOf({ spec }) {
       const name = spec?.priorityLevelConfiguration?.name ?? '';
-      const found = server.lookup(group, resource, '', name) !== undefined;
+      const exists = server.lookup(group, resource, '', name) !== undefined;
       return {
         type: 'Dangling',
-        status: found ? 'False' : 'True',
-        reason: found ? 'Found' : 'NotFound',
-        message: `This FlowSchema references the PriorityLevelConfiguration object named "${name}" ${found ? 'and it exists' : 'but there is no such object'}`,
+        status: exists ? 'False' : 'True',
+        reason: exists ? 'Found' : 'NotFound',
+        message: `This FlowSchema references the PriorityLevelConfiguration object named "${name}" ${exists ? 'and it exists' : 'but there is no such object'}`,
       };
     },
   });

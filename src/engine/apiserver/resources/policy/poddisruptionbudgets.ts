@@ -4,7 +4,7 @@ import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 import { clearStatusAndStartCount, keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
 
-/** Source: pkg/registry/policy/poddisruptionbudget. */
+/** Defines the PodDisruptionBudget resource. Source: pkg/registry/policy/poddisruptionbudget. */
 export const podDisruptionBudgets: Resource<PodDisruptionBudget> = {
   ...served('policy/v1', 'poddisruptionbudgets'),
   allowUnconditionalUpdate: false,

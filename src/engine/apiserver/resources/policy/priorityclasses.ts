@@ -6,7 +6,7 @@ import { served } from '../served-names.ts';
 import { startCount } from '../spec-and-status.ts';
 import { systemPriorityClasses } from './system-priority-classes.ts';
 
-/** Source: pkg/registry/scheduling/priorityclass. */
+/** Defines the PriorityClass resource. Source: pkg/registry/scheduling/priorityclass. */
 export const priorityClasses: Resource<PriorityClass> = {
   ...served('scheduling.k8s.io/v1', 'priorityclasses'),
   defaults: (draft) => {

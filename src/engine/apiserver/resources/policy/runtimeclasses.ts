@@ -3,7 +3,7 @@ import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 
-/** Source: pkg/registry/node/runtimeclass. */
+/** Defines the RuntimeClass resource. Source: pkg/registry/node/runtimeclass. */
 export const runtimeClasses: Resource<RuntimeClass> = {
   ...served('node.k8s.io/v1', 'runtimeclasses'),
   allowUnconditionalUpdate: false,

@@ -10,10 +10,10 @@ export const systemPriorityClasses: readonly PriorityClass[] = (
       'Used for system critical pods that must run in the cluster, but can be moved to another node if necessary.',
     ],
   ] as const
-).map(([what, value, description]) => ({
+).map(([scope, value, description]) => ({
   apiVersion: 'scheduling.k8s.io/v1',
   kind: 'PriorityClass',
-  metadata: { name: `system-${what}-critical` },
+  metadata: { name: `system-${scope}-critical` },
   value,
   description,
 }));

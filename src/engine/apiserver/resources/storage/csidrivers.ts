@@ -3,7 +3,9 @@ import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 
-/** Source: pkg/registry/storage/csidriver, pkg/apis/storage/v1/defaults.go. */
+/**
+ * Defines the CSIDriver resource. Source: pkg/registry/storage/csidriver, pkg/apis/storage/v1/defaults.go.
+ */
 export const csiDrivers: Resource<CSIDriver> = {
   ...served('storage.k8s.io/v1', 'csidrivers'),
   returnsDeleted: true,
@@ -19,7 +21,7 @@ export const csiDrivers: Resource<CSIDriver> = {
       seLinuxMount: false,
       ...draft.spec,
     };
-    // Its feature gate is off.
+    // Drop this field, because its feature gate is off.
     delete draft.spec.preventPodSchedulingIfMissing;
   },
   loadValidation: () => import('../../validation/storage/csi-driver.ts'),

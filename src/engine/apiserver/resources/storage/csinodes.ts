@@ -3,7 +3,10 @@ import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 
-/** Which CSI drivers a node has, and how many volumes each can attach. Source: pkg/registry/storage/csinode. */
+/**
+ * Defines the CSINode resource, which lists a node's CSI drivers and how many volumes each can attach.
+ * Source: pkg/registry/storage/csinode.
+ */
 export const csiNodes: Resource<CSINode> = {
   ...served('storage.k8s.io/v1', 'csinodes'),
   returnsDeleted: true,

@@ -5,7 +5,7 @@ import { served } from '../served-names.ts';
 import { keepStatus, statusSubresource } from '../spec-and-status.ts';
 import { accessModesText, classOf } from './volume-claims.ts';
 
-/** Source: pkg/registry/core/persistentvolumeclaim. */
+/** Defines the PersistentVolumeClaim resource. Source: pkg/registry/core/persistentvolumeclaim. */
 export const persistentVolumeClaims: Resource<PersistentVolumeClaim> = {
   ...served('v1', 'persistentvolumeclaims'),
   returnsDeleted: true,
@@ -45,7 +45,7 @@ export const persistentVolumeClaims: Resource<PersistentVolumeClaim> = {
   subresources: statusSubresource(),
 };
 
-const SNAPSHOTS = 'snapshot.storage.k8s.io';
+const SNAPSHOT_API_GROUP = 'snapshot.storage.k8s.io';
 
 /**
  * Keeps dataSource and dataSourceRef in sync. The older dataSource only supports claims and snapshots.
@@ -54,7 +54,8 @@ const SNAPSHOTS = 'snapshot.storage.k8s.io';
 function normalizeDataSources(spec: NonNullable<PersistentVolumeClaim['spec']>): void {
   const { kind, apiGroup } = spec.dataSource ?? {};
   const isKnown =
-    (kind === 'PersistentVolumeClaim' && !apiGroup) || (kind === 'VolumeSnapshot' && apiGroup === SNAPSHOTS);
+    (kind === 'PersistentVolumeClaim' && !apiGroup) ||
+    (kind === 'VolumeSnapshot' && apiGroup === SNAPSHOT_API_GROUP);
   if (spec.dataSourceRef?.namespace) delete spec.dataSourceRef;
   if (!isKnown && !spec.dataSourceRef) delete spec.dataSource;
   if (spec.dataSource) spec.dataSourceRef ??= { ...spec.dataSource };

@@ -6,7 +6,7 @@ import { served } from '../served-names.ts';
 import { keepStatus, statusSubresource } from '../spec-and-status.ts';
 import { accessModesText, classOf } from './volume-claims.ts';
 
-/** Source: pkg/registry/core/persistentvolume. */
+/** Defines the PersistentVolume resource. Source: pkg/registry/core/persistentvolume. */
 export const persistentVolumes: Resource<PersistentVolume> = {
   ...served('v1', 'persistentvolumes'),
   returnsDeleted: true,

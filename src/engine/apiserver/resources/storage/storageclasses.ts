@@ -4,7 +4,9 @@ import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 
-/** Source: pkg/registry/storage/storageclass, pkg/apis/storage/validation. */
+/**
+ * Defines the StorageClass resource. Source: pkg/registry/storage/storageclass, pkg/apis/storage/validation.
+ */
 export const storageClasses: Resource<StorageClass> = {
   ...served('storage.k8s.io/v1', 'storageclasses'),
   returnsDeleted: true,

@@ -6,7 +6,7 @@ import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 import { keepMetadata, keepStatus, statusSubresource } from '../spec-and-status.ts';
 
-/** Source: pkg/registry/storage/volumeattachment. */
+/** Defines the VolumeAttachment resource. Source: pkg/registry/storage/volumeattachment. */
 export const volumeAttachments: Resource<VolumeAttachment> = {
   ...served('storage.k8s.io/v1', 'volumeattachments'),
   returnsDeleted: true,

@@ -3,7 +3,7 @@ import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 
-/** Source: pkg/registry/storage/volumeattributesclass. */
+/** Defines the VolumeAttributesClass resource. Source: pkg/registry/storage/volumeattributesclass. */
 export const volumeAttributesClasses: Resource<VolumeAttributesClass> = {
   ...served('storage.k8s.io/v1', 'volumeattributesclasses'),
   returnsDeleted: true,

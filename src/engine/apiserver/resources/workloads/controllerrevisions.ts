@@ -4,19 +4,19 @@ import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 
-/** Source: pkg/registry/apps/controllerrevision. */
+/** Defines the ControllerRevision resource. Source: pkg/registry/apps/controllerrevision. */
 export const controllerRevisions: Resource<ControllerRevision> = {
   ...served('apps/v1', 'controllerrevisions'),
   loadValidation: () => import('../../validation/workloads/controller-revision.ts'),
   ...table<ControllerRevision>(
     nameColumn,
-    column('Controller', controllerText),
+    column('Controller', formatController),
     column('Revision', ({ revision }) => revision),
     ageColumn,
   ),
 };
 
-function controllerText({ metadata }: DeepReadonly<ControllerRevision>): string {
+function formatController({ metadata }: DeepReadonly<ControllerRevision>): string {
   const owner = metadata.ownerReferences?.find(({ controller }) => controller);
   const [, group] = /^(.*)\//.exec(owner?.apiVersion ?? '') ?? [];
   return owner ? `${owner.kind.toLowerCase()}${group ? `.${group}` : ''}/${owner.name}` : '<none>';

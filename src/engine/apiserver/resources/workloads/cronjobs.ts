@@ -7,7 +7,7 @@ import { clearStatusAndStartCount, keepStatusAndCount, statusSubresource } from 
 import { defaultJobTemplate } from './jobs.ts';
 import { containersText } from './workloads.ts';
 
-/** Source: pkg/registry/batch/cronjob, pkg/apis/batch/v1/defaults.go. */
+/** Defines the CronJob resource. Source: pkg/registry/batch/cronjob, pkg/apis/batch/v1/defaults.go. */
 export const cronJobs: Resource<CronJob> = {
   ...served('batch/v1', 'cronjobs'),
   defaults: (draft) => {
@@ -28,7 +28,7 @@ export const cronJobs: Resource<CronJob> = {
     nameColumn,
     column('Schedule', ({ spec }) => spec?.schedule ?? ''),
     column('Timezone', ({ spec }) => spec?.timeZone ?? '<none>'),
-    column('Suspend', ({ spec }) => suspendText(spec?.suspend), 'boolean'),
+    column('Suspend', ({ spec }) => formatSuspend(spec?.suspend), 'boolean'),
     column('Active', ({ status }) => status?.active?.length ?? 0, 'integer'),
     column('Last Schedule', ({ status }, now) =>
       status?.lastScheduleTime ? age(status.lastScheduleTime, now) : '<none>',
@@ -41,7 +41,7 @@ export const cronJobs: Resource<CronJob> = {
   subresources: statusSubresource(),
 };
 
-function suspendText(suspend: boolean | undefined): string {
+function formatSuspend(suspend: boolean | undefined): string {
   if (suspend === undefined) return '<unset>';
   return suspend ? 'True' : 'False';
 }

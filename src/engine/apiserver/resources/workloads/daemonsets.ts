@@ -7,10 +7,10 @@ import { served } from '../served-names.ts';
 import { keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
 import { containerColumns, defaultTemplate } from './workloads.ts';
 
-/** Counts the changes of the template. Source: pkg/apis/apps/v1/conversion.go. */
+/** The annotation that counts changes to the Pod template. Source: pkg/apis/apps/v1/conversion.go. */
 const TEMPLATE_GENERATION = 'deprecated.daemonset.template.generation';
 
-/** Source: pkg/registry/apps/daemonset, pkg/apis/apps/v1/defaults.go. */
+/** Defines the DaemonSet resource. Source: pkg/registry/apps/daemonset, pkg/apis/apps/v1/defaults.go. */
 export const daemonSets: Resource<DaemonSet> = {
   ...served('apps/v1', 'daemonsets'),
   defaults: (draft) => {

@@ -7,7 +7,7 @@ import { served } from '../served-names.ts';
 import { keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
 import { containerColumns, defaultWorkload, workload } from './workloads.ts';
 
-/** Source: pkg/registry/apps/deployment, pkg/apis/apps/v1/defaults.go. */
+/** Defines the Deployment resource. Source: pkg/registry/apps/deployment, pkg/apis/apps/v1/defaults.go. */
 export const deployments: Resource<Deployment> = {
   ...served('apps/v1', 'deployments'),
   ...workload,

@@ -15,7 +15,10 @@ import {
 
 const hundredPercent = { type: 'Percent', value: 100, periodSeconds: 15 };
 
-/** Source: pkg/registry/autoscaling/horizontalpodautoscaler, pkg/apis/autoscaling/v2/defaults.go. */
+/**
+ * Defines the HorizontalPodAutoscaler resource.
+ * Source: pkg/registry/autoscaling/horizontalpodautoscaler, pkg/apis/autoscaling/v2/defaults.go.
+ */
 export const horizontalPodAutoscalers: Resource<HorizontalPodAutoscaler> = {
   ...served('autoscaling/v2', 'horizontalpodautoscalers'),
   versions,
@@ -27,8 +30,8 @@ export const horizontalPodAutoscalers: Resource<HorizontalPodAutoscaler> = {
     const { scaleUp, scaleDown } = spec.behavior;
     const up = [{ type: 'Pods', value: 4, periodSeconds: 15 }, hundredPercent];
     spec.behavior = {
-      scaleUp: { stabilizationWindowSeconds: 0, ...rules(scaleUp, up) },
-      scaleDown: rules(scaleDown, [hundredPercent]),
+      scaleUp: { stabilizationWindowSeconds: 0, ...withRuleDefaults(scaleUp, up) },
+      scaleDown: withRuleDefaults(scaleDown, [hundredPercent]),
     };
   },
   prepareForCreate: (draft) => {
@@ -48,7 +51,7 @@ export const horizontalPodAutoscalers: Resource<HorizontalPodAutoscaler> = {
   subresources: statusSubresource(),
 };
 
-/** The same objects in autoscaling/v1, which only has a field for CPU utilization. */
+/** Serves the stored v2 autoscalers as autoscaling/v1, whose only metric field is CPU utilization. */
 export const horizontalPodAutoscalersV1: Resource<HorizontalPodAutoscalerV1> = {
   ...served('autoscaling/v1', 'horizontalpodautoscalers'),
   versions,
@@ -85,6 +88,9 @@ function versions(): readonly Resource[] {
   return [horizontalPodAutoscalers, horizontalPodAutoscalersV1];
 }
 
-function rules(given: HPAScalingRules | undefined, policies: HPAScalingRules['policies']): HPAScalingRules {
-  return { selectPolicy: 'Max', ...(policies && { policies }), ...given };
+function withRuleDefaults(
+  rules: HPAScalingRules | undefined,
+  policies: HPAScalingRules['policies'],
+): HPAScalingRules {
+  return { selectPolicy: 'Max', ...(policies && { policies }), ...rules };
 }

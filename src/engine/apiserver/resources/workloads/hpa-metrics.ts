@@ -1,4 +1,7 @@
-/** The column Targets of a HorizontalPodAutoscaler. Source: pkg/printers/internalversion/printers.go `formatHPAMetrics`. */
+/**
+ * Formats the TARGETS column of `kubectl get hpa`, such as `cpu: 50%/80%`.
+ * Source: pkg/printers/internalversion/printers.go `formatHPAMetrics`.
+ */
 
 import type {
   MetricSpec,
@@ -15,14 +18,17 @@ export function metricsText(
   statuses: DeepReadonly<MetricStatus[]>,
 ): string {
   if (specs.length === 0) return '<none>';
-  const list = specs.map((spec, index) => metricText(spec, statuses[index]));
+  const list = specs.map((spec, index) => formatMetric(spec, statuses[index]));
   const more = list.length - SHOWN_MAX;
   return list.slice(0, SHOWN_MAX).join(', ') + (more > 0 ? ` + ${more} more...` : '');
 }
 
-function metricText(spec: DeepReadonly<MetricSpec>, status: DeepReadonly<MetricStatus> | undefined): string {
-  if (spec.external) return ofValue(spec.external.target, status?.external?.current);
-  if (spec.object) return ofValue(spec.object.target, status?.object?.current);
+function formatMetric(
+  spec: DeepReadonly<MetricSpec>,
+  status: DeepReadonly<MetricStatus> | undefined,
+): string {
+  if (spec.external) return formatValueMetric(spec.external.target, status?.external?.current);
+  if (spec.object) return formatValueMetric(spec.object.target, status?.object?.current);
   if (spec.pods)
     return `${status?.pods?.current.averageValue ?? '<unknown>'}/${spec.pods.target.averageValue}`;
   const resource = spec.resource ?? spec.containerResource;
@@ -31,13 +37,13 @@ function metricText(spec: DeepReadonly<MetricSpec>, status: DeepReadonly<MetricS
   const { averageValue, averageUtilization } = resource.target;
   if (averageValue !== undefined)
     return `${resource.name}: ${current?.averageValue ?? '<unknown>'}/${averageValue}`;
-  return `${resource.name}: ${percent(current?.averageUtilization, '<unknown>')}/${percent(averageUtilization, '<auto>')}`;
+  return `${resource.name}: ${formatPercent(current?.averageUtilization, '<unknown>')}/${formatPercent(averageUtilization, '<auto>')}`;
 }
 
-const percent = (value: number | undefined, none: string): string =>
+const formatPercent = (value: number | undefined, none: string): string =>
   value === undefined ? none : `${value}%`;
 
-function ofValue(
+function formatValueMetric(
   target: DeepReadonly<MetricTarget>,
   current: DeepReadonly<MetricValueStatus> | undefined,
 ): string {

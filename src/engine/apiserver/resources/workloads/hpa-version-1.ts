@@ -30,27 +30,27 @@ const isCpuUse = ({ resource }: DeepReadonly<MetricSpec>): boolean =>
 
 export function toVersion1(object: DeepReadonly<HorizontalPodAutoscaler>): HorizontalPodAutoscalerV1 {
   const { metadata, spec, status } = deepCopy<HorizontalPodAutoscaler>(object);
-  const { metrics = [], behavior, ...kept } = spec ?? emptySpec();
+  const { metrics = [], behavior, ...commonSpec } = spec ?? emptySpec();
   const { currentMetrics, conditions, ...counts } = status ?? { desiredReplicas: 0 };
   const cpu = metrics.find(isCpuUse)?.resource?.target.averageUtilization;
   const currentCpu = currentMetrics?.find(({ resource }) => resource?.name === 'cpu')?.resource?.current;
   const others = metrics.filter((metric) => !isCpuUse(metric));
-  const unknown: Json = {
+  const v2OnlyFields: Json = {
     ...(behavior && { behavior }),
     ...(conditions?.length && { conditions }),
-    ...(currentMetrics?.length && { 'current-metrics': currentMetrics.map(olderStatus) }),
-    ...(others.length > 0 && { metrics: others.map(olderMetric) }),
+    ...(currentMetrics?.length && { 'current-metrics': currentMetrics.map(metricStatusToV1) }),
+    ...(others.length > 0 && { metrics: others.map(metricToV1) }),
   };
-  if (Object.keys(unknown).length > 0) {
+  if (Object.keys(v2OnlyFields).length > 0) {
     metadata.annotations = { ...metadata.annotations };
-    for (const [name, value] of Object.entries(unknown))
+    for (const [name, value] of Object.entries(v2OnlyFields))
       metadata.annotations[PREFIX + name] = JSON.stringify(value);
   }
   return {
     kind: 'HorizontalPodAutoscaler',
     apiVersion: 'autoscaling/v1',
     metadata,
-    spec: { ...kept, ...(cpu !== undefined && { targetCPUUtilizationPercentage: cpu }) },
+    spec: { ...commonSpec, ...(cpu !== undefined && { targetCPUUtilizationPercentage: cpu }) },
     status: {
       currentReplicas: 0,
       ...counts,
@@ -63,10 +63,10 @@ export function toVersion1(object: DeepReadonly<HorizontalPodAutoscaler>): Horiz
 
 export function fromVersion1(object: DeepReadonly<HorizontalPodAutoscalerV1>): HorizontalPodAutoscaler {
   const { metadata, spec, status } = deepCopy<HorizontalPodAutoscalerV1>(object);
-  const { targetCPUUtilizationPercentage: cpu, ...kept } = spec ?? emptySpec();
+  const { targetCPUUtilizationPercentage: cpu, ...commonSpec } = spec ?? emptySpec();
   const v1Status = status ?? { currentReplicas: 0, desiredReplicas: 0 };
   const { currentCPUUtilizationPercentage: used, currentReplicas, ...counts } = v1Status;
-  const annotated = (name: string): unknown => {
+  const extractAnnotation = (name: string): unknown => {
     const text = metadata.annotations?.[PREFIX + name];
     if (text === undefined) return undefined;
     delete metadata.annotations?.[PREFIX + name];
@@ -78,16 +78,16 @@ export function fromVersion1(object: DeepReadonly<HorizontalPodAutoscalerV1>): H
     }
   };
   const [behavior, conditions, currentMetrics, others] = [
-    ...['behavior', 'conditions', 'current-metrics', 'metrics'].map(annotated),
+    ...['behavior', 'conditions', 'current-metrics', 'metrics'].map(extractAnnotation),
   ] as [Json | undefined, ...(Json[] | undefined)[]];
   if (metadata.annotations && Object.keys(metadata.annotations).length === 0) delete metadata.annotations;
-  const metrics = (others ?? []).map(newerMetric);
+  const metrics = (others ?? []).map(metricToV2);
   if (cpu !== undefined || metrics.length === 0) metrics.push(cpuMetric(cpu ?? DEFAULT_CPU_PERCENT));
   return {
     kind: 'HorizontalPodAutoscaler',
     apiVersion: 'autoscaling/v2',
     metadata,
-    spec: { ...kept, metrics, ...(behavior && { behavior }) },
+    spec: { ...commonSpec, metrics, ...(behavior && { behavior }) },
     status: {
       ...(currentReplicas && { currentReplicas }),
       ...counts,
@@ -96,7 +96,7 @@ export function fromVersion1(object: DeepReadonly<HorizontalPodAutoscalerV1>): H
           { type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: used } } },
         ],
       }),
-      ...(currentMetrics && { currentMetrics: currentMetrics.map(newerStatus) }),
+      ...(currentMetrics && { currentMetrics: currentMetrics.map(metricStatusToV2) }),
       ...(conditions && { conditions }),
     },
   } as unknown as HorizontalPodAutoscaler;
@@ -110,16 +110,16 @@ export const cpuMetric = (averageUtilization: number): MetricSpec => ({
 /** The field that holds the details of each type of metric. */
 const sources = ['object', 'pods', 'resource', 'containerResource', 'external'] as const;
 
-const defined = (json: Json): Json =>
+const omitUndefined = (json: Json): Json =>
   Object.fromEntries(Object.entries(json).filter(([, value]) => value !== undefined));
 
-function olderMetric(metric: MetricSpec): Json {
+function metricToV1(metric: MetricSpec): Json {
   const source = sources.find((name) => metric[name]);
   if (!source) return { type: metric.type };
-  const given = metric[source] as unknown as Json & { target: MetricTarget; metric?: Json };
-  const { target, metric: measured, describedObject, ...rest } = given;
+  const details = metric[source] as unknown as Json & { target: MetricTarget; metric?: Json };
+  const { target, metric: measured, describedObject, ...rest } = details;
   const { value, averageValue, averageUtilization } = target;
-  const older: Json =
+  const v1Fields: Json =
     source === 'object'
       ? { target: describedObject, targetValue: value ?? '0', averageValue }
       : source === 'external'
@@ -127,28 +127,28 @@ function olderMetric(metric: MetricSpec): Json {
         : { targetAverageUtilization: averageUtilization, targetAverageValue: averageValue };
   const selector = source === 'external' ? 'metricSelector' : 'selector';
   const names = measured ? { metricName: measured.name, [selector]: measured.selector } : {};
-  return { type: metric.type, [source]: defined({ ...rest, ...names, ...older }) };
+  return { type: metric.type, [source]: omitUndefined({ ...rest, ...names, ...v1Fields }) };
 }
 
-/** Converts the fields that say which object and metric are measured to autoscaling/v2. */
-function newerIdentity({ target, metricName, selector, metricSelector, ...rest }: Json): Json {
-  const metric = defined({ name: metricName, selector: selector ?? metricSelector });
+/** Converts the v1 fields that identify a metric and its object into v2's `metric` and `describedObject`. */
+function identityToV2({ target, metricName, selector, metricSelector, ...rest }: Json): Json {
+  const metric = omitUndefined({ name: metricName, selector: selector ?? metricSelector });
   return { ...rest, describedObject: target, ...(metricName !== undefined && { metric }) };
 }
 
-function newerMetric(metric: Json): MetricSpec {
+function metricToV2(metric: Json): MetricSpec {
   const source = sources.find((name) => metric[name]);
   if (!source) return metric as unknown as MetricSpec;
   const { targetValue, averageValue, ...rest } = metric[source] as Json;
-  const { targetAverageValue = averageValue, targetAverageUtilization, ...own } = rest;
+  const { targetAverageValue = averageValue, targetAverageUtilization, ...identity } = rest;
   const type =
     targetAverageUtilization !== undefined ? 'Utilization' : targetAverageValue ? 'AverageValue' : 'Value';
   const value = type === 'Value' ? targetValue : undefined;
   return {
     type: metric.type,
-    [source]: defined({
-      ...newerIdentity(own),
-      target: defined({
+    [source]: omitUndefined({
+      ...identityToV2(identity),
+      target: omitUndefined({
         type,
         value,
         averageValue: targetAverageValue,
@@ -158,36 +158,36 @@ function newerMetric(metric: Json): MetricSpec {
   } as unknown as MetricSpec;
 }
 
-function olderStatus(status: object): Json {
-  const given = status as Json;
-  const source = sources.find((name) => given[name]);
-  if (!source) return given;
-  const { current, metric, describedObject, ...rest } = given[source] as Json & {
+function metricStatusToV1(status: object): Json {
+  const json = status as Json;
+  const source = sources.find((name) => json[name]);
+  if (!source) return json;
+  const { current, metric, describedObject, ...rest } = json[source] as Json & {
     current: Json;
     metric?: Json;
   };
   const selector = source === 'external' ? 'metricSelector' : 'selector';
   const names = metric ? { metricName: metric.name, [selector]: metric.selector } : {};
   const { value, averageValue, averageUtilization } = current;
-  const older =
+  const v1Fields =
     source === 'object'
       ? { target: describedObject, currentValue: value ?? '0', averageValue }
       : source === 'external'
         ? { currentValue: value ?? '0', currentAverageValue: averageValue }
         : { currentAverageUtilization: averageUtilization, currentAverageValue: averageValue ?? '0' };
-  return { type: given.type, [source]: defined({ ...rest, ...names, ...older }) };
+  return { type: json.type, [source]: omitUndefined({ ...rest, ...names, ...v1Fields }) };
 }
 
-function newerStatus(status: Json): Json {
+function metricStatusToV2(status: Json): Json {
   const source = sources.find((name) => status[name]);
   if (!source) return status;
   const { currentValue, averageValue, ...rest } = status[source] as Json;
-  const { currentAverageValue = averageValue, currentAverageUtilization, ...own } = rest;
+  const { currentAverageValue = averageValue, currentAverageUtilization, ...identity } = rest;
   return {
     type: status.type,
-    [source]: defined({
-      ...newerIdentity(own),
-      current: defined({
+    [source]: omitUndefined({
+      ...identityToV2(identity),
+      current: omitUndefined({
         value: currentValue,
         averageValue: currentAverageValue,
         averageUtilization: currentAverageUtilization,

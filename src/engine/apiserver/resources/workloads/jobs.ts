@@ -12,7 +12,7 @@ import { containerColumns, defaultTemplate } from './workloads.ts';
 /** The default backoffLimit of a Job with backoffLimitPerIndex, so that only the per-index limit applies. */
 const BACKOFF_LIMIT_MAX = 2_147_483_647;
 
-/** Source: pkg/registry/batch/job, pkg/apis/batch/v1/defaults.go. */
+/** Defines the Job resource. Source: pkg/registry/batch/job, pkg/apis/batch/v1/defaults.go. */
 export const jobs: Resource<Job> = {
   ...served('batch/v1', 'jobs'),
   defaults: (draft) => {
@@ -26,19 +26,20 @@ export const jobs: Resource<Job> = {
     spec.suspend ??= false;
     spec.podReplacementPolicy ??= spec.podFailurePolicy ? 'Failed' : 'TerminatingOrFailed';
     spec.manualSelector ??= false;
-    takeLabels(draft);
+    inheritTemplateLabels(draft);
   },
   prepareForCreate: (draft, _now, _warn, { metadata, spec }) => {
     draft.metadata.generation = 1;
     draft.status = {};
     if (draft.spec && !draft.spec.manualSelector) generateSelector(draft, draft.spec);
-    // As in a real server, a Job that took its template's labels shares them, so it gets the generated ones too.
+    // In the real server, a Job that inherited its template's labels shares one map with the template, so the
+    // Job gets the generated labels too.
     if (metadata.labels && metadata.labels === spec?.template.metadata?.labels)
       draft.metadata.labels = { ...draft.metadata.labels, ...draft.spec?.template.metadata?.labels };
   },
   asRead: (job) => {
     const draft = deepCopy<Job>(job);
-    takeLabels(draft);
+    inheritTemplateLabels(draft);
     draft.metadata = metadataInOrder(draft.metadata);
     return draft;
   },
@@ -58,8 +59,8 @@ export const jobs: Resource<Job> = {
   ...table<Job>(
     nameColumn,
     column('Status', statusOf),
-    column('Completions', completions),
-    column('Duration', duration),
+    column('Completions', formatCompletions),
+    column('Duration', formatJobDuration),
     ageColumn,
     ...containerColumns,
     wideColumn('Selector', ({ spec }) => selectorCell(spec?.selector)),
@@ -69,8 +70,8 @@ export const jobs: Resource<Job> = {
   }),
 };
 
-/** A Job without labels has those of its template. */
-function takeLabels({ metadata, spec }: Job): void {
+/** Gives a Job without labels the labels of its Pod template. They share one object. */
+function inheritTemplateLabels({ metadata, spec }: Job): void {
   const { labels } = spec?.template.metadata ?? {};
   if (labels && Object.keys(metadata.labels ?? {}).length === 0) metadata.labels = labels;
 }
@@ -83,10 +84,10 @@ export function defaultJobTemplate(spec: JobSpec): void {
     for (const pattern of onPodConditions ?? []) pattern.status ||= 'True';
 }
 
-/** The Job's own Pods have its uid as a label, so that no other controller takes them. */
+/** Adds the Job's uid to its Pod labels and its selector, so that the Job only selects its own Pods. */
 function generateSelector({ metadata: { name = '', uid = '' } }: Job, spec: JobSpec): void {
   spec.template.metadata ??= {};
-  spec.template.metadata.labels = inOrder({
+  spec.template.metadata.labels = sortByKey({
     'job-name': name,
     'batch.kubernetes.io/job-name': name,
     'controller-uid': uid,
@@ -94,13 +95,13 @@ function generateSelector({ metadata: { name = '', uid = '' } }: Job, spec: JobS
     ...spec.template.metadata.labels,
   });
   spec.selector ??= {};
-  spec.selector.matchLabels = inOrder({
+  spec.selector.matchLabels = sortByKey({
     'batch.kubernetes.io/controller-uid': uid,
     ...spec.selector.matchLabels,
   });
 }
 
-const inOrder = (labels: Record<string, string>): Record<string, string> =>
+const sortByKey = (labels: Record<string, string>): Record<string, string> =>
   Object.fromEntries(Object.entries(labels).sort(([a], [b]) => (a < b ? -1 : 1)));
 
 function statusOf({ metadata, status }: DeepReadonly<Job>): string {
@@ -112,14 +113,14 @@ function statusOf({ metadata, status }: DeepReadonly<Job>): string {
   return ['Suspended', 'FailureTarget', 'SuccessCriteriaMet'].find(has) ?? 'Running';
 }
 
-function completions({ spec, status }: DeepReadonly<Job>): string {
+function formatCompletions({ spec, status }: DeepReadonly<Job>): string {
   const succeeded = status?.succeeded ?? 0;
   if (spec?.completions !== undefined) return `${succeeded}/${spec.completions}`;
   const parallelism = spec?.parallelism ?? 0;
   return parallelism > 1 ? `${succeeded}/1 of ${parallelism}` : `${succeeded}/1`;
 }
 
-function duration({ status }: DeepReadonly<Job>, now: Micros): string {
+function formatJobDuration({ status }: DeepReadonly<Job>, now: Micros): string {
   const start = status?.startTime ? parseRfc3339(status.startTime) : undefined;
   if (start === undefined) return '';
   const end = status?.completionTime ? parseRfc3339(status.completionTime) : undefined;

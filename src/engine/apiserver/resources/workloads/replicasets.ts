@@ -4,7 +4,7 @@ import { selectorCell, table, wideColumn } from '../columns.ts';
 import { served } from '../served-names.ts';
 import { defaultWorkload, replicaColumns, workload } from './workloads.ts';
 
-/** Source: pkg/registry/apps/replicaset. */
+/** Defines the ReplicaSet resource. Source: pkg/registry/apps/replicaset. */
 export const replicaSets: Resource<ReplicaSet> = {
   ...served('apps/v1', 'replicasets'),
   ...workload,

@@ -6,7 +6,7 @@ import { served } from '../served-names.ts';
 import { scaleSubresource, workloadScaling } from './scaling.ts';
 import { defaultWorkload, replicaColumns, workload } from './workloads.ts';
 
-/** Source: pkg/registry/core/replicationcontroller. */
+/** Defines the ReplicationController resource. Source: pkg/registry/core/replicationcontroller. */
 export const replicationControllers: Resource<ReplicationController> = {
   ...served('v1', 'replicationcontrollers'),
   ...workload,

@@ -8,7 +8,7 @@ import { selectorCell } from '../columns.ts';
 
 export const scaleSubresource = (scaling: Scaling): Record<'scale', Subresource> => ({
   scale: {
-    // An `update` strategy allows GET, PUT and PATCH. `connect` then answers them.
+    // This empty strategy only enables GET, PUT and PATCH. `connect` handles those requests.
     update: {},
     scaling,
     connect: async (context, resource) => {
@@ -23,17 +23,20 @@ interface Scalable extends KubeObject {
   status?: { replicas?: number };
 }
 
-const textOr = (text: string): string => (text === '<none>' ? '' : text);
+const emptyIfNone = (text: string): string => (text === '<none>' ? '' : text);
 
-/** `isSet`: whether the selector is a set of labels, as a ReplicationController has it. */
-export const workloadScaling = (isSet = false): Scaling => ({
+/**
+ * Returns the functions that read and write a workload's replica count.
+ * @param selectorIsMap whether the selector is a plain map of labels, as in a ReplicationController
+ */
+export const workloadScaling = (selectorIsMap = false): Scaling => ({
   replicasPath: '.spec.replicas',
   read: (object) => {
     const { spec = {}, status } = object as Scalable;
-    const selector = isSet
+    const selector = selectorIsMap
       ? labelsText(spec.selector as Record<string, string> | undefined)
       : selectorCell(spec.selector);
-    return { replicas: spec.replicas ?? 0, current: status?.replicas ?? 0, selector: textOr(selector) };
+    return { replicas: spec.replicas ?? 0, current: status?.replicas ?? 0, selector: emptyIfNone(selector) };
   },
   write: (draft, replicas) => {
     const scalable = draft as Scalable;

@@ -5,7 +5,7 @@ import { served } from '../served-names.ts';
 import { persistentVolumeClaims } from '../storage/persistentvolumeclaims.ts';
 import { containerColumns, defaultWorkload, workload } from './workloads.ts';
 
-/** Source: pkg/registry/apps/statefulset, pkg/apis/apps/v1/defaults.go. */
+/** Defines the StatefulSet resource. Source: pkg/registry/apps/statefulset, pkg/apis/apps/v1/defaults.go. */
 export const statefulSets: Resource<StatefulSet> = {
   ...served('apps/v1', 'statefulsets'),
   ...workload,
@@ -13,7 +13,7 @@ export const statefulSets: Resource<StatefulSet> = {
     defaultWorkload(draft);
     const { updateStrategy, persistentVolumeClaimRetentionPolicy: retention } = draft.spec ?? {};
     const { type, rollingUpdate = type ? undefined : {} } = updateStrategy ?? {};
-    // Its feature gate is off.
+    // Drop this field, because its feature gate is off.
     delete rollingUpdate?.maxUnavailable;
     draft.spec = {
       podManagementPolicy: 'OrderedReady',

@@ -13,7 +13,7 @@ interface Workload extends KubeObject {
   status?: ReplicaStatus;
 }
 
-/** The strategy that Deployments, ReplicaSets, StatefulSets and ReplicationControllers share. */
+/** The create and update behavior of Deployments, ReplicaSets, StatefulSets and ReplicationControllers. */
 export const workload = {
   prepareForCreate: clearStatusAndStartCount,
   prepareForUpdate: keepStatusAndCount,
@@ -31,7 +31,7 @@ export function defaultTemplate(template: PodTemplateSpec): void {
   template.spec ??= { containers: [] };
   template.spec.containers ??= [];
   defaultPodSpec(template.spec);
-  // Its feature gate is off.
+  // Drop this field, because its feature gate is off.
   delete template.spec.schedulingGroup;
 }
 

@@ -42,10 +42,10 @@ export function validateBinding(
   for (const list of lists)
     for (const [i, type] of (device[list] ?? []).entries())
       errors.allInvalid(`${field}.${list}[${i}]`, type, qualifiedNameErrors(type));
-  const [given, missing] = [
+  const [present, missing] = [
     lists.find((list) => device[list]?.length),
     lists.find((list) => !device[list]?.length),
   ];
-  if (given && missing)
-    errors.invalid(`${field}.${missing}`, null, `${missing} are required to use ${given}`);
+  if (present && missing)
+    errors.invalid(`${field}.${missing}`, null, `${missing} are required to use ${present}`);
 }

@@ -33,7 +33,7 @@ const environment: Environment = {
   },
 };
 
-/** Names and values have at most 64 characters, and a device has at most 32 attributes. */
+/** Returns size limits for the cost estimate: 64 characters for a name or value, and 32 entries for a map. */
 const sizeAt: SizeAt = ([variable, field, ...rest]) => {
   if (variable !== 'device') return undefined;
   return field === 'driver' || rest.length > 1 || rest[0] === '@keys' ? 64 : 32;
@@ -42,7 +42,7 @@ const sizeAt: SizeAt = ([variable, field, ...rest]) => {
 export const validateDeviceSelector: Check<string> = (expression, field, errors) => {
   if (utf8(expression).length > BYTES_MAX) return errors.tooLong(field, BYTES_MAX);
   try {
-    // Our CEL has no macro cel.bind, so such an expression can only be parsed.
+    // Our CEL interpreter lacks the `cel.bind` macro, so only check the syntax of an expression that uses it.
     if (expression.includes('cel.bind(')) return void parse(expression);
     const { type, checked } = compile(expression, environment);
     if (type.kind !== 'bool' && type.kind !== 'dyn')

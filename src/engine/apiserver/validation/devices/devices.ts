@@ -113,9 +113,9 @@ export function validateReference(
   errors: ErrorList,
 ): void {
   const parts = name.split('/');
-  const [own, subrequest] = parts;
+  const [requestName, subrequest] = parts;
   for (const part of parts.length > 2 ? [] : parts) errors.allInvalid(field, part, dnsLabelErrors(part));
-  const request = spec?.devices?.requests?.find((each) => each.name === own);
+  const request = spec?.devices?.requests?.find((each) => each.name === requestName);
   const exists =
     parts.length === 2 ? request?.firstAvailable?.some((each) => each.name === subrequest) : request;
   if (parts.length > 2 || !exists)
@@ -147,18 +147,18 @@ function validateRequest(
   if (!exactly && firstAvailable.length === 0) return errors.required(field, sentence);
   if (exactly && firstAvailable.length > 0)
     return errors.invalid(field, null, `${sentence}, but multiple fields are set`);
-  if (exactly) return validateExactly(exactly, `${field}.exactly`, errors);
+  if (exactly) return validateExactRequest(exactly, `${field}.exactly`, errors);
   const at = `${field}.firstAvailable`;
   if (firstAvailable.length > SUBREQUESTS_MAX) errors.tooMany(at, firstAvailable.length, SUBREQUESTS_MAX);
   firstAvailable.forEach((each, i) => {
     errors.allInvalid(`${at}[${i}].name`, each.name, dnsLabelErrors(each.name));
-    validateExactly(each, `${at}[${i}]`, errors);
+    validateExactRequest(each, `${at}[${i}]`, errors);
     if (firstAvailable.findIndex((other) => other.name === each.name) < i)
       errors.duplicate(`${at}[${i}]`, each.name);
   });
 }
 
-function validateExactly(
+function validateExactRequest(
   {
     deviceClassName,
     selectors,

@@ -21,6 +21,8 @@ type DeviceName = Pick<AllocatedDeviceStatus, 'driver' | 'pool' | 'device' | 'sh
 
 const RESERVED_MAX = 256;
 const RESULTS_MAX = 32;
+/** The lengths that Go's UUID parser accepts: without dashes, standard, in braces, and with `urn:uuid:`. */
+const UUID_LENGTHS = [32, 36, 38, 45];
 
 export const validateUpdate: ValidateUpdate<Claim> = (claim, old) => {
   const errors = new ErrorList();
@@ -33,10 +35,10 @@ export const validateUpdate: ValidateUpdate<Claim> = (claim, old) => {
     if (reservedFor.findIndex((each) => each.uid === uid) < i) errors.duplicate(`${field}[${i}]`, uid);
   });
   validateDevices(claim, errors);
-  const known = old.status?.reservedFor?.map(({ uid }) => uid) ?? [];
+  const oldUids = old.status?.reservedFor?.map(({ uid }) => uid) ?? [];
   if (reservedFor.length > 0 && !allocation)
     errors.forbidden(field, 'may not be specified when `allocated` is not set');
-  else if (claim.metadata.deletionTimestamp && reservedFor.some(({ uid }) => !known.includes(uid)))
+  else if (claim.metadata.deletionTimestamp && reservedFor.some(({ uid }) => !oldUids.includes(uid)))
     errors.forbidden(
       field,
       'new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set',
@@ -59,7 +61,7 @@ function validateAllocation(
     validateReference(result.request, spec, `${at}.request`, errors);
     validateName(result, at, errors);
     validateBinding(result, at, errors);
-    validateShare(result, at, errors);
+    validateShareId(result, at, errors);
   });
   eachItem(config, `${field}.config`, ({ source, requests, opaque }, at) => {
     requireOneOf(`${at}.source`, source, ['FromClaim', 'FromClass'], errors);
@@ -83,7 +85,7 @@ function validateDevices({ status }: Claim, errors: ErrorList): void {
   const seen = new Set<string>();
   eachItem(status?.devices, 'status.devices', (device, at) => {
     validateName(device, at, errors);
-    validateShare(device, at, errors);
+    validateShareId(device, at, errors);
     if (!allocated.has(keyOf(device)))
       errors.invalid(at, idOf(device), 'must be an allocated device in the claim');
     validateConditions(device.conditions ?? [], `${at}.conditions`, errors);
@@ -103,9 +105,9 @@ const validateName: Check<DeviceName> = ({ driver, pool, device }, field, errors
   errors.allInvalid(`${field}.device`, device, dnsLabelErrors(device));
 };
 
-const validateShare: Check<DeviceName> = ({ shareID: id }, field, errors) => {
+const validateShareId: Check<DeviceName> = ({ shareID: id }, field, errors) => {
   if (id === undefined || /^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(id)) return;
-  const why = [32, 36, 38, 45].includes(id.length)
+  const why = UUID_LENGTHS.includes(id.length)
     ? 'uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters'
     : `error validating uid: invalid UUID length: ${id.length}`;
   errors.invalid(`${field}.shareID`, id, why);

@@ -78,15 +78,15 @@ function validateNodes(
     const why = 'must have exactly one node selector term';
     errors.invalid('spec.nodeSelector.nodeSelectorTerms', nodeSelector.nodeSelectorTerms, why);
   }
-  const ways = Object.entries({ nodeName, nodeSelector, allNodes, perDeviceNodeSelection });
-  for (const [name, value] of ways)
+  const nodeFields = Object.entries({ nodeName, nodeSelector, allNodes, perDeviceNodeSelection });
+  for (const [name, value] of nodeFields)
     if (value === false) errors.invalid(`spec.${name}`, false, 'must be either unset or set to true');
-  const given = ways.filter(([, value]) => value).map(([name]) => `\`${name}\``);
+  const setFields = nodeFields.filter(([, value]) => value).map(([name]) => `\`${name}\``);
   const sentence =
     'exactly one of `nodeName`, `nodeSelector`, `allNodes`, `perDeviceNodeSelection` is required';
-  if (given.length === 0) errors.required('spec', sentence);
-  if (given.length > 1)
-    errors.invalid('spec', `{${given.join(', ')}}`, `${sentence}, but multiple fields are set`);
+  if (setFields.length === 0) errors.required('spec', sentence);
+  if (setFields.length > 1)
+    errors.invalid('spec', `{${setFields.join(', ')}}`, `${sentence}, but multiple fields are set`);
 }
 
 function validateDevice(device: DeepReadonly<Device>, spec: Spec, field: string, errors: ErrorList): void {

@@ -32,7 +32,7 @@ const validateNamedRule: Check<NamedRule> = (rule, at, errors) => {
 
 const mutatingOperations = ['*', 'CONNECT', 'CREATE', 'UPDATE'];
 
-/** A mutating policy can't match DELETE, because a deletion has no object to change. */
+/** Validates a mutating policy's operations. DELETE isn't allowed, because it has no object to change. */
 export const validateMutatingOperations: Check<MatchResources> = ({ resourceRules = [] }, at, errors) => {
   for (const { operations = [] } of resourceRules)
     for (const operation of operations)

@@ -1,4 +1,7 @@
-/** Source: pkg/apis/admissionregistration/validation/validation.go, 1.36.4. */
+/**
+ * Validates the binding of a validating or mutating admission policy.
+ * Source: pkg/apis/admissionregistration/validation/validation.go, 1.36.4.
+ */
 
 import type { KubeObject } from '../../../api/object.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';

@@ -1,4 +1,7 @@
-/** Source: pkg/apis/admissionregistration/validation/validation.go, 1.36.4. */
+/**
+ * Validates a ValidatingAdmissionPolicy or a MutatingAdmissionPolicy, and compiles its CEL expressions.
+ * Source: pkg/apis/admissionregistration/validation/validation.go, 1.36.4.
+ */
 
 import { utf8 } from '../../../api/encoding/utf8.ts';
 import type { KubeObject } from '../../../api/object.ts';
@@ -61,22 +64,22 @@ const validateParamKind: Check<ParamKind> = ({ apiVersion = '', kind = '' }, at,
     errors.invalid(`${at}.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`);
   else {
     const [version = '', group = ''] = parts.toReversed();
-    const joined = (field: string, value: string, sentences: readonly string[], before = ''): void => {
-      if (sentences.length > 0) errors.invalid(field, value, before + sentences.join(','));
+    const reportJoined = (field: string, value: string, messages: readonly string[], before = ''): void => {
+      if (messages.length > 0) errors.invalid(field, value, before + messages.join(','));
     };
-    if (group) joined(`${at}.apiVersion`, group, dnsSubdomainErrors(group));
+    if (group) reportJoined(`${at}.apiVersion`, group, dnsSubdomainErrors(group));
     if (version === '') errors.invalid(`${at}.apiVersion`, apiVersion, 'version must be specified');
-    else joined(`${at}.apiVersion`, version, label1035Errors(version));
+    else reportJoined(`${at}.apiVersion`, version, label1035Errors(version));
   }
   if (kind === '') return errors.required(`${at}.kind`);
-  const sentences = label1035Errors(kind.toLowerCase());
-  if (sentences.length > 0) {
-    const why = `may have mixed case, but should otherwise match: ${sentences.join(',')}`;
+  const messages = label1035Errors(kind.toLowerCase());
+  if (messages.length > 0) {
+    const why = `may have mixed case, but should otherwise match: ${messages.join(',')}`;
     errors.invalid(`${at}.kind`, kind, why);
   }
 };
 
-const reserved =
+const celReservedWords =
   'true false null in as break const continue else for function if import let loop package namespace return var void while'.split(
     ' ',
   );
@@ -88,7 +91,7 @@ function validateVariable(
   errors: ErrorList,
 ): void {
   if (!name?.trim()) errors.required(`${at}.name`, 'name is not specified');
-  else if (!/^[_a-zA-Z][_a-zA-Z0-9]*$/.test(name) || reserved.includes(name))
+  else if (!/^[_a-zA-Z][_a-zA-Z0-9]*$/.test(name) || celReservedWords.includes(name))
     errors.invalid(`${at}.name`, name, 'must be a valid CEL identifier');
   if (!expression?.trim()) return errors.required(`${at}.expression`, 'expression is not specified');
   const { compileError: error } = compiler.variable({ name: name ?? '', expression });
@@ -131,13 +134,13 @@ function validateValidation(
   compiler: PolicyCompiler,
   errors: ErrorList,
 ): void {
-  const compiles = (field: string, text: string, types: ReturnTypes, authorizer = true): void => {
+  const checkCompiles = (field: string, text: string, types: ReturnTypes, authorizer = true): void => {
     const { compileError: error } = compiler.expression(text, types, { authorizer });
     if (error !== undefined) errors.invalid(`${at}.${field}`, text, error);
   };
   if (expression.trim() === '') errors.required(`${at}.expression`, 'expression is not specified');
-  else compiles('expression', expression, BOOLEAN);
-  if (messageExpression?.trim()) compiles('messageExpression', messageExpression, [STRING], false);
+  else checkCompiles('expression', expression, BOOLEAN);
+  if (messageExpression?.trim()) checkCompiles('messageExpression', messageExpression, [STRING], false);
   else if (messageExpression)
     errors.invalid(`${at}.messageExpression`, messageExpression, 'must be non-empty if specified');
   if (message && message.trim() === '')
@@ -154,9 +157,9 @@ function validateAnnotation(
   compiler: PolicyCompiler,
   errors: ErrorList,
 ): void {
-  const whole = `${policyName}/${key}`;
+  const qualifiedKey = `${policyName}/${key}`;
   if (policyName === '') errors.invalid(`${at}.key`, key, 'requires metadata.name be non-empty');
-  else errors.allInvalid(`${at}.key`, whole, qualifiedNameErrors(whole));
+  else errors.allInvalid(`${at}.key`, qualifiedKey, qualifiedNameErrors(qualifiedKey));
   const trimmed = valueExpression.trim();
   const field = `${at}.valueExpression`;
   if (trimmed === '') return errors.required(field, 'valueExpression is not specified');
@@ -186,21 +189,25 @@ function validateMutation(
   if (!patchType) return errors.required(`${at}.patchType`);
   if (patchType !== 'JSONPatch' && patchType !== 'ApplyConfiguration')
     return errors.notSupported(`${at}.patchType`, patchType, ['ApplyConfiguration', 'JSONPatch']);
-  const [own, other] =
+  const [patchField, otherField] =
     patchType === 'JSONPatch'
       ? (['jsonPatch', 'applyConfiguration'] as const)
       : (['applyConfiguration', 'jsonPatch'] as const);
-  const given = mutation[own];
-  if (!given) errors.required(`${at}.${own}`, `must be specified when patchType is ${patchType}`);
+  const patch = mutation[patchField];
+  if (!patch) errors.required(`${at}.${patchField}`, `must be specified when patchType is ${patchType}`);
   else {
-    const text = given.expression?.trim() ?? '';
+    const text = patch.expression?.trim() ?? '';
     const type = patchType === 'JSONPatch' ? JSON_PATCH_TYPE : APPLY_CONFIGURATION_TYPE;
-    if (text === '') errors.required(`${at}.${own}.expression`);
+    if (text === '') errors.required(`${at}.${patchField}.expression`);
     else {
       const { compileError: error } = compiler.expression(text, [type], { patchTypes: true });
-      if (error !== undefined) errors.invalid(`${at}.${own}.expression`, text, error);
+      if (error !== undefined) errors.invalid(`${at}.${patchField}.expression`, text, error);
     }
   }
-  if (mutation[other])
-    errors.invalid(`${at}.${other}`, `{${other}}`, `must not be specified when patchType is ${patchType}`);
+  if (mutation[otherField])
+    errors.invalid(
+      `${at}.${otherField}`,
+      `{${otherField}}`,
+      `must not be specified when patchType is ${patchType}`,
+    );
 }

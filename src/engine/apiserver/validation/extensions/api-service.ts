@@ -27,12 +27,12 @@ export const validate: Validate<APIService> = ({ metadata, spec }) => {
       version,
       "a DNS-1035 label must consist of lower case alphanumeric characters or '-', start with an alphabetic character, and end with an alphanumeric character (e.g. 'my-name',  or 'abc-123', regex used for validation is '[a-z]([-a-z0-9]*[a-z0-9])?')",
     );
-  const within = (field: string, value: number, most: number): void => {
-    if (value <= 0 || value > most)
-      errors.invalid(`spec.${field}`, value, `must be positive and less than ${most}`);
+  const checkRange = (field: string, value: number, max: number): void => {
+    if (value <= 0 || value > max)
+      errors.invalid(`spec.${field}`, value, `must be positive and less than ${max}`);
   };
-  within('groupPriorityMinimum', groupPriorityMinimum, GROUP_PRIORITY_MAX);
-  within('versionPriority', versionPriority, VERSION_PRIORITY_MAX);
+  checkRange('groupPriorityMinimum', groupPriorityMinimum, GROUP_PRIORITY_MAX);
+  checkRange('versionPriority', versionPriority, VERSION_PRIORITY_MAX);
   if (!service) {
     const why = (field: string): string => `local APIServices may not have ${field}`;
     if (caBundle) errors.invalid('spec.caBundle', `${fromBase64(caBundle).length} bytes`, why('a caBundle'));

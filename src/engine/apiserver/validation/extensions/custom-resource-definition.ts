@@ -49,14 +49,14 @@ const emptySpec: Spec = { group: '', scope: '', names: { plural: '', kind: '' },
 
 export const validateUpdate: ValidateUpdate<Definition> = (definition, old) => {
   const errors = new ErrorList();
-  const [{ spec = emptySpec }, { spec: was }] = [definition, old];
+  const [{ spec = emptySpec }, { spec: oldSpec }] = [definition, old];
   validateSpec(spec, errors);
   if (isTrue(old, 'Established')) {
-    errors.immutable('spec.scope', spec.scope, was?.scope);
-    errors.immutable('spec.names.kind', spec.names.kind, was?.names.kind);
+    errors.immutable('spec.scope', spec.scope, oldSpec?.scope);
+    errors.immutable('spec.names.kind', spec.names.kind, oldSpec?.names.kind);
   }
-  errors.immutable('spec.group', spec.group, was?.group);
-  errors.immutable('spec.names.plural', spec.names.plural, was?.names.plural);
+  errors.immutable('spec.group', spec.group, oldSpec?.group);
+  errors.immutable('spec.names.plural', spec.names.plural, oldSpec?.names.plural);
   validateRest(definition, errors);
   return errors.causes;
 };
@@ -91,7 +91,7 @@ function validateRest({ metadata, spec = emptySpec, status }: Definition, errors
     );
 }
 
-/** Groups under k8s.io belong to the Kubernetes project. */
+/** Requires the approval annotation, which API groups under k8s.io and kubernetes.io must have. */
 function validateApproval(approval: string | undefined, errors: ErrorList): void {
   const field = `metadata.annotations[${APPROVAL}]`;
   const rule = `protected groups must have approval annotation "${APPROVAL}"`;
@@ -115,7 +115,7 @@ function validateSpec(spec: Spec, errors: ErrorList): void {
   eachItem(versions, 'spec.versions', ({ schema }, at) => {
     if (!schema?.openAPIV3Schema) errors.required(`${at}.schema.openAPIV3Schema`);
   });
-  // A part that's the same in all versions is only checked once, under a top-level field.
+  // If all versions have the same schema (or another of `parts`), check it once and report it under `spec`.
   const [first] = versions;
   const isShared = (part: Part): boolean =>
     versions.every((version) => semanticEqual(version[part], first?.[part]));
@@ -127,7 +127,7 @@ function validateSpec(spec: Spec, errors: ErrorList): void {
     }
     for (const part of parts) if (!isShared(part)) validatePart(version, part, `${at}.${part}`, errors);
   });
-  const shown = versions.map((version) => internalForm(version, isShared));
+  const shown = versions.map((version) => toGoVersion(version, isShared));
   if (new Set(versions.map(({ name }) => name)).size < versions.length)
     errors.invalid('spec.versions', shown, 'must contain unique version names');
   if (versions.filter(({ storage }) => storage).length !== 1) {
@@ -157,18 +157,18 @@ function validatePart(version: Version, part: Part, field: string, errors: Error
 }
 
 /** Formats a version for an error message, which uses the field names of the Go struct. */
-const internalForm = (version: Version, isShared: (part: Part) => boolean): object => {
-  const own = (part: Part): unknown => (isShared(part) ? null : (version[part] ?? null));
+const toGoVersion = (version: Version, isShared: (part: Part) => boolean): object => {
+  const perVersion = (part: Part): unknown => (isShared(part) ? null : (version[part] ?? null));
   return {
     Name: version.name ?? '',
     Served: version.served ?? false,
     Storage: version.storage ?? false,
     Deprecated: version.deprecated ?? false,
     DeprecationWarning: version.deprecationWarning ?? null,
-    Schema: own('schema'),
-    Subresources: own('subresources'),
-    AdditionalPrinterColumns: own('additionalPrinterColumns'),
-    SelectableFields: own('selectableFields'),
+    Schema: perVersion('schema'),
+    Subresources: perVersion('subresources'),
+    AdditionalPrinterColumns: perVersion('additionalPrinterColumns'),
+    SelectableFields: perVersion('selectableFields'),
   };
 };
 
@@ -224,8 +224,8 @@ function validateSelectable(
   const seen = new Set<string>();
   for (const [i, { jsonPath = '' }] of fields.entries()) {
     const at = `${field}[${i}].jsonPath`;
-    const found = jsonPath ? followPath(jsonPath, schema) : undefined;
-    if (!found) {
+    const target = jsonPath ? followPath(jsonPath, schema) : undefined;
+    if (!target) {
       const why = jsonPath.startsWith('.')
         ? 'does not refer to a valid field'
         : `expected [ or . but got: ${jsonPath.split(/[.[]/)[0]}`;
@@ -235,7 +235,7 @@ function validateSelectable(
     }
     if (jsonPath.startsWith('.metadata.'))
       errors.invalid(at, jsonPath, 'must not point to fields in metadata');
-    if (!['string', 'boolean', 'integer'].includes(found.schema.type ?? ''))
+    if (!['string', 'boolean', 'integer'].includes(target.schema.type ?? ''))
       errors.invalid(
         at,
         jsonPath,

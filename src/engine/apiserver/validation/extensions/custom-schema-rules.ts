@@ -33,13 +33,19 @@ export const validateRuleFields: Check<Schema> = (schema, field, errors) => {
   });
 };
 
-/** A schema, and its place in the definition. */
+/** A root or nested schema, and its position in the CustomResourceDefinition. */
 export interface Part {
   readonly schema: Schema;
   readonly field: string;
-  /** The outermost enclosing list whose old and new items can't be matched up in an update. */
+  /**
+   * The path of the outermost enclosing list whose items have no keys. Rules below it can't use `oldSelf`,
+   * because an update can't pair old items with new ones.
+   */
   readonly unmatchedIn: string | undefined;
-  /** How often the schema can occur in an object. Undefined if an enclosing list or map has no limit. */
+  /**
+   * The most values that this schema can match in one object. Undefined if an enclosing list or map is
+   * unbounded.
+   */
   readonly count: number | undefined;
 }
 
@@ -66,7 +72,7 @@ export function validateCompilation(
       } catch (error) {
         why = `${name === 'rule' ? '' : `${name} `}compilation failed: ${(error as Error).message}`;
       }
-      invalidWithoutValue(errors, `${at}.${name}`, `${printed(rule)}: ${why}`);
+      invalidWithoutValue(errors, `${at}.${name}`, `${formatRule(rule)}: ${why}`);
       return false;
     };
     if (!compiles('rule', 'bool', 'cel expression must evaluate to a bool')) return;
@@ -84,7 +90,7 @@ export function validateCompilation(
   });
 }
 
-const printed = (rule: Rule): string =>
+const formatRule = (rule: Rule): string =>
   goJson(
     {
       Rule: rule.rule,

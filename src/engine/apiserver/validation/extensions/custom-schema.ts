@@ -36,25 +36,28 @@ const MAP_KEYS = 'x-kubernetes-list-map-keys';
 const MAP_TYPE = 'x-kubernetes-map-type';
 
 /** Yields a schema and all the schemas that are nested in it. */
-function* partsOf(part: Part): Generator<Part> {
+function* walkSchema(part: Part): Generator<Part> {
   yield part;
   const { schema, field, unmatchedIn, count } = part;
   const { type, additionalProperties, properties = {}, maxItems, maxProperties } = schema;
-  const most = type === 'array' ? maxItems : additionalProperties === undefined ? 1 : maxProperties;
-  const inner = { unmatchedIn, count: count === undefined || most === undefined ? undefined : count * most };
+  const maxChildren = type === 'array' ? maxItems : additionalProperties === undefined ? 1 : maxProperties;
+  const inner = {
+    unmatchedIn,
+    count: count === undefined || maxChildren === undefined ? undefined : count * maxChildren,
+  };
   if (isObject(additionalProperties))
-    yield* partsOf({ ...inner, schema: additionalProperties, field: `${field}.additionalProperties` });
-  for (const [name, own] of Object.entries(properties))
-    yield* partsOf({ ...inner, schema: own, field: `${field}.properties[${name}]` });
+    yield* walkSchema({ ...inner, schema: additionalProperties, field: `${field}.additionalProperties` });
+  for (const [name, property] of Object.entries(properties))
+    yield* walkSchema({ ...inner, schema: property, field: `${field}.properties[${name}]` });
   for (const [at, nested] of combinationsOf(schema, field))
-    yield* partsOf({ ...inner, schema: nested, field: at });
+    yield* walkSchema({ ...inner, schema: nested, field: at });
   const items = itemsOf(schema);
   const list = unmatchedIn ?? (schema[LIST_TYPE] === 'map' ? undefined : field);
-  if (items) yield* partsOf({ ...inner, schema: items, field: `${field}.items`, unmatchedIn: list });
+  if (items) yield* walkSchema({ ...inner, schema: items, field: `${field}.items`, unmatchedIn: list });
 }
 
 export const validateSchema: Check<Schema> = (root, at, errors) => {
-  const parts = [...partsOf({ schema: root, field: at, unmatchedIn: undefined, count: 1 })];
+  const parts = [...walkSchema({ schema: root, field: at, unmatchedIn: undefined, count: 1 })];
   const before = errors.causes.length;
   if (root.nullable) errors.forbidden(`${at}.nullable`, 'nullable cannot be true at the root');
   if (parts.every(({ schema }) => hasStructure(schema))) {
@@ -80,9 +83,9 @@ function validateDefault({ schema, field }: Part, errors: ErrorList): void {
   const value = deepCopy(schema.default as Json);
   if (prune(value, schema, '', isEmbedded(schema)).length > 0)
     errors.invalid(`${field}.default`, schema.default, 'must not have unknown fields');
-  const own = new ErrorList();
-  validateValue(value, schema, '', own);
-  errors.causes.push(...causesBelow(`${field}.default`, own));
+  const defaultErrors = new ErrorList();
+  validateValue(value, schema, '', defaultErrors);
+  errors.causes.push(...causesBelow(`${field}.default`, defaultErrors));
 }
 
 function validateKeywords({ schema, field }: Part, errors: ErrorList): void {
@@ -142,15 +145,16 @@ const validateMapKeys: Check<Schema> = (schema, field, errors) => {
   if (items.type !== 'object')
     return errors.invalid(`${field}.items.type`, items.type ?? '', `must be object ${inMap}`);
   keys.forEach((key, i) => {
-    const [own, at] = [propertyOf(items, key), `${field}.items.properties[${key}]`];
-    if (!own) errors.invalid(`${field}.${MAP_KEYS}`, keys, 'entries must all be names of item properties');
-    if (own?.type === 'array' || own?.type === 'object')
+    const [property, at] = [propertyOf(items, key), `${field}.items.properties[${key}]`];
+    if (!property)
+      errors.invalid(`${field}.${MAP_KEYS}`, keys, 'entries must all be names of item properties');
+    if (property?.type === 'array' || property?.type === 'object')
       errors.invalid(`${at}.type`, 'object', `must be a scalar type ${inMap}`);
     if (keys.indexOf(key) < i)
       errors.invalid(`${field}.${MAP_KEYS}`, keys, 'must not contain duplicate entries');
     const isKey = `this property is in ${MAP_KEYS}`;
-    if (own && own.default === undefined && !items.required?.includes(key))
+    if (property && property.default === undefined && !items.required?.includes(key))
       errors.required(`${at}.default`, `${isKey}, so it must have a default or be a required property`);
-    if (own?.nullable) errors.forbidden(`${at}.nullable`, `${isKey}, so it cannot be nullable`);
+    if (property?.nullable) errors.forbidden(`${at}.nullable`, `${isKey}, so it cannot be nullable`);
   });
 };

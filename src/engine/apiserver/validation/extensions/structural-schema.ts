@@ -1,5 +1,6 @@
 /**
- * Schemas of custom resources must be structural: each field has a type, and what only checks values sets nothing else.
+ * Checks that a custom resource's schema is structural: every field has a type, and the subschemas in
+ * `allOf`, `anyOf`, `oneOf` and `not` only constrain values.
  * Source: k8s.io/apiextensions-apiserver/pkg/apiserver/schema/{validation,complete}.go.
  */
 
@@ -34,7 +35,7 @@ export function structureErrors(schema: Schema, field: string): ReasonCause[] {
   return errors.causes.sort((a, b) => (text(a) < text(b) ? -1 : 1));
 }
 
-/** The schemas in `not`, `allOf`, `oneOf` and `anyOf`, with their fields. */
+/** Lists the subschemas in `not`, `allOf`, `oneOf` and `anyOf`, with their field paths. */
 export function combinationsOf(schema: Schema, field: string): (readonly [string, Schema])[] {
   return [
     ...(schema.not ? [[`${field}.not`, schema.not] as const] : []),
@@ -61,8 +62,8 @@ function validateStructure(schema: Schema, field: string, errors: ErrorList, lev
   const items = itemsOf(schema);
   if (type === 'array' && !items) errors.required(`${field}.items`, 'must be specified');
   if (items) validateStructure(items, `${field}.items`, errors, 'item');
-  for (const [name, own] of Object.entries(properties))
-    validateStructure(own, `${field}.properties[${name}]`, errors, 'field');
+  for (const [name, property] of Object.entries(properties))
+    validateStructure(property, `${field}.properties[${name}]`, errors, 'field');
   if (additionalProperties !== undefined && level === 'root')
     errors.forbidden(`${field}.additionalProperties`, 'must not be used at the root');
   if (isObject(additionalProperties))
@@ -71,7 +72,7 @@ function validateStructure(schema: Schema, field: string, errors: ErrorList, lev
   for (const keyword of ['x-kubernetes-preserve-unknown-fields', 'x-kubernetes-embedded-resource'] as const)
     if (isIntOrString && schema[keyword])
       errors.invalid(`${field}.${keyword}`, true, 'must be false if x-kubernetes-int-or-string is true');
-  validateChecks(schema, field, errors);
+  validateValueValidations(schema, field, errors);
   if (isEmbedded(schema)) validateEmbedding(schema, field, errors);
   else if (!type && !isIntOrString && !keepsUnknown(schema))
     errors.required(`${field}.type`, missingType[level]);
@@ -108,10 +109,15 @@ function validateResourceFields(schema: Schema, field: string, errors: ErrorList
     );
 }
 
-/** The only types that a combination may name. */
+/** The `anyOf` of an int-or-string field. It's the only `anyOf` whose subschemas may set `type`. */
 const intOrString = [{ type: 'integer' }, { type: 'string' }];
 
-function validateChecks(schema: Schema, field: string, errors: ErrorList, allowsTypes = true): void {
+function validateValueValidations(
+  schema: Schema,
+  field: string,
+  errors: ErrorList,
+  allowsTypes = true,
+): void {
   const { anyOf, ...others } = schema;
   for (const [at, nested] of combinationsOf(
     allowsTypes && deepEqual(anyOf, intOrString) ? others : schema,
@@ -127,7 +133,7 @@ function validateChecks(schema: Schema, field: string, errors: ErrorList, allows
 }
 
 /** The value that each keyword must have inside `allOf`, `anyOf`, `oneOf` or `not`. */
-const notNested = {
+const forbiddenWhenNested = {
   type: 'empty',
   title: 'empty',
   description: 'empty',
@@ -143,23 +149,23 @@ const notNested = {
   'x-kubernetes-validations': 'empty',
 } as const;
 
-/** Inside of a combination, a schema only checks values. */
+/** Checks that a subschema in `allOf`, `anyOf`, `oneOf` or `not` only constrains values. */
 function validateNested(schema: Schema, field: string, errors: ErrorList, allowsTypes = false): void {
-  validateChecks(schema, field, errors, allowsTypes);
-  for (const [keyword, wanted] of Object.entries(notNested)) {
-    const value = schema[keyword as keyof typeof notNested];
+  validateValueValidations(schema, field, errors, allowsTypes);
+  for (const [keyword, wanted] of Object.entries(forbiddenWhenNested)) {
+    const value = schema[keyword as keyof typeof forbiddenWhenNested];
     if (wanted === 'undefined' ? value !== undefined : value)
       errors.forbidden(`${field}.${keyword}`, `must be ${wanted} to be structural`);
   }
   if (propertyOf(schema, 'metadata'))
     errors.forbidden(`${field}.properties[metadata]`, 'must not be specified in a nested context');
-  for (const [name, own] of Object.entries(schema.properties ?? {}))
-    validateNested(own, `${field}.properties[${name}]`, errors);
+  for (const [name, property] of Object.entries(schema.properties ?? {}))
+    validateNested(property, `${field}.properties[${name}]`, errors);
   const items = itemsOf(schema);
   if (items) validateNested(items, `${field}.items`, errors);
 }
 
-/** A combination at the root only checks fields that are also defined outside of it. */
+/** Checks that each field in a root `allOf`, `anyOf`, `oneOf` or `not` is also defined in `outer`. */
 function validateCompleteness(
   nested: Schema,
   at: string,
@@ -172,8 +178,8 @@ function validateCompleteness(
     validateCompleteness(each, inner, outer, field, errors);
   const items = itemsOf(nested);
   if (items) validateCompleteness(items, `${at}.items`, itemsOf(outer), `${field}.items`, errors);
-  for (const [name, own] of Object.entries(nested.properties ?? {})) {
+  for (const [name, property] of Object.entries(nested.properties ?? {})) {
     const step = `.properties[${name}]`;
-    validateCompleteness(own, at + step, propertyOf(outer, name), field + step, errors);
+    validateCompleteness(property, at + step, propertyOf(outer, name), field + step, errors);
   }
 }

@@ -1,4 +1,8 @@
-/** Source: pkg/apis/admissionregistration/validation/validation.go; k8s.io/apiserver/pkg/util/webhook/validation.go. */
+/**
+ * Validates a MutatingWebhookConfiguration or a ValidatingWebhookConfiguration.
+ * Source: pkg/apis/admissionregistration/validation/validation.go;
+ * k8s.io/apiserver/pkg/util/webhook/validation.go.
+ */
 
 import type { LabelSelector } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly, KubeObject } from '../../../api/object.ts';
@@ -47,7 +51,7 @@ export const validate: Validate<KubeObject> = (configuration) => causesOf(config
 
 export const validateUpdate = validate;
 
-/** Only files on the API server's disk should use names with this suffix. */
+/** The name suffix that's reserved for configurations which the API server loads from its own disk. */
 const STATIC_SUFFIX = '.static.k8s.io';
 
 export const warnings: Warnings<KubeObject> = ({ metadata }) =>
@@ -101,24 +105,24 @@ function validateWebhook(
 
 function validateName(field: string, name: string, errors: ErrorList): void {
   if (name === '') return errors.required(field);
-  const sentences = dnsSubdomainErrors(name);
-  if (sentences.length > 0) errors.invalid(field, name, sentences.join(','));
+  const messages = dnsSubdomainErrors(name);
+  if (messages.length > 0) errors.invalid(field, name, messages.join(','));
   else if (name.split('.').length < 3)
     errors.invalid(field, name, 'should be a domain with at least three segments separated by dots');
 }
 
 export const validateRule: Check<Rule> = (rule, at, errors) => {
   const { operations = [], apiGroups = [], apiVersions = [], resources = [], scope } = rule;
-  const alone = (field: string, list: readonly string[], what: string): void => {
+  const validateWildcardList = (field: string, list: readonly string[], what: string): void => {
     if (list.length === 0) errors.required(`${at}.${field}`);
     if (list.length > 1 && list.includes('*'))
       errors.invalid(`${at}.${field}`, list, `if '*' is present, must not specify other ${what}`);
   };
-  alone('operations', operations, 'operations');
+  validateWildcardList('operations', operations, 'operations');
   const known = ['*', 'CONNECT', 'CREATE', 'DELETE', 'UPDATE'];
   eachItem(operations, `${at}.operations`, (operation, field) => errors.oneOf(field, operation, known));
-  alone('apiGroups', apiGroups, 'API groups');
-  alone('apiVersions', apiVersions, 'API versions');
+  validateWildcardList('apiGroups', apiGroups, 'API groups');
+  validateWildcardList('apiVersions', apiVersions, 'API versions');
   for (const [index, version] of apiVersions.entries())
     if (version === '') errors.required(`${at}.apiVersions[${index}]`);
   validateResources(`${at}.resources`, resources, errors);
@@ -127,22 +131,22 @@ export const validateRule: Check<Rule> = (rule, at, errors) => {
 
 function validateResources(field: string, resources: readonly string[], errors: ErrorList): void {
   if (resources.length === 0) errors.required(field);
-  const withAllParts = new Set<string>();
-  const partsOfAll = new Set<string>();
+  const resourcesWithWildcard = new Set<string>();
+  const subresourcesWithWildcard = new Set<string>();
   for (const [index, resource] of resources.entries()) {
     const at = `${field}[${index}]`;
     if (resource === '') {
       errors.required(at);
       continue;
     }
-    const [plural = '', part] = resource.split(/\/(.*)/);
-    if (part === undefined) continue;
-    if (withAllParts.has(plural))
+    const [plural = '', subresource] = resource.split(/\/(.*)/);
+    if (subresource === undefined) continue;
+    if (resourcesWithWildcard.has(plural))
       errors.invalid(at, resource, `if '${plural}/*' is present, must not specify ${resource}`);
-    if (partsOfAll.has(part))
-      errors.invalid(at, resource, `if '*/${part}' is present, must not specify ${resource}`);
-    if (part === '*') withAllParts.add(plural);
-    if (plural === '*') partsOfAll.add(part);
+    if (subresourcesWithWildcard.has(subresource))
+      errors.invalid(at, resource, `if '*/${subresource}' is present, must not specify ${resource}`);
+    if (subresource === '*') resourcesWithWildcard.add(plural);
+    if (plural === '*') subresourcesWithWildcard.add(subresource);
   }
   if (resources.length > 1 && resources.includes('*/*'))
     errors.invalid(field, resources, "if '*/*' is present, must not specify other resources");

@@ -38,20 +38,20 @@ export function validateClusterIps(spec: Spec, old: Spec | undefined, errors: Er
 
 /** Returns whether all the cluster IPs are valid. */
 function validateAddresses(addresses: readonly string[], old: readonly string[], errors: ErrorList): boolean {
-  let sound = true;
+  let allValid = true;
   addresses.forEach((address, i) => {
     if (i === 0 && address === 'None') {
       if (addresses.length === 1) return;
-      sound = false;
+      allValid = false;
       errors.invalid(field, addresses, "'None' must be the first and only value");
       return;
     }
-    const wrong = old.includes(address) ? [] : addressErrors(address);
-    if (wrong.length > 0) sound = false;
-    errors.allInvalid(`${field}[${i}]`, address, wrong);
+    const messages = old.includes(address) ? [] : addressErrors(address);
+    if (messages.length > 0) allValid = false;
+    errors.allInvalid(`${field}[${i}]`, address, messages);
   });
   if (addresses.length > 2) errors.invalid(field, addresses, 'may only hold up to 2 values');
-  return sound;
+  return allValid;
 }
 
 function validateFamilies(spec: Spec, errors: ErrorList): void {
@@ -67,7 +67,7 @@ function validateFamilies(spec: Spec, errors: ErrorList): void {
   });
 }
 
-/** An update can add or remove a secondary IP, but can't change the existing ones. */
+/** Validates an update, which may add or remove a secondary IP, but can't change the existing ones. */
 export function validateClusterIpsUpdate(spec: Spec, old: Spec, errors: ErrorList): void {
   if (spec.type === 'ExternalName' || old.type === 'ExternalName') return;
   if (!isHeadless(spec) || !isHeadless(old)) {

@@ -73,9 +73,9 @@ function validateEndpoint(
   eachItem(addresses, at, (address, path) => {
     if (addressType === 'FQDN') validateDomain(address, path, errors);
     if (addressType !== 'IPv4' && addressType !== 'IPv6') return;
-    const wrong = addressErrors(address);
-    errors.allInvalid(path, address, wrong);
-    if (wrong.length > 0) return;
+    const messages = addressErrors(address);
+    errors.allInvalid(path, address, messages);
+    if (messages.length > 0) return;
     const family = parseCidr(`${address}/0`)?.address.family;
     if (addressType !== `IPv${family}`) errors.invalid(at, address, `must be an ${addressType} address`);
     errors.allInvalid(path, address, endpointAddressErrors(address));
@@ -86,12 +86,15 @@ function validateEndpoint(
   validateHints(hints?.forNodes ?? [], dnsSubdomainErrors, `${field}.hints.forNodes`, errors);
 }
 
-/** Source: apimachinery pkg/util/validation `IsFullyQualifiedDomainName`. */
+/**
+ * Validates a fully qualified domain name. Source: apimachinery pkg/util/validation
+ * `IsFullyQualifiedDomainName`.
+ */
 const validateDomain: Check<string> = (address, field, errors) => {
   if (address === '') return errors.required(field);
   const name = address.replace(/\.$/, '');
-  const wrong = dnsSubdomainErrors(name);
-  if (wrong.length > 0) return errors.invalid(field, name, wrong.join(','));
+  const messages = dnsSubdomainErrors(name);
+  if (messages.length > 0) return errors.invalid(field, name, messages.join(','));
   const labels = name.split('.');
   if (labels.length < 2)
     return errors.invalid(field, name, 'should be a domain with at least two segments separated by dots');

@@ -42,12 +42,12 @@ const validateAddress: Check<EndpointAddress> = ({ ip, hostname, nodeName }, fie
 
 function validatePort(
   { name = '', port = 0, protocol, appProtocol }: DeepReadonly<EndpointPort>,
-  isNamed: boolean,
+  needsName: boolean,
   field: string,
   errors: ErrorList,
 ): void {
   if (name) errors.allInvalid(`${field}.name`, name, dnsLabelErrors(name));
-  else if (isNamed) errors.required(`${field}.name`);
+  else if (needsName) errors.required(`${field}.name`);
   errors.range(`${field}.port`, port, 1, 65_535);
   errors.oneOf(`${field}.protocol`, protocol, ['SCTP', 'TCP', 'UDP']);
   if (appProtocol !== undefined)

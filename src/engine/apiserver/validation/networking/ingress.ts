@@ -15,17 +15,17 @@ import { type Check, eachItem, requireName, type Validate, type Warnings } from 
 import { validateMetadata } from '../metadata.ts';
 import { addressErrors, spellingWarnings } from './ip-addresses.ts';
 
-const CLASS = 'kubernetes.io/ingress.class';
+const CLASS_ANNOTATION = 'kubernetes.io/ingress.class';
 const notAnAddress = 'must be a DNS name, not an IP address';
 
 export const validate: Validate<Ingress> = (ingress) => {
   const errors = validateMetadata(ingress.metadata);
   validateSpec(ingress, errors);
-  const annotated = ingress.metadata.annotations?.[CLASS];
+  const annotated = ingress.metadata.annotations?.[CLASS_ANNOTATION];
   const { ingressClassName } = ingress.spec ?? {};
   if (annotated !== undefined && ingressClassName !== undefined && annotated !== ingressClassName) {
     const why = 'must match `ingressClassName` when both are specified';
-    errors.invalid(`annotations.${CLASS}`, annotated, why);
+    errors.invalid(`annotations.${CLASS_ANNOTATION}`, annotated, why);
   }
   return errors.causes;
 };
@@ -69,7 +69,10 @@ function validateSpec({ spec = {} }: DeepReadonly<Ingress>, errors: ErrorList): 
     errors.allInvalid('spec.ingressClassName', ingressClassName, dnsSubdomainErrors(ingressClassName));
 }
 
-/** Source: apimachinery pkg/util/validation `IsWildcardDNS1123Subdomain`. */
+/**
+ * Validates a host, which may be a wildcard such as `*.example.com`.
+ * Source: apimachinery pkg/util/validation `IsWildcardDNS1123Subdomain`.
+ */
 function hostErrors(host: string): string[] {
   if (!host.includes('*')) return dnsSubdomainErrors(host);
   const pattern = `\\*\\.${subdomain}`;
@@ -79,8 +82,8 @@ function hostErrors(host: string): string[] {
   return [regexSentence(rule, pattern, '*.example.com')];
 }
 
-const sequences = ['//', '/./', '/../', '%2f', '%2F'];
-const suffixes = ['/..', '/.'];
+const invalidPathSequences = ['//', '/./', '/../', '%2f', '%2F'];
+const invalidPathSuffixes = ['/..', '/.'];
 
 const validatePath: Check<HTTPIngressPath> = ({ path = '', pathType, backend }, field, errors) => {
   if (pathType === undefined) return errors.required(`${field}.pathType`, 'pathType must be specified');
@@ -90,8 +93,10 @@ const validatePath: Check<HTTPIngressPath> = ({ path = '', pathType, backend }, 
     errors.notSupported(`${field}.pathType`, pathType, ['Exact', 'ImplementationSpecific', 'Prefix']);
   else if (!path.startsWith('/') && (isExact || path !== '')) refuse('must be an absolute path');
   if (isExact) {
-    for (const sequence of sequences) if (path.includes(sequence)) refuse(`must not contain '${sequence}'`);
-    for (const suffix of suffixes) if (path.endsWith(suffix)) refuse(`cannot end with '${suffix}'`);
+    for (const sequence of invalidPathSequences)
+      if (path.includes(sequence)) refuse(`must not contain '${sequence}'`);
+    for (const suffix of invalidPathSuffixes)
+      if (path.endsWith(suffix)) refuse(`cannot end with '${suffix}'`);
   }
   validateBackend(backend, `${field}.backend`, errors);
 };
@@ -118,9 +123,12 @@ const validateBackend: Check<IngressBackend> = ({ service, resource }, field, er
 
 export const warnings: Warnings<Ingress> = ({ metadata, spec, status }, old) => {
   if (old) return [];
-  const isOld = metadata.annotations?.[CLASS] !== undefined && spec?.ingressClassName === undefined;
+  const usesDeprecatedAnnotation =
+    metadata.annotations?.[CLASS_ANNOTATION] !== undefined && spec?.ingressClassName === undefined;
   return [
-    ...(isOld ? [`annotation "${CLASS}" is deprecated, please use 'spec.ingressClassName' instead`] : []),
+    ...(usesDeprecatedAnnotation
+      ? [`annotation "${CLASS_ANNOTATION}" is deprecated, please use 'spec.ingressClassName' instead`]
+      : []),
     ...(status?.loadBalancer?.ingress ?? []).flatMap(({ ip }, i) =>
       ip ? spellingWarnings(ip, `status.loadBalancer.ingress[${i}]`) : [],
     ),

@@ -5,7 +5,7 @@
 import { type Address, bitsOf, isMapped, parseAddress, printAddress } from '../../../api/ip-address.ts';
 
 /** Parses an address. Leading zeros are accepted here, because they get their own error message later. */
-function parsed(text: string): { readonly address: Address; readonly hasZeros: boolean } | undefined {
+function parseLeniently(text: string): { readonly address: Address; readonly hasZeros: boolean } | undefined {
   const plain = text.replace(/(^|\.)0+(?=\d)/g, '$1');
   try {
     return { address: parseAddress(plain), hasZeros: plain !== text };
@@ -16,10 +16,10 @@ function parsed(text: string): { readonly address: Address; readonly hasZeros: b
 }
 
 export function addressErrors(text: string): string[] {
-  const found = text.includes('%') ? undefined : parsed(text);
-  if (!found) return ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'];
-  if (found.hasZeros) return ['must not have leading 0s'];
-  return isMapped(found.address) ? ['must not be an IPv4-mapped IPv6 address'] : [];
+  const parsed = text.includes('%') ? undefined : parseLeniently(text);
+  if (!parsed) return ['must be a valid IP address, (e.g. 10.9.8.7 or 2001:db8::ffff)'];
+  if (parsed.hasZeros) return ['must not have leading 0s'];
+  return isMapped(parsed.address) ? ['must not be an IPv4-mapped IPv6 address'] : [];
 }
 
 /** A CIDR block, such as `10.0.0.0/8`. */
@@ -30,17 +30,17 @@ export interface Cidr {
 
 export function parseCidr(text: string): Cidr | undefined {
   const [, ip = '', length = ''] = /^([^/%]+)\/(\d{1,3})$/.exec(text) ?? [];
-  const found = parsed(ip);
+  const parsed = parseLeniently(ip);
   const bits = Number(length);
-  return found && length !== '' && bits <= bitsOf(found.address)
-    ? { address: found.address, bits }
+  return parsed && length !== '' && bits <= bitsOf(parsed.address)
+    ? { address: parsed.address, bits }
     : undefined;
 }
 
 /** The first address of the block. */
-const start = ({ address, bits }: Cidr): bigint => {
-  const free = BigInt(bitsOf(address) - bits);
-  return (address.value >> free) << free;
+const firstAddress = ({ address, bits }: Cidr): bigint => {
+  const hostBits = BigInt(bitsOf(address) - bits);
+  return (address.value >> hostBits) << hostBits;
 };
 
 export function cidrErrors(text: string): string[] {
@@ -48,18 +48,18 @@ export function cidrErrors(text: string): string[] {
   if (!cidr) return ['must be a valid CIDR value, (e.g. 10.9.8.0/24 or 2001:db8::/64)'];
   if (/(^|\.)0\d|\/0\d/.test(text)) return ['must not have leading 0s in IP or prefix length'];
   if (isMapped(cidr.address)) return ['must not have an IPv4-mapped IPv6 address'];
-  return start(cidr) === cidr.address.value ? [] : ['must not have bits set beyond the prefix length'];
+  return firstAddress(cidr) === cidr.address.value ? [] : ['must not have bits set beyond the prefix length'];
 }
 
 /** Whether `part` lies inside `cidr` and is smaller than it. */
 export const isStrictSubset = (cidr: Cidr, part: Cidr): boolean =>
   cidr.address.family === part.address.family &&
   part.bits > cidr.bits &&
-  start({ ...part, bits: cidr.bits }) === start(cidr);
+  firstAddress({ ...part, bits: cidr.bits }) === firstAddress(cidr);
 
 /** Rejects addresses that can't be a Service's endpoint, such as loopback addresses. */
 export function endpointAddressErrors(text: string): string[] {
-  const { address } = parsed(text) ?? {};
+  const { address } = parseLeniently(text) ?? {};
   if (!address) return [];
   const within = (cidr: string): boolean => {
     const block = parseCidr(cidr);
@@ -79,7 +79,7 @@ export function endpointAddressErrors(text: string): string[] {
 /** Warns about an IPv6 address that isn't in its canonical form. Source: `GetWarningsForIP`, `GetWarningsForCIDR`. */
 export function spellingWarnings(text: string, field: string): string[] {
   const [ip = '', bits] = text.split('/');
-  const { address } = parsed(ip) ?? {};
+  const { address } = parseLeniently(ip) ?? {};
   if (address?.family !== 6) return [];
   const canonical = printAddress(address) + (bits === undefined ? '' : `/${bits}`);
   const what = bits === undefined ? 'address' : 'CIDR value';

@@ -22,11 +22,11 @@ export const validate: Validate<NetworkPolicy> = ({ metadata, spec }) => {
   return errors.causes;
 };
 
-/** An invalid CIDR block may stay if the old policy already had it. */
+/** Validates an update. An invalid CIDR block is allowed if the old policy already had it. */
 export const validateUpdate: ValidateUpdate<NetworkPolicy> = ({ spec }, old) => {
   const errors = new ErrorList();
-  const known = blocksOf(old).flatMap(({ cidr, except = [] }) => [cidr, ...except]);
-  if (spec) validateSpec(spec, known, errors);
+  const oldCidrs = blocksOf(old).flatMap(({ cidr, except = [] }) => [cidr, ...except]);
+  if (spec) validateSpec(spec, oldCidrs, errors);
   return errors.causes;
 };
 
@@ -43,13 +43,14 @@ const peersOf = ({ ingress = [], egress = [] }: Spec): [DeepReadonly<NetworkPoli
 const blocksOf = ({ spec }: DeepReadonly<NetworkPolicy>): DeepReadonly<IPBlock>[] =>
   spec ? peersOf(spec).flatMap(([{ ipBlock }]) => (ipBlock ? [ipBlock] : [])) : [];
 
-function validateSpec(spec: Spec, known: readonly string[], errors: ErrorList): void {
+function validateSpec(spec: Spec, oldCidrs: readonly string[], errors: ErrorList): void {
   validateSelector(spec.podSelector, 'spec.podSelector', errors);
   const peers = peersOf(spec);
   for (const direction of ['ingress', 'egress'] as const) {
     eachItem(spec[direction], `spec.${direction}`, ({ ports }, field) => {
       eachItem(ports, `${field}.ports`, (port, at) => validatePort(port, at, errors));
-      for (const [peer, at] of peers) if (at.startsWith(`${field}.`)) validatePeer(peer, at, known, errors);
+      for (const [peer, at] of peers)
+        if (at.startsWith(`${field}.`)) validatePeer(peer, at, oldCidrs, errors);
     });
   }
   const { policyTypes = [] } = spec;
@@ -78,12 +79,12 @@ const validatePort: Check<NetworkPolicyPort> = ({ protocol, port, endPort }, fie
 function validatePeer(
   { podSelector, namespaceSelector, ipBlock }: DeepReadonly<NetworkPolicyPeer>,
   field: string,
-  known: readonly string[],
+  oldCidrs: readonly string[],
   errors: ErrorList,
 ): void {
   if (podSelector) validateSelector(podSelector, `${field}.podSelector`, errors);
   if (namespaceSelector) validateSelector(namespaceSelector, `${field}.namespaceSelector`, errors);
-  if (ipBlock) validateBlock(ipBlock, `${field}.ipBlock`, known, errors);
+  if (ipBlock) validateBlock(ipBlock, `${field}.ipBlock`, oldCidrs, errors);
   if (!podSelector && !namespaceSelector && !ipBlock) errors.required(field, 'must specify a peer');
   else if (ipBlock && (podSelector || namespaceSelector))
     errors.forbidden(field, 'may not specify both ipBlock and another peer');
@@ -92,12 +93,12 @@ function validatePeer(
 function validateBlock(
   { cidr, except = [] }: DeepReadonly<IPBlock>,
   field: string,
-  known: readonly string[],
+  oldCidrs: readonly string[],
   errors: ErrorList,
 ): void {
   if (!cidr) return errors.required(`${field}.cidr`);
   const check = (at: string, text: string): void => {
-    if (!known.includes(text)) errors.allInvalid(at, text, cidrErrors(text));
+    if (!oldCidrs.includes(text)) errors.allInvalid(at, text, cidrErrors(text));
   };
   check(`${field}.cidr`, cidr);
   const block = parseCidr(cidr);

@@ -17,13 +17,13 @@ export const ipAddress = {
   },
   validateUpdate: ({ spec }: DeepReadonly<IPAddress>, old: DeepReadonly<IPAddress>) => {
     const errors = new ErrorList();
-    const [now, was] = [spec, old.spec].map((each) => {
+    const [now, before] = [spec, old.spec].map((each) => {
       if (!each?.parentRef) return null;
       const { group = '', resource = '', namespace = '', name = '' } = each.parentRef;
       return { Group: group, Resource: resource, Namespace: namespace, Name: name };
     });
-    if (!deepEqual(now, was)) validateParent(spec, errors);
-    errors.immutable('spec.parentRef', now, was);
+    if (!deepEqual(now, before)) validateParent(spec, errors);
+    errors.immutable('spec.parentRef', now, before);
     return errors.causes;
   },
 } satisfies Validation<IPAddress>;
@@ -46,13 +46,13 @@ export const serviceCidr = {
   },
   validateUpdate: ({ spec }: DeepReadonly<ServiceCIDR>, old: DeepReadonly<ServiceCIDR>) => {
     const errors = new ErrorList();
-    const [cidrs, was] = [spec?.cidrs ?? [], old.spec?.cidrs ?? []];
-    const grows = was.length === 1 && cidrs.length === 2;
-    if (cidrs.length !== was.length && !grows) {
+    const [cidrs, before] = [spec?.cidrs ?? [], old.spec?.cidrs ?? []];
+    const grows = before.length === 1 && cidrs.length === 2;
+    if (cidrs.length !== before.length && !grows) {
       errors.invalid('spec.cidrs', cidrs, 'field is immutable');
       return errors.causes;
     }
-    was.forEach((cidr, i) => {
+    before.forEach((cidr, i) => {
       errors.immutable(`spec.cidrs[${i}]`, cidrs[i], cidr);
     });
     if (grows) validateCidrs(cidrs, errors);

@@ -10,26 +10,29 @@ const HINTS = 'service.kubernetes.io/topology-aware-hints';
 export const warnings: Warnings<Service> = ({ metadata, spec = {} }) => {
   const { externalIPs = [], clusterIPs = [], loadBalancerIP, type, externalName } = spec;
   const headless = isHeadless(spec);
-  const found: string[] = [];
+  const messages: string[] = [];
   if (metadata.annotations?.[HINTS] !== undefined)
-    found.push(`annotation ${HINTS} is deprecated, please use service.kubernetes.io/topology-mode instead`);
-  const spelled = (field: string, texts: readonly string[]): void => {
-    eachItem(texts, `spec.${field}`, (text, at) => found.push(...spellingWarnings(text, at)));
+    messages.push(
+      `annotation ${HINTS} is deprecated, please use service.kubernetes.io/topology-mode instead`,
+    );
+  const warnIfNonCanonical = (field: string, texts: readonly string[]): void => {
+    eachItem(texts, `spec.${field}`, (text, at) => messages.push(...spellingWarnings(text, at)));
   };
   if (headless) {
-    if (loadBalancerIP) found.push('spec.loadBalancerIP is ignored for headless services');
-    if (externalIPs.length > 0) found.push('spec.externalIPs is ignored for headless services');
-    if (spec.sessionAffinity !== 'None') found.push('spec.SessionAffinity is ignored for headless services');
-  } else spelled('clusterIPs', clusterIPs);
-  spelled('externalIPs', externalIPs);
+    if (loadBalancerIP) messages.push('spec.loadBalancerIP is ignored for headless services');
+    if (externalIPs.length > 0) messages.push('spec.externalIPs is ignored for headless services');
+    if (spec.sessionAffinity !== 'None')
+      messages.push('spec.SessionAffinity is ignored for headless services');
+  } else warnIfNonCanonical('clusterIPs', clusterIPs);
+  warnIfNonCanonical('externalIPs', externalIPs);
   if (externalIPs.length > 0 && !headless && type !== 'ExternalName')
-    found.push('spec.externalIPs is deprecated and may no longer be implemented in some clusters');
-  if (loadBalancerIP) found.push(...spellingWarnings(loadBalancerIP, 'spec.loadBalancerIP'));
-  spelled('loadBalancerSourceRanges', spec.loadBalancerSourceRanges ?? []);
+    messages.push('spec.externalIPs is deprecated and may no longer be implemented in some clusters');
+  if (loadBalancerIP) messages.push(...spellingWarnings(loadBalancerIP, 'spec.loadBalancerIP'));
+  warnIfNonCanonical('loadBalancerSourceRanges', spec.loadBalancerSourceRanges ?? []);
   if (type === 'ExternalName') {
-    if (externalIPs.length > 0) found.push('spec.externalIPs is ignored when spec.type is "ExternalName"');
-  } else if (externalName) found.push('spec.externalName is ignored when spec.type is not "ExternalName"');
+    if (externalIPs.length > 0) messages.push('spec.externalIPs is ignored when spec.type is "ExternalName"');
+  } else if (externalName) messages.push('spec.externalName is ignored when spec.type is not "ExternalName"');
   if (spec.trafficDistribution === 'PreferClose')
-    found.push('spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"');
-  return found;
+    messages.push('spec.trafficDistribution: "PreferClose" is deprecated; use "PreferSameZone"');
+  return messages;
 };
