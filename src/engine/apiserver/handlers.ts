@@ -56,7 +56,7 @@ export async function handleRequest(
   const context = newContext(server, request, connection);
   let response: ApiResponse;
   try {
-    await pass(context);
+    await runFilters(context);
     const { status, body, contentType } = await serve(context);
     response = respond(status, body, context.warnings, contentType);
   } catch (error) {
@@ -70,7 +70,7 @@ export async function handleRequest(
     ({ plain: response, encoded } = inAcceptedType(request, response));
   }
   await server.sim.spend(RESPONSE_MICROS);
-  sent(context, response);
+  recordResponse(context, response);
   return encoded;
 }
 
@@ -85,13 +85,13 @@ export async function handleWatch(
     connection,
   );
   try {
-    await pass(context);
+    await runFilters(context);
     const { resource } = await route(context, find(context) ?? (await findMore(context)));
     const events = new Channel<WatchEvent>(server.sim, `watch ${request.path}`);
     return await watch(context, resource, events);
   } catch (error) {
     const status = toStatus(error);
-    sent(context, respond(status.code, status));
+    recordResponse(context, respond(status.code, status));
     throw error instanceof StatusError
       ? error
       : new StatusError(status.code, status.reason ?? '', status.message ?? '');
@@ -121,10 +121,10 @@ function newContext(server: Server, request: ApiRequest, connection: Connection)
   return context;
 }
 
-function pass(context: RequestContext, from = 0): Promise<void> {
+function runFilters(context: RequestContext, from = 0): Promise<void> {
   for (let index = from; index < handlerChain.length; index++) {
     const done = handlerChain[index]?.(context);
-    if (done) return done.then(() => pass(context, index + 1));
+    if (done) return done.then(() => runFilters(context, index + 1));
   }
   return context.server.sim.spend(CHAIN_MICROS);
 }
@@ -134,7 +134,7 @@ function requestReceived({ emit, info, request, connection: { certificate } }: R
     verb: info.verb,
     method: request.method,
     path: request.path,
-    resource: named(info),
+    resource: resourceLabel(info),
     ...(info.name && { name: info.name }),
     ...(certificate && { certificate: { ...certificate } }),
     ...(bearerToken(request) !== undefined && { hasToken: true }),
@@ -161,7 +161,7 @@ async function impersonate(context: RequestContext): Promise<void> {
 }
 
 /**
- * Sets the request's deadline: 34 seconds for one object, and a minute for a collection. `?timeout` can shorten it.
+ * Sets the request's deadline: 34 seconds, or a minute to delete a collection. `?timeout` can shorten it.
  * Source: endpoints/filters/request_deadline.go, and `requestTimeoutUpperBound` in endpoints/handlers.
  */
 function requestDeadline(context: RequestContext): Promise<void> | undefined {
@@ -214,7 +214,7 @@ async function serve(context: RequestContext): ReturnType<Connect> {
 const importPut = () => import('./endpoints/put.ts');
 const importMoreKinds = () => import('./resources/more-kinds.ts');
 
-/** Finds the resource that the path names. Returns undefined for other paths, such as /healthz. */
+/** Finds the request's resource among the kinds that are always loaded. `findMore` searches the others. */
 const find = ({ info }: RequestContext): Resource | undefined => findResource(info.group, info.resource);
 
 async function findMore(context: RequestContext): Promise<Resource | undefined> {
@@ -228,8 +228,8 @@ async function route(
   known: Resource | undefined,
 ): Promise<{ resource: Resource; subresource: Subresource | undefined }> {
   // A simple read by a cluster component (`typed`) doesn't need to load the resource's full definition.
-  const informs = typed && reads.includes(info.verb) && !(query.fieldSelector || info.subresource);
-  const resource = known?.loadWhole && !informs ? await server.sim.load(known.loadWhole) : known;
+  const isSimpleRead = typed && reads.includes(info.verb) && !(query.fieldSelector || info.subresource);
+  const resource = known?.loadWhole && !isSimpleRead ? await server.sim.load(known.loadWhole) : known;
   if (!resource || resource.version !== info.version) throw noSuchPath();
   if (info.namespace && !resource.namespaced && info.resource !== 'namespaces') throw noSuchPath();
   const everyNamespace = resource.namespaced && !info.namespace && !info.path.includes('/namespaces/');
@@ -244,22 +244,22 @@ async function route(
   if (info.path.includes('%') || !info.path.endsWith(info.subresource))
     (await server.sim.load(() => import('./request/escaped-paths.ts'))).checkPath(info);
   const hasVerb = subresource
-    ? answers(subresource, info.verb)
-    : (info.name ? onObject : onCollection).includes(info.verb);
+    ? supportsVerb(subresource, info.verb)
+    : (info.name ? objectVerbs : collectionVerbs).includes(info.verb);
   if (!hasVerb || (resource.verbs && !resource.verbs.includes(info.verb))) throw methodNotAllowed();
   return { resource, subresource };
 }
 
-const onCollection = ['list', 'create', 'deletecollection', 'watch'];
-const onObject = ['get', 'update', 'patch', 'delete', 'watch', 'list'];
+const collectionVerbs = ['list', 'create', 'deletecollection', 'watch'];
+const objectVerbs = ['get', 'update', 'patch', 'delete', 'watch', 'list'];
 
-function answers({ create: post, update: put, get: read, connect }: Subresource, verb: string): boolean {
+function supportsVerb({ create: post, update: put, get: read, connect }: Subresource, verb: string): boolean {
   if (verb === 'get') return !!(read ?? put ?? connect);
   if (verb === 'create') return !!(post ?? connect);
   return !!put && (verb === 'update' || verb === 'patch');
 }
 
-function sent(context: RequestContext, response: ApiResponse): void {
+function recordResponse(context: RequestContext, response: ApiResponse): void {
   const { reason, message, kind } = response.body as { reason?: string; message?: string; kind?: string };
   context.step = STEP.created;
   context.emit('response.sent', {
@@ -274,5 +274,5 @@ function sent(context: RequestContext, response: ApiResponse): void {
 }
 
 /** Names a request's resource for the trace, such as `pods` or `pods/binding`. */
-const named = ({ resource, subresource, path }: RequestInfo): string =>
+const resourceLabel = ({ resource, subresource, path }: RequestInfo): string =>
   resource === '' ? path : subresource ? `${resource}/${subresource}` : resource;

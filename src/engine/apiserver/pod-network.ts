@@ -24,5 +24,5 @@ interface PodNetwork {
   ): Promise<HttpAnswer>;
 }
 
-/** The Cluster class sets `load`, which imports the Pod network's code on demand. */
+/** Access to a simulation's Pod network. The Cluster class sets `load`, which imports it on demand. */
 export const podNetwork: PerSimulation<{ load?: () => Promise<PodNetwork> }> = perSimulation(() => ({}));

@@ -16,9 +16,9 @@ import type { StoredResource } from './storage/stored-resource.ts';
 export interface TableColumn {
   readonly name: string;
   readonly type: 'string' | 'integer' | 'date' | 'boolean';
-  /** `name` for the column that holds the object's name. */
+  /** The column's OpenAPI format. It's `name` for the column that holds the object's name. */
   readonly format?: string;
-  /** Only set for custom resources. Built-in columns are described in column-descriptions.ts. */
+  /** Describes a custom resource's column. For built-in columns, see column-descriptions.ts. */
   readonly description?: string;
   /** 0: always shown, 1: only with `-o wide`. */
   readonly priority?: 0 | 1;
@@ -42,11 +42,11 @@ export interface Subresource<T extends KubeObject = KubeObject> {
   prepareForCreate?(draft: KubeObject, context: RequestContext): void;
   /** Lets GET, PUT and PATCH work on the object itself, and decides which of its fields may change. */
   readonly update?: UpdateStrategy<T>;
-  /** Answers a POST with the decoded body. It may write by `server.storage`. */
+  /** Handles a POST, given the decoded body. It may write through `server.storage`. */
   create?(context: RequestContext, body: KubeObject, resource: Resource): Promise<KubeObject>;
   /** Handles a GET that returns something other than the object, such as logs. */
   get?: Connect;
-  /** Only set for the `scale` subresource. */
+  /** Reads and writes the replica count. Only set for the `scale` subresource. */
   readonly scaling?: Scaling;
   /** Handles every method itself, for example by opening a connection to the kubelet. */
   connect?: Connect;
@@ -55,7 +55,7 @@ export interface Subresource<T extends KubeObject = KubeObject> {
 /** The steps of an update. Each gets the new object and the stored one. */
 export interface UpdateStrategy<T extends KubeObject = KubeObject> {
   prepareForUpdate?(draft: T, old: DeepReadonly<T>): void;
-  /** `sent` is the object before decoding, which still has its empty lists and maps. */
+  /** Validates an update. `sent` is the object before decoding, which still has its empty lists and maps. */
   validateUpdate?(object: DeepReadonly<T>, old: DeepReadonly<T>, sent?: unknown): readonly ReasonCause[];
   /** Called after mutating admission and before validation. Throws a StatusError to reject the write. */
   confirm?(context: RequestContext, object: DeepReadonly<T>, old?: DeepReadonly<T>): Promise<void>;
@@ -99,7 +99,7 @@ export interface Resource<T extends KubeObject = KubeObject>
   /** The supported verbs. By default, all are supported. */
   readonly verbs?: readonly string[];
 
-  /** For custom resources, which have their own schema. */
+  /** Decodes a custom resource, using the schema in its CustomResourceDefinition. */
   decodeOwn?: NonNullable<ExpectedKind['decodeOwn']>;
   addRequired?: NonNullable<ExpectedKind['addRequired']>;
   /** The kind of a custom resource's lists. */
@@ -112,7 +112,9 @@ export interface Resource<T extends KubeObject = KubeObject>
   canonicalize?(draft: T): void;
   /** Adds the empty fields that Go always prints, for objects that skip the Go codec. */
   printAlways?(draft: KubeObject): KubeObject;
-  /** `defaulted` is the object before admission. */
+  /**
+   * Sets a new object's server-managed fields, such as `status`. `defaulted` is the object before admission.
+   */
   prepareForCreate?(draft: T, now: Time, warn: (text: string) => void, defaulted: DeepReadonly<T>): void;
   /** Adds the defaults that a real server only fills in when it reads a new object back from etcd. */
   asRead?(object: DeepReadonly<T>): T;
@@ -128,7 +130,7 @@ export interface Resource<T extends KubeObject = KubeObject>
   /** Throws a StatusError for an object that may not be deleted. */
   validateDelete?(name: string): void;
   /** The grace period for deleting an object. Kinds without this function are deleted right away. */
-  gracePeriodSeconds?(object: DeepReadonly<T>, asked: number | undefined): number;
+  gracePeriodSeconds?(object: DeepReadonly<T>, requested: number | undefined): number;
   /** Whether a DELETE responds with the object instead of a Status. */
   readonly returnsDeleted?: boolean;
   /** Whether a DELETE orphans the dependents by default. A string is also sent as a warning. */

@@ -35,11 +35,11 @@ export async function nonResource({ request, server }: RequestContext): Promise<
   const { method, path, headers = {} } = request;
   const discovery = new Discovery(servedBy(server));
   const bare = path.replace(/\/+$/, '') || '/';
-  const [, first = '', ...below] = bare.split('/');
-  const [second, third] = below;
+  const [, first = '', ...segments] = bare.split('/');
+  const [second, third] = segments;
   if (first === 'api' || first === 'apis') {
-    const answer = first === 'api' ? coreDiscovery(discovery, below) : groupDiscovery(discovery, below);
-    // The aggregator answers for groups whatever the method is.
+    const answer = first === 'api' ? coreDiscovery(discovery, segments) : groupDiscovery(discovery, segments);
+    // kube-aggregator serves /apis and /apis/GROUP for any HTTP method. The other paths only allow GET.
     if (method !== 'GET' && (first === 'api' || third !== undefined)) throw methodNotAllowed();
     if (second !== undefined || !wantsAggregated(headers.accept ?? '')) return answer;
     return { status: 200, body: discovery.aggregated(first === 'api'), contentType: AGGREGATED };
@@ -62,17 +62,17 @@ export async function nonResource({ request, server }: RequestContext): Promise<
 
 const pageNotFound: NonResourceAnswer = { status: 404, body: '404 page not found\n', contentType: TEXT };
 
-function coreDiscovery(discovery: Discovery, below: readonly string[]): NonResourceAnswer {
-  if (below.length === 0) return { status: 200, body: apiVersions(SERVER_ADDRESS) };
-  return resourceList(below.length === 1 && discovery.resourceList(below.join('/')));
+function coreDiscovery(discovery: Discovery, segments: readonly string[]): NonResourceAnswer {
+  if (segments.length === 0) return { status: 200, body: apiVersions(SERVER_ADDRESS) };
+  return resourceList(segments.length === 1 && discovery.resourceList(segments.join('/')));
 }
 
-function groupDiscovery(discovery: Discovery, below: readonly string[]): NonResourceAnswer {
-  const [name] = below;
+function groupDiscovery(discovery: Discovery, segments: readonly string[]): NonResourceAnswer {
+  const [name] = segments;
   if (name === undefined) return { status: 200, body: discovery.groupList() };
   if (!discovery.hasGroup(name)) return pageNotFound;
-  if (below.length === 1) return { status: 200, body: discovery.group(name) };
-  return resourceList(below.length === 2 && discovery.resourceList(below.join('/')));
+  if (segments.length === 1) return { status: 200, body: discovery.group(name) };
+  return resourceList(segments.length === 2 && discovery.resourceList(segments.join('/')));
 }
 
 function resourceList(body: unknown): NonResourceAnswer {

@@ -1,4 +1,4 @@
-/** The resources of one server: the built-in ones, and its custom resources. */
+/** Lists a server's built-in, custom and aggregated resources for discovery. */
 import { base64OfBytes } from '../../api/encoding/base64.ts';
 import { sha256 } from '../../api/encoding/sha256.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
@@ -8,7 +8,7 @@ import type { StoredResource } from '../storage/stored-resource.ts';
 import { builtIn, type Served, type ServedResource } from './discovery.ts';
 
 const verbs = ['delete', 'deletecollection', 'get', 'list', 'patch', 'create', 'update', 'watch'];
-const halfVerbs = ['get', 'patch', 'update'];
+const subresourceVerbs = ['get', 'patch', 'update'];
 
 export function servedBy({ moreKinds }: Pick<Server, 'moreKinds'>): Served {
   const custom = moreKinds?.custom() ?? [];
@@ -18,7 +18,7 @@ export function servedBy({ moreKinds }: Pick<Server, 'moreKinds'>): Served {
   const add = (name: string, ...lines: ServedResource[]) =>
     served.set(name, [...(served.get(name) ?? []), ...lines]);
   const byGroup = [...custom].sort((a, b) => (a.group < b.group ? -1 : a.group > b.group ? 1 : 0));
-  for (const resource of byGroup) add(groupVersion(resource), ...linesOf(resource));
+  for (const resource of byGroup) add(groupVersion(resource), ...discoveryEntriesOf(resource));
   for (const resource of aggregated) {
     const { resource: name, namespaced, kind, verbs = [] } = resource;
     add(groupVersion(resource), { name, singularName: '', namespaced, kind, verbs });
@@ -26,7 +26,7 @@ export function servedBy({ moreKinds }: Pick<Server, 'moreKinds'>): Served {
   return served;
 }
 
-function linesOf(resource: StoredResource): ServedResource[] {
+function discoveryEntriesOf(resource: StoredResource): ServedResource[] {
   const { resource: name, singular = '', namespaced, kind, shortNames, categories, subresources } = resource;
   return [
     {
@@ -38,11 +38,11 @@ function linesOf(resource: StoredResource): ServedResource[] {
     ...Object.keys(subresources ?? {}).map((subresource) => ({
       ...{ name: `${name}/${subresource}`, singularName: '', namespaced },
       ...(subresource === 'scale' ? { group: 'autoscaling', version: 'v1', kind: 'Scale' } : { kind }),
-      verbs: halfVerbs,
+      verbs: subresourceVerbs,
     })),
   ];
 }
 
-/** Source: k8s.io/apiserver/pkg/endpoints/discovery/storageversionhash.go. */
+/** Computes a storageVersionHash. Source: k8s.io/apiserver/pkg/endpoints/discovery/storageversionhash.go. */
 const hashOf = ({ group, version, kind }: StoredResource): string =>
   base64OfBytes(sha256(utf8(`${group}/${version}/${kind}`)).slice(0, 8));

@@ -39,13 +39,13 @@ export function attributes(
 /** Runs mutating admission, and returns a mutable copy of the resulting object. */
 export async function admit(
   context: RequestContext,
-  asked: AdmissionAttributes,
+  admissionAttributes: AdmissionAttributes,
   kind: ExpectedKind,
 ): Promise<KubeObject> {
   const { server } = context;
-  const object = await server.admission.admit(asked, context);
+  const object = await server.admission.admit(admissionAttributes, context);
   // A custom plugin may have set a field to the wrong type, so switch to the codec that checks types.
-  if (server.admission.readersCode && object !== asked.object) context.codec = goCodec;
+  if (server.admission.readersCode && object !== admissionAttributes.object) context.codec = goCodec;
   const draft = context.codec.draft(object, kind);
   kind.addRequired?.(draft);
   return draft;
@@ -74,6 +74,7 @@ export const asSent = async (
 ): Promise<readonly ReasonCause[]> =>
   (await server.sim.load(() => import('./sent-empty.ts'))).withSentEmpties(causes, request, sent);
 
+/** Records the result of validation in the trace, and throws a 422 if there are errors. */
 export function check(
   context: RequestContext,
   resource: Resource,

@@ -20,8 +20,8 @@ export async function presenter(
   if (request.typed && !request.managedFields && !request.headers?.accept)
     return (stored) => external(resource, stored);
   const form = await negotiate(request, resource, server.sim);
-  const shown = await externalView(context, resource);
-  return (stored) => inForm(shown(stored), form, server.sim.now);
+  const toExternal = await externalView(context, resource);
+  return (stored) => inForm(toExternal(stored), form, server.sim.now);
 }
 
 /**

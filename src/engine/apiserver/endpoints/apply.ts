@@ -59,7 +59,9 @@ export async function apply(
   }
 }
 
-/** `live` is in the version of the request. */
+/**
+ * Merges the configuration into `live`, which is the stored object converted to the request's API version.
+ */
 function appliedState(
   context: RequestContext,
   resource: Resource,

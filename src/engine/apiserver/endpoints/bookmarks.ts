@@ -1,4 +1,4 @@
-/** Bookmarks for clients other than the cluster's own components. Source: endpoints/handlers/response.go. */
+/** Formats watch bookmarks for outside clients, such as kubectl. Source: endpoints/handlers/response.go. */
 import { groupVersion } from '../../api/group-version.ts';
 import type { KubeObject } from '../../api/object.ts';
 import { codecFor } from '../decoding/codec-for.ts';
@@ -6,7 +6,10 @@ import type { RequestContext } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
 import { inForm, negotiate } from '../responses.ts';
 
-/** A bookmark is an empty object with a revision. It has the same version and form as the watch's other objects. */
+/**
+ * Returns a function that gives a bookmark the same API version and format as the watch's other objects. A
+ * bookmark is an empty object that only carries a resourceVersion.
+ */
 export async function bookmarkPrinter(
   { server: { sim }, request }: RequestContext,
   resource: Resource,

@@ -37,14 +37,14 @@ export async function createAbsent(
   options: WriteRequestOptions,
 ): Promise<KubeObject | undefined> {
   try {
-    return await createObject(context, resource, object, ownership, options, () => mayCreate(context));
+    return await createObject(context, resource, object, ownership, options, () => authorizeCreate(context));
   } catch (error) {
     if (error instanceof StatusError && error.status.reason === 'AlreadyExists') return undefined;
     throw error;
   }
 }
 
-/** Answers a PUT that failed with a 404; throws the same error if the PUT can't create the object. */
+/** Creates the object for a PUT that failed with a 404. Rethrows `error` if a PUT can't create it. */
 export async function createByPut(
   context: RequestContext,
   resource: Resource,
@@ -64,7 +64,7 @@ export async function createByPut(
 }
 
 /** Throws a 403 unless the user also has the `create` permission. */
-async function mayCreate({ server, user, info }: RequestContext): Promise<void> {
+async function authorizeCreate({ server, user, info }: RequestContext): Promise<void> {
   const attributes = attributesOf(user, { ...info, verb: 'create' });
   const { decision, reason } = await server.decide(attributes);
   if (decision !== 'Allow') throw notAuthorized(attributes, reason);

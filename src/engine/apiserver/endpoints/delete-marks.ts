@@ -1,4 +1,4 @@
-/** How a deletion marks an object. Source: registry/rest/delete.go `BeforeDelete`. */
+/** Marks an object as being deleted. Source: registry/rest/delete.go `BeforeDelete`. */
 
 import { deepCopy, deepEqual, deepFreeze, type KubeObject } from '../../api/object.ts';
 import { EPOCH_SECONDS, micros, parseRfc3339, rfc3339 } from '../../sim/time.ts';
@@ -12,7 +12,7 @@ export function markDeleted(
   server: Server,
   resource: Resource,
   object: KubeObject,
-  { gracePeriodSeconds: asked, propagationPolicy = '' }: DeleteOptions,
+  { gracePeriodSeconds: requestedGrace, propagationPolicy = '' }: DeleteOptions,
 ): KubeObject | undefined {
   const graceful = resource.gracePeriodSeconds !== undefined;
   const finalizers = finalizersFor(resource, object, propagationPolicy);
@@ -25,15 +25,16 @@ export function markDeleted(
   if (deletionTimestamp && !pending) {
     if (deepEqual(finalizers, object.metadata.finalizers ?? [])) return object;
   } else if (deletionTimestamp && pending) {
-    if (asked === undefined || asked >= pending) return object;
-    const [end, now] = [shifted(deletionTimestamp, asked - pending), rfc3339(server.sim.now)];
-    // If the shorter period is over already, one second is left, so that the kubelet still does the deleting.
+    if (requestedGrace === undefined || requestedGrace >= pending) return object;
+    const [end, now] = [addSeconds(deletionTimestamp, requestedGrace - pending), rfc3339(server.sim.now)];
+    // If the shortened grace period has already passed, keep up to 1 second of it. With 0, the Pod would be
+    // removed before its kubelet has stopped it.
     const isPast = end <= now;
     metadata.deletionTimestamp = isPast ? now : end;
-    metadata.deletionGracePeriodSeconds = isPast ? Math.min(asked, 1) : asked;
+    metadata.deletionGracePeriodSeconds = isPast ? Math.min(requestedGrace, 1) : requestedGrace;
   } else {
-    const grace = resource.gracePeriodSeconds?.(object, asked) ?? 0;
-    metadata.deletionTimestamp = shifted(rfc3339(server.sim.now), grace);
+    const grace = resource.gracePeriodSeconds?.(object, requestedGrace) ?? 0;
+    metadata.deletionTimestamp = addSeconds(rfc3339(server.sim.now), grace);
     if (!resource.isHeld) metadata.deletionGracePeriodSeconds = grace;
     if (metadata.generation) metadata.generation++;
     resource.markDeleted?.(draft);
@@ -55,12 +56,12 @@ const policyFinalizers: Readonly<Record<string, string>> = {
  */
 function finalizersFor({ orphansByDefault }: Resource, { metadata }: KubeObject, policy: string): string[] {
   const { finalizers = [], deletionTimestamp } = metadata;
-  const keeper = policyFinalizers[policy];
+  const policyFinalizer = policyFinalizers[policy];
   const mayBeDefault = policy === '' || (policy === 'Orphan' && orphansByDefault && deletionTimestamp);
-  if (mayBeDefault || (keeper && finalizers.includes(keeper))) return [...finalizers];
+  if (mayBeDefault || (policyFinalizer && finalizers.includes(policyFinalizer))) return [...finalizers];
   const others = finalizers.filter((name) => !Object.values(policyFinalizers).includes(name));
-  return keeper ? [...others, keeper] : others;
+  return policyFinalizer ? [...others, policyFinalizer] : others;
 }
 
-const shifted = (time: string, bySeconds: number): string =>
+const addSeconds = (time: string, bySeconds: number): string =>
   rfc3339(micros(((parseRfc3339(time) ?? EPOCH_SECONDS) + bySeconds - EPOCH_SECONDS) * 1_000_000));

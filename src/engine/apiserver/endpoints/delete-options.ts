@@ -14,12 +14,12 @@ import type { Resource } from '../resource.ts';
 /** Reads the options from the body, or from the query if there's no body. Throws a StatusError. */
 export function deleteOptions({ request, codec }: RequestContext): DeleteOptions {
   codec.checkSize(request);
-  return checkedOptions(request, codec.deleteOptions(request) ?? ofQuery(request));
+  return checkedOptions(request, codec.deleteOptions(request) ?? parseQueryOptions(request));
 }
 
-/** Throws a 422 for options that don't go together. */
-export function checkedOptions(request: ApiRequest, given: GivenDeleteOptions): DeleteOptions {
-  const { propagationPolicy: policy, orphanDependents, dryRun = [] } = given;
+/** Validates DeleteOptions, and converts `dryRun` to a boolean. Throws a 422 if they're invalid. */
+export function checkedOptions(request: ApiRequest, options: GivenDeleteOptions): DeleteOptions {
+  const { propagationPolicy: policy, orphanDependents, dryRun = [] } = options;
   const errors = new ErrorList();
   const bothSet = 'orphanDependents and deletionPropagation cannot be both set';
   if (policy !== undefined && orphanDependents !== undefined)
@@ -29,7 +29,7 @@ export function checkedOptions(request: ApiRequest, given: GivenDeleteOptions): 
   const isDryRun = dryRunOf({ ...request, repeatedQuery: { dryRun } }, errors);
   if (errors.causes.length > 0)
     throw invalid({ group: 'meta.k8s.io', kind: 'DeleteOptions' }, '', errors.causes);
-  return { ...given, dryRun: isDryRun };
+  return { ...options, dryRun: isDryRun };
 }
 
 /** Fills in the default propagationPolicy. Source: registry/store.go `shouldOrphanDependents`. */
@@ -39,7 +39,7 @@ export function withPolicy(
   options: DeleteOptions,
 ): DeleteOptions {
   const { propagationPolicy, orphanDependents } = options;
-  // Events expire instead, and the garbage collector doesn't look after them.
+  // Objects with a TTL (Events) get no policy, because the garbage collector ignores them.
   if (ttlSeconds !== undefined) return { ...options, propagationPolicy: '' };
   if (propagationPolicy !== undefined) return options;
   if (orphanDependents !== undefined)
@@ -49,7 +49,7 @@ export function withPolicy(
   return { ...options, propagationPolicy: 'Orphan' };
 }
 
-function ofQuery({ query = {}, repeatedQuery = {} }: ApiRequest): GivenDeleteOptions {
+function parseQueryOptions({ query = {}, repeatedQuery = {} }: ApiRequest): GivenDeleteOptions {
   const grace = integer(query.gracePeriodSeconds);
   return {
     dryRun: repeatedQuery.dryRun ?? (query.dryRun === undefined ? [] : [query.dryRun]),

@@ -1,4 +1,7 @@
-/** DELETE of one object and of a collection. Source: endpoints/handlers/delete.go, registry/rest/delete.go. */
+/**
+ * Handles DELETE requests for one object or a collection.
+ * Source: endpoints/handlers/delete.go, registry/rest/delete.go.
+ */
 import type { KubeObject } from '../../api/object.ts';
 import { conflict } from '../../api/status.ts';
 import { type DeleteOptions, integer } from '../decoding/options.ts';
@@ -34,7 +37,7 @@ export async function deleteOne(context: RequestContext, resource: Resource): Ha
   return { status: 200, body: status };
 }
 
-/** A namespace's preconditions have messages of their own. */
+/** Throws a 409 if a Namespace fails its preconditions. The messages differ from those for other kinds. */
 function checkNamespace(
   resource: Resource,
   { metadata }: KubeObject,
@@ -74,28 +77,28 @@ export async function remove(
   options: DeleteOptions,
 ): Promise<{ deleted: boolean; body: KubeObject }> {
   const { server } = context;
-  const { dryRun, ...given } = options;
+  const { dryRun, ...otherOptions } = options;
   const write = { dryRun };
   // Admission runs before each write, as in the real server. An eviction has already passed admission.
   const askAdmission = async (current: KubeObject, gracePeriodSeconds: number | undefined): Promise<void> => {
     if (context.info.subresource) return;
-    const asked = attributes(context, resource, 'DELETE', undefined, external(resource, current), dryRun);
+    const base = attributes(context, resource, 'DELETE', undefined, external(resource, current), dryRun);
     const grace = resource.gracePeriodSeconds && gracePeriodSeconds !== undefined && { gracePeriodSeconds };
-    const whole = { ...asked, options: { ...given, ...grace } };
-    await server.admission.admit(whole, context);
-    await server.admission.validate(whole, context);
+    const admissionAttributes = { ...base, options: { ...otherOptions, ...grace } };
+    await server.admission.admit(admissionAttributes, context);
+    await server.admission.validate(admissionAttributes, context);
   };
-  let over = false;
+  let canRemove = false;
   const { namespace = '', name = '' } = object.metadata;
   const mark = async (current: KubeObject): Promise<KubeObject> => {
     checkPreconditions(resource, current, options.preconditions);
     const next = markDeleted(server, resource, current, options);
-    over = next === undefined || isOver(resource, next);
+    canRemove = next === undefined || isOver(resource, next);
     if (next && next !== current) await askAdmission(current, next.metadata.deletionGracePeriodSeconds);
     return next ?? current;
   };
   const marked = await context.storage.update(resource, namespace, name, mark, write);
-  if (!over) return { deleted: false, body: marked };
+  if (!canRemove) return { deleted: false, body: marked };
   await askAdmission(marked, marked.metadata.deletionGracePeriodSeconds);
   return { deleted: true, body: await context.storage.delete(resource, marked, write) };
 }

@@ -7,6 +7,9 @@ import type { RequestContext, Server } from '../request/request-context.ts';
 import type { Resource } from '../resource.ts';
 import { metadataInOrder } from '../storage/metadata.ts';
 
+/** Leaves room for a 5-character random suffix in a 63-character name. */
+const NAME_PREFIX_LENGTH_MAX = 58;
+
 export function setNamespace(draft: KubeObject, resource: Resource, namespace: string): void {
   const { metadata } = draft;
   if (!resource.namespaced) delete metadata.namespace;
@@ -33,7 +36,7 @@ export function wipeSystemMetadata({ metadata }: KubeObject): void {
 export function metadataFor(server: Server, metadata: ObjectMeta): ObjectMeta {
   const filled = { ...metadata };
   if (!filled.name && filled.generateName)
-    filled.name = filled.generateName.slice(0, 58) + server.random.suffix();
+    filled.name = filled.generateName.slice(0, NAME_PREFIX_LENGTH_MAX) + server.random.suffix();
   filled.uid ??= server.random.uuid();
   filled.creationTimestamp ??= rfc3339(server.sim.now);
   return metadataInOrder(filled, '');

@@ -36,31 +36,32 @@ export async function list(context: RequestContext, resource: Resource): Handler
   const { server, info, request } = context;
   const form = request.headers?.accept ? await negotiate(request, resource, server.sim) : undefined;
   const query = request.query ?? {};
-  if (hasListOptions(query)) (await listOptions(server)).checkListOptions(query, false);
+  if (hasListOptions(query)) (await loadListOptions(server)).checkListOptions(query, false);
   const selects = query.labelSelector || query.fieldSelector;
   const matches = selects ? await selection(server, resource, query) : everything;
   integer(query.timeoutSeconds);
   // A list with resourceVersion 0 is served from the cache, which doesn't paginate.
   const limit = query.resourceVersion === '0' ? 0 : Math.max(integer(query.limit) ?? 0, 0);
-  const { from, revision } = query.continue ? (await paging(server)).pageStart(query) : {};
+  const { from, revision } = query.continue ? (await loadPaging(server)).pageStart(query) : {};
   const wanted = revisionFrom(query) ?? (await refuseRevision(server, query, 'invalid resource version: '));
   if (wanted > server.storage.revision)
-    throw (await paging(server)).tooLargeRevision(wanted, server.storage.revision);
+    throw (await loadPaging(server)).tooLargeRevision(wanted, server.storage.revision);
   const isExact = (query.resourceVersionMatch || (limit && wanted ? 'Exact' : '')) === 'Exact';
   const at = revision ?? (isExact ? wanted : undefined);
-  if (at) (await paging(server)).checkAge(server, at, at === revision);
+  if (at) (await loadPaging(server)).checkAge(server, at, at === revision);
   const page = await context.storage.list(resource, info.namespace, {
     from,
     limit: selects ? 0 : limit,
     cached: query.resourceVersion === '0',
     revision: at ?? 0,
   });
-  const found = page.objects.filter(matches);
-  const count = selects ? found.length : page.count;
+  const selected = page.objects.filter(matches);
+  // With a selector, storage returned every object, so the limit is applied here.
+  const count = selects ? selected.length : page.count;
   const more = limit > 0 && count > limit;
   const view = await externalView(context, resource);
-  const items = (more ? found.slice(0, limit) : found).map((object) =>
-    resource.goType ? view(object) : listed(view(object)),
+  const items = (more ? selected.slice(0, limit) : selected).map((object) =>
+    resource.goType ? view(object) : withoutTypeMeta(view(object)),
   );
   const resourceVersion = String(at ?? page.revision);
   const body = {
@@ -70,9 +71,9 @@ export async function list(context: RequestContext, resource: Resource): Handler
       ...(resource.goType && { continue: '' }),
       resourceVersion,
       ...(more && {
-        continue: (await paging(server)).continueToken(
+        continue: (await loadPaging(server)).continueToken(
           resourceVersion,
-          found[limit - 1] as KubeObject,
+          selected[limit - 1] as KubeObject,
           resource.namespaced && !info.namespace,
         ),
         // The server doesn't report a remaining count for a list with a selector.
@@ -92,7 +93,7 @@ export async function watch(
   const { server, info, request, user } = context;
   const present = await presenter(context, resource);
   const query = request.query ?? {};
-  if (hasListOptions(query)) (await listOptions(server)).checkListOptions(query, true);
+  if (hasListOptions(query)) (await loadListOptions(server)).checkListOptions(query, true);
   const isTyped = request.typed || !boolean(query.allowWatchBookmarks);
   const printBookmark = isTyped
     ? (object: KubeObject) => object
@@ -158,7 +159,7 @@ function watchStart(query: Query, revision: number): WatchStart {
 }
 
 /** Removes `kind` and `apiVersion`, which the items in a list of built-in objects don't have. */
-function listed({ kind: _, apiVersion: __, ...rest }: KubeObject): KubeObject {
+function withoutTypeMeta({ kind: _, apiVersion: __, ...rest }: KubeObject): KubeObject {
   return Object.freeze(rest) as KubeObject;
 }
 
@@ -183,7 +184,9 @@ export async function selection(
     if (query.fieldSelector) fields = parseFieldSelector(query.fieldSelector);
   } catch (error) {
     if (!(error instanceof SelectorError)) throw error;
-    throw badRequest(error.message || (await paging(server)).fieldSelectorError(query.fieldSelector ?? ''));
+    throw badRequest(
+      error.message || (await loadPaging(server)).fieldSelectorError(query.fieldSelector ?? ''),
+    );
   }
   const { loadFields } = resource;
   const selectable = fields.length > 0 && loadFields ? await server.sim.load(loadFields) : resource;
@@ -193,17 +196,17 @@ export async function selection(
     ...(selectable.fieldNames ?? []),
   ];
   for (const { field } of fields) {
-    if (!supported.includes(field)) throw (await paging(server)).wrongField(selectable, field);
+    if (!supported.includes(field)) throw (await loadPaging(server)).wrongField(selectable, field);
   }
   const needsFields = fields.some(({ field }) => !field.startsWith('metadata.'));
   return (object) => {
     if (name !== '' && object.metadata.name !== name) return false;
     if (labels && !labels.matches(object.metadata.labels)) return false;
     if (fields.length === 0) return true;
-    const own = needsFields ? selectable.fields?.(external(resource, object)) : undefined;
+    const fieldValues = needsFields ? selectable.fields?.(external(resource, object)) : undefined;
     return fields.every(({ field, operator, value }) => {
       const key = metadataFields[field as keyof typeof metadataFields];
-      const actual = key ? object.metadata[key] : own?.[field];
+      const actual = key ? object.metadata[key] : fieldValues?.[field];
       return ((actual ?? '') === value) === (operator === '=');
     });
   };
@@ -213,10 +216,10 @@ export async function selection(
 const hasListOptions = (query: Query): boolean =>
   (query.resourceVersionMatch ?? query.sendInitialEvents ?? query.continue) !== undefined;
 
-const listOptions = ({ sim }: Server): Promise<typeof import('../decoding/list-options.ts')> =>
+const loadListOptions = ({ sim }: Server): Promise<typeof import('../decoding/list-options.ts')> =>
   sim.load(() => import('../decoding/list-options.ts'));
 
-const paging = ({ sim }: Server): Promise<typeof import('./paging.ts')> =>
+const loadPaging = ({ sim }: Server): Promise<typeof import('./paging.ts')> =>
   sim.load(() => import('./paging.ts'));
 
 /** Parses the query's resourceVersion. Returns 0 if it's missing, and undefined if it isn't a number. */
@@ -224,5 +227,5 @@ const revisionFrom = ({ resourceVersion = '' }: Query): number | undefined =>
   /^\d{0,19}$/.test(resourceVersion) ? Number(resourceVersion) : undefined;
 
 async function refuseRevision(server: Server, { resourceVersion = '' }: Query, prefix = ''): Promise<never> {
-  throw (await paging(server)).wrongRevision(resourceVersion, prefix);
+  throw (await loadPaging(server)).wrongRevision(resourceVersion, prefix);
 }

@@ -7,7 +7,10 @@ import { deepEqual, type KubeObject, type OwnerReference } from '../../api/objec
 import { type ManagedFields, Ownership, takeManagedFields } from '../managed-fields/ownership.ts';
 import { managedFieldsError } from '../managed-fields/tracking.ts';
 
-/** `ownership` is only passed after mutating admission, which may have changed the managedFields. */
+/**
+ * Drops duplicate ownerReferences, and returns the field ownership to store. Only pass `ownership` after
+ * mutating admission, which may have changed the managedFields.
+ */
 export function checkLists(
   draft: KubeObject,
   ownership: Ownership | undefined,
@@ -20,14 +23,14 @@ export function checkLists(
 
 /** Drops owner references that are there twice, with a warning. */
 function dedupOwnerReferences({ metadata }: KubeObject, warnings: string[], when: string): void {
-  const kept: OwnerReference[] = [];
+  const unique: OwnerReference[] = [];
   const duplicates: string[] = [];
   for (const reference of metadata.ownerReferences ?? []) {
-    if (kept.some((other) => deepEqual(other, reference))) duplicates.push(reference.uid);
-    else kept.push(reference);
+    if (unique.some((other) => deepEqual(other, reference))) duplicates.push(reference.uid);
+    else unique.push(reference);
   }
   if (duplicates.length === 0) return;
-  metadata.ownerReferences = kept;
+  metadata.ownerReferences = unique;
   warnings.push(
     `.metadata.ownerReferences contains duplicate entries${when}; API server dedups owner references in 1.20+, and may reject such requests as early as 1.24; please fix your requests; duplicate UID(s) observed: ${duplicates.join(', ')}`,
   );

@@ -29,14 +29,17 @@ export const tooLargeRevision = (asked: number, current: number): StatusError =>
 
 const TOKEN_VERSION = 'meta.k8s.io/v1';
 
-/** Where the next page starts, as JSON in base64url. Source: k8s.io/apiserver/pkg/storage/continue.go. */
+/** Encodes the next page's start as base64url JSON. Source: k8s.io/apiserver/pkg/storage/continue.go. */
 export function continueToken(revision: string, last: KubeObject, everyNamespace: boolean): string {
   const { namespace = '', name = '' } = last.metadata;
   const start = `${everyNamespace ? `${namespace}/` : ''}${name}\0`;
   return base64Url(utf8(JSON.stringify({ v: TOKEN_VERSION, rv: Number(revision), start })));
 }
 
-/** Throws a 400. A token with a negative revision continues in the newest state. */
+/**
+ * Decodes a continue token into the next page's first key and revision, or throws a 400. A negative revision
+ * in the token means the latest state, so no revision is returned.
+ */
 export function pageStart(query: Readonly<Record<string, string>>): { from?: string; revision?: number } {
   const { v = '', rv = 0, start = '' } = readToken(query.continue ?? '');
   if (v !== TOKEN_VERSION) throw wrongToken(`server does not recognize this encoded version ${v}`);
@@ -52,7 +55,10 @@ export function pageStart(query: Readonly<Record<string, string>>): { from?: str
 /** Every five minutes, a real server compacts etcd up to the revision of five minutes before. */
 const COMPACTION_PERIOD = seconds(300);
 
-/** Checks a list that reads a past revision. Throws a 410 for a page that's compacted, and notes one that would be. */
+/**
+ * Checks a list request for a past revision. Throws a 410 if a continue token's revision is compacted. Adds a
+ * "not simulated" note if a real server might have compacted the revision by now.
+ */
 export function checkAge({ sim, trace, storage }: Server, revision: number, isContinued: boolean): void {
   if (isContinued && revision < storage.compactedRevision)
     throw new StatusError(
@@ -74,8 +80,8 @@ const wrongToken = (why: string): StatusError =>
   badRequest(`invalid continue token: continue key is not valid: ${why}`);
 
 function readToken(text: string): { readonly v?: string; readonly rv?: number; readonly start?: string } {
-  const odd = /[^\w-]/.exec(text)?.index ?? (text.length % 4 === 1 ? text.length - 1 : undefined);
-  if (odd !== undefined) throw wrongToken(`illegal base64 data at input byte ${odd}`);
+  const invalidIndex = /[^\w-]/.exec(text)?.index ?? (text.length % 4 === 1 ? text.length - 1 : undefined);
+  if (invalidIndex !== undefined) throw wrongToken(`illegal base64 data at input byte ${invalidIndex}`);
   let token: unknown;
   try {
     token = parseJson(textOrBytes(fromBase64(text))) ?? {};

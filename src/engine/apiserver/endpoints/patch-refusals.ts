@@ -1,11 +1,14 @@
-/** Patches that the server can't use. Source: k8s.io/apiserver/pkg/endpoints/handlers/patch.go. */
+/** The errors for unusable patches. Source: k8s.io/apiserver/pkg/endpoints/handlers/patch.go. */
 import type { PatchType } from '../../api/client/client.ts';
 import type { PatchError } from '../../api/patch/patch-error.ts';
 import { badRequest, StatusError } from '../../api/status.ts';
 
-/** The 415 for a patch type. Pass `known` for a strategic merge patch of a custom resource. */
-export function unsupportedType(known?: PatchType): StatusError {
-  if (!known) return new StatusError(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {});
+/**
+ * The 415 for an unsupported patch type. Pass `knownType` if the type exists but the resource doesn't accept
+ * it, as with a strategic merge patch of a custom resource.
+ */
+export function unsupportedType(knownType?: PatchType): StatusError {
+  if (!knownType) return new StatusError(415, 'UnsupportedMediaType', '415: Unsupported Media Type', {});
   const accepted = 'application/json-patch+json, application/merge-patch+json, application/apply-patch+yaml';
   const message = `the body of the request was in an unknown format - accepted media types include: ${accepted}`;
   return new StatusError(415, 'UnsupportedMediaType', message);

@@ -47,8 +47,8 @@ export async function patch(
     throw error;
   }
   const warnings = [...context.warnings];
-  const apply = await applierOf(type, context, resource);
-  const show = await shownToPatch(context, resource, body);
+  const apply = await loadPatchApplier(type, context, resource);
+  const show = await loadPatchView(context, resource, body);
   return write(context, resource, subresource?.update ?? resource, options, (current, ownership) => {
     const patched = apply(show(current, ownership), body);
     const draft = codec.patched(patched, { type, body }, resource, options, (texts) =>
@@ -66,7 +66,7 @@ export async function patch(
 }
 
 /** Returns a function that prepares a stored object for patching, by adding its managedFields if needed. */
-async function shownToPatch(
+async function loadPatchView(
   { request, server }: RequestContext,
   resource: Resource,
   body: unknown,
@@ -97,7 +97,7 @@ type Apply = (object: KubeObject, body: unknown) => unknown;
  * Returns the function that applies this type of patch. The code for JSON patches and merge patches loads on
  * demand.
  */
-async function applierOf(
+async function loadPatchApplier(
   type: PatchType,
   { server: { sim }, request, info }: RequestContext,
   { group, kind, version }: Resource,

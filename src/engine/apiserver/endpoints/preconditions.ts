@@ -1,4 +1,7 @@
-/** The uid and the resourceVersion that a write names. Source: k8s.io/apiserver/pkg/storage/interfaces.go `Preconditions`. */
+/**
+ * The error for a write whose uid or resourceVersion precondition fails.
+ * Source: k8s.io/apiserver/pkg/storage/interfaces.go `Preconditions`.
+ */
 import { conflict, type StatusError } from '../../api/status.ts';
 import { storageKey } from '../storage/storage.ts';
 import type { StoredResource } from '../storage/stored-resource.ts';

@@ -1,4 +1,4 @@
-/** PUT. Source: k8s.io/apiserver/pkg/endpoints/handlers/update.go. */
+/** Handles PUT requests. Source: k8s.io/apiserver/pkg/endpoints/handlers/update.go. */
 import { jsonIfValid } from '../../api/encoding/json-if-valid.ts';
 import { deepFreeze } from '../../api/object.ts';
 import { StatusError } from '../../api/status.ts';

@@ -1,5 +1,5 @@
 /**
- * Handles a POST of a review, which is answered but never stored.
+ * Handles a POST of a review, such as a TokenReview, which is answered but never stored.
  * Source: pkg/registry/authorization, pkg/registry/authentication.
  */
 import { deepFreeze, type KubeObject } from '../../api/object.ts';
@@ -17,8 +17,8 @@ export async function review(
   draft: KubeObject,
   dryRun: boolean,
 ): HandlerResponse {
-  const asked = attributes(context, resource, 'CREATE', deepFreeze(draft), undefined, dryRun);
-  const object = deepFreeze(await admit(context, asked, resource));
+  const admissionAttributes = attributes(context, resource, 'CREATE', deepFreeze(draft), undefined, dryRun);
+  const object = deepFreeze(await admit(context, admissionAttributes, resource));
   const { loadValidation } = resource;
   const { validate } = loadValidation
     ? await context.server.sim.load(() => loadValidation(object))
@@ -28,6 +28,6 @@ export async function review(
   context.emit('object.validated', { causes });
   // The real server's message has no kind here either.
   if (causes.length > 0) throw invalid({ group: resource.group, kind: '' }, '', causes);
-  await context.server.admission.validate({ ...asked, object }, context);
+  await context.server.admission.validate({ ...admissionAttributes, object }, context);
   return { status: 201, body: context.codec.finished(await answer(context, object), resource) };
 }

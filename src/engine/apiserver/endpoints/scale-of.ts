@@ -7,15 +7,15 @@ export const scaleKind = { group: 'autoscaling', version: 'v1', kind: 'Scale' };
 
 /** Reads and writes the replica counts of one kind of object. */
 export interface Scaling {
-  /** Where the desired number is, such as `.spec.replicas`. */
+  /** The path of the desired replica count, such as `.spec.replicas`. */
   readonly replicasPath: string;
   read(object: DeepReadonly<KubeObject>): {
     readonly replicas: number;
     readonly current: number;
-    /** Which Pods are counted, as text. */
+    /** The label selector for the Pods that count as replicas, such as `app=web`. */
     readonly selector: string;
   };
-  /** Whether the object has no desired number, as a custom resource may. */
+  /** Whether the desired replica count is missing, which can happen in a custom resource. */
   isUnset?(object: DeepReadonly<KubeObject>): boolean;
   write(draft: KubeObject, replicas: number): void;
 }

@@ -38,7 +38,9 @@ function scaleView(resource: Resource, scaling: Scaling, current: KubeObject, ow
   };
 }
 
-/** The ownership after a PUT or a patch. A Scale omits `replicas: 0`, so nobody owns a count of 0. */
+/**
+ * Computes field ownership after a PUT or patch. A Scale omits `replicas: 0`, so nobody owns a count of 0.
+ */
 export function ownersAfter(
   context: RequestContext,
   resource: Resource,

@@ -41,7 +41,7 @@ export async function answerScale(
   }
   if (info.verb === 'create') throw methodNotAllowed();
   const [next, options] =
-    info.verb === 'update' ? given(context, resource) : await patched(context, resource, scaling);
+    info.verb === 'update' ? preparePut(context, resource) : await preparePatch(context, resource, scaling);
   // Clear the Accept header so that `write` returns the plain object instead of a Table.
   const plain = { ...context, request: { ...request, headers: { ...request.headers, accept: '' } } };
   const { body } = await write(plain, resource, resource, options, (current, before) => {
@@ -63,7 +63,7 @@ export async function answerScale(
 
 type Options = ReturnType<typeof writeOptions>;
 
-function given(context: RequestContext, resource: Resource): [NextScale, Options] {
+function preparePut(context: RequestContext, resource: Resource): [NextScale, Options] {
   const { codec, request, warnings } = context;
   const read = () => writeOptions(request, 'UpdateOptions');
   const { draft, options } = codec.decode(request, scaleKind, read, warnings);
@@ -75,7 +75,7 @@ function given(context: RequestContext, resource: Resource): [NextScale, Options
 }
 
 /** Prepares a patch of a Scale. A Scale has no lists, so strategic merge works like a merge patch. */
-async function patched(
+async function preparePatch(
   context: RequestContext,
   resource: Resource,
   scaling: Scaling,
@@ -93,7 +93,7 @@ async function patched(
   const codec = await patchCodecFor(request, context.server.sim);
   const body = codec.patchBody(request, type);
   const next: NextScale = (current) => {
-    const changed = changedBy(body, isJson, scaleOf(current, scaling));
+    const changed = applyPatch(body, isJson, scaleOf(current, scaling));
     const draft = codec.patched(changed, { type, body }, scaleKind, options, (texts) =>
       warnings.push(...texts),
     );
@@ -102,7 +102,7 @@ async function patched(
   return [next, options];
 }
 
-function changedBy(body: unknown, isJson: boolean, scale: Scale): unknown {
+function applyPatch(body: unknown, isJson: boolean, scale: Scale): unknown {
   try {
     return isJson ? applyJsonPatch(scale, body as PatchOperation[]) : applyMergePatch(scale, body);
   } catch (error) {
@@ -110,7 +110,7 @@ function changedBy(body: unknown, isJson: boolean, scale: Scale): unknown {
   }
 }
 
-/** Throws a 422. */
+/** Throws a 422 if the Scale has invalid metadata or a negative replica count. */
 function validate({ metadata, spec }: DeepReadonly<Scale>): void {
   const errors = new ErrorList();
   validateMetadata(metadata, undefined, errors);
@@ -125,7 +125,7 @@ function checkUid(resource: Resource, name: string, uid: string | undefined, { m
   throw conflict({ ...resource, resource: `${resource.resource}/scale` }, name, why);
 }
 
-/** Source: pkg/printers/internalversion/printers.go `printScale`. */
+/** How a Scale appears in a Table. Source: pkg/printers/internalversion/printers.go `printScale`. */
 const scaleTable: Pick<Resource, 'columns' | 'cells'> = {
   columns: [
     { name: 'Name', type: 'string' },

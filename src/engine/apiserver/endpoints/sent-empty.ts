@@ -5,7 +5,10 @@ import type { ReasonCause } from '../../api/status.ts';
 
 const NULL_VALUE = /^(Invalid|Unsupported) value: null/;
 
-/** Pass the original object as `sent` if it isn't the request's body. */
+/**
+ * Replaces `null` in validation errors with the `[]` or `{}` that the client sent. `sent` is the object
+ * before decoding, and defaults to the request's body.
+ */
 export function withSentEmpties(
   causes: readonly ReasonCause[],
   { body, bodyText = '' }: ApiRequest,

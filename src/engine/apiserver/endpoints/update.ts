@@ -47,7 +47,7 @@ export async function write(
   const decodingWarnings = [...context.warnings];
   await server.sim.spend(OBJECT_MICROS);
   let latest: { readonly state: NextState; readonly current: KubeObject } | undefined;
-  let ended: { readonly stored: KubeObject; readonly object: KubeObject } | undefined;
+  let pendingRemoval: { readonly stored: KubeObject; readonly object: KubeObject } | undefined;
   const updated = await context.storage.update(
     resource,
     info.namespace,
@@ -59,8 +59,8 @@ export async function write(
       const state = next(current, before);
       const { object: after, given } = state;
       latest = { state, current };
-      const asked = attributes(context, resource, 'UPDATE', after, current, dryRun);
-      const draft = await admit(context, asked, resource);
+      const admissionAttributes = attributes(context, resource, 'UPDATE', after, current, dryRun);
+      const draft = await admit(context, admissionAttributes, resource);
       const owned =
         state.ownership ??
         Ownership.after(before, writeOf(context, resource, { before: current, after, given }));
@@ -95,13 +95,13 @@ export async function write(
       if (warnings && (resource.goType || !generation || generation !== current.metadata.generation))
         context.warnings.push(...(await server.sim.complete(() => warnings(object, old))));
       strategy.checkValid?.(context, object, old);
-      await server.admission.validate({ ...asked, object }, context);
-      const whole = context.codec.finished(object, resource);
-      if (!dryRun) await checkStoredSize(context, whole);
-      const result = resource.storedAs ? resource.storedAs.toStorage(whole) : whole;
+      await server.admission.validate({ ...admissionAttributes, object }, context);
+      const finalObject = context.codec.finished(object, resource);
+      if (!dryRun) await checkStoredSize(context, finalObject);
+      const result = resource.storedAs ? resource.storedAs.toStorage(finalObject) : finalObject;
       storage.setOwnership(result, ownership);
       if (!isOver(resource, object)) return result;
-      ended = { stored, object: result };
+      pendingRemoval = { stored, object: result };
       return stored;
     },
     {
@@ -110,7 +110,7 @@ export async function write(
       changesOwners: async (changed, current) => {
         const { state, current: seen } = latest as NonNullable<typeof latest>;
         const isPlain = !state.ownership && state.given === undefined && deepEqual(state.object, seen);
-        if (ended) return false;
+        if (pendingRemoval) return false;
         // A real server leaves some defaults out of a new Job or PersistentVolumeClaim.
         // The first update adds those defaults, so it counts as a change.
         const lacksDefaults = !request.typed && !deepEqual(resource.asCreated?.(current) ?? current, current);
@@ -122,13 +122,14 @@ export async function write(
     },
   );
   // Removing the last finalizer from an object that's being deleted completes the deletion.
-  const over = ended as { stored: KubeObject; object: KubeObject } | undefined;
-  if (over) await context.storage.delete(resource, over.stored, { dryRun });
-  return { status: 200, body: present(over?.object ?? updated) };
+  const removal = pendingRemoval as { stored: KubeObject; object: KubeObject } | undefined;
+  if (removal) await context.storage.delete(resource, removal.stored, { dryRun });
+  return { status: 200, body: present(removal?.object ?? updated) };
 }
 
 /**
- * `validateMetadataUpdate` runs twice on purpose: a real server reports its errors twice for most kinds.
+ * Validates the metadata of an update. `validateMetadataUpdate` runs twice on purpose, because a real server
+ * reports its errors twice for most kinds.
  * Source: registry/rest/update.go `validateCommonFields`.
  */
 function validateCommonFields(metadata: ObjectMeta, old: ObjectMeta, resource: Resource): ErrorList {

@@ -4,7 +4,10 @@ import { conflict, invalid, StatusError } from '../../api/status.ts';
 import type { Resource, UpdateStrategy } from '../resource.ts';
 import { OUTDATED } from '../storage/storage.ts';
 
-/** Optimistic concurrency: a resourceVersion in the new state must be that of the old one. */
+/**
+ * Enforces optimistic concurrency: throws a 409 if an update's resourceVersion isn't the stored one. A
+ * missing resourceVersion is filled in, if the resource allows unconditional updates.
+ */
 export function checkVersion(
   resource: Resource,
   strategy: UpdateStrategy,

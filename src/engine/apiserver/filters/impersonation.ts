@@ -19,10 +19,10 @@ import { unescaped } from '../request/request-info.ts';
 const GROUP = 'authentication.k8s.io';
 const NODE_NAME = 'authentication.kubernetes.io/node-name';
 /** With this many groups or extras, first check for the permission to impersonate all of them. */
-const MANY = 4;
+const WILDCARD_CHECK_THRESHOLD = 4;
 
 interface Mode {
-  /** Empty for legacy impersonation, which uses the plain `impersonate` verb. */
+  /** The mode's name in verbs such as `impersonate:user-info`. Empty for the legacy `impersonate` verb. */
   readonly name: string;
   applies(wanted: UserInfo, requestor: UserInfo): boolean;
 }
@@ -49,26 +49,30 @@ export function impersonation(context: RequestContext): void {
   const wanted = wantedUser(context.request);
   if (!wanted) return;
   const { user: requestor, server } = context;
-  const lastOf = server.impersonationModes;
-  const last = modes.find(({ name }) => name === lastOf.get(requestor.name));
+  const lastModeByUser = server.impersonationModes;
+  const last = modes.find(({ name }) => name === lastModeByUser.get(requestor.name));
   let refusal: StatusError | undefined;
   for (const mode of last ? [last, ...modes.filter((mode) => mode !== last)] : modes) {
     if (!mode.applies(wanted, requestor)) continue;
     try {
-      context.user = impersonated(mode, wanted, context);
+      context.user = authorizeImpersonation(mode, wanted, context);
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;
       refusal ??= error;
       continue;
     }
-    lastOf.set(requestor.name, mode.name);
+    lastModeByUser.set(requestor.name, mode.name);
     context.impersonator = requestor;
     return;
   }
   throw refusal as StatusError;
 }
 
-function impersonated(mode: Mode, wanted: UserInfo, { user, info, server }: RequestContext): UserInfo {
+function authorizeImpersonation(
+  mode: Mode,
+  wanted: UserInfo,
+  { user, info, server }: RequestContext,
+): UserInfo {
   const attributes = attributesOf(requestorAs(mode, user), info);
   const check = (asked: AuthorizerAttributes): void => {
     const { decision, reason } = server.authorize(asked);
@@ -112,7 +116,7 @@ function checkGroups(
     throw notAuthorized(ask(''), 'impersonating the empty string group is not allowed');
   if (mode.name && groups.includes('system:masters'))
     throw notAuthorized(ask('system:masters'), 'impersonating the system:masters group is not allowed');
-  if (mode.name && groups.length >= MANY && passes(check, ask('*'))) return;
+  if (mode.name && groups.length >= WILDCARD_CHECK_THRESHOLD && passes(check, ask('*'))) return;
   for (const group of groups) check(ask(group));
 }
 
@@ -127,7 +131,8 @@ function checkExtra(
   );
   const error = mode.name ? extraError(extra) : undefined;
   if (error) throw notAuthorized(ask('', ''), `impersonating ${error}`);
-  const many = Object.keys(extra).length >= MANY || entries.length >= MANY;
+  const many =
+    Object.keys(extra).length >= WILDCARD_CHECK_THRESHOLD || entries.length >= WILDCARD_CHECK_THRESHOLD;
   if (mode.name && many && passes(check, ask('*', '*'))) return;
   for (const [key, value] of entries) check(ask(key, value));
 }

@@ -9,18 +9,18 @@ export function warningHeaders(warnings: readonly string[]): string[] {
   const texts = [...new Set(warnings)].filter((text) => text !== '');
   const length = (text: string): number => [...text].length;
   const fits = texts.reduce((sum, text) => sum + length(text), 0) <= ALL_CHARACTERS_MAX;
-  return (fits ? texts : cut(texts)).map((text) => `299 - "${text.replace(/["\\]/g, '\\$&')}"`);
+  return (fits ? texts : truncate(texts)).map((text) => `299 - "${text.replace(/["\\]/g, '\\$&')}"`);
 }
 
 /** Shortens each warning. Once their total length reaches `ALL_CHARACTERS_MAX`, drops the rest. */
-function cut(texts: readonly string[]): string[] {
-  const kept: string[] = [];
+function truncate(texts: readonly string[]): string[] {
+  const truncated: string[] = [];
   let written = 0;
   for (const text of texts) {
     if (written >= ALL_CHARACTERS_MAX) break;
     const characters = [...text].slice(0, CUT_CHARACTERS);
-    kept.push(characters.join(''));
+    truncated.push(characters.join(''));
     written += characters.length;
   }
-  return kept;
+  return truncated;
 }

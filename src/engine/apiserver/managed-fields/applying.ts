@@ -27,12 +27,15 @@ export interface ApplyRequest extends WrittenResource {
 }
 
 export interface ApplyResult {
-  /** Undefined if nothing of the object changes. */
+  /** The merged object, or undefined if the apply didn't change it. */
   readonly object: unknown;
   readonly managedFields: readonly ManagedFieldsEntry[];
 }
 
-/** Server-side apply. Throws a StatusError: 400, 409 with a cause for each conflict, 500. */
+/**
+ * Performs a server-side apply. Throws a 409 with a cause for each conflict, or a 400 or 500 if the
+ * configuration is invalid.
+ */
 export function applyConfiguration(request: ApplyRequest): ApplyResult {
   const { configuration, live, manager, at } = request;
   const { apiVersion = '', kind: name = '', metadata } = configuration as unknown as KubeObject;
@@ -48,14 +51,15 @@ export function applyConfiguration(request: ApplyRequest): ApplyResult {
     const what = `${metadata?.namespace ?? ''}/${metadata?.name ?? ''}; ${group}/${version}, Kind=${name}`;
     throw new StatusError(500, '', `failed to create typed patch object (${what}): ${error}`);
   }
-  const own = identifierOf({ manager, operation: 'Apply', subresource: request.subresource });
+  const managerId = identifierOf({ manager, operation: 'Apply', subresource: request.subresource });
   const start = beforeFirstApply(kind, request);
-  const { object, managers } = appliedOrRefused(kind, request, start.managers, own);
+  const { object, managers } = applyOrThrow(kind, request, start.managers, managerId);
   const next = new Map(managers);
-  const set = next.get(own)?.set.difference(stripped);
-  if (set?.isEmpty) next.delete(own);
-  else if (set) next.set(own, { ...(next.get(own) as { apiVersion: string; applied: boolean }), set });
-  const times = object === undefined ? start.times : new Map(start.times).set(own, rfc3339(at));
+  const set = next.get(managerId)?.set.difference(stripped);
+  if (set?.isEmpty) next.delete(managerId);
+  else if (set)
+    next.set(managerId, { ...(next.get(managerId) as { apiVersion: string; applied: boolean }), set });
+  const times = object === undefined ? start.times : new Map(start.times).set(managerId, rfc3339(at));
   const result = object ?? live;
   const migrated =
     manager === 'kubectl' && hasLastApplied(result) ? withLastApplied(result, configuration) : undefined;
@@ -81,21 +85,21 @@ function beforeFirstApply(kind: WrittenKind, request: ApplyRequest): Managed {
  * Applies the configuration. Fields from kubectl's last-applied annotation don't count as conflicts.
  * Source: lastappliedmanager.go.
  */
-function appliedOrRefused(
+function applyOrThrow(
   kind: WrittenKind,
   { live, configuration, manager, force }: ApplyRequest,
   managers: Managers,
-  own: string,
+  managerId: string,
 ): { readonly object: unknown; readonly managers: Managers } {
   const object = whole(kind, live);
   try {
-    return applied(kind, object, configuration, managers, own, force);
+    return applied(kind, object, configuration, managers, managerId, force);
   } catch (error) {
     if (!(error instanceof ApplyConflicts)) throw error;
     const allowed = manager === 'kubectl' ? allowedByLastApplied(kind, object) : undefined;
     const conflicts = error.conflicts.filter(({ path }) => !allowed?.has(path));
     if (conflicts.length > 0) throw conflictError(conflicts);
-    return applied(kind, object, configuration, managers, own, true);
+    return applied(kind, object, configuration, managers, managerId, true);
   }
 }
 
@@ -108,17 +112,17 @@ function allowedByLastApplied(kind: WrittenKind, live: unknown): FieldSet | unde
   return fieldsOf(kind.schema, configuration).difference(modified).difference(added).difference(removed);
 }
 
-/** Source: managedfields/internal/conflict.go. */
+/** Builds the 409 that lists an apply's conflicts. Source: managedfields/internal/conflict.go. */
 function conflictError(conflicts: ApplyConflicts['conflicts']): StatusError {
   const causes: ReasonCause[] = conflicts.map(({ manager, path }) => ({
     reason: 'FieldManagerConflict',
-    message: `conflict with ${managerText(manager)}`,
+    message: `conflict with ${formatManager(manager)}`,
     field: pathText(path),
   }));
   const [only, ...others] = causes as [ReasonCause, ...ReasonCause[]];
   const managers = [...new Set(conflicts.map(({ manager }) => manager))].sort();
   const lines = managers.flatMap((manager) => [
-    `conflicts with ${managerText(manager)}:`,
+    `conflicts with ${formatManager(manager)}:`,
     ...conflicts.filter((one) => one.manager === manager).map(({ path }) => `- ${pathText(path)}`),
   ]);
   const message =
@@ -128,7 +132,7 @@ function conflictError(conflicts: ApplyConflicts['conflicts']): StatusError {
   return new StatusError(409, 'Conflict', message, { causes });
 }
 
-function managerText(identifier: string): string {
+function formatManager(identifier: string): string {
   const { manager, operation, apiVersion, subresource } = managerOf(identifier);
   const below = subresource ? ` with subresource ${JSON.stringify(subresource)}` : '';
   return `${JSON.stringify(manager ?? '')}${below}${operation === 'Update' ? ` using ${apiVersion}` : ''}`;

@@ -68,8 +68,8 @@ function scalarError({ kind }: GoType, value: unknown): string | undefined {
   return type === 'object' ? `expected any scalar, got ${goValue(value)}` : undefined;
 }
 
-/** `%v` of a value in structured-merge-diff. */
+/** Formats a value as Go's `%v` prints it in structured-merge-diff's errors. */
 const goValue = (value: unknown): string => `&{${goText(value)}}`;
 
-/** `%#v` of a value in structured-merge-diff. */
+/** Formats a value as Go's `%#v` prints it in structured-merge-diff's errors. */
 const goSource = (value: unknown): string => `&value.valueUnstructured{Value:${goSyntax(value)}}`;

@@ -12,15 +12,15 @@ export interface Comparison {
 
 /** Compares two values. Undefined means absent. Throws an Error if a list item has no usable key. */
 export function compare(schema: Schema, before: unknown, after: unknown): Comparison {
-  const found = { removed: new FieldSet(), modified: new FieldSet(), added: new FieldSet() };
+  const changes = { removed: new FieldSet(), modified: new FieldSet(), added: new FieldSet() };
 
   function compareAt(schema: Schema, before: unknown, after: unknown, path: FieldPath): void {
     if (before === after) return;
     const isWhole = isLeaf(schema, before, after);
     if (!isWhole) (shapeOf(schema) === 'map' ? compareMaps : compareLists)(schema, before, after, path);
-    if (before === undefined) found.added.insert(path);
-    else if (after === undefined) found.removed.insert(path);
-    else if (isWhole && !deepEqual(before, after)) found.modified.insert(path);
+    if (before === undefined) changes.added.insert(path);
+    else if (after === undefined) changes.removed.insert(path);
+    else if (isWhole && !deepEqual(before, after)) changes.modified.insert(path);
   }
 
   function compareMaps(schema: Schema, before: unknown, after: unknown, path: FieldPath): void {
@@ -38,19 +38,19 @@ export function compare(schema: Schema, before: unknown, after: unknown): Compar
       if (old.length <= 1 && now.length <= 1) {
         compareAt(items, old[0], now[0], at);
       } else if (old.length >= 2 && now.length >= 2) {
-        if (!deepEqual(old, now)) found.modified.insert(at);
+        if (!deepEqual(old, now)) changes.modified.insert(at);
       } else if (old.length >= 2) {
         compareAt(items, undefined, now[0], at);
-        found.removed.insert(at);
+        changes.removed.insert(at);
       } else {
         compareAt(items, old[0], undefined, at);
-        found.added.insert(at);
+        changes.added.insert(at);
       }
     }
   }
 
   compareAt(schema, before, after, []);
-  return found;
+  return changes;
 }
 
 export const filtered = (comparison: Comparison, filter: FieldFilter | undefined): Comparison => ({

@@ -7,7 +7,10 @@ import { goQuote } from '../../api/encoding/go-quote.ts';
 
 export type FieldPath = readonly string[];
 
-/** `fieldsV1` of an entry: nested objects by path element; `.` says that a field with members is one itself. */
+/**
+ * The `fieldsV1` of a managedFields entry: nested objects keyed by path element. The key `.` means that the
+ * parent field itself is in the set, and not just its children.
+ */
 export interface FieldsV1 {
   readonly [element: string]: FieldsV1;
 }
@@ -73,32 +76,32 @@ export class FieldSet {
   union(other: FieldSet): FieldSet {
     const set = this.#mapped((node) => node);
     for (const [element, { isMember, children }] of other.#nodes) {
-      const own = set.#node(element);
-      set.#put(element, own.isMember || isMember, own.children.union(children));
+      const existing = set.#node(element);
+      set.#put(element, existing.isMember || isMember, existing.children.union(children));
     }
     return set;
   }
 
   intersection(other: FieldSet): FieldSet {
     return this.#mapped(({ isMember, children }, element) => {
-      const { isMember: also, children: others } = other.#node(element);
-      return { isMember: isMember && also, children: children.intersection(others) };
+      const { isMember: isInOther, children: others } = other.#node(element);
+      return { isMember: isMember && isInOther, children: children.intersection(others) };
     });
   }
 
   /** Removes the other set's members, but keeps the paths under them. */
   difference(other: FieldSet): FieldSet {
     return this.#mapped(({ isMember, children }, element) => {
-      const { isMember: also, children: others } = other.#node(element);
-      return { isMember: isMember && !also, children: children.difference(others) };
+      const { isMember: isInOther, children: others } = other.#node(element);
+      return { isMember: isMember && !isInOther, children: children.difference(others) };
     });
   }
 
   /** Removes the other set's members and all paths under them. */
   recursiveDifference(other: FieldSet): FieldSet {
     return this.#mapped(({ isMember, children }, element) => {
-      const { isMember: also, children: others } = other.#node(element);
-      return also
+      const { isMember: isInOther, children: others } = other.#node(element);
+      return isInOther
         ? { isMember: false, children: empty }
         : { isMember, children: children.recursiveDifference(others) };
     });
@@ -125,10 +128,10 @@ export class FieldSet {
   /** Adds each parent path for which `isNamed` is true as a member. */
   withMembers(isNamed: (path: FieldPath) => boolean, path: FieldPath = []): FieldSet {
     return this.#mapped(({ isMember, children }, element) => {
-      const own = [...path, element];
+      const childPath = [...path, element];
       return {
-        isMember: isMember || (!children.isEmpty && isNamed(own)),
-        children: children.withMembers(isNamed, own),
+        isMember: isMember || (!children.isEmpty && isNamed(childPath)),
+        children: children.withMembers(isNamed, childPath),
       };
     });
   }
@@ -177,7 +180,7 @@ export class FieldSet {
 
 const empty = new FieldSet();
 
-/** `.spec.containers[name="nginx"].image`, as conflicts name a field. */
+/** Formats a path for a conflict message, such as `.spec.containers[name="nginx"].image`. */
 export const pathText = (path: FieldPath): string => path.map(elementText).join('');
 
 export const fieldElement = (name: string): string => `f:${name}`;
@@ -185,7 +188,7 @@ export const keyElement = (key: Readonly<Record<string, unknown>>): string =>
   `k:${JSON.stringify(Object.fromEntries(Object.entries(key).sort(([a], [b]) => compare(a, b))))}`;
 export const valueElement = (value: unknown): string => `v:${JSON.stringify(value)}`;
 
-/** Kinds of path elements in their order: fields, keys, values, indexes. */
+/** The prefix letters of path elements, in sort order: field, key, value, index. */
 const kinds = 'fkvi';
 
 /** Normalizes a path element, so that the order of a key's fields doesn't matter. */

@@ -12,7 +12,7 @@ import {
   shapeOf,
 } from './schema.ts';
 
-/** Every leaf, and every item of a list or a map. */
+/** Returns the paths that a value sets: every leaf, and every item of a list or a map. */
 export function fieldsOf(schema: Schema, value: unknown): FieldSet {
   const set = new FieldSet();
   insertFields(schema, value, [], set);

@@ -32,14 +32,14 @@ export function withLastApplied(object: unknown, configuration: Json): unknown {
   const { metadata = {}, ...rest } = configuration as Json & { metadata?: Json };
   const { [ANNOTATION]: _, ...others } = annotationsOf(configuration);
   const { annotations: __, ...bare } = metadata;
-  const kept = Object.keys(others).length > 0 ? { annotations: others } : {};
-  const value = `${goJson({ ...rest, metadata: { ...bare, ...kept } }, '', true)}\n`;
-  const { [ANNOTATION]: ___, ...own } = annotationsOf(object);
-  const annotations = { ...own, [ANNOTATION]: value };
+  const remaining = Object.keys(others).length > 0 ? { annotations: others } : {};
+  const value = `${goJson({ ...rest, metadata: { ...bare, ...remaining } }, '', true)}\n`;
+  const { [ANNOTATION]: ___, ...liveAnnotations } = annotationsOf(object);
+  const annotations = { ...liveAnnotations, [ANNOTATION]: value };
   const bytes = Object.entries(annotations)
     .flat()
     .reduce((sum, text) => sum + utf8(text).length, 0);
   const live = object as Json & { metadata: Json };
-  const fitting = bytes > ANNOTATIONS_BYTES_MAX ? own : annotations;
+  const fitting = bytes > ANNOTATIONS_BYTES_MAX ? liveAnnotations : annotations;
   return { ...live, metadata: { ...live.metadata, annotations: fitting } };
 }

@@ -1,11 +1,12 @@
 /**
- * metadata.managedFields as sets, and back. Source: k8s.io/apimachinery/pkg/util/managedfields/internal/managedfields.go.
+ * Converts metadata.managedFields to one FieldSet per manager, and back.
+ * Source: k8s.io/apimachinery/pkg/util/managedfields/internal/managedfields.go.
  */
 import type { DeepReadonly, ManagedFieldsEntry, Time } from '../../api/object.ts';
 import { FieldSet, type FieldsV1 } from './field-set.ts';
 import type { Managers, OwnedSet } from './updater.ts';
 
-/** Who owns what, and since when. */
+/** The fields that each manager owns, and the time of each manager's last change. */
 export interface Managed {
   readonly managers: Managers;
   readonly times: ReadonlyMap<string, Time>;
@@ -23,7 +24,7 @@ export function identifierOf({ manager, operation, apiVersion, subresource }: Ma
 
 export const managerOf = (identifier: string): Manager => JSON.parse(identifier) as Manager;
 
-/** Throws an Error that says what is wrong with an entry. */
+/** Parses managedFields entries. Throws an Error if one is invalid. */
 export function decoded(entries: readonly DeepReadonly<ManagedFieldsEntry>[]): Managed {
   const managers = new Map<string, OwnedSet>();
   const times = new Map<string, Time>();
@@ -43,7 +44,7 @@ export function decoded(entries: readonly DeepReadonly<ManagedFieldsEntry>[]): M
   return { managers, times };
 }
 
-/** Sorted by operation, time, manager, version and subresource. */
+/** Builds managedFields entries, sorted by operation, time, manager, version and subresource. */
 export function encoded({ managers, times }: Managed): ManagedFieldsEntry[] {
   const entries = [...managers].map(([identifier, { set, apiVersion }]): ManagedFieldsEntry => {
     const { manager, operation, subresource } = managerOf(identifier);
@@ -71,7 +72,7 @@ function compareLists(a: readonly string[], b: readonly string[]): number {
 /** How many Update managers are kept. Older ones are merged into `ancient-changes`. */
 const UPDATERS_MAX = 10;
 
-/** Source: managedfields/internal/capmanagers.go. */
+/** Merges the oldest Update managers if there are too many. Source: managedfields/internal/capmanagers.go. */
 export function capped({ managers, times }: Managed): Managed {
   const age = (identifier: string): string => times.get(identifier) ?? '';
   const updaters = [...managers]

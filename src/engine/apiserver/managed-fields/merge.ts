@@ -23,10 +23,10 @@ import {
  */
 export function merged(schema: Schema, object: unknown, configuration: unknown): unknown {
   if (isLeaf(schema, object, configuration)) return configuration === undefined ? object : configuration;
-  return (shapeOf(schema) === 'map' ? mergedMaps : mergedLists)(schema, object, configuration);
+  return (shapeOf(schema) === 'map' ? mergeMaps : mergeLists)(schema, object, configuration);
 }
 
-function mergedMaps(schema: Schema, object: unknown, configuration: unknown): unknown {
+function mergeMaps(schema: Schema, object: unknown, configuration: unknown): unknown {
   const out: Record<string, unknown> = {};
   for (const { key, field, left, right } of fieldPairs(schema, object, configuration)) {
     const value = merged(field, left, right);
@@ -35,27 +35,27 @@ function mergedMaps(schema: Schema, object: unknown, configuration: unknown): un
   return isHollow(out) ? undefined : out;
 }
 
-function mergedLists(schema: Schema, object: unknown, configuration: unknown): unknown {
+function mergeLists(schema: Schema, object: unknown, configuration: unknown): unknown {
   const [left, right] = [listOf(object), listOf(configuration)];
   const [leftElements, rightElements] = [left, right].map((list) =>
     list.map((item) => itemElement(schema, item)),
   ) as [string[], string[]];
   // If the object has several items with the same key, none of them is merged with the configuration's.
-  const owned = new Map<string, unknown>();
+  const liveItems = new Map<string, unknown>();
   for (const [index, element] of leftElements.entries())
-    owned.set(element, owned.has(element) ? null : left[index]);
-  const given = new Map(rightElements.map((element, index) => [element, right[index]]));
+    liveItems.set(element, liveItems.has(element) ? null : left[index]);
+  const configItems = new Map(rightElements.map((element, index) => [element, right[index]]));
   const items = itemSchema(schema);
-  const shared = rightElements.filter((element) => owned.has(element));
+  const shared = rightElements.filter((element) => liveItems.has(element));
   const done = new Set<string>();
   const out: unknown[] = [];
   const addMerged = (one: unknown, other: unknown): void => {
     const value = merged(items, one, other);
     if (value !== undefined) out.push(value);
   };
-  const addGiven = (element: string): void => {
+  const addConfigItem = (element: string): void => {
     done.add(element);
-    addMerged(owned.get(element), given.get(element));
+    addMerged(liveItems.get(element), configItems.get(element));
     if (shared[0] === element) shared.shift();
   };
   let [l, r] = [0, 0];
@@ -63,39 +63,39 @@ function mergedLists(schema: Schema, object: unknown, configuration: unknown): u
     const element = leftElements[l];
     if (element !== undefined && r < right.length) {
       if (element === rightElements[r]) {
-        addGiven(element);
+        addConfigItem(element);
         l++;
         r++;
         continue;
       }
       // Both lists have this item, but the configuration puts another shared item first.
-      if (given.has(element) && shared[0] !== undefined && shared[0] !== element) {
+      if (configItems.has(element) && shared[0] !== undefined && shared[0] !== element) {
         l++;
         continue;
       }
     }
     if (element !== undefined) {
-      if (!given.has(element)) {
+      if (!configItems.has(element)) {
         addMerged(left[l++], undefined);
         continue;
       }
       if (done.has(element)) l++;
     }
-    if (r < right.length) addGiven(rightElements[r++] as string);
+    if (r < right.length) addConfigItem(rightElements[r++] as string);
   }
   return out.length > 0 ? out : undefined;
 }
 
-/** The value without the fields and items of a set; null if nothing is left. */
-export function without(schema: Schema, value: unknown, gone: FieldSet): unknown {
+/** Returns the value without the fields and items in `toRemove`, or null if nothing is left. */
+export function without(schema: Schema, value: unknown, toRemove: FieldSet): unknown {
   const shape = shapeOf(schema, value);
   if (shape === 'scalar') return value;
   if (schema.atomic || isHollow(value)) return null;
   if (shape === 'list') {
     const items = listOf(value).flatMap((item) => {
       const element = itemElement(schema, item);
-      if (gone.has([element])) return [];
-      const below = gone.below(element);
+      if (toRemove.has([element])) return [];
+      const below = toRemove.below(element);
       return [below.isEmpty ? item : without(itemSchema(schema), item, below)];
     });
     return items.length > 0 ? items : null;
@@ -103,8 +103,8 @@ export function without(schema: Schema, value: unknown, gone: FieldSet): unknown
   const out: Record<string, unknown> = {};
   for (const [key, item] of entriesOf(value)) {
     const element = fieldElement(key);
-    if (gone.has([element])) continue;
-    const below = gone.below(element);
+    if (toRemove.has([element])) continue;
+    const below = toRemove.below(element);
     const field = fieldSchema(schema, key);
     setOwn(out, key, below.isEmpty || !field ? item : without(field, item, below));
   }

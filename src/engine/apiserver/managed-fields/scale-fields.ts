@@ -1,5 +1,5 @@
 /**
- * Who owns the number of replicas, as an object shows it and as its Scale does.
+ * Translates ownership of the replica count between an object's managedFields and those of its Scale.
  * Source: k8s.io/apimachinery/pkg/util/managedfields/scalehandler.go.
  */
 import type { ManagedFieldsEntry } from '../../api/object.ts';
@@ -8,22 +8,22 @@ import { decoded, encoded, identifierOf, managerOf } from './managers.ts';
 import type { Entries } from './tracking.ts';
 import type { OwnedSet } from './updater.ts';
 
-/** Where a version of a kind has its number of replicas. */
+/** The path of the replica count in one API version of a kind. */
 export interface ReplicasField {
   readonly apiVersion: string;
   readonly replicasPath: string;
 }
 
-const ofScale: ReplicasField = { apiVersion: 'autoscaling/v1', replicasPath: '.spec.replicas' };
+const scaleReplicas: ReplicasField = { apiVersion: 'autoscaling/v1', replicasPath: '.spec.replicas' };
 
 /** The managedFields of an object's Scale. */
 export const scaleFields = (entries: Entries, parent: ReplicasField): ManagedFieldsEntry[] =>
-  encoded({ managers: replicasOwners(entries, parent, ofScale), times: new Map() });
+  encoded({ managers: replicasOwners(entries, parent, scaleReplicas), times: new Map() });
 
 /** The object's managedFields after a write to its Scale, which decides who owns the number of replicas. */
 export function parentFields(entries: Entries, scale: Entries, parent: ReplicasField): ManagedFieldsEntry[] {
   const before = decoded(entries);
-  const managers = replicasOwners(scale, ofScale, parent);
+  const managers = replicasOwners(scale, scaleReplicas, parent);
   const replicas = setOf(parent);
   for (const [identifier, owned] of before.managers) {
     const set = managers.has(identifier) ? owned.set.union(replicas) : owned.set.difference(replicas);
@@ -33,7 +33,9 @@ export function parentFields(entries: Entries, scale: Entries, parent: ReplicasF
   return encoded({ managers, times: before.times });
 }
 
-/** The managers that own the field `from`, as owners of the field `to` and nothing else. */
+/**
+ * Finds the managers that own the field `from`, and returns entries in which they own only the field `to`.
+ */
 function replicasOwners(entries: Entries, from: ReplicasField, to: ReplicasField): Map<string, OwnedSet> {
   const { apiVersion } = to;
   const owners = new Map<string, OwnedSet>();

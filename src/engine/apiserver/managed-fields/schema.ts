@@ -12,18 +12,20 @@ export type Json = Readonly<Record<string, unknown>>;
 
 export interface Schema {
   readonly type: GoType;
-  /** Set, changed and owned as one value. */
+  /** Whether the value is replaced and owned as a whole, instead of field by field. */
   readonly atomic: boolean;
   /** The key fields of a non-atomic list's items. It's empty if the list is a set of scalars. */
   readonly keys: readonly string[];
 }
 
-/** A value's structure. */
 export type Shape = 'map' | 'list' | 'scalar';
 
 export const schemaOf = (type: GoType): Schema => ({ type, atomic: isAtomic(type), keys: [] });
 
-/** A part of a custom resource that has no schema. Each key of an object is a field, and anything else is one value. */
+/**
+ * The type for a part of a custom resource that has no schema. Objects are tracked key by key, and other
+ * values as a whole.
+ */
 export const deduced: GoType = {
   kind: 'map',
   name: 'map[string]any',
@@ -35,7 +37,7 @@ export const deduced: GoType = {
 const isNoMap = (value: unknown): boolean =>
   value !== undefined && (typeof value !== 'object' || value === null || Array.isArray(value));
 
-/** The values only matter where there's no schema. */
+/** Classifies a schema as map, list or scalar. For the schemaless `deduced` type, the values decide. */
 export function shapeOf({ type }: Schema, value?: unknown, other?: unknown): Shape {
   if (type === deduced && (isNoMap(value) || isNoMap(other))) return 'scalar';
   if (type.kind === 'struct' || type.kind === 'map') return 'map';
@@ -47,7 +49,7 @@ export function fieldSchema({ type }: Schema, name: string): Schema | undefined 
   if (type.kind === 'map') return schemaOf(type.value);
   if (type.kind !== 'struct') return undefined;
   const field = type.fields.get(name);
-  return field ? ofField(field) : type.others && schemaOf(type.others);
+  return field ? schemaOfField(field) : type.others && schemaOf(type.others);
 }
 
 /** Whether the name is a struct's field, as opposed to a map's key. */
@@ -56,7 +58,7 @@ export const isDeclared = ({ type }: Schema, name: string): boolean =>
 
 export const itemSchema = ({ type }: Schema): Schema => schemaOf(type.kind === 'list' ? type.item : type);
 
-/** The schema of what a path names, or undefined where there is no such thing. */
+/** Returns the schema at a path, or undefined if the path doesn't exist or leads into an atomic value. */
 export function schemaAt(schema: Schema, path: FieldPath): Schema | undefined {
   let at: Schema | undefined = schema;
   for (const element of path) {
@@ -67,7 +69,7 @@ export function schemaAt(schema: Schema, path: FieldPath): Schema | undefined {
   return at;
 }
 
-function ofField({ type, atomic, listMapKeys, mergeKey }: GoField): Schema {
+function schemaOfField({ type, atomic, listMapKeys, mergeKey }: GoField): Schema {
   const patchKeys = mergeKey === undefined ? undefined : mergeKey === '' ? [] : [mergeKey];
   const keys = listMapKeys ?? patchKeys;
   return {
@@ -77,7 +79,7 @@ function ofField({ type, atomic, listMapKeys, mergeKey }: GoField): Schema {
   };
 }
 
-/** Lists and untyped values are atomic by default. */
+/** Whether a type is atomic by default. Lists and untyped values are. */
 const isAtomic = (type: GoType): boolean =>
   type.kind === 'struct' ? type.atomic : type.kind === 'list' || type.kind === 'any';
 
@@ -99,7 +101,7 @@ export function itemElement(schema: Schema, item: unknown): string {
   const key: Record<string, unknown> = {};
   for (const name of keys) {
     const value =
-      (item as Json)[name] ?? (type.kind === 'struct' ? initialOf(type.fields.get(name)) : undefined);
+      (item as Json)[name] ?? (type.kind === 'struct' ? defaultOf(type.fields.get(name)) : undefined);
     if (value !== undefined) key[name] = value;
   }
   if (Object.keys(key).length > 0) return keyElement(key);
@@ -110,7 +112,7 @@ export function itemElement(schema: Schema, item: unknown): string {
 }
 
 /** A field's declared default, or its zero value if Go always prints the field. */
-function initialOf(field: GoField | undefined): unknown {
+function defaultOf(field: GoField | undefined): unknown {
   if (!field) return undefined;
   return field.initial ?? (field.always && !field.pointer ? zeroOf(field.type) : undefined);
 }

@@ -20,11 +20,11 @@ export type Entries = readonly DeepReadonly<ManagedFieldsEntry>[];
 
 /** A create, an update or a patch. */
 export interface Write extends WrittenResource {
-  /** Undefined for a create. */
+  /** The stored object before the write. Undefined for a create. */
   readonly before: DeepReadonly<KubeObject> | undefined;
   /** The object as the client sent it, before admission. */
   readonly after: DeepReadonly<KubeObject>;
-  /** managedFields of the object that was sent. */
+  /** The managedFields that the client sent with the object, if any. */
   readonly given: Entries | undefined;
   readonly manager: string;
   readonly at: Micros;
@@ -43,10 +43,13 @@ export const stripped: FieldSet = FieldSet.of([
   ...[...identity, ...bookkeeping].map((name) => ['f:metadata', `f:${name}`]),
 ]);
 
-/** The managedFields after a write. `live` has the previous ones, and is undefined for initial objects. */
+/**
+ * Computes the managedFields after a write. `live` has the previous ones, and is undefined if the object is
+ * new or the cluster started with it.
+ */
 export function afterWrite(live: Entries | undefined, write: Write): ManagedFieldsEntry[] {
   const { before, resource } = write;
-  const managed = startOf(live ?? (before ? initialFields(resource, before) : []), write);
+  const managed = decodeLiveOrNew(live ?? (before ? initialFields(resource, before) : []), write);
   if (managed === undefined) return [];
   if (managed.managers.size === 0 && before) return [];
   const kind = writtenKind(write);
@@ -59,20 +62,23 @@ export function afterWrite(live: Entries | undefined, write: Write): ManagedFiel
   }
 }
 
-/** Source: `decodeLiveOrNew`. Undefined if the sender resets them. */
-function startOf(live: Entries, { given, subresource }: Write): Managed | undefined {
+/**
+ * Picks the managedFields that a write starts from: the client's if they're valid, or else the stored ones.
+ * Returns undefined if the client resets them with `[]` or `[{}]`. Source: `decodeLiveOrNew`.
+ */
+function decodeLiveOrNew(live: Entries, { given, subresource }: Write): Managed | undefined {
   if (!subresource && given) {
     if (isReset(given)) return undefined;
-    const own = tryDecoded(given);
-    if (own && own.managers.size > 0) return own;
+    const fromClient = tryDecode(given);
+    if (fromClient && fromClient.managers.size > 0) return fromClient;
   }
-  return tryDecoded(live) ?? unmanaged;
+  return tryDecode(live) ?? unmanaged;
 }
 
 const isReset = (entries: Entries): boolean =>
   entries.length === 0 || (entries.length === 1 && Object.keys(entries[0] as object).length === 0);
 
-function tryDecoded(entries: Entries): Managed | undefined {
+function tryDecode(entries: Entries): Managed | undefined {
   try {
     return decoded(entries);
   } catch {
@@ -80,7 +86,7 @@ function tryDecoded(entries: Entries): Managed | undefined {
   }
 }
 
-/** Why these cannot be managedFields, or undefined. Source: `ValidateManagedFields`. */
+/** Returns an error message if managedFields entries are invalid. Source: `ValidateManagedFields`. */
 export function managedFieldsError(entries: Entries): string | undefined {
   try {
     decoded(entries);
@@ -90,23 +96,29 @@ export function managedFieldsError(entries: Entries): string | undefined {
   }
 }
 
+/** Makes a write's manager the owner of the fields that the write added or changed. */
 export function tracked(kind: WrittenKind, write: Write, managed: Managed): Managed {
   const { before, after, manager, subresource, at } = write;
-  const name = printable(manager) || 'unknown';
-  const own = identifierOf({ manager: name, operation: 'Update', apiVersion: kind.apiVersion, subresource });
+  const name = sanitizeManagerName(manager) || 'unknown';
+  const managerId = identifierOf({
+    manager: name,
+    operation: 'Update',
+    apiVersion: kind.apiVersion,
+    subresource,
+  });
   const known = served(managed.managers, write.resource);
   const next = new Map(updated(kind, whole(kind, before), whole(kind, after), known, CURRENT));
   const current = next.get(CURRENT);
   next.delete(CURRENT);
   const set = current?.set.difference(stripped);
   if (!current || !set || set.isEmpty) return capped({ managers: next, times: managed.times });
-  const previous = next.get(own)?.set ?? new FieldSet();
-  next.set(own, { ...current, set: set.union(previous) });
-  return capped({ managers: next, times: new Map(managed.times).set(own, rfc3339(at)) });
+  const previous = next.get(managerId)?.set ?? new FieldSet();
+  next.set(managerId, { ...current, set: set.union(previous) });
+  return capped({ managers: next, times: new Map(managed.times).set(managerId, rfc3339(at)) });
 }
 
 /** The manager of the cluster's initial objects, by resource. The default is kube-apiserver. */
-const makers: Readonly<Record<string, string>> = {
+const initialManagers: Readonly<Record<string, string>> = {
   nodes: 'kubelet',
   leases: 'kubelet',
   serviceaccounts: 'kube-controller-manager',
@@ -115,18 +127,21 @@ const makers: Readonly<Record<string, string>> = {
 
 /** The managedFields of one of the cluster's initial objects. A Node also has an entry for its status. */
 export function initialFields(resource: StoredResource, object: DeepReadonly<KubeObject>): Entries {
-  const manager = makers[resource.resource] ?? 'kube-apiserver';
+  const manager = initialManagers[resource.resource] ?? 'kube-apiserver';
   const time = object.metadata.creationTimestamp ?? rfc3339(0 as Micros);
-  const made = { resource, subresource: '', before: undefined, after: object, given: undefined, manager };
-  const entries = afterWrite([], { ...made, at: 0 as Micros });
+  const creation = { resource, subresource: '', before: undefined, after: object, given: undefined, manager };
+  const entries = afterWrite([], { ...creation, at: 0 as Micros });
   if (manager !== 'kubelet') return entries.map((entry) => ({ ...entry, time }));
   const { status: _, ...bare } = object as KubeObject & { status?: unknown };
-  const write = { ...made, subresource: 'status', before: bare, at: 0 as Micros };
+  const write = { ...creation, subresource: 'status', before: bare, at: 0 as Micros };
   return afterWrite(entries, write).map((entry) => ({ ...entry, time }));
 }
 
-/** Source: endpoints/handlers/create.go `prefixFromUserAgent`. */
-function printable(name: string): string {
+/**
+ * Drops unprintable characters from a manager's name, and truncates it to `MANAGER_BYTES_MAX`.
+ * Source: endpoints/handlers/create.go `prefixFromUserAgent`.
+ */
+function sanitizeManagerName(name: string): string {
   let bytes = 0;
   const characters = [...name].filter((character) => /[\p{L}\p{M}\p{N}\p{P}\p{S} ]/u.test(character));
   const end = characters.findIndex((character) => {
@@ -136,7 +151,10 @@ function printable(name: string): string {
   return (end < 0 ? characters : characters.slice(0, end)).join('');
 }
 
-/** Versions that the server doesn't serve are forgotten. A field is taken to have the same path in all the others. */
+/**
+ * Drops the managers whose API version is no longer served. The others aren't converted, because the
+ * simulator assumes that a field has the same path in every version.
+ */
 export function served(managers: Managers, resource: StoredResource): Managers {
   const versions = [resource, ...(resource.versions?.() ?? [])].map(groupVersion);
   return new Map([...managers].filter(([, owned]) => versions.includes(owned.apiVersion)));

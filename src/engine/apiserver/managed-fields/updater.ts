@@ -15,19 +15,19 @@ export interface OwnedSet {
   readonly applied: boolean;
 }
 
-/** What each manager owns, by the identifier of the manager (managers.ts). */
+/** The fields that each manager owns, keyed by `identifierOf` in managers.ts. */
 export type Managers = ReadonlyMap<string, OwnedSet>;
 
 /** The schema and version of the written kind, and a filter for the fields that the write ignores. */
 export interface WrittenKind {
-  /** A custom resource has no Go struct. */
+  /** Whether the kind is a custom resource, which has no Go struct. */
   readonly isCustom?: boolean;
   readonly schema: Schema;
   readonly apiVersion: string;
   readonly filter: FieldFilter | undefined;
 }
 
-/** Fields that others own and that a configuration would change. */
+/** Thrown when a configuration would change fields that other managers own. */
 export class ApplyConflicts extends Error {
   override readonly name = 'ApplyConflicts';
   readonly conflicts: readonly { readonly manager: string; readonly path: FieldPath }[];
@@ -45,10 +45,10 @@ export function updated(
   managers: Managers,
   manager: string,
 ): Managers {
-  const { comparison, managers: others } = changed(kind, before, after, managers, manager, true);
+  const { comparison, managers: others } = takeOverFields(kind, before, after, managers, manager, true);
   const { removed, modified, added } = comparison;
-  const own = others.get(manager)?.set ?? new FieldSet();
-  const set = own.difference(removed).union(modified).union(added).filter(kind.filter);
+  const previous = others.get(manager)?.set ?? new FieldSet();
+  const set = previous.difference(removed).union(modified).union(added).filter(kind.filter);
   const next = new Map(others).set(manager, { set, apiVersion: kind.apiVersion, applied: false });
   if (set.isEmpty) next.delete(manager);
   return next;
@@ -68,19 +68,19 @@ export function applied(
 ): { readonly object: unknown; readonly managers: Managers } {
   const last = managers.get(manager);
   const set = fieldsOf(kind.schema, configuration).filter(kind.filter);
-  const own = new Map(managers).set(manager, { set, apiVersion: kind.apiVersion, applied: true });
-  const whole = merged(kind.schema, live, configuration);
-  const object = last ? pruned(kind.schema, whole, own, last.set) : whole;
-  const next = changed(kind, live, object, own, manager, force).managers;
+  const nextManagers = new Map(managers).set(manager, { set, apiVersion: kind.apiVersion, applied: true });
+  const mergedObject = merged(kind.schema, live, configuration);
+  const object = last ? pruneUnapplied(kind.schema, mergedObject, nextManagers, last.set) : mergedObject;
+  const next = takeOverFields(kind, live, object, nextManagers, manager, force).managers;
   return { object: deepEqual(live, object) ? undefined : object, managers: next };
 }
 
 // region: changed
 /**
- * The other managers lose the fields that this write adds, changes or removes. Without `force`, it's a conflict to add or
- * change a field that belongs to another manager.
+ * Takes the fields that this write adds, changes or removes away from the other managers. Without `force`,
+ * adding or changing another manager's field is a conflict.
  */
-function changed(
+function takeOverFields(
   kind: WrittenKind,
   before: unknown,
   after: unknown,
@@ -105,13 +105,13 @@ function changed(
 // endregion
 
 /** Removes the fields that the manager applied last time and that no manager owns now. */
-function pruned(schema: Schema, whole: unknown, managers: Managers, last: FieldSet): unknown {
-  if (last.isEmpty) return whole;
+function pruneUnapplied(schema: Schema, mergedObject: unknown, managers: Managers, last: FieldSet): unknown {
+  if (last.isEmpty) return mergedObject;
   const named = (set: FieldSet): FieldSet => withNamedFields(set, schema);
-  const all = named(fieldsOf(schema, whole));
-  const kept = (value: unknown): FieldSet => named(fieldsOf(schema, value));
-  const bare = without(schema, whole, named(last));
+  const all = named(fieldsOf(schema, mergedObject));
+  const fieldsIn = (value: unknown): FieldSet => named(fieldsOf(schema, value));
+  const bare = without(schema, mergedObject, named(last));
   const owned = [...managers.values()].reduce((sum, { set }) => sum.union(set), new FieldSet());
-  const restored = without(schema, whole, all.difference(kept(bare).union(named(owned))));
-  return without(schema, whole, all.difference(kept(restored)).intersection(named(last)));
+  const restored = without(schema, mergedObject, all.difference(fieldsIn(bare).union(named(owned))));
+  return without(schema, mergedObject, all.difference(fieldsIn(restored)).intersection(named(last)));
 }

@@ -32,7 +32,8 @@ export const sameOwners = (
   one: Ownership | undefined,
   other: Ownership | undefined,
 ): boolean =>
-  timeless(managedFieldsOf(resource, object, one)) === timeless(managedFieldsOf(resource, object, other));
+  jsonWithoutTimes(managedFieldsOf(resource, object, one)) ===
+  jsonWithoutTimes(managedFieldsOf(resource, object, other));
 
-const timeless = (entries: ManagedFields): string =>
+const jsonWithoutTimes = (entries: ManagedFields): string =>
   JSON.stringify(entries.map((entry) => ({ ...entry, time: undefined })));

@@ -13,16 +13,19 @@ import { partialObject, tableOf } from './table.ts';
 
 type Body = KubeObject | KubeList;
 
-/** The first form that the client accepts and the server has; undefined for the object. Throws a 406 if there's none. */
+/**
+ * Picks the first supported format in the Accept header, such as a Table. Returns undefined for the plain
+ * object, and throws a 406 if no format is supported.
+ */
 export async function formFor(
   { method, path, headers = {}, query = {} }: ApiRequest,
   resource: Resource,
   sim: Simulation,
 ): Promise<Form | undefined> {
-  let spoken = false;
+  let hasSupportedType = false;
   for (const [type = '', ...parameters] of acceptClauses(headers.accept)) {
     if (!mediaTypes.includes(type)) continue;
-    spoken = true;
+    hasSupportedType = true;
     const values = Object.fromEntries(parameters.map((parameter) => parameter.split('=', 2)));
     if (values.as === undefined) return undefined;
     if (values.g !== 'meta.k8s.io' || (values.v !== 'v1' && values.v !== 'v1beta1')) continue;
@@ -33,7 +36,7 @@ export async function formFor(
       return { show: (body) => metadataListOf(body, apiVersion) };
   }
   const types = mediaTypes.slice(0, 3).join(', ');
-  if (spoken) throw notAcceptable(`only the following media types are accepted: ${types}`);
+  if (hasSupportedType) throw notAcceptable(`only the following media types are accepted: ${types}`);
   const isList = method === 'GET' && path.endsWith(`/${resource.resource}`);
   const streams = isList
     ? ', application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch'

@@ -1,4 +1,4 @@
-/** A line about each column of a Table. The kinds that the scheduler watches (`columnsOf` in columns.ts) have none. */
+/** Short descriptions of Table columns. Unlisted columns get an empty description. */
 type Descriptions = Readonly<Record<string, string>>;
 
 const roleBindings: Descriptions = {
@@ -10,8 +10,8 @@ const roleBindings: Descriptions = {
 
 const webhookConfigurations: Descriptions = { Webhooks: 'How many webhooks it has.' };
 
-/** By the plural of the kind, and the name of the column. */
-const ofKind: Readonly<Record<string, Descriptions>> = {
+/** The descriptions, keyed by the resource's plural name and then by the column's name. */
+const byResource: Readonly<Record<string, Descriptions>> = {
   configmaps: { Data: 'How many keys it has.' },
   events: {
     'Last Seen': 'The time since it last happened.',
@@ -51,11 +51,11 @@ const ofKind: Readonly<Record<string, Descriptions>> = {
   validatingwebhookconfigurations: webhookConfigurations,
 };
 
-const ofEveryKind: Descriptions = {
+const commonColumns: Descriptions = {
   Name: "The object's name.",
   Age: 'The time since it was created.',
   'Created At': 'When it was created.',
 };
 
 export const columnDescription = (plural: string, column: string): string =>
-  ofKind[plural]?.[column] ?? ofEveryKind[column] ?? '';
+  byResource[plural]?.[column] ?? commonColumns[column] ?? '';

@@ -22,12 +22,12 @@ export function inAcceptedType(
 ): { readonly plain: ApiResponse; readonly encoded: ApiResponse } {
   const isJson = plain.headers['content-type'] === 'application/json' && typeof plain.body === 'object';
   const type = isJson ? acceptedType(request, plain.status >= 400) : undefined;
-  if (type === 'application/yaml') return { plain, encoded: as(type, plain, toYaml(plain.body)) };
+  if (type === 'application/yaml') return { plain, encoded: withBody(type, plain, toYaml(plain.body)) };
   if (type !== PROTOBUF) return { plain, encoded: plain };
   const { apiVersion, kind } = plain.body as { apiVersion?: string; kind?: string };
   if (apiVersion === undefined || kind === undefined) return { plain, encoded: plain };
   const bytes = encodeObject({ ...(plain.body as object), apiVersion, kind });
-  if (bytes) return { plain, encoded: as(type, plain, bytes) };
+  if (bytes) return { plain, encoded: withBody(type, plain, bytes) };
   // A custom resource has no protobuf form, so the client gets its second choice.
   if (kind !== 'Table' && /application\/json|\*\/\*/.test(request.headers?.accept ?? ''))
     return { plain, encoded: plain };
@@ -36,7 +36,7 @@ export function inAcceptedType(
   return inAcceptedType(request, refusal(new StatusError(406, 'NotAcceptable', message)));
 }
 
-const as = (type: string, { status, headers }: ApiResponse, body: unknown): ApiResponse => ({
+const withBody = (type: string, { status, headers }: ApiResponse, body: unknown): ApiResponse => ({
   status,
   headers: { ...headers, 'content-type': type },
   body,

@@ -1,4 +1,7 @@
-/** Watches in protobuf, which client-go asks for. Source: apimachinery/pkg/runtime/serializer/streaming, pkg/util/framer. */
+/**
+ * Encodes watch events as protobuf, which client-go asks for.
+ * Source: apimachinery/pkg/runtime/serializer/streaming, pkg/util/framer.
+ */
 import type { ApiRequest } from '../../api/client/client.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
 import { groupVersion } from '../../api/group-version.ts';
@@ -11,7 +14,10 @@ import { requestInfo } from '../request/request-info.ts';
 import { acceptClauses } from './accept-clauses.ts';
 import { mediaTypes } from './accepted-forms.ts';
 
-/** Tables and custom resources have no protobuf form, but the metadata of a custom resource has. */
+/**
+ * Whether to stream a watch as protobuf. Tables and custom resources have no protobuf form, but a custom
+ * resource's PartialObjectMetadata does.
+ */
 export function watchesInProtobuf(request: ApiRequest): boolean {
   const [type, ...parameters] =
     acceptClauses(request.headers?.accept).find(([each = '']) => mediaTypes.includes(each)) ?? [];

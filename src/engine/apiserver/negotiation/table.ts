@@ -1,4 +1,4 @@
-/** Tables as the server prints them; loaded when a client asks for one. Source: pkg/printers/tablegenerator.go. */
+/** Builds the Table responses for `kubectl get`. Loads on demand. Source: pkg/printers/tablegenerator.go. */
 import type { KubeList, KubeObject } from '../../api/object.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { TablePrinter } from '../resource.ts';
@@ -8,7 +8,7 @@ import { columnDescription } from './column-descriptions.ts';
 export interface TableRow {
   readonly cells: readonly (string | number | boolean)[];
   readonly conditions?: readonly unknown[];
-  /** Null if the client wanted none. */
+  /** The row's object or just its metadata, depending on `includeObject`. Null for `None`. */
   readonly object: unknown;
 }
 
@@ -31,13 +31,13 @@ export interface Table {
   readonly rows: readonly TableRow[];
 }
 
-/** For kinds that have no printer of their own. Source: k8s.io/apiserver/pkg/registry/rest/table.go. */
-const byCreation: TablePrinter = {
+/** The printer for kinds that don't define one. Source: k8s.io/apiserver/pkg/registry/rest/table.go. */
+const defaultPrinter: TablePrinter = {
   columns: [nameColumn, { name: 'Created At', type: 'date' }],
   cells: ({ metadata }) => [metadata.name ?? '', metadata.creationTimestamp ?? ''],
 };
 
-/** `include` is None, Metadata or Object. */
+/** Converts an object or a list to a Table. `include` is what each row embeds: None, Metadata or Object. */
 export function tableOf(
   plural: string,
   printer: Partial<TablePrinter>,
@@ -46,8 +46,8 @@ export function tableOf(
   include: string,
   now: Micros,
 ): Table {
-  const { columns, cells, rowConditions } = { ...byCreation, ...printer };
-  // In a list, the items don't say what they are.
+  const { columns, cells, rowConditions } = { ...defaultPrinter, ...printer };
+  // List items have no kind or apiVersion, so take those from the list.
   const typeMeta = { kind: body.kind.replace(/List$/, ''), apiVersion: body.apiVersion };
   const items = 'items' in body ? body.items.map((item) => ({ ...typeMeta, ...item })) : [body as KubeObject];
   const { resourceVersion, continue: token, remainingItemCount } = body.metadata as KubeList['metadata'];

@@ -16,7 +16,7 @@ import type { Json } from './messages.ts';
 const JSON_TYPE = 'application/json';
 const TEXT = 'text/plain; charset=utf-8';
 
-/** Undefined: there is no such path. */
+/** Serves an OpenAPI document or the v3 index. Returns undefined for other paths. */
 export async function openApi(server: Server, request: ApiRequest): Promise<NonResourceAnswer | undefined> {
   const served = servedBy(server);
   const documents = new Documents(served, server.moreKinds?.definitions());
@@ -24,7 +24,7 @@ export async function openApi(server: Server, request: ApiRequest): Promise<NonR
   const name = rest.join('/');
   if (form === 'v2' && name === '') return answer(server, request, form, () => documents.version2());
   if (form !== 'v3') return undefined;
-  const all = index(served, documents);
+  const all = buildIndex(served, documents);
   if (name === '') {
     const paths = [...all].map(([each, hash]) => [
       each,
@@ -36,7 +36,7 @@ export async function openApi(server: Server, request: ApiRequest): Promise<NonR
   return answer(server, request, form, () => documents.version3(name));
 }
 
-/** A document in the form that the client takes: JSON, or protobuf, whose type has two spellings. */
+/** Responds with a document as JSON or protobuf. The protobuf media type has two accepted spellings. */
 async function answer(
   { sim }: Server,
   request: ApiRequest,
@@ -46,7 +46,7 @@ async function answer(
   const protobuf = ['@', '.'].map(
     (mark) => `application/com.github.proto-openapi.spec.${form}${mark}v1.0+protobuf`,
   );
-  const type = accepted(request, [JSON_TYPE, ...protobuf]);
+  const type = findAcceptedType(request, [JSON_TYPE, ...protobuf]);
   if (!type) return { status: 406, body: '', contentType: TEXT };
   const document = await sim.load(make);
   if (type === JSON_TYPE) return { status: 200, body: document };
@@ -56,24 +56,24 @@ async function answer(
   return { status: 200, body: toProtobuf(document), contentType: protobuf[1] as string };
 }
 
-/** The first type that the client takes and the server has. */
-function accepted({ headers = {} }: ApiRequest, types: readonly string[]): string | undefined {
+/** Returns the first media type in the Accept header that's one of `types`. */
+function findAcceptedType({ headers = {} }: ApiRequest, types: readonly string[]): string | undefined {
   for (const clause of (headers.accept || '*/*').split(',')) {
     const asked = clause.split(';', 1)[0]?.trim();
-    const found = types.find((type) => asked === type || asked === '*/*' || asked === 'application/*');
-    if (found) return found;
+    const match = types.find((type) => asked === type || asked === '*/*' || asked === 'application/*');
+    if (match) return match;
   }
   return undefined;
 }
 
-/** All documents by name, each with a hash that changes when it does. */
-function index(served: Served, documents: Documents): ReadonlyMap<string, string> {
-  const known = hashes.split('\n').map((line) => line.split(' ') as [string, string]);
+/** Maps each v3 document's name to a hash that changes whenever the document does. */
+function buildIndex(served: Served, documents: Documents): ReadonlyMap<string, string> {
+  const builtInHashes = hashes.split('\n').map((line) => line.split(' ') as [string, string]);
   const custom = [...served.keys()].filter((version) => !builtIn().has(version));
-  const own = custom.map((version): [string, string] => {
+  const customHashes = custom.map((version): [string, string] => {
     const definitions = documents.definitionsOf(version);
     const text = JSON.stringify(definitions.map(({ metadata, spec }) => [metadata.uid, spec]));
     return [`apis/${version}`, hexadecimal(sha256(utf8(text))).toUpperCase()];
   });
-  return new Map([...known, ...own].sort(([one], [other]) => (one < other ? -1 : 1)));
+  return new Map([...builtInHashes, ...customHashes].sort(([one], [other]) => (one < other ? -1 : 1)));
 }

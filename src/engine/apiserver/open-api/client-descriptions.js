@@ -1,2 +1,5 @@
-/** The engine's only link to the build. It's JavaScript, so that the engine's type check doesn't need Node's types. */
+/**
+ * Re-exports the API descriptions from the build code, the engine's only import from there. This file is
+ * JavaScript, so that the engine's type check doesn't need Node's types.
+ */
 export { descriptions } from '../../../build/bundles/api-descriptions.ts';

@@ -1,5 +1,5 @@
 /**
- * How the documents describe custom resources: by the schemas of their definitions.
+ * Builds the OpenAPI operations and schemas for custom resources, from their CustomResourceDefinitions.
  * Source: k8s.io/apiextensions-apiserver/pkg/controller/openapi/builder.
  */
 
@@ -25,11 +25,11 @@ type Definition = DeepReadonly<CustomResourceDefinition>;
 const TYPES = ['application/json', 'application/yaml'];
 const CONVENTIONS = 'https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md';
 
-/** `stable.example.com/v1` CronTab is `com.example.stable.v1.CronTab`. */
+/** The name of a kind's schema: `stable.example.com/v1` CronTab is `com.example.stable.v1.CronTab`. */
 const typeName = ({ group, version, kind }: GroupVersionKind): string =>
   `${group.split('.').reverse().join('.')}.${version}.${kind}`;
 
-/** The operations of a version's custom resources, which are fewer than those of built-in ones. */
+/** Lists the operations of a version's custom resources. They have no /watch/ paths or strategic merge. */
 export function customOperations(
   groupVersion: string,
   resources: readonly ServedResource[],
@@ -38,22 +38,26 @@ export function customOperations(
   return resources
     .filter(({ name }) => !name.includes('/'))
     .flatMap(({ name, kind }) => {
-      const own = resources.filter((each) => each.name === name || each.name.startsWith(`${name}/`));
+      const withSubresources = resources.filter(
+        (each) => each.name === name || each.name.startsWith(`${name}/`),
+      );
       const type = (of: GroupVersionKind): string => (of.kind === 'Scale' ? typeOf(of) : typeName(of));
-      return operationsOf(groupVersion, own, type)
+      return operationsOf(groupVersion, withSubresources, type)
         .filter(([, { action = '' }]) => !action.startsWith('watch'))
-        .map(([path, operation]): Located => [path, narrowed(operation, { group, version, kind })]);
+        .map(
+          ([path, operation]): Located => [path, adaptToCustomResource(operation, { group, version, kind })],
+        );
     });
 }
 
-function narrowed(operation: Operation, kind: GroupVersionKind): Operation {
+function adaptToCustomResource(operation: Operation, kind: GroupVersionKind): Operation {
   const { action, body, ...rest } = operation;
   const patches = patchTypes.filter((type) => !type.includes('strategic'));
-  const own = { ...rest, ...(action && { action }), kind, consumes: TYPES, produces: TYPES };
-  if (action === 'patch') return { ...own, ...(body && { body }), consumes: patches, codes: [200] };
-  if (action !== 'deletecollection') return { ...own, ...(body && { body }) };
+  const base = { ...rest, ...(action && { action }), kind, consumes: TYPES, produces: TYPES };
+  if (action === 'patch') return { ...base, ...(body && { body }), consumes: patches, codes: [200] };
+  if (action !== 'deletecollection') return { ...base, ...(body && { body }) };
   const general = rest.parameters.filter((each) => each.in === 'path' || each.name === 'pretty');
-  return { ...own, parameters: [...general, ...parametersOf('list')] };
+  return { ...base, parameters: [...general, ...parametersOf('list')] };
 }
 
 /** The schemas of a definition's kind and its list, in one version. */
@@ -65,7 +69,7 @@ export async function customSchemas(
   const { kind = '', listKind = `${kind}List`, plural = '' } = status?.acceptedNames ?? {};
   let schema = spec?.versions.find(({ name }) => name === version)?.schema?.openAPIV3Schema;
   if (schema && form === 'v2') schema = keepsUnknown(schema) ? undefined : loosened(schema);
-  const own = { group: spec?.group ?? '', version, kind };
+  const groupVersionKind = { group: spec?.group ?? '', version, kind };
   const { apiVersion, kind: kindField } = await typeFields();
   const properties = { apiVersion, kind: kindField };
   const item = {
@@ -78,7 +82,7 @@ export async function customSchemas(
         metadata: metadata('ObjectMeta', "The object's name, labels and other metadata.", 'metadata'),
       },
     }),
-    'x-kubernetes-group-version-kind': [own],
+    'x-kubernetes-group-version-kind': [groupVersionKind],
   };
   const list = {
     description: `${listKind} is a list of ${kind}`,
@@ -89,15 +93,15 @@ export async function customSchemas(
       items: {
         description: `List of ${plural}. See ${CONVENTIONS}`,
         type: 'array',
-        items: { $ref: PREFIX + typeName(own) },
+        items: { $ref: PREFIX + typeName(groupVersionKind) },
       },
       metadata: metadata('ListMeta', "The list's version, and where it continues.", 'types-kinds'),
     },
-    'x-kubernetes-group-version-kind': [{ ...own, kind: listKind }],
+    'x-kubernetes-group-version-kind': [{ ...groupVersionKind, kind: listKind }],
   };
   return new Map<string, Schema>([
-    [typeName(own), item],
-    [`${typeName(own)}List`, list],
+    [typeName(groupVersionKind), item],
+    [`${typeName(groupVersionKind)}List`, list],
   ]);
 }
 

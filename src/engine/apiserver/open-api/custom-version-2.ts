@@ -1,5 +1,6 @@
 /**
- * A custom resource's schema in OpenAPI v2. kubectl validates with it, so where v2 can't express a rule, it allows more.
+ * Converts a custom resource's schema to OpenAPI v2. Rules that v2 can't express are dropped, so that
+ * kubectl's validation doesn't reject valid objects.
  * Source: k8s.io/apiextensions-apiserver/pkg/controller/openapi/v2.
  */
 import { isObject, itemsOf, type Json, keepsUnknown, type Schema } from '../custom-resources/schema.ts';
@@ -13,7 +14,7 @@ export function loosened(schema: Schema): Schema {
   if (values) result['additionalProperties'] = loosened(values);
   if (properties)
     result['properties'] = Object.fromEntries(
-      Object.entries(properties).map(([name, own]) => [name, loosened(own)]),
+      Object.entries(properties).map(([name, property]) => [name, loosened(property)]),
     );
   const required = schema.required?.filter((name) => !(properties?.[name] ?? values)?.nullable) ?? [];
   const isUntyped = nullable || (keepsUnknown(schema) && (type === 'object' || type === 'array'));

@@ -1,4 +1,4 @@
-/** Adds descriptions to a schema from our tables, which only have its structure. */
+/** Adds descriptions from @kubernetes/client-node to the generated OpenAPI schemas, which have none. */
 import { descriptions } from './client-descriptions.js';
 
 interface Part {
@@ -8,8 +8,8 @@ interface Part {
   readonly properties?: Readonly<Record<string, Part>>;
 }
 
-/** The client library has no classes for these types. */
-const ownDescriptions: Readonly<Record<string, string>> = {
+/** Descriptions for the types that have no class in @kubernetes/client-node. */
+const fallbackDescriptions: Readonly<Record<string, string>> = {
   FieldsV1: 'The set of fields that a manager owns, as a tree.',
   IntOrString: 'A whole number or a string.',
   JSON: 'Any JSON value.',
@@ -25,17 +25,22 @@ const ownDescriptions: Readonly<Record<string, string>> = {
 
 const capitalized = (word = ''): string => word.charAt(0).toUpperCase() + word.slice(1);
 
-/** The class for `io.k8s.api.core.v1.Pod` is `V1Pod`. If two groups use a name, it starts with the group: `CoreV1Event`. */
+/**
+ * Looks up a type's descriptions by its class name: `io.k8s.api.core.v1.Pod` is `V1Pod`. If two groups share
+ * a name, the class name starts with the group: `CoreV1Event`.
+ */
 export function descriptionsOf(type: string): Readonly<Record<string, string>> {
   const [kind = '', version, group] = type.split('.').reverse();
   const name = capitalized(version) + kind;
-  return descriptions[capitalized(group) + name] ?? descriptions[name] ?? { '': ownDescriptions[kind] ?? '' };
+  return (
+    descriptions[capitalized(group) + name] ?? descriptions[name] ?? { '': fallbackDescriptions[kind] ?? '' }
+  );
 }
 
 export function withDescriptions(type: string, schema: Part): Readonly<Record<string, unknown>> {
   const texts = descriptionsOf(type);
   const fields = Object.entries(schema.properties ?? {}).map(([name, field]) => {
-    // The library doesn't describe a field that's another class, so that class's description stands in.
+    // The library has no description for a field whose type is a class, so use that class's description.
     const target = (field.allOf?.[0] ?? field).$ref?.split('/').at(-1);
     const text =
       texts[name.replace(/[^a-z\d]/gi, '').toLowerCase()] ?? (target && descriptionsOf(target)['']);

@@ -23,10 +23,10 @@ import { documentOf } from './version-3.ts';
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
 
-/** A built-in group version's document is slow to build, and the same in every cluster that doesn't add to it. */
+/** Caches the v3 documents of built-in group versions across clusters, because they're slow to build. */
 const builtInDocuments = new Map<string, Json>();
 
-/** The documents that each server has: `api`, `api/v1`, `apis/apps`, `apis/apps/v1` … */
+/** The names of the built-in v3 documents, such as `api`, `api/v1`, `apis/apps` and `apis/apps/v1`. */
 export function documentNames(): readonly string[] {
   const versions = [...builtIn().keys()].filter((version) => version !== 'v1');
   const groups = new Set(versions.map((version) => version.slice(0, version.indexOf('/'))));
@@ -44,7 +44,7 @@ export class Documents {
     this.#definitions = definitions;
   }
 
-  /** The custom resources of a version. */
+  /** Returns the CustomResourceDefinitions that serve a group version, such as `example.com/v1`. */
   definitionsOf(groupVersion: string): readonly Definition[] {
     const [version, group] = groupVersion.split('/').reverse();
     return this.#definitions.filter(
@@ -53,7 +53,7 @@ export class Documents {
     );
   }
 
-  /** The document of that name. */
+  /** Returns the OpenAPI v3 document with a name such as `apis/apps/v1`. */
   async version3(name: string): Promise<Json> {
     const groupVersion = name.replace(/^apis?\//, '');
     const resources = builtIn().get(groupVersion);
@@ -83,19 +83,22 @@ export class Documents {
       ...groups.map((name) => groupPath(name.slice('apis/'.length))),
       ...versions.flatMap((version) => this.#paths(version)),
     ];
-    const own = await Promise.all(versions.map((version) => this.#schemas(version, 'v2')));
-    return wholeDocument(paths, await withParts(typesOf(paths), new Map(own.flatMap((each) => [...each]))));
+    const custom = await Promise.all(versions.map((version) => this.#schemas(version, 'v2')));
+    return wholeDocument(
+      paths,
+      await withParts(typesOf(paths), new Map(custom.flatMap((each) => [...each]))),
+    );
   }
 
   #paths(groupVersion: string): readonly Path[] {
     const resources = this.#served.get(groupVersion) ?? [];
-    const known = builtIn().get(groupVersion);
-    const custom = resources.slice(known?.length ?? 0);
+    const builtInKinds = builtIn().get(groupVersion);
+    const custom = resources.slice(builtInKinds?.length ?? 0);
     const paths = pathsOf([
-      ...operationsOf(groupVersion, known ?? []),
+      ...operationsOf(groupVersion, builtInKinds ?? []),
       ...customOperations(groupVersion, custom),
     ]);
-    return known ? [resourceList(groupVersion), ...paths] : paths;
+    return builtInKinds ? [resourceList(groupVersion), ...paths] : paths;
   }
 
   async #schemas(groupVersion: string, form: 'v2' | 'v3'): Promise<Schemas> {

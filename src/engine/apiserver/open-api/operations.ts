@@ -29,7 +29,7 @@ export interface Operation {
   readonly body?: { readonly type: string; readonly required: boolean };
   readonly consumes: readonly string[];
   readonly produces: readonly string[];
-  /** The type of the answer; undefined: text. */
+  /** The name of the response's schema, or undefined for plain text. */
   readonly answer: string | undefined;
   readonly codes: readonly (keyof typeof codeNames)[];
   readonly action?: string;
@@ -58,14 +58,14 @@ const returnDeleted = new Set([
   ...['csidrivers', 'csinodes', 'storageclasses', 'volumeattachments', 'volumeattributesclasses'],
 ]);
 
-const owners: Readonly<Record<string, string>> = {
+const packagesByGroup: Readonly<Record<string, string>> = {
   'apiextensions.k8s.io': 'io.k8s.apiextensions-apiserver.pkg.apis.apiextensions',
   'apiregistration.k8s.io': 'io.k8s.kube-aggregator.pkg.apis.apiregistration',
 };
 
 /** The name of a built-in kind's schema. */
 export function typeOf({ group, version, kind }: GroupVersionKind): string {
-  return `${owners[group] ?? `io.k8s.api.${group.split('.')[0] || 'core'}`}.${version}.${kind}`;
+  return `${packagesByGroup[group] ?? `io.k8s.api.${group.split('.')[0] || 'core'}`}.${version}.${kind}`;
 }
 
 const parameterGroups = new Map<string, readonly Parameter[]>();
@@ -88,7 +88,7 @@ const pretty = textParameter('pretty', 'query', 'Whether to indent the response.
 const namespace = textParameter('namespace', 'path', "The object's namespace.");
 const restOfPath = textParameter('path', 'path', 'path to the resource');
 
-/** `rbac.authorization.k8s.io` is `rbacAuthorization`. */
+/** Converts a group's name to camel case: `rbac.authorization.k8s.io` becomes `rbacAuthorization`. */
 function camel(text: string): string {
   return text
     .replace(/\.k8s\.io$/, '')
@@ -108,7 +108,7 @@ function namesOf(groupVersion: string) {
 }
 
 /** Builds a read-only path, such as a discovery document. */
-function information(
+function readOnlyPath(
   path: string,
   tag: string,
   id: string,
@@ -177,15 +177,20 @@ export function operationsOf(
       all.push([root + path, operation]);
     };
 
-    const below = resource.namespaced ? `namespaces/{namespace}/${plural}` : plural;
-    const item = `${below}/{name}${sub ? `/${sub}` : ''}`;
+    const collection = resource.namespaced ? `namespaces/{namespace}/${plural}` : plural;
+    const item = `${collection}/{name}${sub ? `/${sub}` : ''}`;
     const write = { body: { type, required: true }, parameters: parametersOf('post') };
     if (resource.kind.endsWith('Options')) {
       const connect = (path: string, suffix: string): void => {
         for (const method of sub === 'proxy' ? METHODS : ['get', 'post']) {
           const doc = `connect ${method.toUpperCase()} requests to ${of}${parent}`;
-          const own = { method, produces: ANY, answer: undefined, parameters: parametersOf(resource.name) };
-          add(path, `connect${capital(method)}`, 'connect', doc, own, suffix);
+          const overrides = {
+            method,
+            produces: ANY,
+            answer: undefined,
+            parameters: parametersOf(resource.name),
+          };
+          add(path, `connect${capital(method)}`, 'connect', doc, overrides, suffix);
         }
       };
       connect(item, '');
@@ -199,16 +204,20 @@ export function operationsOf(
     const answer = returnDeleted.has(plural) ? type : `${META}Status`;
     const listed = { ...list, answer: `${type}List` };
     const event = { ...list, answer: `${META}WatchEvent` };
-    if (has('list')) add(below, 'list', 'list', `${lists} objects of kind ${parent}`, listed);
+    if (has('list')) add(collection, 'list', 'list', `${lists} objects of kind ${parent}`, listed);
     if (has('create')) {
       const doc = `create${sub ? ` ${sub} of` : ''}${article(parent)}${parent}`;
-      add(sub ? item : below, 'create', 'post', doc, { method: 'post', codes: [200, 201, 202], ...write });
+      add(sub ? item : collection, 'create', 'post', doc, {
+        method: 'post',
+        codes: [200, 201, 202],
+        ...write,
+      });
     }
     if (has('deletecollection')) {
       const selection = parametersOf('list').filter(
         (each) => !/^(watch|allowWatchBookmarks)$/.test(each.name),
       );
-      add(below, 'deletecollection', 'deletecollection', `delete collection of ${parent}`, {
+      add(collection, 'deletecollection', 'deletecollection', `delete collection of ${parent}`, {
         ...{ method: 'delete', ...deletion, answer: `${META}Status` },
         parameters: [...selection, ...parametersOf('delete')],
       });
@@ -236,7 +245,7 @@ export function operationsOf(
       add(plural, 'list', 'list', `${lists} objects of kind ${parent}`, listed, 'ForAllNamespaces');
     if (!has('watch')) continue;
     const changes = `watch individual changes to a list of ${parent}. deprecated: use the 'watch' parameter with a list operation instead.`;
-    add(`watch/${below}`, 'watch', 'watchlist', changes, event, 'List');
+    add(`watch/${collection}`, 'watch', 'watchlist', changes, event, 'List');
     if (resource.namespaced)
       add(`watch/${plural}`, 'watch', 'watchlist', changes, event, 'ListForAllNamespaces');
     const one = `watch changes to an object of kind ${parent}. deprecated: use the 'watch' parameter with a list operation instead, filtered to a single item with the 'fieldSelector' parameter.`;
@@ -253,18 +262,18 @@ export function pathsOf(all: readonly Located[]): readonly Path[] {
   const byPath = new Map<string, Operation[]>();
   for (const [path, operation] of all) byPath.set(path, [...(byPath.get(path) ?? []), operation]);
   return [...byPath].map(([path, operations]) => {
-    const isShared = (own: Parameter): boolean =>
+    const isShared = (candidate: Parameter): boolean =>
       operations.every(({ parameters }) =>
-        parameters.some((each) => each.name === own.name && each.in === own.in),
+        parameters.some((each) => each.name === candidate.name && each.in === candidate.in),
       );
     // If operations describe a parameter differently, the last description wins.
     const parameters = operations.at(-1)?.parameters.filter(isShared) ?? [];
-    const own = operations.map((operation) => ({
+    const trimmed = operations.map((operation) => ({
       ...operation,
       parameters: operation.parameters.filter((parameter) => !isShared(parameter)),
     }));
-    own.sort((one, other) => METHODS.indexOf(one.method) - METHODS.indexOf(other.method));
-    return { path, parameters, operations: own };
+    trimmed.sort((one, other) => METHODS.indexOf(one.method) - METHODS.indexOf(other.method));
+    return { path, parameters, operations: trimmed };
   });
 }
 
@@ -272,19 +281,19 @@ export function pathsOf(all: readonly Located[]): readonly Path[] {
 export function resourceList(groupVersion: string): Path {
   const { root, tag, middle } = namesOf(groupVersion);
   const id = `get${middle}APIResources`;
-  return information(root, tag, id, 'get available resources', `${META}APIResourceList`);
+  return readOnlyPath(root, tag, id, 'get available resources', `${META}APIResourceList`);
 }
 
 /** The path that describes a group. */
 export function groupPath(groupName: string): Path {
   const tag = camel(groupName || 'core');
   const id = `get${capital(camel(groupName))}APIGroup`;
-  return information(`/apis/${groupName}/`, tag, id, 'get information of a group', `${META}APIGroup`);
+  return readOnlyPath(`/apis/${groupName}/`, tag, id, 'get information of a group', `${META}APIGroup`);
 }
 
 /** The paths that belong to no group. */
 export const generalPaths: Readonly<Record<string, Path>> = {
-  '.well-known/openid-configuration': information(
+  '.well-known/openid-configuration': readOnlyPath(
     '/.well-known/openid-configuration/',
     'WellKnown',
     'getServiceAccountIssuerOpenIDConfiguration',
@@ -292,9 +301,15 @@ export const generalPaths: Readonly<Record<string, Path>> = {
     undefined,
     ['application/json'],
   ),
-  api: information('/api/', 'core', 'getCoreAPIVersions', 'get available API versions', `${META}APIVersions`),
-  apis: information('/apis/', 'apis', 'getAPIVersions', 'get available API versions', `${META}APIGroupList`),
-  'openid/v1/jwks': information(
+  api: readOnlyPath(
+    '/api/',
+    'core',
+    'getCoreAPIVersions',
+    'get available API versions',
+    `${META}APIVersions`,
+  ),
+  apis: readOnlyPath('/apis/', 'apis', 'getAPIVersions', 'get available API versions', `${META}APIGroupList`),
+  'openid/v1/jwks': readOnlyPath(
     '/openid/v1/jwks/',
     'openid',
     'getServiceAccountIssuerOpenIDKeyset',
@@ -302,7 +317,7 @@ export const generalPaths: Readonly<Record<string, Path>> = {
     undefined,
     ['application/jwk-set+json'],
   ),
-  version: information(
+  version: readOnlyPath(
     '/version/',
     'version',
     'getCodeVersion',
@@ -312,7 +327,7 @@ export const generalPaths: Readonly<Record<string, Path>> = {
   ),
 };
 
-/** The types that these paths take and answer with. */
+/** The names of the request and response schemas that these paths use. */
 export const typesOf = (paths: readonly Path[]): readonly string[] => [
   ...new Set(
     paths.flatMap(({ operations }) =>

@@ -10,12 +10,14 @@ export type Schemas = ReadonlyMap<string, Schema>;
 
 export const PREFIX = '#/components/schemas/';
 const KINDS = 'x-kubernetes-group-version-kind';
+/** A type that's registered in at least this many group versions is assumed to exist in all of them. */
+const SHARED_TYPE_KINDS_MIN = 10;
 
 const tables = new Map<string, ReadonlyMap<string, string>>();
 
-async function table(owner: string): Promise<ReadonlyMap<string, string>> {
-  const known = tables.get(owner);
-  if (known) return known;
+async function loadTable(owner: string): Promise<ReadonlyMap<string, string>> {
+  const cached = tables.get(owner);
+  if (cached) return cached;
   const { lines = '' } = (await packages[owner]?.()) ?? {};
   const all = new Map(
     lines.split('\n').map((line) => {
@@ -29,42 +31,45 @@ async function table(owner: string): Promise<ReadonlyMap<string, string>> {
 
 export const refTo = (name: string): Schema => ({ $ref: PREFIX + name });
 
-/** The schemas of these types and of all types that they refer to. `own` has custom resources' schemas. */
-export async function withParts(names: Iterable<string>, own: Schemas = new Map()): Promise<Schemas> {
-  const found = new Map<string, Schema>();
-  const asked = [...names];
-  for (let name = asked.pop(); name !== undefined; name = asked.pop()) {
-    if (found.has(name)) continue;
+/** Loads the schemas of these types and of all that they refer to. `custom` has custom resources' schemas. */
+export async function withParts(names: Iterable<string>, custom: Schemas = new Map()): Promise<Schemas> {
+  const schemas = new Map<string, Schema>();
+  const pending = [...names];
+  for (let name = pending.pop(); name !== undefined; name = pending.pop()) {
+    if (schemas.has(name)) continue;
     const schema =
-      own.get(name) ?? parsed(name, (await table(name.slice(0, name.lastIndexOf('.')))).get(name));
+      custom.get(name) ?? parsed(name, (await loadTable(name.slice(0, name.lastIndexOf('.')))).get(name));
     if (!schema) continue;
-    found.set(name, schema);
-    asked.push(...partsOf(schema));
+    schemas.set(name, schema);
+    pending.push(...referencesIn(schema));
   }
-  return new Map([...found].sort(([one], [other]) => (one < other ? -1 : 1)));
+  return new Map([...schemas].sort(([one], [other]) => (one < other ? -1 : 1)));
 }
 
 const parsed = (name: string, text: string | undefined): Schema | undefined =>
   text === undefined ? undefined : withDescriptions(name, JSON.parse(text));
 
-function* partsOf(value: unknown): Generator<string> {
+function* referencesIn(value: unknown): Generator<string> {
   if (typeof value !== 'object' || value === null) return;
   for (const [key, each] of Object.entries(value)) {
     if (key === '$ref' && typeof each === 'string') yield each.slice(PREFIX.length);
-    else yield* partsOf(each);
+    else yield* referencesIn(each);
   }
 }
 
-/** For types that exist in every group version, lists only this version and the core group. */
+/**
+ * Trims `x-kubernetes-group-version-kind` to this group version and the core group, for types such as
+ * DeleteOptions that exist in every group version.
+ */
 export function ofVersion(schemas: Schemas, group: string, version: string): Schemas {
   return new Map(
     [...schemas].map(([name, schema]) => {
       const kinds = schema[KINDS] as readonly Schema[] | undefined;
-      if (!kinds || kinds.length < 10) return [name, schema];
-      const own = kinds.filter(
+      if (!kinds || kinds.length < SHARED_TYPE_KINDS_MIN) return [name, schema];
+      const relevant = kinds.filter(
         (each) => each['group'] === '' || (each['group'] === group && each['version'] === version),
       );
-      return [name, { ...schema, [KINDS]: own }];
+      return [name, { ...schema, [KINDS]: relevant }];
     }),
   );
 }

@@ -1,5 +1,5 @@
 /**
- * The document of version 2 as protobuf, by the schema of gnostic: what clients in Go ask for.
+ * Encodes the OpenAPI v2 document as protobuf, for Go clients. The numeric keys are protobuf field numbers.
  * Source: github.com/google/gnostic-models/openapiv2/OpenAPIv2.proto.
  */
 import { any, type Bytes, extensions, type Json, message, named, text, texts } from './messages.ts';
@@ -28,25 +28,25 @@ function pathItem(item: Json): Bytes {
   return message({ ...Object.fromEntries(operations), 9: parameters(item['parameters']) });
 }
 
-function operation(own: Json): Bytes {
+function operation(json: Json): Bytes {
   return message({
-    1: texts(own['tags']),
-    3: text(own['description']),
-    5: text(own['operationId']),
-    6: texts(own['produces']),
-    7: texts(own['consumes']),
-    8: parameters(own['parameters']),
-    9: message({ 1: named(own['responses'], response) }),
-    10: texts(own['schemes']),
-    13: extensions(own),
+    1: texts(json['tags']),
+    3: text(json['description']),
+    5: text(json['operationId']),
+    6: texts(json['produces']),
+    7: texts(json['consumes']),
+    8: parameters(json['parameters']),
+    9: message({ 1: named(json['responses'], response) }),
+    10: texts(json['schemes']),
+    13: extensions(json),
   });
 }
 
-const response = (own: Json): Bytes =>
+const response = (json: Json): Bytes =>
   message({
     1: message({
-      1: text(own['description']),
-      2: own['schema'] ? message({ 1: schema(own['schema'] as Json) }) : undefined,
+      1: text(json['description']),
+      2: json['schema'] ? message({ 1: schema(json['schema'] as Json) }) : undefined,
     }),
   });
 
@@ -55,12 +55,12 @@ const parameters = (all: unknown): readonly Bytes[] =>
     each['$ref'] ? message({ 2: message({ 1: text(each['$ref']) }) }) : message({ 1: parameter(each) }),
   );
 
-function parameter(own: Json): Bytes {
-  const { name, in: place, description, required, type, uniqueItems } = own;
+function parameter(json: Json): Bytes {
+  const { name, in: place, description, required, type, uniqueItems } = json;
   const general = { 1: required as boolean | undefined, 2: text(place), 3: text(description), 4: text(name) };
   if (place === 'body') {
     const body = { 1: text(description), 2: text(name), 3: text(place), 4: required as boolean | undefined };
-    return message({ 1: message({ ...body, 5: schema(own['schema'] as Json) }) });
+    return message({ 1: message({ ...body, 5: schema(json['schema'] as Json) }) });
   }
   const unique = uniqueItems as boolean | undefined;
   return message({
@@ -71,17 +71,17 @@ function parameter(own: Json): Bytes {
   });
 }
 
-function schema(own: Json): Bytes {
-  const { additionalProperties: additional, items, type, properties } = own;
+function schema(json: Json): Bytes {
+  const { additionalProperties: additional, items, type, properties } = json;
   return message({
-    1: text(own['$ref']),
-    2: text(own['format']),
-    3: text(own['title']),
-    4: text(own['description']),
-    13: text(own['pattern']),
-    16: own['uniqueItems'] as boolean | undefined,
-    19: texts(own['required']),
-    20: ((own['enum'] ?? []) as readonly unknown[]).map(any),
+    1: text(json['$ref']),
+    2: text(json['format']),
+    3: text(json['title']),
+    4: text(json['description']),
+    13: text(json['pattern']),
+    16: json['uniqueItems'] as boolean | undefined,
+    19: texts(json['required']),
+    20: ((json['enum'] ?? []) as readonly unknown[]).map(any),
     21:
       additional === undefined
         ? undefined
@@ -89,6 +89,6 @@ function schema(own: Json): Bytes {
     22: type === undefined ? undefined : message({ 1: text(type) }),
     23: items === undefined ? undefined : message({ 1: schema(items as Json) }),
     25: properties === undefined ? undefined : message({ 1: named(properties, schema) }),
-    31: extensions(own),
+    31: extensions(json),
   });
 }

@@ -1,5 +1,5 @@
 /**
- * The document of the whole API by OpenAPI 2, which older clients of Kubernetes read.
+ * Builds the OpenAPI v2 document for the whole API, which older Kubernetes clients read.
  * Source: k8s.io/kube-openapi/pkg/{builder,openapiconv}.
  */
 
@@ -60,7 +60,9 @@ function operationOf(operation: Operation, shared: Map<string, Json>): Json {
   };
 }
 
-/** The aggregator describes its own kind, in another order. */
+/**
+ * Orders the keys as a real server does. kube-aggregator, which serves APIServices, uses a different order.
+ */
 const inOrder = ({ group, version, kind }: GroupVersionKind): GroupVersionKind =>
   group === 'apiregistration.k8s.io' ? { group, version, kind } : { group, kind, version };
 
@@ -82,7 +84,7 @@ function referTo(parameter: Json & { readonly name: string }, shared: Map<string
   const text = JSON.stringify(parameter);
   let key = keys.get(text);
   if (!key) {
-    const escaped = text.replace(/[<>&]/g, (own) => `\\u00${own.charCodeAt(0).toString(16)}`);
+    const escaped = text.replace(/[<>&]/g, (character) => `\\u00${character.charCodeAt(0).toString(16)}`);
     key = `${parameter.name}-${hashOf(escaped)}`;
     keys.set(text, key);
   }
@@ -111,7 +113,7 @@ function inVersion2(schema: Schema): Schema {
       return [[key, typeof value === 'object' ? inVersion2(value as Schema) : value]];
     if (key !== 'properties') return [[key, value]];
     const properties = Object.entries(value as Readonly<Record<string, Schema>>);
-    return [[key, Object.fromEntries(properties.map(([name, own]) => [name, inVersion2(own)]))]];
+    return [[key, Object.fromEntries(properties.map(([name, property]) => [name, inVersion2(property)]))]];
   });
   return Object.fromEntries(entries);
 }

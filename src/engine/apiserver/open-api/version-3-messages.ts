@@ -1,5 +1,5 @@
 /**
- * A document of version 3 as protobuf, by the schema of gnostic.
+ * Encodes an OpenAPI v3 document as protobuf. The numeric keys are protobuf field numbers.
  * Source: github.com/google/gnostic-models/openapiv3/OpenAPIv3.proto.
  */
 import { any, type Bytes, extensions, type Json, message, named, text, texts } from './messages.ts';
@@ -27,57 +27,57 @@ function pathItem(item: Json): Bytes {
   return message({ ...Object.fromEntries(operations), 13: parameters(item['parameters']) });
 }
 
-function operation(own: Json): Bytes {
-  const body = own['requestBody'] as Json | undefined;
+function operation(json: Json): Bytes {
+  const body = json['requestBody'] as Json | undefined;
   return message({
-    1: texts(own['tags']),
-    3: text(own['description']),
-    5: text(own['operationId']),
-    6: parameters(own['parameters']),
+    1: texts(json['tags']),
+    3: text(json['description']),
+    5: text(json['operationId']),
+    6: parameters(json['parameters']),
     7: body && message({ 1: message({ 2: content(body['content']), 3: Boolean(body['required']) }) }),
-    8: message({ 2: named(own['responses'], response) }),
-    13: extensions(own),
+    8: message({ 2: named(json['responses'], response) }),
+    13: extensions(json),
   });
 }
 
-const response = (own: Json): Bytes =>
+const response = (json: Json): Bytes =>
   message({
-    1: message({ 1: text(own['description']), 3: own['content'] ? content(own['content']) : undefined }),
+    1: message({ 1: text(json['description']), 3: json['content'] ? content(json['content']) : undefined }),
   });
 
 const content = (types: unknown): Bytes =>
   message({ 1: named(types, (type) => message({ 1: schema(type['schema'] as Json) })) });
 
 const parameters = (all: unknown): readonly Bytes[] =>
-  ((all ?? []) as readonly Json[]).map((own) =>
+  ((all ?? []) as readonly Json[]).map((json) =>
     message({
       1: message({
-        1: text(own['name']),
-        2: text(own['in']),
-        3: text(own['description']),
-        4: own['required'] as boolean | undefined,
-        10: schema(own['schema'] as Json),
+        1: text(json['name']),
+        2: text(json['in']),
+        3: text(json['description']),
+        4: json['required'] as boolean | undefined,
+        10: schema(json['schema'] as Json),
       }),
     }),
   );
 
-/** A schema, or a reference to one. */
-function schema(own: Json): Bytes {
-  if (own['$ref'] !== undefined) return message({ 2: message({ 1: text(own['$ref']) }) });
-  const { additionalProperties: additional, items, properties, default: initial } = own;
+/** Encodes a schema, or a reference to one. */
+function schema(json: Json): Bytes {
+  if (json['$ref'] !== undefined) return message({ 2: message({ 1: text(json['$ref']) }) });
+  const { additionalProperties: additional, items, properties, default: initial } = json;
   const all = (list: unknown): readonly Bytes[] => ((list ?? []) as readonly Json[]).map(schema);
   return message({
     1: message({
-      1: own['nullable'] as boolean | undefined,
-      9: text(own['title']),
-      17: text(own['pattern']),
-      20: own['uniqueItems'] as boolean | undefined,
-      23: texts(own['required']),
-      24: ((own['enum'] ?? []) as readonly unknown[]).map(any),
-      25: text(own['type']),
-      26: all(own['allOf']),
-      27: all(own['oneOf']),
-      28: all(own['anyOf']),
+      1: json['nullable'] as boolean | undefined,
+      9: text(json['title']),
+      17: text(json['pattern']),
+      20: json['uniqueItems'] as boolean | undefined,
+      23: texts(json['required']),
+      24: ((json['enum'] ?? []) as readonly unknown[]).map(any),
+      25: text(json['type']),
+      26: all(json['allOf']),
+      27: all(json['oneOf']),
+      28: all(json['anyOf']),
       30: items === undefined ? undefined : message({ 1: schema(items as Json) }),
       31: properties === undefined ? undefined : message({ 1: named(properties, schema) }),
       32:
@@ -85,21 +85,23 @@ function schema(own: Json): Bytes {
           ? undefined
           : message(typeof additional === 'boolean' ? { 2: additional } : { 1: schema(additional as Json) }),
       33: initial === undefined ? undefined : defaultOf(initial),
-      34: text(own['description']),
-      35: text(own['format']),
-      36: extensions(own),
+      34: text(json['description']),
+      35: text(json['format']),
+      36: extensions(json),
     }),
   });
 }
 
 /** Encodes a default, even if it's zero, false or empty. An object becomes an empty message. */
 function defaultOf(value: unknown): Bytes {
+  const NUMBER_FIELD_TAG = 0x09;
+  const BOOLEAN_FIELD_TAG = 0x10;
   if (typeof value === 'number') {
-    const eight = new DataView(new ArrayBuffer(9));
-    eight.setUint8(0, 0x09);
-    eight.setFloat64(1, value, true);
-    return new Uint8Array(eight.buffer);
+    const view = new DataView(new ArrayBuffer(9));
+    view.setUint8(0, NUMBER_FIELD_TAG);
+    view.setFloat64(1, value, true);
+    return new Uint8Array(view.buffer);
   }
-  if (typeof value === 'boolean') return Uint8Array.of(0x10, Number(value));
+  if (typeof value === 'boolean') return Uint8Array.of(BOOLEAN_FIELD_TAG, Number(value));
   return typeof value === 'string' ? message({ 3: [value] }) : message({});
 }

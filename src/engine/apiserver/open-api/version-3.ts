@@ -1,4 +1,7 @@
-/** The document of one version of the API, by OpenAPI 3: what `kubectl explain` reads. Source: k8s.io/kube-openapi/pkg/builder3. */
+/**
+ * Builds the OpenAPI v3 document for one group version, which `kubectl explain` reads.
+ * Source: k8s.io/kube-openapi/pkg/builder3.
+ */
 import { KUBERNETES_RELEASE } from '../../api/kubernetes-version.ts';
 import type { Json } from './messages.ts';
 import { codeNames, type Operation, type Parameter, type Path } from './operations.ts';

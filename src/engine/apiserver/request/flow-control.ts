@@ -55,7 +55,7 @@ const flowSchemas: readonly [name: string, priorityLevel: string, matches: Match
 ];
 
 export function classify(user: UserInfo, info: RequestInfo): FlowDecision {
-  const found = flowSchemas.find(([, , matches]) => matches(user, info));
-  const [flowSchema, priorityLevel] = found ?? ['catch-all', 'catch-all'];
+  const match = flowSchemas.find(([, , matches]) => matches(user, info));
+  const [flowSchema, priorityLevel] = match ?? ['catch-all', 'catch-all'];
   return { flowSchema, priorityLevel };
 }

@@ -28,7 +28,7 @@ import type { RequestTotals } from './request-totals.ts';
 /** Builds the audit event for a stage, or returns undefined if the policy omits that stage. */
 export type Auditor = (stage: AuditStage, response?: ApiResponse) => AuditEvent | undefined;
 
-/** The kinds that aren't in the registry, custom resources included. */
+/** Looks up the kinds that registry.ts doesn't list: rarer built-in kinds, and custom or aggregated ones. */
 export interface MoreKinds {
   find(group: string, resource: string): StoredResource | undefined;
   findKind(apiVersion: string, kind: string): StoredResource | undefined;
@@ -69,9 +69,9 @@ export interface Server extends ObjectLister {
     stored: DeepReadonly<T>,
     change: (current: DeepReadonly<T>) => T | DeepReadonly<T>,
   ): Promise<void>;
-  /** The kinds that aren't in the registry, once a request has asked for one (resources/more-kinds.ts). */
+  /** The kinds that registry.ts doesn't list. resources/more-kinds.ts sets this when a request needs one. */
   moreKinds?: MoreKinds;
-  /** Gets the error of each request that fails, so that unexpected ones can be logged. */
+  /** Called with the error of each failed request, so that unexpected errors can be logged. */
   failed?(error: unknown): void;
   nextRequest(): number;
   nextWatch(): number;
@@ -94,15 +94,15 @@ export interface RequestContext {
   impersonator?: UserInfo;
   /** Extra notes for the request's audit event. */
   readonly auditAnnotations: Record<string, string>;
-  /** Writes the audit log, where there is a policy. */
+  /** Builds the request's audit log entries. Only set if the server has an audit policy. */
   auditor?: Auditor;
   /** Decodes the request's body and formats its objects. */
   codec: Codec;
   /** The server's storage, or a wrapper if a webhook converts the resource's objects. */
   storage: RequestStorage;
-  /** Warning headers of the answer. */
+  /** The messages to send in the response's Warning headers. */
   readonly warnings: string[];
-  /** When admission gives up, on the cluster's clock. */
+  /** The simulated time, in microseconds, at which the request times out in admission. */
   deadline?: number;
   /** The step of the book that the request has reached. */
   step: Step;

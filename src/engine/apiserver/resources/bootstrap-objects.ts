@@ -12,7 +12,7 @@ import { builtIn } from '../discovery/discovery.ts';
 const CREATED = '2026-11-23T21:23:06Z';
 const automatic = { 'apf.kubernetes.io/autoupdate-spec': 'true' };
 
-function fromTheStart(object: KubeObject): KubeObject {
+function withCreationTime(object: KubeObject): KubeObject {
   const { name, namespace, ...others } = object.metadata;
   return {
     ...object,
@@ -187,9 +187,9 @@ function withoutUids(kind: string): readonly KubeObject[] {
     case 'APIService':
       return apiServices();
     case 'Endpoints':
-      return [fromTheStart(ownEndpoints)];
+      return [withCreationTime(ownEndpoints)];
     case 'EndpointSlice':
-      return [fromTheStart(ownEndpointSlice)];
+      return [withCreationTime(ownEndpointSlice)];
     case 'FlowSchema':
       return flowSchemas();
     case 'PriorityLevelConfiguration':

@@ -26,17 +26,17 @@ export interface KeptCondition<T extends KubeObject> {
   conditionOf(object: DeepReadonly<T>): Condition | undefined;
 }
 
-/** Starts keeping the condition, unless that has already started. */
-export function keepCondition<T extends KubeObject>(server: Server, kept: KeptCondition<T>): void {
+/** Starts a controller that keeps the condition up to date, unless one already runs for this resource. */
+export function keepCondition<T extends KubeObject>(server: Server, options: KeptCondition<T>): void {
   const { sim, storage } = server;
-  const { resource, inputs } = kept;
+  const { resource, inputs } = options;
   const name = `status of ${resource.resource}`;
   if (started(sim).has(name)) return;
   started(sim).add(name);
   const changes = new Channel<WatchEvent>(sim, name);
   for (const each of [resource, ...inputs]) watchOwn(server, each, changes);
   const updated = (object: KubeObject): KubeObject =>
-    withCondition(object, kept.conditionOf(object as DeepReadonly<T>), rfc3339(sim.now));
+    withCondition(object, options.conditionOf(object as DeepReadonly<T>), rfc3339(sim.now));
   sim.spawn(name, async () => {
     while (await changes.receive()) {
       for (const object of storage.cachedList(resource, '')) {

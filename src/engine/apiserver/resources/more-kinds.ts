@@ -21,17 +21,17 @@ import { customResourceDefinitions } from './extensions/customresourcedefinition
 
 type Definition = DeepReadonly<CustomResourceDefinition>;
 
-/** The kind that a request names, or undefined. */
+/** Finds the request's resource. Also adds any deprecation warning, and sets a custom resource's storage. */
 export function findMore(context: RequestContext): Resource | undefined {
   const { server, info, warnings } = context;
   const kinds = moreKinds(server);
-  const found = kinds.find(info.group, info.resource, info.version);
+  const resource = kinds.find(info.group, info.resource, info.version);
   // A custom resource without this subresource answers as if the object were missing.
-  if (found?.goType && info.subresource && !ownValue(found.subresources, info.subresource))
-    throw notFound(found, info.name);
-  if (found?.deprecated) warnings.push(found.deprecated);
-  if (found?.goType) context.storage = kinds.storageOf(found);
-  return found;
+  if (resource?.goType && info.subresource && !ownValue(resource.subresources, info.subresource))
+    throw notFound(resource, info.name);
+  if (resource?.deprecated) warnings.push(resource.deprecated);
+  if (resource?.goType) context.storage = kinds.storageOf(resource);
+  return resource;
 }
 
 export function moreKinds(server: Server): MoreKinds {
@@ -49,26 +49,26 @@ export const findMoreKind = (
     (known) => known.kind === kind && groupVersion(known) === apiVersion,
   );
 
-const made = new WeakMap<object, readonly Resource[]>();
+const versionCache = new WeakMap<object, readonly Resource[]>();
 
 /** The resources of a definition, one for each version that is served, the preferred one first. */
 function versionsOf(definition: Definition): readonly Resource[] {
-  let versions = made.get(definition);
+  let versions = versionCache.get(definition);
   if (!versions) {
     const served = definition.spec?.versions.filter((version) => version.served) ?? [];
     versions = byPriority(served).map((version) =>
       customResource(definition, version, () => versionsOf(definition)),
     );
-    made.set(definition, versions);
+    versionCache.set(definition, versions);
   }
   return versions;
 }
 
-/** One API server's state for these kinds. It's created by the first request for any of them. */
+/** One API server's state for the kinds outside registry.ts. The first request for such a kind creates it. */
 class MoreKinds {
   readonly #server: Server;
   readonly #converting = new WeakMap<Resource, RequestStorage>();
-  readonly #open = new Set<Resource>();
+  readonly #initialized = new Set<Resource>();
 
   constructor(server: Server) {
     this.#server = server;
@@ -76,20 +76,20 @@ class MoreKinds {
 
   /** Finds a resource. Without a version, it returns the version that the server prefers. */
   find(group: string, plural: string, version?: string): Resource | undefined {
-    const isMeant = (known: Resource): boolean =>
+    const matches = (known: Resource): boolean =>
       known.resource === plural &&
       known.group === group &&
       (version === undefined || known.version === version);
-    const found = builtInKinds.find(isMeant);
-    if (found) this.#store(found);
-    const custom = found ? undefined : this.custom().find(isMeant);
+    const resource = builtInKinds.find(matches);
+    if (resource) this.#initialize(resource);
+    const custom = resource ? undefined : this.custom().find(matches);
     if (custom) this.#server.storage.cache(custom);
-    return found ?? custom ?? this.aggregated().find(isMeant);
+    return resource ?? custom ?? this.aggregated().find(matches);
   }
 
   findKind(apiVersion: string, kind: string): Resource | undefined {
-    const found = findMoreKind(apiVersion, kind, this.definitions());
-    return found && this.find(found.group, found.resource, found.version);
+    const resource = findMoreKind(apiVersion, kind, this.definitions());
+    return resource && this.find(resource.group, resource.resource, resource.version);
   }
 
   /** The custom resources that are served now. */
@@ -118,10 +118,10 @@ class MoreKinds {
   }
 
   /** Starts caching a kind on its first use, and creates its bootstrap objects. */
-  #store(resource: Resource): void {
+  #initialize(resource: Resource): void {
     // A kind that answers its own requests isn't stored.
-    if (resource.answer || resource.connect || this.#open.has(resource)) return;
-    this.#open.add(resource);
+    if (resource.answer || resource.connect || this.#initialized.has(resource)) return;
+    this.#initialized.add(resource);
     const { sim, storage } = this.#server;
     if (resource.storedAs) return;
     const isNew = storage.cachedList(resource, '').length === 0;

@@ -11,16 +11,18 @@ type Request = CertificateSigningRequest;
 
 const validation = () => import('../../validation/certificate-signing-request.ts');
 
-/** Source: pkg/registry/certificates/certificates. */
+/** The CertificateSigningRequest resource. Source: pkg/registry/certificates/certificates. */
 export const certificateSigningRequests: Resource<Request> = {
   ...served('certificates.k8s.io/v1', 'certificatesigningrequests'),
-  /** The requester is always the authenticated user, whatever the object says. */
+  /**
+   * On create, overwrites the requester with the authenticated user. On update, timestamps the conditions.
+   */
   confirm: async ({ user, server }, object, old) => {
     if (old) return addTimes(object as Request, old, rfc3339(server.sim.now));
     const { spec = { request: '', signerName: '' } } = object as Request;
-    const { username: _, uid: __, groups: ___, extra: ____, ...given } = spec;
+    const { username: _, uid: __, groups: ___, extra: ____, ...rest } = spec;
     (object as Request).spec = {
-      ...given,
+      ...rest,
       username: user.name,
       ...(user.uid && { uid: user.uid }),
       ...(user.groups?.length && { groups: [...user.groups] }),

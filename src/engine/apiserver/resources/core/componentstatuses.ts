@@ -12,7 +12,7 @@ interface ComponentStatus extends KubeObject {
 }
 
 /**
- * The health of the control plane's components. It's computed for each request.
+ * The ComponentStatus resource. It isn't stored, and always reports every control plane component as healthy.
  * Source: pkg/registry/core/componentstatus.
  */
 export const componentStatuses: Resource<ComponentStatus> = {
@@ -42,14 +42,14 @@ const components = ['controller-manager', 'etcd-0', 'scheduler'].map(
 
 async function answer({ server, info, request }: RequestContext, resource: Resource): HandlerResponse {
   const form = await negotiate(request, resource, server.sim);
-  const answered = (body: Parameters<typeof inForm>[0]) => ({
+  const respondWith = (body: Parameters<typeof inForm>[0]) => ({
     status: 200,
     body: inForm(body, form, server.sim.now),
   });
   if (info.verb === 'list') {
     const matches = await selection(server, resource, request.query ?? {});
     const items = components.filter(matches).map(({ kind: _, apiVersion: __, ...item }) => item);
-    return answered({
+    return respondWith({
       kind: 'ComponentStatusList',
       apiVersion: 'v1',
       metadata: {},
@@ -57,7 +57,7 @@ async function answer({ server, info, request }: RequestContext, resource: Resou
     });
   }
   if (info.verb !== 'get') throw methodNotAllowed();
-  const found = components.find(({ metadata }) => metadata.name === info.name);
-  if (!found) throw notFound({ group: '', resource: 'componentstatus' }, info.name);
-  return answered(found);
+  const component = components.find(({ metadata }) => metadata.name === info.name);
+  if (!component) throw notFound({ group: '', resource: 'componentstatus' }, info.name);
+  return respondWith(component);
 }

@@ -3,7 +3,7 @@ import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 
-/** Source: pkg/registry/core/configmap. */
+/** The ConfigMap resource. Source: pkg/registry/core/configmap. */
 export const configMaps: Resource<ConfigMap> = {
   ...served('v1', 'configmaps'),
   loadValidation: () => import('../../validation/config-map.ts'),

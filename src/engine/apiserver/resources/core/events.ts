@@ -19,7 +19,7 @@ const shared = {
 export const events: Resource<Event> = {
   ...shared,
   group: '',
-  canonicalize: canonical,
+  canonicalize,
   ...coreEvent,
   loadFields: async () => (await import('./event-fields.ts')).eventFields,
   loadTable: async () => (await import('./event-table.ts')).eventTable,
@@ -38,7 +38,7 @@ export const newEvents: Resource<NewEvent> = {
 };
 
 /** Adds the fields that the real API server prints even when they're empty. */
-function canonical(draft: Event): void {
+function canonicalize(draft: Event): void {
   const shown = draft as unknown as Record<string, unknown>;
   for (const key of ['firstTimestamp', 'lastTimestamp', 'eventTime']) shown[key] ??= null;
   draft.source ??= {};
@@ -67,7 +67,7 @@ const names = [
 function toCore(event: DeepReadonly<NewEvent>): Event {
   const core: Record<string, unknown> = { kind: 'Event', apiVersion: 'v1', metadata: event.metadata };
   for (const [coreName, name] of names) if (event[name] !== undefined) core[coreName] = event[name];
-  canonical(core as unknown as Event);
+  canonicalize(core as unknown as Event);
   return core as unknown as Event;
 }
 

@@ -2,16 +2,19 @@ import type { LimitRange } from '../../../api/generated/core-v1.ts';
 import type { Resource } from '../../resource.ts';
 import { served } from '../served-names.ts';
 
-/** Source: pkg/registry/core/limitrange, pkg/apis/core/v1/defaults.go `SetDefaults_LimitRangeItem`. */
+/**
+ * The LimitRange resource.
+ * Source: pkg/registry/core/limitrange, pkg/apis/core/v1/defaults.go `SetDefaults_LimitRangeItem`.
+ */
 export const limitRanges: Resource<LimitRange> = {
   ...served('v1', 'limitranges'),
   defaults: ({ spec }) => {
     for (const item of spec?.limits ?? []) {
       if (item.type !== 'Container') continue;
-      const most = { ...item.max, ...item.default };
-      const asked = { ...item.min, ...most, ...item.defaultRequest };
-      if (Object.keys(most).length > 0) item.default = most;
-      if (Object.keys(asked).length > 0) item.defaultRequest = asked;
+      const defaultLimits = { ...item.max, ...item.default };
+      const defaultRequests = { ...item.min, ...defaultLimits, ...item.defaultRequest };
+      if (Object.keys(defaultLimits).length > 0) item.default = defaultLimits;
+      if (Object.keys(defaultRequests).length > 0) item.defaultRequest = defaultRequests;
     }
   },
   allocate: (draft, { random }) => {

@@ -16,12 +16,15 @@ export const namespaces: Resource<Namespace> = {
   shortNames: ['ns'],
   namespaced: false,
   returnsDeleted: true,
-  defaults: labelled,
-  canonicalize: labelled,
+  defaults: addNameLabel,
+  canonicalize: addNameLabel,
   prepareForCreate: (draft) => {
     draft.status = { phase: 'Active' };
-    const own = draft.spec?.finalizers ?? [];
-    draft.spec = { ...draft.spec, finalizers: own.includes('kubernetes') ? own : [...own, 'kubernetes'] };
+    const existing = draft.spec?.finalizers ?? [];
+    draft.spec = {
+      ...draft.spec,
+      finalizers: existing.includes('kubernetes') ? existing : [...existing, 'kubernetes'],
+    };
   },
   prepareForUpdate: (draft, old) => {
     draft.spec = { ...draft.spec, finalizers: [...(old.spec?.finalizers ?? [])] };
@@ -41,7 +44,7 @@ export const namespaces: Resource<Namespace> = {
 };
 
 /** Copies the Namespace's name into a label. Does nothing if the name hasn't been generated yet. */
-function labelled({ metadata }: Namespace): void {
+function addNameLabel({ metadata }: Namespace): void {
   if (!metadata.name || metadata.labels?.['kubernetes.io/metadata.name'] === metadata.name) return;
   metadata.labels = { ...metadata.labels, 'kubernetes.io/metadata.name': metadata.name };
 }

@@ -31,12 +31,12 @@ function nodeStatus({ spec, status }: DeepReadonly<Node>): string {
 }
 
 function roles({ metadata }: DeepReadonly<Node>): string {
-  const found = new Set<string>();
+  const names = new Set<string>();
   for (const [key, value] of Object.entries(metadata.labels ?? {})) {
-    if (key.startsWith(ROLE) && key.length > ROLE.length) found.add(key.slice(ROLE.length));
-    else if (key === 'kubernetes.io/role' && value !== '') found.add(value);
+    if (key.startsWith(ROLE) && key.length > ROLE.length) names.add(key.slice(ROLE.length));
+    else if (key === 'kubernetes.io/role' && value !== '') names.add(value);
   }
-  return [...found].sort().join(',') || '<none>';
+  return [...names].sort().join(',') || '<none>';
 }
 
 const address = ({ status }: DeepReadonly<Node>, type: string): string =>

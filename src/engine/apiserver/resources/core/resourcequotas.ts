@@ -5,7 +5,7 @@ import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 import { clearStatus, keepStatus, statusSubresource } from '../spec-and-status.ts';
 
-/** Source: pkg/registry/core/resourcequota. */
+/** The ResourceQuota resource. Source: pkg/registry/core/resourcequota. */
 export const resourceQuotas: Resource<ResourceQuota> = {
   ...served('v1', 'resourcequotas'),
   returnsDeleted: true,

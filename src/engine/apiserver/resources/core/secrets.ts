@@ -5,7 +5,7 @@ import type { Resource } from '../../resource.ts';
 import { ageColumn, column, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 
-/** Source: pkg/registry/core/secret, pkg/apis/core/v1/{defaults,conversion}.go. */
+/** The Secret resource. Source: pkg/registry/core/secret, pkg/apis/core/v1/{defaults,conversion}.go. */
 export const secrets: Resource<Secret> = {
   ...served('v1', 'secrets'),
   defaults: (draft) => {

@@ -1,4 +1,7 @@
-/** How webhook configurations, policies and their bindings are shown. Source: pkg/printers/internalversion/printers.go, 1.36.4. */
+/**
+ * The `kubectl get` tables for webhook configurations, admission policies and their bindings.
+ * Source: pkg/printers/internalversion/printers.go, 1.36.4.
+ */
 
 import type { DeepReadonly, KubeObject } from '../../../api/object.ts';
 import { selectorGoString } from '../../../api/selector-text.ts';

@@ -1,5 +1,6 @@
 /**
- * Why an APIService that names a Service isn't available. The API server can't connect to a Pod, so it never is.
+ * Computes the Available condition of an APIService that points to a Service. It's always False, because API
+ * servers in Pods aren't simulated.
  * Source: kube-aggregator pkg/controllers/status/remote, 1.36.4.
  */
 
@@ -11,17 +12,20 @@ import { notesOf, notSimulated } from '../../../sim/notes.ts';
 import type { Server } from '../../request/request-context.ts';
 import type { Condition } from '../kept-condition.ts';
 
-/** The simulated metrics-server has no Service, and reports its own status. */
+/**
+ * Whether an APIService points to a Service. Excludes the simulated metrics-server, which has no Service and
+ * reports its own status.
+ */
 export const isBehindService = ({ metadata, spec }: DeepReadonly<APIService>): boolean =>
   spec?.service !== undefined && metadata.name !== 'v1beta1.metrics.k8s.io';
 
 export function availability(server: Server, apiService: DeepReadonly<APIService>): Condition | undefined {
   if (!isBehindService(apiService)) return undefined;
-  const [reason, message] = obstacle(server, apiService);
+  const [reason, message] = findUnavailableReason(server, apiService);
   return { type: 'Available', status: 'False', reason, message };
 }
 
-function obstacle(
+function findUnavailableReason(
   server: Server,
   { spec }: DeepReadonly<APIService>,
 ): readonly [reason: string, message: string] {

@@ -9,7 +9,7 @@ import { served } from '../served-names.ts';
 import { keepMetadata, keepStatus, statusSubresource } from '../spec-and-status.ts';
 import { availability, isBehindService } from './apiservice-availability.ts';
 
-/** Source: kube-aggregator pkg/registry/apiservice. */
+/** The APIService resource. Source: kube-aggregator pkg/registry/apiservice. */
 export const apiServices: Resource<APIService> = {
   ...served('apiregistration.k8s.io/v1', 'apiservices'),
   defaults: ({ spec }) => {

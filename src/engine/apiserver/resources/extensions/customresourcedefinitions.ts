@@ -4,7 +4,11 @@ import type { Resource } from '../../resource.ts';
 import { served } from '../served-names.ts';
 import { keepMetadata, keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
 
-/** Source: k8s.io/apiextensions-apiserver/pkg/registry/customresourcedefinition, pkg/apis/apiextensions/v1/defaults.go. */
+/**
+ * The CustomResourceDefinition resource. Source:
+ * k8s.io/apiextensions-apiserver/pkg/registry/customresourcedefinition,
+ * pkg/apis/apiextensions/v1/defaults.go.
+ */
 export const customResourceDefinitions: Resource<CustomResourceDefinition> = {
   ...served('apiextensions.k8s.io/v1', 'customresourcedefinitions'),
   storagePrefix: 'apiextensions.k8s.io/customresourcedefinitions',
@@ -28,7 +32,10 @@ export const customResourceDefinitions: Resource<CustomResourceDefinition> = {
     rememberVersion(draft);
   },
   loadValidation: () => import('../../validation/extensions/custom-resource-definition.ts'),
-  /** The custom resources go first. A controller deletes them, and then removes the finalizer. */
+  /**
+   * Blocks immediate removal, so that `markDeleted` can add a finalizer. A controller then deletes the custom
+   * resources, and removes the finalizer.
+   */
   isHeld: ({ metadata }) => !metadata.deletionTimestamp,
   markDeleted: (draft) => {
     draft.metadata.finalizers = [...new Set([...(draft.metadata.finalizers ?? []), CLEANUP])];

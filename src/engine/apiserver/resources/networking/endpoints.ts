@@ -4,7 +4,7 @@ import type { Resource } from '../../resource.ts';
 import { ageColumn, column, firstThree, nameColumn, table } from '../columns.ts';
 import { served } from '../served-names.ts';
 
-/** Source: pkg/registry/core/endpoint. */
+/** The Endpoints resource. Source: pkg/registry/core/endpoint. */
 export const endpoints: Resource<Endpoints> = {
   ...served('v1', 'endpoints'),
   deprecated: 'v1 Endpoints is deprecated in v1.33+; use discovery.k8s.io/v1 EndpointSlice',

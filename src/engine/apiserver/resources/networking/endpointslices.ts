@@ -5,7 +5,10 @@ import { ageColumn, column, firstThree, nameColumn, table } from '../columns.ts'
 import { served } from '../served-names.ts';
 import { startCount } from '../spec-and-status.ts';
 
-/** Source: pkg/registry/discovery/endpointslice, pkg/apis/discovery/v1/defaults.go. */
+/**
+ * The EndpointSlice resource. Source: pkg/registry/discovery/endpointslice,
+ * pkg/apis/discovery/v1/defaults.go.
+ */
 export const endpointSlices: Resource<EndpointSlice> = {
   ...served('discovery.k8s.io/v1', 'endpointslices'),
   defaults: ({ ports, endpoints }) => {
@@ -27,10 +30,12 @@ export const endpointSlices: Resource<EndpointSlice> = {
   ...table<EndpointSlice>(
     nameColumn,
     column('AddressType', ({ addressType }) => addressType),
-    column('Ports', ({ ports }) => listed(ports?.map(({ port, name }) => String(port ?? name ?? '*')))),
-    column('Endpoints', ({ endpoints }) => listed(endpoints?.flatMap(({ addresses }) => addresses ?? []))),
+    column('Ports', ({ ports }) => formatList(ports?.map(({ port, name }) => String(port ?? name ?? '*')))),
+    column('Endpoints', ({ endpoints }) =>
+      formatList(endpoints?.flatMap(({ addresses }) => addresses ?? [])),
+    ),
     ageColumn,
   ),
 };
 
-const listed = (items: readonly string[] = []): string => firstThree(items) || '<unset>';
+const formatList = (items: readonly string[] = []): string => firstThree(items) || '<unset>';

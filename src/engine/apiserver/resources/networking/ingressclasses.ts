@@ -8,7 +8,10 @@ import { countChanges, startCount } from '../spec-and-status.ts';
 const isDefault = ({ annotations }: DeepReadonly<ObjectMeta>): boolean =>
   annotations?.['ingressclass.kubernetes.io/is-default-class'] === 'true';
 
-/** Source: pkg/registry/networking/ingressclass, pkg/apis/networking/v1/defaults.go. */
+/**
+ * The IngressClass resource. Source: pkg/registry/networking/ingressclass,
+ * pkg/apis/networking/v1/defaults.go.
+ */
 export const ingressClasses: Resource<IngressClass> = {
   ...served('networking.k8s.io/v1', 'ingressclasses'),
   defaults: ({ spec }) => {

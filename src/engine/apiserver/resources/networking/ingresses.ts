@@ -4,7 +4,7 @@ import { ageColumn, column, firstThree, nameColumn, table } from '../columns.ts'
 import { served } from '../served-names.ts';
 import { clearStatusAndStartCount, keepStatusAndCount, statusSubresource } from '../spec-and-status.ts';
 
-/** Source: pkg/registry/networking/ingress. */
+/** The Ingress resource. Source: pkg/registry/networking/ingress. */
 export const ingresses: Resource<Ingress> = {
   ...served('networking.k8s.io/v1', 'ingresses'),
   storagePrefix: 'ingress',
@@ -14,7 +14,7 @@ export const ingresses: Resource<Ingress> = {
   ...table<Ingress>(
     nameColumn,
     column('Class', ({ spec }) => spec?.ingressClassName ?? '<none>'),
-    column('Hosts', ({ spec }) => hostsOf(spec?.rules ?? [])),
+    column('Hosts', ({ spec }) => formatHosts(spec?.rules ?? [])),
     column('Address', ({ status }) => {
       const addresses = status?.loadBalancer?.ingress?.map(({ ip, hostname }) => ip || hostname || '');
       return [...new Set(addresses)].sort().join(',');
@@ -29,8 +29,8 @@ export const ingresses: Resource<Ingress> = {
   }),
 };
 
-/** Source: pkg/printers/internalversion/printers.go `formatHosts`. */
-function hostsOf(rules: readonly { readonly host?: string }[]): string {
+/** Formats the Hosts column. Source: pkg/printers/internalversion/printers.go `formatHosts`. */
+function formatHosts(rules: readonly { readonly host?: string }[]): string {
   const hosts = rules.flatMap(({ host }) => (host ? [host] : []));
   return hosts.length === 0 ? '*' : firstThree(hosts, rules.length);
 }

@@ -4,7 +4,10 @@ import { ageColumn, column, nameColumn, selectorCell, table } from '../columns.t
 import { served } from '../served-names.ts';
 import { countChanges, startCount } from '../spec-and-status.ts';
 
-/** Source: pkg/registry/networking/networkpolicy, pkg/apis/networking/v1/defaults.go. */
+/**
+ * The NetworkPolicy resource. Source: pkg/registry/networking/networkpolicy,
+ * pkg/apis/networking/v1/defaults.go.
+ */
 export const networkPolicies: Resource<NetworkPolicy> = {
   ...served('networking.k8s.io/v1', 'networkpolicies'),
   defaults: ({ spec }) => {

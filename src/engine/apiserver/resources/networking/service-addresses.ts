@@ -13,21 +13,26 @@ import type { RandomStream } from '../../../sim/random.ts';
 import { familyOf, validateClusterIps } from '../../validation/networking/cluster-ips.ts';
 import { isExternal, needsHealthCheck } from '../../validation/networking/service.ts';
 
-/** The last address is the broadcast address. The first 256 are kept for Services that choose their own IP. */
+/** The number of addresses in 10.96.0.0/12. The last one is the broadcast address. */
 const ADDRESSES = 1 << 20;
+/** How many addresses at the start of the range are reserved for Services that choose their own IP. */
 const STATIC_ADDRESSES = 256;
 const NODE_PORT_FIRST = 30_000;
 const NODE_PORTS = 2_768;
 
-interface Stock {
+interface AllocationContext {
   readonly random: RandomStream;
   list(group: string, resource: string): readonly DeepReadonly<object>[];
 }
 
-type Old = DeepReadonly<ServiceSpec> | undefined;
+type OldSpec = DeepReadonly<ServiceSpec> | undefined;
 
 /** Gives a Service its cluster IP and node ports. Throws a StatusError if one isn't available. */
-export function allocateService(draft: Service, stock: Stock, before?: DeepReadonly<Service>): void {
+export function allocateService(
+  draft: Service,
+  context: AllocationContext,
+  before?: DeepReadonly<Service>,
+): void {
   const { spec, metadata } = draft;
   if (!spec) return;
   const old = before?.spec;
@@ -40,23 +45,24 @@ export function allocateService(draft: Service, stock: Stock, before?: DeepReado
       throw invalid({ group: '', kind: 'Service' }, metadata.name ?? '', errors.causes);
   };
   if (spec.type !== 'ExternalName') {
-    const others = (stock.list('', 'services') as readonly DeepReadonly<Service>[]).filter(
+    const others = (context.list('', 'services') as readonly DeepReadonly<Service>[]).filter(
       (other) => other.metadata.name !== metadata.name || other.metadata.namespace !== metadata.namespace,
     );
     defaultPolicy(spec, old);
     check((errors) => validateClusterIps(spec, old, errors));
     check((errors) => completeFamilies(spec, errors));
     check((errors) => chooseFamilies(spec, errors));
-    // A Service that has an address keeps it. Validation rejects any other.
-    if (!old?.clusterIP) check((errors) => allocateAddress(spec, others, stock.random, errors));
-    if (!old && spec.clusterIP !== 'None') check((errors) => recordAddress(draft, errors));
-    if (spec.type !== 'ClusterIP') check((errors) => allocatePorts(spec, old, others, stock.random, errors));
+    // Only allocate a cluster IP once. Validation rejects an update that changes it.
+    if (!old?.clusterIP) check((errors) => allocateAddress(spec, others, context.random, errors));
+    if (!old && spec.clusterIP !== 'None') check((errors) => checkIpAddressParent(draft, errors));
+    if (spec.type !== 'ClusterIP')
+      check((errors) => allocatePorts(spec, old, others, context.random, errors));
   }
-  if (old) dropOtherTypes(draft, spec, old);
+  if (old) dropTypeDependentFields(draft, spec, old);
   if (spec.type === 'ExternalName') delete spec.internalTrafficPolicy;
 }
 
-/** An update that leaves out what was allocated keeps it. Source: `patchAllocatedValues`. */
+/** Restores the allocated IPs and node ports that an update omits. Source: `patchAllocatedValues`. */
 function keepAllocated(spec: ServiceSpec, old: DeepReadonly<ServiceSpec>): void {
   if (spec.type !== 'ExternalName' && old.type !== 'ExternalName') {
     if (old.clusterIP) spec.clusterIP ||= old.clusterIP;
@@ -65,19 +71,22 @@ function keepAllocated(spec: ServiceSpec, old: DeepReadonly<ServiceSpec>): void 
   if (needsNodePorts(old) && needsNodePorts(spec)) {
     const used = new Set(spec.ports?.map(({ nodePort }) => nodePort));
     for (const port of spec.ports ?? []) {
-      const kept = old.ports?.findLast((one) => (one.name ?? '') === (port.name ?? ''))?.nodePort;
-      if (!port.nodePort && kept && !used.has(kept)) port.nodePort = kept;
+      const oldNodePort = old.ports?.findLast((one) => (one.name ?? '') === (port.name ?? ''))?.nodePort;
+      if (!port.nodePort && oldNodePort && !used.has(oldNodePort)) port.nodePort = oldNodePort;
     }
   }
   if (needsHealthCheck(old) && needsHealthCheck(spec) && old.healthCheckNodePort)
     spec.healthCheckNodePort ||= old.healthCheckNodePort;
 }
 
-const needsNodePorts = ({ type, allocateLoadBalancerNodePorts: asked }: DeepReadonly<ServiceSpec>): boolean =>
-  type === 'NodePort' || (type === 'LoadBalancer' && asked !== false);
+const needsNodePorts = ({
+  type,
+  allocateLoadBalancerNodePorts: requested,
+}: DeepReadonly<ServiceSpec>): boolean =>
+  type === 'NodePort' || (type === 'LoadBalancer' && requested !== false);
 
 /** Keeps `clusterIPs` in sync for older clients, which only set `clusterIP`. */
-function normalizeAddresses(spec: ServiceSpec, old: Old): void {
+function normalizeAddresses(spec: ServiceSpec, old: OldSpec): void {
   const { clusterIP } = spec;
   if (!old) {
     if (clusterIP && !spec.clusterIPs?.length) spec.clusterIPs = [clusterIP];
@@ -87,11 +96,12 @@ function normalizeAddresses(spec: ServiceSpec, old: Old): void {
   }
 }
 
-const withoutPods = ({ clusterIP, selector }: ServiceSpec): boolean =>
+const isHeadlessWithoutSelector = ({ clusterIP, selector }: ServiceSpec): boolean =>
   clusterIP === 'None' && Object.keys(selector ?? {}).length === 0;
 
-function defaultPolicy(spec: ServiceSpec, old: Old): void {
-  spec.ipFamilyPolicy ??= old?.ipFamilyPolicy ?? (withoutPods(spec) ? 'RequireDualStack' : 'SingleStack');
+function defaultPolicy(spec: ServiceSpec, old: OldSpec): void {
+  spec.ipFamilyPolicy ??=
+    old?.ipFamilyPolicy ?? (isHeadlessWithoutSelector(spec) ? 'RequireDualStack' : 'SingleStack');
 }
 
 /** Fills in the IP families of the given cluster IPs. This cluster only supports IPv4. */
@@ -114,11 +124,11 @@ function completeFamilies(spec: ServiceSpec, errors: ErrorList): void {
 
 function chooseFamilies(spec: ServiceSpec, errors: ErrorList): void {
   if (!spec.ipFamilies?.length) {
-    if (!withoutPods(spec) && spec.ipFamilyPolicy === 'RequireDualStack') spec.ipFamilies = [];
+    if (!isHeadlessWithoutSelector(spec) && spec.ipFamilyPolicy === 'RequireDualStack') spec.ipFamilies = [];
     else spec.ipFamilies = ['IPv4'];
   }
   const { ipFamilies, ipFamilyPolicy } = spec;
-  if (withoutPods(spec)) {
+  if (isHeadlessWithoutSelector(spec)) {
     if (ipFamilies.length < 2 && ipFamilyPolicy !== 'SingleStack')
       ipFamilies.push(ipFamilies[0] === 'IPv4' ? 'IPv6' : 'IPv4');
     return;
@@ -138,22 +148,25 @@ function allocateAddress(
   random: RandomStream,
   errors: ErrorList,
 ): void {
-  const asked = spec.clusterIPs?.[0];
-  if (asked === 'None') return;
+  const requested = spec.clusterIPs?.[0];
+  if (requested === 'None') return;
   const taken = new Set(others.map((other) => other.spec?.clusterIP));
-  if (asked !== undefined) {
+  if (requested !== undefined) {
     const refuse = (why: string): void =>
-      errors.invalid('spec.clusterIPs', spec.clusterIPs, `failed to allocate IP ${asked}: ${why}`);
-    if (!inRange(asked)) refuse('the provided network does not match the current range');
-    else if (taken.has(asked)) refuse('provided IP is already allocated');
+      errors.invalid('spec.clusterIPs', spec.clusterIPs, `failed to allocate IP ${requested}: ${why}`);
+    if (!inRange(requested)) refuse('the provided network does not match the current range');
+    else if (taken.has(requested)) refuse('provided IP is already allocated');
     return;
   }
-  spec.clusterIP = unused(taken, () => randomAddress(random));
+  spec.clusterIP = drawUnused(taken, () => randomAddress(random));
   spec.clusterIPs = [spec.clusterIP];
 }
 
-/** A real server records the IP in an IPAddress that names the Service, so an invalid name already fails here. */
-function recordAddress({ metadata: { name = '' }, spec }: Service, errors: ErrorList): void {
+/**
+ * Reports an invalid Service name as an allocation error. A real server fails this way, because it records
+ * the IP in an IPAddress object that names the Service.
+ */
+function checkIpAddressParent({ metadata: { name = '' }, spec }: Service, errors: ErrorList): void {
   const [why] = pathSegmentErrors(name);
   const sentence = name ? why && `Invalid value: ${goQuote(name)}: ${why}` : 'Required value';
   if (!sentence) return;
@@ -162,18 +175,18 @@ function recordAddress({ metadata: { name = '' }, spec }: Service, errors: Error
 }
 
 /**
- * In a new Service, ports with the same number share a node port. In an update, each new port gets its own.
- * Source: `initNodePorts`, `updateNodePorts`.
+ * Allocates node ports. In a new Service, ports with the same number share a node port. In an update, each
+ * new port gets its own. Source: `initNodePorts`, `updateNodePorts`.
  */
 function allocatePorts(
   spec: ServiceSpec,
-  old: Old,
+  old: OldSpec,
   others: readonly DeepReadonly<Service>[],
   random: RandomStream,
   errors: ErrorList,
 ): void {
   const taken = new Set(others.flatMap(({ spec: other }) => portsOf(other)));
-  const own = new Set(portsOf(old));
+  const heldPorts = new Set(portsOf(old));
   const byPort = new Map<number, number>();
   const reserve = (field: string, port: number): void => {
     const why = portError(port, taken);
@@ -181,27 +194,31 @@ function allocatePorts(
     taken.add(port);
   };
   const next = (): number => {
-    const port = unused(new Set([...taken, ...own]), () => NODE_PORT_FIRST + random.below(NODE_PORTS));
+    const port = drawUnused(
+      new Set([...taken, ...heldPorts]),
+      () => NODE_PORT_FIRST + random.below(NODE_PORTS),
+    );
     taken.add(port);
     return port;
   };
   spec.ports?.forEach((port: ServicePort, i) => {
     if (!port.nodePort && !needsNodePorts(spec)) return;
     const shared = old ? undefined : byPort.get(port.port);
-    const given = port.nodePort || shared || (old ? undefined : askedFor(port, spec));
-    if (given && given !== shared && !own.has(given)) reserve(`spec.ports[${i}].nodePort`, given);
-    own.add(given || 0);
-    port.nodePort = given || next();
+    const requestedPort = port.nodePort || shared || (old ? undefined : findRequestedNodePort(port, spec));
+    if (requestedPort && requestedPort !== shared && !heldPorts.has(requestedPort))
+      reserve(`spec.ports[${i}].nodePort`, requestedPort);
+    heldPorts.add(requestedPort || 0);
+    port.nodePort = requestedPort || next();
     byPort.set(port.port, port.nodePort);
     const isSame = (other: ServicePort): boolean =>
-      other.nodePort === given && other.protocol === port.protocol;
-    if (old && errors.causes.length === 0 && spec.ports?.slice(0, i).some(isSame) && given)
-      throw new StatusError(500, '', `duplicate nodePort: {${port.protocol} ${given}}`);
+      other.nodePort === requestedPort && other.protocol === port.protocol;
+    if (old && errors.causes.length === 0 && spec.ports?.slice(0, i).some(isSame) && requestedPort)
+      throw new StatusError(500, '', `duplicate nodePort: {${port.protocol} ${requestedPort}}`);
   });
   if (!needsHealthCheck(spec) || errors.causes.length > 0) return;
-  const asked = spec.healthCheckNodePort;
-  const why = asked && !(old && needsHealthCheck(old)) && portError(asked, taken);
-  if (why) throw internalError(`failed to allocate requested HealthCheck NodePort ${asked}: ${why}`);
+  const requested = spec.healthCheckNodePort;
+  const why = requested && !(old && needsHealthCheck(old)) && portError(requested, taken);
+  if (why) throw internalError(`failed to allocate requested HealthCheck NodePort ${requested}: ${why}`);
   spec.healthCheckNodePort ||= next();
 }
 
@@ -211,20 +228,20 @@ function portError(port: number, taken: ReadonlySet<number>): string | undefined
   return taken.has(port) ? 'provided port is already allocated' : undefined;
 }
 
-const portsOf = (spec: Old): readonly number[] => [
+const portsOf = (spec: OldSpec): readonly number[] => [
   ...(spec?.ports ?? []).flatMap(({ nodePort }) => nodePort || []),
   ...(spec?.healthCheckNodePort ? [spec.healthCheckNodePort] : []),
 ];
 
 /** The node port that another port with the same number asks for. */
-const askedFor = ({ port }: ServicePort, { ports }: ServiceSpec): number | undefined =>
+const findRequestedNodePort = ({ port }: ServicePort, { ports }: ServiceSpec): number | undefined =>
   ports?.find((other) => other.port === port && other.nodePort)?.nodePort;
 
 /**
  * When the type changes, this drops the old type's fields, unless the update changes them too.
  * Source: `dropTypeDependentFields`.
  */
-function dropOtherTypes(draft: Service, spec: ServiceSpec, old: DeepReadonly<ServiceSpec>): void {
+function dropTypeDependentFields(draft: Service, spec: ServiceSpec, old: DeepReadonly<ServiceSpec>): void {
   const drop = (...keys: readonly (keyof ServiceSpec)[]): void => {
     for (const key of keys) if (deepEqual(spec[key], old[key])) delete spec[key];
   };
@@ -246,13 +263,13 @@ function dropOtherTypes(draft: Service, spec: ServiceSpec, old: DeepReadonly<Ser
     draft.status.loadBalancer = {};
 }
 
-function unused<T>(taken: ReadonlySet<T | undefined>, draw: () => T): T {
+function drawUnused<T>(taken: ReadonlySet<T | undefined>, draw: () => T): T {
   let drawn = draw();
   while (taken.has(drawn)) drawn = draw();
   return drawn;
 }
 
-/** Whether it's an address of 10.96.0.0/12, other than the first and the last. */
+/** Whether an address is in 10.96.0.0/12, excluding the network and broadcast addresses. */
 const inRange = (address: string): boolean => {
   if (address === '10.96.0.0' || address === '10.111.255.255') return false;
   const [first, second] = address.split('.').map(Number);

@@ -8,7 +8,7 @@ import { served } from '../served-names.ts';
 import { clearStatus, keepStatus, statusSubresource } from '../spec-and-status.ts';
 import { allocateService } from './service-addresses.ts';
 
-/** Source: pkg/registry/core/service, pkg/apis/core/v1/defaults.go. */
+/** The Service resource. Source: pkg/registry/core/service, pkg/apis/core/v1/defaults.go. */
 export const services: Resource<Service> = {
   ...served('v1', 'services'),
   storagePrefix: 'services/specs',
@@ -64,7 +64,7 @@ function defaultSpec(spec: ServiceSpec): void {
 const portText = ({ port, protocol, nodePort }: DeepReadonly<ServicePort>): string =>
   `${port}${nodePort ? `:${nodePort}` : ''}/${protocol}`;
 
-/** Source: `getServiceExternalIP`. */
+/** Formats the External-IP column. Source: `getServiceExternalIP`. */
 function externalAddress({ spec = {}, status }: DeepReadonly<Service>): string {
   if (spec.type === 'ExternalName') return spec.externalName ?? '';
   const balancer = spec.type === 'LoadBalancer';

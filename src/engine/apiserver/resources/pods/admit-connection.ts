@@ -4,15 +4,22 @@ import { attributes } from '../../endpoints/admit.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { Resource } from '../../resource.ts';
 
-/** Webhooks and policies get the options of the connection as its object. */
+/** Runs admission for a CONNECT. The object under review is the options, such as PodExecOptions. */
 export async function admitConnection(
   context: RequestContext,
   resource: Resource,
   options: Pick<KubeObject, 'kind' | 'apiVersion'>,
 ): Promise<void> {
   const { server, step } = context;
-  const asked = attributes(context, resource, 'CONNECT', options as KubeObject, undefined, false);
-  await server.admission.admit(asked, context);
-  await server.admission.validate(asked, context);
+  const admissionAttributes = attributes(
+    context,
+    resource,
+    'CONNECT',
+    options as KubeObject,
+    undefined,
+    false,
+  );
+  await server.admission.admit(admissionAttributes, context);
+  await server.admission.validate(admissionAttributes, context);
   context.step = step;
 }

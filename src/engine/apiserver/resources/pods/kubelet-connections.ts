@@ -34,7 +34,7 @@ export async function podLog(context: RequestContext, pods: Resource): Promise<N
   if (!pod.spec.nodeName) return { status: 204, body: '', contentType: '' };
   return {
     status: 200,
-    body: await ask(context, pods, pod, 'containerLogs', container),
+    body: await callKubelet(context, pods, pod, 'containerLogs', container),
     contentType: 'text/plain',
   };
 }
@@ -48,7 +48,7 @@ export const connectTo =
     const container = action === 'portForward' ? '' : containerOf(pod, context.request.query?.container);
     if (!pod.spec.nodeName) throw badRequest(`pod ${pod.metadata.name} does not have a host assigned`);
     if (context.request.cannotUpgrade) throw badRequest('Upgrade request required');
-    return { status: 101, body: await ask(context, pods, pod, action, container) };
+    return { status: 101, body: await callKubelet(context, pods, pod, action, container) };
   };
 
 function optionsOf(request: ApiRequest, action: string): Pick<KubeObject, 'kind' | 'apiVersion'> {
@@ -68,7 +68,7 @@ function optionsOf(request: ApiRequest, action: string): Pick<KubeObject, 'kind'
   };
 }
 
-/** Throws a 422. Source: pkg/apis/core/validation `ValidatePodLogOptions`. */
+/** Throws a 400 or 422 for invalid log options. Source: pkg/apis/core/validation `ValidatePodLogOptions`. */
 function checkLogOptions({ info, request: { query = {} } }: RequestContext): void {
   const wrongTime = query.sinceTime ? goTimeError(query.sinceTime, 0) : undefined;
   if (wrongTime) throw badRequest(wrongTime);
@@ -86,7 +86,10 @@ function checkLogOptions({ info, request: { query = {} } }: RequestContext): voi
   if (errors.causes.length > 0) throw invalid({ group: '', kind: 'PodLogOptions' }, info.name, errors.causes);
 }
 
-/** A WebSocket begins with a GET, but permission to read isn't enough. Source: pkg/registry/core/pod/rest/authorize.go. */
+/**
+ * Throws a 403 unless the user has the `create` permission. A WebSocket opens with a GET, so `get` alone
+ * would otherwise allow exec. Source: pkg/registry/core/pod/rest/authorize.go.
+ */
 async function checkMayCreate({ server, info, user }: RequestContext): Promise<void> {
   if (info.verb === 'create') return;
   const { decision, reason } = await server.decide(attributesOf(user, { ...info, verb: 'create' }));
@@ -97,13 +100,14 @@ async function podOf({ server, info }: RequestContext, pods: Resource): Promise<
   return (await server.storage.get(pods, info.namespace, info.name)) as unknown as DeepReadonly<Pod>;
 }
 
-/** The container that's asked for, or the only one. */
-function containerOf({ metadata, spec }: DeepReadonly<Pod>, asked: string | undefined): string {
+/** Returns the requested container's name, or by default the Pod's only container. Otherwise throws a 400. */
+function containerOf({ metadata, spec }: DeepReadonly<Pod>, requested: string | undefined): string {
   const { initContainers = [], containers, ephemeralContainers = [] } = spec;
   const all = [...initContainers, ...containers, ...ephemeralContainers].map(({ name }) => name);
-  if (asked) {
-    if (!all.includes(asked)) throw badRequest(`container ${asked} is not valid for pod ${metadata.name}`);
-    return asked;
+  if (requested) {
+    if (!all.includes(requested))
+      throw badRequest(`container ${requested} is not valid for pod ${metadata.name}`);
+    return requested;
   }
   if (containers.length === 1) return containers[0]?.name ?? '';
   throw badRequest(
@@ -111,7 +115,7 @@ function containerOf({ metadata, spec }: DeepReadonly<Pod>, asked: string | unde
   );
 }
 
-async function ask(
+async function callKubelet(
   context: RequestContext,
   pods: Resource,
   pod: DeepReadonly<Pod>,
@@ -166,7 +170,7 @@ async function ask(
     return relayProcess(route, body as ProcessStream);
   }
   const isRefused = status === 401 || String(body).startsWith('Authorization error');
-  // If the kubelet refuses a connection, the client gets the kubelet's own words.
+  // If the kubelet refuses a connection, pass its message to the client unchanged.
   if (status === 503 || (isRefused && action !== 'containerLogs'))
     throw new StatusError(500, '', String(body));
   if (status === 401) {
@@ -174,7 +178,7 @@ async function ask(
     throw new StatusError(401, 'Unauthorized', message);
   }
   if (isRefused) throw internalError(String(body));
-  // The runtime's stream server says "Internal error", and the API server says it again.
+  // The "Internal error" prefix appears twice: from the runtime's stream server, and from the API server.
   if (status === 500)
     throw internalError(internalError(`error executing command in container: ${body}`).message);
   throw status === 404 ? new StatusError(404, 'NotFound', String(body)) : badRequest(String(body));

@@ -1,4 +1,7 @@
-/** An open connection from a client, through the API server, to a node. It ends if a part on its way fails. */
+/**
+ * A streaming connection from a client, through the API server, to a node. It ends if a component along the
+ * way fails.
+ */
 import { outageListeners } from '../../../sim/outage-listeners.ts';
 import type { Simulation } from '../../../sim/simulation.ts';
 import type { Micros } from '../../../sim/time.ts';
@@ -15,8 +18,8 @@ export interface Route {
 }
 
 interface LinkOptions {
-  /** How long the node may be silent. */
-  readonly patience: Micros;
+  /** How long the node can be unreachable before the connection ends. */
+  readonly timeout: Micros;
   readonly needsRuntime: boolean;
   onEnd(ending: Ending): void;
 }
@@ -25,7 +28,7 @@ export class NodeLink {
   readonly #sim: Simulation;
   readonly #route: Route;
   readonly #options: LinkOptions;
-  readonly #held: (() => void)[] = [];
+  readonly #queued: (() => void)[] = [];
   #stopWaiting: (() => void) | undefined;
   #lost: LostPart | undefined;
   #isOver = false;
@@ -36,18 +39,21 @@ export class NodeLink {
     this.#route = route;
     this.#options = options;
     server.emit('stream.opened', 21, { request: id, pod: route.pod });
-    outageListeners(server.sim).add(this.#check);
-    this.#check();
+    outageListeners(server.sim).add(this.#handleOutageChange);
+    this.#handleOutageChange();
   }
 
   get isSilent(): boolean {
     return this.#sim.outages.has(`kubelet/${this.#route.node}`);
   }
 
-  /** Delivers something in either direction: now, when a silent node is back, or never. */
+  /**
+   * Delivers a message in either direction. Queues it while the node is unreachable, and drops it if the
+   * connection has ended.
+   */
   carry(deliver: () => void): void {
     if (this.#isOver || this.#lost) return;
-    if (this.isSilent) this.#held.push(deliver);
+    if (this.isSilent) this.#queued.push(deliver);
     else deliver();
   }
 
@@ -55,13 +61,13 @@ export class NodeLink {
     if (this.#isOver) return;
     this.#isOver = true;
     this.#stopWaiting?.();
-    outageListeners(this.#sim).delete(this.#check);
+    outageListeners(this.#sim).delete(this.#handleOutageChange);
     const { context, pod } = this.#route;
     context.server.emit('stream.closed', 21, { request: context.id, pod, ...ending }, { aside: true });
     this.#options.onEnd(ending);
   }
 
-  readonly #check = (): void => {
+  readonly #handleOutageChange = (): void => {
     const sim = this.#sim;
     const isStopped = (name: string): boolean => sim.outages.has(`${name}/${this.#route.node} stopped`);
     if (sim.outages.has('kube-apiserver')) return this.end({ lost: 'kube-apiserver' });
@@ -69,7 +75,7 @@ export class NodeLink {
     if (isStopped('containerd') && this.#options.needsRuntime) this.#lost ??= 'containerd';
     // A node without power or network can't even close the connection.
     if (this.isSilent) {
-      this.#stopWaiting ??= sim.after(this.#options.patience, () => {
+      this.#stopWaiting ??= sim.after(this.#options.timeout, () => {
         sim.spawn('a silent stream', async () => this.end({ lost: 'node' }));
       });
       return;
@@ -77,6 +83,6 @@ export class NodeLink {
     if (this.#lost) return this.end({ lost: this.#lost });
     this.#stopWaiting?.();
     this.#stopWaiting = undefined;
-    for (const deliver of this.#held.splice(0)) deliver();
+    for (const deliver of this.#queued.splice(0)) deliver();
   };
 }

@@ -25,17 +25,17 @@ export async function bind(context: RequestContext, body: KubeObject, pods: Reso
     async (current) => {
       const pod = current as unknown as Pod;
       const { uid, resourceVersion, deletionTimestamp } = pod.metadata;
-      const isOther =
+      const failsPrecondition =
         (metadata.uid && metadata.uid !== uid) ||
         (metadata.resourceVersion && metadata.resourceVersion !== resourceVersion);
-      if (isOther || deletionTimestamp || pod.spec.nodeName || pod.spec.schedulingGates?.length)
+      if (failsPrecondition || deletionTimestamp || pod.spec.nodeName || pod.spec.schedulingGates?.length)
         throw (await refusals()).notBindable(body as Binding, pod, info, pods);
-      const { annotations, labels, ...kept } = pod.metadata;
+      const { annotations, labels, ...otherMetadata } = pod.metadata;
       const conditions = (pod.status.conditions ?? []).filter(({ type }) => type !== 'PodScheduled');
       const draft: Pod = {
         ...pod,
         metadata: {
-          ...kept,
+          ...otherMetadata,
           ...((labels || metadata.labels) && { labels: { ...labels, ...metadata.labels } }),
           ...((annotations || metadata.annotations) && {
             annotations: { ...annotations, ...metadata.annotations },

@@ -1,4 +1,7 @@
-/** A deletion that a PodDisruptionBudget may refuse. Source: pkg/registry/core/pod/storage/eviction.go. */
+/**
+ * Evicts a Pod: deletes it, unless a PodDisruptionBudget forbids that.
+ * Source: pkg/registry/core/pod/storage/eviction.go.
+ */
 
 import type { Pod } from '../../../api/generated/core-v1.ts';
 import { type DeepReadonly, deepCopy, type KubeObject } from '../../../api/object.ts';
@@ -35,36 +38,40 @@ export async function evict(context: RequestContext, body: KubeObject, pods: Res
   const { dryRun } = options;
   const pod = (await server.storage.get(pods, info.namespace, info.name)) as unknown as DeepReadonly<Pod>;
   const { phase = '' } = pod.status;
-  const goesAnyway = ['Succeeded', 'Failed', 'Pending'].includes(phase) || pod.metadata.deletionTimestamp;
-  if (!goesAnyway) await askBudget(context, pod, dryRun);
-  await mark(context, pods, options);
+  const ignoresBudget = ['Succeeded', 'Failed', 'Pending'].includes(phase) || pod.metadata.deletionTimestamp;
+  if (!ignoresBudget) await consumeBudget(context, pod, dryRun);
+  await addDisruptionCondition(context, pods, options);
   checkedOptions(context.request, deleteOptions);
   const latest = await server.storage.get(pods, info.namespace, info.name);
-  // Marking the Pod has changed its resourceVersion.
+  // Drop the resourceVersion precondition, because adding the DisruptionTarget condition changed it.
   const { resourceVersion: _, ...sameUid } = options.preconditions ?? {};
   await remove(context, pods, latest, dryRun ? options : { ...options, preconditions: sameUid });
   return success(201);
 }
 
-function optionsOf({ info, request }: RequestContext, given: EvictionOptions): DeleteOptions {
-  if (given.ignoreStoreReadErrorWithClusterBreakingPotential) {
+function optionsOf({ info, request }: RequestContext, options: EvictionOptions): DeleteOptions {
+  if (options.ignoreStoreReadErrorWithClusterBreakingPotential) {
     const errors = new ErrorList();
     const field = 'deleteOptions.ignoreStoreReadErrorWithClusterBreakingPotential';
     errors.invalid(field, true, 'can not be set for pod eviction, try after removing the option');
     throw invalid({ group: 'policy', kind: 'Eviction' }, info.name, errors.causes);
   }
-  const [inQuery, inBody] = [request.query?.dryRun, given.dryRun?.join(' ')];
+  const [inQuery, inBody] = [request.query?.dryRun, options.dryRun?.join(' ')];
   if (inQuery && inBody && inQuery !== inBody)
     throw new StatusError(
       500,
       '',
       `Non-matching dry-run options in request and content: [${inQuery}] and [${inBody}]`,
     );
-  return { ...given, dryRun: Boolean(inQuery || inBody) };
+  return { ...options, dryRun: Boolean(inQuery || inBody) };
 }
 
 /** Checks that the Pod's PodDisruptionBudget allows an eviction, and uses up one of its disruptions. */
-async function askBudget(context: RequestContext, pod: DeepReadonly<Pod>, dryRun: boolean): Promise<void> {
+async function consumeBudget(
+  context: RequestContext,
+  pod: DeepReadonly<Pod>,
+  dryRun: boolean,
+): Promise<void> {
   const { server, info } = context;
   const budgets = server
     .list<KubeObject & PodDisruptionBudget>('policy', 'poddisruptionbudgets')
@@ -104,7 +111,7 @@ async function decrement(
         throw tooManyRequests(VIOLATES, 10, [{ reason: CAUSE, message: still }]);
       }
       if (disruptionsAllowed === 0)
-        throw tooManyRequests(VIOLATES, 0, [{ reason: CAUSE, message: refusal(current) }]);
+        throw tooManyRequests(VIOLATES, 0, [{ reason: CAUSE, message: describeBudgetViolation(current) }]);
       const draft = deepCopy<PodDisruptionBudget>(current);
       const status = (draft.status ??= {});
       status.disruptionsAllowed = disruptionsAllowed - 1;
@@ -115,7 +122,7 @@ async function decrement(
   );
 }
 
-function refusal({ metadata: { name }, status = {} }: PodDisruptionBudget): string {
+function describeBudgetViolation({ metadata: { name }, status = {} }: PodDisruptionBudget): string {
   const { currentHealthy = 0, desiredHealthy = 0, conditions = [] } = status;
   const allowed = conditions.find(({ type, message, status: is }) => {
     return type === 'DisruptionAllowed' && is === 'False' && message;
@@ -128,7 +135,7 @@ function refusal({ metadata: { name }, status = {} }: PodDisruptionBudget): stri
 }
 
 /** Adds the DisruptionTarget condition, which tells controllers why the Pod was deleted. */
-async function mark(
+async function addDisruptionCondition(
   { server, info, codec }: RequestContext,
   pods: Resource,
   options: DeleteOptions,

@@ -85,7 +85,7 @@ function summarize(pod: DeepReadonly<Pod>): Summary {
       if (container.ready) summary.ready++;
       continue;
     }
-    if (terminated) summary.reason = `Init:${ended(terminated)}`;
+    if (terminated) summary.reason = `Init:${terminationReason(terminated)}`;
     else if (waiting?.reason && waiting.reason !== 'PodInitializing')
       summary.reason = `Init:${waiting.reason}`;
     else summary.reason = `Init:${index}/${spec.initContainers?.length ?? 0}`;
@@ -103,7 +103,7 @@ function summarize(pod: DeepReadonly<Pod>): Summary {
       const { terminated, waiting, running: alive } = container.state ?? {};
       if (waiting?.reason) summary.reason = waiting.reason;
       else if (terminated) {
-        summary.reason = ended(terminated);
+        summary.reason = terminationReason(terminated);
         if (terminated.exitCode !== 0) failure = summary.reason;
       } else if (container.ready && alive) {
         running = true;
@@ -124,7 +124,7 @@ const isSidecar = ({ restartPolicy }: { readonly restartPolicy?: string }): bool
   restartPolicy === 'Always';
 
 /** Why a container terminated: its reason, or else its signal or exit code. */
-function ended({ reason, signal, exitCode }: NonNullable<ContainerState['terminated']>): string {
+function terminationReason({ reason, signal, exitCode }: NonNullable<ContainerState['terminated']>): string {
   if (reason) return reason;
   return signal ? `Signal:${signal}` : `ExitCode:${exitCode}`;
 }

@@ -63,9 +63,9 @@ export const pods: Resource<Pod> = {
     const period = asked ?? spec.terminationGracePeriodSeconds ?? 0;
     return period < 0 ? 1 : period;
   },
-  fieldNames: [...Object.keys(selectable({} as Pod)), 'status.podIPs'],
+  fieldNames: [...Object.keys(selectableFieldsOf({} as Pod)), 'status.podIPs'],
   trigger: { field: 'spec.nodeName', of: ({ spec }) => spec.nodeName ?? '' },
-  fields: selectable,
+  fields: selectableFieldsOf,
   loadTable: async () => (await import('./pod-table.ts')).podTable,
   subresources: podSubresources,
 };
@@ -76,7 +76,7 @@ function addRequired(draft: KubeObject): void {
   spec.containers ??= [];
 }
 
-function selectable({ spec, status }: DeepReadonly<Partial<Pod>>): Readonly<Record<string, string>> {
+function selectableFieldsOf({ spec, status }: DeepReadonly<Partial<Pod>>): Readonly<Record<string, string>> {
   return {
     'spec.nodeName': spec?.nodeName ?? '',
     'spec.host': spec?.nodeName ?? '',

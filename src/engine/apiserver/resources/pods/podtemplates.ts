@@ -8,7 +8,7 @@ import { served } from '../served-names.ts';
 import { startCount } from '../spec-and-status.ts';
 import { containersText, defaultTemplate } from '../workloads/workloads.ts';
 
-/** Source: pkg/registry/core/podtemplate. */
+/** The PodTemplate resource. Source: pkg/registry/core/podtemplate. */
 export const podTemplates: Resource<PodTemplate> = {
   ...served('v1', 'podtemplates'),
   returnsDeleted: true,

@@ -1,5 +1,5 @@
 /**
- * Requests that the API server passes on: to a program in a Pod, directly or by a Service, and to a kubelet.
+ * Handles the `proxy` subresources, which forward a request to a Pod, a Service's Pod or a node's kubelet.
  * Source: pkg/registry/core/{pod/strategy.go,service/storage/storage.go,node/strategy.go} `ResourceLocation`,
  * apimachinery pkg/util/proxy.
  */
@@ -20,53 +20,53 @@ interface Target {
   readonly port: number;
 }
 
-const OWN_ADDRESS = '172.18.0.2';
+const API_SERVER_ADDRESS = '172.18.0.2';
 const KUBELET_PORT = '10250';
 
 export const proxyToPod: Connect = async (context, pods) => {
   await admitProxy(context, pods);
-  const { name, port } = partsOf(context, 'pod');
-  const pod = (await stored(context, pods, name)) as DeepReadonly<Pod>;
+  const { name, port } = parseTarget(context, 'pod');
+  const pod = (await getStored(context, pods, name)) as DeepReadonly<Pod>;
   const declared = pod.spec.containers.flatMap(({ ports = [] }) => ports)[0]?.containerPort;
   const { podIP } = pod.status;
   if (!podIP) throw badRequest('address not allowed');
-  return passOn(context, { address: podIP, port: Number(port || declared || 80) });
+  return forward(context, { address: podIP, port: Number(port || declared || 80) });
 };
 
 export const proxyToService: Connect = async (context, services) => {
   await admitProxy(context, services);
   const { server, info } = context;
-  const { name, port } = partsOf(context, 'service');
+  const { name, port } = parseTarget(context, 'service');
   let portName = port;
   if (/^\d+$/.test(port)) {
-    const { spec } = (await stored(context, services, name)) as DeepReadonly<Service>;
-    const found = spec?.ports?.find((each) => each.port === Number(port));
-    if (!found) throw unavailable(`no service port ${port} found for service "${name}"`);
-    portName = found.name ?? '';
+    const { spec } = (await getStored(context, services, name)) as DeepReadonly<Service>;
+    const matchingPort = spec?.ports?.find((each) => each.port === Number(port));
+    if (!matchingPort) throw unavailable(`no service port ${port} found for service "${name}"`);
+    portName = matchingPort.name ?? '';
   }
   const endpoints = server.lookup<Endpoints>('', 'endpoints', info.namespace, name);
   if (!endpoints) throw notFound({ group: '', resource: 'endpoints' }, name);
   const { subsets = [] } = endpoints;
   if (subsets.length === 0) throw unavailable(`no endpoints available for service "${name}"`);
   const targets = subsets.flatMap(({ addresses = [], ports = [] }) => {
-    const found = ports.find((each) => (each.name ?? '') === portName);
-    return found ? addresses.map(({ ip }) => ({ address: ip, port: found.port })) : [];
+    const matchingPort = ports.find((each) => (each.name ?? '') === portName);
+    return matchingPort ? addresses.map(({ ip }) => ({ address: ip, port: matchingPort.port })) : [];
   });
   if (targets.length === 0) throw unavailable(`no endpoints available for service "${info.name}"`);
   const random = new RandomStream(server.sim.seed, `proxy/${context.id}`);
-  return passOn(context, targets[random.below(targets.length)] as Target);
+  return forward(context, targets[random.below(targets.length)] as Target);
 };
 
-/** Only the kubelet's own port: nothing else listens on a node. */
+/** Proxies a request to a node's kubelet. Other ports are refused, because nothing else listens there. */
 export const proxyToNode: Connect = async (context, nodes) => {
   await admitProxy(context, nodes);
-  const { name, port } = partsOf(context, 'node');
-  await stored(context, nodes, name);
+  const { name, port } = parseTarget(context, 'node');
+  await getStored(context, nodes, name);
   const kubelet = kubeletServers(context.server.sim).get(`kubelet/${name}`);
   if (!kubelet || (port && port !== KUBELET_PORT)) throw unreachable(`${name}:${port}`, 'connection refused');
   const path = pathBelow(context);
-  const known = /^\/(containerLogs|metrics)\//.test(path);
-  const { status, body } = known
+  const isSupportedPath = /^\/(containerLogs|metrics)\//.test(path);
+  const { status, body } = isSupportedPath
     ? await kubelet({ path, query: context.request.query ?? {}, command: [], stdin: '' })
     : { status: 404, body: '404 page not found\n' };
   return { status, body, contentType: 'text/plain; charset=utf-8' };
@@ -79,13 +79,16 @@ function admitProxy(context: RequestContext, resource: Resource): Promise<void> 
 }
 
 /** Parses a proxy target: `web`, `web:80` or `http:web:80`. */
-function partsOf({ info }: RequestContext, what: string): { readonly name: string; readonly port: string } {
+function parseTarget(
+  { info }: RequestContext,
+  what: string,
+): { readonly name: string; readonly port: string } {
   const [, , name = '', port = ''] = /^(?:(https?|):(?=.*:))?([^:]+)(?::([^:]*))?$/.exec(info.name) ?? [];
   if (!name) throw badRequest(`invalid ${what} request ${JSON.stringify(info.name)}`);
   return { name, port };
 }
 
-const stored = ({ server, info }: RequestContext, resource: Resource, name: string): Promise<unknown> =>
+const getStored = ({ server, info }: RequestContext, resource: Resource, name: string): Promise<unknown> =>
   server.storage.get(resource, info.namespace, name);
 
 /** The path after `/proxy`, such as `/index.html`. */
@@ -94,7 +97,7 @@ function pathBelow({ request, info }: RequestContext): string {
   return rest;
 }
 
-async function passOn(context: RequestContext, target: Target): ReturnType<Connect> {
+async function forward(context: RequestContext, target: Target): ReturnType<Connect> {
   const { server, request } = context;
   const { load } = podNetwork(server.sim);
   const query = Object.entries(request.query ?? {})
@@ -110,7 +113,7 @@ async function passOn(context: RequestContext, target: Target): ReturnType<Conne
       path: (pathBelow(context) || '/') + (query && `?${query}`),
       headers: { ...headers, host: `${target.address}:${target.port}` },
       body: request.bodyText ?? '',
-      client: OWN_ADDRESS,
+      client: API_SERVER_ADDRESS,
     });
     const type = Object.entries(response.headers).find(
       ([name]) => name.toLowerCase() === 'content-type',

@@ -12,17 +12,17 @@ import type { Simulation } from '../../../sim/simulation.ts';
 import { micros, seconds } from '../../../sim/time.ts';
 import { type LostPart, NodeLink, type Route } from './node-link.ts';
 
-/** Only TCP's keepalive notices that a followed log's node is gone. */
-const LOG_PATIENCE = seconds(165);
-/** kubectl's read deadline on a WebSocket. */
-const PROCESS_PATIENCE = seconds(61);
-/** About how long Linux keeps sending a ping that isn't acknowledged. */
-const PORTS_PATIENCE = seconds(925);
+/** How long `logs -f` survives an unreachable node. Only TCP keepalive detects the loss. */
+const LOG_TIMEOUT = seconds(165);
+/** How long exec and attach survive an unreachable node: kubectl's WebSocket read deadline. */
+const PROCESS_TIMEOUT = seconds(61);
+/** How long port-forward survives an unreachable node: about as long as Linux retransmits a ping. */
+const PORTS_TIMEOUT = seconds(925);
 const PORTS_PING_PERIOD = seconds(10);
 
 const CLOSED = 'websocket: close 1006 (abnormal closure): unexpected EOF';
 
-/** If containerd stops, the kubelet reports a success. */
+/** The error for a broken exec or attach. There's none if containerd stops: the kubelet reports success. */
 function brokenProcessError(lost: LostPart): string | undefined {
   if (lost === 'containerd') return undefined;
   const why = lost === 'node' ? `read tcp 172.18.0.1:52044->${apiServerAddress}: i/o timeout` : CLOSED;
@@ -34,10 +34,10 @@ export function relayLog(route: Route, source: OutputStream): OutputStream {
   const output = new Channel<OutputPiece>(sim, 'lines of a log');
   const stream: OutputStream = { output, close: () => link.end() };
   const link = new NodeLink(route, {
-    patience: LOG_PATIENCE,
+    timeout: LOG_TIMEOUT,
     needsRuntime: false,
     onEnd({ lost }) {
-      // Otherwise, the API server ends its response as if the log were complete.
+      // Only losing the API server is an error. After other failures, the log just appears to be complete.
       if (lost === 'kube-apiserver') Object.assign(stream, { error: 'unexpected EOF' });
       source.close();
       output.close();
@@ -61,7 +61,7 @@ export function relayProcess(route: Route, source: ProcessStream): ProcessStream
     },
   };
   const link = new NodeLink(route, {
-    patience: PROCESS_PATIENCE,
+    timeout: PROCESS_TIMEOUT,
     needsRuntime: true,
     onEnd({ exitCode, lost }) {
       Object.assign(stream, { exitCode, error: lost ? brokenProcessError(lost) : source.error });
@@ -88,7 +88,7 @@ export function relayPorts<L>(route: Route, source: PortForwarder<L>): PortForwa
     close: () => link.end(),
   };
   const link = new NodeLink(route, {
-    patience: PORTS_PATIENCE,
+    timeout: PORTS_TIMEOUT,
     needsRuntime: true,
     onEnd({ lost }) {
       isOver = true;

@@ -50,8 +50,8 @@ export const runningPodSubresources: Readonly<Record<string, Subresource<Pod>>> 
 function reset(draft: Pod, old: DeepReadonly<Pod>): void {
   draft.spec = deepCopy<Pod['spec']>(old.spec);
   draft.status = deepCopy<Pod['status']>(old.status);
-  const kept = ['deletionTimestamp', 'labels', 'annotations', 'finalizers', 'ownerReferences'] as const;
-  for (const key of kept) restoreField(draft.metadata, old.metadata, key);
+  const preserved = ['deletionTimestamp', 'labels', 'annotations', 'finalizers', 'ownerReferences'] as const;
+  for (const key of preserved) restoreField(draft.metadata, old.metadata, key);
 }
 
 function countGeneration(draft: Pod, old: DeepReadonly<Pod>): void {
@@ -67,11 +67,12 @@ function keepResources(draft: Pod, old: DeepReadonly<Pod>): void {
   reset(draft, old);
   if (resources) draft.spec.resources = resources;
   else delete draft.spec.resources;
-  draft.spec.containers = merged(containers, before.containers);
-  if (before.initContainers) draft.spec.initContainers = merged(initContainers, before.initContainers);
+  draft.spec.containers = mergeResources(containers, before.containers);
+  if (before.initContainers)
+    draft.spec.initContainers = mergeResources(initContainers, before.initContainers);
 }
 
-function merged(now: Container[], before: readonly DeepReadonly<Container>[]): Container[] {
+function mergeResources(now: Container[], before: readonly DeepReadonly<Container>[]): Container[] {
   if (now.some(({ name }, i) => name !== before[i]?.name)) return now;
   return before.map((old, i) => {
     const { resources, resizePolicy } = now[i] as Container;

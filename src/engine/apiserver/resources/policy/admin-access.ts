@@ -1,4 +1,7 @@
-/** Only a namespace with a certain label may have claims with admin access to devices. Source: pkg/registry/resource/utils.go. */
+/**
+ * Allows ResourceClaims with admin access to devices only in namespaces that have the admin-access label.
+ * Source: pkg/registry/resource/utils.go.
+ */
 
 import type { Namespace } from '../../../api/generated/core-v1.ts';
 import type { ResourceClaim, ResourceClaimSpec } from '../../../api/generated/resource-v1.ts';
@@ -9,7 +12,7 @@ import type { RequestContext } from '../../request/request-context.ts';
 
 const LABEL = 'resource.kubernetes.io/admin-access';
 
-/** Throws a 422. */
+/** Throws a 422 if a claim's spec requests admin access and its namespace lacks the label. */
 export function confirmRequests(
   context: RequestContext,
   object: DeepReadonly<KubeObject>,
@@ -19,7 +22,7 @@ export function confirmRequests(
   if (index >= 0) requireLabel(context, object, `spec.devices.requests[${index}].adminAccess`);
 }
 
-/** Throws a 422. */
+/** Throws a 422 if a claim's allocation newly grants admin access and its namespace lacks the label. */
 export function confirmAllocation(
   context: RequestContext,
   claim: DeepReadonly<ResourceClaim>,

@@ -1,4 +1,6 @@
-/** Parts of a ResourceClaim's status need permissions of their own. Source: pkg/registry/resource/utils.go. */
+/**
+ * Checks the extra permissions for changing a ResourceClaim's status. Source: pkg/registry/resource/utils.go.
+ */
 
 import type { ResourceClaim } from '../../../api/generated/resource-v1.ts';
 import type { DeepReadonly } from '../../../api/object.ts';
@@ -13,7 +15,7 @@ import type { RequestContext } from '../../request/request-context.ts';
 
 type Status = NonNullable<DeepReadonly<ResourceClaim>['status']>;
 
-/** Throws a 422. */
+/** Throws a 422 if the user changes `allocation`, `reservedFor` or `devices` without permission. */
 export async function confirmPermissions(
   context: RequestContext,
   { metadata, status = {} }: DeepReadonly<ResourceClaim>,
@@ -26,7 +28,7 @@ export async function confirmPermissions(
     !semanticEqual(status.allocation, before.allocation) ||
     !semanticEqual(status.reservedFor, before.reservedFor)
   ) {
-    const why = await refusal(context, [verb], { subresource: 'binding', namespace: '', name: '' });
+    const why = await findDenial(context, [verb], { subresource: 'binding', namespace: '', name: '' });
     const rule = `changing status.allocation or status.reservedFor requires resource="resourceclaims/binding", verb="${verb}" permission`;
     if (why) errors.forbidden('status.allocation', `${rule}: ${why}`);
   }
@@ -35,7 +37,7 @@ export async function confirmPermissions(
     `arbitrary-node:${verb}`,
   ];
   for (const name of status.allocation ? changedDrivers(status, before) : []) {
-    const why = await refusal(context, verbs, { subresource: 'driver', name });
+    const why = await findDenial(context, verbs, { subresource: 'driver', name });
     const rule = `changing status.devices requires resource="resourceclaims/driver", verb="[${verbs.join(' ')}]" permission`;
     if (why) errors.forbidden('status.devices', `${rule}: ${why}`);
   }
@@ -44,17 +46,17 @@ export async function confirmPermissions(
 }
 
 /** Returns undefined if any of the verbs is allowed. Otherwise, it returns why the first verb was denied. */
-async function refusal(
+async function findDenial(
   { server, user, info }: RequestContext,
   verbs: readonly string[],
   target: Partial<AuthorizerAttributes>,
 ): Promise<string | undefined> {
   let first: string | undefined;
   for (const verb of verbs) {
-    const asked = { ...attributesOf(user, info), ...target, verb };
-    const { decision, reason } = await server.decide(asked);
+    const attributes = { ...attributesOf(user, info), ...target, verb };
+    const { decision, reason } = await server.decide(attributes);
     if (decision === 'Allow') return undefined;
-    first ??= notAuthorized(asked, reason).status.message;
+    first ??= notAuthorized(attributes, reason).status.message;
   }
   return first;
 }
