@@ -16,7 +16,7 @@ import { millis, seconds } from '../sim/time.ts';
 import type { KubeletCore } from './kubelet-core.ts';
 
 /** The pause before each request (GET, then PATCH) of a status update. Measured on a real cluster. */
-const THINK_MICROS = millis(2);
+const REQUEST_DELAY_MICROS = millis(2);
 
 /** The conditions that the kubelet owns. It leaves the Pod's other conditions alone. */
 const ownCondition =
@@ -93,13 +93,13 @@ export class StatusManager {
     const { namespace, name } = entry.pod.metadata;
     const path = `/api/v1/namespaces/${namespace}/pods/${name}`;
     try {
-      await sim.spend(THINK_MICROS);
+      await sim.spend(REQUEST_DELAY_MICROS);
       // region: write
       const stored = await client.get<Pod>(path);
       if (stored.metadata.uid !== uid) return this.forget(uid);
       // After a slow GET, don't write this status if a newer one is waiting.
       if (sim.now - began > seconds(1) && entry !== this.entries.get(uid)) return;
-      await sim.spend(THINK_MICROS);
+      await sim.spend(REQUEST_DELAY_MICROS);
       const patch = createStatusPatch(stored.status, merged(stored.status, entry.status));
       if (Object.keys(patch).length > 0) {
         await client.patch(`${path}/status`, 'application/strategic-merge-patch+json', {

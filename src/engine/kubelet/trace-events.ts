@@ -20,19 +20,22 @@ export interface KubeletEvents {
     readonly result: 'success' | 'failure' | 'unknown';
     readonly output: string;
   };
-  /** One check, of all containers or only those of `pod`. `changed` is the number of Pods with news. */
+  /**
+   * The Pod lifecycle event generator (PLEG) has polled the runtime for all containers, or only those of
+   * `pod`. `changed` is the number of Pods whose containers changed.
+   */
   'pleg.checked': { readonly pod?: string; readonly changed: number; readonly error?: string };
   'pleg.event': { readonly pod: string; readonly type: string; readonly container: string };
   'status.generated': { readonly pod: string; readonly version: number; readonly status: unknown };
-  /** The kubelet has looked for a container's log file, for a client. */
+  /** The kubelet has tried to read a container's log file, to answer a client's request. */
   'log.read': {
     readonly pod: string;
     readonly container: string;
     readonly id: string;
     readonly path: string;
-    /** What's in the file. It's left out if there's no such file. */
+    /** A summary of the log file. Absent if the file doesn't exist. */
     readonly log?: LogSummary;
-    /** How many lines the client gets at once. */
+    /** The number of lines sent to the client, excluding any that are streamed later. */
     readonly sent: number;
   };
   'cri.called': {

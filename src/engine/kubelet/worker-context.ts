@@ -16,22 +16,24 @@ export interface WorkerContext extends KubeletCore {
   /** The Node object, as the kubelet last read it. */
   node: DeepReadonly<Node>;
   hasMemoryPressure: boolean;
-  /** The DNS servers for Pods, if its configuration file has been read. */
+  /** The DNS servers for Pods. Only set if the kubelet has read a configuration file. */
   readonly clusterDns?: readonly string[];
-  /** Whether its server lacks the CA to check the API server's certificate. */
+  /**
+   * Whether the kubelet's server rejects all requests, because it has no CA to verify client certificates.
+   */
   readonly rejectsClients?: boolean;
   /** Why the runtime can't give Pods a network. */
   networkError?: string | undefined;
   readonly podInformer: Informer<Pod>;
-  /** By `namespace/name`. */
+  /** The cluster's Services, by `namespace/name`. */
   readonly services: ReadonlyMap<string, DeepReadonly<Service>>;
-  /** By their pod's uid. */
+  /** The Pod workers, by Pod uid. */
   readonly workers: ReadonlyMap<string, Worker>;
   readonly cri: CriClient;
   readonly events: EventRecorder;
   readonly pleg: Pleg;
   readonly statuses: StatusManager;
-  // These two classes use WorkerContext, so importing their types would create a cycle.
+  // `images` and `volumes` are typed inline. Their classes use WorkerContext, so imports would form a cycle.
   readonly images: {
     readonly pulledWith: Map<string, Set<string>>;
     ensure(worker: Worker, container: ReadonlyContainer, sandbox: PodSandboxConfig): Promise<string>;
@@ -58,7 +60,7 @@ export interface Worker {
   update(type: UpdateType): void;
 }
 
-/** Why the kubelet itself makes a pod fail. */
+/** The reason that the kubelet fails a Pod, such as an eviction or an exceeded deadline. */
 export interface Ending {
   readonly reason: string;
   readonly message: string;

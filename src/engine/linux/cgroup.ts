@@ -5,12 +5,12 @@ import { Errno } from './errno.ts';
 import { type FileNode, liveFile } from './files.ts';
 
 const PAGE_BYTES = 4_096;
-/** Work that fits into the quota of one period isn't held up. */
+/** The period of the CPU quota. Work that fits into one period's quota isn't throttled. */
 const PERIOD_MICROS = 100_000;
 const units: Readonly<Record<string, number>> = { K: 1_024, M: 1_048_576, G: 1_073_741_824 };
 
-/** The files that can be written: what's in them at first, and what they accept. */
-const settable: Readonly<Record<string, readonly [string, RegExp]>> = {
+/** The writable control files, each with its default value and a pattern for valid values. */
+const writableFiles: Readonly<Record<string, readonly [string, RegExp]>> = {
   'cpu.max': ['max 100000', /^(max|[1-9]\d{3,})( [1-9]\d{3,})?$/],
   'cpu.weight': ['100', /^([1-9]\d{0,3}|10000)$/],
   'memory.max': ['max', /^(max|\d+[KMG]?)$/],
@@ -28,9 +28,9 @@ export interface Member {
 export class Cgroup {
   readonly path: string;
   readonly members: Set<Member> = new Set();
-  /** In bytes, including the cgroups below this one. */
+  /** The memory in use, in bytes, including that of descendant cgroups. */
   memory = 0;
-  /** How many processes the kernel has killed, here or below. */
+  /** The number of processes that the OOM killer has killed in this cgroup and its descendants. */
   oomKills = 0;
   readonly #sim: Simulation;
   /** This cgroup, and those above it. */
@@ -53,14 +53,14 @@ export class Cgroup {
   }
 
   read(name: string): string {
-    return this.#settings.get(name) ?? settable[name]?.[0] ?? '';
+    return this.#settings.get(name) ?? writableFiles[name]?.[0] ?? '';
   }
 
-  /** Throws EINVAL if the file doesn't accept the value. */
+  /** Writes a control file, such as `memory.max`. Throws EINVAL if the value is invalid. */
   write(name: string, value: string): void {
-    if (!settable[name]?.[1].test(value)) throw new Errno('EINVAL');
+    if (!writableFiles[name]?.[1].test(value)) throw new Errno('EINVAL');
     this.keepBusy(0);
-    this.#settings.set(name, this.#normalized(name, value));
+    this.#settings.set(name, this.#normalize(name, value));
     this.charge(0);
   }
 
@@ -76,14 +76,17 @@ export class Cgroup {
     return micros(this.#cpuTime + Math.min(wanted, this.#allowed));
   }
 
-  /** Declares that a program needs some CPU time, such as for a request. Returns how long the limit holds it up. */
+  /** Accounts for a burst of CPU time, such as for a request. Returns how long the program is throttled. */
   useCpu(span: Micros): Micros {
     this.keepBusy(0);
     for (const cgroup of this.#lineage) cgroup.#owed += span;
     return micros(Math.max(0, this.#owed / this.coresMax - PERIOD_MICROS));
   }
 
-  /** Declares that a program keeps so many cores busy from now on. A negative number ends that. */
+  /**
+   * Adds to the number of cores that are continuously busy. A negative number releases cores, and 0 only
+   * brings the CPU accounting up to date.
+   */
   keepBusy(cores: number): void {
     for (const cgroup of this.#lineage) {
       cgroup.#cpuTime = cgroup.cpuTime;
@@ -93,13 +96,16 @@ export class Cgroup {
     }
   }
 
-  /** The CPU time that the limit has allowed since the last change. */
+  /** The CPU time that `cpu.max` has allowed since `#busySince`. */
   get #allowed(): number {
     const { coresMax } = this;
     return Number.isFinite(coresMax) ? coresMax * (this.#sim.now - this.#busySince) : coresMax;
   }
 
-  /** Counts memory that a process takes or gives back. Beyond a limit, the kernel kills a process, or all of them. */
+  /**
+   * Accounts for allocated memory, or freed memory if `bytes` is negative. If a limit is exceeded, kills the
+   * largest process, or all processes with `memory.oom.group`.
+   */
   charge(bytes: number): void {
     for (const cgroup of this.#lineage) {
       cgroup.memory += bytes;
@@ -113,7 +119,7 @@ export class Cgroup {
     for (const victim of victims) victim.killForMemory();
   }
 
-  /** What's in its folder under /sys/fs/cgroup. */
+  /** Returns the files in this cgroup's folder under /sys/fs/cgroup. */
   files(): (readonly [string, FileNode])[] {
     const counters: Readonly<Record<string, () => string | number>> = {
       'cgroup.controllers': () => 'cpu memory',
@@ -130,7 +136,7 @@ export class Cgroup {
       );
     return [
       ...Object.entries(counters).map(([name, read]) => [name, liveFile(() => `${read()}\n`)] as const),
-      ...Object.keys(settable).map((name) => [name, setting(name)] as const),
+      ...Object.keys(writableFiles).map((name) => [name, setting(name)] as const),
     ];
   }
 
@@ -138,14 +144,14 @@ export class Cgroup {
     return Number(this.read('memory.max').replace('max', 'Infinity'));
   }
 
-  #count(kills: number, asGroup: boolean): void {
+  #recordOomKills(kills: number, asGroup: boolean): void {
     if (kills === 0) return;
     this.#ooms++;
     this.oomKills += kills;
     if (asGroup) this.#groupKills++;
   }
 
-  #normalized(name: string, value: string): string {
+  #normalize(name: string, value: string): string {
     if (name === 'cpu.max') return value.includes(' ') ? value : this.read(name).replace(/^\w+/, value);
     if (!name.endsWith('.max') || value === 'max') return value;
     const bytes = Number.parseInt(value, 10) * (units[value.slice(-1)] ?? 1);

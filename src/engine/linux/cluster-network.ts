@@ -13,7 +13,7 @@ export interface ClusterNetwork extends ServiceNetwork {
   addressOf(node: string): string | undefined;
   /** The names of the machines that `ssh` reaches. */
   machines(): readonly string[];
-  /** Turns one of those machines off or on, as `cluster.stop` and `cluster.start` do. */
+  /** Turns a machine from `machines()` off or on, as `cluster.stop` and `cluster.start` do. */
   setPower(machine: string, isOn: boolean): Promise<void>;
   /** Runs a command line on a node. Resolves to undefined if there's no such node. */
   ssh(
@@ -40,7 +40,7 @@ export const clusterNetwork: PerSimulation<{ load?: () => Promise<ClusterNetwork
 export async function serviceNetworkOf(sim: Simulation): Promise<ServiceNetwork | undefined> {
   const network = clusterNetwork(sim);
   const loaded = await network.load?.();
-  // Don't share the promise: a process may only wait for what the simulation knows about.
+  // Cache the result, not the promise: the simulation can't track a process that awaits another's promise.
   if (loaded) network.load = async () => loaded;
   return loaded;
 }

@@ -1,7 +1,10 @@
 import { type PerSimulation, perSimulation } from '../sim/per-simulation.ts';
 import type { LinuxProcess } from './process.ts';
 
-/** Returns the exit status, or undefined if the process needs a stand-in after all. */
+/**
+ * The program in a Kubernetes component's image. Returns its exit status, or undefined to fall back to the
+ * generic stand-in program.
+ */
 export type ComponentProgram = (
   process: LinuxProcess,
   args: readonly string[],

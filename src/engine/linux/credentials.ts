@@ -73,11 +73,11 @@ export const isCapable = ({ capabilities, hostId }: User, capability: string): b
  * capability that the call needs, if any.
  */
 export function permit(user: User, call: string, capability?: string, args: readonly number[] = []): void {
-  if (user.seccomp) filter(user.seccomp, call, args);
+  if (user.seccomp) applySeccompFilter(user.seccomp, call, args);
   if (capability && !isCapable(user, capability)) throw new Errno('EPERM');
 }
 
-function filter(profile: SeccompProfile, call: string, args: readonly number[]): void {
+function applySeccompFilter(profile: SeccompProfile, call: string, args: readonly number[]): void {
   const { action, errnoRet = 1 } = profile.syscalls?.find((rule) => applies(rule, call, args)) ?? {
     action: profile.defaultAction,
     errnoRet: profile.defaultErrnoRet,
@@ -93,7 +93,7 @@ const applies = (
 ): boolean =>
   names.includes(call) &&
   conditions.every(({ index, value, valueTwo = 0, op }) => {
-    const given = args[index] ?? 0;
-    if (op === 'SCMP_CMP_MASKED_EQ') return (given & value) === valueTwo;
-    return (given === value ? /EQ|LE|GE/ : given < value ? /NE|LT|LE/ : /NE|GT|GE/).test(op);
+    const actual = args[index] ?? 0;
+    if (op === 'SCMP_CMP_MASKED_EQ') return (actual & value) === valueTwo;
+    return (actual === value ? /EQ|LE|GE/ : actual < value ? /NE|LT|LE/ : /NE|GT|GE/).test(op);
   });

@@ -6,10 +6,10 @@ import { type Device, type Directory, directory, file, link, place, ZEROS } from
 import { diskOf } from './machine.ts';
 import { discard, type Input, nothing } from './streams.ts';
 
-/** A device file, as `config.json` lists it. */
+/** A device file, in the format of the OCI runtime spec's `config.json`. */
 export interface DeviceFile {
   readonly path: string;
-  /** Characters or blocks. */
+  /** `c` for a character device, or `b` for a block device. */
   readonly type: 'c' | 'b';
   readonly major: number;
   readonly minor: number;
@@ -22,7 +22,7 @@ export const ROOT_DISK = '/dev/vda1';
 const DISK_GROUP = 6;
 const RANDOM_BYTES_PER_READ = 4_096;
 
-const character = (name: string, major: number, minor: number, fileMode = 0o666): DeviceFile => ({
+const characterDevice = (name: string, major: number, minor: number, fileMode = 0o666): DeviceFile => ({
   path: `/dev/${name}`,
   type: 'c',
   major,
@@ -32,22 +32,22 @@ const character = (name: string, major: number, minor: number, fileMode = 0o666)
   gid: 0,
 });
 
-/** runc makes these in every container. */
-const harmless = [
-  character('full', 1, 7),
-  character('null', 1, 3),
-  character('random', 1, 8),
-  character('tty', 5, 0),
-  character('urandom', 1, 9),
-  character('zero', 1, 5),
+/** The devices that runc creates in every container. */
+const defaultDevices = [
+  characterDevice('full', 1, 7),
+  characterDevice('null', 1, 3),
+  characterDevice('random', 1, 8),
+  characterDevice('tty', 5, 0),
+  characterDevice('urandom', 1, 9),
+  characterDevice('zero', 1, 5),
 ];
 
 /** All devices of a node, sorted by path. */
 export const nodeDevices: readonly DeviceFile[] = [
-  ...harmless,
-  character('fuse', 10, 229),
-  character('kmsg', 1, 11, 0o644),
-  character('net/tun', 10, 200),
+  ...defaultDevices,
+  characterDevice('fuse', 10, 229),
+  characterDevice('kmsg', 1, 11, 0o644),
+  characterDevice('net/tun', 10, 200),
   { path: ROOT_DISK, type: 'b' as const, major: 254, minor: 1, fileMode: 0o660, uid: 0, gid: DISK_GROUP },
 ].sort((a, b) => (a.path < b.path ? -1 : 1));
 
@@ -56,10 +56,14 @@ export function device(parts: Partial<Omit<Device, 'kind'>> = {}): Device {
   return { kind: 'device', mode, uid, gid, modified, ...parts };
 }
 
-/** A /dev with the devices that every container has, and with `more`. */
-export function devices(sim: Simulation, nodeName: string, more: readonly DeviceFile[] = []): Directory {
+/** Creates a /dev directory with the default devices, plus `extraDevices`. */
+export function devices(
+  sim: Simulation,
+  nodeName: string,
+  extraDevices: readonly DeviceFile[] = [],
+): Directory {
   const root = directory();
-  for (const listed of [...harmless, ...more])
+  for (const listed of [...defaultDevices, ...extraDevices])
     place(root, listed.path.slice('/dev'.length), deviceFor(sim, nodeName, listed));
   for (const [index, name] of ['stdin', 'stdout', 'stderr'].entries())
     place(root, name, link(`/proc/self/fd/${index}`));
@@ -69,16 +73,16 @@ export function devices(sim: Simulation, nodeName: string, more: readonly Device
   return root;
 }
 
-/** The numbers decide which device a file leads to, whatever its name is. */
-export function deviceFor(sim: Simulation, nodeName: string, asked: Omit<DeviceFile, 'path'>): Device {
+/** Creates a device file. As in Linux, its type and its major and minor numbers decide how it behaves. */
+export function deviceFor(sim: Simulation, nodeName: string, spec: Omit<DeviceFile, 'path'>): Device {
   const known = nodeDevices.find(
-    ({ type, major, minor }) => type === asked.type && major === asked.major && minor === asked.minor,
+    ({ type, major, minor }) => type === spec.type && major === spec.major && minor === spec.minor,
   );
   return device({
-    mode: asked.fileMode,
-    gid: asked.gid,
-    ...(asked.type === 'b' && { block: { major: asked.major, minor: asked.minor } }),
-    isRestricted: !known || !harmless.includes(known),
+    mode: spec.fileMode,
+    gid: spec.gid,
+    ...(spec.type === 'b' && { block: { major: spec.major, minor: spec.minor } }),
+    isRestricted: !known || !defaultDevices.includes(known),
     ...driver(sim, nodeName, known?.path),
   });
 }
@@ -140,7 +144,7 @@ function driver(sim: Simulation, nodeName: string, path: string | undefined): Pa
   }
 }
 
-/** Files hold text, so each byte is ASCII. */
+/** Returns random bytes. They're all ASCII, because simulated files hold text. */
 function randomText(sim: Simulation, nodeName: string): string {
   const random = sim.random(`urandom/${nodeName}`);
   return String.fromCharCode(...Array.from({ length: RANDOM_BYTES_PER_READ }, () => random.below(128)));

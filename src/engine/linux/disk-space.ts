@@ -1,14 +1,17 @@
-/** Disks never fill up here, so programs that write enough to matter get a note. */
+/** Simulated disks never fill up. If programs write enough for that to matter, a note tells the reader. */
 import { notesOf, notSimulated } from '../sim/notes.ts';
 import { perSimulation } from '../sim/per-simulation.ts';
 import type { Simulation } from '../sim/simulation.ts';
 
-/** From this much on, a real node's `df` would look different. */
+/** The total of written bytes that triggers the note. It's enough to show up in a real node's `df`. */
 const NOTICEABLE_BYTES = 1_073_741_824;
 
 const written = perSimulation(() => ({ bytes: 0 }));
 
-/** Counts a write to a disk. @param isOverfull whether the volume now holds more than its claim's size */
+/**
+ * Counts a write to a disk.
+ * @param isOverfull Whether the volume now holds more than its claim's size.
+ */
 export function countWrite(sim: Simulation, bytes: number, isOverfull: boolean): void {
   if ((written(sim).bytes += bytes) < NOTICEABLE_BYTES && !isOverfull) return;
   notesOf(sim).add(

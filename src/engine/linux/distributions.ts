@@ -21,7 +21,7 @@ const releases = {
   debian: 'PRETTY_NAME="Debian GNU/Linux 13 (trixie)"\nNAME="Debian GNU/Linux"\nVERSION_ID="13"\nID=debian\n',
 };
 
-/** The first layer of most images. */
+/** Builds a distribution's base files, which are the first layer of most images. */
 export function systemLayer(system: Distribution, programs: readonly string[]): Directory {
   const root = directory();
   place(

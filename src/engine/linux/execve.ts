@@ -5,15 +5,18 @@ import type { FileNode } from './files.ts';
 
 /** The limit for one argument or variable, with the nul byte at its end. */
 const MAX_ARG_STRLEN = 131_072;
-/** The limit for all of them with their pointers: a quarter of the default stack. */
+/** The limit for all arguments and variables, including their pointers: a quarter of the default stack. */
 const ARG_MAX = 2_097_152;
 const POINTER_BYTES = 8;
 
-/** Whether a file holds text. The programs in our images are empty files. */
+/** Whether a file is a script, and not a binary. Binaries in simulated images are empty files. */
 export const isScript = (node: FileNode | undefined): node is FileNode & { kind: 'file' } =>
   node?.kind === 'file' && node.text !== '' && !node.text.startsWith('\x7fELF');
 
-/** The interpreter and its one argument: `['/bin/sh', '-e']` for `#!/bin/sh -e`. A carriage return is part of a word. */
+/**
+ * Parses a script's shebang into the interpreter and at most one argument: `#!/bin/sh -e` gives `['/bin/sh',
+ * '-e']`. As in Linux, a carriage return doesn't count as whitespace.
+ */
 export function interpreterOf(script: string): [path: string, ...argument: string[]] | undefined {
   const [, path, argument] = /^#![ \t]*([^ \t\n]+)[ \t]*([^\n]*[^ \t\n])?/.exec(script) ?? [];
   if (path === undefined) return undefined;

@@ -24,9 +24,9 @@ export interface RegularFile extends Inode {
   readonly readers?: Set<() => void>;
   /** How many zero bytes follow the file's text. They're counted instead of stored, to save memory. */
   zeros?: number;
-  /** Only hostPath volumes tell a socket from a file. */
+  /** Whether the file represents a Unix socket. Only the type check of hostPath volumes looks at this. */
   readonly isSocket?: boolean;
-  /** Whether /proc refuses to open it, whatever its mode is. */
+  /** Whether reads fail with EACCES regardless of the mode, as for another user's /proc/PID/environ. */
   readonly isDenied?: boolean;
   /**
    * Handles a write to a file whose text is computed on each read (see `liveFile`), such as a file in /sys.
@@ -48,7 +48,10 @@ export interface Directory extends Inode {
 export interface SymbolicLink extends Inode {
   readonly kind: 'link';
   readonly target: string;
-  /** A link in /proc can lead straight into another container's files, or refuse to be followed. */
+  /**
+   * Overrides `target` for a magic link such as /proc/PID/root: the node that the link resolves to, possibly
+   * in another container, or the error from following it.
+   */
   readonly leadsTo?: FileNode | Errno['code'];
 }
 
@@ -167,7 +170,10 @@ export function nodeAt(root: Directory, path: string, options?: FindOptions): Fi
   return typeof found === 'string' ? undefined : found.node;
 }
 
-/** It returns only an error's code, because an Error is slow to make, and a search of `$PATH` mostly fails. */
+/**
+ * Resolves a path, following symbolic links. Returns an error code instead of throwing, because Errors are
+ * slow to create, and most lookups in a `$PATH` search fail.
+ */
 function walk(root: Directory, path: string, { follow = true }: FindOptions = {}): Found | Errno['code'] {
   let found: Found = { path: '/', node: root };
   const rest = absolutePath(path).split('/').filter(Boolean);
@@ -196,11 +202,11 @@ function walk(root: Directory, path: string, { follow = true }: FindOptions = {}
 /** Returns the directory at a path. Creates it and its parents if they're missing. */
 export function makeDirectories(root: Directory, path: string, mode = 0o755): Directory {
   let current = root;
-  let way = '';
+  let prefix = '';
   for (const name of absolutePath(path).split('/').filter(Boolean)) {
-    way += `/${name}`;
+    prefix += `/${name}`;
     if (!current.entries.has(name)) current.entries.set(name, directory([], mode));
-    const { node } = find(root, way);
+    const { node } = find(root, prefix);
     if (node.kind !== 'directory') throw new Errno('ENOTDIR');
     current = node;
   }
@@ -220,7 +226,7 @@ export function writeText(target: RegularFile, text: string, now: Micros, append
   if (text === ZEROS) target.zeros = (target.zeros ?? 0) + text.length;
   else target.text += text;
   target.modified = now;
-  for (const changed of target.readers ?? []) changed();
+  for (const notify of target.readers ?? []) notify();
 }
 
 /** The size in bytes, as `ls -l` shows it. */

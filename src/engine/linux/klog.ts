@@ -2,7 +2,7 @@
 import { goQuote } from '../api/encoding/go-quote.ts';
 import { type Micros, rfc3339Micro } from '../sim/time.ts';
 
-/** Info, warning, error or fatal, and then the file and line of the real program: `E run.go:72`. */
+/** A log line's severity (info, warning, error or fatal) and upstream source location: `E run.go:72`. */
 export type Origin = `${'I' | 'W' | 'E' | 'F'} ${string}`;
 
 type Fields = Readonly<Record<string, string>>;

@@ -10,11 +10,11 @@ export type ServiceLine = { readonly at: Micros } & (
 );
 
 export interface KubeletService {
-  /** Its lines in the journal, oldest first. */
+  /** The service's lines in the systemd journal, oldest first. */
   readonly lines: ServiceLine[];
   /** Set while the kubelet exits right after each start, and systemd waits to try again. */
   failure?: { readonly at: Micros; readonly status: '1/FAILURE' | '203/EXEC' } | undefined;
-  /** The command line of its latest start. */
+  /** The command line that the kubelet was last started with. */
   commandLine?: string;
   /** `systemctl daemon-reload`: reads the unit's files again. */
   reload?(): void;

@@ -2,7 +2,10 @@
 import { type PerSimulation, perSimulation } from '../sim/per-simulation.ts';
 import { type Directory, nodeAt, parentOf, type RegularFile } from './files.ts';
 
-/** The ids of the containers whose log file has been created. A deferred server doesn't have one yet. */
+/**
+ * The ids of the containers that have a log file. A server that the simulator starts lazily has none until it
+ * starts.
+ */
 export const loggedContainers: PerSimulation<Set<string>> = perSimulation(() => new Set());
 
 export function logFileAt(disk: Directory, path: string): RegularFile | undefined {
@@ -19,9 +22,9 @@ export function missingLogError(disk: Directory, path: string): string {
 export interface LogLine {
   readonly time: string;
   readonly stream: string;
-  /** Without its line break. */
+  /** The line's text, without the line break. */
   readonly text: string;
-  /** Whether the container printed no line break after it. */
+  /** Whether the container printed the text without a final line break. */
   readonly isPartial: boolean;
 }
 
@@ -41,10 +44,10 @@ export function logFormatter(hasTimestamps: boolean): (line: LogLine) => string 
   };
 }
 
-/** What the trace keeps of a log file. */
+/** The summary of a log file that is recorded in the trace. */
 export interface LogSummary {
   readonly lines: number;
-  /** Up to three lines, each cut to 200 characters. */
+  /** The last three lines, each cut to 200 characters. */
   readonly lastLines: readonly string[];
 }
 

@@ -32,7 +32,7 @@ export interface Mount {
   readonly source: string;
   readonly type: string;
   readonly readOnly: boolean;
-  /** What was at the path before. */
+  /** The file or directory that this mount covers. It's restored on unmount. */
   readonly hidden?: FileNode | undefined;
 }
 
@@ -50,7 +50,7 @@ const WRITE = 2;
 
 export class MountNamespace {
   readonly root: Directory;
-  /** Counts files in a tmpfs as memory of the container. A negative number frees them. */
+  /** Charges bytes written to a tmpfs to the container's memory. A negative number frees memory. */
   charge: (bytes: number) => void = () => {};
   readonly #charged = new Map<FileNode, number>();
   readonly #sim: Simulation;
@@ -66,7 +66,7 @@ export class MountNamespace {
     return this.#mounts;
   }
 
-  /** Makes the path if it isn't there. A folder can only go on a folder, and a file on a file. */
+  /** Mounts `node` at a path, creating the mount point if needed. Both must be folders, or both files. */
   mount(path: string, node: FileNode, readOnly = false, type = 'ext4'): void {
     if (!this.exists(path)) place(this.root, path, node.kind === 'directory' ? directory() : file(''));
     const { path: real, node: hidden } = this.find(path);
@@ -81,7 +81,7 @@ export class MountNamespace {
     this.#mounts.push({ path, source: 'proc', type: 'proc', readOnly: true });
   }
 
-  /** Takes the newest mount at a path away. */
+  /** Removes the most recent mount at a path. */
   unmount(path: string): void {
     const mount = this.#mountAt(path);
     if (!mount.hidden) throw new Errno('EBUSY');
@@ -94,7 +94,7 @@ export class MountNamespace {
     this.#mounts[this.#mounts.indexOf(mount)] = { ...mount, readOnly };
   }
 
-  /** The files as a process sees them after chroot(2). */
+  /** Returns the view of the files that a process has after chroot(2) to `path`. */
   below(path: string): MountNamespace {
     const { path: real, node } = this.find(path);
     if (node.kind !== 'directory') throw new Errno('ENOTDIR');
@@ -117,7 +117,7 @@ export class MountNamespace {
     return nodeAt(this.root, path) !== undefined;
   }
 
-  /** A file as an input. */
+  /** Opens a file or device for reading. */
   open(path: string, user: User): Input {
     const node = this.#readable(path, user);
     if (node.kind === 'device') return opened(node, user).input?.() ?? new TextInput('');
@@ -127,7 +127,6 @@ export class MountNamespace {
     return { read: async () => (blocks-- > 0 ? ZEROS : text.read()) };
   }
 
-  /** The text of a file. */
   read(path: string, user: User): string {
     const node = this.#readable(path, user);
     return node.kind === 'file' ? node.text : '';
@@ -136,11 +135,11 @@ export class MountNamespace {
   list(path: string, user: User): readonly (readonly [string, FileNode])[] {
     const { node } = this.find(path);
     if (node.kind !== 'directory') throw new Errno('ENOTDIR');
-    if (!allowed(node, user, READ)) throw new Errno('EACCES');
+    if (!hasPermission(node, user, READ)) throw new Errno('EACCES');
     return [...node.entries].sort(([a], [b]) => (a < b ? -1 : a > b ? 1 : 0));
   }
 
-  /** Opens a file to write to it. It's made if it isn't there, and emptied unless `append` says otherwise. */
+  /** Opens a file for writing, and creates it if needed. Truncates the file unless `append` is set. */
   create(path: string, user: User, append = false): Output {
     const node = this.#writable(path, user);
     if (node.kind === 'device') return opened(node, user).output?.() ?? { write: () => {} };
@@ -149,9 +148,9 @@ export class MountNamespace {
       writeText(node, '', this.#sim.now, false);
       this.#free(node);
     }
-    const top = this.find(this.mountOf(this.find(path).path).path).node;
-    const { capacity, diskBytes }: Partial<Directory> = top.kind === 'directory' ? top : {};
-    let used = (capacity ?? diskBytes) === undefined ? 0 : bytesIn(top);
+    const mountRoot = this.find(this.mountOf(this.find(path).path).path).node;
+    const { capacity, diskBytes }: Partial<Directory> = mountRoot.kind === 'directory' ? mountRoot : {};
+    let used = (capacity ?? diskBytes) === undefined ? 0 : bytesIn(mountRoot);
     const write = (text: string): void => {
       used += text.length;
       if (capacity !== undefined && used > capacity) throw new Errno('ENOSPC');
@@ -165,7 +164,7 @@ export class MountNamespace {
 
   write(path: string, user: User, text: string): void {
     const node = this.#writable(path, user);
-    // The caller doesn't wait, so a device gets as much as it takes at once.
+    // This method is synchronous, so whatever a device can't accept without blocking is dropped.
     if (node.kind === 'device') return void this.create(path, user).write(text, () => new Promise(() => {}));
     if (node.kind !== 'file') throw new Errno('EISDIR');
     writeText(node, text, this.#sim.now, false);
@@ -181,12 +180,12 @@ export class MountNamespace {
     this.add(path, user, directory());
   }
 
-  /** Puts a new node at a path, as its user's. */
+  /** Adds a new file, directory or link at a path, owned by `user`. */
   add(path: string, user: User, node: FileNode): void {
-    const parent = this.#parent(path, user);
+    const parent = this.#writableParent(path, user);
     if (this.mountOf(this.find(parentOf(path)).path).type === 'proc') throw new Errno('ENOENT');
     if (parent.remove) throw new Errno('EACCES');
-    // In a folder with the setgid bit, what's new belongs to the folder's group.
+    // In a folder with the setgid bit, new entries inherit the folder's group.
     const inherits = (parent.mode & SETGID) !== 0;
     Object.assign(node, { uid: user.uid, gid: inherits ? parent.gid : user.gid, modified: this.#sim.now });
     if (inherits && node.kind === 'directory') node.mode |= SETGID;
@@ -198,7 +197,7 @@ export class MountNamespace {
     const { node } = find(this.root, path, { follow: false });
     permit(user, node.kind === 'directory' ? 'rmdir' : 'unlink');
     if (this.#mounts.some((mount) => `${mount.path}/`.startsWith(`${path}/`))) throw new Errno('EBUSY');
-    const parent = this.#parent(path, user);
+    const parent = this.#writableParent(path, user);
     if (parent.remove) parent.remove(baseName(path));
     else parent.entries.delete(baseName(path));
     this.#free(node);
@@ -210,7 +209,9 @@ export class MountNamespace {
     this.#charged.delete(node);
   }
 
-  /** Checks that the user may change what's at a path. */
+  /**
+   * Returns the node at a path, for the caller to change its metadata. Throws if the user may not do that.
+   */
   change(path: string, user: User): FileNode {
     const { path: real, node } = this.find(path);
     this.#checkWritable(real);
@@ -218,7 +219,10 @@ export class MountNamespace {
     return node;
   }
 
-  /** An owner may only change the group, and only to one of their own. Anything else takes CAP_CHOWN. */
+  /**
+   * Changes a file's owner or group. This needs CAP_CHOWN, unless the owner is only switching to another of
+   * their groups.
+   */
   chown(path: string, user: User, uid?: number, gid?: number): void {
     const { path: real, node } = this.find(path);
     this.#checkWritable(real);
@@ -241,7 +245,8 @@ export class MountNamespace {
   #readable(path: string, user: User): FileNode {
     const { node } = this.find(path);
     if (node.kind === 'directory') throw new Errno('EISDIR');
-    if (!allowed(node, user, READ) || (node.kind === 'file' && node.isDenied)) throw new Errno('EACCES');
+    if (!hasPermission(node, user, READ) || (node.kind === 'file' && node.isDenied))
+      throw new Errno('EACCES');
     return node;
   }
 
@@ -250,15 +255,15 @@ export class MountNamespace {
     const { path: real, node } = this.find(path);
     if (node.kind === 'directory') throw new Errno('EISDIR');
     if (node.kind !== 'device') this.#checkWritable(real);
-    if (!allowed(node, user, WRITE)) throw new Errno('EACCES');
+    if (!hasPermission(node, user, WRITE)) throw new Errno('EACCES');
     return node;
   }
 
-  #parent(path: string, user: User): Directory {
+  #writableParent(path: string, user: User): Directory {
     const { path: real, node } = this.find(parentOf(path));
     if (node.kind !== 'directory') throw new Errno('ENOTDIR');
     this.#checkWritable(real);
-    if (!allowed(node, user, WRITE)) throw new Errno('EACCES');
+    if (!hasPermission(node, user, WRITE)) throw new Errno('EACCES');
     return node;
   }
 
@@ -283,13 +288,16 @@ export class MountNamespace {
 
 const sourceOf = (type: string): string => (type === 'ext4' ? ROOT_DISK : type);
 
-/** Source: the device controller, which runc attaches to a cgroup as an eBPF program. */
+/**
+ * Returns the device, or throws EPERM if the user may not open it. Simulates the cgroup device controller,
+ * which runc attaches as an eBPF program.
+ */
 export function opened(device: Device, { hasAllDevices }: User): Device {
   if (device.isRestricted && !hasAllDevices) throw new Errno('EPERM');
   return device;
 }
 
-function allowed(node: FileNode, user: User, access: number): boolean {
+function hasPermission(node: FileNode, user: User, access: number): boolean {
   if (isCapable(user, 'DAC_OVERRIDE')) return true;
   if (node.uid === user.uid) return (node.mode & (access << 6)) !== 0;
   if (node.gid === user.gid || user.groups.includes(node.gid)) return (node.mode & (access << 3)) !== 0;

@@ -6,7 +6,7 @@ export interface Link {
   readonly index: number;
   readonly name: string;
   readonly mac: string;
-  /** Each with its prefix length: `10.244.1.2/24`. */
+  /** The interface's addresses in CIDR notation, such as `10.244.1.2/24`. */
   addresses: string[];
   up: boolean;
   /** The other end of a veth pair. */
@@ -14,7 +14,7 @@ export interface Link {
 }
 
 export interface Route {
-  /** `10.244.1.0/24`, or one address. */
+  /** A CIDR range such as `10.244.1.0/24`, or a single address. */
   readonly destination: string;
   readonly link: Link;
   readonly via?: string | undefined;
@@ -68,7 +68,7 @@ export class NetworkStack {
     return link;
   }
 
-  /** Both ends of a veth pair go away together, with their routes. */
+  /** Removes both ends of a veth pair, and their routes. Throws for any other kind of link. */
   removeLink(link: Link): void {
     if (!link.peer) throw new Errno('EOPNOTSUPP');
     for (const end of [link, link.peer]) {
@@ -77,7 +77,7 @@ export class NetworkStack {
     }
   }
 
-  /** A link that goes down loses its routes, except for those with the scope `host`. */
+  /** Brings a link up or down. Going down removes its routes, except for those with the scope `host`. */
   setUp(link: Link, up: boolean): void {
     link.up = up;
     if (!up) this.routes = this.routes.filter((route) => route.link !== link || route.scope === 'host');
@@ -92,7 +92,7 @@ export class NetworkStack {
     );
   }
 
-  /** The most specific route wins. */
+  /** Returns the most specific route that matches an address. */
   routeTo(address: string): Route | undefined {
     return this.routes
       .filter(({ destination }) => contains(destination, address))
@@ -105,7 +105,10 @@ export type Arrival = NetworkStack | 'outside' | 'no network' | 'unreachable' | 
 
 const HOPS_MAX = 64;
 
-/** @param neighbor who has an address on the network between the nodes */
+/**
+ * Routes a packet hop by hop, and returns where it ends up.
+ * @param neighbor Finds the owner of an address on the network between the nodes.
+ */
 export function follow(from: NetworkStack, address: string, neighbor: (address: string) => Arrival): Arrival {
   let here = from;
   for (let hops = 0; hops < HOPS_MAX; hops++) {

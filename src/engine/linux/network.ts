@@ -27,9 +27,9 @@ export interface HttpResponse {
 
 /** A program that listens on a port. */
 export interface Listener {
-  /** Its port is in the trace from the start. Other ports appear with their first connection. */
+  /** Whether the port is traced as soon as it's opened. Otherwise it's traced on its first connection. */
   readonly isTraced?: boolean;
-  /** The id on the node of the process that has opened the port. */
+  /** The pid, in the node's PID namespace, of the process that opened the port. */
   readonly hostPid?: number;
   /** The addresses that it listens on, such as 127.0.0.1. Undefined means all. */
   readonly addresses?: readonly string[] | undefined;
@@ -78,7 +78,7 @@ export interface ServiceRoute {
 /** Where a connection comes from. */
 export interface Client {
   readonly address: string;
-  /** The name of its node. Undefined outside the cluster. */
+  /** The name of the client's node. Undefined for a client outside the cluster. */
   readonly node?: string;
 }
 
@@ -101,7 +101,7 @@ export interface ServiceNetwork {
   allows(connection: Connection): boolean;
 }
 
-const words = {
+const errorMessages = {
   refused: 'Connection refused',
   reset: 'Connection reset by peer',
   timeout: 'Operation timed out',
@@ -114,10 +114,10 @@ const words = {
 
 export class ConnectionError extends Error {
   override readonly name = 'ConnectionError';
-  readonly reason: keyof typeof words;
+  readonly reason: keyof typeof errorMessages;
 
   constructor(reason: ConnectionError['reason']) {
-    super(words[reason]);
+    super(errorMessages[reason]);
     this.reason = reason;
   }
 }
@@ -129,10 +129,10 @@ export interface Resolved {
 }
 
 export interface DnsQuestion {
-  /** With a dot at its end, the resolver doesn't try the domains to search. */
+  /** The name to look up. If it ends with a dot, the resolver doesn't try the search domains. */
   readonly name: string;
   readonly type: RecordType;
-  /** By default, it's the one in /etc/resolv.conf. */
+  /** The DNS server to ask. Defaults to the one in /etc/resolv.conf. */
   readonly server?: string | undefined;
 }
 

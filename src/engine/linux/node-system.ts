@@ -23,7 +23,10 @@ const KUBELET_FLAGS = 'KUBELET_KUBEADM_ARGS=""\n';
 
 const installed = new WeakSet<Directory>();
 
-/** The node's disk. Until something asks for this, it only has the Pods' own folders. */
+/**
+ * Returns a node's disk, and installs the system files on the first call. Until then, the disk only has the
+ * Pods' folders.
+ */
 export function systemDisk(sim: Simulation, nodeName: string): Directory {
   const disk = diskOf(sim, nodeName);
   if (installed.has(disk)) return disk;

@@ -13,7 +13,7 @@ const SILENCE_MICROS = seconds(127);
 /** The requests that a server has accepted, and hasn't answered yet. */
 export class OpenRequests {
   readonly #server: LinuxProcess;
-  /** For each request, what ends its current wait. */
+  /** The open requests, each with a callback that interrupts its current wait. */
   readonly #open = new Set<{ wake?: () => void }>();
   #whenIdle: (() => void) | undefined;
   #isReset = false;
@@ -30,7 +30,10 @@ export class OpenRequests {
     return this.#server.isAlive && !this.#isReset;
   }
 
-  /** Makes a Listener's `http`. If the server ends or fails before it has answered, the connection is reset. */
+  /**
+   * Wraps a handler for use as a Listener's `http`. If the server exits or the handler throws before it has
+   * answered, the connection is reset.
+   */
   tie(handle: Handler): (request: HttpRequest, wait?: Wait) => Promise<HttpResponse> {
     const server = this.#server;
     const { sim } = server;
@@ -39,6 +42,7 @@ export class OpenRequests {
       let hasClientLeft = false;
       const tied: Wait = async <T>(waitsFor: string, register: (wake: (value: T) => void) => void) => {
         if (!this.#isServing) throw new ConnectionError('reset');
+        // This stays true if the client's `wait` rejects, such as on a timeout.
         hasClientLeft = true;
         const value = await wait<T>(waitsFor, (wake) => {
           open.wake = () => wake(undefined as T);
@@ -66,7 +70,7 @@ export class OpenRequests {
     };
   }
 
-  /** Lets the server wait until it has answered them all. One of the `signals` ends the wait, and so does `limit`. */
+  /** Waits until all open requests are answered, one of the `signals` arrives, or `limit` has passed. */
   async finish(signals: readonly number[], limit?: Micros): Promise<void> {
     if (this.#open.size === 0) return;
     const server = this.#server;
@@ -77,14 +81,14 @@ export class OpenRequests {
     });
   }
 
-  /** Call this when the server ends. */
+  /** Resets the connections of all open requests. Call this when the server exits. */
   reset(): void {
     this.#isReset = true;
     for (const { wake } of this.#open) wake?.();
   }
 }
 
-/** A wait that rejects with a ConnectionError when the time is up. */
+/** Returns a Wait function that rejects with a ConnectionError once `timeoutSeconds` have passed from now. */
 export function waitUntil(
   { sim, wait = (...what) => sim.block(...what) }: { readonly sim: Simulation; readonly wait?: Wait },
   timeoutSeconds: number,

@@ -2,7 +2,7 @@
 import { device } from './devices.ts';
 import type { Directory, FileNode } from './files.ts';
 
-/** Puts a layer on top of a tree. The tree takes over the layer's nodes. */
+/** Merges a layer into `tree`, in place. The layer's nodes are shared, not copied. */
 export function overlay(tree: Directory, layer: Directory): Directory {
   for (const [name, node] of layer.entries) {
     const below = tree.entries.get(name);
@@ -45,7 +45,7 @@ const isSame = (a: FileNode | undefined, b: FileNode): boolean =>
   a.gid === b.gid &&
   (a.kind === 'directory' || a.modified === b.modified);
 
-/** Everything in a tree but the folders that have something in them, by path. */
+/** Lists the files and empty folders in a tree, with their paths. */
 export const leavesOf = ({ entries }: Directory, path = ''): (readonly [string, FileNode])[] =>
   [...entries].flatMap(([name, node]) =>
     node.kind === 'directory' && node.entries.size > 0

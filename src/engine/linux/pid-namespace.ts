@@ -1,6 +1,6 @@
 /** Processes that see each other. A container's namespace is inside the node's. Source: pid_namespaces(7). */
 export class PidNamespace<Process> {
-  /** By the id that each has in this namespace. */
+  /** The processes, by their pid in this namespace. */
   readonly processes: Map<number, Process> = new Map();
   readonly parent: PidNamespace<Process> | undefined;
   readonly #counter: { lastPid: number };
@@ -10,7 +10,10 @@ export class PidNamespace<Process> {
     this.#counter = counter;
   }
 
-  /** Returns the process's id here and on the node. runc has chosen the second one for a container's first process. */
+  /**
+   * Adds a process, and returns its pids in this namespace and on the node. Pass `hostPid` for a container's
+   * first process, whose pid on the node runc has already chosen.
+   */
   add(process: Process, hostPid?: number): readonly [pid: number, hostPid: number] {
     const pid = (!this.parent && hostPid) || ++this.#counter.lastPid;
     this.processes.set(pid, process);

@@ -16,18 +16,21 @@ import {
 import type { Mount, ProcessLink } from './mounts.ts';
 import type { LinuxProcess, ProcessGroup } from './process.ts';
 
-const fixed: Readonly<Record<string, string>> = {
+const staticFiles: Readonly<Record<string, string>> = {
   cpuinfo: [0, 1, 2, 3].map((cpu) => `processor\t: ${cpu}\nmodel name\t: Virtual CPU\n\n`).join(''),
   interrupts: '           CPU0\n  0:         27   IO-APIC   2-edge      timer\n',
   meminfo: 'MemTotal:       16384000 kB\nMemFree:        12582912 kB\n',
   version: 'Linux version 6.18.44\n',
 };
 
-/** @param masked paths that runc has hidden under an empty file */
+/**
+ * Builds /proc as the processes in `viewer` see it.
+ * @param masked Paths that runc has hidden under an empty file.
+ */
 export function procOf(viewer: ProcessGroup, masked: readonly string[] = []): Directory {
   return liveDirectory(() => {
     const processes = [...viewer.processes];
-    // The process that reads a file is nearly always the newest one.
+    // Point /proc/self at the viewer's newest process, which is nearly always the one that's reading.
     const [self = 1] = processes.findLast(([, { group }]) => group === viewer) ?? [];
     return [
       ...processes.map(
@@ -37,7 +40,7 @@ export function procOf(viewer: ProcessGroup, masked: readonly string[] = []): Di
             liveDirectory(() => filesOf(process, viewer, pid === self || mayInspect(viewer, process))),
           ] as const,
       ),
-      ...Object.entries(fixed).map(([name, text]) => [name, liveFile(() => text)] as const),
+      ...Object.entries(staticFiles).map(([name, text]) => [name, liveFile(() => text)] as const),
       ...masked
         .filter((path) => path.startsWith('/proc/'))
         .map((path) => [path.slice('/proc/'.length), file('', 0o666)] as const),
@@ -59,7 +62,10 @@ function sysctlFiles({ network }: ProcessGroup): Directory {
   return root;
 }
 
-/** Without SYS_PTRACE, it takes the same user and group, and all of the process's capabilities. Source: ptrace(2). */
+/**
+ * Whether a group may read a process's private files, such as `environ`. That needs SYS_PTRACE, or else the
+ * same uid and gid and all of the process's capabilities. Source: ptrace(2).
+ */
 function mayInspect({ main }: ProcessGroup, { user }: LinuxProcess): boolean {
   if (!main || isCapable(main.user, 'SYS_PTRACE')) return true;
   const { uid, gid, hostId, capabilities } = main.user;
@@ -74,7 +80,7 @@ const withDeniedLinks = ({ entries }: Directory): Directory =>
 
 function linkInto({ files }: LinuxProcess, path: string, viewer: ProcessGroup): ProcessLink {
   if (files === viewer.files) return link(path);
-  // Looking up a path in /proc would lead back here.
+  // Don't resolve a path in /proc, because that would recurse forever.
   const node = /^\/proc\b/.test(path) ? undefined : nodeAt(files.root, path);
   return { ...link(path), files, leadsTo: node ?? 'ENOENT' };
 }
@@ -99,7 +105,7 @@ function filesOf(
     gid_map: idMap,
     mounts: group.files.mounts.map(mountLine).join(''),
     oom_score_adj: `${group.oomScoreAdj}\n`,
-    status: status(process, viewer),
+    status: formatStatusFile(process, viewer),
     uid_map: idMap,
   };
   const environ = (): string => [...environment].map((pair) => `${pair.join('=')}\0`).join('');
@@ -118,7 +124,7 @@ function filesOf(
 const mountLine = ({ source, path, type, readOnly }: Mount): string =>
   `${source} ${path} ${type} ${readOnly ? 'ro' : 'rw'},relatime 0 0\n`;
 
-/** No container gets a time namespace of its own. */
+/** The inode number of the node's time namespace, which all containers share. */
 const TIME_NAMESPACE = 4_026_531_834;
 
 function namespaceLinks({ namespaces }: ProcessGroup): Directory {
@@ -131,7 +137,7 @@ function namespaceLinks({ namespaces }: ProcessGroup): Directory {
   );
 }
 
-/** In a cgroup namespace, paths start at the viewer's own cgroup. */
+/** The path in /proc/PID/cgroup. In a cgroup namespace, it's relative to the viewer's own cgroup. */
 function cgroupPath({ cgroup }: ProcessGroup, viewer: ProcessGroup): string {
   if (viewer.namespaces.cgroup === nodeNamespaces.cgroup) return cgroup.path;
   const [from = [], to = []] = [viewer.cgroup, cgroup].map(({ path }) => path.split('/'));
@@ -139,7 +145,7 @@ function cgroupPath({ cgroup }: ProcessGroup, viewer: ProcessGroup): string {
   return common < 0 ? '/' : `/${[...from.slice(common).fill('..'), ...to.slice(common)].join('/')}`;
 }
 
-/** The numbers of the namespaces that a machine starts with. */
+/** The inode numbers of the namespaces that a machine starts with. */
 export const nodeNamespaces: Readonly<Record<string, number>> = {
   cgroup: 4_026_531_835,
   ipc: 4_026_531_839,
@@ -150,7 +156,7 @@ export const nodeNamespaces: Readonly<Record<string, number>> = {
   uts: 4_026_531_838,
 };
 
-function status(process: LinuxProcess, viewer: ProcessGroup): string {
+function formatStatusFile(process: LinuxProcess, viewer: ProcessGroup): string {
   const { user } = process;
   const mask = (names: readonly string[] = []): string =>
     everyCapability

@@ -24,16 +24,20 @@ export { PidNamespace };
 type GroupParts = Pick<ProcessGroup, 'sim' | 'files' | 'network' | 'uts' | 'image' | 'pids' | 'execute'> &
   Partial<Pick<ProcessGroup, 'cgroup' | 'mayHave' | 'namespaces' | 'oomScoreAdj' | 'kernelLog' | 'nodeName'>>;
 
-/** How a container's stand-in behaves, with the cluster's option `standIns.healthy`. */
+/**
+ * Describes the placeholder program that runs in place of an image that isn't simulated, with the cluster's
+ * option `standIns.healthy`.
+ */
 export interface HealthyApp {
   /** Whether it's meant to exit, as in a Job. */
   readonly finishes: boolean;
-  /** If there are none, it listens on all ports. */
+  /** The ports that the app listens on. An empty list means all ports. */
   readonly ports: readonly number[];
-  /** A command that's only `tried` may fail without consequences. */
+  /** What to do with the container's command: run it, try it and ignore a failure, or skip it. */
   readonly command: 'run' | 'tried' | 'skipped';
-  /** Whether one of the image's own programs has run as a server, and whether one has returned at once. */
+  /** Whether a program that isn't simulated has been replaced with a placeholder server. */
   hasServed?: boolean;
+  /** Whether a program that isn't simulated has been skipped, so that it returned at once. */
   hasSkipped?: boolean;
 }
 
@@ -46,7 +50,7 @@ export class ProcessGroup {
   readonly uts: { hostname: string };
   /** The image's name without registry and tag, and its tag: `library/nginx`, `latest`. */
   readonly image: { readonly repository: string; readonly tag: string };
-  /** Whether the real image may have a program that isn't among its files here. */
+  /** Whether the real image might contain a program that the simulated image lacks. */
   readonly mayHave: (program: string) => boolean;
   /** Runs the program that a process names, and returns its exit status. */
   readonly execute: (process: LinuxProcess) => Promise<number>;
@@ -54,22 +58,23 @@ export class ProcessGroup {
   /** The container's first process. */
   main: LinuxProcess | undefined;
   app: HealthyApp | undefined;
-  /** The parent of the processes that runc has started. */
+  /** The containerd shim, which is the parent of the processes that runc starts. */
   shim: LinuxProcess | undefined;
   readonly cgroup: Cgroup;
-  /** The number of each of its namespaces, by the name in /proc/PID/ns. */
+  /** The inode number of each of the group's namespaces, by its name in /proc/PID/ns. */
   readonly namespaces: Readonly<Record<string, number>>;
   readonly oomScoreAdj: number;
-  /** The machine that it runs on. */
   readonly nodeName: string;
   /** What `dmesg` shows on this machine. */
   readonly kernelLog: string[];
   /**
-   * The time that a deferred server has reached while it catches up. Its sleeps take no time until it reaches
-   * the present, or waits for something else.
+   * The clock of a lazily started server, while it replays the time since its container started. Its sleeps
+   * return at once until it reaches the present, or waits for something else.
    */
   catchingUp: Micros | undefined;
-  /** What `attach -i` types into, and the line that the first process hasn't ended yet, such as a shell's prompt. */
+  /**
+   * The input that `attach -i` writes to, and the first process's unfinished output line, such as a prompt.
+   */
   terminal: { readonly input: ClientInput; readonly line: () => string } | undefined;
   /** The exit code of the first process, once it has ended. */
   exitCode: number | undefined;
@@ -111,7 +116,7 @@ export class ProcessGroup {
     return this.pids.processes;
   }
 
-  /** Also sends what the first process writes to these. Returns how to stop that. */
+  /** Copies the first process's stdout and stderr to these outputs. Returns a function that unsubscribes. */
   listen(output: Output, errors: Output): () => void {
     const pair = [output, errors] as const;
     this.#listeners.add(pair);
@@ -134,7 +139,7 @@ export class ProcessGroup {
   }
 }
 
-/** A signal has ended the process. */
+/** Thrown inside a program when a signal has killed its process. */
 export class Killed extends Error {
   override readonly name = 'Killed';
   readonly process: LinuxProcess;
@@ -145,7 +150,7 @@ export class Killed extends Error {
   }
 }
 
-/** A signal that the process handles has arrived while it waited. */
+/** Thrown from `wait` when a signal that the process handles interrupts it. */
 export class Interrupted extends Error {
   override readonly name = 'Interrupted';
 }
@@ -159,11 +164,11 @@ export interface ProcessOptions {
   readonly input?: Input;
   readonly output?: Output;
   readonly errors?: Output;
-  /** Its controlling terminal, which its children inherit. */
+  /** The process's controlling terminal, which its children inherit. */
   readonly terminal?: PseudoTerminal;
-  /** Whether the kubelet runs it for a probe or a hook. Its children are part of that. */
+  /** Whether the kubelet runs the process for a probe or a hook. Children inherit this. */
   readonly isProbe?: boolean;
-  /** Its id on the node, if runc has started it. */
+  /** The process's pid on the node, if runc has already chosen it. */
   readonly hostPid?: number;
 }
 
@@ -171,7 +176,7 @@ export class LinuxProcess {
   readonly group: ProcessGroup;
   readonly pid: number;
   readonly hostPid: number;
-  /** In bytes. */
+  /** The memory that the process has allocated, in bytes. */
   memory = 0;
   readonly parent: LinuxProcess | undefined;
   readonly startedAt: Micros;
@@ -184,9 +189,9 @@ export class LinuxProcess {
   errors: Output;
   readonly terminal: PseudoTerminal | undefined;
   readonly isProbe: boolean;
-  /** What the process does when it gets a signal, by its number. */
+  /** The signal handlers, by signal number. */
   readonly handlers: Map<number, () => void> = new Map();
-  /** In a shell, how far the trap for the last signal has got. */
+  /** The state of a shell's `trap` handler for the most recent signal. */
   trap: 'waiting' | 'running' | 'returned' | undefined;
   readonly #children = new Set<LinuxProcess>();
   #killedBy: number | undefined;
@@ -229,7 +234,7 @@ export class LinuxProcess {
     return this.argv[0] ?? '';
   }
 
-  /** The kernel's short name for it. */
+  /** The process's name in /proc/PID/comm, which has at most 15 characters. */
   get command(): string {
     return baseName(this.name).replace(/:$/, '').slice(0, 15);
   }
@@ -244,13 +249,15 @@ export class LinuxProcess {
     };
   }
 
-  /** 0 if its parent is outside of the viewer's PID namespace. */
+  /**
+   * Returns the parent's pid as `viewer` sees it, or 0 if the parent is outside the viewer's PID namespace.
+   */
   parentPid(viewer: ProcessGroup): number {
     const parent = this.parent ?? (viewer.pids.parent ? undefined : this.group.shim);
     return parent?.seenBy(viewer).pid ?? 0;
   }
 
-  /** The signal that has ended it. */
+  /** The number of the signal that killed the process, if any. */
   get killedBy(): number | undefined {
     return this.#killedBy;
   }
@@ -259,7 +266,7 @@ export class LinuxProcess {
     return this.group.cgroup.members.has(this);
   }
 
-  /** Waits for something. Rejects with Killed, or with Interrupted. */
+  /** Blocks the process until it's woken. If a signal comes first, rejects with Killed or Interrupted. */
   readonly wait: Wait = async (waitsFor, register) => {
     this.#checkAlive();
     this.group.catchingUp = undefined;
@@ -360,7 +367,9 @@ export class LinuxProcess {
     return this.group.execute(this);
   }
 
-  /** Runs the process's program to its end. A signal that ends it is its exit status, as a shell shows it. */
+  /**
+   * Runs the process's program and returns its exit status. A fatal signal gives 128 + the signal's number.
+   */
   async run(body: (process: LinuxProcess) => Promise<number> = this.group.execute): Promise<number> {
     try {
       return await body(this);
@@ -386,7 +395,7 @@ export class LinuxProcess {
     }
   }
 
-  /** Tells the reader that an error is the simulation's, unless it's one that the real program could have. */
+  /** Adds a note that blames an error on the simulator, unless the real program could have hit it too. */
   noteFailure(error: unknown): void {
     if (error instanceof Errno || error instanceof BrokenPipe) return;
     const name = error instanceof Error ? error.name : 'Error';
@@ -396,7 +405,7 @@ export class LinuxProcess {
     );
   }
 
-  /** Frees its id and its memory. A PID namespace ends with its first process. */
+  /** Frees the process's pid and memory. If it's pid 1, kills all other processes in its PID namespace. */
   exit(): void {
     const { pids, cgroup } = this.group;
     if (!cgroup.members.delete(this)) return;
@@ -407,7 +416,7 @@ export class LinuxProcess {
     if (this.pid === 1) for (const other of pids.processes.values()) other.signal(SIGKILL);
   }
 
-  /** Takes more memory. That can get the process killed. */
+  /** Allocates memory, which can trigger the OOM killer. */
   allocate(bytes: number): void {
     if (this.#killedBy !== undefined) return;
     this.memory += bytes;

@@ -17,12 +17,12 @@ const ignored = ['CHLD', 'CONT', 'URG', 'WINCH'].map((name) => signalNames.index
 
 export const endsByDefault = (signal: number): boolean => !ignored.includes(signal);
 
-/** `TERM`, `SIGTERM`, `15`; undefined if there's no such signal. */
+/** Parses a signal, such as `TERM`, `SIGTERM` or `15`. Returns undefined if there's no such signal. */
 export function signalNumber(text: string): number | undefined {
   if (/^\d+$/.test(text)) return Number(text) <= signalNames.length ? Number(text) : undefined;
   const index = signalNames.indexOf(text.toUpperCase().replace(/^SIG/, ''));
   return index < 0 ? undefined : index + 1;
 }
 
-/** Takes a handler's place if a process ignores the signal. */
+/** The handler for a signal that a process ignores. */
 export const SIG_IGN = (): void => {};

@@ -25,12 +25,15 @@ export function bind({ user, network }: LinuxProcess, port: number, hosts = ''):
   return addresses;
 }
 
-/** The Pods have no IPv6, so its loopback address counts as IPv4's. Any other name counts as the Pod's own. */
-export function addressesOf(hosts: string, own: string): Listener['addresses'] {
+/**
+ * Parses a list of hosts to listen on into IPv4 addresses, or undefined for a wildcard. Pods have no IPv6, so
+ * `::1` becomes 127.0.0.1. Any hostname but `localhost` resolves to `podAddress`.
+ */
+export function addressesOf(hosts: string, podAddress: string): Listener['addresses'] {
   const all = hosts.replace(/[[\]]/g, '').split(/[,\s]+/);
   if (all.some((host) => ['', '*', '0', '0.0.0.0', '::'].includes(host))) return undefined;
   return all.map((host) =>
-    /^(localhost|-?::1)$/.test(host) ? LOOPBACK : /^[\d.]+$/.test(host) ? host : own,
+    /^(localhost|-?::1)$/.test(host) ? LOOPBACK : /^[\d.]+$/.test(host) ? host : podAddress,
   );
 }
 
@@ -49,8 +52,8 @@ export async function serve(
   stopSeconds = 0,
 ): Promise<number> {
   const requests = new OpenRequests(process);
-  const own = { ...listener, ...(listener.http && { http: requests.tie(listener.http) }) };
-  for (const port of ports) process.network.ports.set(port, { ...own, hostPid: process.hostPid });
+  const wrapped = { ...listener, ...(listener.http && { http: requests.tie(listener.http) }) };
+  for (const port of ports) process.network.ports.set(port, { ...wrapped, hostPid: process.hostPid });
   try {
     const status = await process.waitForSignal(stopSignals);
     if (stopSeconds > 0) await process.sleep(`${stopSeconds}s`);
@@ -67,7 +70,10 @@ export function openClientSocket({ user }: LinuxProcess): void {
   permit(user, 'connect');
 }
 
-/** A raw socket needs a capability. One that's only for pings needs a group in the namespace's range. */
+/**
+ * Throws an Errno if the process can't ping. A raw socket needs CAP_NET_RAW. For an ICMP socket, it's enough
+ * to be in a group within `ping_group_range`.
+ */
 export function openPingSocket({ user, network }: LinuxProcess, raw: boolean): void {
   const range = network.stack?.sysctls.get('net.ipv4.ping_group_range') ?? '1 0';
   const [low = 1, high = 0] = range.split(/\s+/).map(Number);

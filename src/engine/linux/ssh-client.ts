@@ -7,22 +7,22 @@ export interface SshClient {
   readonly input: Input;
   readonly output: Output;
   readonly errors: Output;
-  /** The session that the line belongs to. The shell starts in this state, and updates it when the line ends. */
+  /** The login session. The shell starts each command line from this state, and updates it afterward. */
   readonly login: Login | undefined;
   /** Runs a program that needs the client, such as `vi`. Returns undefined for the node's own programs. */
   execute(process: LinuxProcess): Promise<number> | undefined;
-  /** Is given the function that Ctrl-C calls. */
+  /** Registers the function to call when the user presses Ctrl-C. */
   onInterrupt(interrupt: () => void): void;
 }
 
 /** What a login shell remembers from one line to the next. */
 export interface Login {
   cwd: string;
-  /** `$?` */
+  /** The exit status of the last command (`$?`). */
   status: number;
   environment: ReadonlyMap<string, string>;
   variables: ReadonlyMap<string, string>;
-  /** How many shells the user has started inside it, as with `sudo -i`. Each takes an `exit`. */
+  /** The number of nested shells, such as from `sudo -i`. Each needs its own `exit`. */
   innerShells: number;
   /** The user has typed `exit`. */
   hasEnded: boolean;

@@ -1,11 +1,11 @@
-/** What a process reads and writes: text, in order. */
+/** The text streams that processes read and write, including pipes. */
 import { Errno } from './errno.ts';
 
 /** A descriptor that a process writes to. */
 export interface Output {
-  /** Whether it can take everything from /dev/zero without keeping it in the page's memory. */
+  /** Whether the output can consume endless data, as from /dev/zero, without filling the browser's memory. */
   readonly takesAnyAmount?: boolean;
-  /** Rejects with BrokenPipe if its reader has ended. */
+  /** Writes text. Rejects with BrokenPipe if the reading end is closed. */
   write(text: string, wait: Wait): void | Promise<void>;
 }
 
@@ -30,7 +30,7 @@ export const discard: Output = { takesAnyAmount: true, write: () => {} };
 /** The most text that a program can hold at once. */
 export const TEXT_LENGTH_MAX: number = 32 * 1_048_576;
 
-/** Keeps what is written, for a substitution or the answer to a request. */
+/** An output that collects text in a string, such as for `$(…)` or the response to a request. */
 export class Collected implements Output {
   text = '';
 
@@ -54,7 +54,7 @@ export class TextInput implements Input {
   }
 }
 
-/** Written to a pipe whose reader has ended. The process gets SIGPIPE. */
+/** Thrown on a write to a pipe whose reader has ended. The writing process gets SIGPIPE. */
 export class BrokenPipe extends Error {
   override readonly name = 'BrokenPipe';
 }
@@ -107,7 +107,7 @@ export class Pipe implements Input, Output {
   }
 }
 
-/** Reads lines from an input. What was read too far is kept for the next one who reads. */
+/** Reads an input line by line. Text beyond the end of a line is buffered for the next read. */
 export class LineReader implements Input {
   readonly #input: Input;
   #rest = '';
@@ -120,7 +120,7 @@ export class LineReader implements Input {
     return input instanceof LineReader ? input : new LineReader(input);
   }
 
-  /** A line without its end, or undefined at the end. */
+  /** Reads one line, without its line break. Returns undefined at the end of the input. */
   async line(wait: Wait): Promise<string | undefined> {
     let end = this.#rest.indexOf('\n');
     while (end < 0) {

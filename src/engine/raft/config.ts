@@ -3,7 +3,7 @@ export interface RaftConfig<State> {
   readonly id: string;
   /** Without a leader, a member starts an election after this many ticks, or up to twice as many. At least 3. */
   readonly electionTick: number;
-  /** How many entries fit into one MsgApp. */
+  /** The maximum number of entries in one append message (MsgApp). */
   readonly maxEntriesPerMsg: number;
   /** How many MsgApp a follower may leave unanswered before the leader waits. */
   readonly maxInflightMsgs: number;
@@ -14,6 +14,9 @@ export interface RaftConfig<State> {
   readonly readOnlyOption: 'ReadOnlySafe' | 'ReadOnlyLeaseBased';
   /** A random integer from 0 to `bound - 1`. */
   random(bound: number): number;
-  /** The result of all applied entries, for a follower that needs entries which the log no longer has. */
+  /**
+   * Returns the state machine's current state. It's sent as a snapshot to a follower that needs entries that
+   * have been compacted.
+   */
   appliedState(): State;
 }

@@ -19,10 +19,16 @@ export class Leadership<Data, State> {
   readonly #send: Send<Data, State>;
   #tick = 0;
   #round = 0;
-  /** Each read waits until a majority has answered the heartbeat `round`, which was sent after the read arrived. */
+  /**
+   * The pending reads. Each waits until a majority has answered heartbeat `round`, the first one sent after
+   * the read arrived.
+   */
   readonly #reads: { readonly from: string; readonly id: number; readonly round: number }[] = [];
   #transfer: { readonly to: string; readonly untilTick: number } | undefined;
-  /** A MsgTimeoutNow can arrive at any later time and elect another leader, so there's no lease after it. */
+  /**
+   * Whether this leader has sent a MsgTimeoutNow. If so, it can't rely on its lease, because the message
+   * could arrive at any later time and get another leader elected.
+   */
   #sentTimeoutNow = false;
   #lostQuorum = false;
 
@@ -47,7 +53,9 @@ export class Leadership<Data, State> {
     if (!this.#lostQuorum) this.#broadcastHeartbeat();
   }
 
-  /** Returns false during a transfer, because the next leader has to catch up. */
+  /**
+   * Appends an entry. Returns false instead during a leadership transfer, so the next leader can catch up.
+   */
   propose(data: Data): boolean {
     if (this.#transfer) return false;
     this.#append({ data });
@@ -72,7 +80,10 @@ export class Leadership<Data, State> {
     this.#maybeHandOver(to);
   }
 
-  /** Source: Ongaro's dissertation, section 6.4. */
+  /**
+   * Answers a linearizable read with the commit index, once a lease or a round of heartbeats confirms that
+   * this member still leads. Source: Ongaro's dissertation, section 6.4.
+   */
   readIndex(from: string, id: number): void {
     if (this.#hasLease && this.#hasCommittedInTerm) return this.#answerRead(from, id);
     this.#reads.push({ from, id, round: this.#round + 1 });
@@ -102,12 +113,17 @@ export class Leadership<Data, State> {
     if (isNewTick && progress.match < this.#log.lastIndex) this.#retry(from, progress);
   }
 
-  /** A new leader only knows how much of its log is committed once it has committed an entry itself. */
+  /**
+   * Whether this leader has committed an entry of its own term. Until then, its commit index may be stale.
+   */
   get #hasCommittedInTerm(): boolean {
     return this.#log.term(this.#log.committed) === this.#term;
   }
 
-  /** After a heartbeat, a member refuses to vote for one election timeout. */
+  /**
+   * Whether the leader may answer reads without asking a majority. The lease relies on members refusing to
+   * vote for one election timeout after a heartbeat.
+   */
   get #hasLease(): boolean {
     const { readOnlyOption, electionTick } = this.#config;
     if (readOnlyOption !== 'ReadOnlyLeaseBased' || this.#sentTimeoutNow) return false;
@@ -131,7 +147,7 @@ export class Leadership<Data, State> {
     if (proposal.conf) this.#trackMembers(proposal.conf);
     this.#log.append({ index, term: this.#term, ...proposal });
     for (const [id, progress] of this.progress) {
-      // The leader's own copy counts like any other: once it's on disk.
+      // The leader acknowledges to itself, so that its own copy also counts only once it's on disk.
       if (id === this.#config.id) this.#send(id, { type: 'MsgAppResp', index });
       else this.#sendMissing(id, progress);
     }
@@ -156,7 +172,7 @@ export class Leadership<Data, State> {
     while (!progress.isPaused && progress.next <= this.#log.lastIndex) this.#sendAppend(to, progress);
   }
 
-  /** The member is up but behind, so a message may have been lost. Its answer to the next MsgApp will tell. */
+  /** Sends another MsgApp to a member that answers heartbeats but is behind, in case a message was lost. */
   #retry(to: string, progress: Progress): void {
     const { flow } = progress;
     if (flow.state === 'StateProbe') flow.sent = false;
@@ -185,7 +201,7 @@ export class Leadership<Data, State> {
   #broadcastHeartbeat(): void {
     const context = { round: ++this.#round, tick: this.#tick };
     for (const [id, progress] of this.progress) {
-      // Beyond `match`, the member may have other entries than the leader.
+      // Cap the commit index at `match`, because the member's later entries may differ from the leader's.
       const commit = Math.min(progress.match, this.#log.committed);
       if (id === this.#config.id) progress.heard = context;
       else this.#send(id, { type: 'MsgHeartbeat', commit, context });

@@ -4,9 +4,9 @@ import type { ConfState, Entry, EntryId, Persisted, Snapshot } from './messages.
 export class RaftLog<Data> {
   committed: number;
   applied: number;
-  /** The last entry that's on disk. */
+  /** The index of the last entry that's on disk. */
   stable: number;
-  /** The last entry that has been dropped. */
+  /** The last entry that compaction has dropped. */
   #compacted: EntryId;
   #entries: Entry<Data>[] = [];
   /** The members as of the snapshot, and after each later change. */
@@ -34,7 +34,10 @@ export class RaftLog<Data> {
     return { index, term };
   }
 
-  /** A change of members counts as soon as it's in the log. Source: Ongaro's dissertation, section 4.1. */
+  /**
+   * The current membership. A change takes effect as soon as it's in the log, even before it's committed.
+   * Source: Ongaro's dissertation, section 4.1.
+   */
   get conf(): ConfState {
     return this.confAt(this.lastIndex);
   }
@@ -44,12 +47,12 @@ export class RaftLog<Data> {
   }
 
   confAt(index: number): ConfState {
-    const found = this.#confs.findLast((change) => change.index <= index);
-    if (!found) throw new Error(`Entry ${index} is older than the snapshot.`);
-    return found.conf;
+    const latest = this.#confs.findLast((change) => change.index <= index);
+    if (!latest) throw new Error(`Entry ${index} is older than the snapshot.`);
+    return latest.conf;
   }
 
-  /** Undefined if the entry has been dropped, or isn't there yet. */
+  /** The term of the entry at `index`. Undefined if the entry has been compacted, or doesn't exist yet. */
   term(index: number): number | undefined {
     return index === this.#compacted.index
       ? this.#compacted.term
@@ -72,7 +75,10 @@ export class RaftLog<Data> {
     return other.term > term || (other.term === term && other.index >= index);
   }
 
-  /** The last entry that could also be in a log that has `other`. It lets a leader skip a whole term with one probe. */
+  /**
+   * Finds the last entry whose index and term are at most those of `other`. No later entry can match the
+   * other log, so a leader can skip a whole term with one probe.
+   */
   findConflictByTerm(other: EntryId): EntryId {
     let index = Math.min(other.index, this.lastIndex);
     while ((this.term(index) ?? 0) > other.term) index--;
@@ -84,7 +90,7 @@ export class RaftLog<Data> {
     if (entry.conf) this.#confs.push({ index: entry.index, conf: entry.conf });
   }
 
-  /** Takes over a leader's entries. Where one differs from this log's, the rest of this log is dropped. */
+  /** Appends a leader's entries. At the first conflict, drops this log's entries from that index on. */
   merge(entries: readonly Entry<Data>[]): void {
     for (const entry of entries) {
       if (this.has(entry)) continue;

@@ -23,7 +23,7 @@ export interface Proposal<Data> {
 
 export interface Entry<Data> extends EntryId, Proposal<Data> {}
 
-/** The result of all entries up to `index`, which it replaces. */
+/** The state after applying all entries up to `index`. It replaces those entries in the log. */
 export interface Snapshot<State> extends EntryId {
   readonly conf: ConfState;
   readonly state: State;
@@ -49,7 +49,9 @@ export interface HeartbeatContext {
 }
 
 export type MessageBody<Data, State> =
-  /** With `transfer`, the leader has asked for this election, so members vote even though they have a leader. */
+  /**
+   * Requests a vote. `transfer` marks a leadership transfer, in which members vote despite having a leader.
+   */
   | { readonly type: 'MsgPreVote' | 'MsgVote'; readonly last: EntryId; readonly transfer: boolean }
   | { readonly type: 'MsgPreVoteResp' | 'MsgVoteResp'; readonly reject: boolean }
   | {
@@ -58,7 +60,10 @@ export type MessageBody<Data, State> =
       readonly entries: readonly Entry<Data>[];
       readonly commit: number;
     }
-  /** The logs match up to `index`. With `rejectHint`, they differ there, and the hint is the last entry that may match. */
+  /**
+   * Confirms that the logs match up to `index`. If `rejectHint` is set, they differ at `index` instead, and
+   * the hint is the last entry that may match.
+   */
   | { readonly type: 'MsgAppResp'; readonly index: number; readonly rejectHint?: EntryId }
   | { readonly type: 'MsgHeartbeat'; readonly commit: number; readonly context: HeartbeatContext }
   | { readonly type: 'MsgHeartbeatResp'; readonly context: HeartbeatContext }
@@ -83,19 +88,24 @@ export interface Persisted<Data, State> {
   readonly entries: readonly Entry<Data>[];
 }
 
-/** The work that Raft hands to the program around it. Do it in this order, and then call `advance`. */
+/** The work that Raft hands to its caller. Handle the fields in order, and then call `advance`. */
 export interface Ready<Data, State> {
-  /** Send these right away. That way, a leader and its followers write to their disks at the same time. */
+  /** Messages to send right away, so that a leader and its followers write to disk in parallel. */
   readonly messages: readonly Message<Data, State>[];
-  /** Apply these. They're committed, and on this member's disk. */
+  /** Entries to apply to the state machine. They're committed, and on this member's disk. */
   readonly committedEntries: readonly Entry<Data>[];
   readonly readStates: readonly ReadState[];
-  /** Save these three. A snapshot replaces the log and the state. An entry replaces all from its index on. */
+  /**
+   * Save `snapshot`, `entries` and `hardState` to disk. A snapshot replaces the log and the state. An entry
+   * replaces all saved entries from its index on.
+   */
   readonly snapshot: Snapshot<State> | undefined;
   readonly entries: readonly Entry<Data>[];
   readonly hardState: HardState;
-  /** Whether to wait for fsync. A commit index alone isn't worth it, because the leader repeats it. */
+  /** Whether to wait for fsync. False if only the commit index changed, because the leader resends that. */
   readonly mustSync: boolean;
-  /** Votes and acknowledgments are promises, so send these only once everything is on disk. */
+  /**
+   * Votes and acknowledgments. Send them only once everything is on disk, so that a crash can't undo them.
+   */
   readonly messagesAfterSync: readonly Message<Data, State>[];
 }

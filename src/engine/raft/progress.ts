@@ -10,9 +10,9 @@ export type Flow =
 
 /** What a leader knows about one member. Invariant: match < next. */
 export class Progress {
-  /** The member has the leader's log on its disk up to here. */
+  /** The highest index up to which the member is known to have the leader's log on disk. */
   match = 0;
-  /** The next entry to send. */
+  /** The index of the next entry to send. */
   next: number;
   /** The commit index in the last MsgApp. */
   sentCommit = 0;
@@ -59,7 +59,9 @@ export class Progress {
     }
   }
 
-  /** The logs differ at `index`, and may match at `hint`. A late answer to an older message changes nothing. */
+  /**
+   * Handles a rejected MsgApp: the logs differ at `index`, and may match at `hint`. Ignores stale rejections.
+   */
   rejected(index: number, hint: number): void {
     const { state } = this.flow;
     const isCurrent = state === 'StateProbe' ? index === this.next - 1 : index > this.match;

@@ -1,4 +1,7 @@
-/** Majorities, also while the members change. Source: Ongaro's dissertation, section 4.3. */
+/**
+ * Calculates quorums. During a membership change (joint consensus), both the old and the new voters need a
+ * majority. Source: Ongaro's dissertation, section 4.3.
+ */
 import type { ConfState } from './messages.ts';
 
 export const majorityOf = (voters: number): number => Math.floor(voters / 2) + 1;

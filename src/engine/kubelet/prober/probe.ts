@@ -27,7 +27,7 @@ import { formatUrl, type ProbeUrl, probeUrl, redirectedUrl, requestPath } from '
 export interface ProbeTarget {
   readonly container: ReadonlyContainer;
   readonly containerId: string;
-  /** Undefined if no sandbox has the address anymore. */
+  /** The sandbox that has `podIP`, or undefined if no sandbox has that address anymore. */
   readonly podSandboxId: string | undefined;
   readonly podIP: string;
 }
@@ -39,7 +39,7 @@ export interface ProbeResult {
   /** `unknown` means that the probe itself failed, so its result doesn't count. */
   readonly result: 'success' | 'failure' | 'unknown';
   readonly output: string;
-  /** The probe succeeds, but its output becomes a warning. */
+  /** Set if the probe succeeded but its output should be reported as a warning. */
   readonly warns?: true;
 }
 
@@ -60,11 +60,11 @@ export function runProbe(
 
 async function execProbe(
   { context, container, containerId, limit }: Attempt,
-  written: readonly string[],
+  specCommand: readonly string[],
 ): Promise<ProbeResult> {
   // The prober only reads the spec, so a variable with `valueFrom` is empty.
   const variables = new Map(container.env?.map(({ name, value = '' }) => [name, value]));
-  const command = written.map((word) => expanded(word, variables));
+  const command = specCommand.map((word) => expanded(word, variables));
   const request = { containerId, cmd: command, timeout: String(limit / 1_000_000) };
   try {
     const { exitCode, stdout = '', stderr = '' } = await context.cri.call('ExecSync', request);
@@ -81,11 +81,11 @@ async function execProbe(
 
 const REQUESTS_MAX = 10;
 
-/** Follows redirects, unless they lead to another host. */
+/** Runs an HTTP probe. Follows redirects, unless they lead to another host. */
 async function httpProbe(target: Attempt, action: DeepReadonly<HTTPGetAction>): Promise<ProbeResult> {
   const { scheme = 'HTTP', port, path = '/', host = target.podIP, httpHeaders = [] } = action;
   const number = portNumber(port, target.container);
-  if (number === undefined) return noPort(port);
+  if (number === undefined) return invalidPortResult(port);
   const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name.toLowerCase(), value]));
   let url = probeUrl(scheme, host, number, path);
   for (let count = 1; ; count++) {
@@ -103,16 +103,16 @@ async function httpProbe(target: Attempt, action: DeepReadonly<HTTPGetAction>): 
   }
 }
 
-/** Returns the response, or the error of Go's client. */
+/** Sends one GET request. Returns the response, or the error message that Go's HTTP client would give. */
 async function get(
   target: Attempt,
   url: ProbeUrl,
   headers: Readonly<Record<string, string>>,
 ): Promise<HttpResponse | string> {
   const address = `${url.host}:${url.port}`;
-  const tooLate = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
+  const timeoutMessage = 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)';
   const listener = await dial(target, url.host, url.port);
-  if (isTimeout(listener)) return tooLate;
+  if (isTimeout(listener)) return timeoutMessage;
   if (listener instanceof ConnectionError || !listener.http) return dialError(address, listener);
   if (url.scheme === 'https' && !listener.tls) return 'http: server gave HTTP response to HTTPS client';
   if (url.scheme === 'http' && listener.tls === true) return { status: 400, headers: {}, body: '' };
@@ -132,13 +132,13 @@ async function get(
   const { sim } = target.context;
   const wait = waitUntil({ sim }, target.limit / 1_000_000);
   const response = await within(sim, target.limit, () => orConnectionError(() => http(request, wait)));
-  if (!response || isTimeout(response)) return tooLate;
+  if (!response || isTimeout(response)) return timeoutMessage;
   return response instanceof ConnectionError ? 'EOF' : response;
 }
 
 async function tcpProbe(target: Attempt, port: number | string, host = target.podIP): Promise<ProbeResult> {
   const number = portNumber(port, target.container);
-  if (number === undefined) return noPort(port);
+  if (number === undefined) return invalidPortResult(port);
   const listener = await dial(target, host, number);
   return listener instanceof ConnectionError ? failure(dialError(`${host}:${number}`, listener)) : success;
 }
@@ -166,17 +166,20 @@ async function grpcProbe(
 const isTimeout = (outcome: unknown): boolean =>
   outcome instanceof ConnectionError && outcome.reason === 'timeout';
 
-/** Returns a ConnectionError instead of throwing it. */
-export async function orConnectionError<T>(ask: () => T | Promise<T>): Promise<T | ConnectionError> {
+/** Calls `action`. If it throws a ConnectionError, returns the error instead. */
+export async function orConnectionError<T>(action: () => T | Promise<T>): Promise<T | ConnectionError> {
   try {
-    return await ask();
+    return await action();
   } catch (error) {
     if (error instanceof ConnectionError) return error;
     throw error;
   }
 }
 
-/** Where a Pod sees the kubelet's requests come from. With `hostNetwork`, the two share their loopback address. */
+/**
+ * Returns the source IP that a Pod sees on the kubelet's requests: normally the Pod's gateway (x.x.x.1). With
+ * `hostNetwork`, it's the node's IP, or the loopback address for a request to localhost.
+ */
 export function clientAddress({ hostIP }: WorkerContext, podIP: string, host = podIP): string {
   if (podIP !== hostIP) return podIP.replace(/\d+$/, '1');
   return host === LOOPBACK || host === 'localhost' ? LOOPBACK : hostIP;
@@ -219,13 +222,13 @@ export function dialError(address: string, outcome: Listener | ConnectionError):
   return `dial tcp ${address}: connect: ${reason === 'unreachable' ? 'no route to host' : 'connection refused'}`;
 }
 
-/** A port by its number or its name in the container. */
+/** Resolves a port number or the name of a container port. Returns undefined if the port is invalid. */
 export function portNumber(port: number | string, { ports = [] }: ReadonlyContainer): number | undefined {
   const number = ports.find(({ name }) => name === port)?.containerPort ?? Number(port);
   return number > 0 && number < 65_536 ? number : undefined;
 }
 
-const noPort = (port: number | string): ProbeResult => ({
+const invalidPortResult = (port: number | string): ProbeResult => ({
   result: 'unknown',
   output: `strconv.Atoi: parsing "${port}": invalid syntax`,
 });

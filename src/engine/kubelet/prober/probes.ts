@@ -1,4 +1,6 @@
-/** The probes of one Pod, and what they've found. Source: pkg/kubelet/prober/prober_manager.go, 1.36.4. */
+/**
+ * Runs the probes of one Pod and stores their results. Source: pkg/kubelet/prober/prober_manager.go, 1.36.4.
+ */
 
 import type { PodStatus } from '../../api/generated/core-v1.ts';
 import { deepCopy } from '../../api/object.ts';
@@ -16,7 +18,7 @@ export class Probes {
   readonly #worker: Worker;
   readonly #results: Probed['results'] = new Map();
   #probes: ProbeWorker[] | undefined;
-  #isOver = false;
+  #isStopped = false;
 
   constructor(context: WorkerContext, worker: Worker) {
     this.#context = context;
@@ -44,11 +46,11 @@ export class Probes {
       results: this.#results,
       // Startup and liveness probes end as soon as the Pod starts terminating. Sidecars keep theirs.
       over: (container, kind) =>
-        this.#isOver ||
+        this.#isStopped ||
         this.#context.isStopped ||
         (worker.terminating && kind !== 'readiness' && !isSidecar(container)),
       isCanceled: () => worker.terminating,
-      changed: (...change) => this.#changed(...change),
+      changed: (...change) => this.#onResultChanged(...change),
     };
     this.#probes = [];
     for (const container of longRunning(worker.pod))
@@ -61,7 +63,7 @@ export class Probes {
   }
 
   stop(): void {
-    this.#isOver = true;
+    this.#isStopped = true;
   }
 
   passes(container: ReadonlyContainer, containerID: string | undefined, kind: ProbeKind): boolean {
@@ -97,17 +99,17 @@ export class Probes {
   }
 
   /** Puts a changed probe result into the Pod's status right away, without waiting for `syncPod`. */
-  #changed(name: string, kind: ProbeKind, passes: boolean): void {
+  #onResultChanged(name: string, kind: ProbeKind, passes: boolean): void {
     const { statuses, sim, random } = this.#context;
     const { pod } = this.#worker;
-    if (this.#isOver || (kind === 'liveness' && passes)) return;
+    if (this.#isStopped || (kind === 'liveness' && passes)) return;
     const previous = statuses.get(pod);
     const status = deepCopy<PodStatus>(previous);
     const container = statusOf(status, name);
     // On a real node, the status update for a passed startup probe doesn't always reach the API server,
     // because a newer status can replace it first. Here, the update has a 50% chance of being skipped.
-    const isOvertaken = kind === 'startup' && passes && random.below(2) === 0;
-    if (container?.state?.running && kind !== 'liveness' && !isOvertaken) {
+    const isSuperseded = kind === 'startup' && passes && random.below(2) === 0;
+    if (container?.state?.running && kind !== 'liveness' && !isSuperseded) {
       container[kind === 'startup' ? 'started' : 'ready'] = passes;
       if (kind === 'readiness') status.conditions = podConditions(pod, status, previous, sim.now);
       statuses.set(pod, status);

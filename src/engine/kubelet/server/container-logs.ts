@@ -26,7 +26,7 @@ interface Source {
   readonly path: string;
 }
 
-/** The text of a log, or a stream that goes on until the container has ended. */
+/** Returns a container's log as text, or with `follow=true`, as a stream that ends with the container. */
 export function readLog(
   kubelet: KubeletCore,
   source: Source,
@@ -41,7 +41,7 @@ export function readLog(
   }
   const writer = new LogWriter(query, notesOf(sim));
   const all = logLinesIn(file?.text ?? '');
-  const pieces = chosen(all, sim, query)
+  const pieces = selectLines(all, sim, query)
     .map((line) => writer.format(line))
     .filter(Boolean);
   emit('log.read', { ...source, log: summaryOf(all), sent: pieces.length });
@@ -77,7 +77,11 @@ class LogWriter {
 }
 
 // region: chosen-lines
-function chosen(lines: LogLine[], sim: Simulation, { tailLines, sinceSeconds, sinceTime }: Query): LogLine[] {
+function selectLines(
+  lines: LogLine[],
+  sim: Simulation,
+  { tailLines, sinceSeconds, sinceTime }: Query,
+): LogLine[] {
   const now = EPOCH_SECONDS + sim.now / 1_000_000;
   const since = sinceTime ? parseRfc3339(sinceTime) : sinceSeconds ? now - Number(sinceSeconds) : undefined;
   const recent = since === undefined ? lines : lines.filter(({ time }) => secondsOf(time) >= since);
@@ -88,46 +92,46 @@ function chosen(lines: LogLine[], sim: Simulation, { tailLines, sinceSeconds, si
 
 const secondsOf = (time: string): number => (parseRfc3339(time) ?? 0) + Number(/\.\d+/.exec(time)?.[0] ?? 0);
 
-/** How often a reader looks whether the container has ended. */
-const STATE_CHECK = '1s';
+/** How often to check whether the container has ended, while following its log. */
+const STATE_CHECK_INTERVAL = '1s';
 
 function follow(
   { sim, disk }: KubeletCore,
   path: string,
-  first: readonly string[],
+  initialLines: readonly string[],
   writer: LogWriter,
   isRunning: () => Promise<boolean>,
 ): OutputStream {
   const output = new Channel<OutputPiece>(sim, 'lines of a log');
   const send = (text: string): void => output.send({ stream: 'stdout', text });
-  for (const text of first) send(text);
+  for (const text of initialLines) send(text);
   if (writer.isFull) output.close();
   let log = logFileAt(disk, path);
-  let read = log?.text.length ?? 0;
-  const more = (): void => {
+  let offset = log?.text.length ?? 0;
+  const sendNewLines = (): void => {
     if (!log) return;
-    if (log.text.length < read) read = 0;
-    const text = log.text.slice(read);
-    read = log.text.length;
+    if (log.text.length < offset) offset = 0;
+    const text = log.text.slice(offset);
+    offset = log.text.length;
     for (const line of logLinesIn(text)) {
       send(writer.format(line));
       if (writer.isFull) close();
     }
   };
   const close = (): void => {
-    log?.readers?.delete(more);
+    log?.readers?.delete(sendNewLines);
     output.close();
   };
-  log?.readers?.add(more);
+  log?.readers?.add(sendNewLines);
   sim.spawn('follow a log', async () => {
     while (!output.closed && (await isRunning())) {
-      await sim.sleep(STATE_CHECK);
+      await sim.sleep(STATE_CHECK_INTERVAL);
       const reopened = logFileAt(disk, path);
       if (!reopened || reopened === log) continue;
-      log?.readers?.delete(more);
-      [log, read] = [reopened, 0];
-      log.readers?.add(more);
-      more();
+      log?.readers?.delete(sendNewLines);
+      [log, offset] = [reopened, 0];
+      log.readers?.add(sendNewLines);
+      sendNewLines();
     }
     close();
   });

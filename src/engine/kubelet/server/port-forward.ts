@@ -8,7 +8,7 @@ import { STEP } from '../../sim/step.ts';
 import { connectToPort } from '../prober/probe.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
-/** It stays with the sandbox that the Pod has at this moment. */
+/** Creates a port forwarder for the Pod's current sandbox. It doesn't switch to a newer sandbox later. */
 export async function portForwarder(
   context: WorkerContext,
   pod: ReadonlyPod,
@@ -18,7 +18,7 @@ export async function portForwarder(
   try {
     portForwardUrls(sim).delete((await cri.call('PortForward', { podSandboxId: id, port: [] })).url);
   } catch (error) {
-    // Each connection reports that the sandbox is gone.
+    // If the sandbox is gone, ignore the error here. `connect` reports it for each connection.
     if (!(error instanceof CriError)) throw error;
   }
   return {

@@ -1,6 +1,7 @@
 /**
- * What the node's containers use of CPU and memory, for metrics-server: the kubelet's /metrics/resource, as Prometheus has
- * it. Source: pkg/kubelet/metrics/collectors/resource_metrics.go, 1.36.4.
+ * The kubelet's /metrics/resource endpoint, which metrics-server scrapes. It reports each container's CPU and
+ * memory usage in the Prometheus text format.
+ * Source: pkg/kubelet/metrics/collectors/resource_metrics.go, 1.36.4.
  */
 import type { WorkerContext } from '../worker-context.ts';
 

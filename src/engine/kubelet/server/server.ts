@@ -1,6 +1,7 @@
 /**
- * The kubelet's own server, on port 10250: logs, exec, attach and port forwarding. The API server is its client. Loads
- * with the first request. Source: pkg/kubelet/server/server.go, pkg/kubelet/kubelet_pods.go, 1.36.4.
+ * The kubelet's HTTP server on port 10250, which the API server calls for logs, exec, attach and port
+ * forwarding. This module is loaded on the first request.
+ * Source: pkg/kubelet/server/server.go, pkg/kubelet/kubelet_pods.go, 1.36.4.
  */
 
 import {
@@ -25,9 +26,9 @@ type ServerResponse = ReturnType<KubeletServer>;
 
 /** Answers a request. The trace shows the work in step 21, where containers run. */
 export const serve = (context: WorkerContext, request: KubeletRequest): ServerResponse =>
-  context.sim.inStep(STEP.runc, () => answer(context, request));
+  context.sim.inStep(STEP.runc, () => handleRequest(context, request));
 
-async function answer(context: WorkerContext, request: KubeletRequest): ServerResponse {
+async function handleRequest(context: WorkerContext, request: KubeletRequest): ServerResponse {
   if (context.rejectsClients) return { status: 401, body: 'Unauthorized' };
   if (context.cri.refusal && !request.path.startsWith('/containerLogs/'))
     return { status: 503, body: String(context.cri.refusal) };
@@ -79,30 +80,31 @@ async function containerLogs(
 ): ServerResponse {
   const { sim, cri, statuses } = context;
   const status = statusOf(statuses.get(pod), container);
-  const found = containerWithLog(status, pod.metadata.name ?? '', container, query.previous === 'true');
-  if ('refusal' in found) return { status: 400, body: found.refusal };
+  const target = findContainerWithLog(status, pod.metadata.name ?? '', container, query.previous === 'true');
+  if ('refusal' in target) return { status: 400, body: target.refusal };
   try {
-    const { status: ofRuntime } = await cri.call('ContainerStatus', { containerId: found.id });
+    const { status: runtimeStatus } = await cri.call('ContainerStatus', { containerId: target.id });
     const isRunning = async (): Promise<boolean> =>
       !context.isStopped &&
       (await context.options.runtime.ListContainers({})).containers.some(
-        ({ id, state }) => id === found.id && state === 'CONTAINER_RUNNING',
+        ({ id, state }) => id === target.id && state === 'CONTAINER_RUNNING',
       );
-    // This starts a server that the simulator has put off.
-    if (!loggedContainers(sim).has(found.id)) await cri.poll('ReopenContainerLog', { containerId: found.id });
-    const source = { pod: objectKey(pod), container, id: found.id, path: ofRuntime.logPath };
+    // The simulator starts server programs lazily. Reopening the log starts this one, so that it has a log.
+    if (!loggedContainers(sim).has(target.id))
+      await cri.poll('ReopenContainerLog', { containerId: target.id });
+    const source = { pod: objectKey(pod), container, id: target.id, path: runtimeStatus.logPath };
     return { status: 200, body: readLog(context, source, query, isRunning) };
   } catch (error) {
     if (!(error instanceof CriError)) throw error;
-    // The kubelet has already sent its status, so the error looks like a line of the log.
-    return { status: 200, body: `unable to retrieve container logs for containerd://${found.id}` };
+    // A real kubelet has already sent HTTP status 200, so the error looks like a line of the log.
+    return { status: 200, body: `unable to retrieve container logs for containerd://${target.id}` };
   }
 }
 
 const idOf = (containerID = ''): string => containerID.replace('containerd://', '');
 
-/** The runtime's id of the container whose log it is, or why there's none. */
-function containerWithLog(
+/** Returns the runtime's id of the container (current or previous) whose log to read, or an error message. */
+function findContainerWithLog(
   status: DeepReadonly<ContainerStatus> | undefined,
   pod: string,
   container: string,
@@ -117,9 +119,9 @@ function containerWithLog(
   if (id) return { id: idOf(id) };
   const reason = state?.waiting?.reason;
   if (!reason) return { refusal: `${which} is waiting to start - no logs yet` };
-  const words: Readonly<Record<string, string>> = {
+  const reasonMessages: Readonly<Record<string, string>> = {
     ErrImagePull: "image can't be pulled",
     ImagePullBackOff: 'trying and failing to pull image',
   };
-  return { refusal: `${which} is waiting to start: ${words[reason] ?? reason}` };
+  return { refusal: `${which} is waiting to start: ${reasonMessages[reason] ?? reason}` };
 }

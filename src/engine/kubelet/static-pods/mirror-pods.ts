@@ -14,7 +14,9 @@ import { removePod } from '../pods/remove-pod.ts';
 import { merged } from '../status-manager.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
-/** Both annotations hold the static Pod's uid. Only the mirror Pod has the second. */
+/**
+ * Two annotations that hold the static Pod's uid. Both Pods have `HASH`. Only the mirror Pod has `MIRROR`.
+ */
 export const HASH = 'kubernetes.io/config.hash';
 export const MIRROR = 'kubernetes.io/config.mirror';
 
@@ -28,7 +30,7 @@ export class MirrorPods {
   readonly #queued = new Set<string>();
   readonly #failed = new Set<string>();
 
-  /** @param staticPods by `namespace/name` */
+  /** @param staticPods The running static Pods, by `namespace/name`. */
   constructor(kubelet: WorkerContext, staticPods: ReadonlyMap<string, ReadonlyPod>, log: Log) {
     this.#kubelet = kubelet;
     this.#staticPods = staticPods;
@@ -39,7 +41,7 @@ export class MirrorPods {
   start(): void {
     this.#queue.spawnReceiver(`${this.#kubelet.name} mirror pods`, async () => {
       for (let key = await this.#queue.receive(); key; key = await this.#queue.receive())
-        await this.#try(key);
+        await this.#syncWithRetry(key);
     });
   }
 
@@ -50,7 +52,7 @@ export class MirrorPods {
     this.#queue.send(key);
   }
 
-  async #try(key: string): Promise<void> {
+  async #syncWithRetry(key: string): Promise<void> {
     const { sim } = this.#kubelet;
     this.#queued.delete(key);
     sim.step = STEP.statusPatch;
@@ -72,7 +74,7 @@ export class MirrorPods {
     const [namespace, name] = key.split('/');
     const pods = `/api/v1/namespaces/${namespace}/pods`;
     const path = `${pods}/${name}`;
-    // A kubelet may not ask for a Pod that doesn't exist, but it may list its own.
+    // List instead of get: a kubelet isn't authorized to get a Pod that doesn't exist, but may list its own.
     const fieldSelector = `spec.nodeName=${nodeName},metadata.name=${name}`;
     let mirror: Pod | undefined = (await client.list<Pod>(pods, { fieldSelector })).items[0];
     const pod = this.#staticPods.get(key);
@@ -87,7 +89,7 @@ export class MirrorPods {
     if (!pod) return;
     if (!mirror || annotations[MIRROR] === undefined) mirror = await this.#create(key, pod);
     const status = createStatusPatch(mirror.status, merged(mirror.status, statuses.get(pod)));
-    // The order of the conditions doesn't matter.
+    // Skip a patch that only reorders the conditions (`$setElementOrder`).
     if (Object.keys(status).every((field) => field.startsWith('$'))) return;
     await client.patch(`${path}/status`, 'application/strategic-merge-patch+json', {
       metadata: { uid: mirror.metadata.uid },

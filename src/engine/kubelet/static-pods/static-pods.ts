@@ -28,23 +28,23 @@ interface Manifest {
   readonly pod: ReadonlyPod | undefined;
 }
 
-/** A real kubelet learns of changes from inotify. */
-const LOOK_EVERY = '1s';
-/** It also reads all files this often, and logs their errors again. */
-const LOOKS_PER_READ = 20;
+/** How often the files are checked for changes. A real kubelet uses inotify instead. */
+const POLL_INTERVAL = '1s';
+/** A real kubelet also rereads all files every 20 seconds, and logs their errors again. */
+const POLLS_PER_REREAD = 20;
 
 export class StaticPods implements StaticPodSource {
   readonly mirrorPods: MirrorPods;
   readonly #kubelet: WorkerContext;
   readonly #options: StaticPodOptions;
-  /** By the file's path. */
+  /** The manifest files as of the last poll, by path. */
   #manifests = new Map<string, Manifest>();
   /** The Pods that the sync loop has been given, by `namespace/name`. */
   readonly #running = new Map<string, ReadonlyPod>();
   /** The workers of removed Pods. A Pod with the same name waits until that worker has finished. */
-  readonly #leaving = new Map<string, Worker | undefined>();
+  readonly #terminating = new Map<string, Worker | undefined>();
   readonly #rejected = new WeakSet<ReadonlyPod>();
-  #looks = 0;
+  #pollCount = 0;
 
   constructor(kubelet: WorkerContext, options: StaticPodOptions) {
     this.#kubelet = kubelet;
@@ -56,11 +56,11 @@ export class StaticPods implements StaticPodSource {
   async start(): Promise<void> {
     const { sim, name } = this.#kubelet;
     if (!this.#options.path) return;
-    await this.#look();
+    await this.#poll();
     sim.spawn(`${name} static pods`, async () => {
-      for (await sim.sleep(LOOK_EVERY); !this.#kubelet.isStopped; await sim.sleep(LOOK_EVERY)) {
+      for (await sim.sleep(POLL_INTERVAL); !this.#kubelet.isStopped; await sim.sleep(POLL_INTERVAL)) {
         sim.cause = undefined;
-        await this.#look();
+        await this.#poll();
       }
     });
   }
@@ -72,13 +72,13 @@ export class StaticPods implements StaticPodSource {
     return true;
   }
 
-  async #look(): Promise<void> {
+  async #poll(): Promise<void> {
     const manifests = new Map<string, Manifest>();
-    const repeatsErrors = this.#looks++ % LOOKS_PER_READ === 0;
-    for (const [path, text] of this.#files(repeatsErrors)) {
+    const repeatsErrors = this.#pollCount++ % POLLS_PER_REREAD === 0;
+    for (const [path, text] of this.#readFiles(repeatsErrors)) {
       const known = this.#manifests.get(path);
       const isKnown = known?.text === text && (known.pod || !repeatsErrors);
-      manifests.set(path, isKnown ? known : { text, pod: await this.#read(path, text) });
+      manifests.set(path, isKnown ? known : { text, pod: await this.#parseManifest(path, text) });
     }
     this.#manifests = manifests;
     // Of two files for the same Pod, the later one in the alphabet wins.
@@ -90,11 +90,11 @@ export class StaticPods implements StaticPodSource {
       else this.#remove(key, pod);
     }
     for (const [key, pod] of wanted)
-      if (!this.#running.has(key) && this.#leaving.get(key)?.finished !== false) this.#add(key, pod);
+      if (!this.#running.has(key) && this.#terminating.get(key)?.finished !== false) this.#add(key, pod);
   }
 
   #add(key: string, pod: ReadonlyPod): void {
-    this.#leaving.delete(key);
+    this.#terminating.delete(key);
     this.#running.set(key, pod);
     this.#kubelet.updates.send({ operation: 'ADD', pod });
   }
@@ -102,12 +102,14 @@ export class StaticPods implements StaticPodSource {
   #remove(key: string, pod: ReadonlyPod): void {
     const { workers, updates } = this.#kubelet;
     this.#running.delete(key);
-    this.#leaving.set(key, workers.get(pod.metadata.uid ?? ''));
+    this.#terminating.set(key, workers.get(pod.metadata.uid ?? ''));
     updates.send({ operation: 'REMOVE', pod });
     this.mirrorPods.update(key);
   }
 
-  /** If the Pod was the API server, the journal is the only place left to say so. */
+  /**
+   * Logs, once, that the kubelet rejected a Pod. If that Pod is the API server, nothing else can report it.
+   */
   #logRejection(pod: ReadonlyPod): void {
     const { phase, reason, message = '' } = this.#kubelet.statuses.get(pod);
     if (phase !== 'Failed' || !reason || this.#rejected.has(pod)) return;
@@ -115,14 +117,14 @@ export class StaticPods implements StaticPodSource {
     this.#options.log('I kubelet.go:2614', 'Pod admission denied', { pod: objectKey(pod), reason, message });
   }
 
-  /** Every file counts, whatever its extension, unless its name starts with a dot. */
-  #files(logsErrors: boolean): (readonly [path: string, text: string])[] {
+  /** Reads the files at `staticPodPath`, whatever their extension. Skips names that start with a dot. */
+  #readFiles(logsErrors: boolean): (readonly [path: string, text: string])[] {
     const { disk } = this.#kubelet;
     const { path = '', log } = this.#options;
-    const found = nodeAt(disk, path);
-    if (!found && logsErrors)
+    const entry = nodeAt(disk, path);
+    if (!entry && logsErrors)
       log('E file.go:103', 'Unable to read config path', { err: 'path does not exist, ignoring', path });
-    const names = found?.kind === 'directory' ? [...found.entries.keys()].sort() : undefined;
+    const names = entry?.kind === 'directory' ? [...entry.entries.keys()].sort() : undefined;
     const paths = names?.flatMap((name) =>
       name.startsWith('.') ? [] : `${path.replace(/\/$/, '')}/${name}`,
     );
@@ -132,7 +134,7 @@ export class StaticPods implements StaticPodSource {
     );
   }
 
-  async #read(path: string, text: string): Promise<ReadonlyPod | undefined> {
+  async #parseManifest(path: string, text: string): Promise<ReadonlyPod | undefined> {
     const { sim, nodeName } = this.#kubelet;
     const pod = await this.#options.decode(text);
     if (typeof pod === 'string') {

@@ -39,35 +39,39 @@ export async function correlate(
   event: RecordedEvent,
   history: EventHistory,
 ): Promise<void> {
-  const isAllowed = spend(history, event.type, sim.now);
+  const isAllowed = takeToken(history, event.type, sim.now);
   const { events } = history;
   const similar = events.filter(({ type, reason }) => type === event.type && reason === event.reason);
-  const isCombined = areMany(similar, event);
+  const isCombined = shouldCombine(similar, event);
   const earlier = similar.find(({ message, involvedObject }) =>
     isCombined
       ? message.startsWith(COMBINED)
       : message === event.message && involvedObject.fieldPath === event.involvedObject.fieldPath,
   );
-  const news = {
+  const changes = {
     count: (earlier?.count ?? 0) + 1,
     lastTimestamp: event.lastTimestamp,
     message: (isCombined ? COMBINED : '') + event.message,
   };
-  const whole = { ...(earlier ?? event), ...news };
-  events[earlier ? events.indexOf(earlier) : events.length] = whole;
+  const updated = { ...(earlier ?? event), ...changes };
+  events[earlier ? events.indexOf(earlier) : events.length] = updated;
   if (!isAllowed) return;
   try {
     if (earlier)
-      await client.patch(`${path}/${whole.metadata.name}`, 'application/strategic-merge-patch+json', news);
-    else await client.create(path, whole);
+      await client.patch(
+        `${path}/${updated.metadata.name}`,
+        'application/strategic-merge-patch+json',
+        changes,
+      );
+    else await client.create(path, updated);
   } catch (error) {
     if (!(earlier && isNotFound(error))) throw error;
     // The earlier Event has expired or never reached the API server, so create it now.
-    await client.create(path, whole);
+    await client.create(path, updated);
   }
 }
 
-function areMany(similar: readonly RecordedEvent[], event: RecordedEvent): boolean {
+function shouldCombine(similar: readonly RecordedEvent[], event: RecordedEvent): boolean {
   const time = ({ lastTimestamp }: RecordedEvent): number => parseRfc3339(lastTimestamp) ?? 0;
   const messages = new Set(similar.map(({ message }) => message));
   return (
@@ -78,7 +82,7 @@ function areMany(similar: readonly RecordedEvent[], event: RecordedEvent): boole
 }
 
 /** Counts one Event against the rate limit. Returns false if that Event is over the limit. */
-function spend(history: EventHistory, type: string, now: number): boolean {
+function takeToken(history: EventHistory, type: string, now: number): boolean {
   const before = history.budgets.get(type);
   const left = before ? Math.min(BURST, before.left + (now - before.at) / REFILL_MICROS) : BURST;
   history.budgets.set(type, { left: left < 1 ? left : left - 1, at: now });

@@ -37,7 +37,7 @@ export interface StatusInput {
   readonly previous: DeepReadonly<PodStatus>;
 }
 
-/** In Go's JSON, an unset time is null. */
+/** Unset start and finish times, which Go serializes as null. */
 export const NO_TIMES = { startedAt: null, finishedAt: null } as object;
 
 const RESTARTING_ALL = {
@@ -190,29 +190,33 @@ export function podPhase(
 ): NonNullable<PodStatus['phase']> {
   const { initContainers = [], containers } = pod.spec;
   const runs = ({ name }: ReadonlyContainer) => statusOf(status, name)?.state?.running;
-  const endOf = ({ name }: ReadonlyContainer) => {
+  const terminationOf = ({ name }: ReadonlyContainer) => {
     const { state, lastState } = statusOf(status, name) ?? {};
     return (state?.waiting ? lastState : state)?.terminated;
   };
-  const comesBack = (container: ReadonlyContainer): boolean => {
-    const { reason, exitCode = 0 } = endOf(container) ?? {};
+  const willRestart = (container: ReadonlyContainer): boolean => {
+    const { reason, exitCode = 0 } = terminationOf(container) ?? {};
     return (
       reason === RESTARTING_ALL.reason ||
       shouldRestart(pod, container, exitCode) ||
       mustRestartAll(pod, runtime)
     );
   };
-  const once = initContainers.filter((container) => !isSidecar(container));
-  if (once.some((container) => endOf(container)?.exitCode && !comesBack(container))) return 'Failed';
-  if (once.some(runs) || containersOf(pod).some((container) => !runs(container) && !endOf(container)))
+  const nonSidecars = initContainers.filter((container) => !isSidecar(container));
+  if (nonSidecars.some((container) => terminationOf(container)?.exitCode && !willRestart(container)))
+    return 'Failed';
+  if (
+    nonSidecars.some(runs) ||
+    containersOf(pod).some((container) => !runs(container) && !terminationOf(container))
+  )
     return 'Pending';
   // The Pod is also Pending while a sidecar is starting and no regular container exists yet.
   const isStarting = (container: ReadonlyContainer) =>
     runs(container) && !statusOf(previous, container.name)?.started;
   const noneCreated = containers.every(({ name }) => containersNamed(runtime, name).length === 0);
   if (initContainers.some(isStarting) && noneCreated) return 'Pending';
-  if (longRunning(pod).some(runs) || (!isStopped && containers.some(comesBack))) return 'Running';
-  return containers.every((container) => endOf(container)?.exitCode === 0) ? 'Succeeded' : 'Failed';
+  if (longRunning(pod).some(runs) || (!isStopped && containers.some(willRestart))) return 'Running';
+  return containers.every((container) => terminationOf(container)?.exitCode === 0) ? 'Succeeded' : 'Failed';
 }
 
 /** The status and reason for the conditions of a Pod that has ended. Undefined for any other Pod. */
@@ -231,7 +235,7 @@ export function containerConditions(
   const containersReady = endedVerdict(status.phase) ?? readiness(unready);
   const message = containersReady.status === 'True' && closedGates(pod);
   return {
-    Initialized: initialized(pod, status, previous),
+    Initialized: initializedCondition(pod, status, previous),
     Ready: message ? { status: 'False', reason: 'ReadinessGatesNotReady', message } : containersReady,
     ContainersReady: containersReady,
   };
@@ -253,7 +257,11 @@ export function podConditions(
   });
 }
 
-function initialized(pod: ReadonlyPod, status: PodStatus, previous: DeepReadonly<PodStatus>): ConditionState {
+function initializedCondition(
+  pod: ReadonlyPod,
+  status: PodStatus,
+  previous: DeepReadonly<PodStatus>,
+): ConditionState {
   if (status.phase === 'Succeeded') return { status: 'True', reason: 'PodCompleted' };
   const incomplete = (pod.spec.initContainers ?? []).flatMap((container) =>
     statusOf(status, container.name)?.[isSidecar(container) ? 'started' : 'ready'] ? [] : container.name,

@@ -24,7 +24,7 @@ export function gatesHaveMoved(pod: ReadonlyPod): boolean {
   if (!pod.spec.readinessGates?.length) return false;
   const find = (wanted: string) => pod.status.conditions?.find(({ type }) => type === wanted);
   const ready = find('Ready');
-  const closed = closedGates(pod);
+  const unmet = closedGates(pod);
   if (!ready || find('ContainersReady')?.status !== 'True') return false;
-  return ready.status !== (closed ? 'False' : 'True') || (ready.message ?? '') !== closed;
+  return ready.status !== (unmet ? 'False' : 'True') || (ready.message ?? '') !== unmet;
 }

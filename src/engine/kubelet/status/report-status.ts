@@ -65,14 +65,14 @@ export function reportStatus(
     );
   status.conditions = [
     ...(isStopped
-      ? conditions(disruption(worker.ending), observed(worker.pod))
+      ? conditions(disruptionCondition(worker.ending), observed(worker.pod))
       : worker.allocation.conditions),
     ...conditions({
       PodReadyToStartContainers: { status: sandbox ? 'True' : 'False' },
       ...containerConditions(pod, status, previous),
       PodScheduled: { status: 'True' },
     }),
-    ...conditions(restartingAll(input, status), {}),
+    ...conditions(restartingAllCondition(input, status), {}),
   ];
 
   const hasEnded = isTerminal(status.phase);
@@ -107,7 +107,7 @@ export function dropStaleAddress({ pleg, statuses }: WorkerContext, pod: Readonl
   statuses.set(pod, status);
 }
 
-const disruption = (ending: Ending | undefined): Record<string, ConditionState> =>
+const disruptionCondition = (ending: Ending | undefined): Record<string, ConditionState> =>
   ending?.isDisruption
     ? { DisruptionTarget: { status: 'True', reason: 'TerminationByKubelet', message: ending.message } }
     : {};
@@ -116,7 +116,7 @@ const disruption = (ending: Ending | undefined): Record<string, ConditionState> 
  * Works out the AllContainersRestarting condition. It becomes True when a container's exit triggers a
  * `RestartAllContainers` rule. It stays True until the old containers are removed.
  */
-function restartingAll(
+function restartingAllCondition(
   { pod, runtime, previous }: StatusInput,
   { phase }: PodStatus,
 ): Record<string, ConditionState> {

@@ -22,7 +22,7 @@ export function writeAtomically(
   for (const name of target.entries.keys()) if (name.startsWith('..')) target.entries.delete(name);
   target.entries.set(stamp, data);
   target.entries.set('..data', link(stamp));
-  // Only the links are the writer's. A mount point stays, and hides a file of the same name.
+  // Remove only the old symlinks. A nested mount point stays, and hides a file of the same name.
   for (const [name, { kind }] of target.entries)
     if (kind === 'link' && name !== '..data') target.entries.delete(name);
   for (const name of data.entries.keys())

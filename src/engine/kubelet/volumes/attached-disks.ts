@@ -14,7 +14,10 @@ import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { StartError } from '../containers/start-error.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
-/** The disks of each Pod, by the set of its mounted volumes. They're in use for as long as the kubelet keeps that set. */
+/**
+ * The disks that each Pod uses, keyed by the Pod's set in `volumes.mounted`. They count as in use until the
+ * kubelet drops that set.
+ */
 const disksOf = new WeakMap<object, readonly string[]>();
 
 /** Returns when the node can use the volume. Rejects with a StartError if the Pod is deleted first. */
@@ -27,19 +30,19 @@ export async function waitForAttach(
   const { uid = '' } = pod.metadata;
   const mounted = volumes.mounted.get(uid);
   const driver = volume.spec?.csi?.driver;
-  const disk = driver && attachableName(volume, await csiDriver(context, driver));
+  const disk = driver && attachableName(volume, await fetchCsiDriver(context, driver));
   if (!disk || !mounted) return;
   disksOf.set(mounted, [...(disksOf.get(mounted) ?? []), disk]);
   await reportDisksInUse(context);
-  const own = new Informer<Node>(sim, client, '/api/v1/nodes', {
+  const nodeInformer = new Informer<Node>(sim, client, '/api/v1/nodes', {
     fieldSelector: `metadata.name=${nodeName}`,
   });
   const isAttached = (): boolean | undefined =>
-    own.store.get(nodeName)?.status.volumesAttached?.some(({ name }) => name === disk);
-  await own.start();
+    nodeInformer.store.get(nodeName)?.status.volumesAttached?.some(({ name }) => name === disk);
+  await nodeInformer.start();
   while (!isAttached() && !context.isStopped && workers.get(uid)?.terminating === false)
     await sim.sleep('300ms');
-  own.stop();
+  nodeInformer.stop();
   if (!isAttached()) throw new StartError('FailedMount', 'context canceled');
 }
 
@@ -56,7 +59,7 @@ export async function reportDisksInUse(context: WorkerContext): Promise<void> {
   );
 }
 
-const csiDriver = ({ client }: WorkerContext, name: string): Promise<CSIDriver | undefined> =>
+const fetchCsiDriver = ({ client }: WorkerContext, name: string): Promise<CSIDriver | undefined> =>
   client.get<CSIDriver>(`/apis/storage.k8s.io/v1/csidrivers/${name}`).catch((error: unknown) => {
     if (!isNotFound(error)) throw error;
     return undefined;

@@ -1,5 +1,5 @@
 /**
- * Volumes that a PersistentVolumeClaim leads to: folders, and block devices.
+ * Sets up volumes that come from a PersistentVolumeClaim, as folders or block devices.
  * Source: pkg/kubelet/volumemanager/populator (`createVolumeSpec`), pkg/volume/local, 1.36.4.
  */
 
@@ -29,7 +29,7 @@ import { requireDriver } from './missing-drivers.ts';
 import { MountError } from './mount-error.ts';
 import { devicePath } from './volume-mounts.ts';
 
-/** A disk's minor number leaves room for this many partitions. */
+/** The gap between disks' minor device numbers. The numbers in between are for partitions. */
 const MINORS_PER_DISK = 16;
 
 /**
@@ -42,45 +42,46 @@ export async function setUpClaim(
   volume: DeepReadonly<Volume>,
 ): Promise<void> {
   const { sim, nodeName } = context;
-  const bound = await boundVolume(context, pod, volume);
+  const bound = await fetchBoundVolume(context, pod, volume);
   const { metadata, spec = {} } = bound;
   const mode = spec.volumeMode ?? 'Filesystem';
   const wrongList = mode === 'Block' ? 'volumeMounts' : 'volumeDevices';
   const wrongMode = `volume ${volume.name} has volumeMode ${mode}, but is specified in ${wrongList}`;
   if (containersOf(pod).some((container) => container[wrongList]?.some(({ name }) => name === volume.name)))
-    throw refusal(context, pod, volume, wrongMode);
-  // The cluster's provisioner stands in for the drivers of the volumes that it creates.
+    throw recordMountFailure(context, pod, volume, wrongMode);
+  // Dynamically provisioned volumes need no CSI driver here, because the simulated provisioner replaces it.
   if (!metadata.annotations?.['pv.kubernetes.io/provisioned-by']) requireDriver(sim, spec);
   await waitForAttach(context, pod, bound);
   if (spec.hostPath && mode !== 'Block') setUpHostPath(context, spec.hostPath);
   if (spec.local && mode !== 'Block' && !nodeAt(systemDisk(sim, nodeName), spec.local.path))
     throw new MountError(`path "${spec.local.path}" does not exist`);
-  const own = spec.hostPath?.path ?? spec.local?.path;
-  const path = own ?? `/${metadata.name}`;
-  const node = diskOf(sim, nodeName);
+  const localPath = spec.hostPath?.path ?? spec.local?.path;
+  const path = localPath ?? `/${metadata.name}`;
+  const nodeDisk = diskOf(sim, nodeName);
   const bytes = quantityValue(spec.capacity?.['storage'] ?? 0);
   if (mode !== 'Block') {
-    const folder = makeDirectories(own ? node : diskOf(sim, 'storage'), path);
-    place(node, volumePath(pod, volume.name), folder);
+    const folder = makeDirectories(localPath ? nodeDisk : diskOf(sim, 'storage'), path);
+    place(nodeDisk, volumePath(pod, volume.name), folder);
     // mkfs.ext4 leaves this folder on a new disk.
     if (folder.diskBytes === undefined && isExtDisk(spec)) makeDirectories(folder, 'lost+found', 0o700);
-    if (!own) folder.diskBytes = bytes;
+    if (!localPath) folder.diskBytes = bytes;
     return;
   }
-  const disk = own ? systemDisk(sim, nodeName) : diskOf(sim, 'storage');
+  const disk = localPath ? systemDisk(sim, nodeName) : diskOf(sim, 'storage');
   // Readers can't add a device to a node, so one is created when a volume names it.
-  const all = makeDirectories(diskOf(sim, 'storage'), '/dev').entries;
-  const device = nodeAt(disk, path) ?? place(disk, path, rawDisk((all.size + 1) * MINORS_PER_DISK, bytes));
+  const allDevices = makeDirectories(diskOf(sim, 'storage'), '/dev').entries;
+  const device =
+    nodeAt(disk, path) ?? place(disk, path, rawDisk((allDevices.size + 1) * MINORS_PER_DISK, bytes));
   if (device.kind !== 'device' || !device.block) throw new MountError(`${path} is not a block device`);
-  all.set(String(device.block.minor), device);
-  place(node, devicePath(pod, volume.name), device);
+  allDevices.set(String(device.block.minor), device);
+  place(nodeDisk, devicePath(pod, volume.name), device);
 }
 
-/** Drivers format a disk as ext4, unless its class asks for another file system. */
+/** Whether a CSI volume is a disk with an ext file system. Drivers default to ext4. */
 const isExtDisk = ({ csi }: PersistentVolumeSpec): boolean =>
   csi !== undefined && isDiskDriver(csi.driver) && (csi.fsType ?? 'ext4').startsWith('ext');
 
-async function boundVolume(
+async function fetchBoundVolume(
   context: WorkerContext,
   pod: ReadonlyPod,
   volume: DeepReadonly<Volume>,
@@ -89,7 +90,7 @@ async function boundVolume(
   const { namespace } = pod.metadata;
   const name = volume.persistentVolumeClaim?.claimName ?? `${pod.metadata.name}-${volume.name}`;
   const failure = (why: string): StartError =>
-    refusal(context, pod, volume, `error processing PVC ${namespace}/${name}: ${why}`);
+    recordMountFailure(context, pod, volume, `error processing PVC ${namespace}/${name}: ${why}`);
   const fetch = <T extends KubeObject>(what: string, path: string): Promise<T> =>
     client.get<T>(`/api/v1/${path}`).catch((error: unknown) => {
       throw error instanceof StatusError
@@ -104,7 +105,7 @@ async function boundVolume(
 }
 
 /** Records that the volume manager won't try to mount a volume. Returns the error that fails the Pod's sync. */
-function refusal(
+function recordMountFailure(
   context: WorkerContext,
   pod: ReadonlyPod,
   { name }: DeepReadonly<Volume>,
@@ -116,11 +117,12 @@ function refusal(
   return new StartError('FailedMount', message);
 }
 
-/** The volume with the Pod's token is mounted anyway. */
+/** Mounts the Pod's service account token in the background, even though another of its volumes failed. */
 function mountToken({ sim, name, volumes, workers }: WorkerContext, pod: ReadonlyPod): void {
-  const own = pod.spec.volumes?.filter(isTokenVolume) ?? [];
+  const tokenVolumes = pod.spec.volumes?.filter(isTokenVolume) ?? [];
   const isOver = (): boolean => workers.get(pod.metadata.uid ?? '')?.terminating !== false;
   sim.spawn(`${name} token of ${objectKey(pod)}`, async () => {
-    if (!isOver()) await volumes.waitForMounts({ ...pod, spec: { ...pod.spec, volumes: own } }, isOver);
+    if (!isOver())
+      await volumes.waitForMounts({ ...pod, spec: { ...pod.spec, volumes: tokenVolumes } }, isOver);
   });
 }

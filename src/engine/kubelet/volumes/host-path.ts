@@ -8,8 +8,8 @@ import { systemDisk } from '../../linux/node-system.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { MountError } from './mount-error.ts';
 
-/** What each type asks for, in the words of the error. */
-const wanted: Readonly<Record<string, string>> = {
+/** The kind of file that each hostPath `type` requires, as the error message names it. */
+const requiredKinds: Readonly<Record<string, string>> = {
   Directory: 'directory',
   File: 'file',
   Socket: 'socket file',
@@ -22,17 +22,20 @@ function kindOf(node: FileNode): string {
   return node.kind === 'file' && node.isSocket ? 'socket file' : node.kind;
 }
 
-/** With a type, what's at the path has to be that. Without one, anything is fine. */
+/**
+ * Checks that the path matches the volume's `type`, if it has one, or throws a MountError. For the `OrCreate`
+ * types, creates a missing path.
+ */
 export function setUpHostPath(
   { sim, nodeName, hostIP }: WorkerContext,
   { path, type = '' }: DeepReadonly<HostPathVolumeSource>,
 ): void {
   const disk = systemDisk(sim, nodeName);
-  // containerd/node/node-files.ts only adds this file when the node's first program runs.
+  // Create /etc/hosts now: containerd/node/node-files.ts only adds it when the node's first program runs.
   if (path === '/etc/hosts' && !nodeAt(disk, path)) place(disk, path, file(initialHosts(nodeName, hostIP)));
-  const found = nodeAt(disk, path);
-  const kind = wanted[type.replace('OrCreate', '')];
-  if (!found && type.endsWith('OrCreate')) place(disk, path, kind === 'file' ? file('') : directory());
-  else if (kind && (!found || kindOf(found) !== kind))
+  const existing = nodeAt(disk, path);
+  const kind = requiredKinds[type.replace('OrCreate', '')];
+  if (!existing && type.endsWith('OrCreate')) place(disk, path, kind === 'file' ? file('') : directory());
+  else if (kind && (!existing || kindOf(existing) !== kind))
     throw new MountError(`hostPath type check failed: ${path} is not a ${kind}`);
 }

@@ -10,9 +10,9 @@ import type { Simulation } from '../../sim/simulation.ts';
 import { standInsOf } from '../../sim/stand-ins.ts';
 import { MountError } from './mount-error.ts';
 
-/** A real node can mount these, if it reaches their server and has the right programs. */
+/** Volume types that we don't simulate. A real node can mount them, given a server and the right programs. */
 const NOT_SIMULATED = ['nfs', 'iscsi', 'fc', 'flexVolume'];
-/** The API still accepts these, but the kubelet has no working plugin for them. */
+/** Volume types that the API still accepts, but that the kubelet has no working plugin for. */
 const REMOVED = [
   'cephfs',
   'flocker',

@@ -1,4 +1,4 @@
-/** Source: pkg/volume/util/nested_volumes.go, 1.36.4. */
+/** Prepares for mounts inside other mounts. Source: pkg/volume/util/nested_volumes.go, 1.36.4. */
 import { errnoOf } from '../../linux/errno.ts';
 import { absolutePath, type Directory, makeDirectories } from '../../linux/files.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';

@@ -8,7 +8,10 @@ import type { WorkerContext } from '../worker-context.ts';
 
 type Data = Record<string, string>;
 
-/** There's no data if an optional object is missing. Rejects with a StatusError. */
+/**
+ * Fetches and decodes the data of a ConfigMap or Secret. A missing optional object gives empty data. Other
+ * failures reject with a StatusError.
+ */
 export async function dataOf(
   { client }: Pick<WorkerContext, 'client'>,
   kind: 'ConfigMap' | 'Secret',
@@ -20,14 +23,14 @@ export async function dataOf(
     const { data = {}, binaryData = {} } = await client.get<ConfigMap>(
       `/api/v1/namespaces/${namespace}/${resource}s/${name}`,
     );
-    return kind === 'Secret' ? { data: decoded(data) } : { data, binaryData: decoded(binaryData) };
+    return kind === 'Secret' ? { data: decodeValues(data) } : { data, binaryData: decodeValues(binaryData) };
   } catch (error) {
     if (!isNotFound(error)) throw error;
     if (optional) return { data: {} };
-    // The kubelet's cache names the resource in the singular.
+    // Match the error of the real kubelet's cache, which says `secret` where the API server says `secrets`.
     throw new StatusError(404, 'NotFound', `${resource} "${name}" not found`);
   }
 }
 
-const decoded = (data: Data): Data =>
+const decodeValues = (data: Data): Data =>
   Object.fromEntries(Object.entries(data).map(([key, value]) => [key, textOrBytes(fromBase64(value))]));

@@ -9,20 +9,23 @@ import { StartError } from '../containers/start-error.ts';
 import { podDirectory, volumePath } from '../pods/pod-paths.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
-const refusal = (message: string): StartError => new StartError('CreateContainerConfigError', message);
+const configError = (message: string): StartError => new StartError('CreateContainerConfigError', message);
 
-/** The path within the volume. Throws a StartError if a variable is empty, or leads out of the volume. */
+/**
+ * Resolves a mount's `subPath` or `subPathExpr`. Throws a StartError if a variable is empty, or if the path
+ * leads out of the volume.
+ */
 export function subPathOf(
   { subPath, subPathExpr = '' }: Pick<VolumeMount, 'subPath' | 'subPathExpr'>,
   variables: ReadonlyMap<string, string>,
 ): string {
   const names = new Set([...subPathExpr.matchAll(REFERENCE)].flatMap(([, name]) => name ?? []));
   const missing = [...names].filter((name) => !variables.get(name)).sort();
-  if (missing.length > 0) throw refusal(`missing value for ${missing.join(', ')}`);
+  if (missing.length > 0) throw configError(`missing value for ${missing.join(', ')}`);
   const part = subPath || expanded(subPathExpr, variables);
-  if (part.startsWith('/')) throw refusal(`error SubPath \`${part}\` must not be an absolute path`);
+  if (part.startsWith('/')) throw configError(`error SubPath \`${part}\` must not be an absolute path`);
   if (part.split('/').includes('..'))
-    throw refusal(`unable to provision SubPath \`${part}\`: must not contain '..'`);
+    throw configError(`unable to provision SubPath \`${part}\`: must not contain '..'`);
   return part;
 }
 
@@ -35,13 +38,16 @@ export function mountPart(
   pod: ReadonlyPod,
   { volume, container, part, index }: { volume: string; container: string; part: string; index: number },
 ): string {
-  const whole = volumePath(pod, volume);
+  const volumeRoot = volumePath(pod, volume);
   const path = `${podDirectory(pod)}/volume-subpaths/${volume}/${container}/${index}`;
   const error = errnoOf(() => {
-    const { mode, gid } = makeDirectories(disk, whole);
-    if (!nodeAt(disk, `${whole}/${part}`)) makeDirectories(disk, `${whole}/${part}`, mode).gid = gid;
-    place(disk, path, find(disk, `${whole}/${part}`).node);
+    const { mode, gid } = makeDirectories(disk, volumeRoot);
+    if (!nodeAt(disk, `${volumeRoot}/${part}`))
+      makeDirectories(disk, `${volumeRoot}/${part}`, mode).gid = gid;
+    place(disk, path, find(disk, `${volumeRoot}/${part}`).node);
   });
   if (!error) return path;
-  throw refusal(`failed to create subPath directory for volumeMount "${volume}" of container "${container}"`);
+  throw configError(
+    `failed to create subPath directory for volumeMount "${volume}" of container "${container}"`,
+  );
 }

@@ -12,10 +12,10 @@ export async function rotateToken(context: WorkerContext, pod: ReadonlyPod): Pro
   const { sim, volumes } = context;
   const { uid = '' } = pod.metadata;
   const issued = volumes.tokens.get(uid);
-  const wanted = tokenIn(pod.spec.volumes);
-  if (!issued || !wanted || !isOld(sim.now - issued.at, wanted.expirationSeconds)) return;
+  const projection = tokenIn(pod.spec.volumes);
+  if (!issued || !projection || !isOld(sim.now - issued.at, projection.expirationSeconds)) return;
   try {
-    const status = await volumes.requestToken(pod, wanted);
+    const status = await volumes.requestToken(pod, projection);
     if (volumes.tokens.has(uid)) volumes.tokens.set(uid, { status, at: sim.now });
     writeApiAccess(context, pod);
   } catch (error) {

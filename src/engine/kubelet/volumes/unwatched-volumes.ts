@@ -1,6 +1,8 @@
 /**
- * The kubelet only watches a Pod's ConfigMaps and Secrets once the Pod's sync gets far enough. Its volume manager doesn't
- * wait for that, so the volumes that need them fail. Source: pkg/kubelet/util/manager/watch_based_manager.go, 1.36.4.
+ * Reproduces the mount error `object "namespace"/"name" not registered`. The kubelet starts watching a Pod's
+ * ConfigMaps and Secrets partway through the Pod's sync. The volume manager doesn't wait for that, so volumes
+ * that need those objects fail until then.
+ * Source: pkg/kubelet/util/manager/watch_based_manager.go, 1.36.4.
  */
 
 import type { Volume } from '../../api/generated/core-v1.ts';
@@ -13,7 +15,7 @@ import { containersOf } from '../containers/restart-rules.ts';
 import type { Worker, WorkerContext } from '../worker-context.ts';
 import { retry } from './mount-retries.ts';
 
-/** About when the volume manager first comes by. */
+/** The approximate delay before the volume manager first tries to mount a new Pod's volumes. */
 const FIRST_TRY_MICROS = millis(300);
 
 /** The names of the ConfigMaps and Secrets in a volume. */
@@ -24,7 +26,10 @@ const objectsIn = ({ configMap, secret, projected }: DeepReadonly<Volume>): stri
     ...(projected?.sources ?? []).map((source) => (source.configMap ?? source.secret)?.name),
   ].filter((name) => name !== undefined);
 
-/** Fails with an Event, unless the kubelet watches the volume's objects for another Pod. Returns whether it worked. */
+/**
+ * Returns true if the kubelet already watches the volume's ConfigMaps and Secrets for other Pods. Otherwise
+ * records a FailedMount Event and returns false.
+ */
 export function tryUnwatched(
   { workers, volumes, events, networkError }: WorkerContext,
   pod: ReadonlyPod,

@@ -19,6 +19,7 @@ import { retry } from './mount-retries.ts';
  */
 const RECONCILE_MICROS = millis(236);
 const MOUNT_MICROS = millis(5);
+/** How long `syncPod` takes to notice that the volumes are mounted. */
 const NOTICE_MICROS = millis(94);
 
 interface TokenRequest extends KubeObject {

@@ -16,7 +16,7 @@ export async function volumeMountsOf(
   { name: container, volumeMounts = [] }: ReadonlyContainer,
   variables: ReadonlyMap<string, string>,
 ): Promise<Mount[]> {
-  const images = await imageVolumes(context, pod);
+  const images = await pullImageVolumes(context, pod);
   const subPaths = volumeMounts.some(({ subPath, subPathExpr }) => subPath || subPathExpr)
     ? await context.sim.load(() => import('./sub-paths.ts'))
     : undefined;
@@ -56,7 +56,7 @@ export const volumeDevicesOf = (
   }));
 
 /** Pulls the images of a Pod's image volumes. Returns each image's id by the volume's name. */
-async function imageVolumes(context: WorkerContext, pod: ReadonlyPod): Promise<Map<string, string>> {
+async function pullImageVolumes(context: WorkerContext, pod: ReadonlyPod): Promise<Map<string, string>> {
   const { images, workers } = context;
   const ids = new Map<string, string>();
   const worker = workers.get(pod.metadata.uid ?? '');

@@ -12,7 +12,10 @@ export function setGroup(node: FileNode, group: number | undefined): void {
   for (const entry of node.entries.values()) setGroup(entry, group);
 }
 
-/** A token is private if the kubelet knows who will read it: the one user of all containers, or the `fsGroup`. */
+/**
+ * Creates a service account token's file. Its mode is 0600 if the kubelet knows who will read it, because all
+ * containers run as the same user or the Pod has an `fsGroup`.
+ */
 export function tokenFile({ spec }: ReadonlyPod, token: string, defaultMode?: number): FileNode {
   const { runAsUser, fsGroup } = spec.securityContext ?? {};
   const users = [...(spec.initContainers ?? []), ...spec.containers].map(

@@ -34,7 +34,7 @@ import { dataOf } from './object-data.ts';
 import { isOld } from './token-rotation.ts';
 import { setGroup, tokenFile } from './volume-ownership.ts';
 
-/** Sets up a volume, and keeps any files from before a restart of the kubelet. Pass its errors to `mountFailed`. */
+/** Sets up a volume, and keeps any files from before a restart of the kubelet. Pass its errors to `handleMountError`. */
 export async function setUpVolume(
   context: WorkerContext,
   pod: ReadonlyPod,
@@ -45,14 +45,16 @@ export async function setUpVolume(
   if (volume.hostPath) return setUpHostPath(context, volume.hostPath);
   requireDriver(context.sim, volume);
   const sources = sourcesOf(volume);
-  if (sources) await project(context, pod, volume, makeDirectories(disk, path), sources);
+  if (sources) await setUpProjectedVolume(context, pod, volume, makeDirectories(disk, path), sources);
   else if (volume.persistentVolumeClaim ?? volume.ephemeral) await setUpClaim(context, pod, volume);
   else if (!nodeAt(disk, path)) place(disk, path, emptyDir(pod, volume));
   const folder = nodeAt(disk, path);
   if (folder) setGroup(folder, pod.spec.securityContext?.fsGroup);
 }
 
-/** With `medium: Memory`, it's a tmpfs, which can't grow beyond its own limit or the Pod's. */
+/**
+ * Creates an emptyDir. With `medium: Memory`, it's a tmpfs, capped by `sizeLimit` and the Pod's memory limit.
+ */
 function emptyDir(
   pod: ReadonlyPod,
   { emptyDir: { medium = '', sizeLimit } = {} }: DeepReadonly<Volume>,
@@ -92,7 +94,10 @@ interface Source {
   issued?: { readonly token: string; readonly at: number };
 }
 
-/** A ConfigMap, a Secret and the downward API are volumes of their own, or parts of a projected one. */
+/**
+ * Lists the sources of a projected volume. A configMap, secret or downwardAPI volume is treated as a
+ * projected volume with one source. Returns undefined for other types.
+ */
 function sourcesOf(volume: DeepReadonly<Volume>): Source[] | undefined {
   const { configMap, secret, downwardAPI, projected } = volume;
   if (configMap) return [{ projection: { configMap }, mode: configMap.defaultMode ?? 0o644 }];
@@ -108,20 +113,25 @@ function sourcesOf(volume: DeepReadonly<Volume>): Source[] | undefined {
 
 type Files = Map<string, FileNode>;
 
-async function filesOf(context: WorkerContext, pod: ReadonlyPod, sources: readonly Source[]): Promise<Files> {
+async function fetchFiles(
+  context: WorkerContext,
+  pod: ReadonlyPod,
+  sources: readonly Source[],
+): Promise<Files> {
   const files: Files = new Map();
   const { namespace } = pod.metadata;
   for (const source of sources) {
     const { projection, mode } = source;
     const { configMap, secret, downwardAPI, serviceAccountToken } = projection;
-    const add = (path: string, text: string, own = mode): unknown => files.set(path, file(text, own));
+    const add = (path: string, text: string, fileMode = mode): unknown =>
+      files.set(path, file(text, fileMode));
     if (configMap) {
       const { data, binaryData } = await dataOf(context, 'ConfigMap', namespace, configMap);
-      choose('configmap', { ...data, ...binaryData }, configMap.items, configMap.optional === true, add);
+      addKeys('configmap', { ...data, ...binaryData }, configMap.items, configMap.optional === true, add);
     }
     if (secret) {
       const { data } = await dataOf(context, 'Secret', namespace, secret);
-      choose('secret', data, secret.items, secret.optional === true, add);
+      addKeys('secret', data, secret.items, secret.optional === true, add);
     }
     if (serviceAccountToken) {
       const at = context.sim.now;
@@ -129,19 +139,19 @@ async function filesOf(context: WorkerContext, pod: ReadonlyPod, sources: readon
         source.issued = { token: (await context.volumes.requestToken(pod, serviceAccountToken)).token, at };
       files.set(serviceAccountToken.path, tokenFile(pod, source.issued.token, mode));
     }
-    for (const { path, fieldRef, resourceFieldRef, mode: own } of downwardAPI?.items ?? []) {
+    for (const { path, fieldRef, resourceFieldRef, mode: fileMode } of downwardAPI?.items ?? []) {
       const container = pod.spec.containers.find(({ name }) => name === resourceFieldRef?.containerName);
       const text = resourceFieldRef
         ? resourceValue(container, resourceFieldRef, context.node as Node)
         : fieldValue(pod, fieldRef?.fieldPath ?? '', { podIP: '', hostIP: '' });
-      add(path, text, own);
+      add(path, text, fileMode);
     }
   }
   return files;
 }
 
-/** All keys, or those that are asked for, at their paths. */
-function choose(
+/** Calls `add` for each key in `items`, with the item's path. Without `items`, adds every key in `data`. */
+function addKeys(
   kind: string,
   data: Readonly<Record<string, string>>,
   items: readonly DeepReadonly<KeyToPath>[] | undefined,
@@ -164,8 +174,8 @@ function choose(
 /** How often the kubelet checks whether the objects behind a volume have changed. Jitter adds up to half of this. */
 const REFRESH_MICROS = seconds(60);
 
-/** Writes the files, and again whenever they change, as long as the Pod uses them. */
-async function project(
+/** Writes a volume's files, and keeps them up to date in the background until the Pod terminates. */
+async function setUpProjectedVolume(
   context: WorkerContext,
   pod: ReadonlyPod,
   volume: DeepReadonly<Volume>,
@@ -173,20 +183,20 @@ async function project(
   sources: readonly Source[],
 ): Promise<void> {
   const { sim, nodeName } = context;
-  let files = await filesOf(context, pod, sources);
+  let files = await fetchFiles(context, pod, sources);
   makeNestedMountPoints(pod, volume.name, target);
   writeAtomically(sim, target, files);
   const refresh = async (current: ReadonlyPod): Promise<boolean> => {
     try {
-      const next = await filesOf(context, current, sources);
+      const next = await fetchFiles(context, current, sources);
       if (textsOf(next) !== textsOf(files)) writeAtomically(sim, target, next);
       setGroup(target, pod.spec.securityContext?.fsGroup);
       files = next;
       return true;
     } catch (error) {
-      // A real kubelet reads its own copy, so it doesn't notice that the API server is away.
+      // A real kubelet reads from its cache, so an API server outage isn't a mount failure.
       if (error instanceof StatusError && error.status.code !== 404) return true;
-      // The files stay as they are.
+      // Report the failure, and keep the old files.
       mountFailed(context, current, volume, error);
       return false;
     }
@@ -196,11 +206,11 @@ async function project(
     for (;;) {
       const due = sim.now + REFRESH_MICROS + random.below(REFRESH_MICROS / 2);
       const worker = context.workers.get(pod.metadata.uid ?? '');
-      const lastEnd = (): string | undefined =>
+      const lastExitedId = (): string | undefined =>
         context.pleg.status(worker?.uid ?? '').containers.findLast(({ finishedAt }) => finishedAt)?.id;
-      // A sync makes the kubelet look right away: after a change to the Pod, or when a container has ended.
-      const [seen, ended] = [worker?.pod, lastEnd()];
-      while (sim.now < due && worker?.pod === seen && lastEnd() === ended) await sim.sleep('1s');
+      // Refresh early if the Pod changes or a container exits, because both trigger a sync in a real kubelet.
+      const [seen, ended] = [worker?.pod, lastExitedId()];
+      while (sim.now < due && worker?.pod === seen && lastExitedId() === ended) await sim.sleep('1s');
       const isOver = (): boolean => context.isStopped || !worker || worker.terminating;
       if (isOver()) return;
       sim.cause = undefined;

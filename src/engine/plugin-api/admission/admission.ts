@@ -17,7 +17,7 @@ export type Operation = 'CREATE' | 'UPDATE' | 'DELETE' | 'CONNECT';
 
 /** What admission needs to know about a resource. */
 export interface AdmissionResource {
-  /** `''` is the core group. */
+  /** The API group, or `''` for the core group. */
   readonly group: string;
   readonly version: string;
   /** The plural name, such as `pods`. */

@@ -11,13 +11,13 @@ type Check = (pod: DeepReadonly<Pod>) => Violation | undefined;
 
 interface VersionedCheck {
   readonly level: 'baseline' | 'restricted';
-  /** The check, by the minor version of Kubernetes that introduced it. */
+  /** The variants of the check, keyed by the Kubernetes minor version that introduced each. */
   readonly since: Readonly<Record<number, Check>>;
   /** The baseline check that this one replaces. */
   readonly instead?: Check;
 }
 
-/** `version` is `latest` or `v1.N`. */
+/** Lists a Pod's violations of one level of the standards. `version` is `latest` or `v1.N`. */
 export function violationsOf(
   pod: DeepReadonly<Pod>,
   { level, version }: { readonly level: string; readonly version: string },
@@ -54,8 +54,9 @@ const containersOf = ({ spec }: DeepReadonly<Pod>): readonly AnyContainer[] => [
 
 const quoted = (items: readonly string[]): string => items.map((item) => `"${item}"`).join(', ');
 const plural = (noun: string, items: readonly unknown[]): string => (items.length === 1 ? noun : `${noun}s`);
-const some = (noun: string, items: readonly string[]): string => `${plural(noun, items)} ${quoted(items)}`;
-const use = (users: readonly unknown[]): string => (users.length === 1 ? 'uses' : 'use');
+const formatNamed = (noun: string, items: readonly string[]): string =>
+  `${plural(noun, items)} ${quoted(items)}`;
+const useOrUses = (users: readonly unknown[]): string => (users.length === 1 ? 'uses' : 'use');
 const distinct = (items: readonly string[]): string[] => [...new Set(items)].sort();
 
 const containersThat = (
@@ -73,10 +74,10 @@ const contextsOf = (pod: DeepReadonly<Pod>): SharedContext[] =>
   [pod.spec, ...containersOf(pod)].map(({ securityContext }) => securityContext ?? {});
 
 /** Says who has a forbidden setting, such as `pod and container "a"`. It's empty if nothing has it. */
-function setters(pod: DeepReadonly<Pod>, isBad: (context: SharedContext) => boolean): string {
+function describeOffenders(pod: DeepReadonly<Pod>, isBad: (context: SharedContext) => boolean): string {
   const containers = containersThat(pod, isBad);
   const who = isBad(pod.spec.securityContext ?? {}) ? ['pod'] : [];
-  if (containers.length > 0) who.push(some('container', containers));
+  if (containers.length > 0) who.push(formatNamed('container', containers));
   return who.join(' and ');
 }
 
@@ -87,7 +88,7 @@ function badProfiles(pod: DeepReadonly<Pod>, field: 'appArmorProfile' | 'seccomp
   const types = contextsOf(pod).map((context): string | undefined => context[field]?.type);
   return {
     types: distinct(types.filter(isBad)),
-    who: setters(pod, (context) => isBad(context[field]?.type)),
+    who: describeOffenders(pod, (context) => isBad(context[field]?.type)),
   };
 }
 
@@ -111,26 +112,27 @@ const isDefault = (profile: string): boolean =>
 const defaultCapabilities =
   'AUDIT_WRITE CHOWN DAC_OVERRIDE FOWNER FSETID KILL MKNOD NET_BIND_SERVICE SETFCAP SETGID SETPCAP SETUID SYS_CHROOT';
 
-/** Which containers add capabilities that aren't in the list. */
-function added(pod: DeepReadonly<Pod>, allowed: readonly string[]): string | undefined {
+/** Describes the containers that add capabilities beyond `allowed`. Returns undefined if none do. */
+function describeAddedCapabilities(pod: DeepReadonly<Pod>, allowed: readonly string[]): string | undefined {
   const others = ({ capabilities }: SecurityContext): string[] =>
     (capabilities?.add ?? []).filter((capability) => !allowed.includes(capability));
   const containers = containersThat(pod, (context) => others(context).length > 0);
   if (containers.length === 0) return undefined;
   const all = distinct(containersOf(pod).flatMap(({ securityContext = {} }) => others(securityContext)));
-  return `${some('container', containers)} must not include ${quoted(all)} in securityContext.capabilities.add`;
+  return `${formatNamed('container', containers)} must not include ${quoted(all)} in securityContext.capabilities.add`;
 }
 
 const baselineCapabilities: Check = (pod) => {
-  const detail = added(pod, defaultCapabilities.split(' '));
+  const detail = describeAddedCapabilities(pod, defaultCapabilities.split(' '));
   return detail ? ['non-default capabilities', detail] : undefined;
 };
 
 const restrictedCapabilities: Check = (pod) => {
-  const keepers = containersThat(pod, ({ capabilities }) => !capabilities?.drop?.includes('ALL'));
+  const notDroppingAll = containersThat(pod, ({ capabilities }) => !capabilities?.drop?.includes('ALL'));
   const details = [
-    keepers.length > 0 && `${some('container', keepers)} must set securityContext.capabilities.drop=["ALL"]`,
-    added(pod, ['NET_BIND_SERVICE']),
+    notDroppingAll.length > 0 &&
+      `${formatNamed('container', notDroppingAll)} must set securityContext.capabilities.drop=["ALL"]`,
+    describeAddedCapabilities(pod, ['NET_BIND_SERVICE']),
   ].filter((detail) => detail);
   return details.length > 0 ? ['unrestricted capabilities', details.join('; ')] : undefined;
 };
@@ -143,7 +145,7 @@ const hostNamespaces: Check = ({ spec }) => {
 
 const hostPaths: Check = ({ spec }) => {
   const volumes = (spec.volumes ?? []).filter(({ hostPath }) => hostPath).map(({ name }) => name);
-  return volumes.length > 0 ? ['hostPath volumes', some('volume', volumes)] : undefined;
+  return volumes.length > 0 ? ['hostPath volumes', formatNamed('volume', volumes)] : undefined;
 };
 
 const hostPorts: Check = (pod) => {
@@ -152,7 +154,7 @@ const hostPorts: Check = (pod) => {
   const users = containersThat(pod, (_context, container) => portsOf(container).length > 0);
   if (users.length === 0) return undefined;
   const ports = distinct(containersOf(pod).flatMap(portsOf));
-  const detail = `${some('container', users)} ${use(users)} ${plural('hostPort', ports)} ${ports.join(', ')}`;
+  const detail = `${formatNamed('container', users)} ${useOrUses(users)} ${plural('hostPort', ports)} ${ports.join(', ')}`;
   return ['hostPort', detail];
 };
 
@@ -167,13 +169,16 @@ const hosts: Check = (pod) => {
   if (users.length === 0) return undefined;
   const all = distinct(containersOf(pod).flatMap(hostsOf));
   const reason = 'probe or lifecycle host';
-  return [reason, `${some('container', users)} ${use(users)} ${some(reason, all)}`];
+  return [reason, `${formatNamed('container', users)} ${useOrUses(users)} ${formatNamed(reason, all)}`];
 };
 
 const privileged: Check = (pod) => {
   const containers = containersThat(pod, (context) => context.privileged === true);
   if (containers.length === 0) return undefined;
-  return ['privileged', `${some('container', containers)} must not set securityContext.privileged=true`];
+  return [
+    'privileged',
+    `${formatNamed('container', containers)} must not set securityContext.privileged=true`,
+  ];
 };
 
 const procMount: Check = (pod) => {
@@ -182,7 +187,10 @@ const procMount: Check = (pod) => {
   if (containers.length === 0) return undefined;
   const types = containersOf(pod).map(({ securityContext }) => securityContext?.procMount);
   const bad = quoted(distinct(types.filter(isBad) as string[]));
-  return ['procMount', `${some('container', containers)} must not set securityContext.procMount to ${bad}`];
+  return [
+    'procMount',
+    `${formatNamed('container', containers)} must not set securityContext.procMount to ${bad}`,
+  ];
 };
 
 const seLinux =
@@ -197,11 +205,11 @@ const seLinux =
     if (bad.length === 0) return undefined;
     const types = distinct(bad.filter(({ type = '' }) => isBad({ type })).map(({ type = '' }) => type));
     const data = [
-      types.length > 0 && some('type', types),
+      types.length > 0 && formatNamed('type', types),
       bad.some(({ user }) => user) && 'user may not be set',
       bad.some(({ role }) => role) && 'role may not be set',
     ].filter((part) => part);
-    const who = setters(pod, ({ seLinuxOptions }) => isBad(seLinuxOptions));
+    const who = describeOffenders(pod, ({ seLinuxOptions }) => isBad(seLinuxOptions));
     return ['seLinuxOptions', `${who} set forbidden securityContext.seLinuxOptions: ${data.join('; ')}`];
   };
 
@@ -234,7 +242,7 @@ const restrictedSeccomp: Check = (pod) => {
   const containers = containersThat(pod, ({ seccompProfile }) => !seccompProfile);
   if (containers.length === 0) return undefined;
   const fix = 'must set securityContext.seccompProfile.type to "RuntimeDefault" or "Localhost"';
-  return ['seccompProfile', `pod or ${some('container', containers)} ${fix}`];
+  return ['seccompProfile', `pod or ${formatNamed('container', containers)} ${fix}`];
 };
 
 const safeSysctls = [
@@ -262,7 +270,7 @@ const sysctls =
   };
 
 const hostProcess: Check = (pod) => {
-  const who = setters(pod, ({ windowsOptions }) => windowsOptions?.hostProcess === true);
+  const who = describeOffenders(pod, ({ windowsOptions }) => windowsOptions?.hostProcess === true);
   if (!who) return undefined;
   return ['hostProcess', `${who} must not set securityContext.windowsOptions.hostProcess=true`];
 };
@@ -270,7 +278,7 @@ const hostProcess: Check = (pod) => {
 const privilegeEscalation: Check = (pod) => {
   const containers = containersThat(pod, (context) => context.allowPrivilegeEscalation !== false);
   if (containers.length === 0) return undefined;
-  const detail = `${some('container', containers)} must set securityContext.allowPrivilegeEscalation=false`;
+  const detail = `${formatNamed('container', containers)} must set securityContext.allowPrivilegeEscalation=false`;
   return ['allowPrivilegeEscalation != false', detail];
 };
 
@@ -284,22 +292,22 @@ const volumeTypes: Check = ({ spec }) => {
   const bad = (spec.volumes ?? []).filter((volume) => !safeVolumes.includes(typeOf(volume)));
   if (bad.length === 0) return undefined;
   const names = bad.map(({ name }) => name);
-  const types = some('restricted volume type', distinct(bad.map(typeOf)));
-  return ['restricted volume types', `${some('volume', names)} ${use(names)} ${types}`];
+  const types = formatNamed('restricted volume type', distinct(bad.map(typeOf)));
+  return ['restricted volume types', `${formatNamed('volume', names)} ${useOrUses(names)} ${types}`];
 };
 
 const nonRoot: Check = (pod) => {
   const reason = 'runAsNonRoot != true';
-  const own = pod.spec.securityContext?.runAsNonRoot;
-  const who = setters(pod, ({ runAsNonRoot }) => runAsNonRoot === false);
+  const podSetting = pod.spec.securityContext?.runAsNonRoot;
+  const who = describeOffenders(pod, ({ runAsNonRoot }) => runAsNonRoot === false);
   if (who) return [reason, `${who} must not set securityContext.runAsNonRoot=false`];
-  const silent = own ? [] : containersThat(pod, (context) => context.runAsNonRoot === undefined);
-  if (silent.length === 0) return undefined;
-  return [reason, `pod or ${some('container', silent)} must set securityContext.runAsNonRoot=true`];
+  const unset = podSetting ? [] : containersThat(pod, (context) => context.runAsNonRoot === undefined);
+  if (unset.length === 0) return undefined;
+  return [reason, `pod or ${formatNamed('container', unset)} must set securityContext.runAsNonRoot=true`];
 };
 
 const rootUser: Check = (pod) => {
-  const who = setters(pod, ({ runAsUser }) => runAsUser === 0);
+  const who = describeOffenders(pod, ({ runAsUser }) => runAsUser === 0);
   return who ? ['runAsUser=0', `${who} must not set runAsUser=0`] : undefined;
 };
 
@@ -314,7 +322,7 @@ const unlessUserNamespace =
   (pod) =>
     pod.spec.hostUsers === false ? undefined : check(pod);
 
-/** Sorted by name, with the baseline checks first. */
+/** All checks, with the baseline ones first. Each level is sorted by the checks' upstream names. */
 const checks: readonly VersionedCheck[] = [
   { level: 'baseline', since: { 0: appArmor } },
   { level: 'baseline', since: { 0: baselineCapabilities } },

@@ -27,7 +27,7 @@ export interface QuotaEvaluator {
   /** Whether this evaluator measures a resource that's in a quota. */
   measures(resource: string): boolean;
   inScope(scope: Scope, object: DeepReadonly<KubeObject>): boolean;
-  /** The limited resources that the object should specify, but doesn't. */
+  /** Describes the requests and limits that the quota requires and the object lacks, or returns ''. */
   missing?(resources: readonly string[], object: DeepReadonly<KubeObject>): string;
   usage(object: DeepReadonly<KubeObject>, now: Micros): ResourceList;
 }
@@ -62,7 +62,10 @@ const isExtended = (name: string): boolean => name.includes('/') && !name.includ
 const isHugePages = (name: string): boolean => name.startsWith('hugepages-');
 const isTerminating = ({ spec }: DeepReadonly<Pod>): boolean => (spec.activeDeadlineSeconds ?? -1) >= 0;
 
-/** A Pod that's stuck in Terminating, as on a dead node, stops counting, so that it can be replaced (`QuotaV1Pod`). */
+/**
+ * Whether a deleted Pod has outlasted its grace period, as on a dead node. Such a Pod stops using quota, so
+ * that it can be replaced. Source: `QuotaV1Pod`.
+ */
 function isOverdue({ deletionTimestamp, deletionGracePeriodSeconds }: Metadata, now: Micros): boolean {
   const deleted = parseRfc3339(deletionTimestamp ?? '');
   if (deleted === undefined || deletionGracePeriodSeconds === undefined) return false;
@@ -193,15 +196,22 @@ const claimEvaluator: QuotaEvaluator = {
   usage(object) {
     const claim = object as DeepReadonly<PersistentVolumeClaim>;
     const storageClass = classOfClaim(claim);
-    const asked = claim.spec?.resources?.requests?.storage;
-    const own: ResourceList = { persistentvolumeclaims: '1', ...(asked && { 'requests.storage': asked }) };
-    const byClass = Object.entries(own).map(([name, amount]) => [`${storageClass}${CLASS}${name}`, amount]);
-    return { 'count/persistentvolumeclaims': '1', ...own, ...(storageClass && Object.fromEntries(byClass)) };
+    const requested = claim.spec?.resources?.requests?.storage;
+    const usage: ResourceList = {
+      persistentvolumeclaims: '1',
+      ...(requested && { 'requests.storage': requested }),
+    };
+    const byClass = Object.entries(usage).map(([name, amount]) => [`${storageClass}${CLASS}${name}`, amount]);
+    return {
+      'count/persistentvolumeclaims': '1',
+      ...usage,
+      ...(storageClass && Object.fromEntries(byClass)),
+    };
   },
 };
 
 const DEVICES = '.deviceclass.resource.k8s.io/devices';
-/** A request for all devices counts as this many. */
+/** The number of devices that a request with `allocationMode: All` counts as. */
 const DEVICES_MAX = 32;
 
 const deviceEvaluator: QuotaEvaluator = {

@@ -32,10 +32,10 @@ export function* rulesGranted(
     ...(namespace ? objects.list<RoleBinding>(GROUP, 'rolebindings', namespace) : []),
   ];
   for (const binding of bindings) {
-    const home = binding.metadata.namespace ?? '';
-    const subject = binding.subjects?.find((each) => appliesTo(each, user, home));
+    const bindingNamespace = binding.metadata.namespace ?? '';
+    const subject = binding.subjects?.find((each) => appliesTo(each, user, bindingNamespace));
     if (!subject) continue;
-    const role = findRole(binding.roleRef, home, objects);
+    const role = findRole(binding.roleRef, bindingNamespace, objects);
     if (!role) yield { missing: binding.roleRef };
     for (const rule of role?.rules ?? []) yield { rule, binding, subject };
   }
@@ -52,14 +52,14 @@ export function findRole(
     : objects.lookup<Role>(GROUP, 'clusterroles', '', name);
 }
 
-function appliesTo({ kind, name, namespace }: Subject, user: UserInfo, home: string): boolean {
+function appliesTo({ kind, name, namespace }: Subject, user: UserInfo, bindingNamespace: string): boolean {
   switch (kind) {
     case 'User':
       return user.name === name;
     case 'Group':
       return user.groups.includes(name);
     case 'ServiceAccount':
-      return user.name === `system:serviceaccount:${namespace || home}:${name}`;
+      return user.name === `system:serviceaccount:${namespace || bindingNamespace}:${name}`;
     default:
       return false;
   }

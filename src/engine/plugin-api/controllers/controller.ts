@@ -38,18 +38,26 @@ import type { Duration } from '../../sim/time.ts';
  * pause it, call `cluster.stop('controller/NAME')`.
  */
 export interface Controller<T extends KubeObject = KubeObject> {
-  /** Its name in the trace and in messages, such as `site-keeper`. */
+  /** The controller's name in the trace and in messages, such as `site-keeper`. */
   readonly name: string;
   /**
    * The kind to reconcile, in all namespaces, such as `ConfigMap`. If it's a custom resource, the controller starts
    * when you create the CustomResourceDefinition. If two groups have the kind, add the group: `Service.example.com`.
    */
   readonly watch: T['kind'] | `${T['kind']}.${string}`;
-  /** Leaves out the watched objects that don't have these labels with these values. For other conditions, return early from `reconcile`. */
+  /**
+   * Reconciles only objects with these labels and values. For other conditions, return early from
+   * `reconcile`.
+   */
   readonly labels?: Readonly<Record<string, string>>;
-  /** The kinds that it creates with an `owner`. When such an object changes or is deleted, its owner is reconciled. */
+  /**
+   * The kinds that the controller creates with an `owner`. When such an object changes or is deleted, its
+   * owner is reconciled.
+   */
   readonly owns?: readonly KindName[];
-  /** Other kinds that it reads. When any such object changes, all watched objects are reconciled. */
+  /**
+   * Other kinds that the controller reads. When any such object changes, all watched objects are reconciled.
+   */
   readonly alsoWatch?: readonly KindName[];
   /**
    * Makes the cluster match one object. You get a copy, which you may change. It isn't called for an object that's

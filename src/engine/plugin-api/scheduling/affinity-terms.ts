@@ -51,9 +51,9 @@ export function affinityTermsOf(pod: ReadonlyPod): AffinityTerms {
 
 function affinityTerm(pod: ReadonlyPod, term: DeepReadonly<PodAffinityTerm>, weight: number): AffinityTerm {
   const named = term.namespaces ?? [];
-  const own = named.length === 0 && !term.namespaceSelector;
+  const usesPodNamespace = named.length === 0 && !term.namespaceSelector;
   return {
-    namespaces: new Set(own ? [pod.metadata.namespace ?? ''] : named),
+    namespaces: new Set(usesPodNamespace ? [pod.metadata.namespace ?? ''] : named),
     namespaceSelector: term.namespaceSelector ? labelSelector(term.namespaceSelector) : selectsNothing,
     selector: labelSelector(term.labelSelector),
     topologyKey: term.topologyKey,

@@ -34,7 +34,7 @@ export type StateData = object;
 export class CycleState {
   readonly #data: Map<string, StateData>;
   /** Whether the values in `#data` have been cloned, so that changing them affects only this CycleState. */
-  #own = false;
+  #isCloned = false;
   #cycle: { readonly pod: ReadonlyPod; readonly handle: Handle; requests?: PodRequests } | undefined;
   /** Plugins whose PreFilter returned Skip, so their Filter doesn't run. */
   skippedFilterPlugins: ReadonlySet<string> = new Set();
@@ -79,8 +79,8 @@ export class CycleState {
    * @internal
    */
   ownData(): void {
-    if (this.#own) return;
-    this.#own = true;
+    if (this.#isCloned) return;
+    this.#isCloned = true;
     for (const [key, value] of this.#data) if (isClonable(value)) this.#data.set(key, value.clone());
   }
 
@@ -88,7 +88,7 @@ export class CycleState {
     const copy = new CycleState(
       new Map([...this.#data].map(([key, value]) => [key, isClonable(value) ? value.clone() : value])),
     );
-    copy.#own = true;
+    copy.#isCloned = true;
     copy.#cycle = this.#cycle;
     copy.skippedFilterPlugins = this.skippedFilterPlugins;
     copy.skippedScorePlugins = this.skippedScorePlugins;

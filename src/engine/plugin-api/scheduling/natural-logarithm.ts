@@ -1,4 +1,4 @@
-/** Enough terms that the next one would be smaller than the result's last digit. */
+/** The number of terms of the series to add up. Any further term is below floating-point precision. */
 const TERMS = 18;
 
 /** The natural logarithm of a positive whole number. Unlike `Math.log`, it gives the same result in every browser. */

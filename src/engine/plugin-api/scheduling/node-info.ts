@@ -16,16 +16,16 @@ export interface PodInfo {
 }
 
 /** Caches each Pod's PodInfo. Only frozen Pod objects are cached, because they can't change. */
-const known = new WeakMap<ReadonlyPod, PodInfo>();
+const podInfoCache = new WeakMap<ReadonlyPod, PodInfo>();
 
 /** Calculates a Pod's requests and affinity terms. */
 export function podInfoOf(pod: ReadonlyPod): PodInfo {
-  const before = known.get(pod);
-  if (before) return before;
+  const cached = podInfoCache.get(pod);
+  if (cached) return cached;
   const requests = podRequests(pod);
   const nonZeroRequests = nonZeroPodRequests(pod, requests);
   const info = { pod, requests, nonZeroRequests, terms: affinityTermsOf(pod) };
-  if (Object.isFrozen(pod)) known.set(pod, info);
+  if (Object.isFrozen(pod)) podInfoCache.set(pod, info);
   return info;
 }
 

@@ -51,13 +51,13 @@ type RequestsDraft = Map<string, number>;
 
 /** What a Pod requests, in the same units as `node.requested`. For other resources, call `get(name)`. */
 export interface PodRequests extends Requests {
-  /** In thousandths of a core. It's 0 if the Pod requests no CPU. */
+  /** The requested CPU, in thousandths of a core, or 0. */
   readonly milliCpu: number;
-  /** In bytes. It's 0 if the Pod requests no memory. */
+  /** The requested memory, in bytes, or 0. */
   readonly memory: number;
 }
 
-/** `milliCpu` and `memory` are fields, because a spread and `JSON.stringify` would leave out a class's getters. */
+/** Implements PodRequests with fields, because a spread and `JSON.stringify` would leave out getters. */
 class RequestTotals extends Map<string, number> implements PodRequests {
   milliCpu = 0;
   memory = 0;

@@ -19,11 +19,11 @@ export interface PodClaims {
   readonly waiting: readonly Claim[];
   /** Claims that should already have a volume. */
   readonly immediate: readonly Claim[];
-  /** The volumes that these claims could use. */
+  /** The existing volumes that the `waiting` claims could use, by StorageClass name. */
   readonly candidates: ReadonlyMap<string, readonly Volume[]>;
 }
 
-/** What has to be stored if the Pod goes to one of the nodes. */
+/** The volumes to bind and to provision if the Pod is placed on a particular node. */
 export interface PodVolumes {
   bindings: readonly { readonly volume: Volume; readonly claim: Claim }[];
   /** Claims that need a new volume. */
@@ -35,9 +35,9 @@ export interface VolumeBinder {
   claimsOf(pod: ReadonlyPod): PodClaims | Status;
   /** The volumes for a Pod's claims on a node, or the reasons why there aren't any. */
   find(claims: PodClaims, node: NodeInfo): PodVolumes | readonly string[] | Status;
-  /** Reserves the chosen volumes. Returns true if there's nothing to store. */
+  /** Reserves the chosen volumes in the scheduler's cache. Returns true if all claims are already bound. */
   assume(pod: ReadonlyPod, nodeName: string, chosen: PodVolumes): boolean;
   revert(volumes: PodVolumes): void;
-  /** Stores the choice, and waits until every claim is bound. */
+  /** Writes the chosen bindings to the API server, and waits until every claim is bound. */
   bind(pod: ReadonlyPod, nodeName: string, chosen: PodVolumes): Promise<Status | undefined>;
 }

@@ -10,6 +10,10 @@ import { corePolicy } from './generated/core-policy.ts';
 const GROUP = 'rbac.authorization.k8s.io';
 export const AGGREGATE: string = `${GROUP}/aggregate-to-`;
 
+/**
+ * Parses the compact text of a generated policy. A line with `=` starts a role, a line with `+` adds a
+ * binding to that role, and any other line adds a rule.
+ */
 export function objectsOf(policy: string, created: string): (Role | RoleBinding)[] {
   const objects: (Role | RoleBinding)[] = [];
   let role = undefined as ClusterRole | undefined;
@@ -21,7 +25,7 @@ export function objectsOf(policy: string, created: string): (Role | RoleBinding)
     } else if (mark === '+' && role) {
       objects.push(newBinding(role, parts, created));
     } else if (role) {
-      role.rules = [...(role.rules ?? []), ruleOf(line)];
+      role.rules = [...(role.rules ?? []), parseRule(line)];
     }
   }
   return objects;
@@ -61,13 +65,13 @@ function newBinding(
     apiVersion: `${GROUP}/v1`,
     kind: `${kind}Binding`,
     metadata: metadataOf(binding, namespace, created),
-    ...(subjects.length > 0 && { subjects: subjects.map(subjectOf) }),
+    ...(subjects.length > 0 && { subjects: subjects.map(parseSubject) }),
     roleRef: { apiGroup: GROUP, kind, name: name as string },
   };
 }
 
 /** Parses a subject: `U=user`, `G=group` or `namespace/account`. */
-function subjectOf(text: string): Subject {
+function parseSubject(text: string): Subject {
   const [, kind, who = ''] = /^(?:([UG])=)?(.*)$/.exec(text) ?? [];
   if (kind) return { kind: kind === 'U' ? 'User' : 'Group', apiGroup: GROUP, name: who };
   const [namespace = '', name = ''] = who.split('/');
@@ -75,7 +79,7 @@ function subjectOf(text: string): Subject {
 }
 
 /** Parses a rule such as `get,list apps deployments` (verbs, API groups, resources). */
-function ruleOf(line: string): PolicyRule {
+function parseRule(line: string): PolicyRule {
   const [verbs = [], apiGroups = [], resources, resourceNames] = line
     .split(' ')
     .map((list) => list.split(','));

@@ -3,7 +3,10 @@ import type { ClusterRole, PolicyRule, Role, RoleBinding } from '../../../api/ty
 import { AGGREGATE, objectsOf } from './bootstrap-policy.ts';
 import { policy } from './generated/policy.ts';
 
-/** `created` is an RFC 3339 time. With `aggregated`, admin, edit and view already have their rules. */
+/**
+ * Creates all built-in roles and bindings, with the RFC 3339 timestamp `created`. If `aggregated` is set,
+ * also fills in the rules of admin, edit and view.
+ */
 export function wholeBootstrapPolicy(created: string, aggregated: boolean): (Role | RoleBinding)[] {
   const objects = objectsOf(policy, created);
   if (aggregated) aggregateRoles(objects);
