@@ -1,4 +1,4 @@
-/** A function of an environment: each overload has its types and what it does. */
+/** One overload of a CEL function: its argument types, result type and implementation. */
 import { type CelType, parseType } from './cel-type.ts';
 import type { CelValue, Opaque } from './values.ts';
 
@@ -14,8 +14,8 @@ export interface Overload {
 }
 
 /**
- * `overload('contains_string', '(string).contains(string): bool', …)`: what stands in brackets before the dot is the
- * receiver. Single capitals are type parameters.
+ * Creates an overload from a signature such as `(string).contains(string): bool`. The type in parentheses
+ * before the dot is the receiver. Single capital letters are type parameters.
  */
 export function overload(
   id: string,
@@ -27,17 +27,22 @@ export function overload(
     /^(?:\((.+?)\)\.)?([^()]+)\((.*)\): ([^:]+)$/.exec(signature) ?? [];
   if (name === undefined || args === undefined || result === undefined)
     throw new Error(`not a signature: ${signature}`);
-  const all = [receiver, args].filter(Boolean).join(', ');
+  const argumentTypes = [receiver, args].filter(Boolean).join(', ');
   // A list of arguments has the same syntax as the parameters of a type.
-  const types = all ? parseType(`arguments(${all})`).parameters : [];
+  const types = argumentTypes ? parseType(`arguments(${argumentTypes})`).parameters : [];
   return { name, id, isMember: receiver !== undefined, args: types, result: parseType(result), call };
 }
 
 /** The methods `isGreaterThan`, `isLessThan` and `compareTo` of a type. `compare` returns -1, 0 or 1. */
 export function comparisons<T>(id: string, type: string, compare: (a: T, b: T) => number): Overload[] {
-  const method = (suffix: string, name: string, result: string, of: (order: number) => CelValue): Overload =>
+  const method = (
+    suffix: string,
+    name: string,
+    result: string,
+    toResult: (order: number) => CelValue,
+  ): Overload =>
     overload(`${id}_${suffix}`, `(${type}).${name}(${type}): ${result}`, (a: Opaque<T>, b: Opaque<T>) =>
-      of(compare(a.value, b.value)),
+      toResult(compare(a.value, b.value)),
     );
   return [
     method('is_greater_than', 'isGreaterThan', 'bool', (order) => order > 0),

@@ -1,6 +1,6 @@
 /**
- * Parses an expression by recursive descent. The methods go from the operator that binds least to the one that binds
- * most. A syntax error has the same position as in Kubernetes, but our own words, and only the first one is reported.
+ * Parses a CEL expression by recursive descent. The methods go from the lowest operator precedence to the
+ * highest. Only the first syntax error is reported. Its position matches Kubernetes, but its message doesn't.
  */
 import {
   children,
@@ -26,21 +26,21 @@ const reserved = new Set(
   ),
 );
 
-/** Each level binds more tightly than the one before it. */
+/** The binary operators, grouped by precedence, lowest first. */
 const binaryOperators: readonly (readonly string[])[] = [
   ['==', '!=', '<', '<=', '>', '>=', 'in'],
   ['+', '-'],
   ['*', '/', '%'],
 ];
 
-/** Throws a CompileError if the expression isn't valid. */
+/** Parses a CEL expression into a syntax tree. Throws a CompileError if the expression isn't valid. */
 export function parse(text: string): Parsed {
   return new Parser(text).parse();
 }
 
 class Parser {
   readonly #positions = new Map<number, number>();
-  /** How many levels each node has, counting itself. */
+  /** The height of each node's subtree, counting the node itself. */
   readonly #heights = new Map<Expression, number>();
   readonly #issues: Issues;
   #tokens: readonly Token[] = [];
@@ -66,7 +66,7 @@ class Parser {
     return { expression, source };
   }
 
-  /** For macros: a new node's ID, with the position of another node. */
+  /** Allocates an ID for a node that a macro generates. It gets the source position of the node `at`. */
   id(at: number): number {
     return this.#idAt({ position: this.#positions.get(at) ?? 0 });
   }
@@ -85,7 +85,7 @@ class Parser {
     return result;
   }
 
-  /** A chain of `||` or `&&` becomes a balanced tree, so that a long one isn't deep. */
+  /** Parses a chain of `||` or `&&` into a balanced tree, so that a long chain doesn't nest deeply. */
   #logical(symbol: '||' | '&&'): Expression {
     const operand = (): Expression => (symbol === '||' ? this.#logical('&&') : this.#binary(0));
     const terms = [operand()];
@@ -114,7 +114,7 @@ class Parser {
     return left;
   }
 
-  /** Two equal signs cancel each other out. */
+  /** Parses a value with any leading `!` or `-` operators. Pairs cancel out, so `!!x` is `x`. */
   #unary(): Expression {
     const sign = this.#isAtNegativeNumber() ? undefined : this.#accept('!', '-');
     if (!sign) return this.#member();
@@ -124,7 +124,7 @@ class Parser {
     return count % 2 === 0 ? operand : this.#call(sign, `${sign.text}_`, [operand]);
   }
 
-  /** A value, followed by any number of `.field`, `.method()` and `[index]`. */
+  /** Parses a value, followed by any number of `.field`, `.method()` and `[index]`. */
   #member(): Expression {
     let value = this.#primary();
     for (let opener = this.#accept('.', '['); opener; opener = this.#accept('.', '[')) {
@@ -144,7 +144,7 @@ class Parser {
     if (isOptional) return this.#call(dot, '_?._', [operand, this.#literal(name, name.text)]);
     const parenthesis = this.#accept('(');
     if (parenthesis) return this.#call(parenthesis, name.text, this.#arguments(), operand);
-    return this.#measured({
+    return this.#checkHeight({
       id: this.#idAt(dot),
       kind: 'select',
       operand,
@@ -164,7 +164,7 @@ class Parser {
     return inner;
   }
 
-  /** A variable, a call of a function, or an object such as `Object.spec{replicas: 1}`. */
+  /** Parses a variable, a function call, or an object such as `Object.spec{replicas: 1}`. */
   #named(): Expression {
     const start = this.#peek();
     const prefix = this.#accept('.') ? '.' : '';
@@ -190,7 +190,7 @@ class Parser {
 
   #list(bracket: Token): Expression {
     const elements = this.#items<ListElement>(']', (optional) => ({ optional, value: this.#expression() }));
-    return this.#measured({ id: this.#idAt(bracket), kind: 'list', elements });
+    return this.#checkHeight({ id: this.#idAt(bracket), kind: 'list', elements });
   }
 
   #map(brace: Token): Expression {
@@ -198,7 +198,7 @@ class Parser {
       const key = this.#expression();
       return { id: this.#idAt(this.#expect(':')), optional, key, value: this.#expression() };
     });
-    return this.#measured({ id: this.#idAt(brace), kind: 'map', entries });
+    return this.#checkHeight({ id: this.#idAt(brace), kind: 'map', entries });
   }
 
   #struct(type: string): Expression {
@@ -207,10 +207,13 @@ class Parser {
       const name = this.#fieldName().text;
       return { id: this.#idAt(this.#expect(':')), optional, name, value: this.#expression() };
     });
-    return this.#measured({ id, kind: 'struct', type, fields });
+    return this.#checkHeight({ id, kind: 'struct', type, fields });
   }
 
-  /** Each item may start with `?`. A comma may come before the closer, even without an item. */
+  /**
+   * Parses comma-separated items up to `closer`. Each item may start with `?`. A trailing comma is allowed,
+   * even in an empty list: `[,]`.
+   */
   #items<T>(closer: string, item: (isOptional: boolean) => T): T[] {
     const items: T[] = [];
     if (!this.#accept(','))
@@ -224,7 +227,7 @@ class Parser {
 
   #fieldName(): Token {
     const { kind, position } = this.#peek();
-    // Kubernetes doesn't turn on names in backquotes.
+    // Kubernetes doesn't enable CEL's syntax for field names in backticks.
     if (kind === 'quotedName') this.#issues.report(position, "unsupported syntax: '`'");
     else if (kind !== 'name') this.#unexpected("a field's name");
     return this.#next();
@@ -234,29 +237,38 @@ class Parser {
     const start = this.#peek();
     const sign = this.#isAtNegativeNumber() ? this.#next().text : '';
     const { kind, text } = this.#peek();
-    const checked = (value: CelValue, isValid = true, problem = `invalid ${kind} literal`): Expression => {
+    const consumeLiteral = (
+      value: CelValue,
+      isValid = true,
+      problem = `invalid ${kind} literal`,
+    ): Expression => {
       this.#next();
       if (!isValid) this.#issues.report(start.position, problem);
       return this.#literal(start, value);
     };
     if (kind === 'int') {
       const value = sign ? -BigInt(text) : BigInt(text);
-      return checked(value, isInt(value));
+      return consumeLiteral(value, isInt(value));
     }
     if (kind === 'uint') {
       const value = BigInt(text.slice(0, -1));
-      return checked(new Uint(value), isUint(value));
+      return consumeLiteral(new Uint(value), isUint(value));
     }
-    if (kind === 'double') return checked(Number(sign + text), Number.isFinite(Number(text)));
+    if (kind === 'double') return consumeLiteral(Number(sign + text), Number.isFinite(Number(text)));
     if (kind === 'string' || kind === 'bytes') {
       const value = unquote(kind === 'bytes' ? text.slice(1) : text, kind === 'bytes');
-      return typeof value === 'object' && 'error' in value ? checked('', false, value.error) : checked(value);
+      return typeof value === 'object' && 'error' in value
+        ? consumeLiteral('', false, value.error)
+        : consumeLiteral(value);
     }
-    if (text === 'true' || text === 'false') return checked(text === 'true');
-    return text === 'null' ? checked(null) : this.#unexpected('a value');
+    if (text === 'true' || text === 'false') return consumeLiteral(text === 'true');
+    return text === 'null' ? consumeLiteral(null) : this.#unexpected('a value');
   }
 
-  /** The sign is part of the number, because the smallest int has no positive counterpart. */
+  /**
+   * Whether a negative number comes next. Its sign is parsed as part of the literal, because the smallest int
+   * has no positive counterpart.
+   */
   #isAtNegativeNumber(): boolean {
     return this.#peek().text === '-' && ['int', 'double'].includes(this.#peek(1).kind);
   }
@@ -265,12 +277,12 @@ class Parser {
     return { id: this.#idAt(token), kind: 'literal', value };
   }
 
-  /** A call, or what it stands for if it's a macro such as `has` or `all`. */
+  /** Builds a call node, or expands the call if it's a macro such as `has` or `all`. */
   #call(token: Token, name: string, args: readonly Expression[], target?: Expression): Expression {
     const call = { id: this.#idAt(token), name, args, ...(target && { target }) };
     try {
       const node: Expression = { ...call, kind: 'call' };
-      return this.#measured(expandMacro(this, call) ?? node, children(node));
+      return this.#checkHeight(expandMacro(this, call) ?? node, children(node));
     } catch (error) {
       if (!(error instanceof MacroError)) throw error;
       this.#issues.at(error.at, error.message);
@@ -278,9 +290,9 @@ class Parser {
     }
   }
 
-  /** Limits the tree's height, because checking and evaluating it are recursive. */
-  #measured(node: Expression, below = children(node)): Expression {
-    const height = 1 + below.reduce((most, child) => Math.max(most, this.#heights.get(child) ?? 1), 0);
+  /** Records a node's height, and fails if it's too high for the recursive type checker and evaluator. */
+  #checkHeight(node: Expression, childNodes = children(node)): Expression {
+    const height = 1 + childNodes.reduce((most, child) => Math.max(most, this.#heights.get(child) ?? 1), 0);
     if (height > RECURSION_MAX) this.#issues.fail(undefined, 'max recursion depth exceeded');
     this.#heights.set(node, height);
     return node;

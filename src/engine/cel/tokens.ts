@@ -1,18 +1,20 @@
-/** Splits an expression into tokens. */
+/** Splits a CEL expression into tokens. */
 
 type Pattern = 'bytes' | 'string' | 'double' | 'uint' | 'int' | 'symbol' | 'name' | 'quotedName';
 
 export interface Token {
-  /** A keyword counts as a symbol. After an `invalid` token, nothing more is read. */
+  /** The token's type. Keywords such as `true` count as symbols. */
   readonly kind: Pattern | 'invalid' | 'end';
   readonly text: string;
-  /** In code points. */
+  /** The token's offset in the expression, in code points. */
   readonly position: number;
 }
 
 export const ESCAPE = String.raw`\\(?:[abfnrtv"'\\?\x60]|[0-3][0-7]{2}|[xX][\da-fA-F]{2}|u[\da-fA-F]{4}|U[\da-fA-F]{8})`;
 
-/** A string is raw or has escapes, and only one in triple quotes can span lines. */
+/**
+ * Matches a string literal, either raw (`r"…"`) or with escapes. Only triple-quoted strings can span lines.
+ */
 const STRING = ['"', "'"]
   .flatMap((quote) => [
     `[rR]${quote}{3}[^]*?${quote}{3}`,
@@ -24,7 +26,7 @@ const STRING = ['"', "'"]
 
 const space = /(?:[\t\n\f\r ]+|\/\/[^\n]*)*/y;
 
-/** The first one that matches wins. */
+/** The pattern for each kind of token. The first match wins. */
 const patterns: readonly (readonly [Pattern, RegExp])[] = [
   ['bytes', new RegExp(`[bB](?:${STRING})`, 'y')],
   ['string', new RegExp(STRING, 'y')],
@@ -36,11 +38,13 @@ const patterns: readonly (readonly [Pattern, RegExp])[] = [
   ['quotedName', /`[\w./ -]+`/y],
 ];
 
-/** The last token is the end, or an invalid one. */
+/**
+ * Splits an expression into tokens. The last token has the kind `end`, or `invalid` if no pattern matched.
+ */
 export function tokenize(source: string): Token[] {
   const tokens: Token[] = [];
   let [index, position] = [0, 0];
-  const take = (pattern: RegExp): string => {
+  const consume = (pattern: RegExp): string => {
     pattern.lastIndex = index;
     const text = pattern.exec(source)?.[0] ?? '';
     index += text.length;
@@ -48,13 +52,13 @@ export function tokenize(source: string): Token[] {
     return text;
   };
   const next = (): Token => {
-    take(space);
+    consume(space);
     const start = position;
     for (const [kind, pattern] of patterns) {
-      const text = take(pattern);
+      const text = consume(pattern);
       if (text) return { kind, text, position: start };
     }
-    const text = take(/./suy);
+    const text = consume(/./suy);
     return { kind: text ? 'invalid' : 'end', text, position: start };
   };
   for (;;) {

@@ -1,5 +1,5 @@
 /**
- * Which type fits where: type parameters are bound as they are met.
+ * Decides whether one CEL type is assignable to another, and binds type parameters along the way.
  * Source: checker/types.go, checker/mapping.go, cel-go 0.26.0.
  */
 import { type CelType, DYN, formatType, isSameType } from './cel-type.ts';
@@ -11,7 +11,7 @@ export const isDynOrError = (type: CelType): boolean => type.kind === 'dyn' || t
 export const unwrapOptional = (type: CelType): CelType | undefined =>
   type.kind === 'opaque' && type.name === 'optional_type' ? type.parameters[0] : undefined;
 
-/** Bound type parameters. */
+/** Maps type parameters to the types that the type checker has inferred for them so far. */
 export class Substitutions {
   #bound = new Map<string, CelType>();
 
@@ -42,10 +42,10 @@ export class Substitutions {
 
   #assignable(a: CelType, b: CelType): boolean {
     if (b.kind === 'param') {
-      const [isValid, isBound] = this.#substitutes(a, b);
+      const [isValid, isBound] = this.#trySubstitute(a, b);
       if (isValid || isBound) return isValid;
     }
-    if (a.kind === 'param') return this.#substitutes(b, a)[0];
+    if (a.kind === 'param') return this.#trySubstitute(b, a)[0];
     if (isDynOrError(a) || isDynOrError(b)) return true;
     if (a.kind === 'null') return isNullable(b);
     if (b.kind === 'null') return isNullable(a);
@@ -53,30 +53,30 @@ export class Substitutions {
     return a.kind === b.kind && a.name === b.name && this.#assignableList(a.parameters, b.parameters);
   }
 
-  /** Whether `type` can replace the parameter, and whether the parameter was already bound. */
-  #substitutes(type: CelType, parameter: CelType): readonly [isValid: boolean, isBound: boolean] {
+  /** Tries to bind `parameter` to `type`. Returns whether that's valid, and whether it was already bound. */
+  #trySubstitute(type: CelType, parameter: CelType): readonly [isValid: boolean, isBound: boolean] {
     if (isSameType(type, parameter)) return [true, true];
     const bound = this.#bound.get(formatType(parameter));
     if (bound) {
       if (isSameType(type, bound)) return [true, true];
       if (!this.#assignable(type, bound)) return [false, true];
       const general = mostGeneral(type, bound);
-      if (this.#isFree(parameter, general)) this.#bound.set(formatType(parameter), general);
+      if (this.#notReferencedIn(parameter, general)) this.#bound.set(formatType(parameter), general);
       return [true, true];
     }
-    if (!this.#isFree(parameter, type)) return [false, false];
+    if (!this.#notReferencedIn(parameter, type)) return [false, false];
     this.#bound.set(formatType(parameter), type);
     return [true, false];
   }
 
   /** Whether the parameter is absent from the type. */
-  #isFree(parameter: CelType, type: CelType): boolean {
+  #notReferencedIn(parameter: CelType, type: CelType): boolean {
     if (isSameType(parameter, type)) return false;
     if (type.kind === 'param') {
       const bound = this.#bound.get(formatType(type));
-      return !bound || this.#isFree(parameter, bound);
+      return !bound || this.#notReferencedIn(parameter, bound);
     }
-    return type.parameters.every((each) => this.#isFree(parameter, each));
+    return type.parameters.every((each) => this.#notReferencedIn(parameter, each));
   }
 }
 
@@ -84,15 +84,15 @@ const isNullable = (type: CelType): boolean =>
   ['null', 'opaque', 'struct', 'duration', 'timestamp'].includes(type.kind);
 
 /** The more general of two compatible types. */
-export const mostGeneral = (a: CelType, b: CelType): CelType => (saysNotMore(a, b) ? a : b);
+export const mostGeneral = (a: CelType, b: CelType): CelType => (isEqualOrLessSpecific(a, b) ? a : b);
 
-function saysNotMore(a: CelType, b: CelType): boolean {
+function isEqualOrLessSpecific(a: CelType, b: CelType): boolean {
   if (isDyn(a) || a.kind === 'param') return true;
   if (isDyn(b) || b.kind === 'param' || a.kind !== b.kind) return false;
   if (a.kind === 'type') return true;
   return (
     a.name === b.name &&
     a.parameters.length === b.parameters.length &&
-    a.parameters.every((each, index) => saysNotMore(each, b.parameters[index] as CelType))
+    a.parameters.every((each, index) => isEqualOrLessSpecific(each, b.parameters[index] as CelType))
   );
 }

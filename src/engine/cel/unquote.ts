@@ -1,9 +1,9 @@
-/** What stands between the quotes of a literal. Source: parser/unescape.go, cel-go 0.26.0. */
+/** Decodes CEL's string and bytes literals. Source: parser/unescape.go, cel-go 0.26.0. */
 
 import { utf8 } from '../api/encoding/utf8.ts';
 import { ESCAPE } from './tokens.ts';
 
-const simple: Readonly<Record<string, string>> = {
+const simpleEscapes: Readonly<Record<string, string>> = {
   a: '\x07',
   b: '\b',
   f: '\f',
@@ -27,9 +27,9 @@ export function unquote(literal: string, isBytes: boolean): string | Uint8Array 
   const quotes = /^('''|""")/.test(quoted) && quoted.length >= 6 ? 3 : 1;
   const inner = quoted.slice(quotes, -quotes);
   const parts: (string | number)[] = [];
-  // Plain text and escapes alternate.
+  // `split` returns plain text at even indexes, and escape sequences at odd ones.
   for (const [index, piece] of (isRaw ? [inner] : inner.split(escapes)).entries()) {
-    const text = index % 2 === 0 ? piece : simple[piece.charAt(1)];
+    const text = index % 2 === 0 ? piece : simpleEscapes[piece.charAt(1)];
     if (text !== undefined) {
       parts.push(text);
       continue;
@@ -59,8 +59,9 @@ export function fromUtf8(bytes: Uint8Array): string | undefined {
       if (byte === undefined || (byte & 0xc0) !== 0x80) return undefined;
       code = (code << 6) | (byte & 63);
     }
-    const least = [0, 0, 0x80, 0x800, 0x10000][length] as number;
-    if (code < least || !isCodePoint(code) || (first >= 0x80 && first < 0xc2)) return undefined;
+    // Reject overlong encodings, which use more bytes than the code point needs.
+    const minCodePoint = [0, 0, 0x80, 0x800, 0x10000][length] as number;
+    if (code < minCodePoint || !isCodePoint(code) || (first >= 0x80 && first < 0xc2)) return undefined;
     text += String.fromCodePoint(code);
     at += length;
   }

@@ -1,6 +1,7 @@
 /**
- * The values of expressions. int is a bigint and double a number; uint, time and what libraries bring are classes.
- * An error is a value, too, because `||` and `&&` can ignore it. Source: common/types, cel-go 0.26.0.
+ * The run-time values of CEL. An int is a bigint, and a double is a number. Types such as uint and timestamp
+ * are classes. Errors are values too, because `||` and `&&` can ignore them.
+ * Source: common/types, cel-go 0.26.0.
  */
 import { isJsonObject } from '../api/object.ts';
 import {
@@ -46,10 +47,10 @@ export class Uint {
   }
 }
 
-/** Nanoseconds since 1970. */
+/** A point in time, in nanoseconds since 1970. */
 export class Timestamp {
   readonly nanos: bigint;
-  /** Of the time zone that it was given in. */
+  /** The UTC offset that the timestamp was written with, such as 120 for `+02:00`. */
   readonly offsetMinutes: number;
   constructor(nanos: bigint, offsetMinutes = 0) {
     this.nanos = nanos;
@@ -82,7 +83,9 @@ export class TypeValue {
   }
 }
 
-/** A value of a library: only its functions know what is in it. */
+/**
+ * A value of a library's type, such as a quantity or a URL. Only that library's functions can look inside.
+ */
 export class Opaque<T = unknown> {
   readonly type: CelType;
   readonly value: T;
@@ -99,7 +102,7 @@ export class Opaque<T = unknown> {
   }
 }
 
-/** What went wrong. */
+/** An evaluation error. It's returned as a value, not thrown. */
 export class CelError {
   readonly message: string;
   constructor(message: string) {
@@ -110,7 +113,7 @@ export class CelError {
 export const noSuchOverload = new CelError('no such overload');
 export const noSuchKey = (key: CelValue): CelError => new CelError(`no such key: ${shown(key)}`);
 
-/** What has keys and values. Numbers that are equal are the same key. */
+/** The contents of a map. Equal numbers such as `1`, `1u` and `1.0` are the same key. */
 export interface Entries {
   readonly size: number;
   keys(): Iterable<CelValue>;
@@ -141,7 +144,7 @@ export class CelMap {
   }
 }
 
-/** The same text for the same key. */
+/** Converts a map key to a string, which is identical for keys that CEL considers equal. */
 function keyOf(key: CelValue): string {
   if (typeof key === 'string') return `s${key}`;
   if (typeof key === 'bigint') return `n${key}`;
@@ -227,7 +230,7 @@ function isSameMap(a: CelMap, b: CelMap): boolean {
   });
 }
 
-/** Returns undefined if either number is NaN. */
+/** Compares numbers of any type. Returns -1, 0 or 1, or undefined if either number is NaN. */
 function compareNumbers(a: bigint | number | Uint, b: bigint | number | Uint): number | undefined {
   const left = a instanceof Uint ? a.value : a;
   const right = b instanceof Uint ? b.value : b;
@@ -237,7 +240,7 @@ function compareNumbers(a: bigint | number | Uint, b: bigint | number | Uint): n
   return left >= right ? 0 : undefined;
 }
 
-/** -1, 0 or 1; undefined if they have no order. */
+/** Compares two values. Returns -1, 0 or 1, or undefined if the values can't be ordered. */
 export function compare(a: CelValue, b: CelValue): number | undefined {
   if (isNumber(a) && isNumber(b)) return compareNumbers(a, b);
   if (typeof a === 'string' && typeof b === 'string') return compareSequences(codePoints(a), codePoints(b));
@@ -250,7 +253,7 @@ export function compare(a: CelValue, b: CelValue): number | undefined {
 /** Returns -1 if `a` comes first, 1 if `b` does, and otherwise 0. */
 export const order = <T>(a: T, b: T): number => Number(a > b) - Number(a < b);
 
-/** Go compares UTF-8 bytes, which gives the same order as comparing code points. */
+/** Splits a string into code points, which sort in the same order as the UTF-8 bytes that Go compares. */
 const codePoints = (text: string): number[] => Array.from(text, (character) => character.codePointAt(0) ?? 0);
 
 function compareSequences(a: ArrayLike<number>, b: ArrayLike<number>): number {
@@ -258,12 +261,12 @@ function compareSequences(a: ArrayLike<number>, b: ArrayLike<number>): number {
   return order(a.length, b.length);
 }
 
-/** How many characters, bytes, elements or entries; undefined for what has no size. */
+/** Counts a value's characters, bytes, elements or entries. Returns undefined if its type has no size. */
 export function sizeOf(value: CelValue): number | undefined {
   if (typeof value === 'string') return [...value].length;
   if (value instanceof Uint8Array || Array.isArray(value)) return value.length;
   return value instanceof CelMap && value.type.kind === 'map' ? value.entries.size : undefined;
 }
 
-/** As Go prints it in a message. */
+/** Formats a value for an error message, as Go would print it. */
 export const shown = (value: CelValue): string => String(value instanceof Uint ? value.value : value);

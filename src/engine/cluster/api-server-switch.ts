@@ -1,6 +1,7 @@
 /**
- * Stops and starts the API server. New connections are refused, and the components' requests wait. Every watch ends,
- * and the kubelets take a while to come back. Source: client-go tools/cache/reflector.go.
+ * Stops and starts the API server. While it's stopped, new connections are refused, and the components'
+ * requests wait. Every watch ends, and the kubelets reconnect with exponential backoff.
+ * Source: client-go tools/cache/reflector.go.
  */
 import { apiServerAddress } from '../api/client/client.ts';
 import { TransportError } from '../api/client/transport-error.ts';

@@ -18,12 +18,12 @@ import type { CommandOptions } from '../kubectl/terminal/terminal.ts';
 import type { NodeChange } from '../scheduler/what-if.ts';
 import type { RequestFilter } from './request-log.ts';
 
-type Parameters = readonly [example: string, shapes: Readonly<Record<string, Shape>>];
+type MethodSignature = readonly [example: string, shapes: Readonly<Record<string, Shape>>];
 
-const ofPod: Parameters = ["'nginx'", { pod: string }];
-const ofContainer: Parameters = ["'nginx'", { pod: string, container: optional(string) }];
-const ofComponent: Parameters = ["'kube-scheduler'", { component: string }];
-const ofMember: Parameters = ["'etcd-2'", { member: string }];
+const podSignature: MethodSignature = ["'nginx'", { pod: string }];
+const containerSignature: MethodSignature = ["'nginx'", { pod: string, container: optional(string) }];
+const componentSignature: MethodSignature = ["'kube-scheduler'", { component: string }];
+const memberSignature: MethodSignature = ["'etcd-2'", { member: string }];
 
 const commandOptions = options<CommandOptions>({
   stdin: string,
@@ -70,9 +70,9 @@ const methods = {
     { object: objectWith({ apiVersion: string, kind: string, metadata: object }) },
   ],
   sleep: ["'2s'", { span: duration }],
-  scores: ofPod,
+  scores: podSignature,
   whatIf: ["'nginx', { node: 'node-1', unschedulable: true }", { pod: string, change: nodeChange }],
-  admission: ofPod,
+  admission: podSignature,
   applyPolicies: ["'policy.yaml'", { file: string }],
   sendEach: [
     "'objects.yaml'",
@@ -84,20 +84,20 @@ const methods = {
   pod: ["'nginx'", { name: string }],
   node: ["'node-1'", { name: string }],
   stored: ["'/registry/pods/default/nginx'", { key: string, options: options({ revision: number }) }],
-  versions: ofPod,
-  systemCalls: ofContainer,
+  versions: podSignature,
+  systemCalls: containerSignature,
   certificate: ["'apiserver.crt'", { text: string }],
   wire: ['', { connection: optional(number) }],
   pulls: ["'nginx'", { image: string }],
-  containerSpec: ofContainer,
+  containerSpec: containerSignature,
   ssh: ["'node-1', 'ip route'", { node: string, command: string }],
-  layers: ofContainer,
-  checkNetwork: ofPod,
+  layers: containerSignature,
+  checkNetwork: podSignature,
   setFaults: ["[{ node: 'node-1' }]", { faults: listOf(object) }],
-  stop: ofComponent,
-  start: ofComponent,
+  stop: componentSignature,
+  start: componentSignature,
   'etcd.crash': ["'etcd-2'", { member: string, options: optional(options({ tornWrite: boolean })) }],
-  'etcd.restart': ofMember,
+  'etcd.restart': memberSignature,
   'etcd.partition': [
     "['etcd-1'], ['etcd-2', 'etcd-3']",
     { 'the first group': optional(group), 'the second group': optional(group) },
@@ -122,15 +122,15 @@ const methods = {
     { key: string, value: string, options: optional(options({ member: string })) },
   ],
   'etcd.compact': ['', {}],
-  'etcd.moveLeader': ofMember,
+  'etcd.moveLeader': memberSignature,
   'etcd.addMember': ["'etcd-4'", { member: string }],
   'etcd.promoteMember': ["'etcd-4'", { member: string }],
-  'etcd.removeMember': ofMember,
-} satisfies Record<string, Parameters>;
+  'etcd.removeMember': memberSignature,
+} satisfies Record<string, MethodSignature>;
 
 /** Throws a TypeError if an argument has the wrong type, or an option is misspelled. */
 export function checkArguments(method: keyof typeof methods, ...values: readonly unknown[]): void {
-  const [example, shapes]: Parameters = methods[method];
+  const [example, shapes]: MethodSignature = methods[method];
   try {
     for (const [index, [name, check]] of Object.entries(shapes).entries()) check(values[index], name);
   } catch (error) {

@@ -81,9 +81,9 @@ const hooks = listOf(
 );
 
 /** Fields that are accepted but ignored, so that you can paste an audit policy from a real cluster. */
-type Copied<Key extends string> = Readonly<Partial<Record<Key, unknown>>>;
+type IgnoredFields<Key extends string> = Readonly<Partial<Record<Key, unknown>>>;
 
-const auditRule = options<AuditRule & Copied<'omitManagedFields'>>(
+const auditRule = options<AuditRule & IgnoredFields<'omitManagedFields'>>(
   {
     level: string,
     users: strings,
@@ -131,7 +131,7 @@ const clusterOptions = options<ClusterOptions>({
       'reconcile',
     ),
   ),
-  audit: options<AuditPolicy & Copied<'apiVersion' | 'kind' | 'metadata' | 'omitManagedFields'>>(
+  audit: options<AuditPolicy & IgnoredFields<'apiVersion' | 'kind' | 'metadata' | 'omitManagedFields'>>(
     {
       rules: listOf(auditRule),
       omitStages: strings,

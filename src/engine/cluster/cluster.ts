@@ -82,7 +82,9 @@ export class Cluster implements Displayable {
     this.trace = components.trace;
     this.etcd = etcdControls((method, args) => {
       checkArguments(`etcd.${method}`, ...args);
-      return this.#ask(`etcd.${method}(…)`, ({ controlEtcd }) => controlEtcd(this.#components, method, args));
+      return this.#callOnDemand(`etcd.${method}(…)`, ({ controlEtcd }) =>
+        controlEtcd(this.#components, method, args),
+      );
     });
     host.clusterCreated(this, options);
   }
@@ -102,8 +104,11 @@ export class Cluster implements Displayable {
       trace: this.trace,
       kubeconfig,
       addresses: [apiServerAddress, '10.96.0.1:443'],
-      connect: (used) =>
-        this.#components.network.dial('kubectl', used.certificate, { ...used, env: environment.env }),
+      connect: (credentials) =>
+        this.#components.network.dial('kubectl', credentials.certificate, {
+          ...credentials,
+          env: environment.env,
+        }),
       notesHiddenErrors: true,
       explain: async (plural, namespace, name) =>
         plural === 'pods' && this.#components.options.explainsWaits !== false
@@ -133,7 +138,7 @@ export class Cluster implements Displayable {
     flags = '',
   ): Promise<CommandResult> {
     checkArguments('run', name, container, spec, flags);
-    const quoted = (word: string): string =>
+    const shellQuote = (word: string): string =>
       /^[\w./:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
     const overrides = JSON.stringify({ spec: { containers: [{ name, ...container }], ...spec } });
     const isPlain =
@@ -145,7 +150,7 @@ export class Cluster implements Displayable {
       container.image ?? '',
       ...(isPlain ? [] : ['--overrides', overrides]),
     ];
-    return this.kubectl(`${words.map(quoted).join(' ')} ${flags}`);
+    return this.kubectl(`${words.map(shellQuote).join(' ')} ${flags}`);
   }
 
   /** Handles a command or a tab completion from the textbook's kubectl prompt. */
@@ -182,7 +187,7 @@ export class Cluster implements Displayable {
    */
   requests(filter: RequestFilter = {}): Promise<RequestLog> {
     checkArguments('requests', filter);
-    return this.#ask('requests(…)', ({ requestLogOf }) => requestLogOf(this.trace, filter));
+    return this.#callOnDemand('requests(…)', ({ requestLogOf }) => requestLogOf(this.trace, filter));
   }
 
   /**
@@ -192,7 +197,7 @@ export class Cluster implements Displayable {
    */
   watch(path: string, query: Readonly<Record<string, string>> = {}): Promise<WatchLog> {
     checkArguments('watch', path, query);
-    return this.#ask(`watch('${path}')`, async ({ openWatchLog }) =>
+    return this.#callOnDemand(`watch('${path}')`, async ({ openWatchLog }) =>
       openWatchLog(this.#sim, await this.#dial(), path, query),
     );
   }
@@ -215,13 +220,13 @@ export class Cluster implements Displayable {
       const { time } = state;
       // Already at that time? Return now. Even a wait of zero would let other simulated work run.
       if (parseDuration(time) === this.now) return Promise.resolve();
-      return this.#ask(`until({ time: '${time}' })`, ({ untilTime }) => untilTime(this.#sim, time));
+      return this.#callOnDemand(`until({ time: '${time}' })`, ({ untilTime }) => untilTime(this.#sim, time));
     }
     const { deadline = this.#deadline } = options;
     const span = parseDuration(deadline);
-    return this.#call(`cluster.until(${shown(state)})`, async () => {
-      if (!isPodState(state)) throw (await this.#untilErrors()).stateError(state);
-      if (!(await this.#reached(state, span)) && !('settled' in state))
+    return this.#call(`cluster.until(${formatState(state)})`, async () => {
+      if (!isPodState(state)) throw (await this.#loadUntilErrors()).stateError(state);
+      if (!(await this.#waitForState(state, span)) && !('settled' in state))
         throw await this.#explain(state, span);
     });
   }
@@ -233,7 +238,7 @@ export class Cluster implements Displayable {
    */
   async create<T extends KubeObject>(object: T): Promise<T> {
     checkArguments('create', object);
-    return this.#ask(`create(${object.kind} ${object.metadata.name})`, async ({ create }) =>
+    return this.#callOnDemand(`create(${object.kind} ${object.metadata.name})`, async ({ create }) =>
       create(this.#sim, await this.#dial(), object),
     );
   }
@@ -302,7 +307,7 @@ export class Cluster implements Displayable {
    */
   applyPolicies(file: string): Promise<string> {
     checkArguments('applyPolicies', file);
-    return this.#ask(`applyPolicies('${file}')`, async ({ tryFile }) =>
+    return this.#callOnDemand(`applyPolicies('${file}')`, async ({ tryFile }) =>
       tryFile(this.#components, await this.#dial(), file, 'policies'),
     );
   }
@@ -315,7 +320,7 @@ export class Cluster implements Displayable {
    */
   sendEach(file: string, options?: SendOptions): Promise<string> {
     checkArguments('sendEach', file, options);
-    return this.#ask(`sendEach('${file}')`, async ({ tryFile }) =>
+    return this.#callOnDemand(`sendEach('${file}')`, async ({ tryFile }) =>
       tryFile(this.#components, await this.#dial(), file, 'objects', options),
     );
   }
@@ -328,7 +333,7 @@ export class Cluster implements Displayable {
   /** A Pod as it's stored right now, or undefined. The name can include the namespace: `kube-system/dns`. */
   pod(name: string): DeepReadonly<Pod> | undefined {
     checkArguments('pod', name);
-    this.#noteUse('cluster.pod(…)');
+    this.#traceCallFromHook('cluster.pod(…)');
     const stored = this.#components.etcd.peek(`/registry/pods/${withNamespace(name)}`);
     return stored?.value as DeepReadonly<Pod> | undefined;
   }
@@ -336,7 +341,7 @@ export class Cluster implements Displayable {
   /** A Node as it's stored right now, or undefined. */
   node(name: string): DeepReadonly<Node> | undefined {
     checkArguments('node', name);
-    this.#noteUse('cluster.node(…)');
+    this.#traceCallFromHook('cluster.node(…)');
     return this.#components.etcd.peek(`/registry/minions/${name}`)?.value as DeepReadonly<Node> | undefined;
   }
 
@@ -346,13 +351,17 @@ export class Cluster implements Displayable {
    */
   stored(key: string, options: { readonly revision?: number } = {}): Promise<StoredValue> {
     checkArguments('stored', key, options);
-    return this.#ask(`stored('${key}')`, ({ stored }) => stored(this.#components, key, options.revision));
+    return this.#callOnDemand(`stored('${key}')`, ({ stored }) =>
+      stored(this.#components, key, options.revision),
+    );
   }
 
   /** Lists every stored version of a Pod, with the component that wrote it and the changes to its status. */
   versions(pod: string): Promise<PodVersions> {
     checkArguments('versions', pod);
-    return this.#ask(`versions('${pod}')`, ({ podVersions }) => podVersions(this.trace, withNamespace(pod)));
+    return this.#callOnDemand(`versions('${pod}')`, ({ podVersions }) =>
+      podVersions(this.trace, withNamespace(pod)),
+    );
   }
 
   /**
@@ -361,7 +370,7 @@ export class Cluster implements Displayable {
    */
   systemCalls(pod: string, container?: string): Promise<SystemCalls> {
     checkArguments('systemCalls', pod, container);
-    return this.#ask(`systemCalls('${pod}')`, ({ systemCalls }) =>
+    return this.#callOnDemand(`systemCalls('${pod}')`, ({ systemCalls }) =>
       systemCalls(this.trace, pod, withNamespace(pod), container),
     );
   }
@@ -373,7 +382,7 @@ export class Cluster implements Displayable {
    */
   certificate(text: string): Promise<Certificate> {
     checkArguments('certificate', text);
-    return this.#ask(`certificate('${text.slice(0, 20)}')`, ({ certificate }) =>
+    return this.#callOnDemand(`certificate('${text.slice(0, 20)}')`, ({ certificate }) =>
       certificate(this.#sim, text),
     );
   }
@@ -386,10 +395,12 @@ export class Cluster implements Displayable {
   wire(connection?: number): Promise<Wire> {
     checkArguments('wire', connection);
     const { network, trace, server } = this.#components;
-    const look = async () =>
+    const captureWire = async () =>
       (await import('../wire/capture/capture.ts')).capture(network, trace, server, connection);
     // If another Cluster method is running, import through `sim.load`, which pauses the simulated clock.
-    return this.#sim.outstanding[0] ? this.#ask('wire()', () => this.#sim.load(look)) : look();
+    return this.#sim.outstanding[0]
+      ? this.#callOnDemand('wire()', () => this.#sim.load(captureWire))
+      : captureWire();
   }
 
   /**
@@ -397,7 +408,7 @@ export class Cluster implements Displayable {
    * `await cluster.proxy({ onRequest: ({ path }) => console.log(path) })`. Without options, it removes the proxy.
    */
   proxy(options?: ProxyOptions): Promise<void> {
-    return this.#ask('proxy(…)', ({ proxy }) => proxy(this.#components, options));
+    return this.#callOnDemand('proxy(…)', ({ proxy }) => proxy(this.#components, options));
   }
 
   /**
@@ -406,7 +417,7 @@ export class Cluster implements Displayable {
    */
   pulls(image: string): Promise<Pulls> {
     checkArguments('pulls', image);
-    return this.#ask(`pulls('${image}')`, ({ pullsOf }) => pullsOf(this.trace, image));
+    return this.#callOnDemand(`pulls('${image}')`, ({ pullsOf }) => pullsOf(this.trace, image));
   }
 
   /**
@@ -416,7 +427,7 @@ export class Cluster implements Displayable {
    */
   containerSpec(pod: string, container?: string): Promise<OciSpec> {
     checkArguments('containerSpec', pod, container);
-    return this.#ask(`containerSpec('${pod}')`, ({ specOfContainer }) =>
+    return this.#callOnDemand(`containerSpec('${pod}')`, ({ specOfContainer }) =>
       specOfContainer(this.trace, pod, container),
     );
   }
@@ -428,7 +439,7 @@ export class Cluster implements Displayable {
    */
   ssh(node: string, line: string): Promise<CommandResult> {
     checkArguments('ssh', node, line);
-    return this.#ask(`ssh('${node}')`, ({ ssh }) => ssh(this.#sim, node, line));
+    return this.#callOnDemand(`ssh('${node}')`, ({ ssh }) => ssh(this.#sim, node, line));
   }
 
   /**
@@ -437,13 +448,13 @@ export class Cluster implements Displayable {
    */
   layers(pod: string, container?: string): Promise<Layers> {
     checkArguments('layers', pod, container);
-    return this.#ask(`layers('${pod}')`, ({ layers }) => layers(this.#sim, pod, container));
+    return this.#callOnDemand(`layers('${pod}')`, ({ layers }) => layers(this.#sim, pod, container));
   }
 
   /** Asks the network plugins to check a Pod's network (CNI CHECK). Returns an error message or undefined. */
   checkNetwork(pod: string): Promise<string | undefined> {
     checkArguments('checkNetwork', pod);
-    return this.#ask(`checkNetwork('${pod}')`, ({ checkNetwork }) => checkNetwork(this.#sim, pod));
+    return this.#callOnDemand(`checkNetwork('${pod}')`, ({ checkNetwork }) => checkNetwork(this.#sim, pod));
   }
 
   /**
@@ -496,8 +507,8 @@ export class Cluster implements Displayable {
   /** The names of the built-in scheduler plugins, admission plugins and authorizers that you've replaced. */
   async replaced(): Promise<string[]> {
     const { admission, authorizers, scheduler } = this.#components.options;
-    const own = [admission?.plugins, authorizers, scheduler?.plugins, scheduler?.score];
-    if (!own.some((plugins) => plugins?.length)) return [];
+    const customPlugins = [admission?.plugins, authorizers, scheduler?.plugins, scheduler?.score];
+    if (!customPlugins.some((plugins) => plugins?.length)) return [];
     const { replacedBuiltIns } = await import('./replaced-built-ins.ts');
     return replacedBuiltIns(this.#components.options);
   }
@@ -518,15 +529,15 @@ export class Cluster implements Displayable {
 
   /** Runs the body of a public method as a simulated process. The first such call starts the components. */
   #call<T>(name: string, body: () => Promise<T>): Promise<T> {
-    this.#noteUse(name);
+    this.#traceCallFromHook(name);
     return this.#sim.call(name, async () => {
       await this.#components.started();
       return body();
     });
   }
 
-  /** A hook that uses this cluster can't work for a real one, so the trace says when that happens. */
-  #noteUse(call: string): void {
+  /** Emits `hook.queried` if a webhook is calling this Cluster, which it couldn't do in a real cluster. */
+  #traceCallFromHook(call: string): void {
     const hook = this.#sim.running?.match(/^webhook (.*)/)?.[1];
     if (hook && !call.startsWith('cluster.sleep'))
       this.trace.emitter('program')('hook.queried', 7, { hook, call });
@@ -537,11 +548,11 @@ export class Cluster implements Displayable {
   }
 
   /** Waits for the Pod to reach the state. Returns false if `span` passes first. */
-  async #reached(state: PodState, span: Micros): Promise<boolean> {
+  async #waitForState(state: PodState, span: Micros): Promise<boolean> {
     const key = `/registry/pods/${keyOf(state)}`;
     const reached = (): boolean => isReached(state, this.pod(keyOf(state)));
     if (reached()) return true;
-    return this.#sim.block<boolean>(shown(state), (wake) => {
+    return this.#sim.block<boolean>(formatState(state), (wake) => {
       const settle = (outcome: boolean): void => {
         unsubscribe();
         cancel();
@@ -556,19 +567,22 @@ export class Cluster implements Displayable {
   }
 
   /** Like `#call`, but first loads on-demand.ts, which has the code of the rarely used methods. */
-  #ask<T>(name: string, body: (part: typeof import('./on-demand.ts')) => T | Promise<T>): Promise<T> {
+  #callOnDemand<T>(
+    name: string,
+    body: (part: typeof import('./on-demand.ts')) => T | Promise<T>,
+  ): Promise<T> {
     return this.#call(`cluster.${name}`, async () =>
       body(await this.#sim.load(() => import('./on-demand.ts'))),
     );
   }
 
-  #untilErrors(): Promise<typeof import('./until-errors.ts')> {
+  #loadUntilErrors(): Promise<typeof import('./until-errors.ts')> {
     return this.#sim.load(() => import('./until-errors.ts'));
   }
 
   /** Builds the error that explains why a Pod hasn't reached the state. */
   async #explain(state: PodState, deadline?: Micros): Promise<DeadlineError> {
-    const { deadlineError } = await this.#untilErrors();
+    const { deadlineError } = await this.#loadUntilErrors();
     return deadlineError(state, this.pod(keyOf(state)), this.trace, this.#components.options, deadline);
   }
 }
@@ -582,7 +596,7 @@ const withNamespace = (pod: string): string => (pod.includes('/') ? pod : `defau
 
 const keyOf = ({ namespace = 'default', pod }: PodState): string => `${namespace}/${pod}`;
 
-const shown = (state: PodState): string =>
+const formatState = (state: PodState): string =>
   `{ ${Object.entries(state)
     .map(([key, value]) => `${key}: ${typeof value === 'string' ? `'${value}'` : value}`)
     .join(', ')} }`;

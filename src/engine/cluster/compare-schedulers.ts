@@ -1,4 +1,4 @@
-/** The entry to a comparison of two schedulers. The folder `comparison` loads on demand. */
+/** The entry point for comparing two schedulers. The code in workbench/comparison loads on demand. */
 
 import type { Displayable } from '../display/display.ts';
 import type { Comparison, ComparisonOptions } from '../workbench/comparison/comparison.ts';
@@ -6,10 +6,11 @@ import { checkOptions } from './check-options.ts';
 
 /**
  * Tells you whether a scheduling rule is better than the default scheduler, or was only lucky:
- * `const { findings } = await compareSchedulers({ cluster: readFile('cluster.yaml'), scheduler: { plugins } })`.
+ * `const { findings } = await compareSchedulers({ cluster: readFile('cluster.yaml'), scheduler: { plugins }
+ * })`.
  * `display(findings)` shows what the rule gains, and what it costs.
- * On each of 30 days, both schedulers get the same Pods and nodes, in a new order. A plugin's factory is called again
- * for each day. If a plugin fails, the comparison ends with that day.
+ * The comparison has 30 rounds, called days. On each day, both schedulers get the same Pods and nodes in a
+ * new order, and each plugin's factory is called again. If a plugin fails, the comparison ends with that day.
  */
 export async function compareSchedulers(
   options: ComparisonOptions,

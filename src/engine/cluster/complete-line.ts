@@ -1,4 +1,4 @@
-/** Tab in the terminal: kubectl's words in the current namespace, the nodes after `ssh`, and the paths on a node. */
+/** Tab completion for the terminal: kubectl's arguments, node names after `ssh`, and paths on a node. */
 import type { ObjectLister } from '../api/client/object-lister.ts';
 import { type Node, runtimes } from '../containerd/tasks/task.ts';
 import { kubeconfig } from '../kubectl/clientcmd/kubeconfig.ts';
@@ -8,13 +8,13 @@ import { absolutePath, nodeAt } from '../linux/files.ts';
 import { logins, ROOT_HOME } from '../linux/ssh-client.ts';
 import type { Simulation } from '../sim/simulation.ts';
 
-/** The cluster whose names are completed, and the workstation's files and variables. */
+/** What completion can look at: the cluster, and the user's files and environment variables. */
 export interface Completed extends Required<Pick<CommandOptions, 'files' | 'env'>> {
   readonly sim: Simulation;
   readonly objects: ObjectLister;
 }
 
-/** @param files the names that `-f` can read */
+/** Returns the completions for the last word of `line`. `files` has the file names to offer after `-f`. */
 export async function completeLine(
   line: string,
   files: readonly string[],
@@ -23,7 +23,7 @@ export async function completeLine(
   const { sim, objects } = cluster;
   const [, host, command = ''] = /^\s*ssh\s+(?:(\S+)\s+)?(.*)$/s.exec(line) ?? [];
   const word = /[^\s<>=]*$/.exec(line)?.[0] ?? '';
-  const among = (texts: readonly string[]): Completions => ({
+  const completeFrom = (texts: readonly string[]): Completions => ({
     from: line.length - word.length,
     candidates: texts
       .filter((text) => text.startsWith(word))
@@ -31,17 +31,17 @@ export async function completeLine(
       .map((text) => ({ text })),
   });
   if (/^\s*ssh\s+\S*$/.test(line))
-    return among(objects.list('', 'nodes', '').map(({ metadata }) => metadata.name ?? ''));
+    return completeFrom(objects.list('', 'nodes', '').map(({ metadata }) => metadata.name ?? ''));
   const node = host === undefined ? undefined : runtimes(sim).get(`containerd/${host}`);
   if (node && (word.startsWith('/') || !/^(kubectl|k)\s/.test(command)))
-    return among(await pathsOn(node, word, logins(sim).get(host ?? '')?.cwd ?? ROOT_HOME));
-  const own = line.replace(/^\s*(ssh\s+\S+\s+)?(watch\s+(-\S+\s+(\d\S*\s+)?)*)?/, '');
-  const { from, candidates } = await complete(own, objects, files, await currentNamespace(cluster));
-  return { from: from + line.length - own.length, candidates };
+    return completeFrom(await listPaths(node, word, logins(sim).get(host ?? '')?.cwd ?? ROOT_HOME));
+  const kubectlLine = line.replace(/^\s*(ssh\s+\S+\s+)?(watch\s+(-\S+\s+(\d\S*\s+)?)*)?/, '');
+  const { from, candidates } = await complete(kubectlLine, objects, files, await currentNamespace(cluster));
+  return { from: from + line.length - kubectlLine.length, candidates };
 }
 
-/** Everything in the folder that a word points into. */
-async function pathsOn(node: Node, word: string, cwd: string): Promise<string[]> {
+/** Lists the directory of a partly typed path on a node. For `/etc/ku`, that's everything in `/etc/`. */
+async function listPaths(node: Node, word: string, cwd: string): Promise<string[]> {
   const { nodeFiles } = await import('../containerd/node/node-files.ts');
   const start = word.slice(0, word.lastIndexOf('/') + 1);
   const folder = nodeAt(nodeFiles(node), absolutePath(start || '.', cwd));
@@ -68,8 +68,8 @@ async function currentNamespace({ files, env }: Completed): Promise<string> {
   try {
     const configs = texts.map((text) => readYaml(text).value as Contexts);
     const current = configs.map((config) => config['current-context']).find(Boolean);
-    const found = configs.flatMap(({ contexts }) => contexts ?? []).find(({ name }) => name === current);
-    return found?.context?.namespace || kubeconfig.namespace;
+    const entry = configs.flatMap(({ contexts }) => contexts ?? []).find(({ name }) => name === current);
+    return entry?.context?.namespace || kubeconfig.namespace;
   } catch {
     return kubeconfig.namespace; // The next command says what's wrong with the file.
   }

@@ -39,7 +39,7 @@ export class Components implements ClusterParts {
   readonly #nodes: readonly NodeOptions[];
   #startUp: Process | undefined;
   /** The error that kept the cluster from starting, if any. */
-  #refused: unknown;
+  #startupError: unknown;
 
   /** Throws an Error if an option is wrong. */
   constructor(options: ClusterOptions) {
@@ -65,17 +65,17 @@ export class Components implements ClusterParts {
     this.server.seed(initialObjects(nodes, registry));
     this.network = new Network(sim, trace, this.server);
     systemd(sim).change = (change) => this.changeFaults(change);
-    provideNetwork(sim, () => this.#serviceNetwork());
-    const client = this.#client('kube-scheduler', 'system:kube-scheduler');
+    provideNetwork(sim, () => this.#loadServiceNetwork());
+    const client = this.#createClient('kube-scheduler', 'system:kube-scheduler');
     this.scheduler = new Scheduler({ ...scheduler, sim, trace, client });
-    this.kubelets = nodes.map((node, index) => this.#kubelet(node, index, registry));
+    this.kubelets = nodes.map((node, index) => this.#createKubelet(node, index, registry));
   }
 
   /** Starts the components once, and waits until they're up. Rejects if the startup failed. */
   async started(): Promise<void> {
     this.#startUp ??= this.sim.spawn('start-up', () => this.#start());
     await this.sim.join(this.#startUp);
-    if (this.#refused) throw this.#refused;
+    if (this.#startupError) throw this.#startupError;
   }
 
   /** Switches to the custom hooks, custom plugins and faults (simulated failures) in `options`. */
@@ -103,19 +103,19 @@ export class Components implements ClusterParts {
         (await sim.load(() => import('./date-in-hooks.ts'))).useClusterDate();
       if (this.options.controllers) {
         const { startOwnControllers } = await sim.load(() => import('../controllers/own/start.ts'));
-        await startOwnControllers(this, this.#client.bind(this));
+        await startOwnControllers(this, this.#createClient.bind(this));
       }
     } catch (error) {
-      this.#refused = error;
+      this.#startupError = error;
       return;
     }
     sim.begin();
     trace.paused = false;
     watchFields(sim, trace);
-    const written = startControllers(
+    const notifyWrite = startControllers(
       trace,
       this.#nodes,
-      { sim, connect: this.#client.bind(this) },
+      { sim, connect: this.#createClient.bind(this) },
       (service) =>
         sim.spawn('kube-proxy', async () => {
           (await sim.load(() => import('./kube-proxies.ts'))).startKubeProxies(sim, this.network, service);
@@ -123,27 +123,28 @@ export class Components implements ClusterParts {
     );
     const { faults, etcd, kubeSystem } = this.options;
     try {
-      if (kubeSystem) await (await sim.load(() => import('./kube-system/install.ts'))).install(this, written);
+      if (kubeSystem)
+        await (await sim.load(() => import('./kube-system/install.ts'))).install(this, notifyWrite);
       if (etcd) await (await sim.load(() => import('./on-demand.ts'))).etcdOperator(this, etcd);
       if (faults) await this.changeFaults(faults);
     } catch (error) {
-      this.#refused = error;
+      this.#startupError = error;
     }
   }
 
   /** Loads the network that containers use to reach Services and other Pods. */
-  async #serviceNetwork(): Promise<ClusterNetwork> {
+  async #loadServiceNetwork(): Promise<ClusterNetwork> {
     const { serviceNetwork } = await this.sim.load(() => import('./service-network.ts'));
     return serviceNetwork(this.sim, this.network);
   }
 
-  #client(name: string, commonName: string, organizations: readonly string[] = []): ApiClient {
+  #createClient(name: string, commonName: string, organizations: readonly string[] = []): ApiClient {
     return new ApiClient(this.network.opened(name, { commonName, organizations }), name);
   }
 
-  #kubelet({ name: nodeName, images = [] }: NodeOptions, index: number, registry: Registry): Kubelet {
+  #createKubelet({ name: nodeName, images = [] }: NodeOptions, index: number, registry: Registry): Kubelet {
     const { sim, trace } = this;
-    const client = this.#client(`kubelet/${nodeName}`, `system:node:${nodeName}`, ['system:nodes']);
+    const client = this.#createClient(`kubelet/${nodeName}`, `system:node:${nodeName}`, ['system:nodes']);
     const [podCidr, address] = [podCidrOf(index), nodeAddressOf(index)];
     const runtime = new Containerd({ sim, trace, nodeName, podCidr, address, registry, images });
     return new Kubelet({ sim, trace, client, nodeName, runtime });

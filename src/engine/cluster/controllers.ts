@@ -12,29 +12,32 @@ import type { NodeOptions } from './node-options.ts';
 /** etcd stores Nodes under `/registry/minions`. */
 const NODES = 'minions';
 
-/** Returns a function that reports a write which isn't in the trace. */
+/**
+ * Watches the trace for etcd writes, and starts the controllers that act on them. Returns a function for
+ * reporting writes that aren't in the trace.
+ */
 export function startControllers(
   trace: Trace,
   nodes: readonly NodeOptions[],
   options: ControllerManagerOptions,
-  serviceWritten: (key: string) => void,
+  onServiceWrite: (key: string) => void,
 ): ControllerManager['written'] {
   const { sim } = options;
   let manager: ControllerManager | undefined;
-  const whileLoading: Parameters<ControllerManager['written']>[] = [];
-  const written = (folder: string, object?: KubeObject): void => {
+  const pendingWrites: Parameters<ControllerManager['written']>[] = [];
+  const notifyWrite = (folder: string, object?: KubeObject): void => {
     if (manager) return manager.written(folder, object);
     if (!controllers.some(({ actsOn }) => actsOn(folder, object))) return;
-    whileLoading.push([folder, object]);
-    if (whileLoading.length > 1) return;
+    pendingWrites.push([folder, object]);
+    if (pendingWrites.length > 1) return;
     sim.spawn('controllers', async () => {
       const { ControllerManager } = await sim.load(() => import('../controllers/controller-manager.ts'));
       manager = new ControllerManager(options);
-      for (const write of whileLoading.splice(0)) manager.written(...write);
+      for (const write of pendingWrites.splice(0)) manager.written(...write);
     });
   };
   // Controllers load when the trace shows a relevant etcd write. Report the initial Nodes, which aren't traced.
-  if (nodes.some(needsControllers)) written(NODES);
+  if (nodes.some(needsControllers)) notifyWrite(NODES);
   const names = new Set(nodes.map(({ name }) => name));
   trace.subscribe(({ kind, data }) => {
     // Controllers only load after an etcd write. They must react to this fault, so fake a Node write.
@@ -42,16 +45,16 @@ export function startControllers(
       kind === 'fault.began' &&
       ('node' in data || ('component' in data && !/^(kube|etcd)-/.test(data.component)))
     )
-      written(NODES);
+      notifyWrite(NODES);
     if ((kind !== 'etcd.put' && kind !== 'etcd.deleted') || !data.key.startsWith('/registry/')) return;
     const [, , folder = '', ...rest] = data.key.split('/');
-    if (folder === 'services' && rest.shift() === 'specs') serviceWritten(rest.join('/'));
+    if (folder === 'services' && rest.shift() === 'specs') onServiceWrite(rest.join('/'));
     const object = 'value' in data ? (data.value as KubeObject) : undefined;
-    written(folder, object);
+    notifyWrite(folder, object);
     const node = folder === 'pods' && (object as Pod | undefined)?.spec?.nodeName;
-    if (node && !names.has(node)) written(ORPHANS);
+    if (node && !names.has(node)) notifyWrite(ORPHANS);
   });
-  return written;
+  return notifyWrite;
 }
 
 /** Whether a controller must act on this Node at startup. For example, a cordoned Node needs a taint. */

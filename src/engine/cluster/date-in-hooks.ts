@@ -1,6 +1,6 @@
 /**
- * Gives controllers and admission hooks the cluster's time and random numbers, even in a Node.js program that only
- * imports the engine. The rest of such a program keeps the computer's.
+ * Patches `Date` and `Math.random`, so that controllers and admission hooks get simulated values, even in a
+ * plain Node.js program. Code that runs outside the simulation still gets the real ones.
  */
 import { host } from '../sim/host.ts';
 import { simulateDate } from '../sim/simulated-date.ts';

@@ -1,14 +1,17 @@
-/** `ssh etcd-1 systemctl status etcd`. Each member has a machine of its own, with nothing but that service. */
+/**
+ * Runs commands such as `ssh etcd-1 systemctl status etcd`. Each etcd member has a machine that only runs
+ * etcd.
+ */
 import { systemd } from '../containerd/tasks/task.ts';
 import type { CommandResult } from '../kubectl/kubectl.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { activeFaults } from './active-faults.ts';
 
 const COMMAND = /^systemctl (status|is-active|start|stop|restart) etcd$/;
-const NOT_RUNNING = 3;
+const EXIT_NOT_RUNNING = 3;
 
 export async function sshToMember(sim: Simulation, member: string, line: string): Promise<CommandResult> {
-  const [, verb] = COMMAND.exec(plainForm(line)) ?? [];
+  const [, verb] = COMMAND.exec(normalizeCommand(line)) ?? [];
   if (!verb) {
     const stderr = `That isn't simulated on this page. Here, ${member} only has systemctl status, is-active, start, stop and restart: ssh ${member} systemctl status etcd\n`;
     return { stdout: '', stderr, exitCode: 1 };
@@ -20,11 +23,11 @@ export async function sshToMember(sim: Simulation, member: string, line: string)
   const [dot, state, detail] = isDead ? ['○', 'inactive', 'dead'] : ['●', 'active', 'running'];
   const stdout =
     verb === 'status' ? `${dot} etcd.service - etcd\n     Active: ${state} (${detail})\n` : `${state}\n`;
-  return { stdout, stderr: '', exitCode: isDead ? NOT_RUNNING : 0 };
+  return { stdout, stderr: '', exitCode: isDead ? EXIT_NOT_RUNNING : 0 };
 }
 
-/** `sudo service etcd start` and `systemctl enable --now etcd.service` both mean `systemctl start etcd`. */
-const plainForm = (line: string): string =>
+/** Rewrites variants such as `sudo service etcd start` to the standard form, `systemctl start etcd`. */
+const normalizeCommand = (line: string): string =>
   line
     .trim()
     .replace(/\s+/g, ' ')

@@ -34,7 +34,7 @@ export interface FaultEvents {
 }
 
 /** The names that a fault adds to `sim.outages`. */
-function outOfOrder(fault: Fault): string[] {
+function outagesOf(fault: Fault): string[] {
   if ('node' in fault)
     return [`kubelet/${fault.node}`, `containerd/${fault.node}`, `kube-proxy/${fault.node}`];
   if ('component' in fault) return [fault.component];
@@ -60,11 +60,11 @@ export async function changeFaults(change: FaultChange, parts: ClusterParts): Pr
   const switches = switchesOf(parts);
   const switchOf = (fault: Fault): Switch | undefined => {
     if ('component' in fault) return switches.get(fault.component);
-    return 'image' in fault ? damage(fault.image, parts) : undefined;
+    return 'image' in fault ? damagedImageSwitch(fault.image, parts) : undefined;
   };
   const named = 'length' in change ? change : [{ component: 'stop' in change ? change.stop : change.start }];
   const nodes = kubelets.map(({ nodeName }) => nodeName);
-  for (const fault of named) check(fault, nodes, [...switches.keys()]);
+  for (const fault of named) validateFault(fault, nodes, [...switches.keys()]);
   const before = activeFaults(sim).list;
   const after = 'length' in change ? change : [...without(before, named), ...('stop' in change ? named : [])];
   activeFaults(sim).list = after;
@@ -75,20 +75,20 @@ export async function changeFaults(change: FaultChange, parts: ClusterParts): Pr
     emit('fault.ended', switchOf(fault)?.step ?? stepOf(fault), fault, { aside: true });
   for (const fault of began)
     emit('fault.began', switchOf(fault)?.step ?? stepOf(fault), fault, { aside: true });
-  sim.outages.set(after.flatMap((fault) => switchOf(fault)?.outages ?? outOfOrder(fault)));
+  sim.outages.set(after.flatMap((fault) => switchOf(fault)?.outages ?? outagesOf(fault)));
   for (const listener of outageListeners(sim)) listener();
   for (const fault of began) await switchOf(fault)?.stop?.();
   for (const fault of ended) await switchOf(fault)?.start?.();
 }
 
-function damage(image: string, { sim, kubelets }: ClusterParts): Switch {
+function damagedImageSwitch(image: string, { sim, kubelets }: ClusterParts): Switch {
   // All nodes use the same registry.
   const node = runtimes(sim).get(`containerd/${kubelets[0]?.nodeName}`);
   const set = (isDamaged: boolean) => () => node && setDamaged(node.images.puller.registry, image, isDamaged);
   return { step: STEP.imagePull, stop: set(true), start: set(false) };
 }
 
-function check(fault: Fault, nodes: readonly string[], components: readonly string[]): void {
+function validateFault(fault: Fault, nodes: readonly string[], components: readonly string[]): void {
   const [key = '', ...others] = Object.keys(fault);
   const name = (fault as Readonly<Record<string, unknown>>)[key];
   const refuse = (why: string): never => {

@@ -16,7 +16,9 @@ export interface Host {
   macrotask(): Promise<void>;
   /** Called with the output of `display`, both as a View and as text. */
   output(view: View, text: string): void;
-  /** Called once for each thing that a cluster is asked for, but doesn't simulate. By default, it's `console.warn`. */
+  /**
+   * Called once for each feature that the program uses but that isn't simulated. Defaults to `console.warn`.
+   */
   note?(text: string): void;
   /** The clock of the cluster that was created or ran last. The engine sets it. */
   simulation?: { readonly now: number } | undefined;
@@ -24,7 +26,9 @@ export interface Host {
   clusterCreated(cluster: Cluster, options?: ClusterOptions): void;
   /** Called with a trace that isn't a cluster's, such as that of `compareSchedulers`. */
   traceCreated?(trace: Trace): void;
-  /** Awaited when a long job has a result that's worth showing, such as another day of `compareSchedulers`. */
+  /**
+   * Awaited when a long job has a partial result to show, such as after each round of `compareSchedulers`.
+   */
   checkpoint?(): Promise<void>;
   /** Called before a custom hook or plugin runs, so that the host can name the culprit if the code hangs. */
   entering(name: string): void;

@@ -1,7 +1,7 @@
 /**
- * The kinds that the API server stores, but that nothing in this cluster acts on. The kubectl prompt tells you so
- * when you create the first such object. An entry is ignored once controllers/registry.ts has a controller for it.
- * simulated/fields.ts does the same for fields.
+ * Detects idle kinds, such as Ingress, which the API server stores but nothing in this cluster acts on. The
+ * kubectl prompt shows a note when you create the first such object. A kind isn't idle if
+ * controllers/registry.ts has a controller for it. simulated/fields.ts covers fields that have no effect.
  */
 
 import { isDiskDriver, isZonalDriver } from '../api/attachable-volumes.ts';
@@ -16,7 +16,7 @@ import { groupOf, idleKinds, idleNote, kindNameOf } from './idle-reasons.ts';
 type Stored = DeepReadonly<KubeObject>;
 
 /** Why nothing acts on this object's kind, or undefined if something does. `folder` is its etcd prefix. */
-function idleBecause(object: Stored, folder: string): string | undefined {
+function findIdleReason(object: Stored, folder: string): string | undefined {
   const group = groupOf(object);
   const isBuiltIn = [...builtIn().keys()].some((apiVersion) => groupOf({ apiVersion }) === group);
   if (!isBuiltIn) return 'that takes a program that watches these objects';
@@ -28,15 +28,15 @@ function idleBecause(object: Stored, folder: string): string | undefined {
 
 /** Returns a note for each idle kind whose first object was created after the event with the id `since`. */
 export function newIdleKinds({ events }: Pick<Trace, 'events'>, since: number): readonly string[] {
-  const sentences = new Map<string, string>();
-  const known = new Set<string>();
+  const notes = new Map<string, string>();
+  const seenKinds = new Set<string>();
   const parameters = new Set<string>();
   const reconciled = new Set<string>();
   for (const { id, kind, data } of events) {
-    // A reader's own controller acts on these.
+    // A kind isn't idle if a custom controller reconciles it.
     if (kind === 'reconcile.queued') reconciled.add(data.change.kind);
     if (kind !== 'etcd.put' || !data.key.startsWith('/registry/')) continue;
-    // The stand-in acts on the attachments that the controller writes.
+    // Skip the VolumeAttachments that a controller creates, because the simulated CSI driver handles them.
     if (data.key.startsWith('/registry/volumeattachments/csi-')) continue;
     const object = data.value as Stored &
       PossiblePolicy &
@@ -46,19 +46,19 @@ export function newIdleKinds({ events }: Pick<Trace, 'events'>, since: number): 
     const name = kindNameOf(object);
     const { provisioner = '' } = name === 'StorageClass.storage.k8s.io' ? object : {};
     if (id > since && provisioner && !/no-provisioner$|^rancher.io.local-path$/.test(provisioner))
-      sentences.set(provisioner, standInNote(provisioner, object.parameters));
-    if (known.has(name)) continue;
-    known.add(name);
+      notes.set(provisioner, describeStandInProvisioner(provisioner, object.parameters));
+    if (seenKinds.has(name)) continue;
+    seenKinds.add(name);
     const [, , folder = ''] = data.key.split('/');
-    const why = id > since && idleBecause(object, folder);
-    if (why) sentences.set(name, idleNote(object.kind, why));
+    const why = id > since && findIdleReason(object, folder);
+    if (why) notes.set(name, idleNote(object.kind, why));
   }
-  // The API server reads the parameters of its policies.
-  for (const name of parameters) sentences.delete(name);
-  return [...sentences].flatMap(([name, note]) => (reconciled.has(name.split('.')[0] ?? '') ? [] : note));
+  // A kind isn't idle if an admission policy uses it as its `paramKind`.
+  for (const name of parameters) notes.delete(name);
+  return [...notes].flatMap(([name, note]) => (reconciled.has(name.split('.')[0] ?? '') ? [] : note));
 }
 
-function standInNote(provisioner: string, parameters: StorageClass['parameters']): string {
+function describeStandInProvisioner(provisioner: string, parameters: StorageClass['parameters']): string {
   const driver = driverOfProvisioner(provisioner);
   const where = isZonalDriver(driver, parameters) ? 'in one zone' : 'for all zones that the class allows';
   const what = isDiskDriver(driver) ? `a disk ${where}` : 'a folder that nodes can share';

@@ -1,4 +1,6 @@
-/** Why nothing acts on some kinds. idle-kinds.ts finds their objects in a trace. */
+/**
+ * Messages about idle kinds, which are stored but which nothing in this cluster acts on. See idle-kinds.ts.
+ */
 
 const noDriver = 'this cluster has no volume drivers';
 const noDevices = "the scheduler in this cluster doesn't allocate devices";
@@ -21,7 +23,7 @@ export const idleKinds: Readonly<Record<string, string>> = {
     'the API server in this cluster only forwards requests to metrics-server',
 };
 
-/** What the cluster does with some of those kinds all the same. */
+/** For each idle kind that works in part, a sentence about what does work. */
 export const partialUses: Readonly<Record<string, string>> = {
   IngressClass: 'The API server gives the default class to new Ingresses.',
   VolumeAttachment: "The scheduler counts it toward its node's limit, and a stand-in marks it as attached.",
@@ -38,6 +40,6 @@ export const idleNote = (kind: string, why: string): string =>
 export const groupOf = ({ apiVersion }: { readonly apiVersion: string }): string =>
   apiVersion.replace(/\/?[^/]*$/, '');
 
-/** The kind with its group, as in `idleKinds`. */
+/** Returns the kind with its API group, such as `Ingress.networking.k8s.io`. */
 export const kindNameOf = (named: { readonly apiVersion: string; readonly kind: string }): string =>
   `${named.kind}.${groupOf(named)}`;

@@ -52,23 +52,23 @@ export function nodeOptions(
   images: Readonly<Record<string, readonly string[]>> = {},
   labels: Readonly<Record<string, NodeOptions['labels']>> = {},
 ): readonly NodeOptions[] {
-  const all = typeof nodes === 'number' ? equalNodes(nodes) : (nodes ?? recordedNodes);
+  const all = typeof nodes === 'number' ? createIdenticalNodes(nodes) : (nodes ?? recordedNodes);
   for (const node of all) checkNode(node);
   const names = all.map(({ name }) => name);
-  const twice = names.find((name, index) => names.indexOf(name) !== index);
-  if (twice !== undefined)
-    throw new Error(`There are two nodes called ${twice}. Give each node its own name.`);
-  for (const [what, byNode] of Object.entries({ images, nodeLabels: labels }))
+  const duplicate = names.find((name, index) => names.indexOf(name) !== index);
+  if (duplicate !== undefined)
+    throw new Error(`There are two nodes called ${duplicate}. Give each node its own name.`);
+  for (const [option, byNode] of Object.entries({ images, nodeLabels: labels }))
     for (const name of Object.keys(byNode).filter((each) => !names.includes(each)))
       throw new Error(
-        `The option ${what} names ${name}, but the nodes are ${names.join(', ')}. Remove ${name} from ${what}.`,
+        `The option ${option} names ${name}, but the nodes are ${names.join(', ')}. Remove ${name} from ${option}.`,
       );
   return all
     .map((node) => (labels[node.name] ? { ...node, labels: { ...node.labels, ...labels[node.name] } } : node))
     .map((node) => ({ ...node, images: [...(node.images ?? []), ...(images[node.name] ?? [])] }));
 }
 
-function equalNodes(count: number): readonly NodeOptions[] {
+function createIdenticalNodes(count: number): readonly NodeOptions[] {
   if (!Number.isInteger(count) || count < 0) {
     throw new RangeError(`A cluster can't have ${count} nodes. Use a whole number, such as 3.`);
   }

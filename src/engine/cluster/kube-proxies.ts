@@ -12,13 +12,17 @@ import type { Network } from '../wire/dial-tcp-tls.ts';
 /** The running kube-proxies, by node name. */
 export const kubeProxies: PerSimulation<Map<string, KubeProxy>> = perSimulation(() => new Map());
 
-const starts: PerSimulation<Map<string, Process>> = perSimulation(() => new Map());
+const startupProcesses: PerSimulation<Map<string, Process>> = perSimulation(() => new Map());
 
 /**
  * Starts the kube-proxies that aren't running yet. Returns the process that starts each one, by node name.
- * @param written the Service that was just written, such as `default/web`
+ * @param changedService the Service that was just written, such as `default/web`
  */
-export function startKubeProxies(sim: Simulation, network: Network, written?: string): Map<string, Process> {
+export function startKubeProxies(
+  sim: Simulation,
+  network: Network,
+  changedService?: string,
+): Map<string, Process> {
   for (const node of runtimes(sim).values()) {
     const nodeName = nodeNameOf(node);
     if (kubeProxies(sim).has(nodeName)) continue;
@@ -26,8 +30,8 @@ export function startKubeProxies(sim: Simulation, network: Network, written?: st
     const transport = network.opened(name, { commonName: 'system:kube-proxy', organizations: [] });
     const proxy = new KubeProxy({ sim, trace: node.trace, client: new ApiClient(transport, name), nodeName });
     kubeProxies(sim).set(nodeName, proxy);
-    const start = sim.spawn(name, () => proxy.start(written));
-    starts(sim).set(nodeName, start);
+    const start = sim.spawn(name, () => proxy.start(changedService));
+    startupProcesses(sim).set(nodeName, start);
   }
-  return starts(sim);
+  return startupProcesses(sim);
 }

@@ -6,8 +6,8 @@ import { programFiles } from '../workstation/program-files.ts';
 export type { Exchange, TextRequest, TextResponse } from '../workstation/other-server.ts';
 
 /**
- * Returns a kubectl that hands each request to `exchange`, and takes JSON as the answer. A command that would keep
- * running, such as `get -w`, is interrupted.
+ * Creates a kubectl that sends each request through `exchange`, and expects JSON responses. A command that
+ * would keep running, such as `get -w`, is interrupted.
  * @param server the start of each request's URL, such as `http://127.0.0.1:8080`
  */
 export function kubectlAt(server: string, exchange: Exchange): (line: string) => Promise<CommandResult> {

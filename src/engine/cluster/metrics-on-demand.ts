@@ -5,10 +5,10 @@
 import type { Trace } from '../trace/trace.ts';
 
 const NAME = 'v1beta1.metrics.k8s.io';
-/** `top` is the verb of one command in the line. Flags may come before it and after it. */
+/** Matches `kubectl top nodes` and `kubectl top pods`, with any flags before or after `top`. */
 const TOP = /^(kubectl |k )?(-\S+ ([^-\s]\S* )?)*top (\S+ )*(no|nodes?|po|pods?)( |$)/;
 
-/** metrics-server measures every 15 seconds, and it needs two measurements. */
+/** How long to wait after installing metrics-server, which needs two samples taken 15 seconds apart. */
 export const METRICS_WAIT = '31s';
 
 export const METRICS_NOTE =

@@ -1,4 +1,7 @@
-/** Without the option `kubeSystem`, kube-system has no Pods. The prompt says so, because that looks like a fault. */
+/**
+ * A note for the kubectl prompt. Without the `kubeSystem` option, kube-system has no Pods, which looks
+ * broken.
+ */
 
 export const NO_KUBE_SYSTEM =
   "In this cluster, the control plane, CoreDNS and kube-proxy run without Pods. The Playground's cluster has them in kube-system.";

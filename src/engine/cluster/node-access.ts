@@ -33,7 +33,7 @@ export async function layers(sim: Simulation, pod: string, container?: string): 
   const task = tasksIn(node, sandbox).findLast(
     ({ config }) => !container || config.metadata.name === container,
   );
-  if (!task) throw notYet(pod, container ? `a container ${container}` : 'a container');
+  if (!task) throw notCreatedError(pod, container ? `a container ${container}` : 'a container');
   await sim.inStep(STEP.runc, async () => runPrograms(node, sandbox));
   await sim.settled();
   return containerLayers(node, task);
@@ -57,11 +57,11 @@ function newestSandbox(sim: Simulation, pod: string): { node: Node; sandbox: San
     .flatMap((node) => [...node.sandboxes.values()].map((sandbox) => ({ node, sandbox })))
     .filter(({ sandbox }) => [pod, `default/${pod}`].includes(podKey(sandbox.config)))
     .sort((a, b) => b.sandbox.createdAt - a.sandbox.createdAt);
-  if (!newest) throw notYet(pod, 'a sandbox');
+  if (!newest) throw notCreatedError(pod, 'a sandbox');
   return newest;
 }
 
-const notYet = (pod: string, what: string): Error =>
+const notCreatedError = (pod: string, what: string): Error =>
   new Error(
     `${pod} doesn't have ${what} yet. Wait for it with await cluster.until({ pod: '${pod}', phase: 'Running' }).`,
   );

@@ -10,40 +10,45 @@ import type { ClusterParts, Switch } from './parts.ts';
 const NO_SOCKET =
   'connection error: desc = "transport: Error while dialing: dial unix /run/containerd/containerd.sock: connect: no such file or directory"';
 
-/** The entry in `sim.outages` for a stopped component. The name alone only means that it has no network. */
+/**
+ * The entry in `sim.outages` for a stopped component. An entry without the suffix means that it's
+ * disconnected.
+ */
 const stopped = (name: string): string => `${name} stopped`;
 
 export function* nodeSwitches({ sim, kubelets }: ClusterParts): Iterable<[string, Switch]> {
   for (const [index, { nodeName, name }] of kubelets.entries()) {
     const runtime = `containerd/${nodeName}`;
     const node = (): Node => runtimes(sim).get(runtime) as Node;
-    const follow = (hasRebooted = false): void => {
+    const applyOutages = (hasRebooted = false): void => {
       let kubelet = kubelets[index] as Kubelet;
       if (sim.outages.has(stopped(name))) stopKubelet(kubelet);
       else if (kubelet.isStopped)
         kubelet = kubelets[index] = successorOf(kubelet, hasRebooted, (uid) => destroyCgroup(node(), uid));
-      // Containers don't need containerd: each Pod has a shim.
+      // Stopping containerd only makes CRI calls fail. Containers keep running under their Pod's shim
+      // process.
       kubelet.cri.refusal = sim.outages.has(stopped(runtime))
         ? new CriError('Unavailable', NO_SOCKET)
         : undefined;
     };
-    // This also runs when the node starts, to clean up a container that was starting when the power went off.
-    const power = (): Promise<void> =>
+    // Runs at power-off, and again at power-on to clean up any container that was starting when the power
+    // went off.
+    const onPowerChange = (): Promise<void> =>
       sim.inStep(STEP.runc, async () => {
         await powerOff(node());
-        follow(true);
+        applyOutages(true);
       });
     const stopRuntime = (): void => {
-      follow();
+      applyOutages();
       halt(node());
     };
     const startRuntime = async (): Promise<void> => {
       await sim.inStep(STEP.runPodSandbox, () => recover(node()));
-      follow();
+      applyOutages();
     };
     const outages = [name, runtime, `kube-proxy/${nodeName}`, stopped(name), stopped(runtime)];
-    yield [nodeName, { step: STEP.syncPod, outages, stop: power, start: power }];
-    yield [name, { step: STEP.syncPod, outages: [stopped(name)], stop: follow, start: follow }];
+    yield [nodeName, { step: STEP.syncPod, outages, stop: onPowerChange, start: onPowerChange }];
+    yield [name, { step: STEP.syncPod, outages: [stopped(name)], stop: applyOutages, start: applyOutages }];
     yield [
       runtime,
       { step: STEP.runPodSandbox, outages: [stopped(runtime)], stop: stopRuntime, start: startRuntime },

@@ -79,10 +79,10 @@ export const tryFile: typeof import('../workbench/trial/trial.ts').tryFile = asy
   (await parts.sim.load(() => import('../workbench/trial/trial.ts'))).tryFile(parts, ...args);
 
 type NodeAccess = typeof import('./node-access.ts');
-const nodeAccess = (sim: Simulation): Promise<NodeAccess> => sim.load(() => import('./node-access.ts'));
+const loadNodeAccess = (sim: Simulation): Promise<NodeAccess> => sim.load(() => import('./node-access.ts'));
 
-export const ssh: NodeAccess['ssh'] = async (sim, ...args) => (await nodeAccess(sim)).ssh(sim, ...args);
+export const ssh: NodeAccess['ssh'] = async (sim, ...args) => (await loadNodeAccess(sim)).ssh(sim, ...args);
 export const layers: NodeAccess['layers'] = async (sim, ...args) =>
-  (await nodeAccess(sim)).layers(sim, ...args);
+  (await loadNodeAccess(sim)).layers(sim, ...args);
 export const checkNetwork: NodeAccess['checkNetwork'] = async (sim, ...args) =>
-  (await nodeAccess(sim)).checkNetwork(sim, ...args);
+  (await loadNodeAccess(sim)).checkNetwork(sim, ...args);

@@ -11,12 +11,12 @@ import type { Duration } from '../sim/time.ts';
 import type { Fault } from './faults.ts';
 import type { NodeOptions } from './node-options.ts';
 
-/** The options of a cluster. Each one has a default, and `new Cluster()` is like the cluster that we recorded. */
+/** The options of a cluster. The defaults match the real cluster that this simulation is checked against. */
 export interface ClusterOptions extends SimulationOptions {
   /**
-   * The number of worker nodes, or a list that describes each node. `3` creates node-1, node-2 and node-3, and a
-   * control-plane node with a taint. A list has to include every node you want. By default, you get the four nodes of
-   * the cluster that we recorded.
+   * The number of worker nodes, or a list that describes each node. `3` creates node-1, node-2 and node-3,
+   * and a control-plane node with a taint. A list has to include every node you want. By default, you get a
+   * control-plane node and three workers of different sizes.
    */
   readonly nodes?: number | readonly NodeOptions[];
   /** Images that are already on a node: `{ 'node-1': ['nginx'] }`. */

@@ -14,7 +14,7 @@ export interface ClusterParts {
   readonly trace: Trace;
   readonly etcd: Etcd;
   readonly server: ApiServer;
-  /** A kubelet that's started again takes the old one's place. */
+  /** The kubelet of each node. Restarting a kubelet replaces its entry with a new instance. */
   readonly kubelets: Kubelet[];
   readonly network: Network;
   readonly options: {
@@ -25,12 +25,13 @@ export interface ClusterParts {
   };
 }
 
+/** Stops and starts one part of the cluster, such as the scheduler or a node. */
 export interface Switch {
   /** The step of the book that's blocked while this part is stopped. */
   readonly step: Step;
   /** The entries in `sim.outages` while this part is stopped. The default is the part's name. */
   readonly outages?: readonly string[];
-  /** `stop` and `start` are called in a process, after `sim.outages` has changed. */
+  /** Stops the part. Like `start`, it's called in a simulated process, after `sim.outages` has changed. */
   stop?(): void | Promise<void>;
   start?(): void | Promise<void>;
 }

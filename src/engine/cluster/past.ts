@@ -41,18 +41,18 @@ export function kubectlInThePast(
   const network = new Network(sim, trace, server);
   return sim.call('kubectl', async () => {
     await sim.sleep(at);
-    await fill(server, etcd, record, position);
+    await restoreObjects(server, etcd, record, position);
     let forks = false;
-    const writes = (): void => {
+    const onWrite = (): void => {
       forks = true;
     };
     const connect = async ({ certificate }: Kubeconfig) =>
-      reading(await network.dial('kubectl', certificate), at, writes);
+      readOnlyTransport(await network.dial('kubectl', certificate), at, onWrite);
     // Watches are refused here, so no command should keep running. Interrupt any that does.
     const terminal: Terminal = {
       edits: true,
       pace: async ({ opens }) => {
-        if (opens) refuseWrite(at, writes);
+        if (opens) refuseWrite(at, onWrite);
         return 'interrupt';
       },
     };
@@ -66,20 +66,20 @@ export function kubectlInThePast(
       shell: (script) => runInShell(script, environment),
     };
     // Containers and proxies need a running cluster, so note whether the command tries to reach one.
-    let asksPrograms = false;
+    let usedNetwork = false;
     provideNetwork(sim, async () => {
-      asksPrograms = true;
+      usedNetwork = true;
       throw new ConnectionError('unreachable');
     });
     const result = await kubectl(line, environment);
-    if (!asksPrograms && localPorts(sim).size === 0) return { ...result, forks };
+    if (!usedNetwork && localPorts(sim).size === 0) return { ...result, forks };
     const stderr = `error: you're looking at an earlier moment of the run (${formatDuration(at)}), where no program is running. Go to the end of the run and try again\n`;
     return { stdout: '', stderr, exitCode: 1, forks: true };
   });
 }
 
-/** Fills etcd with the objects of that moment, each at its original revision. */
-async function fill(server: ApiServer, etcd: Etcd, record: Run, position: number): Promise<void> {
+/** Fills etcd with the objects as they were after `position` events, each at its original revision. */
+async function restoreObjects(server: ApiServer, etcd: Etcd, record: Run, position: number): Promise<void> {
   const state = etcdAt(record, position);
   const versions = [...state.keys.values()].sort((a, b) => a.modRevision - b.modRevision);
   const definitions = versions
@@ -100,19 +100,20 @@ async function fill(server: ApiServer, etcd: Etcd, record: Run, position: number
 
 const reviews = /^\/apis\/(?:authorization|authentication)\.k8s\.io\//;
 
-function refuseWrite(at: Micros, writes: () => void): never {
-  writes();
+function refuseWrite(at: Micros, onWrite: () => void): never {
+  onWrite();
   throw new CommandError(
     `you're looking at an earlier moment of the run (${formatDuration(at)}), where you can't change anything. Go to the end of the run and try again`,
   );
 }
 
-function reading(transport: Transport, at: Micros, writes: () => void): Transport {
+function readOnlyTransport(transport: Transport, at: Micros, onWrite: () => void): Transport {
   return {
     roundTrip(request: ApiRequest) {
-      const reads = request.method === 'GET' || reviews.test(request.path) || request.query?.dryRun === 'All';
-      if (reads) return transport.roundTrip(request);
-      return refuseWrite(at, writes);
+      const isRead =
+        request.method === 'GET' || reviews.test(request.path) || request.query?.dryRun === 'All';
+      if (isRead) return transport.roundTrip(request);
+      return refuseWrite(at, onWrite);
     },
     watch() {
       throw new CommandError(

@@ -54,7 +54,7 @@ interface EarlierCommand extends Pick<PromptAnswer, 'startedAt' | 'endedAt' | 'e
 type EditedFile = NonNullable<CommandProgress['opens']>;
 
 /** The members of a Cluster that the prompt uses. */
-interface Prompted {
+interface PromptCluster {
   readonly now: Micros;
   readonly trace: Trace;
   kubectl(line: string, options?: CommandOptions): Promise<CommandResult>;
@@ -65,27 +65,27 @@ interface Prompted {
 export async function answerPrompt(
   request: PromptRequest,
   pace: Terminal['pace'],
-  cluster: Prompted,
-  completed: Completed,
+  cluster: PromptCluster,
+  context: Completed,
 ): Promise<PromptAnswer | Completions> {
   if (request.kind === 'complete') {
     const { completeLine } = await import('./complete-line.ts');
-    return completeLine(request.line, request.files ?? [], completed);
+    return completeLine(request.line, request.files ?? [], context);
   }
   const line = request.kind === 'kubectl' && request.at === undefined ? request.line : '';
-  const installs = needsMetricsServer(line, cluster.trace);
-  const earlier = installs ? await installMetricsServer(cluster) : [];
+  const needsMetrics = needsMetricsServer(line, cluster.trace);
+  const earlier = needsMetrics ? await installMetricsServer(cluster) : [];
   if ([needsNewRules, needsNewKubelet].some((needs) => needs(line, cluster.trace, cluster.now)))
     earlier.push(await wait(RULES_WAIT, cluster));
   const startedAt = cluster.now;
   let interruptedAt: Micros | undefined;
   const edited: EditedFile[] = [];
   let typed: string | undefined;
-  const intro = installs ? METRICS_NOTE : '';
-  let unsaid = intro;
-  const asked: Terminal['pace'] = async (progress) => {
-    const stderr = unsaid + progress.stderr;
-    unsaid = '';
+  const intro = needsMetrics ? METRICS_NOTE : '';
+  let pendingIntro = intro;
+  const onProgress: Terminal['pace'] = async (progress) => {
+    const stderr = pendingIntro + progress.stderr;
+    pendingIntro = '';
     const verdict = await pace({ ...progress, stderr });
     if (progress.opens) {
       const { name, text } = progress.opens;
@@ -105,25 +105,28 @@ export async function answerPrompt(
     return { ...read, startedAt, endedAt: startedAt };
   }
   const before = cluster.trace.events.at(-1)?.id ?? 0;
-  const [result, gaps] = await notesOf(completed.sim).atPrompt(() =>
+  const [result, notSimulatedNotes] = await notesOf(context.sim).atPrompt(() =>
     request.kind === 'sleep'
-      ? sleep(request.span, cluster, asked)
-      : cluster.kubectl(request.line, { ...options, terminal: { pace: asked, edits: true, types: true } }),
+      ? sleep(request.span, cluster, onProgress)
+      : cluster.kubectl(request.line, {
+          ...options,
+          terminal: { pace: onProgress, edits: true, types: true },
+        }),
   );
   const { trace } = cluster;
-  const programs = componentPrograms(completed.sim);
-  const isMissed = programs.size === 0 && looksAtKubeSystem(line);
+  const programs = componentPrograms(context.sim);
+  const lacksKubeSystem = programs.size === 0 && looksAtKubeSystem(line);
   const sentences =
     request.kind === 'kubectl'
       ? [
           ...newIdleKinds(trace, before),
-          ...(standInsOf(completed.sim).options.healthy ? [] : newStandIns(trace, before, programs)),
-          ...gaps,
-          ...(isMissed ? [NO_KUBE_SYSTEM] : []),
-          ...(missesOwnWebhook(line, result, trace) ? [OWN_WEBHOOK] : []),
+          ...(standInsOf(context.sim).options.healthy ? [] : newStandIns(trace, before, programs)),
+          ...notSimulatedNotes,
+          ...(lacksKubeSystem ? [NO_KUBE_SYSTEM] : []),
+          ...(looksForCustomWebhookConfig(line, result, trace) ? [CUSTOM_WEBHOOK_NOTE] : []),
         ]
-      : gaps;
-  const background = backgroundErrors(completed.sim).splice(0).join('');
+      : notSimulatedNotes;
+  const background = backgroundErrors(context.sim).splice(0).join('');
   const notes = background + sentences.map((note) => `${note}\n`).join('');
   const screen = intro + (result.screen ?? result.stdout + result.stderr) + notes;
   return {
@@ -135,19 +138,19 @@ export async function answerPrompt(
     endedAt: cluster.now,
     ...(interruptedAt !== undefined && { interruptedAfter: (interruptedAt - startedAt) as Micros }),
     ...(typed !== undefined && { stdin: typed }),
-    ...(edited.length > 0 && { saved: savedAgain(edited) }),
+    ...(edited.length > 0 && { saved: buildEditReplayOptions(edited) }),
   };
 }
 
-const OWN_WEBHOOK =
+const CUSTOM_WEBHOOK_NOTE =
   'Your webhook is a function in this program, so it has no configuration here. On a real cluster, it would have one.';
 
-const missesOwnWebhook = (line: string, { stderr }: CommandResult, trace: Trace): boolean =>
+const looksForCustomWebhookConfig = (line: string, { stderr }: CommandResult, trace: Trace): boolean =>
   /webhookconfiguration/i.test(line) &&
   stderr.startsWith('No resources found') &&
   trace.ofKind('hook.called').length > 0;
 
-async function installMetricsServer(cluster: Prompted): Promise<EarlierCommand[]> {
+async function installMetricsServer(cluster: PromptCluster): Promise<EarlierCommand[]> {
   const [line, stdin, startedAt] = ['apply -f -', metricsManifest, cluster.now];
   const { exitCode } = await cluster.kubectl(line, { stdin });
   return [
@@ -156,16 +159,20 @@ async function installMetricsServer(cluster: Prompted): Promise<EarlierCommand[]
   ];
 }
 
-async function wait(span: string, cluster: Prompted): Promise<EarlierCommand> {
+async function wait(span: string, cluster: PromptCluster): Promise<EarlierCommand> {
   const startedAt = cluster.now;
   await cluster.until({ time: (startedAt + parseDuration(span)) as Micros });
   return { kind: 'sleep', line: span, startedAt, endedAt: cluster.now, exitCode: 0 };
 }
 
-/** Builds the options that repeat an edit. Their editor copies the saved texts over kubectl's files. */
-function savedAgain(edited: readonly EditedFile[]): NonNullable<PromptAnswer['saved']> {
+/**
+ * Builds the options that replay an edit, with a `KUBE_EDITOR` that copies the saved text over kubectl's
+ * file.
+ */
+function buildEditReplayOptions(edited: readonly EditedFile[]): NonNullable<PromptAnswer['saved']> {
   const [only] = edited;
-  // `vi` on a node finds its text by the file's name.
+  // Only a single temporary file can be saved as `edited.yaml`. `vi` on a node looks up its text by file
+  // name.
   if (only?.name.startsWith('/tmp/') && edited.length === 1)
     return { env: { KUBE_EDITOR: 'cp edited.yaml' }, files: { 'edited.yaml': only.text } };
   return {
@@ -175,7 +182,7 @@ function savedAgain(edited: readonly EditedFile[]): NonNullable<PromptAnswer['sa
 }
 
 /** Sleeps one second at a time, so that the prompt can show progress and be interrupted. */
-async function sleep(span: string, cluster: Prompted, pace: Terminal['pace']): Promise<CommandResult> {
+async function sleep(span: string, cluster: PromptCluster, pace: Terminal['pace']): Promise<CommandResult> {
   let end: number;
   try {
     end = cluster.now + parseDuration(/^[\d.]+$/.test(span) ? `${span}s` : span);

@@ -11,19 +11,21 @@ export interface LoggedRequest {
   readonly client: string;
   readonly method: string;
   readonly path: string;
-  /** How the API server reads the method and the path, such as `create` and `pods`. */
+  /** The API verb, such as `create`, which the API server derives from the method and the path. */
   readonly verb: string;
   readonly resource: string;
   /** The object's name, if it's in the path. */
   readonly name?: string;
-  /** Whose permissions counted, so with `--as jane`, it's `jane`. Undefined if the credentials were rejected. */
+  /** The effective user, which is `jane` with `--as jane`. Undefined if the credentials were rejected. */
   readonly user?: string;
   readonly groups?: readonly string[];
-  /** Undefined until the API server has answered. */
+  /** The response's HTTP status code. Undefined until the API server has answered. */
   readonly status?: number;
 }
 
-/** A request has to have each of these values. `since` is a time on the cluster's clock, such as an earlier `cluster.now`. */
+/**
+ * Selects the requests that match every field you set. `since` is a time such as an earlier `cluster.now`.
+ */
 export interface RequestFilter extends Partial<Omit<LoggedRequest, 'at' | 'groups'>> {
   readonly since?: Micros;
 }

@@ -34,29 +34,31 @@ import { kubeProxies, startKubeProxies } from './kube-proxies.ts';
 const API_SERVER = { to: '172.18.0.2', port: 6443 };
 const API_SERVERS = ['10.96.0.1:443', '172.18.0.2:6443'];
 
-/** 10.96.0.0/12 */
+/** Matches addresses in the Service CIDR, 10.96.0.0/12. */
 const SERVICE_RANGE = /^10\.(9[6-9]|10\d|11[01])\./;
 
-/** CoreDNS only has Pods with the option `kubeSystem`, but policies always choose it by these labels. */
+/**
+ * A fake CoreDNS Pod for NetworkPolicies to select, since real ones only exist with the `kubeSystem` option.
+ */
 const coreDns = {
   metadata: { name: 'coredns', namespace: 'kube-system', labels: { 'k8s-app': 'kube-dns' } },
   spec: { containers: [] },
   status: { phase: 'Running', podIP: DNS_SERVER },
 } as unknown as Pod;
 
-const starts: PerSimulation<{ start?: Process; network?: ClusterNetwork }> = perSimulation(() => ({}));
+const networkState: PerSimulation<{ start?: Process; network?: ClusterNetwork }> = perSimulation(() => ({}));
 
 /** Returns the cluster's network. The first call starts it, and any others wait for that. */
 export async function serviceNetwork(sim: Simulation, network: Network): Promise<ClusterNetwork> {
-  const state = starts(sim);
+  const state = networkState(sim);
   state.start ??= sim.spawn('network start', async () => {
-    state.network = await bringUp(sim, network);
+    state.network = await startNetwork(sim, network);
   });
   await sim.join(state.start);
   return state.network as ClusterNetwork;
 }
 
-async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwork> {
+async function startNetwork(sim: Simulation, network: Network): Promise<ClusterNetwork> {
   // A node that's cut off can't start its kube-proxy until it's back.
   for (const [node, start] of startKubeProxies(sim, network))
     if (!sim.outages.has(`kube-proxy/${node}`)) await sim.join(start);
@@ -67,20 +69,20 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
   );
   const { cause } = sim;
   sim.cause = UNTRACED;
-  const copy = async <T extends KubeObject>(path: string): Promise<ReadonlyMap<string, T>> => {
+  const startInformer = async <T extends KubeObject>(path: string): Promise<ReadonlyMap<string, T>> => {
     const informer = new Informer<T>(sim, agent, path);
     await informer.start();
     return informer.store;
   };
   const records: Pick<DnsRecords, 'services' | 'endpointSlices'> = {
-    services: await copy<Service>('/api/v1/services'),
-    endpointSlices: await copy<EndpointSlice>('/apis/discovery.k8s.io/v1/endpointslices'),
+    services: await startInformer<Service>('/api/v1/services'),
+    endpointSlices: await startInformer<EndpointSlice>('/apis/discovery.k8s.io/v1/endpointslices'),
   };
-  const nodes = await copy<Node>('/api/v1/nodes');
-  const pods = await copy<Pod>('/api/v1/pods');
+  const nodes = await startInformer<Node>('/api/v1/nodes');
+  const pods = await startInformer<Pod>('/api/v1/pods');
   const policies: Omit<PolicyTables, 'pods'> = {
-    policies: await copy<NetworkPolicy>('/apis/networking.k8s.io/v1/networkpolicies'),
-    namespaces: await copy<Namespace>('/api/v1/namespaces'),
+    policies: await startInformer<NetworkPolicy>('/apis/networking.k8s.io/v1/networkpolicies'),
+    namespaces: await startInformer<Namespace>('/api/v1/namespaces'),
   };
   sim.cause = cause;
   const addresses = (): string[] =>
@@ -90,23 +92,24 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
   // An etcd that runs in a Pod has no machine of its own.
   const etcdMachines = (): string[] => (componentPrograms(sim).has('etcd') ? [] : etcdMemberNames(sim));
   const rulesOn = (node: string): readonly ServiceRule[] => kubeProxies(sim).get(node)?.rules ?? [];
-  // A Pod can connect before its status has its address. A real client would retry until the agent knows it.
+  // Find the Pod through its sandbox, because it can connect before its IP is in its status. A real client
+  // would retry until the NetworkPolicy agent learns the IP.
   const podAt = (podIP: string): Pod[] => {
-    const found = sandboxAt(sim, podIP);
-    const pod = found && pods.get(podKey(found.sandbox.config));
+    const location = sandboxAt(sim, podIP);
+    const pod = location && pods.get(podKey(location.sandbox.config));
     return pod ? [{ ...pod, status: { podIP } }] : [];
   };
-  const behindHostPort = (address: string, port = 0): ReturnType<typeof forwardedPort> => {
+  const resolveHostPort = (address: string, port = 0): ReturnType<typeof forwardedPort> => {
     const node = nodesOf(sim).get(address);
     return node && forwardedPort(node.cni, port);
   };
   const connect: ClusterNetwork['connect'] = async (target) => {
-    const { address, port } = behindHostPort(target.address, target.port) ?? target;
+    const { address, port } = resolveHostPort(target.address, target.port) ?? target;
     const node = nodesOf(sim).get(address);
     if (node && !sim.outages.has(node.name)) return connectInside(node, undefined, port, true);
-    const found = sandboxAt(sim, address);
-    if (!found) throw new ConnectionError('unreachable');
-    const { url } = portForward(found.node, found.sandbox);
+    const location = sandboxAt(sim, address);
+    if (!location) throw new ConnectionError('unreachable');
+    const { url } = portForward(location.node, location.sandbox);
     return openUrl(portForwardUrls(sim), url)(port, true);
   };
   return {
@@ -144,7 +147,7 @@ async function bringUp(sim: Simulation, network: Network): Promise<ClusterNetwor
     allows: (connection) => {
       const toApiServer = API_SERVERS.includes(`${connection.to}:${connection.port}`);
       if (policies.policies.size === 0) return true;
-      const mapped = behindHostPort(connection.to, connection.port);
+      const mapped = resolveHostPort(connection.to, connection.port);
       const arriving = mapped ? { ...connection, to: mapped.address, port: mapped.port } : connection;
       return isAllowed(
         {

@@ -1,4 +1,4 @@
-/** The engine only knows what's in a few images. The kubectl prompt says so the first time you use another one. */
+/** Notes for the kubectl prompt about images that the engine can't run, and replaces with a placeholder. */
 import { fullImageName, imageReference, parseReference } from '../api/image-reference.ts';
 import { exists } from '../containerd/images/image-names.ts';
 import { hasStandInProgram, isKnownApp } from '../containerd/images/image-programs.ts';
@@ -29,24 +29,27 @@ const WORKLOADS =
 export function newStandIns(
   { events }: Pick<Trace, 'events'>,
   since: number,
-  /** The repositories that have a program in this cluster, beyond those that every cluster has. */
+  /**
+   * Extra image repositories that this cluster can run, such as `kube-scheduler` with the `kubeSystem`
+   * option.
+   */
   simulated: ReadonlyMap<string, unknown> = new Map(),
 ): readonly string[] {
-  const known = new Set<string>();
-  const sentences: string[] = [];
+  const seen = new Set<string>();
+  const notes: string[] = [];
   for (const { id, kind, data } of events) {
     if (kind !== 'etcd.put' || !WORKLOADS.test(data.key)) continue;
     for (const image of imagesOf(data.value as Workload)) {
       const name = fullImageName(image);
-      const isNew = id > since && !known.has(name) && imageReference.test(image);
-      if (isNew && !simulated.has(parseReference(image).repository)) sentences.push(...noteOn(image));
-      known.add(name);
+      const isNew = id > since && !seen.has(name) && imageReference.test(image);
+      if (isNew && !simulated.has(parseReference(image).repository)) notes.push(...describeStandIn(image));
+      seen.add(name);
     }
   }
-  return sentences;
+  return notes;
 }
 
-function noteOn(image: string): string[] {
+function describeStandIn(image: string): string[] {
   const reference = parseReference(image);
   if (isKnownApp(reference)) return [];
   const { repository } = originalOf(reference);

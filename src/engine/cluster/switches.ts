@@ -1,4 +1,6 @@
-/** The programs and machines that `cluster.stop` and `cluster.start` know. */
+/**
+ * Lists the components and machines that `cluster.stop` and `cluster.start` accept, with a switch for each.
+ */
 
 import { STEP } from '../sim/step.ts';
 import { apiServerSwitch } from './api-server-switch.ts';
@@ -31,7 +33,10 @@ export function switchesOf(parts: ClusterParts): Map<string, Switch> {
   return switches;
 }
 
-/** Without `kubeSystem`, the control plane has no containers that could stop with its machine. */
+/**
+ * Makes a machine's switch also stop and start the control plane components. This is needed without the
+ * `kubeSystem` option, because they then don't run in the machine's containers.
+ */
 const withControlPlane = (machine: Switch, apiServer: Switch): Switch => ({
   step: machine.step,
   outages: [...(machine.outages ?? []), 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'],

@@ -50,23 +50,26 @@ export function deadlineError(
   options: ClusterOptions,
   deadline?: Duration,
 ): DeadlineError {
-  const last = lastAbout(trace, `${namespace}/${name}`);
+  const last = findExplainingEvent(trace, `${namespace}/${name}`);
   const chain = last ? trace.causes(last.id) : [];
-  const named = last?.kind === 'cycle.failed' ? last.data.plugins : [];
-  const readers = readerCodeOf(options);
-  const readerCode = [...named, ...chain.map(actedBy)].find((by) => readers.has(by ?? ''));
+  const failedPlugins = last?.kind === 'cycle.failed' ? last.data.plugins : [];
+  const customNames = readerCodeOf(options);
+  const readerCode = [...failedPlugins, ...chain.map(hookOrPluginOf)].find((by) => customNames.has(by ?? ''));
   return new DeadlineError(explainPod(name, pod, deadline), chain, readerCode);
 }
 
-/** The event that best explains a Pod's state: its last failed cycle if it's unbound, or its last event. */
-function lastAbout(trace: Trace, key: string): TraceEvent | undefined {
+/**
+ * Finds the event that best explains a Pod's state: the last scheduling failure if it's unbound, or its last
+ * event.
+ */
+function findExplainingEvent(trace: Trace, key: string): TraceEvent | undefined {
   const about = trace.ofObject(key);
   const bound = about.some(({ kind }) => kind === 'pod.bound');
   return (bound ? undefined : about.findLast(({ kind }) => kind === 'cycle.failed')) ?? about.at(-1);
 }
 
 /** The name of the plugin or hook that an event is about. */
-const actedBy = ({ data }: TraceEvent): string | undefined => {
+const hookOrPluginOf = ({ data }: TraceEvent): string | undefined => {
   const { hook, plugin } = data as { hook?: string; plugin?: string };
   return hook ?? plugin;
 };
@@ -86,11 +89,11 @@ function explainPod(name: string, pod: DeepReadonly<Pod> | undefined, deadline?:
   const after = deadline === undefined ? '' : ` after ${formatDuration(parseDuration(deadline))}`;
   if (!pod) return `There's still no Pod ${name}${after}`;
   const phase = pod.metadata.deletionTimestamp ? 'Terminating' : (pod.status.phase ?? 'Unknown');
-  const why = whyWaiting(pod);
+  const why = describeWaitReason(pod);
   return `${name} is still ${phase}${why ? `: ${why}` : after}`;
 }
 
-function whyWaiting(pod: DeepReadonly<Pod>): string | undefined {
+function describeWaitReason(pod: DeepReadonly<Pod>): string | undefined {
   const scheduled = pod.status.conditions?.find((condition) => condition.type === 'PodScheduled');
   if (scheduled?.status === 'False') return scheduled.message || scheduled.reason;
   if (!pod.spec.nodeName) return "the scheduler hasn't chosen a node";

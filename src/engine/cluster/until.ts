@@ -35,7 +35,7 @@ export function isReached(state: PodState, pod: DeepReadonly<Pod> | undefined): 
   return conditions.some(({ type, status }) => type === state.condition && status === 'True');
 }
 
-/** The Pod's containers have started, or its status says what keeps them from starting. */
+/** Whether the Pod has left `Pending`, or its status shows an error that keeps it from starting. */
 function hasSettled(status: DeepReadonly<PodStatus>): boolean {
   const { phase, conditions = [], initContainerStatuses = [], containerStatuses = [] } = status;
   return (

@@ -1,11 +1,12 @@
 /**
- * The cluster's clock stands still while a reader types. On a real cluster, kube-proxy catches up in that time, so the
- * prompt waits for it before a command that may use a Service. The same goes for a kubelet that's starting.
+ * Decides whether the kubectl prompt should wait before it runs a command. On a real cluster, kube-proxy
+ * syncs its rules and a kubelet finishes starting while you type. Here, the clock stands still during that
+ * time.
  */
 import { type Micros, seconds } from '../sim/time.ts';
 import type { Trace } from '../trace/trace.ts';
 
-/** Longer than kube-proxy's pause between two syncs, and than a kubelet takes to start. */
+/** How long the prompt waits. This covers both kube-proxy's sync interval and a kubelet's startup. */
 export const RULES_WAIT = '2s';
 
 const CONNECTS = /\b(curl|wget|nc|exec|run|iptables-save)\b/;

@@ -13,13 +13,15 @@ import { formatAt } from '../trace/text.ts';
 /** An event, and when it arrived on the cluster's clock. */
 export type ReceivedEvent = WatchEvent & { readonly at: Micros };
 
-const latest = new WeakMap<WatchEvent, ReceivedEvent>();
+const receivedCache = new WeakMap<WatchEvent, ReceivedEvent>();
 
-/** Watchers that get an event at the same time share one record of it. */
-function received(event: WatchEvent, at: Micros): ReceivedEvent {
-  const known = latest.get(event);
-  const record = known?.at === at ? known : Object.freeze({ ...event, at });
-  latest.set(event, record);
+/**
+ * Adds the arrival time to an event. Watchers that get the event at the same time share one cached object.
+ */
+function withArrivalTime(event: WatchEvent, at: Micros): ReceivedEvent {
+  const cached = receivedCache.get(event);
+  const record = cached?.at === at ? cached : Object.freeze({ ...event, at });
+  receivedCache.set(event, record);
   return record;
 }
 
@@ -39,7 +41,7 @@ export class WatchLog implements Displayable {
     this.#watch = watch;
     sim.spawn(`watch ${uri}`, async () => {
       for (let event = await watch.events.receive(); event; event = await watch.events.receive())
-        this.events.push(received(event, sim.now));
+        this.events.push(withArrivalTime(event, sim.now));
       this.#ended = true;
     });
   }
@@ -77,9 +79,9 @@ export async function openWatchLog(
   path: string,
   query: Readonly<Record<string, string>>,
 ): Promise<WatchLog> {
-  const asked = { watch: 'true', ...query };
-  const parameters = Object.entries(asked).map(([name, value]) => `${name}=${value}`);
-  const watch = await transport.watch({ method: 'GET', path, query: asked });
+  const watchQuery = { watch: 'true', ...query };
+  const parameters = Object.entries(watchQuery).map(([name, value]) => `${name}=${value}`);
+  const watch = await transport.watch({ method: 'GET', path, query: watchQuery });
   return new WatchLog(sim, `${path}?${parameters.join('&')}`, watch);
 }
 
@@ -90,11 +92,11 @@ function rowOf({ type, object, at }: ReceivedEvent): TableCell[] {
     { text: formatAt(at) },
     { text: type, tone },
     { text: resourceVersion },
-    { text: says(type, object) },
+    { text: describeEvent(type, object) },
   ];
 }
 
-function says(type: WatchEvent['type'], object: KubeObject): string {
+function describeEvent(type: WatchEvent['type'], object: KubeObject): string {
   if (type === 'ERROR') {
     const { code, reason, message } = object as unknown as ApiStatus;
     return `${code} ${reason}: ${message}`;
@@ -107,7 +109,10 @@ function says(type: WatchEvent['type'], object: KubeObject): string {
   return `${name}: ${status?.phase ?? 'no phase'}, ${spec.nodeName ? `on ${spec.nodeName}` : 'no node'}`;
 }
 
-/** Answers `cluster.request` for a watch: once the server has ended it, the body has a line for each event. */
+/**
+ * Handles a watch sent with `cluster.request`. Waits for it to end, and returns a body with one line per
+ * event.
+ */
 export async function wholeWatch(transport: Transport, request: ApiRequest): Promise<ApiResponse> {
   const { open, ...response } = await send(transport, request);
   if (!open) return response;

@@ -1,6 +1,6 @@
 /**
- * CHECK: each plugin compares the sandbox's network with the result of ADD. containerd never asks for this itself.
- * Source: the answers of containernetworking/plugins 1.9.1.
+ * CNI CHECK: each plugin compares the sandbox's network with the result of ADD. containerd never calls CHECK.
+ * Source: the output of containernetworking/plugins 1.9.1.
  */
 import { rangeSize, withoutPrefix } from '../linux/network-stack.ts';
 import { type Cni, environment, type SandboxNetwork } from './cni.ts';
@@ -17,7 +17,7 @@ const plugins: CniPlugins = {
   },
   ptp: {
     micros: 8_000,
-    // It only looks into the Pod's namespace, so it doesn't notice a missing route on the node.
+    // ptp only checks the Pod's network namespace, so it doesn't notice a missing route on the node.
     async run({ prevResult }, { CNI_CONTAINERID, CNI_IFNAME }, { node, delegate }) {
       await delegate();
       const link = networkOf(node).pods.get(CNI_CONTAINERID)?.links.get(CNI_IFNAME);
@@ -31,7 +31,8 @@ const plugins: CniPlugins = {
           throw new Error(`Failed to find Gateway ${gateway} for interface ${CNI_IFNAME}`);
       }
       for (const { dst } of prevResult?.routes ?? [])
-        if (!hasRoute(dst)) throw new Error(`Expected Route ${goRoute(dst)} not found in routing table`);
+        if (!hasRoute(dst))
+          throw new Error(`Expected Route ${formatGoRoute(dst)} not found in routing table`);
       return undefined;
     },
   },
@@ -43,12 +44,12 @@ const plugins: CniPlugins = {
   },
 };
 
-function goRoute(range: string): string {
+function formatGoRoute(range: string): string {
   const mask = (0x1_0000_0000 - rangeSize(range)).toString(16).padStart(8, '0');
   return `{Dst:{IP:${withoutPrefix(range)} Mask:${mask}} GW:<nil> MTU:0 AdvMSS:0 Priority:0 Table:<nil> Scope:<nil>}`;
 }
 
-/** Rejects with the message of the first plugin that finds a difference. */
+/** Runs CHECK on each plugin. Rejects with the error of the first plugin that finds a difference. */
 export async function checkNetwork(cni: Cni, sandbox: SandboxNetwork): Promise<void> {
   for (const config of cni.configs(sandbox))
     await cni.invoke(plugins, config.type, config, environment('CHECK', sandbox, 'eth0'));

@@ -68,6 +68,10 @@ export class Cni implements CniState {
     this.nodeAddress = nodeAddress;
   }
 
+  /**
+   * Returns the node's network configuration. installation.ts replaces this with a function that reads the
+   * disk.
+   */
   list = (): NetworkList => ({
     cniVersion: '1.0.0',
     name: 'kindnet',

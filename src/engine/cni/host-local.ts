@@ -13,7 +13,9 @@ export const hostLocal: CniPlugin = {
   run({ cniVersion, ipam }, environment, { node: { leases } }) {
     const [base = '', bits] = (ipam?.subnet ?? ipam?.ranges?.[0]?.[0]?.subnet ?? '').split('/');
     const gateway = parseAddress(base) + 1;
-    const last = gateway + (-1 >>> Number(bits)) - 2;
+    const hostMask = -1 >>> Number(bits); // 255 for a /24
+    // The last usable address is the one before the broadcast address.
+    const last = gateway + hostMask - 2;
     let next = parseAddress(leases.get(LAST_RESERVED) ?? base);
     for (let tried = gateway; tried < last; tried++) {
       next = next > gateway && next < last ? next + 1 : gateway + 1;

@@ -1,5 +1,5 @@
 /**
- * The plugins and their configuration as files on the node, which can be changed or deleted.
+ * Puts the CNI plugins and their configuration on a node's disk, where a reader can change or delete them.
  * Source: containerd 2.1, internal/cri/server/cni_conf_syncer.go; containernetworking/plugins 1.9.1.
  */
 import { type Directory, executable, file, find, liveDirectory, nodeAt, place } from '../linux/files.ts';
@@ -8,14 +8,14 @@ import { addPlugins, type Cni, type NetworkList } from './cni.ts';
 import { networkOf, subnetOf } from './node-network.ts';
 import type { CniConfig } from './plugin.ts';
 
-const CONFIGURATION = '/etc/cni/net.d';
-const PROGRAMS = '/opt/cni/bin';
+const CONFIG_DIR = '/etc/cni/net.d';
+const BIN_DIR = '/opt/cni/bin';
 
-/** From now on, the node's network is set up as these files say. */
+/** Writes the CNI files to `disk`, and makes `cni` read its configuration from there. */
 export function installCni(cni: Cni, disk: Directory): void {
   const { leases } = cni;
-  place(disk, `${CONFIGURATION}/10-kindnet.conflist`, file(`${JSON.stringify(cni.list(), null, 2)}\n`));
-  for (const type of Object.keys(addPlugins)) place(disk, `${PROGRAMS}/${type}`, executable());
+  place(disk, `${CONFIG_DIR}/10-kindnet.conflist`, file(`${JSON.stringify(cni.list(), null, 2)}\n`));
+  for (const type of Object.keys(addPlugins)) place(disk, `${BIN_DIR}/${type}`, executable());
   const leaseFiles = liveDirectory(
     () => [...leases].map(([name, text]) => [name, file(/^\d/.test(name) ? `${text}\r\neth0` : text, 0o600)]),
     (name) => leases.delete(name),
@@ -25,25 +25,28 @@ export function installCni(cni: Cni, disk: Directory): void {
     [...networkOf(cni).pods.values()].map(({ name }) => [name, file('', 0o444)] as const);
   place(disk, '/run/netns', liveDirectory(namespaces));
   cni.list = () => {
-    const list = firstList(disk);
+    const list = readFirstConfig(disk);
     if (!list) throw new Error('cni plugin not initialized');
     return list;
   };
   cni.verify = (type, config) => {
-    if (!Object.hasOwn(addPlugins, type) || !nodeAt(disk, `${PROGRAMS}/${type}`))
-      throw new Error(`failed to find plugin "${type}" in path [${PROGRAMS}]`);
+    if (!Object.hasOwn(addPlugins, type) || !nodeAt(disk, `${BIN_DIR}/${type}`))
+      throw new Error(`failed to find plugin "${type}" in path [${BIN_DIR}]`);
     if (type === 'host-local') verifyRanges(config);
     if (type === 'ptp' && config.ipam?.type === 'ptp')
       throw new Error('IPAM plugin returned missing IP config');
   };
 }
 
-/** Only the file that comes first in the alphabet counts, even if it isn't valid. */
-function firstList(disk: Directory): NetworkList | undefined {
+/**
+ * Reads the alphabetically first configuration file. If it's invalid, returns undefined without trying the
+ * next.
+ */
+function readFirstConfig(disk: Directory): NetworkList | undefined {
   try {
-    const { entries } = find(disk, CONFIGURATION).node as Directory;
+    const { entries } = find(disk, CONFIG_DIR).node as Directory;
     const [name] = [...entries.keys()].filter((each) => /\.(conf|conflist|json)$/.test(each)).sort();
-    const { node } = find(disk, `${CONFIGURATION}/${name}`);
+    const { node } = find(disk, `${CONFIG_DIR}/${name}`);
     const content = JSON.parse(node.kind === 'file' ? node.text : '');
     const plugins: CniConfig[] = name?.endsWith('.conflist') ? content.plugins : [content];
     if (!content.name || plugins.length === 0 || plugins.some(({ type }) => typeof type !== 'string'))

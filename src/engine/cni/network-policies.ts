@@ -28,7 +28,7 @@ export interface PolicyTables {
 /** One end of a connection. */
 interface End {
   readonly address: string;
-  /** Undefined if the address isn't a Pod's, such as a node's address. */
+  /** The Pod at this address. Undefined for other addresses, such as a node's. */
   readonly pod?: DeepReadonly<Pod>;
 }
 
@@ -37,16 +37,19 @@ interface Rule {
   readonly peers: readonly DeepReadonly<NetworkPolicyPeer>[] | undefined;
 }
 
-/** Whether the policies of the Pods at both ends allow a connection. Don't ask about a Pod's own node, which is exempt. */
+/**
+ * Whether the policies of the Pods at both ends allow a connection. Traffic from a Pod's own node is always
+ * allowed, and the caller must check for that.
+ */
 export function isAllowed(tables: PolicyTables, connection: Connection): boolean {
   if (tables.policies.size === 0) return true;
   const from = endAt(tables, connection.from);
   const to = endAt(tables, connection.to);
-  const passes = (own: End, peer: End, type: Direction): boolean => {
-    const policies = policiesFor(tables, own, type);
+  const passes = (subject: End, peer: End, type: Direction): boolean => {
+    const policies = policiesFor(tables, subject, type);
     const allows = ({ ports, peers }: Rule, namespace = ''): boolean =>
       (!ports?.length || ports.some((port) => isPort(port, connection, to))) &&
-      (!peers?.length || peers.some((each) => isPeer(tables, each, peer, namespace)));
+      (!peers?.length || peers.some((each) => matchesPeer(tables, each, peer, namespace)));
     if (policies.length === 0) return true;
     return policies.some((policy) =>
       rulesOf(policy, type).some((rule) => allows(rule, policy.metadata.namespace)),
@@ -95,18 +98,18 @@ export function isPort(
     .some(({ name, containerPort }) => name === port && containerPort === connection.port);
 }
 
-function isPeer(
+function matchesPeer(
   { namespaces }: PolicyTables,
   { ipBlock, podSelector, namespaceSelector }: DeepReadonly<NetworkPolicyPeer>,
   { address, pod }: End,
-  own: string,
+  policyNamespace: string,
 ): boolean {
   if (ipBlock) return isInBlock(address, ipBlock);
   if (!pod) return false;
   const namespace = pod.metadata.namespace ?? '';
   const labels: Labels | undefined = namespaces.get(namespace)?.metadata.labels;
   return (
-    (namespaceSelector ? labelSelector(namespaceSelector).matches(labels) : namespace === own) &&
+    (namespaceSelector ? labelSelector(namespaceSelector).matches(labels) : namespace === policyNamespace) &&
     (!podSelector || labelSelector(podSelector).matches(pod.metadata.labels))
   );
 }
@@ -117,6 +120,6 @@ const isInBlock = (address: string, { cidr, except = [] }: DeepReadonly<IPBlock>
 function isInRange(text: string, range: string): boolean {
   const [start = '', length] = range.split('/');
   const [address, first] = [parseAddress(text), parseAddress(start)];
-  const rest = BigInt(bitsOf(first) - Number(length));
-  return address.family === first.family && address.value >> rest === first.value >> rest;
+  const hostBits = BigInt(bitsOf(first) - Number(length));
+  return address.family === first.family && address.value >> hostBits === first.value >> hostBits;
 }

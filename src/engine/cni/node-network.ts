@@ -14,21 +14,22 @@ export const NODE_GATEWAY = '172.18.0.1';
 
 export interface NodeNetwork {
   readonly host: NetworkStack;
-  /** By the id of the sandbox. */
+  /** Each Pod's network namespace, by sandbox ID. */
   readonly pods: Map<string, NetworkStack>;
 }
 
 const networks = new WeakMap<CniState, NodeNetwork>();
 
+/** Returns a node's network, after building the veth pairs that ptp has added since the last call. */
 export function networkOf(node: CniState): NodeNetwork {
-  const network = networks.get(node) ?? { host: hostAt(node.nodeAddress), pods: new Map() };
+  const network = networks.get(node) ?? { host: createHostStack(node.nodeAddress), pods: new Map() };
   networks.set(node, network);
   for (const [id, result] of node.newPairs) network.pods.set(id, connect(network.host, result));
   node.newPairs.clear();
   return network;
 }
 
-function hostAt(address: string): NetworkStack {
+function createHostStack(address: string): NetworkStack {
   const host = new NetworkStack();
   const mac = `02:42${addressValue(address).toString(16).replace(/../g, ':$&')}`;
   const link = host.addLink('eth0', mac, `${address}/16`);
@@ -39,7 +40,10 @@ function hostAt(address: string): NetworkStack {
   return host;
 }
 
-/** A Pod's only neighbor is the node, so even packets for its own subnet go through the gateway. */
+/**
+ * Creates a Pod's network namespace, and connects it to the node with a veth pair. The node is the Pod's only
+ * neighbor, so even packets for the Pod's own subnet go through the gateway.
+ */
 function connect(host: NetworkStack, { interfaces = [], ips = [], routes = [] }: CniResult): NetworkStack {
   const [outer, inner] = interfaces;
   const pod = new NetworkStack(inner?.sandbox?.split('/').pop());
@@ -58,11 +62,11 @@ function connect(host: NetworkStack, { interfaces = [], ips = [], routes = [] }:
   return pod;
 }
 
-/** `10.244.1.0/24` for `10.244.1.2/24`. */
+/** Returns an address's subnet: `10.244.1.2/24` becomes `10.244.1.0/24`. */
 export const subnetOf = (address: string): string =>
   address.replace(/[^/]+/, addressText(addressValue(address) - (addressValue(address) % rangeSize(address))));
 
-/** Where portmap's rules send a connection to a port of the node. */
+/** Finds the Pod address and port that portmap forwards a TCP `hostPort` to. */
 export function forwardedPort(
   { portMaps }: CniState,
   port: number,

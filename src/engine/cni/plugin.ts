@@ -12,7 +12,10 @@ export interface CniResult {
   readonly routes?: readonly { readonly dst: string }[];
 }
 
-/** A plugin's network configuration: the list's entry with the list's name and version, and the previous result. */
+/**
+ * A plugin's input: its entry in the `.conflist` file, the network's name and version, and the previous
+ * result.
+ */
 export interface CniConfig {
   readonly cniVersion: string;
   readonly name: string;
@@ -28,16 +31,16 @@ export interface CniConfig {
   readonly [key: string]: unknown;
 }
 
-/** `CNI_COMMAND` and its companions. */
+/** The environment variables that a plugin is called with. */
 export type CniEnvironment = Readonly<
   Record<`CNI_${'COMMAND' | 'CONTAINERID' | 'NETNS' | 'IFNAME' | 'ARGS' | 'PATH'}`, string>
 >;
 
-/** A plugin's work for one command. */
+/** A plugin's implementation of one command, such as ADD. */
 export interface CniPlugin {
-  /** How long the program takes, without what it delegates. */
+  /** How long the plugin takes, not counting the IPAM plugin that it may call. */
   readonly micros: number;
-  /** Returns the result to print. An error's message is the plugin's. */
+  /** Runs the command, and returns what the real plugin would print. Throws an Error if the command fails. */
   run(
     config: CniConfig,
     environment: CniEnvironment,
@@ -53,13 +56,16 @@ export interface CniState {
   readonly nodeAddress: string;
   /** Files under host-local's data directory: address to container id. */
   readonly leases: Map<string, string>;
-  /** Veth pairs by container id, until `node-network.ts` is needed and builds them. */
+  /**
+   * The results of ptp whose veth pairs haven't been built yet, by container id. node-network.ts builds them
+   * lazily.
+   */
   readonly newPairs: Map<string, CniResult>;
-  /** What portmap was given, by container id. */
+  /** The configuration that the portmap plugin received, by container id. */
   readonly portMaps: Map<string, CniConfig>;
 }
 
-/** What a plugin can reach. */
+/** The node state and helpers that a running plugin can use. */
 export interface CniContext {
   readonly node: CniState;
   readonly random: RandomStream;
@@ -67,7 +73,10 @@ export interface CniContext {
   delegate(): Promise<CniResult | undefined>;
 }
 
-/** A port of the node that leads to a Pod. containerd writes the names of its Go fields. */
+/**
+ * A host port that's forwarded to a Pod. The keys are capitalized because containerd sends its Go field
+ * names.
+ */
 export interface PortMapping {
   readonly HostPort: number;
   readonly ContainerPort: number;

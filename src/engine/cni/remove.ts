@@ -16,10 +16,13 @@ const plugins: CniPlugins = {
       return delegate();
     },
   },
-  'host-local': { micros: 4_000, run: (_, { CNI_CONTAINERID }, { node }) => release(node, CNI_CONTAINERID) },
+  'host-local': {
+    micros: 4_000,
+    run: (_, { CNI_CONTAINERID }, { node }) => releaseAddress(node, CNI_CONTAINERID),
+  },
 };
 
-/** Rejects with the plugin's message. */
+/** Runs DEL on each plugin, and clears the sandbox's network details. Rejects if a plugin fails. */
 export async function removeNetwork(cni: Cni, sandbox: SandboxNetwork): Promise<void> {
   const configs = cni.configs(sandbox);
   await cni.call(plugins, LOOPBACK, environment('DEL', sandbox, 'lo'));
@@ -29,20 +32,20 @@ export async function removeNetwork(cni: Cni, sandbox: SandboxNetwork): Promise<
   delete sandbox.result;
 }
 
-/** A veth pair goes away with the namespace that one of its ends is in. */
+/** Removes a Pod's network namespace. As in Linux, that also deletes both ends of its veth pair. */
 function removeNamespace(node: CniState, id: string): void {
   const { pods } = networkOf(node);
   for (const link of pods.get(id)?.links.values() ?? []) if (link.peer) link.stack.removeLink(link);
   pods.delete(id);
 }
 
-function release({ leases }: CniState, id: string): void {
+function releaseAddress({ leases }: CniState, id: string): void {
   for (const [address, container] of leases) if (container === id) leases.delete(address);
 }
 
-/** Removes a network that was never complete, and whose plugins can't be run. */
+/** Cleans up a partly created network directly, for cases where the plugins can't run. */
 export function forgetNetwork(node: CniState, id: string): void {
   removeNamespace(node, id);
-  release(node, id);
+  releaseAddress(node, id);
   node.portMaps.delete(id);
 }

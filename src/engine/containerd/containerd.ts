@@ -88,7 +88,7 @@ export class Containerd implements CriRuntime {
   async ListPodSandbox({ filter }: CriRequest<'ListPodSandbox'>): Promise<CriResponse<'ListPodSandbox'>> {
     await this.#sim.spend(STATUS_MICROS);
     const items = [...this.#node.sandboxes.values()].filter(({ config }) =>
-      selects(filter?.labelSelector, config.labels),
+      matchesSelector(filter?.labelSelector, config.labels),
     );
     return { items: items.map(sandboxStatus).map(({ network, ...listed }) => listed) };
   }
@@ -104,7 +104,7 @@ export class Containerd implements CriRuntime {
   async ListContainers({ filter }: CriRequest<'ListContainers'>): Promise<CriResponse<'ListContainers'>> {
     await this.#sim.spend(STATUS_MICROS);
     const tasks = [...this.#node.tasks.values()].filter(({ config }) =>
-      selects(filter?.labelSelector, config.labels),
+      matchesSelector(filter?.labelSelector, config.labels),
     );
     return {
       containers: tasks.map(({ id, sandbox, config, state, createdAt, image }) => ({
@@ -153,8 +153,8 @@ export class Containerd implements CriRuntime {
 
   async ImageStatus({ image }: CriRequest<'ImageStatus'>): Promise<CriResponse<'ImageStatus'>> {
     await this.#sim.spend(STATUS_MICROS);
-    const found = this.#node.images.find(image.image);
-    return found ? { image: criImage(found) } : {};
+    const stored = this.#node.images.find(image.image);
+    return stored ? { image: criImage(stored) } : {};
   }
 
   async PullImage({ image, auth }: CriRequest<'PullImage'>): Promise<CriResponse<'PullImage'>> {
@@ -183,7 +183,7 @@ function sandboxStatus({ id, config, createdAt, state, network }: Sandbox): Deep
   };
 }
 
-const selects = (
+const matchesSelector = (
   selector: Readonly<Record<string, string>> | undefined,
   labels: Readonly<Record<string, string>>,
 ): boolean => !selector || Object.entries(selector).every(([key, value]) => labels[key] === value);

@@ -42,19 +42,22 @@ export const PROXY_CONFIG: string = toYaml({
   mode: 'iptables',
 });
 
-const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
+const SERVICE_ACCOUNT_DIR = '/var/run/secrets/kubernetes.io/serviceaccount';
 const proxyKubeconfig = {
   apiVersion: 'v1',
   kind: 'Config',
   clusters: [
     {
       name: 'default',
-      cluster: { 'certificate-authority': `${ACCOUNT}/ca.crt`, server: `https://${apiServerAddress}` },
+      cluster: {
+        'certificate-authority': `${SERVICE_ACCOUNT_DIR}/ca.crt`,
+        server: `https://${apiServerAddress}`,
+      },
     },
   ],
   contexts: [{ name: 'default', context: { cluster: 'default', namespace: 'default', user: 'default' } }],
   'current-context': 'default',
-  users: [{ name: 'default', user: { tokenFile: `${ACCOUNT}/token` } }],
+  users: [{ name: 'default', user: { tokenFile: `${SERVICE_ACCOUNT_DIR}/token` } }],
 };
 
 const clusterConfiguration = {
@@ -125,9 +128,9 @@ const kubeProxy = {
 };
 
 type Labels = Readonly<Record<string, string>>;
-type Created = readonly [path: string, object: object];
+type CreateRequest = readonly [path: string, object: object];
 
-function created(kind: string, name: string, fields: object, labels?: Labels): Created {
+function createRequest(kind: string, name: string, fields: object, labels?: Labels): CreateRequest {
   const isCore = !['Deployment', 'DaemonSet'].includes(kind);
   const apiVersion = isCore ? 'v1' : 'apps/v1';
   return [
@@ -140,26 +143,28 @@ const workload = (labels: Labels, spec: object, more: object = {}): object => ({
   spec: { ...more, selector: { matchLabels: labels }, template: { metadata: { labels }, spec } },
 });
 
-/** Each object, with the path to send it to. */
-export const addOns = (): Created[] => [
-  created('ConfigMap', 'kubeadm-config', { data: { ClusterConfiguration: toYaml(clusterConfiguration) } }),
-  created('ConfigMap', 'kubelet-config', { data: { kubelet: toYaml(kubeletConfiguration) } }),
-  created('ConfigMap', 'coredns', { data: { Corefile: COREFILE } }),
-  created(
+/** Builds the objects for kube-system, each with the API path to POST it to. */
+export const addOns = (): CreateRequest[] => [
+  createRequest('ConfigMap', 'kubeadm-config', {
+    data: { ClusterConfiguration: toYaml(clusterConfiguration) },
+  }),
+  createRequest('ConfigMap', 'kubelet-config', { data: { kubelet: toYaml(kubeletConfiguration) } }),
+  createRequest('ConfigMap', 'coredns', { data: { Corefile: COREFILE } }),
+  createRequest(
     'ConfigMap',
     'kube-proxy',
     { data: { 'config.conf': PROXY_CONFIG, 'kubeconfig.conf': toYaml(proxyKubeconfig) } },
     { app: 'kube-proxy' },
   ),
-  created('ServiceAccount', 'coredns', {}),
-  created('ServiceAccount', 'kube-proxy', {}),
-  created(
+  createRequest('ServiceAccount', 'coredns', {}),
+  createRequest('ServiceAccount', 'kube-proxy', {}),
+  createRequest(
     'Service',
     'kube-dns',
     { spec: { clusterIP: DNS_SERVER, ports: dnsPorts, selector: dnsLabels } },
     { ...dnsLabels, 'kubernetes.io/cluster-service': 'true', 'kubernetes.io/name': 'CoreDNS' },
   ),
-  created(
+  createRequest(
     'Deployment',
     'coredns',
     workload(dnsLabels, coreDns, {
@@ -168,5 +173,5 @@ export const addOns = (): Created[] => [
     }),
     dnsLabels,
   ),
-  created('DaemonSet', 'kube-proxy', workload(proxyLabels, kubeProxy), proxyLabels),
+  createRequest('DaemonSet', 'kube-proxy', workload(proxyLabels, kubeProxy), proxyLabels),
 ];

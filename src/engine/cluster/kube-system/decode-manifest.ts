@@ -1,4 +1,7 @@
-/** Reads a static Pod's file by the API server's rules. Source: pkg/kubelet/config/common.go (`tryDecodeSinglePod`), 1.36.4. */
+/**
+ * Decodes a static Pod's manifest, with the API server's defaults and validation.
+ * Source: pkg/kubelet/config/common.go (`tryDecodeSinglePod`), 1.36.4.
+ */
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { DecodeError, decodeAs } from '../../api/go-json/go-decoder.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';
@@ -13,18 +16,20 @@ import type { Simulation } from '../../sim/simulation.ts';
 import { yamlValue } from './kubeconfigs.ts';
 import { images } from './manifests.ts';
 
-/** Returns the Pod with its defaults, or the kubelet's error. As in the real one, unknown fields are dropped. */
+/** Returns the Pod with its defaults, or an error message. Drops unknown fields, as the real kubelet does. */
 export async function decodeManifest(sim: Simulation, text: string): Promise<Pod | string> {
-  const noPod = (why: string): string => `couldn't parse as pod(${why}), please check config file`;
+  const describeParseError = (why: string): string =>
+    `couldn't parse as pod(${why}), please check config file`;
   let pod: Pod;
   try {
     const value = yamlValue(text);
     const { kind, apiVersion } = isJsonObject(value) ? value : {};
-    if (!kind) return noPod(`Object 'Kind' is missing in '${JSON.stringify(value)}'`);
-    if (kind !== 'Pod' || apiVersion !== 'v1') return noPod(`invalid pod: ${apiVersion} ${kind}`);
+    if (!kind) return describeParseError(`Object 'Kind' is missing in '${JSON.stringify(value)}'`);
+    if (kind !== 'Pod' || apiVersion !== 'v1')
+      return describeParseError(`invalid pod: ${apiVersion} ${kind}`);
     pod = deepCopy<Pod>(decodeAs(kindType('', 'Pod') as GoType, value).value as Pod);
   } catch (error) {
-    if (error instanceof ParseError || error instanceof DecodeError) return noPod(error.message);
+    if (error instanceof ParseError || error instanceof DecodeError) return describeParseError(error.message);
     throw error;
   }
   if (!pod.metadata?.name) return 'invalid pod: name is needed for the pod';
@@ -45,7 +50,10 @@ export async function decodeManifest(sim: Simulation, text: string): Promise<Pod
 
 const ON_LOOPBACK = /^--(bind-address=127\.0\.0\.1|listen-metrics-urls=http:\/\/127\.0\.0\.1:\d+)$/;
 
-/** Readers' saved work can have control plane manifests whose probe names no host. This keeps them running. */
+/**
+ * Adds `host: 127.0.0.1` to the liveness probe of a control plane component that only listens on loopback.
+ * Manifests in readers' saved work can lack the host, and their probes would otherwise fail.
+ */
 function addProbeHost(sim: Simulation, { metadata, spec }: Pod): void {
   if (metadata.namespace !== 'kube-system' || !spec?.hostNetwork) return;
   for (const { name, command, livenessProbe } of spec.containers ?? []) {

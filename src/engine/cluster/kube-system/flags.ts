@@ -1,15 +1,15 @@
-/** The command lines of Kubernetes' programs. Source: github.com/spf13/pflag. */
+/** Parses the command-line flags of Kubernetes components. Source: github.com/spf13/pflag. */
 import { knownFlags } from './known-flags.ts';
 
-/** By name, without the dashes. */
+/** Maps each flag's name, without the dashes, to its value. */
 export type Flags = ReadonlyMap<string, string>;
 
-/** A program can't start. The message is what it logs. */
+/** Thrown when a component can't start. The message goes to the component's log. */
 export class StartError extends Error {
   override readonly name = 'StartError';
 }
 
-/** Throws a StartError for a flag that the real program doesn't have. */
+/** Parses a program's arguments. Throws a StartError for a flag that the real program doesn't have. */
 export function parseFlags(program: keyof typeof knownFlags, args: readonly string[]): Flags {
   const known = knownFlags[program].split(/\s+/);
   const flags = new Map<string, string>();
@@ -27,6 +27,6 @@ export function parseFlags(program: keyof typeof knownFlags, args: readonly stri
   return flags;
 }
 
-/** The names whose values differ, including those that only one side has. */
+/** Lists the keys whose values differ between two maps, including keys that are only in one map. */
 export const differences = (a: Flags, b: Flags): string[] =>
   [...new Set([...a.keys(), ...b.keys()])].filter((name) => a.get(name) !== b.get(name));

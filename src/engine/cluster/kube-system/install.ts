@@ -1,6 +1,6 @@
 /**
- * The option `kubeSystem`: sets a new cluster up as `kubeadm init` and `kubeadm join` do. Every Pod starts the usual way,
- * but that isn't in the trace, so the reader's own Pod is still the first one there.
+ * Implements the `kubeSystem` option, which sets up a new cluster as `kubeadm init` and `kubeadm join` do.
+ * The system Pods start normally, but with the trace paused, so the reader's Pod is the first in the trace.
  */
 
 import { ApiClient } from '../../api/client/client.ts';
@@ -20,9 +20,9 @@ import { images, type Layout, manifestsOf } from './manifests.ts';
 import { placeFiles } from './node-files.ts';
 import { installPrograms } from './programs/install-programs.ts';
 
-const LOOK_EVERY = '100ms';
-const LOOKS_MAX = 150;
-const PATIENCE = '15 seconds';
+const POLL_INTERVAL = '100ms';
+const POLLS_MAX = 150;
+const TIMEOUT_TEXT = '15 seconds';
 
 const everything = { key: '/registry/', rangeEnd: prefixEnd('/registry/') };
 const systemPods = {
@@ -30,28 +30,35 @@ const systemPods = {
   rangeEnd: prefixEnd(`/registry/pods/${NAMESPACE}/`),
 };
 
-/** @param written starts the controllers that act on an object */
+/**
+ * Installs the control plane, CoreDNS and kube-proxy, and waits until their Pods are ready.
+ * @param notifyWrite reports an untraced etcd write, which starts the controllers that act on the object
+ */
 export async function install(
   parts: ClusterParts,
-  written: (folder: string, object: KubeObject) => void,
+  notifyWrite: (folder: string, object: KubeObject) => void,
 ): Promise<void> {
   const { sim, trace, etcd, network, kubelets } = parts;
   const layout = layoutOf(parts);
   const admin = new ApiClient(network.opened('kubeadm', kubeconfig.certificate), 'kubeadm');
   const before = etcd.revision;
-  const news = () => etcd.peekRange(everything).filter(({ modRevision }) => modRevision > before);
+  const changedEntries = () => etcd.peekRange(everything).filter(({ modRevision }) => modRevision > before);
   const startControllers = (): void => {
-    for (const { key, value } of news()) written(key.split('/')[2] ?? '', value as KubeObject);
+    for (const { key, value } of changedEntries()) notifyWrite(key.split('/')[2] ?? '', value as KubeObject);
   };
   const pods = (): Pod[] => etcd.peekRange(systemPods).map(({ value }) => value as Pod);
-  /** A reader's hook or a small node can keep a Pod from starting. The cluster then starts without it, and says so. */
-  const until = async (isDone: () => boolean, otherwise: () => string): Promise<void> => {
-    for (let looks = 0; looks < LOOKS_MAX && !isDone(); looks++) await sim.sleep(LOOK_EVERY);
-    if (!isDone()) notesOf(sim).add(`kube-system isn't complete after ${PATIENCE}: ${otherwise()}.`);
+  /**
+   * Polls until `isDone`. On timeout, adds a note for the user and continues, because a custom hook or a
+   * small node can keep a system Pod from ever starting.
+   */
+  const pollUntil = async (isDone: () => boolean, describeTimeout: () => string): Promise<void> => {
+    for (let polls = 0; polls < POLLS_MAX && !isDone(); polls++) await sim.sleep(POLL_INTERVAL);
+    if (!isDone())
+      notesOf(sim).add(`kube-system isn't complete after ${TIMEOUT_TEXT}: ${describeTimeout()}.`);
   };
 
   trace.paused = true;
-  const working = installPrograms(parts, layout);
+  const runningCounts = installPrograms(parts, layout);
   for (const node of runtimes(sim).values()) {
     placeFiles(node, layout);
     const isControlPlane = nodeNameOf(node) === layout.controlPlane;
@@ -64,7 +71,7 @@ export async function install(
   for (const [path, object] of addOns()) await admin.create(path, object);
   startControllers();
   const dnsPods = (): Pod[] => pods().filter(({ metadata }) => metadata.labels?.['k8s-app'] === 'kube-dns');
-  await until(
+  await pollUntil(
     () => dnsPods().length === DNS_REPLICAS,
     () => "CoreDNS's Pods weren't created",
   );
@@ -77,21 +84,21 @@ export async function install(
   await configureKubelets(parts, layout);
   const expected = manifestsOf(layout).size + DNS_REPLICAS + kubelets.length;
   const ready = (): number => pods().filter(isReady).length;
-  await until(
-    () => working.has('kube-apiserver') && ready() === expected,
+  await pollUntil(
+    () => runningCounts.has('kube-apiserver') && ready() === expected,
     () => `${ready()} of its ${expected} Pods are ready`,
   );
-  // Without an API server, whatever the program waits for would never happen.
-  if (!working.has('kube-apiserver'))
+  // A missing API server is fatal, because the user's program would wait forever.
+  if (!runningCounts.has('kube-apiserver'))
     throw new Error(
-      `The API server didn't start on ${layout.controlPlane} within ${PATIENCE}. Give that node more room, or leave out the option kubeSystem.`,
+      `The API server didn't start on ${layout.controlPlane} within ${TIMEOUT_TEXT}. Give that node more room, or leave out the option kubeSystem.`,
     );
   startControllers();
-  // The controllers have to write the last statuses and endpoints.
-  await sim.sleep(LOOK_EVERY);
-  // ssh needs the network, which can't start once the API server is broken.
+  // Give the controllers time to write the last statuses and endpoints.
+  await sim.sleep(POLL_INTERVAL);
+  // Start the network now. ssh needs it, and it can't start later if the reader has broken the API server.
   await serviceNetwork(sim, network);
-  for (const kv of news().sort((a, b) => a.modRevision - b.modRevision))
+  for (const kv of changedEntries().sort((a, b) => a.modRevision - b.modRevision))
     trace.untraced.push({ after: 0, kv });
   trace.paused = false;
 }

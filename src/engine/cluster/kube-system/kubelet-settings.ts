@@ -1,5 +1,5 @@
 /**
- * Reads a kubelet's flags, its configuration file and its kubeconfig, in the order of the real one.
+ * Reads a kubelet's flags, configuration file and kubeconfig, in the same order as the real kubelet.
  * Source: cmd/kubelet/app/server.go, pkg/kubelet/certificate/bootstrap, 1.36.4.
  */
 import { isJsonObject } from '../../api/object.ts';
@@ -16,7 +16,7 @@ export interface KubeletSettings {
   readonly clusterDns: readonly string[];
   /** The API server's URL. Undefined without a kubeconfig. */
   readonly server: string | undefined;
-  /** Whether it has the CA that signed the API server's client certificate. */
+  /** Whether the kubelet's client CA is the one that signed the API server's client certificate. */
   readonly trustsApiServer: boolean;
 }
 
@@ -36,7 +36,7 @@ const simulatedFlags = [
 const SIMULATED_SETTING =
   /^(clusterDNS\.\d+|containerLogMax(Files|Size)|containerRuntimeEndpoint|singleProcessOOMKill|staticPodPath|authentication\.x509\.clientCAFile)$/;
 
-/** Throws a StartError if the kubelet would exit. */
+/** Reads and validates the kubelet's settings. Throws a StartError if a real kubelet would exit. */
 export function readSettings(kubelet: Kubelet, args: readonly string[], layout: Layout): KubeletSettings {
   const flags = withErrorPrefix('failed to parse kubelet flag', () => parseFlags('kubelet', args));
   const path = flags.get('config');
@@ -46,14 +46,15 @@ export function readSettings(kubelet: Kubelet, args: readonly string[], layout: 
       )
     : new Map<string, string>();
   for (const name of path ? differences(settings, settingsIn(kubeletConfiguration)) : [])
-    if (!SIMULATED_SETTING.test(name)) note(kubelet, `the kubelet's setting ${name.replace(/\.\d+.*/, '')}`);
+    if (!SIMULATED_SETTING.test(name))
+      noteNotSimulated(kubelet, `the kubelet's setting ${name.replace(/\.\d+.*/, '')}`);
   for (const [flag, value] of flags) {
     if (overrides[flag]) settings.set(overrides[flag], value);
-    if (!simulatedFlags.includes(flag)) note(kubelet, `the kubelet's flag --${flag}`);
+    if (!simulatedFlags.includes(flag)) noteNotSimulated(kubelet, `the kubelet's flag --${flag}`);
   }
 
   const { server, clientCa } = withErrorPrefix('failed to run Kubelet', () => {
-    const server = serverOf(kubelet, flags, layout);
+    const server = readServerUrl(kubelet, flags, layout);
     const clientCa = readClientCa(kubelet, settings.get(CLIENT_CA));
     checkRuntime(kubelet, settings.get('containerRuntimeEndpoint') || RUNTIME_ENDPOINT);
     return { server, clientCa };
@@ -68,16 +69,16 @@ export function readSettings(kubelet: Kubelet, args: readonly string[], layout: 
   };
 }
 
-/** Puts `what` before the message of a StartError, as Go wraps errors. */
-function withErrorPrefix<T>(what: string, work: () => T): T {
+/** Runs `work`, and adds `prefix` to the message of any StartError, as Go wraps errors. */
+function withErrorPrefix<T>(prefix: string, work: () => T): T {
   try {
     return work();
   } catch (error) {
-    throw error instanceof StartError ? new StartError(`${what}: ${error.message}`) : error;
+    throw error instanceof StartError ? new StartError(`${prefix}: ${error.message}`) : error;
   }
 }
 
-const note = ({ sim }: Kubelet, what: string): void => notesOf(sim).add(notSimulated(what));
+const noteNotSimulated = ({ sim }: Kubelet, what: string): void => notesOf(sim).add(notSimulated(what));
 
 function readConfiguration({ disk }: Kubelet, path: string): Map<string, string> {
   const fail = (why: string): string => `failed to load Kubelet config file ${path}, error ${why}`;
@@ -89,14 +90,14 @@ function readConfiguration({ disk }: Kubelet, path: string): Map<string, string>
   if (text === '') throw new StartError(fail(`kubelet config file "${path}" was empty`));
   const value = parseYaml(text, (why) => fail(`failed to decode: ${why}`));
   const { kind, apiVersion, clusterDNS = [] } = isJsonObject(value) ? value : {};
-  const mistake = [
+  const decodeError = [
     !kind && `Object 'Kind' is missing in '${text}'`,
     (kind !== kubeletConfiguration.kind || apiVersion !== kubeletConfiguration.apiVersion) &&
       `no kind "${kind}" is registered for version "${apiVersion ?? ''}" in scheme "pkg/kubelet/apis/config/scheme/scheme.go:33"`,
     typeof clusterDNS === 'string' &&
       'json: cannot unmarshal string into Go struct field KubeletConfiguration.clusterDNS of type []string',
   ].find(Boolean);
-  if (mistake) throw new StartError(fail(`failed to decode: ${mistake}`));
+  if (decodeError) throw new StartError(fail(`failed to decode: ${decodeError}`));
   return settingsIn(value);
 }
 
@@ -106,26 +107,28 @@ function readClientCa({ disk }: Kubelet, path: string | undefined): string | und
   return text;
 }
 
-function serverOf(kubelet: Kubelet, flags: Flags, layout: Layout): string | undefined {
+function readServerUrl(kubelet: Kubelet, flags: Flags, layout: Layout): string | undefined {
   const { disk, nodeName } = kubelet;
   const [path, bootstrap] = [flags.get('kubeconfig'), flags.get('bootstrap-kubeconfig')];
   if (!path) return undefined;
   try {
     const settings = readKubeconfig(path, textAt(disk, path));
-    const usual = readKubeconfig(KUBECONFIG, filesOf(nodeName, layout).get(KUBECONFIG));
+    const defaults = readKubeconfig(KUBECONFIG, filesOf(nodeName, layout).get(KUBECONFIG));
     for (const [name, file] of settings)
       if (
         /\.(client-certificate|client-key|certificate-authority)$/.test(name) &&
         textAt(disk, file) === undefined
       )
         throw new StartError(`invalid configuration: unable to read ${file}: no such file or directory`);
-    if (differences(settings, usual).some((name) => name !== SERVER))
-      note(kubelet, "changes to the kubelet's kubeconfig, except for its server");
+    if (differences(settings, defaults).some((name) => name !== SERVER))
+      noteNotSimulated(kubelet, "changes to the kubelet's kubeconfig, except for its server");
     return settings.get(SERVER);
   } catch (error) {
     if (!(error instanceof StartError) || !bootstrap) throw error;
-    // Without a usable kubeconfig, the kubelet tries to join the cluster again. kubeadm has deleted the file for that.
-    if (textAt(disk, bootstrap) !== undefined) note(kubelet, 'joining a cluster with a bootstrap kubeconfig');
+    // Without a usable kubeconfig, the kubelet tries to join the cluster again. That fails, because kubeadm
+    // deletes the bootstrap kubeconfig after the first join.
+    if (textAt(disk, bootstrap) !== undefined)
+      noteNotSimulated(kubelet, 'joining a cluster with a bootstrap kubeconfig');
     throw new StartError(`unable to load bootstrap kubeconfig: stat ${bootstrap}: no such file or directory`);
   }
 }

@@ -1,4 +1,7 @@
-/** How systemd starts a kubelet from its files, and tries again if it exits. Source: cmd/kubelet/app/server.go, 1.36.4. */
+/**
+ * Simulates how systemd starts a kubelet from its configuration files, and restarts it if it exits.
+ * Source: cmd/kubelet/app/server.go, 1.36.4.
+ */
 import { kubeletServers } from '../../api/client/pod-streams.ts';
 import type { Kubelet } from '../../kubelet/kubelet.ts';
 import { kubeletFiles } from '../../kubelet/node/restart.ts';
@@ -20,17 +23,19 @@ const RESTART_AFTER = '10s';
 const REGISTER_EVERY = '7s';
 const API_SERVER_USER = 'kube-apiserver-kubelet-client';
 
-/** Makes the running kubelets read their files, and every later one too. */
+/**
+ * Configures each running kubelet from the files on its node. Restarted kubelets will read those files too.
+ */
 export async function configureKubelets(
   { sim, trace, kubelets }: ClusterParts,
   layout: Layout,
 ): Promise<void> {
-  /** Each node's unit, as systemd last read it. */
+  /** The text of each node's kubelet.service, as of the last boot or `systemctl daemon-reload`. */
   const units = new Map<string, string>();
   const read = async (kubelet: Kubelet, hasRebooted: boolean): Promise<() => Promise<void>> => {
     const { nodeName } = kubelet;
     if (hasRebooted) kubeletService(sim, nodeName).reload?.();
-    const settings = await startUntilItWorks(kubelet, () => units.get(nodeName) ?? '', layout);
+    const settings = await startWithRetries(kubelet, () => units.get(nodeName) ?? '', layout);
     if (settings.clusterDns.length === 0) warnOfMissingDns(kubelet, trace);
     return () => run(kubelet, settings, layout);
   };
@@ -49,14 +54,14 @@ const logOf =
   (...logged) =>
     void kubeletService(sim, nodeName).lines.push({ at: sim.now, by: 'kubelet', logged });
 
-async function startUntilItWorks(
+async function startWithRetries(
   kubelet: Kubelet,
   unit: () => string,
   layout: Layout,
 ): Promise<KubeletSettings> {
   const { sim, nodeName, disk } = kubelet;
   const service = kubeletService(sim, nodeName);
-  const say = (text: string): unknown => service.lines.push({ at: sim.now, by: 'systemd', text });
+  const logSystemd = (text: string): unknown => service.lines.push({ at: sim.now, by: 'systemd', text });
   for (let restarts = 1; ; restarts++) {
     const [program = '', ...args] = commandOf(unit(), disk);
     service.commandLine = [program, ...args].join(' ');
@@ -66,20 +71,23 @@ async function startUntilItWorks(
       if (baseName(program) === 'kubelet' && nodeAt(disk, program))
         return readSettings(kubelet, args, layout);
       status = '203/EXEC';
-      say(`kubelet.service: Failed at step EXEC spawning ${program}: No such file or directory`);
+      logSystemd(`kubelet.service: Failed at step EXEC spawning ${program}: No such file or directory`);
     } catch (error) {
       if (!(error instanceof StartError)) throw error;
       logOf(kubelet)('E run.go:72', 'command failed', { err: error.message });
     }
     service.failure = { at: sim.now, status };
-    say(`kubelet.service: Main process exited, code=exited, status=${status}`);
-    say("kubelet.service: Failed with result 'exit-code'.");
+    logSystemd(`kubelet.service: Main process exited, code=exited, status=${status}`);
+    logSystemd("kubelet.service: Failed with result 'exit-code'.");
     await kubelet.whileRunning(() => sim.sleep(RESTART_AFTER));
-    say(`kubelet.service: Scheduled restart job, restart counter is at ${restarts}.`);
+    logSystemd(`kubelet.service: Scheduled restart job, restart counter is at ${restarts}.`);
   }
 }
 
-/** Starts the static Pods. If the kubeconfig doesn't lead to the API server, they're all that this kubelet ever runs. */
+/**
+ * Applies the settings and starts the static Pods. If the kubeconfig doesn't point to the API server, this
+ * never returns, and the kubelet only runs static Pods.
+ */
 async function run(kubelet: Kubelet, settings: KubeletSettings, layout: Layout): Promise<void> {
   const { sim, nodeName: node, pleg } = kubelet;
   const { staticPodPath: path, clusterDns, server, trustsApiServer } = settings;
@@ -90,20 +98,20 @@ async function run(kubelet: Kubelet, settings: KubeletSettings, layout: Layout):
   if (path) log('I kubelet.go:386', 'Adding static pod path', { path });
   const staticPods = new StaticPods(kubelet, { path, log, decode: (text) => decodeManifest(sim, text) });
   Object.assign(kubelet, { clusterDns, staticPods, rejectsClients: !trustsApiServer });
-  // The kubelet has to know what's running, or it would start those containers again.
+  // List the running containers first, or the kubelet would start them a second time.
   while (!(await pleg.relist())) await pause('1s');
   kubelet.startSyncLoop();
   await staticPods.start();
 
   const error = server && addressError(server, node, layout);
   if (server && !error) return staticPods.mirrorPods.start();
-  // It has to ask the API server whether a client may read logs.
+  // Requests for logs or exec fail, because the kubelet needs the API server to authorize them.
   kubeletServers(sim).set(kubelet.name, async (request) => {
     const verb = /^\/(exec|attach|portForward)\//.test(request.path) ? 'create' : 'get';
-    const asked = { user: API_SERVER_USER, verb, resource: 'nodes', subresource: 'proxy' };
+    const attributes = { user: API_SERVER_USER, verb, resource: 'nodes', subresource: 'proxy' };
     const err = `Post "${server}/apis/authorization.k8s.io/v1/subjectaccessreviews": ${error}`;
-    if (server) log('E server.go:394', 'Authorization error', { err, ...asked });
-    const fields = Object.entries(asked).map((field) => field.join('='));
+    if (server) log('E server.go:394', 'Authorization error', { err, ...attributes });
+    const fields = Object.entries(attributes).map((field) => field.join('='));
     return { status: 500, body: `Authorization error (${fields.join(', ')})` };
   });
   for (;;) {

@@ -1,18 +1,23 @@
-/** The kubelet's systemd unit, which says how it's started. Source: systemd.service(5), systemd.exec(5). */
+/**
+ * Reads the kubelet's systemd unit, which has its command line. Source: systemd.service(5), systemd.exec(5).
+ */
 import { dropInsOf, unitPath } from '../../containerd/node/unit-files.ts';
 import { type Directory, nodeAt } from '../../linux/files.ts';
 import { KUBELET_PROGRAM } from './node-files.ts';
 
 export function textAt(disk: Directory, path: string): string | undefined {
-  const found = nodeAt(disk, path);
-  return found?.kind === 'file' ? found.text : undefined;
+  const entry = nodeAt(disk, path);
+  return entry?.kind === 'file' ? entry.text : undefined;
 }
 
-/** The unit's file, followed by its drop-ins. */
+/** Returns the text of kubelet.service, followed by its drop-in files. */
 export const readUnit = (disk: Directory): string =>
   [unitPath('kubelet'), ...dropInsOf(disk, 'kubelet')].map((path) => textAt(disk, path)).join('\n');
 
-/** The program and its arguments. systemd reads an `EnvironmentFile` at each start, even without a reload. */
+/**
+ * Returns the unit's `ExecStart` command as a list of words, with variables expanded. Like systemd, reads
+ * each `EnvironmentFile` at every start, even without a `daemon-reload`.
+ */
 export function commandOf(unit: string, disk: Directory): string[] {
   const lines = unit.replace(/\\\r?\n/g, ' ');
   const values = (key: string): string[] =>

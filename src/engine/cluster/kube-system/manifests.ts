@@ -10,9 +10,9 @@ import { LOOPBACK } from '../../linux/network.ts';
 
 /** Where the control plane runs. */
 export interface Layout {
-  /** The name of its node. */
+  /** The name of the control plane node. */
   readonly controlPlane: string;
-  /** If etcd has machines of its own, their names. It then has no static Pod. */
+  /** The names of etcd's dedicated machines. Empty if etcd runs as a static Pod. */
   readonly etcdMachines: readonly string[];
 }
 
@@ -31,16 +31,16 @@ export const images = {
 
 export type Component = keyof typeof images;
 
-interface Design {
-  /** Separated by white space. */
+interface StaticPodConfig {
+  /** The command-line flags, separated by white space. */
   readonly flags: string;
   readonly requests: Record<string, string>;
   readonly probe: HTTPGetAction & { readonly port: number };
-  /** The node's path for each volume, by the volume's name. The container has it at the same path. */
+  /** Maps each volume's name to its path, which is the same on the node and in the container. */
   readonly mounts: Record<string, string>;
 }
 
-const etcd = (name: string): Design => ({
+const etcd = (name: string): StaticPodConfig => ({
   flags: `--advertise-client-urls=https://${CONTROL_PLANE_ADDRESS}:2379 --cert-file=${PKI}/etcd/server.crt
     --client-cert-auth=true --data-dir=/var/lib/etcd --feature-gates=InitialCorruptCheck=true
     --initial-advertise-peer-urls=https://${CONTROL_PLANE_ADDRESS}:2380
@@ -55,7 +55,7 @@ const etcd = (name: string): Design => ({
   mounts: { 'etcd-certs': `${PKI}/etcd`, 'etcd-data': '/var/lib/etcd' },
 });
 
-const apiServer = (etcdHosts: readonly string[]): Design => ({
+const apiServer = (etcdHosts: readonly string[]): StaticPodConfig => ({
   flags: `--advertise-address=${CONTROL_PLANE_ADDRESS} --allow-privileged=true --authorization-mode=Node,RBAC
     --client-ca-file=${PKI}/ca.crt --enable-admission-plugins=NodeRestriction --enable-bootstrap-token-auth=true
     --etcd-cafile=${PKI}/etcd/ca.crt --etcd-certfile=${PKI}/apiserver-etcd-client.crt
@@ -74,7 +74,7 @@ const apiServer = (etcdHosts: readonly string[]): Design => ({
 });
 
 const MANAGER_CONF = '/etc/kubernetes/controller-manager.conf';
-const controllerManager: Design = {
+const controllerManager: StaticPodConfig = {
   flags: `--allocate-node-cidrs=true --authentication-kubeconfig=${MANAGER_CONF} --authorization-kubeconfig=${MANAGER_CONF}
     --bind-address=127.0.0.1 --client-ca-file=${PKI}/ca.crt --cluster-cidr=10.244.0.0/16 --cluster-name=kubernetes
     --cluster-signing-cert-file=${PKI}/ca.crt --cluster-signing-key-file=${PKI}/ca.key
@@ -88,7 +88,7 @@ const controllerManager: Design = {
 };
 
 const SCHEDULER_CONF = '/etc/kubernetes/scheduler.conf';
-const scheduler: Design = {
+const scheduler: StaticPodConfig = {
   flags: `--authentication-kubeconfig=${SCHEDULER_CONF} --authorization-kubeconfig=${SCHEDULER_CONF}
     --bind-address=127.0.0.1 --kubeconfig=${SCHEDULER_CONF} --leader-elect=true`,
   requests: { cpu: '100m' },
@@ -98,16 +98,16 @@ const scheduler: Design = {
 
 export function manifestsOf({ controlPlane, etcdMachines }: Layout): ReadonlyMap<Component, Pod> {
   const isLocal = etcdMachines.length === 0;
-  const designs: (readonly [Component, Design])[] = [
+  const configs: (readonly [Component, StaticPodConfig])[] = [
     ...(isLocal ? [['etcd', etcd(controlPlane)] as const] : []),
     ['kube-apiserver', apiServer(isLocal ? ['127.0.0.1'] : etcdMachines)],
     ['kube-controller-manager', controllerManager],
     ['kube-scheduler', scheduler],
   ];
-  return new Map(designs.map(([name, design]) => [name, podOf(name, design)]));
+  return new Map(configs.map(([name, config]) => [name, buildStaticPod(name, config)]));
 }
 
-function podOf(name: Component, { flags, requests, probe, mounts }: Design): Pod {
+function buildStaticPod(name: Component, { flags, requests, probe, mounts }: StaticPodConfig): Pod {
   const volumes = Object.entries(mounts);
   return {
     apiVersion: 'v1',

@@ -11,7 +11,7 @@ import { type Layout, manifestsOf, PKI } from './manifests.ts';
 export const MANIFESTS = '/etc/kubernetes/manifests';
 export const KUBELET_PROGRAM = '/usr/bin/kubelet';
 export const RUNTIME_ENDPOINT = 'unix:///var/run/containerd/containerd.sock';
-/** A file that etcd has written. It stands for all of its data. */
+/** A placeholder for all of etcd's data. The path is relative to etcd's data directory. */
 export const ETCD_DATABASE = 'member/snap/db';
 const KUBELET_CLIENT = '/var/lib/kubelet/pki/kubelet-client-current.pem';
 
@@ -44,17 +44,20 @@ ExecStart=
 ExecStart=${KUBELET_PROGRAM} $KUBELET_KUBECONFIG_ARGS $KUBELET_CONFIG_ARGS $KUBELET_KUBEADM_ARGS $KUBELET_EXTRA_ARGS
 `;
 
-/** Each has a `.crt` and a `.key`. */
+/** The names of the key pairs in /etc/kubernetes/pki. Each has a `.crt` file and a `.key` file. */
 const keyPairs =
   'ca apiserver apiserver-etcd-client apiserver-kubelet-client front-proxy-ca front-proxy-client etcd/ca etcd/healthcheck-client etcd/peer etcd/server';
 
-/** Real keys take too long to make. Each file has its own text, so a program can tell which one it was given. */
+/**
+ * Returns placeholder PEM text, because real keys take too long to generate. The text includes `name`, so
+ * that a component can tell whether it was given the right file.
+ */
 export function pemText(name: string): string {
   const label = name.endsWith('.key') ? 'PRIVATE KEY' : name.endsWith('.pub') ? 'PUBLIC KEY' : 'CERTIFICATE';
   return `-----BEGIN ${label}-----\nThe contents of ${name} aren't simulated.\n-----END ${label}-----\n`;
 }
 
-/** The name that `pemText` was given. Undefined for any other text. */
+/** Extracts the name from a placeholder that `pemText` created. Returns undefined for any other text. */
 export const pemName = (text: string): string | undefined => /^The contents of (\S+) aren't/m.exec(text)?.[1];
 
 const OMITTED = 'DATA+OMITTED';
@@ -74,13 +77,15 @@ function kubeconfigText(user: string, credentials: object): string {
 
 type Files = ReadonlyMap<string, string>;
 
-/** The text of each file, by its path. */
+/** Returns the files that kubeadm writes on a node, as a map from path to text. */
 export const filesOf = (nodeName: string, layout: Layout): Files =>
-  written(JSON.stringify([nodeName, layout]));
+  buildFilesCached(JSON.stringify([nodeName, layout]));
 
-const written: (key: string) => Files = memoized((key) => write(...(JSON.parse(key) as [string, Layout])));
+const buildFilesCached: (key: string) => Files = memoized((key) =>
+  buildFiles(...(JSON.parse(key) as [string, Layout])),
+);
 
-function write(nodeName: string, layout: Layout): Files {
+function buildFiles(nodeName: string, layout: Layout): Files {
   const kubelet = { 'client-certificate': KUBELET_CLIENT, 'client-key': KUBELET_CLIENT };
   const files = new Map([
     ['/etc/default/kubelet', 'KUBELET_EXTRA_ARGS=\n'],

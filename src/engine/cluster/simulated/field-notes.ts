@@ -6,7 +6,7 @@ import { type FieldGroup, specFields } from './fields.ts';
 
 export function fieldNotes(object: KubeObject): string[] {
   const group = specFields[`${object.kind}.${object.apiVersion.replace(/\/?[^/]*$/, '')}`];
-  const notes = group ? valuesAt(object, 'spec').flatMap((spec) => notesIn(spec, group)) : [];
+  const notes = group ? valuesAt(object, 'spec').flatMap((spec) => collectNotes(spec, group)) : [];
   return object.kind === 'Pod' ? [...notes, ...bandwidthNotes(object), ...cpuNotes(object)] : notes;
 }
 
@@ -20,7 +20,10 @@ const bandwidthNotes = ({ metadata }: KubeObject): string[] =>
       ),
     );
 
-/** Linux's largest quota is 2^44 microseconds, and a core is 100,000 of them. Source: `max_cfs_runtime`. */
+/**
+ * The largest CPU limit that Linux accepts: a quota of 2^44 µs, at 100,000 µs per core. Source:
+ * `max_cfs_runtime`.
+ */
 const CORES_MAX = 175_921_860;
 
 const cpuNotes = (pod: KubeObject): string[] =>
@@ -34,23 +37,23 @@ const cpuNotes = (pod: KubeObject): string[] =>
       ),
     );
 
-function notesIn(value: unknown, group: FieldGroup, isOnHost = false): string[] {
+function collectNotes(value: unknown, group: FieldGroup, isOnHost = false): string[] {
   const { noun, notSimulated: gaps = {}, parts = {} } = group;
   const hostNetwork = isOnHost || valuesAt(value, 'hostNetwork').includes(true);
-  const own = Object.entries(gaps)
+  const directNotes = Object.entries(gaps)
     .filter(([path, { except = [], withHostNetwork }]) =>
       valuesAt(value, path).some(
         (used) => !except.includes(used as string) && !(hostNetwork && used === withHostNetwork),
       ),
     )
     .map(([path, { instead }]) => notSimulated(`${path} in ${noun}`, instead));
-  const inner = Object.entries(parts).flatMap(([path, part]) =>
-    valuesAt(value, path).flatMap((each) => notesIn(each, part, hostNetwork)),
+  const nestedNotes = Object.entries(parts).flatMap(([path, part]) =>
+    valuesAt(value, path).flatMap((each) => collectNotes(each, part, hostNetwork)),
   );
-  return [...own, ...inner];
+  return [...directNotes, ...nestedNotes];
 }
 
-/** The values at a path such as `ports.hostIP`, from every item of the lists on the way. */
+/** Collects the values at a path such as `ports.hostIP`. If the path crosses a list, visits every item. */
 const valuesAt = (value: unknown, path: string): unknown[] =>
   path
     .split('.')

@@ -1,29 +1,29 @@
 /**
- * What this cluster does with each field in the specs of Pods, Services, workloads, volumes and NetworkPolicies. The
- * notes and the book's page "What does this cluster simulate?" come from this table, and a test checks it against the
- * API's schemas. An entry covers everything inside its field.
+ * A table of which spec fields are simulated, for Pods, Services, workloads, volumes and NetworkPolicies. It
+ * generates the "not simulated" notes and the book's page "What does this cluster simulate?". A test checks
+ * it against the API's schemas. An entry also covers its field's nested fields.
  */
 
 export interface FieldGroup {
-  /** Its heading on the book's page. */
+  /** The group's heading on the book's page. */
   readonly title: string;
-  /** How a note names it. */
+  /** What a "not simulated" note calls the object, such as `a probe`. */
   readonly noun: string;
-  /** The fields that work as on a real cluster like ours, with spaces between them. */
+  /** A space-separated list of the fields that work as on an equivalent real cluster. */
   readonly simulated: string;
-  /** What may surprise you about some of those. */
+  /** Caveats about some of the simulated fields, by field path. */
   readonly remarks?: Readonly<Record<string, string>>;
-  /** The fields that change nothing on a real cluster like ours, with the reason. */
+  /** The fields that have no effect on an equivalent real cluster either, each with the reason. */
   readonly noEffect?: Readonly<Record<string, string>>;
   readonly notSimulated?: Readonly<Record<string, Gap>>;
-  /** The fields that have a group of their own. */
+  /** The nested objects that another group describes, such as a Pod's `containers`. */
   readonly parts?: Readonly<Record<string, FieldGroup>>;
 }
 
 export interface Gap {
-  /** What happens here, as a sentence. */
+  /** A sentence that says what the simulation does instead. */
   readonly instead: string;
-  /** The values that are simulated after all. */
+  /** Values of the field that are simulated, and so need no note. */
   readonly except?: readonly string[];
   /** A value that's simulated if the Pod has `hostNetwork`. */
   readonly withHostNetwork?: string;
@@ -188,19 +188,19 @@ const pod: FieldGroup = {
   },
 };
 
-const withPods = (kind: string, simulated: string): FieldGroup => ({
+const workloadGroup = (kind: string, simulated: string): FieldGroup => ({
   title: `${kind}s`,
   noun: `a ${kind}`,
   simulated: `${simulated} selector template.metadata`,
   parts: { 'template.spec': pod },
 });
 
-const job = withPods(
+const job = workloadGroup(
   'Job',
   'parallelism completions completionMode activeDeadlineSeconds backoffLimit backoffLimitPerIndex maxFailedIndexes podFailurePolicy successPolicy podReplacementPolicy ttlSecondsAfterFinished suspend managedBy manualSelector',
 );
 
-/** The fields of each kind's `spec`. */
+/** The field group for each kind's `spec`. The key is `Kind.group`, such as `Job.batch` or `Pod.`. */
 export const specFields: Readonly<Record<string, FieldGroup>> = {
   'Pod.': pod,
   'Service.': {
@@ -218,15 +218,15 @@ export const specFields: Readonly<Record<string, FieldGroup>> = {
       healthCheckNodePort: { instead: 'Nothing answers on that port.' },
     },
   },
-  'Deployment.apps': withPods(
+  'Deployment.apps': workloadGroup(
     'Deployment',
     'replicas strategy minReadySeconds revisionHistoryLimit paused progressDeadlineSeconds',
   ),
-  'ReplicaSet.apps': withPods('ReplicaSet', 'replicas minReadySeconds'),
-  'ReplicationController.': withPods('ReplicationController', 'replicas minReadySeconds'),
-  'DaemonSet.apps': withPods('DaemonSet', 'updateStrategy minReadySeconds revisionHistoryLimit'),
+  'ReplicaSet.apps': workloadGroup('ReplicaSet', 'replicas minReadySeconds'),
+  'ReplicationController.': workloadGroup('ReplicationController', 'replicas minReadySeconds'),
+  'DaemonSet.apps': workloadGroup('DaemonSet', 'updateStrategy minReadySeconds revisionHistoryLimit'),
   'StatefulSet.apps': {
-    ...withPods(
+    ...workloadGroup(
       'StatefulSet',
       'replicas serviceName podManagementPolicy updateStrategy.type updateStrategy.rollingUpdate.partition revisionHistoryLimit minReadySeconds persistentVolumeClaimRetentionPolicy ordinals volumeClaimTemplates.apiVersion volumeClaimTemplates.kind volumeClaimTemplates.metadata',
     ),

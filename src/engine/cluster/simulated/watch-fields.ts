@@ -1,4 +1,4 @@
-/** Gives a note when an object is stored with a field that isn't simulated. The table of fields loads on demand. */
+/** Warns the user when an object is stored with a field that isn't simulated. */
 import type { KubeObject } from '../../api/object.ts';
 import { notesOf } from '../../sim/notes.ts';
 import type { Simulation } from '../../sim/simulation.ts';
@@ -7,7 +7,10 @@ import type { Trace } from '../../trace/trace.ts';
 const WITH_SPECS =
   /^\/registry\/(pods|services\/specs|controllers|\w+sets|deployments|\w*jobs|persistentvolume\w+)\//;
 
-/** Only an object with one of these can need a note. The first download is too small for the whole table. */
+/**
+ * A quick check for objects that may use an unsimulated field. The full table in fields.ts only loads after a
+ * match, which keeps the page's initial download small.
+ */
 export const RARE_FIELDS: RegExp =
   /"(host|hostIP|service|httpHeaders|scheme|claims|resourceClaims|mountPropagation|mountOptions|dnsConfig|supplementalGroupsPolicy|fsGroupChangePolicy|nfs|iscsi|fc|flexVolume|dataSource\w*|volumeAttributesClassName|loadBalancerSourceRanges|healthCheckNodePort|kubernetes.io\/\w+-bandwidth)":|"cpu":"\d+[A-Z]/;
 

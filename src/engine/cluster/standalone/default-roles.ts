@@ -1,5 +1,5 @@
 /**
- * When the API server starts, it puts back what's missing from the default roles and bindings. What you've added stays.
+ * Restores anything missing from the default roles and bindings at startup, and keeps the user's additions.
  * Source: pkg/registry/rbac/rest/storage_rbac.go, component-helpers/auth/rbac/reconciliation, 1.36.4.
  */
 import { deepEqual, type KubeObject } from '../../api/object.ts';
@@ -21,31 +21,33 @@ export async function reconcileDefaultRoles(server: ApiServer): Promise<void> {
   for (const wanted of wholeBootstrapPolicy(rfc3339(sim.now), false)) {
     const resource = findKind(wanted.apiVersion, wanted.kind) as Resource;
     const { namespace = '', name = '' } = wanted.metadata;
-    const found = storage.cached(resource, namespace, name);
-    if (!found) await storage.create(resource, { ...wanted, metadata: metadataFor(server, wanted.metadata) });
-    else if (!deepEqual(reconciled(found, wanted), found))
-      await storage.update(resource, namespace, name, (current) => reconciled(current, wanted));
+    const existing = storage.cached(resource, namespace, name);
+    if (!existing)
+      await storage.create(resource, { ...wanted, metadata: metadataFor(server, wanted.metadata) });
+    else if (!deepEqual(mergeDefaults(existing, wanted), existing))
+      await storage.update(resource, namespace, name, (current) => mergeDefaults(current, wanted));
   }
 }
 
-function reconciled(found: RoleOrBinding, wanted: RoleOrBinding): RoleOrBinding {
-  const { metadata } = found;
-  if (metadata.annotations?.[AUTOUPDATE] === 'false') return found;
-  // The subjects of a binding to another role mustn't get the default role.
-  const kept = deepEqual(found.roleRef, wanted.roleRef) ? found : { ...wanted, metadata };
+function mergeDefaults(existing: RoleOrBinding, wanted: RoleOrBinding): RoleOrBinding {
+  const { metadata } = existing;
+  if (metadata.annotations?.[AUTOUPDATE] === 'false') return existing;
+  // If a binding's `roleRef` was changed, reset the binding, so that its subjects don't gain the default
+  // role.
+  const base = deepEqual(existing.roleRef, wanted.roleRef) ? existing : { ...wanted, metadata };
   return {
-    ...kept,
+    ...base,
     metadata: {
       ...metadata,
       labels: { ...wanted.metadata.labels, ...metadata.labels },
       annotations: { ...wanted.metadata.annotations, ...metadata.annotations },
     },
-    ...(wanted.rules && { rules: union(kept.rules ?? [], wanted.rules) }),
-    ...(wanted.subjects && { subjects: union(kept.subjects ?? [], wanted.subjects) }),
+    ...(wanted.rules && { rules: union(base.rules ?? [], wanted.rules) }),
+    ...(wanted.subjects && { subjects: union(base.subjects ?? [], wanted.subjects) }),
   };
 }
 
-const union = <T>(found: readonly T[], wanted: readonly T[]): T[] => [
-  ...found,
-  ...wanted.filter((item) => !found.some((other) => deepEqual(other, item))),
+const union = <T>(existing: readonly T[], wanted: readonly T[]): T[] => [
+  ...existing,
+  ...wanted.filter((item) => !existing.some((other) => deepEqual(other, item))),
 ];

@@ -1,4 +1,4 @@
-/** Keeps a cluster that runs for weeks from filling the memory with its past. */
+/** Discards old history, so that a cluster can run for weeks without running out of memory. */
 import type { ApiServer } from '../../apiserver/api-server.ts';
 import type { Etcd } from '../../etcd/etcd.ts';
 import type { Simulation } from '../../sim/simulation.ts';
@@ -9,7 +9,9 @@ import type { SavedState } from './saved-state.ts';
 const COMPACTION_PERIOD = seconds(300);
 /** Our etcd keeps its history in memory, so it's compacted early after this many writes. */
 const COMPACTION_WRITES = 10_000;
-/** /metrics has a counter for each resource that a client has named, even if it doesn't exist. */
+/**
+ * The most request counters to keep for /metrics. Even a request for a nonexistent resource adds a counter.
+ */
 const COUNTERS_MAX = 10_000;
 
 /** Regularly compacts etcd up to the previous round's revision, and drops the recorded requests. */
@@ -25,7 +27,10 @@ export async function forgetThePast({ sim, requestTotals }: ApiServer, etcd: Etc
   }
 }
 
-/** Leases aren't saved. As in a real etcd, an Event gets its whole time to live again after a restart. */
+/**
+ * Deletes the restored Events after an hour, unless they've changed, because their etcd leases aren't saved.
+ * As in a real etcd, a restart resets their time to live.
+ */
 export async function expireSavedEvents(sim: Simulation, etcd: Etcd, { writes }: SavedState): Promise<void> {
   await sim.sleep('1h');
   for (const { key, revision } of writes)

@@ -60,12 +60,15 @@ export function firstState(nodes: readonly NodeOptions[], seed: number, now: Mic
   });
 }
 
-/** Fills a new etcd, and starts an API server on it. Each object keeps its resourceVersion. Call it in a process. */
+/**
+ * Restores a saved state into a new etcd, and starts an API server on it. Each object keeps its
+ * resourceVersion. Must be called in a simulated process.
+ */
 export async function restoredServer(state: SavedState, options: ApiServerOptions): Promise<ApiServer> {
   const { etcd, trace } = options;
   for (const { key, object, revision } of state.writes.toSorted((a, b) => a.revision - b.revision))
     etcd.load(key, deepFreeze(object), revision);
-  // If the last write was a deletion, no key has its revision.
+  // If the last write was a deletion, no key has the newest revision. Write a dummy key to restore it.
   if (etcd.revision < state.revision) etcd.load('compact_rev_key', '', state.revision);
   trace.untraced.length = 0;
   await etcd.compact(etcd.revision);

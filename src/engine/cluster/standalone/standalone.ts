@@ -1,11 +1,10 @@
 /**
- * The cluster of `one-pod serve`. It has the same components as a `Cluster`, but it starts from saved objects at any
- * time, can leave components out, and keeps no trace.
+ * The cluster behind `one-pod serve`. It has the same components as a `Cluster`, but it starts from saved
+ * objects and any clock time, can leave components out, and keeps no trace.
  *
- * Such options would add to every reader's first download, so this is separate from `Cluster`. Add a new component
- * both here and in components.ts. It may run for weeks, so every cache in a component needs a size limit
- * (`npm run bench -- serve-memory`). Each start has a new seed, so that UIDs don't repeat. The key for tokens comes
- * from the CA's key, because a seed has only 32 bits.
+ * It's separate from `Cluster` so that browsers don't download these features. Add any new component both
+ * here and in components.ts. This cluster may run for weeks, so every cache in a component needs a size limit
+ * (`npm run bench -- serve-memory`).
  */
 import { ApiClient } from '../../api/client/client.ts';
 import type { Node } from '../../api/generated/core-v1.ts';
@@ -47,9 +46,11 @@ export interface StandaloneOptions extends Pick<ServeOptions, 'wallClock'> {
   readonly seed: number;
   readonly now: Micros;
   readonly state: SavedState;
-  /** Signs the tokens of service accounts. */
+  /**
+   * The key that signs service account tokens. It's derived from the CA's key, since `seed` has only 32 bits.
+   */
   readonly tokenKey: readonly number[];
-  /** The nodes that have a kubelet, as long as their Node exists. */
+  /** The names of the nodes to start a kubelet for. A name without a Node object is skipped. */
   readonly kubelets: readonly string[];
   readonly scheduler: boolean;
   readonly controllers: boolean;
@@ -78,7 +79,7 @@ export async function startStandalone(options: StandaloneOptions): Promise<Outsi
     await sim.sleep(options.now);
     return new OutsideClients(sim, await startComponents(sim, options), options);
   });
-  // The simulation reports a failure to the calls that are waiting, so one call always waits.
+  // The simulation reports errors by rejecting pending calls, so always keep one call pending.
   const listenForFailure = (): void =>
     void sim
       .call('the cluster', () => sim.block('a failure', () => {}))
@@ -108,17 +109,17 @@ async function startComponents(sim: Simulation, options: StandaloneOptions): Pro
     new ApiClient(network.opened(name, { commonName, organizations }), name);
 
   const controllers = options.controllers ? new ControllerManager({ sim, connect }) : undefined;
-  const tellControllers = ({ key, object }: SavedWrite): void =>
+  const notifyControllers = ({ key, object }: SavedWrite): void =>
     controllers?.written(key.split('/')[2] ?? '', object);
-  const noteIdleKind = idleKindLog(sim);
+  const noteIdleKind = createIdleKindLogger(sim);
   followWrites(etcd, server, (write) => {
     options.written(write);
     noteIdleKind(write);
-    tellControllers(write);
+    notifyControllers(write);
   });
   openBuiltInKinds(server);
   await reconcileDefaultRoles(server);
-  state.writes.forEach(tellControllers);
+  state.writes.forEach(notifyControllers);
   if (options.scheduler)
     await new Scheduler({ sim, trace, client: connect('kube-scheduler', 'system:kube-scheduler') }).start();
   await startKubelets(options.kubelets, { sim, trace, server, connect });
@@ -129,7 +130,7 @@ async function startComponents(sim: Simulation, options: StandaloneOptions): Pro
 }
 
 /** Returns a function that logs, once for each built-in kind, that its objects have no effect. */
-function idleKindLog(sim: Simulation): (write: SavedWrite) => void {
+function createIdleKindLogger(sim: Simulation): (write: SavedWrite) => void {
   const seen = new Set<string>();
   return ({ object }) => {
     const why = object && !seen.has(object.kind) && idleKinds[kindNameOf(object)];
@@ -139,11 +140,11 @@ function idleKindLog(sim: Simulation): (write: SavedWrite) => void {
   };
 }
 
-function followWrites(etcd: Etcd, { sim, storage }: ApiServer, take: (write: SavedWrite) => void): void {
+function followWrites(etcd: Etcd, { sim, storage }: ApiServer, onWrite: (write: SavedWrite) => void): void {
   const { responses } = etcd.watch(ALL_KEYS);
   sim.spawn('writes to etcd', async () => {
     for (let response = await responses.receive(); response; response = await responses.receive())
-      for (const { kv } of response.events) take(savedWrite(kv, storage));
+      for (const { kv } of response.events) onWrite(savedWrite(kv, storage));
   });
 }
 

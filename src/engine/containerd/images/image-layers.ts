@@ -1,5 +1,5 @@
 /**
- * The files in each layer of an image, as far as programs and readers look for them.
+ * Builds the files in each layer of an image. Only includes files that programs or readers are likely to use.
  * Source: the official images of Debian, busybox and nginx.
  */
 
@@ -27,7 +27,10 @@ import type { RegistryImage } from './registry.ts';
 /** The tools that an unknown image is assumed to have, because people often look for them. */
 const likelyTools = 'curl wget ps ping nc nslookup dig host ip ifconfig netstat ss node sysctl'.split(' ');
 
-/** New trees, one for each layer, the base first. The image's own programs are in the largest layer above the base. */
+/**
+ * Builds a directory tree for each layer, base first. The image's own programs go in the largest non-base
+ * layer.
+ */
 export function layersOf(image: RegistryImage): Directory[] {
   const { repository, tag } = image.reference;
   const only = onlyProgram(image);
@@ -46,7 +49,7 @@ export function layersOf(image: RegistryImage): Directory[] {
       add(`/usr/${name.startsWith('nginx') ? 'sbin' : 'bin'}/${name}`, executable());
   const release = releaseOf(repository, tag);
   if (release) add('/etc/os-release', file(release), 0);
-  // In Alpine and Debian, /var/run is a link to /run.
+  // Only busybox needs this directory. In Alpine and Debian, /var/run is a link to /run.
   if (repository === 'library/busybox') add('/var/run', directory(), 0);
   if (open && !isBare) for (const name of likelyTools) add(`/usr/bin/${name}`, executable());
   for (const path of volumesOf(image)) add(path, directory());
@@ -62,7 +65,7 @@ export function layersOf(image: RegistryImage): Directory[] {
   return layers;
 }
 
-/** /etc/os-release of a system's own image, as far as its tag tells. */
+/** Generates /etc/os-release for an Alpine, Debian or Ubuntu image, with the version from its tag. */
 function releaseOf(repository: string, tag: string): string | undefined {
   const id = repository.replace('library/', '');
   const name = { alpine: 'Alpine Linux', debian: 'Debian GNU/Linux', ubuntu: 'Ubuntu' }[id];
@@ -71,18 +74,21 @@ function releaseOf(repository: string, tag: string): string | undefined {
   return `NAME="${name}"\nID=${id}\n${version ? `VERSION_ID="${version}"\n` : ''}`;
 }
 
-/** All layers of a container's image as one new tree. It has the container's program if the real image might. */
+/**
+ * Merges the layers of a container's image into a new tree. Adds the container's executable if it's missing
+ * but the real image might have it.
+ */
 export function imageFiles({ image, spec: { process } }: Task): Directory {
   const root = layersOf(image).reduce(overlay);
   const [program] = process.args;
   if (!program || !mayHave(image, program)) return root;
   const path = program.includes('/') ? absolutePath(program, process.cwd) : `/usr/bin/${program}`;
-  // If the path leads through a file, runc says so later.
+  // Only handle ENOENT. runc reports other errors later, such as a parent directory that's really a file.
   if (errnoOf(() => find(root, path))?.code === 'ENOENT') place(root, path, executable());
   return root;
 }
 
-/** The container's own layer: what it has changed outside of its mounts. */
+/** Returns the container's writable layer: everything that it has changed outside its mounts. */
 export function writtenBy(task: Task): Directory {
   if (!task.files) return directory();
   const mounted = task.files.mounts.map(({ path }) => path);

@@ -74,6 +74,7 @@ export const isPlausible = (digest: string): boolean =>
 
 export const isMistypedHost = (registry: string): boolean => isTypo(registry, hosts);
 
+/** Guesses whether an image would exist in a real registry. */
 export function exists(reference: ImageReference): boolean {
   const { repository, tag } = reference;
   const name = repository.replace(/^library\//, '');
@@ -96,10 +97,10 @@ function hasTag(name: string, tag: string): boolean {
   const isPopular = Object.hasOwn(versions, name) || Object.hasOwn(majors, name);
   if (!isPopular)
     return !MADE_UP.test(tag) && !tag.split('-').some((word) => isTypo(word, ['latest', 'stable', 'alpine']));
-  const isUsual = (word: string): boolean => systems.includes(word) || extras.includes(word);
-  if (!words.every(isUsual)) return false;
+  const isKnownSuffix = (word: string): boolean => systems.includes(word) || extras.includes(word);
+  if (!words.every(isKnownSuffix)) return false;
   if (!/^v?\d+(\.\d+)*$/.test(first))
-    return channels.includes(first) || isUsual(first.replace(/[\d.]+$/, ''));
+    return channels.includes(first) || isKnownSuffix(first.replace(/[\d.]+$/, ''));
   // These images have no tags like `v1.2`. For such a tag, `major` is NaN, so both comparisons fail.
   const [major = Number.NaN, minor = 0] = first.split('.').map(Number);
   return major <= (majors[name] ?? -1) || minor <= (versions[name]?.[major] ?? -1);

@@ -7,8 +7,8 @@ import { standInPrograms } from '../../userland/servers/unknown-server.ts';
 import { isInCatalog, originalOf, type RegistryImage } from './registry.ts';
 import { typosOf } from './typos.ts';
 
-/** The images whose programs are all known, with those that they add to their system's. */
-const added: Readonly<Record<string, string>> = {
+/** The programs that each image adds to its base distribution. These lists are complete. */
+const completeProgramLists: Readonly<Record<string, string>> = {
   busybox: '',
   alpine: 'apk',
   debian: '',
@@ -20,8 +20,8 @@ const added: Readonly<Record<string, string>> = {
   caddy: 'caddy',
   traefik: 'traefik',
 };
-/** The images that have too many programs to list, with those that people start. */
-const bestKnown: Readonly<Record<string, string>> = {
+/** The most commonly used programs of images that have too many to list. */
+const partialProgramLists: Readonly<Record<string, string>> = {
   golang: 'go gofmt',
   mariadb: 'mariadbd mariadb mariadb-dump mariadb-admin',
   mongo: 'mongosh mongodump',
@@ -30,22 +30,25 @@ const bestKnown: Readonly<Record<string, string>> = {
   postgres: 'psql pg_dump pg_isready',
   python: 'python pip pip3',
 };
-/** The images without a system. */
-const single: Readonly<Record<string, string>> = { pause: 'pause', 'library/hello-world': 'hello' };
+/** The images that contain nothing but one executable, with its name. */
+const singleProgramImages: Readonly<Record<string, string>> = {
+  pause: 'pause',
+  'library/hello-world': 'hello',
+};
 /** Kubernetes' own images, with their programs. */
-const ofKubernetes: Readonly<Record<string, string>> = {
+const kubernetesImages: Readonly<Record<string, string>> = {
   'kube-apiserver': 'kube-apiserver',
   'kube-controller-manager': 'kube-controller-manager',
   'kube-scheduler': 'kube-scheduler',
   'kube-proxy': 'kube-proxy iptables iptables-save',
   etcd: 'etcd etcdctl etcdutl',
 };
-/** Other images that are built from scratch or on a distroless base. */
+/** Matches other images without a shell, which are built from scratch or on a distroless base. */
 const SHELL_LESS =
   /^gcr\.io\/distroless\/|^cgr\.dev\/chainguard\/(?:static|glibc-dynamic):|^registry\.k8s\.io\/coredns:|\/(?:coredns\/coredns|metrics-server\/metrics-server|kube-state-metrics\/kube-state-metrics|traefik\/whoami|hashicorp\/http-echo):|:[^/]*(?:distroless|chiseled)[^/]*$/;
-const everyday = ['bash', 'curl', 'echo', 'nginx', 'printenv', 'python', 'sleep', 'tail', 'wget'];
-const onAlpine = ['busybox', 'alpine', 'caddy', 'traefik'];
-/** Where `$PATH` leads. */
+const commonPrograms = ['bash', 'curl', 'echo', 'nginx', 'printenv', 'python', 'sleep', 'tail', 'wget'];
+const busyboxBased = ['busybox', 'alpine', 'caddy', 'traefik'];
+/** Matches a file in a standard `$PATH` directory such as /usr/bin, and captures its name. */
 const inPath = /^\/(?:usr\/(?:local\/)?)?s?bin\/([^/]+)$/;
 
 export interface ImagePrograms {
@@ -60,20 +63,22 @@ export interface ImagePrograms {
 export function programsOf({ reference, settings }: RegistryImage): ImagePrograms {
   const { registry, repository, tag } = originalOf(reference);
   const name = registry === 'docker.io' && repository.startsWith('library/') ? repository.slice(8) : '';
-  const more = added[name];
-  const system = onAlpine.includes(name) || tag.includes('alpine') ? 'busybox' : 'debian';
+  const completeList = completeProgramLists[name];
+  const system = busyboxBased.includes(name) || tag.includes('alpine') ? 'busybox' : 'debian';
   const main = [settings.entrypoint?.[0], settings.cmd?.[0]].flatMap(
     (program) => program?.split('/').pop() ?? [],
   );
   return {
     system,
     programs: systemPrograms(system),
-    own: [...new Set([...main, ...(more ?? bestKnown[name] ?? '').split(' ').filter(Boolean)])],
-    open: more === undefined,
+    own: [
+      ...new Set([...main, ...(completeList ?? partialProgramLists[name] ?? '').split(' ').filter(Boolean)]),
+    ],
+    open: completeList === undefined,
   };
 }
 
-/** Whether the image is one of the tutorials' web servers, whose answers the engine knows. */
+/** Whether the image is a web server from the Kubernetes tutorials that the engine simulates. */
 export const isKnownApp = ({ repository }: ImageReference): boolean => isApp(repository);
 
 /** Whether the engine only imitates the image, or runs another one in its place. */
@@ -91,21 +96,21 @@ export const hasStandInProgram = (reference: ImageReference): boolean =>
 
 /** The name of the only file in an image that has nothing else. */
 export const onlyProgram = ({ reference }: RegistryImage): string | undefined =>
-  isInCatalog(reference) ? single[originalOf(reference).repository] : undefined;
+  isInCatalog(reference) ? singleProgramImages[originalOf(reference).repository] : undefined;
 
 const kubernetesPrograms = ({ registry, repository }: ImageReference): string[] | undefined =>
-  registry === 'registry.k8s.io' && Object.hasOwn(ofKubernetes, repository)
-    ? ofKubernetes[repository]?.split(' ')
+  registry === 'registry.k8s.io' && Object.hasOwn(kubernetesImages, repository)
+    ? kubernetesImages[repository]?.split(' ')
     : undefined;
 
-/** Whether the image has neither a shell nor a system's tools. Its tags for debugging do. */
+/** Whether the image has no shell or standard tools. Tags such as `debug` and `latest-dev` do have them. */
 export function lacksShell({ reference }: RegistryImage): boolean {
   const { registry, repository, tag } = reference;
   if (kubernetesPrograms(reference)) return true;
   return SHELL_LESS.test(`${registry}/${repository}:${tag}`) && !/debug|-dev$/.test(tag);
 }
 
-/** Whether the real image may have a program that our layers don't have at this path. */
+/** Guesses whether the real image has `program` (a name or a path), even though our layers don't. */
 export function mayHave(image: RegistryImage, program: string): boolean {
   if (onlyProgram(image)) return false;
   const listed = kubernetesPrograms(image.reference);
@@ -118,8 +123,10 @@ export function mayHave(image: RegistryImage, program: string): boolean {
   if (/\s|^-/.test(program)) return false;
   if (program.includes('/') && !inPath.test(program)) return true;
   const name = baseName(program);
-  const meant = [...own, ...everyday];
-  return [...known, ...everyday].includes(name) || !meant.some((each) => typosOf(each).includes(name));
+  const typoTargets = [...own, ...commonPrograms];
+  return (
+    [...known, ...commonPrograms].includes(name) || !typoTargets.some((each) => typosOf(each).includes(name))
+  );
 }
 
 const isSystemTool = (name: string): boolean =>

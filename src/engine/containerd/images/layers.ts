@@ -8,14 +8,14 @@ import { layersOf, writtenBy } from './image-layers.ts';
 
 /** One layer of a container's files. */
 export interface Layer {
-  /** The folder on the node that has its files. */
+  /** The folder on the node that holds the layer's files. */
   readonly snapshot: string;
-  /** Only the image's layers have a digest and a download size. */
+  /** The layer's digest. Like `bytes`, the download size, it's undefined for the writable layer. */
   readonly digest?: string;
   readonly bytes?: number;
-  /** The files and empty folders that it adds or replaces. */
+  /** The files and empty folders that the layer adds or replaces. */
   readonly files: readonly string[];
-  /** The paths that it hides in the layers below. */
+  /** The paths in lower layers that this layer hides. */
   readonly deleted: readonly string[];
 }
 
@@ -33,25 +33,25 @@ export class Layers implements Displayable {
 
   view(): View {
     const { files, deleted } = this.container;
-    const changes = [...deleted.map((path) => `${path} (deleted)`), ...folded(files)];
+    const changes = [...deleted.map((path) => `${path} (deleted)`), ...collapseLargeFolders(files)];
     const lines = [
       "The container's own layer:",
       ...(changes.length > 0 ? changes : ['(empty)']).map((change) => `   ${change}`),
       "The image's layers:",
-      ...this.image.map((layer, index) => `${index + 1}  ${summary(layer.files)}`).reverse(),
+      ...this.image.map((layer, index) => `${index + 1}  ${summarize(layer.files)}`).reverse(),
     ];
     return { kind: 'text', text: lines.join('\n') };
   }
 }
 
-const summary = ([first = '(not modeled)', ...others]: readonly string[]): string =>
+const summarize = ([first = '(not modeled)', ...others]: readonly string[]): string =>
   others.length > 0 ? `${first} and ${others.length} more` : first;
 
 /** Lists each path on a line, but sums up a folder that has more than four of them. */
-const folded = (paths: readonly string[]): string[] =>
+const collapseLargeFolders = (paths: readonly string[]): string[] =>
   [...new Set(paths.map(parentOf))].flatMap((folder) => {
     const inside = paths.filter((path) => parentOf(path) === folder);
-    return inside.length > 4 ? summary(inside) : inside;
+    return inside.length > 4 ? summarize(inside) : inside;
   });
 
 export function containerLayers({ images }: Node, task: Task): Layers {

@@ -1,7 +1,7 @@
 /** What the nginx image adds to its base, layer by layer. Source: the official image. */
 import { directory, type FileNode, file, link } from '../../linux/files.ts';
 
-/** `userland/servers/nginx-entrypoint.ts` does what these do. Each is in a layer of its own. */
+/** The image's startup scripts, one per layer. userland/servers/nginx-entrypoint.ts simulates them. */
 export const nginxScripts: readonly string[] = [
   '/docker-entrypoint.sh',
   '/docker-entrypoint.d/10-listen-on-ipv6-by-default.sh',

@@ -58,8 +58,8 @@ function rowOf(request: RegistryRequest): TableCell[] {
 }
 
 /**
- * The requests for an image, by any form of its name, such as `nginx` or `nginx:latest`. A name without a tag
- * matches all tags.
+ * Reads the registry requests for an image from the trace. `name` can have any form, such as `nginx` or
+ * `nginx:latest`. The result covers all of the image's tags, even if `name` has one.
  */
 export function pullsOf(events: Iterable<TraceEvent>, name: string): Pulls {
   const reference = parseReference(name);
@@ -67,8 +67,8 @@ export function pullsOf(events: Iterable<TraceEvent>, name: string): Pulls {
   const requests: { -readonly [K in keyof RegistryRequest]: RegistryRequest[K] }[] = [];
   const uris: string[] = [];
   const began = new Map<string, Micros>();
-  const find = (uri: string, open: (request: RegistryRequest) => boolean) =>
-    requests.find((request, index) => uris[index]?.includes(uri) && open(request));
+  const find = (uri: string, isPending: (request: RegistryRequest) => boolean) =>
+    requests.find((request, index) => uris[index]?.includes(uri) && isPending(request));
   const sinceStart = (node: string, at: Micros): number => at - (began.get(node) ?? at);
   for (const event of events) {
     const node = event.actor.replace('containerd/', '');

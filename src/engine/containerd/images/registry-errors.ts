@@ -55,7 +55,8 @@ export async function answerHead(
   const [, digest] = name.split('@');
   const wanted = digest ? `${registry}/${repository}@${digest}` : formatReference(reference);
   const url = `https://${registry === 'docker.io' ? 'registry-1.docker.io' : registry}${uri.split('?')[0]}`;
-  const refuse = (status: number): unknown => emitAsRegistry('registry.answered', { uri, status, bytes: 0 });
+  const traceErrorResponse = (status: number): unknown =>
+    emitAsRegistry('registry.answered', { uri, status, bytes: 0 });
   const failure = (code: CriError['code'], why: string): CriError =>
     new CriError(code, `failed to pull and unpack image "${wanted}": failed to resolve image: ${why}`);
   const dialFailure = (code: CriError['code'], why: string): CriError =>
@@ -68,8 +69,8 @@ export async function answerHead(
   }
   if (isMistypedHost(registry)) throw dialFailure('Unknown', `tcp: lookup ${registry}: no such host`);
   if (registry === PRIVATE.registry) {
-    // The first request has no credentials, so it gets a 401. `refuse` traces the 401 and doesn't throw.
-    refuse(401);
+    // The first request has no credentials, so it always gets a 401.
+    traceErrorResponse(401);
     if (!auth?.username)
       throw failure(
         'Unknown',
@@ -78,13 +79,13 @@ export async function answerHead(
     emit('registry.requested', { method: 'HEAD', uri });
     await sim.sleep(RETRY_MICROS);
     if (auth.password !== PRIVATE.password) {
-      refuse(401);
+      traceErrorResponse(401);
       throw failure('Unknown', `unexpected status from HEAD request to ${url}: 401 Unauthorized`);
     }
   }
   const image = resolve(puller.registry, name);
   if (image) return image;
-  refuse(404);
+  traceErrorResponse(404);
   throw failure('NotFound', `${wanted}: not found`);
 }
 

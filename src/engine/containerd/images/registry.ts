@@ -40,7 +40,7 @@ export interface ImageSettings {
   readonly stopSignal?: string;
   /** The numeric user and group, such as `65535:65535`. */
   readonly user?: string;
-  /** The name of that user, if the image gives a name instead of the number. */
+  /** The user's name, if the image's `USER` is a name instead of a number. */
   readonly username?: string;
   /** Maps a user id to its primary group id, as the image's /etc/passwd does. */
   readonly groups?: Readonly<Record<number, number>>;
@@ -128,12 +128,12 @@ const unknownImage: CatalogEntry = { layers: [9_437_184], entrypoint: ['/stand-i
  * Captures the base name of a mirrored or renamed image. For example, both
  * `mirror.gcr.io/library/nginx` and `registry.k8s.io/nginx-slim` give `nginx`.
  */
-const COPY =
+const MIRRORED_IMAGE =
   /^(?:.*\/library|(?:registry\.k8s\.io|k8s\.gcr\.io|gcr\.io\/google.containers)(?:\/e2e-test-images)?)\/([\w-]+?)(?:-slim)?$/;
 
 /** Maps a mirrored image to its original in the catalog. Other images are returned unchanged. */
 export function originalOf(reference: ImageReference): ImageReference {
-  const [, name] = COPY.exec(repositoryOf(reference)) ?? [];
+  const [, name] = MIRRORED_IMAGE.exec(repositoryOf(reference)) ?? [];
   const original =
     name === 'pause'
       ? { ...reference, registry: 'registry.k8s.io', repository: name }
@@ -158,7 +158,7 @@ export class Registry {
   readonly blobs: Map<string, string> = new Map();
   readonly #nonRoot: readonly string[];
 
-  /** @param nonRoot the images that have a user of their own, as a Pod names them */
+  /** @param nonRoot the names of images that should run as a non-root user (65532) */
   constructor(nonRoot: readonly string[] = []) {
     this.#nonRoot = nonRoot.map((name) => repositoryOf(parseReference(name)));
   }
@@ -166,7 +166,7 @@ export class Registry {
   /** Generates and stores an image for any name. The same name always gets the same digests. */
   image(reference: ImageReference): RegistryImage {
     const name = formatReference(reference);
-    const { image: plain, blobs } = built.get(name) ?? build(name, reference);
+    const { image: plain, blobs } = imageCache.get(name) ?? build(name, reference);
     const isNonRoot = this.#nonRoot.includes(repositoryOf(reference));
     const image = isNonRoot ? { ...plain, settings: { ...plain.settings, user: '65532' } } : plain;
     if (!this.images.has(name)) for (const [digest, text] of blobs) this.blobs.set(digest, text);
@@ -181,7 +181,7 @@ interface BuiltImage {
 }
 
 /** Caches the images by name. All clusters share the cache, because an image never changes. */
-const built = new Map<string, BuiltImage>();
+const imageCache = new Map<string, BuiltImage>();
 
 function build(name: string, reference: ImageReference): BuiltImage {
   const blobs = new Map<string, string>();
@@ -206,9 +206,9 @@ function build(name: string, reference: ImageReference): BuiltImage {
   const manifestBytes = MANIFEST_BYTES + LAYER_ENTRY_BYTES * layers.length;
   const manifest = store('manifest.v1+json', manifestBytes, { config, layers });
   const index = store('index.v1+json', INDEX_BYTES, { digest: reference.digest, manifests: [manifest] });
-  const made = { image: { reference, index, manifest, config, layers, settings }, blobs };
-  built.set(name, made);
-  return made;
+  const entry = { image: { reference, index, manifest, config, layers, settings }, blobs };
+  imageCache.set(name, entry);
+  return entry;
 }
 
 /**

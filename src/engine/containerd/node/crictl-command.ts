@@ -1,4 +1,4 @@
-/** What crictl's commands share. */
+/** Types and helpers for crictl's subcommands. */
 import { toYaml } from '../../api/encoding/yaml.ts';
 import { CriError } from '../../api/types/cri-v1.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
@@ -8,26 +8,26 @@ import type { Node } from '../tasks/task.ts';
 import type { ToolFlags } from './tool-flags.ts';
 
 export interface Command {
-  /** As `readToolFlags` takes them. */
+  /** The accepted flags, in the format of `readToolFlags`, such as `output,o: quiet,q`. */
   readonly flags: string;
-  /** Returns the output that it hasn't printed yet. Throws a UsageError or a CriError. */
+  /** Runs the command, and returns any output that's left to print. Throws a UsageError or a CriError. */
   run(node: Node, flags: ToolFlags, process: LinuxProcess): string | Promise<string>;
 }
 
-/** The start of an id is enough. */
+/** Finds the container or sandbox whose ID starts with `prefix`. Throws unless there's exactly one. */
 export function withId<T>(node: Node, all: ReadonlyMap<string, T>, prefix = ''): T {
   if (!prefix) throw new UsageError('ID cannot be empty');
-  const [found, ...others] = [...all].filter(([id]) => id.startsWith(prefix));
+  const [match, ...others] = [...all].filter(([id]) => id.startsWith(prefix));
   const failed = `an error occurred when try to find ${Object.is(all, node.sandboxes) ? 'sandbox' : 'container'} "${prefix}"`;
-  if (!found) throw new CriError('NotFound', `${failed}: not found`);
+  if (!match) throw new CriError('NotFound', `${failed}: not found`);
   if (others.length > 0) throw new UsageError(`more than one ID starts with "${prefix}"`);
-  return found[1];
+  return match[1];
 }
 
-/** An answer in the format that `--output` asks for. */
-export function formatted(answer: object, flags: ToolFlags): string {
+/** Formats a CRI response as JSON, as YAML or with a Go template, depending on `--output`. */
+export function formatted(response: object, flags: ToolFlags): string {
   const format = flags.get('output') ?? 'json';
-  const json = JSON.stringify(answer, null, 2);
+  const json = JSON.stringify(response, null, 2);
   if (format === 'json') return `${json}\n`;
   if (format === 'yaml') return toYaml(JSON.parse(json));
   if (format !== 'go-template')

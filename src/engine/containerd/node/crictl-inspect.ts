@@ -11,15 +11,15 @@ import { type Command, formatted, withId } from './crictl-command.ts';
 
 const FLAGS = 'output,o: template: quiet,q';
 
-const inspecting = <T extends Sandbox | Task>(
-  allOn: (node: Node) => ReadonlyMap<string, T>,
+const createInspectCommand = <T extends Sandbox | Task>(
+  itemsOf: (node: Node) => ReadonlyMap<string, T>,
   statusOf: (owner: T) => object,
 ): Command => ({
   flags: FLAGS,
   run(node, flags) {
     const [first, ...others] = flags.operands;
     const answers = [first, ...others].map((prefix) => {
-      const owner = withId(node, allOn(node), prefix);
+      const owner = withId(node, itemsOf(node), prefix);
       const info = { pid: node.runc.pid(owner.id), runtimeSpec: completeSpec(owner.spec) };
       return formatted({ ...(!flags.has('quiet') && { info }), status: statusOf(owner) }, flags);
     });
@@ -27,10 +27,10 @@ const inspecting = <T extends Sandbox | Task>(
   },
 });
 
-export const inspect: Command = inspecting(({ tasks }) => tasks, containerStatus);
-export const inspectp: Command = inspecting(({ sandboxes }) => sandboxes, sandboxStatus);
+export const inspect: Command = createInspectCommand(({ tasks }) => tasks, containerStatus);
+export const inspectp: Command = createInspectCommand(({ sandboxes }) => sandboxes, sandboxStatus);
 
-/** The real one also prints containerd's configuration. */
+/** `crictl info` prints the runtime's status. The real command also prints containerd's configuration. */
 export const info: Command = {
   flags: FLAGS,
   run: async (node, flags) => formatted(await Status(node, {}), flags),
@@ -43,9 +43,9 @@ export function containerStatus(task: Task): object {
     id,
     metadata: { attempt: 0, ...config.metadata },
     state,
-    createdAt: timeOf(createdAt),
-    startedAt: timeOf(startedAt),
-    finishedAt: timeOf(finishedAt || undefined),
+    createdAt: formatTime(createdAt),
+    startedAt: formatTime(startedAt),
+    finishedAt: formatTime(finishedAt || undefined),
     exitCode: end?.exitCode ?? 0,
     reason: end?.reason ?? '',
     message: end?.message ?? '',
@@ -63,12 +63,12 @@ export function sandboxStatus({ id, config, state, createdAt, network }: Sandbox
     id,
     metadata: { attempt: 0, ...config.metadata },
     state,
-    createdAt: timeOf(createdAt),
+    createdAt: formatTime(createdAt),
     network: { ip: network?.result?.ips?.[0]?.address.split('/')[0] ?? '' },
     labels: config.labels,
     annotations: config.annotations,
   };
 }
 
-const timeOf = (at: Micros | undefined): string =>
+const formatTime = (at: Micros | undefined): string =>
   at === undefined ? '0001-01-01T00:00:00Z' : rfc3339Micro(at);

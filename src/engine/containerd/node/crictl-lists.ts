@@ -18,11 +18,11 @@ const states = {
   SANDBOX_NOTREADY: 'NotReady',
 };
 
-const PRINTING = 'quiet,q no-trunc output,o:';
+const OUTPUT_FLAGS = 'quiet,q no-trunc output,o:';
 const FILTERS = 'id: name: namespace: state,s: label: latest,l last,n:';
 
 export const ps: Command = {
-  flags: `${PRINTING} ${FILTERS} all,a pod,p: image:`,
+  flags: `${OUTPUT_FLAGS} ${FILTERS} all,a pod,p: image:`,
   run(node, flags) {
     const showsAll = ['all', 'state', 'latest', 'last'].some((name) => flags.has(name));
     const wanted = flags.get('image');
@@ -30,19 +30,19 @@ export const ps: Command = {
       ({ state, sandbox, image }) =>
         (showsAll || state === 'CONTAINER_RUNNING') &&
         sandbox.id.startsWith(flags.get('pod') ?? '') &&
-        (!wanted || isCalled(image, wanted)),
+        (!wanted || matchesImage(image, wanted)),
     );
-    const found = selected(tasks, flags);
-    if (!isTable(flags)) return formatted({ containers: found.map(containerStatus) }, flags);
-    if (flags.has('quiet')) return joined(found.map(({ id }) => id));
-    const rows = found.map((task) => [
-      short(task.id, flags),
-      short(task.image.config.digest, flags),
-      ageOf(node, task),
+    const matches = applyFilters(tasks, flags);
+    if (!isTable(flags)) return formatted({ containers: matches.map(containerStatus) }, flags);
+    if (flags.has('quiet')) return joined(matches.map(({ id }) => id));
+    const rows = matches.map((task) => [
+      truncateId(task.id, flags),
+      truncateId(task.image.config.digest, flags),
+      formatAge(node, task),
       states[task.state],
       task.config.metadata.name,
       String(task.config.metadata.attempt ?? 0),
-      short(task.sandbox.id, flags),
+      truncateId(task.sandbox.id, flags),
       task.sandbox.config.metadata.name,
       task.sandbox.config.metadata.namespace,
     ]);
@@ -61,18 +61,18 @@ export const ps: Command = {
   },
 };
 
-/** The real table also has a column for the runtime, which is the same for every Pod here. */
+/** `crictl pods` lists the sandboxes. We omit the RUNTIME column, which would be the same for every Pod. */
 export const pods: Command = {
-  flags: `${PRINTING} ${FILTERS}`,
+  flags: `${OUTPUT_FLAGS} ${FILTERS}`,
   run(node, flags) {
-    const found = selected([...node.sandboxes.values()], flags);
-    if (!isTable(flags)) return formatted({ items: found.map(sandboxStatus) }, flags);
-    if (flags.has('quiet')) return joined(found.map(({ id }) => id));
-    const rows = found.map((sandbox) => {
+    const matches = applyFilters([...node.sandboxes.values()], flags);
+    if (!isTable(flags)) return formatted({ items: matches.map(sandboxStatus) }, flags);
+    if (flags.has('quiet')) return joined(matches.map(({ id }) => id));
+    const rows = matches.map((sandbox) => {
       const { name, namespace, attempt = 0 } = sandbox.config.metadata;
       return [
-        short(sandbox.id, flags),
-        ageOf(node, sandbox),
+        truncateId(sandbox.id, flags),
+        formatAge(node, sandbox),
         states[sandbox.state],
         name,
         namespace,
@@ -84,17 +84,19 @@ export const pods: Command = {
 };
 
 export const images: Command = {
-  flags: `${PRINTING} digests`,
+  flags: `${OUTPUT_FLAGS} digests`,
   run(node, flags) {
     const [wanted] = flags.operands.filter((word) => word !== 'ls' && word !== 'list');
-    const found = [...node.images.images.values()].filter((image) => !wanted || isCalled(image, wanted));
-    if (!isTable(flags)) return formatted({ images: found.map(criImage) }, flags);
-    if (flags.has('quiet')) return joined(found.map(({ config }) => config.digest));
-    const rows = found.map((image) => {
+    const matches = [...node.images.images.values()].filter(
+      (image) => !wanted || matchesImage(image, wanted),
+    );
+    if (!isTable(flags)) return formatted({ images: matches.map(criImage) }, flags);
+    if (flags.has('quiet')) return joined(matches.map(({ config }) => config.digest));
+    const rows = matches.map((image) => {
       const { registry, repository, tag } = image.reference;
       const bytes = Number(criImage(image).size);
       const size = bytes < 1e6 ? `${(bytes / 1e3).toPrecision(3)}kB` : `${(bytes / 1e6).toPrecision(3)}MB`;
-      const ids = [image.index, image.config].map(({ digest }) => short(digest, flags));
+      const ids = [image.index, image.config].map(({ digest }) => truncateId(digest, flags));
       return [`${registry}/${repository}`, tag, ...ids, size];
     });
     const table = [['IMAGE', 'TAG', 'DIGEST', 'IMAGE ID', 'SIZE'], ...rows.sort()];
@@ -102,8 +104,8 @@ export const images: Command = {
   },
 };
 
-/** By the start of its ID, or by its name, with or without the registry and the tag. */
-function isCalled({ reference, config }: RegistryImage, name: string): boolean {
+/** Whether `name` is a prefix of the image's ID, or its name with or without the registry and the tag. */
+function matchesImage({ reference, config }: RegistryImage, name: string): boolean {
   const names = [formatReference(reference), `${reference.registry}/${reference.repository}`];
   return (
     names.some((each) => `/${each}`.endsWith(`/${name}`)) ||
@@ -112,7 +114,7 @@ function isCalled({ reference, config }: RegistryImage, name: string): boolean {
 }
 
 /** Applies the filters that containers and sandboxes share. The newest comes first. */
-function selected<T extends Sandbox | Task>(all: readonly T[], flags: ToolFlags): T[] {
+function applyFilters<T extends Sandbox | Task>(all: readonly T[], flags: ToolFlags): T[] {
   const name = patternIn(flags.get('name') ?? '');
   const namespace = patternIn(flags.get('namespace') ?? '');
   const state = flags.get('state')?.toLowerCase();
@@ -135,11 +137,11 @@ function selected<T extends Sandbox | Task>(all: readonly T[], flags: ToolFlags)
 
 const isTable = (flags: ToolFlags): boolean => (flags.get('output') ?? 'table') === 'table';
 
-const short = (id: string, flags: ToolFlags): string =>
+const truncateId = (id: string, flags: ToolFlags): string =>
   flags.has('no-trunc') ? id : id.replace('sha256:', '').slice(0, 13);
 
-/** Source: docker/go-units, `HumanDuration`. */
-function ageOf({ sim }: Node, { createdAt }: Sandbox | Task): string {
+/** Formats an age, such as `5 minutes ago`. Source: docker/go-units, `HumanDuration`. */
+function formatAge({ sim }: Node, { createdAt }: Sandbox | Task): string {
   const seconds = Math.floor((sim.now - createdAt) / 1e6);
   const [minutes, hours] = [Math.floor(seconds / 60), Math.round(seconds / 3_600)];
   if (seconds < 1) return 'Less than a second ago';

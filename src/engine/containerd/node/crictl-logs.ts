@@ -17,7 +17,7 @@ export const logs: Command = {
     if (isPrevious && !files.exists(path))
       throw new UsageError(`previous terminated container ${name} not found`);
     if (task.log && !files.exists(path)) throw new UsageError(missingLogError(files.root, path));
-    const since = timeIn(flags.get('since') ?? '', node.sim.now);
+    const since = parseSince(flags.get('since') ?? '', node.sim.now);
     const read = (): LogLine[] => logLinesIn(files.exists(path) ? files.read(path, user) : '');
     const format = logFormatter(flags.has('timestamps'));
     const print = async (lines: readonly LogLine[]): Promise<void> => {
@@ -29,25 +29,28 @@ export const logs: Command = {
     };
     const tail = countIn(flags.get('tail') ?? '-1');
     let file = logFileAt(files.root, path);
-    let known = read();
-    await print(tail < 0 ? known : lastOf(known, tail));
+    let seenLines = read();
+    await print(tail < 0 ? seenLines : lastOf(seenLines, tail));
     while (flags.has('follow') && !isPrevious && task.state === 'CONTAINER_RUNNING') {
       await process.sleep('1s');
-      const { length } = known;
-      known = logLinesIn(file?.text ?? '');
-      await print(known.slice(length));
+      const { length } = seenLines;
+      seenLines = logLinesIn(file?.text ?? '');
+      await print(seenLines.slice(length));
       const reopened = logFileAt(files.root, path);
       if (!reopened || reopened === file) continue;
       file = reopened;
-      known = read();
-      await print(known);
+      seenLines = read();
+      await print(seenLines);
     }
     return '';
   },
 };
 
-/** Turns `5m` or a time into the text that a log's lines from then on start with. */
-function timeIn(text: string, now: Micros): string {
+/**
+ * Converts `--since` (`5m` or a time) to a timestamp without the `Z`, for string comparison with log
+ * timestamps.
+ */
+function parseSince(text: string, now: Micros): string {
   if (text === '' || parseRfc3339(text) !== undefined) return text.slice(0, -1);
   try {
     return rfc3339(micros(now - parseDuration(text))).slice(0, -1);

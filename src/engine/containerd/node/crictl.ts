@@ -1,4 +1,7 @@
-/** crictl, which asks containerd what the kubelet would ask. Source: cri-tools 1.34, cmd/crictl. */
+/**
+ * crictl, a command-line client for the CRI API that the kubelet also uses. Source: cri-tools 1.34,
+ * cmd/crictl.
+ */
 
 import { CriError } from '../../api/types/cri-v1.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
@@ -18,19 +21,22 @@ const SOCKET = '/run/containerd/containerd.sock';
 /** The flags that come before the command. */
 const GLOBAL_FLAGS = 'runtime-endpoint,r: image-endpoint,i: timeout,t: debug,D version,v help,h';
 
-/** A command that does the same for each ID, or for all with `--all`, and prints a line about each. */
+/**
+ * Creates a command that calls `act` for each ID, or for all with `--all`. It prints `act`'s result and the
+ * ID.
+ */
 const forEachId = <T>(
   flags: string,
-  allOn: (node: Node) => ReadonlyMap<string, T>,
+  itemsOf: (node: Node) => ReadonlyMap<string, T>,
   act: (owner: T, ...call: Parameters<Command['run']>) => Promise<string>,
 ): Command => ({
   flags: `all,a ${flags}`,
-  async run(node, given, process) {
-    const all = allOn(node);
-    const ids = given.has('all') ? [...all.keys()] : given.operands;
-    if (ids.length === 0 && !given.has('all')) throw new UsageError('ID cannot be empty');
+  async run(node, parsedFlags, process) {
+    const all = itemsOf(node);
+    const ids = parsedFlags.has('all') ? [...all.keys()] : parsedFlags.operands;
+    if (ids.length === 0 && !parsedFlags.has('all')) throw new UsageError('ID cannot be empty');
     for (const id of ids)
-      await process.print(`${await act(withId(node, all, id), node, given, process)}${id}\n`);
+      await process.print(`${await act(withId(node, all, id), node, parsedFlags, process)}${id}\n`);
     return '';
   },
 });

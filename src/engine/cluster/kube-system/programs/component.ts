@@ -1,6 +1,6 @@
 /**
- * What the programs in kube-system have in common. The engine's own components do the work. A program checks its flags and
- * files, writes the log, and switches its component on for as long as it runs.
+ * Shared code for the programs in kube-system's containers, such as kube-scheduler. A program only checks its
+ * flags and files, and writes a log. While it runs, it enables the engine component that does the real work.
  */
 import { errnoOf } from '../../../linux/errno.ts';
 import { klogLine, type Log } from '../../../linux/klog.ts';
@@ -11,18 +11,20 @@ import { type Component, type Layout, manifestsOf } from '../manifests.ts';
 import { filesOf } from '../node-files.ts';
 
 export interface PortOptions {
-  /** By default, all of the machine's. */
+  /** The addresses to listen on. Defaults to all of the machine's addresses. */
   readonly addresses?: readonly string[] | undefined;
   isHealthy?(): boolean;
 }
 
-/** One run of a program. */
+/** The context that a kube-system program gets each time it starts. */
 export interface Invocation {
   readonly process: LinuxProcess;
   readonly args: readonly string[];
   readonly layout: Layout;
   log(...line: Parameters<Log>): Promise<void>;
-  /** Switches a component on until the program ends. It has the name that `cluster.stop` knows. */
+  /**
+   * Enables an engine component until the program exits. `component` is a name that `cluster.stop` accepts.
+   */
   works(component: string): void;
   /** Listens on a port until the program ends. Throws a StartError if the port is taken. */
   listen(port: number, options?: PortOptions): void;
@@ -35,19 +37,20 @@ export const logTo =
   (...line) =>
     process.complain(klogLine(process.sim.now, process.pid, ...line));
 
-/** The text of a file in the container. */
+/** Reads a file in the container. Returns undefined if it's missing or unreadable. */
 export function textIn({ files, user }: LinuxProcess, path: string): string | undefined {
   return errnoOf(() => files.read(path, user)) ? undefined : files.read(path, user);
 }
 
 /** The flags that name a file which the program reads when it starts. */
 const READS_FILE = /(file|config|client-certificate|client-key)$/;
-/** These change nothing that the cluster has. */
+/** Flag settings that affect nothing in this cluster, so they don't need a "not simulated" note. */
 const WITHOUT_EFFECT = ['profiling=false', 'profiling=true'];
 
 /**
- * Reads a control plane program's flags, and checks that their files exist. Throws a StartError.
- * @param simulated the flags that the caller acts on. Any other gets a note if it isn't as kubeadm wrote it.
+ * Parses a control plane program's flags. Throws a StartError if a flag is unknown or its file is missing.
+ * @param simulated the flags that the caller handles. Any other flag that differs from kubeadm's default gets
+ * a "not simulated" note.
  */
 export function readFlags(
   run: Invocation,
@@ -56,20 +59,22 @@ export function readFlags(
 ): Flags {
   const { process, args, layout } = run;
   const flags = parseFlags(name, args);
-  const contents = (of: Flags, read: (path: string) => string | undefined): Flags =>
-    new Map([...of].map(([flag, value]) => [flag, READS_FILE.test(flag) ? (read(value) ?? value) : value]));
+  const inlineFiles = (values: Flags, read: (path: string) => string | undefined): Flags =>
+    new Map(
+      [...values].map(([flag, value]) => [flag, READS_FILE.test(flag) ? (read(value) ?? value) : value]),
+    );
   for (const [flag, path] of flags)
     if (READS_FILE.test(flag) && path && textIn(process, path) === undefined)
       throw new StartError(
         `${flag.endsWith('kubeconfig') ? 'stat' : 'open'} ${path}: no such file or directory`,
       );
 
-  const [, ...usualArgs] = manifestsOf(layout).get(name)?.spec.containers[0]?.command ?? [];
-  const usualFiles = filesOf(layout.controlPlane, layout);
-  const usual = contents(parseFlags(name, usualArgs), (path) => usualFiles.get(path));
+  const [, ...defaultArgs] = manifestsOf(layout).get(name)?.spec.containers[0]?.command ?? [];
+  const defaultFiles = filesOf(layout.controlPlane, layout);
+  const defaults = inlineFiles(parseFlags(name, defaultArgs), (path) => defaultFiles.get(path));
   for (const flag of differences(
-    contents(flags, (path) => textIn(process, path)),
-    usual,
+    inlineFiles(flags, (path) => textIn(process, path)),
+    defaults,
   ))
     if (!simulated.includes(flag) && !WITHOUT_EFFECT.includes(`${flag}=${flags.get(flag)}`))
       process.notSimulated(`a change to --${flag} of ${name}`);

@@ -1,4 +1,7 @@
-/** The program in CoreDNS's Pods. coredns/names.ts has the answers. Source: CoreDNS plugin.cfg, plugin/reload. */
+/**
+ * The program in CoreDNS's Pods. It checks the Corefile, while coredns/names.ts answers the DNS queries.
+ * Source: CoreDNS plugin.cfg, plugin/reload.
+ */
 import { COREFILE } from '../add-ons.ts';
 import { type Invocation, textIn } from './component.ts';
 
@@ -8,7 +11,7 @@ const plugins =
   multisocket nomad nsid on pprof prometheus quic ready reload rewrite root route53 secondary sign template timeouts tls trace
   transfer tsig view whoami`.split(/\s+/);
 
-/** DNS, health, readiness and metrics. */
+/** The ports for DNS, health, readiness and metrics. */
 const PORTS = [53, 8080, 8181, 9153];
 const RELOAD_EVERY = '30s';
 
@@ -16,30 +19,30 @@ export async function coreDns(run: Invocation): Promise<number> {
   const { process, args } = run;
   process.argv = ['/coredns', ...args];
   const path = /-conf[= ](\S+)/.exec(args.join(' '))?.[1] ?? 'Corefile';
-  const use = (text: string): string | undefined => {
-    const mistake = mistakeIn(path, text);
-    if (!mistake && text.trim() !== COREFILE.trim())
+  const loadCorefile = (text: string): string | undefined => {
+    const parseError = findCorefileError(path, text);
+    if (!parseError && text.trim() !== COREFILE.trim())
       process.notSimulated(
         'changes to the Corefile',
         'CoreDNS only checks its braces and the names of its plugins.',
       );
-    return mistake;
+    return parseError;
   };
   let corefile = textIn(process, path);
   if (corefile === undefined)
     return process.fail(`loading Caddyfile via flag: open ${path}: no such file or directory`);
-  const mistake = use(corefile);
-  if (mistake) return process.fail(mistake);
+  const parseError = loadCorefile(corefile);
+  if (parseError) return process.fail(parseError);
   for (const port of PORTS) run.listen(port);
   await process.print(`.:53\nCoreDNS-${process.group.image.tag.replace('v', '')}\nlinux/amd64\n`);
 
-  // If a new Corefile has a mistake, CoreDNS keeps the old one. That only shows at its next start.
+  // If a changed Corefile is invalid, CoreDNS logs an error and keeps the old one. It only fails on restart.
   for (;;) {
     await process.sleep(RELOAD_EVERY);
     const text = textIn(process, path) ?? '';
     if (text === corefile) continue;
     corefile = text;
-    const error = use(text);
+    const error = loadCorefile(text);
     await process.print(
       error
         ? `[ERROR] plugin/reload: Corefile parse failed: ${error}\n`
@@ -48,7 +51,7 @@ export async function coreDns(run: Invocation): Promise<number> {
   }
 }
 
-function mistakeIn(path: string, text: string): string | undefined {
+function findCorefileError(path: string, text: string): string | undefined {
   const lines = text.trimEnd().split('\n');
   let depth = 0;
   for (const [index, line] of lines.entries()) {

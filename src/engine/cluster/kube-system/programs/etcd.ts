@@ -40,16 +40,17 @@ export async function etcd(run: Invocation): Promise<number> {
   } catch (error) {
     if (!(error instanceof StartError)) throw error;
     if (error.message.startsWith('flag')) return process.fail(error.message, 2);
-    // etcd only reads its clients' certificate when it starts to serve them.
-    const isLate = /^(open (?!.*peer)|KeyFile|tls:)/.test(error.message);
-    await log('fatal', isLate ? 'listener failed' : 'discovery failed', { error: error.message });
+    // etcd only loads `--cert-file` and `--key-file` when it starts serving, so their errors are logged
+    // differently.
+    const isListenerError = /^(open (?!.*peer)|KeyFile|tls:)/.test(error.message);
+    await log('fatal', isListenerError ? 'listener failed' : 'discovery failed', { error: error.message });
     return 1;
   }
   return process.waitForSignal();
 }
 
-function listenOn(run: Invocation, written: readonly string[]): void {
-  const urls = written.map(hostAndPortOf);
+function listenOn(run: Invocation, urlTexts: readonly string[]): void {
+  const urls = urlTexts.map(hostAndPortOf);
   for (const port of new Set(urls.map((url) => url.port))) {
     const hosts = urls.flatMap((url) => (url.port === port ? url.host : []));
     run.listen(Number(port), { addresses: addressesOf(hosts.join(), run.process.network.address) });

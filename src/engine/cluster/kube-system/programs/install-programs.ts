@@ -1,4 +1,7 @@
-/** Gives Kubernetes' own images their programs, and ties the engine's components to those programs' lives. */
+/**
+ * Registers the programs for images such as kube-scheduler. Each of the engine's components then starts and
+ * stops along with its program.
+ */
 import { parseReference } from '../../../api/image-reference.ts';
 import { componentPrograms } from '../../../linux/component-programs.ts';
 import { baseName } from '../../../linux/files.ts';
@@ -27,11 +30,11 @@ const programs: Readonly<Record<Component, (run: Invocation) => Promise<number>>
 
 const addOns: readonly Component[] = ['coredns', 'kube-proxy'];
 
-/** Returns how many programs keep each component working, from now on. */
+/** Registers the programs. Returns a live map from each component to its number of running instances. */
 export function installPrograms(parts: ClusterParts, layout: Layout): ReadonlyMap<string, number> {
   const { sim, network } = parts;
   const counts = new Map<string, number>();
-  const count = (component: string, change: 1 | -1): void => {
+  const updateCount = (component: string, change: 1 | -1): void => {
     counts.set(component, (counts.get(component) ?? 0) + change);
     sim.spawn(component, () =>
       changeFaults(counts.get(component) ? { start: component } : { stop: component }, parts),
@@ -48,20 +51,20 @@ export function installPrograms(parts: ClusterParts, layout: Layout): ReadonlyMa
       }
       if (process.group.image.tag !== tag)
         process.notSimulated(`other versions of ${name}`, `It behaves like ${tag}.`);
-      const atEnd: (() => void)[] = [];
+      const cleanups: (() => void)[] = [];
       const run: Invocation = {
         process,
         args,
         layout,
         log: logTo(process),
         works(component) {
-          count(component, 1);
-          atEnd.push(() => count(component, -1));
+          updateCount(component, 1);
+          cleanups.push(() => updateCount(component, -1));
         },
-        listen: (port, options = {}) => void atEnd.push(listen(process, port, options)),
+        listen: (port, options = {}) => void cleanups.push(listen(process, port, options)),
         isApiServerUp: () => !network.refusal,
       };
-      return runToEnd(programs[name], run, atEnd);
+      return runToEnd(programs[name], run, cleanups);
     });
   }
   return counts;
@@ -70,7 +73,7 @@ export function installPrograms(parts: ClusterParts, layout: Layout): ReadonlyMa
 async function runToEnd(
   program: (run: Invocation) => Promise<number>,
   run: Invocation,
-  atEnd: readonly (() => void)[],
+  cleanups: readonly (() => void)[],
 ): Promise<number> {
   const { process } = run;
   for (const signal of [SIGINT, SIGTERM]) process.handlers.set(signal, () => process.interrupt());
@@ -79,13 +82,13 @@ async function runToEnd(
   } catch (error) {
     if (error instanceof Interrupted) return 0;
     if (!(error instanceof StartError)) throw error;
-    return await complain(run, error.message);
+    return await reportStartError(run, error.message);
   } finally {
-    for (const undo of atEnd) undo();
+    for (const cleanup of cleanups) cleanup();
   }
 }
 
-/** Returns the function that closes the port. */
+/** Opens a port that serves health checks. Returns a function that closes the port. */
 function listen({ network, hostPid }: LinuxProcess, port: number, options: PortOptions): () => void {
   const { isHealthy = () => true, addresses } = options;
   if (network.ports.has(port))
@@ -105,8 +108,11 @@ function listen({ network, hostPid }: LinuxProcess, port: number, options: PortO
   return () => network.ports.delete(port);
 }
 
-/** A mistake in the command line is printed before logging is set up. Returns the exit status. */
-async function complain({ process, log }: Invocation, err: string): Promise<number> {
+/**
+ * Reports a startup error and returns the exit code. Flag errors are plain text, since logging isn't set up
+ * yet.
+ */
+async function reportStartError({ process, log }: Invocation, err: string): Promise<number> {
   if (/^unknown (shorthand )?flag|does not take any arguments/.test(err))
     return process.fail(`Error: ${err}`);
   await log('E run.go:72', 'command failed', { err });

@@ -9,8 +9,8 @@ import { type Invocation, readFlags, textIn } from './component.ts';
 
 /** The pauses between attempts to reach etcd. After these 20 seconds, the API server gives up. */
 const RETRIES = ['1s', '2s', '3s', '5s', '9s'];
-/** An etcd that starts at the same time is listening by then. */
-const SET_UP_TAKES = '200ms';
+/** The delay before connecting to etcd. It gives an etcd that starts at the same time a chance to listen. */
+const STARTUP_DELAY = '200ms';
 
 export async function kubeApiServer(run: Invocation): Promise<number> {
   const { process, log } = run;
@@ -18,7 +18,7 @@ export async function kubeApiServer(run: Invocation): Promise<number> {
   const servers = flags.get('etcd-servers')?.split(',').filter(Boolean) ?? [];
   if (servers.length === 0) throw new StartError('--etcd-servers must be specified');
   await log('I server.go:150', `Version: ${VERSION}`);
-  await process.sleep(SET_UP_TAKES);
+  await process.sleep(STARTUP_DELAY);
   const hasEtcd = (): boolean => servers.some((server) => !etcdError(run, flags, server));
   for (const pause of RETRIES) {
     if (hasEtcd()) break;
@@ -37,12 +37,12 @@ export async function kubeApiServer(run: Invocation): Promise<number> {
   const port = flags.get('secure-port') ?? API_PORT;
   run.listen(Number(port), { isHealthy: hasEtcd });
   await log('I secure_serving.go:211', `Serving securely on [::]:${port}`);
-  // On any other port, no client finds it.
+  // Clients only use the default port, so on any other port the API server counts as down.
   if (port === API_PORT) run.works('kube-apiserver');
   return process.waitForSignal();
 }
 
-/** Why etcd can't be reached at this URL. */
+/** Returns the error from connecting to etcd at `url`, or undefined if the connection works. */
 function etcdError({ process, layout }: Invocation, flags: Flags, url: string): string | undefined {
   const { host, port } = hostAndPortOf(url);
   const { ports, address } = process.network;

@@ -1,4 +1,7 @@
-/** The program in kube-proxy's Pods. Without it, a node keeps the rules that it has. Source: cmd/kube-proxy/app, 1.36.4. */
+/**
+ * The program in kube-proxy's Pods. While it isn't running, the node's Service rules aren't updated.
+ * Source: cmd/kube-proxy/app, 1.36.4.
+ */
 import { PROXY_CONFIG } from '../add-ons.ts';
 import { parseFlags, StartError } from '../flags.ts';
 import { addressError, parseYaml, readKubeconfig, SERVER, settingsIn } from '../kubeconfigs.ts';

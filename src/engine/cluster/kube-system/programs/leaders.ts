@@ -15,16 +15,20 @@ interface Leader {
   readonly name: 'kube-scheduler' | 'kube-controller-manager';
   readonly port: number;
   readonly kubeconfig: string;
+  /** The log line at startup. */
   readonly starts: readonly [Origin, string];
+  /** The log line when the program loses its lease. */
   readonly loses: readonly [Origin, string];
 }
 
 const RENEW_EVERY = '5s';
-/** A leader gives up after ten seconds without a renewal. */
+/**
+ * How many lease renewals in a row may fail. A leader exits at the next failure, ten seconds after the first.
+ */
 const FAILURES_MAX = 2;
 
 export const kubeScheduler = (run: Invocation): Promise<number> =>
-  lead(run, {
+  runWithLeaderElection(run, {
     name: 'kube-scheduler',
     port: 10_259,
     kubeconfig: '/etc/kubernetes/scheduler.conf',
@@ -33,7 +37,7 @@ export const kubeScheduler = (run: Invocation): Promise<number> =>
   });
 
 export const kubeControllerManager = (run: Invocation): Promise<number> =>
-  lead(run, {
+  runWithLeaderElection(run, {
     name: 'kube-controller-manager',
     port: 10_257,
     kubeconfig: '/etc/kubernetes/controller-manager.conf',
@@ -41,7 +45,7 @@ export const kubeControllerManager = (run: Invocation): Promise<number> =>
     loses: ['E controllermanager.go:413', 'leaderelection lost/stopped'],
   });
 
-async function lead(run: Invocation, leader: Leader): Promise<number> {
+async function runWithLeaderElection(run: Invocation, leader: Leader): Promise<number> {
   const { process, layout, log } = run;
   const { name } = leader;
   const flags = readFlags(run, name, [
@@ -51,7 +55,7 @@ async function lead(run: Invocation, leader: Leader): Promise<number> {
     'kubeconfig',
     'secure-port',
   ]);
-  const server = serverOf(run, leader, flags.get('kubeconfig'));
+  const server = readServerUrl(run, leader, flags.get('kubeconfig'));
   const port = Number(flags.get('secure-port') ?? leader.port);
   const addresses = addressesOf(flags.get('bind-address') ?? '', process.network.address);
   run.listen(port, { addresses });
@@ -78,11 +82,11 @@ async function lead(run: Invocation, leader: Leader): Promise<number> {
   return 1;
 }
 
-/** Throws a StartError if the kubeconfig can't be used. */
-function serverOf({ process, layout }: Invocation, { name, kubeconfig }: Leader, path = ''): string {
+/** Reads the API server's URL from the kubeconfig. Throws a StartError if the kubeconfig can't be used. */
+function readServerUrl({ process, layout }: Invocation, { name, kubeconfig }: Leader, path = ''): string {
   const settings = readKubeconfig(path, path && textIn(process, path));
-  const usual = readKubeconfig(kubeconfig, filesOf(layout.controlPlane, layout).get(kubeconfig));
-  if (differences(settings, usual).some((setting) => setting !== SERVER))
+  const defaults = readKubeconfig(kubeconfig, filesOf(layout.controlPlane, layout).get(kubeconfig));
+  if (differences(settings, defaults).some((setting) => setting !== SERVER))
     process.notSimulated(`changes to the kubeconfig of ${name}, except for its server`);
   return settings.get(SERVER) ?? '';
 }
