@@ -115,7 +115,7 @@ export class Cgroup {
     const largestFirst = [...this.members].sort((a, b) => b.memory - a.memory);
     const asGroup = this.read('memory.oom.group') === '1';
     const victims = asGroup ? largestFirst : largestFirst.slice(0, 1);
-    for (const cgroup of this.#lineage) cgroup.#count(victims.length, asGroup);
+    for (const cgroup of this.#lineage) cgroup.#recordOomKills(victims.length, asGroup);
     for (const victim of victims) victim.killForMemory();
   }
 

@@ -29,7 +29,7 @@ type RoleState<Data, State> =
   | { readonly role: 'pre-candidate' | 'candidate'; readonly votes: Map<string, boolean> }
   | { readonly role: 'leader'; readonly leadership: Leadership<Data, State> };
 
-type Of<Type extends MessageType, Data, State> = Message<Data, State> & { readonly type: Type };
+type MessageOf<Type extends MessageType, Data, State> = Message<Data, State> & { readonly type: Type };
 
 const sentAfterSync: ReadonlySet<MessageType> = new Set(['MsgVote', 'MsgVoteResp', 'MsgAppResp']);
 
@@ -42,7 +42,7 @@ export class Raft<Data, State> {
   #state: RoleState<Data, State> = { role: 'follower', lead: undefined };
   #electionTimeout = 0;
   #electionElapsed = 0;
-  /** A member that has just heard from a leader doesn't help to replace it. */
+  /** How many more ticks this member ignores vote requests for, because it recently heard from a leader. */
   #ticksUntilVoting: number;
   /** The HardState of the last Ready. */
   #saved: HardState;
@@ -62,7 +62,7 @@ export class Raft<Data, State> {
     this.#term = persisted.hardState.term;
     this.#vote = persisted.hardState.vote;
     this.#saved = this.hardState;
-    // A leader's lease may rely on what this member answered before it restarted.
+    // Don't vote right after a restart: a leader's lease may rely on a heartbeat answered before it.
     this.#ticksUntilVoting = config.readOnlyOption === 'ReadOnlyLeaseBased' ? config.electionTick : 0;
     this.#resetElectionTimer();
   }
@@ -85,7 +85,7 @@ export class Raft<Data, State> {
     return this.#state.role === 'leader' ? this.id : undefined;
   }
 
-  /** What only a leader can do, such as changing the members. */
+  /** The leader's state and operations, such as changing the members. Undefined unless this member leads. */
   get leadership(): Leadership<Data, State> | undefined {
     return this.#state.role === 'leader' ? this.#state.leadership : undefined;
   }
@@ -111,7 +111,10 @@ export class Raft<Data, State> {
     else this.#becomeFollower(this.#term);
   }
 
-  /** Returns false if the proposal has been dropped. Even if it returns true, the proposal can get lost. */
+  /**
+   * Proposes an entry, by way of the leader. Returns false if the proposal was dropped. Even after true, it
+   * can get lost.
+   */
   propose(data: Data): boolean {
     const { lead, leadership } = this;
     if (leadership) return leadership.propose(data);
@@ -119,7 +122,10 @@ export class Raft<Data, State> {
     return lead !== undefined;
   }
 
-  /** Asks for a ReadState. The request can get lost, so repeat it. Never use the same id for another read. */
+  /**
+   * Requests a linearizable read, whose answer arrives in `Ready.readStates`. The request can get lost, so
+   * retry it. Never reuse an id for another read.
+   */
   readIndex(id: number): void {
     if (this.lead !== undefined) this.#send(this.lead, { type: 'MsgReadIndex', id });
   }
@@ -130,7 +136,7 @@ export class Raft<Data, State> {
     if (this.leadership?.mustStepDown) this.#becomeFollower(this.#term);
   }
 
-  /** The work that's due. Undefined if there's none, or if the last Ready isn't done yet. */
+  /** Returns the pending work. Undefined if there's none, or if the last Ready still awaits `advance`. */
   ready(): Ready<Data, State> | undefined {
     if (this.#awaitsAdvance) return undefined;
     const { log } = this;
@@ -183,7 +189,7 @@ export class Raft<Data, State> {
     }
     const hasLeader = this.role === 'leader' || this.#ticksUntilVoting > 0;
     if ((type === 'MsgVote' || type === 'MsgPreVote') && hasLeader && !message.transfer) return false;
-    // A pre-vote is about a term that hasn't started.
+    // Don't adopt a pre-vote's term, because that term hasn't started yet.
     const isPreVote = type === 'MsgPreVote' || (type === 'MsgPreVoteResp' && !message.reject);
     if (term > this.#term && !isPreVote) this.#becomeFollower(term);
     return true;
@@ -236,9 +242,9 @@ export class Raft<Data, State> {
     this.#send(this.id, { type: `${type}Resp`, reject: false }, term);
   }
 
-  #handleVoteRequest({ type, from, term, last }: Of<'MsgPreVote' | 'MsgVote', Data, State>): void {
-    const isFree = term > this.#term || (this.#vote ?? from) === from;
-    const grants = isFree && this.log.isUpToDate(last);
+  #handleVoteRequest({ type, from, term, last }: MessageOf<'MsgPreVote' | 'MsgVote', Data, State>): void {
+    const canVote = term > this.#term || (this.#vote ?? from) === from;
+    const grants = canVote && this.log.isUpToDate(last);
     if (grants && type === 'MsgVote') {
       this.#vote = from;
       this.#resetElectionTimer();
@@ -246,7 +252,7 @@ export class Raft<Data, State> {
     this.#send(from, { type: `${type}Resp`, reject: !grants }, grants ? term : this.#term);
   }
 
-  #countVote({ type, from, term, reject }: Of<'MsgPreVoteResp' | 'MsgVoteResp', Data, State>): void {
+  #countVote({ type, from, term, reject }: MessageOf<'MsgPreVoteResp' | 'MsgVoteResp', Data, State>): void {
     const state = this.#state;
     const isPreVote = type === 'MsgPreVoteResp';
     if (!('votes' in state) || isPreVote !== (state.role === 'pre-candidate')) return;
@@ -259,7 +265,7 @@ export class Raft<Data, State> {
     } else if (!hasQuorum(this.log.conf, (id) => votes.get(id) !== false)) this.#becomeFollower(this.#term);
   }
 
-  #handleAppend({ from, prev, entries, commit }: Of<'MsgApp', Data, State>): void {
+  #handleAppend({ from, prev, entries, commit }: MessageOf<'MsgApp', Data, State>): void {
     this.#follow(from);
     const { log } = this;
     if (prev.index < log.committed) return this.#send(from, { type: 'MsgAppResp', index: log.committed });
@@ -273,7 +279,7 @@ export class Raft<Data, State> {
     this.#send(from, { type: 'MsgAppResp', index });
   }
 
-  #handleSnapshot({ from, snapshot }: Of<'MsgSnap', Data, State>): void {
+  #handleSnapshot({ from, snapshot }: MessageOf<'MsgSnap', Data, State>): void {
     this.#follow(from);
     const { log } = this;
     if (log.has(snapshot)) log.commitTo(snapshot.index);
@@ -302,7 +308,7 @@ export class Raft<Data, State> {
     this.#state = { role: 'leader', leadership };
   }
 
-  /** The timeout is random, so that members rarely start an election at the same time. */
+  /** Picks a new random election timeout, so that members rarely start an election at the same time. */
   #resetElectionTimer(): void {
     const { electionTick } = this.#config;
     this.#electionElapsed = 0;

@@ -17,11 +17,13 @@ export function cgroupSettings(resources: OciSpec['linux']['resources']): [strin
  */
 export function cpuWeight(shares: number): number {
   const bits = log2(Math.min(Math.max(shares, 2), 262_144));
-  const wanted = (((bits - 1) * (bits + 126)) / 612) * log2(10);
+  // runc's formula is ceil(10 ** exponent). `**` depends on the browser, so binary-search for the weight by
+  // its logarithm instead.
+  const log2Weight = (((bits - 1) * (bits + 126)) / 612) * log2(10);
   let [low, high] = [1, 10_000];
   while (low < high) {
     const middle = Math.floor((low + high) / 2);
-    if (log2(middle) + ROUNDING >= wanted) high = middle;
+    if (log2(middle) + ROUNDING >= log2Weight) high = middle;
     else low = middle + 1;
   }
   return low;

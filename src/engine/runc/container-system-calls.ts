@@ -21,7 +21,7 @@ export class SystemCalls implements Displayable {
     return new SystemCalls(this.name, this.calls.filter(keep));
   }
 
-  /** A row only names its process if it differs from the row above. */
+  /** Returns the calls as a table. A row only names its process if it differs from the row above. */
   view(): View {
     return {
       kind: 'table',
@@ -29,7 +29,7 @@ export class SystemCalls implements Displayable {
       columns: [{ title: 'process' }, { title: 'call' }],
       rows: this.calls.map(({ process, call, result }, index) => [
         { text: process === this.calls[index - 1]?.process ? '' : process },
-        { text: `${shortened(call)}${result === undefined ? '' : ` = ${result}`}` },
+        { text: `${shortenIds(call)}${result === undefined ? '' : ` = ${result}`}` },
       ]),
     };
   }
@@ -41,23 +41,23 @@ export class SystemCalls implements Displayable {
  * @param container the container's name, or `pause` for the sandbox. The default is the Pod's first container.
  */
 export function systemCallsOf(trace: Trace, pod: string, container?: string): SystemCalls | undefined {
-  let found: { readonly id: string; readonly name: string } | undefined;
+  let newest: { readonly id: string; readonly name: string } | undefined;
   for (const { data } of trace.ofKind('runc.called')) {
     const annotations = (data.spec as OciSpec | undefined)?.annotations ?? {};
     const cri = (field: string): string => annotations[`io.kubernetes.cri.${field}`] ?? '';
     if (pod !== `${cri('sandbox-namespace')}/${cri('sandbox-name')}`) continue;
     const name = cri('container-type') === 'sandbox' ? 'pause' : cri('container-name');
-    const wanted = container ?? (found && found.name !== 'pause' ? found.name : name);
-    if (name === wanted) found = { id: data.container, name };
+    const wanted = container ?? (newest && newest.name !== 'pause' ? newest.name : name);
+    if (name === wanted) newest = { id: data.container, name };
   }
-  if (!found || (container === undefined && found.name === 'pause')) return undefined;
-  const { id, name } = found;
+  if (!newest || (container === undefined && newest.name === 'pause')) return undefined;
+  const { id, name } = newest;
   const calls = trace.ofKind('runc.syscall').flatMap(({ data }) => (data.container === id ? [data] : []));
   return new SystemCalls(`${pod} ${name}`, calls as readonly SystemCall[]);
 }
 
 /** Shortens ids and the paths of containerd's directories. */
-const shortened = (call: string): string =>
+const shortenIds = (call: string): string =>
   call
     .replaceAll(/\/run\/containerd\/[^"]*\/([0-9a-f]{64})/g, '…/$1')
     .replaceAll(/\b(pod)?([0-9a-f]{8})[0-9a-f-]{28}\b/g, '$1$2…')

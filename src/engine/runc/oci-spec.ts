@@ -16,7 +16,7 @@ export interface OciNamespace {
   readonly path?: string;
 }
 
-/** A mount in a container. runc makes them in this order. */
+/** A mount in a container. runc applies the mounts in the order of `OciSpec.mounts`. */
 export interface OciMount {
   readonly destination: string;
   readonly type: string;
@@ -35,7 +35,7 @@ export interface OciSpec {
     readonly args: readonly string[];
     readonly env: readonly string[];
     readonly cwd: string;
-    /** Empty sets are left out. */
+    /** The process's capability sets. Empty sets are omitted. */
     readonly capabilities: {
       readonly bounding?: readonly string[];
       readonly effective?: readonly string[];
@@ -55,7 +55,7 @@ export interface OciSpec {
     readonly rootfsPropagation?: string;
     readonly cgroupsPath: string;
     readonly namespaces: readonly OciNamespace[];
-    /** The devices that runc makes besides the usual ones. */
+    /** The devices that runc creates in addition to the default ones, such as /dev/null. */
     readonly devices?: readonly DeviceFile[];
     readonly resources: {
       /** What the container may do with devices: read (r), write (w), or make their files (m). */

@@ -33,13 +33,15 @@ export async function remove(runc: Runc, id: string, ...flags: string[]): Promis
   });
 }
 
-/** What containerd runs when a shim has ended. Usually, there's nothing left to delete. */
+/** Runs `runc delete --force`, as containerd does after a shim exits. Usually, nothing is left to delete. */
 export const ensureRemoved = (runc: Runc, id: string): Promise<void> => remove(runc, id, '--force');
 
 /** Lists the container's processes. */
 export const ps = (runc: Runc, id: string): Promise<void> =>
   run(runc, id, ['ps', '--format', 'json', id], KILL_MICROS);
 
-/** Writes other limits into the container's cgroup. It reads them from standard input. */
+/**
+ * Runs `runc update`, which reads new limits from standard input and writes them to the container's cgroup.
+ */
 export const update = (runc: Runc, id: string): Promise<void> =>
   run(runc, id, ['update', '--resources=-', id], KILL_MICROS);

@@ -22,11 +22,11 @@ import {
 const CREATE_MICROS = millis(44);
 const START_MICROS = millis(6);
 
-/** The node's own services have used up the process ids to this one. */
+/** The highest pid that the node's own services have used before any container starts. */
 const LAST_PID_AT_START = 607;
 /**
- * `runc create` starts `runc init`, which forks twice, so it has three stages. Threads get ids too, and leave gaps.
- * These are the stages' ids, counted from the node's newest one, and how many ids the whole command uses.
+ * The pids of the three stages of `runc init`, which forks twice, as offsets from the node's latest pid. The
+ * gaps are ids taken by threads.
  */
 const STAGE_PID_OFFSETS = { parent: 2, child: 7, init: 9 } as const;
 const PIDS_PER_CREATE = STAGE_PID_OFFSETS.init;
@@ -89,7 +89,7 @@ export class Runc {
     const setUp = async (): Promise<ExitCode> => {
       const calls = createCalls(container);
       const end = failsAt && calls.findIndex(({ call }) => failsAt.test(call));
-      await this.#make(container, calls.slice(0, end), CREATE_MICROS);
+      await this.#simulateCalls(container, calls.slice(0, end), CREATE_MICROS);
       if (failsAt) return exitCodes.failure;
       this.containers.set(id, container);
       return exitCodes.success;
@@ -101,10 +101,10 @@ export class Runc {
   async start(id: string): Promise<void> {
     const container = this.containers.get(id) as RunningContainer;
     await this.run(id, ['start', id], START_MICROS, async () => {
-      await this.#make(container, startCalls(container), START_MICROS);
+      await this.#simulateCalls(container, startCalls(container), START_MICROS);
       container.fifo.send();
       await container.program.receive();
-      await this.#make(container, startedCalls(container), micros(0));
+      await this.#simulateCalls(container, startedCalls(container), micros(0));
       return exitCodes.success;
     });
   }
@@ -114,7 +114,7 @@ export class Runc {
   async #init(container: RunningContainer): Promise<void> {
     await container.fifo.receive();
     if (container.fifo.closed) return;
-    await this.#make(container, programCalls(container), micros(0));
+    await this.#simulateCalls(container, programCalls(container), micros(0));
     container.program.send();
   }
   // endregion
@@ -142,7 +142,7 @@ export class Runc {
   }
 
   /** Simulates the system calls: adds each one to the trace, and lets a total time of `span` pass. */
-  async #make({ id }: RunningContainer, calls: readonly SystemCall[], span: Micros): Promise<void> {
+  async #simulateCalls({ id }: RunningContainer, calls: readonly SystemCall[], span: Micros): Promise<void> {
     const handOvers = calls.filter((call, index) => call.process !== calls[index + 1]?.process).length;
     for (const [index, call] of calls.entries()) {
       this.#emit('runc.syscall', { container: id, ...call }, { aside: true });

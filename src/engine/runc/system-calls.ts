@@ -37,6 +37,7 @@ const fifo = (id: string): string => `${stateDirectory(id)}/exec.fifo`;
 const quoted = (words: readonly string[]): string =>
   `[${words.map((word) => JSON.stringify(word)).join(', ')}]`;
 
+/** The clone(2) flag for a namespace type: `mount` is CLONE_NEWNS, and `network` is CLONE_NEWNET. */
 const cloneFlag = (type: string): string =>
   `CLONE_NEW${type.replace('mount', 'ns').replace('work', '').toUpperCase()}`;
 /** The order in which strace prints the flags of an unshare call. */

@@ -154,7 +154,7 @@ export function decisionOf(
     ...(filtered?.refused ?? []).map(refusedNode),
   ];
   const seen = new Set(nodes.map(({ node }) => node));
-  nodes.push(...leftOut(cycle, known).filter(({ node }) => !seen.has(node)));
+  nodes.push(...preFilteredNodes(cycle, known).filter(({ node }) => !seen.has(node)));
   const winner = failed ? undefined : selected?.node;
   const why = failed?.message ?? whyChosen(selected, scored);
   const { custom } = dataOf(cycle, 'cycle.started') ?? {};
@@ -162,7 +162,7 @@ export function decisionOf(
 }
 
 /** The nodes that Filter never checked, because PreFilter had ruled them out. */
-function leftOut(cycle: readonly TraceEvent[], known: readonly string[]): NodeDecision[] {
+function preFilteredNodes(cycle: readonly TraceEvent[], known: readonly string[]): NodeDecision[] {
   const answers = cycle.filter((event) => event.kind === 'nodes.prefiltered');
   const narrowing = answers.flatMap(({ data: { plugin, nodes } }) =>
     nodes ? [{ plugin, nodes: new Set(nodes) }] : [],
@@ -209,9 +209,9 @@ function whyChosen(selected?: EventData['node.selected'], scored?: EventData['no
 }
 
 function lastCycle(events: readonly TraceEvent[], pod: string): TraceEvent[] {
-  const own = events.filter(({ data }) => (data as { pod?: unknown }).pod === pod);
-  const start = own.findLastIndex(({ kind }) => kind === 'cycle.started');
-  return start < 0 ? [] : own.slice(start);
+  const podEvents = events.filter(({ data }) => (data as { pod?: unknown }).pod === pod);
+  const start = podEvents.findLastIndex(({ kind }) => kind === 'cycle.started');
+  return start < 0 ? [] : podEvents.slice(start);
 }
 
 function dataOf<K extends EventKind>(events: readonly TraceEvent[], kind: K): EventData[K] | undefined {

@@ -70,14 +70,14 @@ export class EventRecorder {
       ...{ deprecatedSource: {}, deprecatedFirstTimestamp: null, deprecatedLastTimestamp: null },
     };
     const key = JSON.stringify([type, action, reason, event.regarding, event.related]);
-    const known = this.#cache.get(key);
-    if (!known) this.#cache.set(key, { event, at });
+    const cached = this.#cache.get(key);
+    if (!cached) this.#cache.set(key, { event, at });
     this.#tick();
-    if (!known) return this.#send(event);
-    known.at = at;
-    const { series } = known.event;
-    known.event.series = { count: (series?.count ?? 1) + 1, lastObservedTime: rfc3339Micro(at) };
-    if (!series) this.#send(known.event);
+    if (!cached) return this.#send(event);
+    cached.at = at;
+    const { series } = cached.event;
+    cached.event.series = { count: (series?.count ?? 1) + 1, lastObservedTime: rfc3339Micro(at) };
+    if (!series) this.#send(cached.event);
   }
 
   #send(event: Recorded): void {

@@ -30,7 +30,7 @@ export interface Filtered {
   readonly processed?: number;
 }
 
-type Found = Filtered | { readonly error: Status };
+type SearchResult = Filtered | { readonly error: Status };
 
 export async function findNodesThatFitPod(
   context: SearchContext,
@@ -38,7 +38,7 @@ export async function findNodesThatFitPod(
   pod: ReadonlyPod,
   all: readonly NodeInfo[],
   cycle?: BatchCycle,
-): Promise<Found> {
+): Promise<SearchResult> {
   const { framework, emit } = context;
   const diagnosis = newDiagnosis();
   const key = objectKey(pod);
@@ -77,9 +77,9 @@ export async function findNodesThatFitPod(
       `node(s) didn't satisfy plugin(s) [${[...narrowedBy].sort().join(' ')}]`,
     );
   }
-  const found = await findNodesThatPassFilters(context, state, pod, nodes, diagnosis);
-  if ('error' in found) return found;
-  const { feasible, processed = 0 } = found;
+  const result = await findNodesThatPassFilters(context, state, pod, nodes, diagnosis);
+  if ('error' in result) return result;
+  const { feasible, processed = 0 } = result;
   context.nextStartNodeIndex = (context.nextStartNodeIndex + processed) % all.length;
   const plugins = framework.pluginsAt('filter');
   const search = { pod: key, evaluated: processed, plugins, skipped: [...state.skippedFilterPlugins] };
@@ -95,7 +95,7 @@ async function findNodesThatPassFilters(
   pod: ReadonlyPod,
   nodes: readonly NodeInfo[],
   diagnosis: Diagnosis,
-): Promise<Found> {
+): Promise<SearchResult> {
   const { framework, extenders } = context;
   const wanted =
     framework.has('score') || extenders

@@ -50,33 +50,34 @@ export const watchedResources: readonly WatchedResource[] = [
 ];
 
 /** The one resource that the scheduler doesn't watch until it's needed. Most Pods have no ResourceClaims. */
-const LATER = 'resourceclaims';
+const LAZY_RESOURCE = 'resourceclaims';
 
 type Stored = DeepReadonly<KubeObject>;
-type Changed = (event: ClusterEvent, before: Stored | undefined, after: Stored | undefined) => void;
+type ChangeHandler = (event: ClusterEvent, before: Stored | undefined, after: Stored | undefined) => void;
 
 /** The scheduler's copies of the objects, by the resource's plural name. */
 export class WatchedObjects {
   readonly #informers = new Map<ListedResource, Informer<KubeObject>>();
   readonly #sim: Simulation;
-  #seesClaims = false;
+  #isWatchingClaims = false;
 
-  constructor(sim: Simulation, client: ApiClient, changed: Changed) {
+  constructor(sim: Simulation, client: ApiClient, onChange: ChangeHandler) {
     this.#sim = sim;
     for (const { resource, root, event } of watchedResources) {
       const informer = new Informer<KubeObject>(sim, client, `${root}/${resource}`);
       this.#informers.set(resource, informer);
       if (!event) continue;
       informer.handle({
-        added: (after) => changed({ resource: event, action: 'Add' }, undefined, after),
-        updated: (before, after) => changed({ resource: event, action: 'Update' }, before, after),
-        deleted: (before) => changed({ resource: event, action: 'Delete' }, before, undefined),
+        added: (after) => onChange({ resource: event, action: 'Add' }, undefined, after),
+        updated: (before, after) => onChange({ resource: event, action: 'Update' }, before, after),
+        deleted: (before) => onChange({ resource: event, action: 'Delete' }, before, undefined),
       });
     }
   }
 
   async start(): Promise<void> {
-    for (const [resource, informer] of this.#informers) if (resource !== LATER) await informer.start();
+    for (const [resource, informer] of this.#informers)
+      if (resource !== LAZY_RESOURCE) await informer.start();
   }
 
   /** Waits until every informer has received its first list. */
@@ -86,9 +87,9 @@ export class WatchedObjects {
 
   store(resource: ListedResource): ReadonlyMap<string, Stored> | undefined {
     const informer = this.#informers.get(resource);
-    if (informer && resource === LATER && !this.#seesClaims) {
-      this.#seesClaims = true;
-      this.#sim.spawn(LATER, () => informer.start());
+    if (informer && resource === LAZY_RESOURCE && !this.#isWatchingClaims) {
+      this.#isWatchingClaims = true;
+      this.#sim.spawn(LAZY_RESOURCE, () => informer.start());
     }
     return informer?.store;
   }

@@ -1,6 +1,6 @@
 /**
- * The profiles that a KubeSchedulerConfiguration asks for. MultiPoint stands for every extension point that a plugin
- * has, and the settings of a single point come before it.
+ * Builds the profiles of a KubeSchedulerConfiguration. `multiPoint` enables a plugin at every extension point
+ * that it implements. Settings for a specific extension point take precedence.
  * Source: pkg/scheduler/profile and framework/runtime, `NewFramework` and `expandMultiPointPlugins`, 1.36.4.
  */
 import type { Handle } from '../../plugin-api/scheduling/framework.ts';
@@ -23,19 +23,19 @@ import type { CompleteConfiguration, CompleteProfile } from './scheduler-configu
 
 export function makeProfiles(
   { profiles }: Pick<CompleteConfiguration, 'profiles'>,
-  ...[readers, handleOf, snapshot]: Parameters<MakeProfiles>
+  ...[customEntries, handleOf, snapshot]: Parameters<MakeProfiles>
 ): Profile[] {
-  const own = ownPlugins(readers);
-  const made = profiles.map((profile) =>
-    makeProfile(profile, own, handleOf(profile.schedulerName), snapshot),
+  const customPlugins = ownPlugins(customEntries);
+  const created = profiles.map((profile) =>
+    makeProfile(profile, customPlugins, handleOf(profile.schedulerName), snapshot),
   );
-  checkQueueSort(made, profiles);
-  return made;
+  checkQueueSort(created, profiles);
+  return created;
 }
 
 function makeProfile(
   profile: CompleteProfile,
-  own: readonly OwnPlugin[],
+  customPlugins: readonly OwnPlugin[],
   handle: Handle,
   snapshot: Snapshot | undefined,
 ): Profile {
@@ -43,27 +43,27 @@ function makeProfile(
   const fail = (why: string): never => {
     throw profileError(schedulerName, why);
   };
-  const sets = withReaders(profile.plugins, own);
+  const sets = withCustomPlugins(profile.plugins, customPlugins);
   const needed = enabledNames(sets);
-  const made = new Map<string, ProfilePlugin>();
-  for (const { plugin, builtIn } of availablePlugins(own)) {
+  const created = new Map<string, ProfilePlugin>();
+  for (const { plugin, builtIn } of availablePlugins(customPlugins)) {
     if (!needed.has(plugin.name)) continue;
     const args = profile.pluginConfig.find(({ name }) => name === plugin.name)?.args;
-    made.set(plugin.name, {
+    created.set(plugin.name, {
       ...profilePlugin({ plugin, builtIn }, args, handle, snapshot),
       weight: weightOf(plugin.name, sets),
     });
   }
-  const draft = { sets, made, fail };
+  const draft = { sets, created, fail };
   for (const point of points) checkSet(draft, point);
   const order = new Map(points.map((point) => [point[0], orderAt(draft, point)]));
   checkOrder(schedulerName, order);
   const weighted = [...(sets.score.enabled ?? []), ...(sets.multiPoint.enabled ?? [])];
-  checkWeights(schedulerName, new Set(weighted.flatMap(({ name }) => made.get(name) ?? [])));
+  checkWeights(schedulerName, new Set(weighted.flatMap(({ name }) => created.get(name) ?? [])));
   return {
     schedulerName,
     ...(percentageOfNodesToScore !== undefined && { percentageOfNodesToScore }),
-    plugins: [...made.values()].map((each) =>
+    plugins: [...created.values()].map((each) =>
       each.builtIn ? { ...each, plugin: asConfigured(each.plugin, order) } : each,
     ),
     order,
@@ -72,15 +72,15 @@ function makeProfile(
 
 type Sets = CompleteProfile['plugins'];
 
-/** Adds a reader's plugins. If the configuration doesn't mention one, it's enabled at MultiPoint. */
-function withReaders(sets: Sets, own: readonly OwnPlugin[]): Sets {
-  const weights = new Map(own.map(({ plugin, weight }) => [plugin.name, weight]));
+/** Adds the custom plugins. Any that the configuration doesn't mention are enabled at MultiPoint. */
+function withCustomPlugins(sets: Sets, customPlugins: readonly OwnPlugin[]): Sets {
+  const weights = new Map(customPlugins.map(({ plugin, weight }) => [plugin.name, weight]));
   const mentioned = new Set(
     Object.values(sets).flatMap(({ enabled = [], disabled = [] }) =>
       [...enabled, ...disabled].map(({ name }) => name),
     ),
   );
-  const added = own.filter(({ plugin }) => !mentioned.has(plugin.name));
+  const added = customPlugins.filter(({ plugin }) => !mentioned.has(plugin.name));
   const enabled = (sets.multiPoint.enabled ?? []).map((entry) => ({
     ...entry,
     weight: weights.get(entry.name) ?? entry.weight ?? 0,
@@ -90,7 +90,7 @@ function withReaders(sets: Sets, own: readonly OwnPlugin[]): Sets {
   return {
     ...sets,
     multiPoint: { ...sets.multiPoint, enabled },
-    // Only one plugin can sort the queue, so a reader's QueueSort plugin replaces the default one.
+    // Only one plugin can sort the queue, so a custom QueueSort plugin replaces the default one.
     ...(sorter && { queueSort: { enabled: [{ name: sorter.plugin.name }], disabled: [{ name: '*' }] } }),
   };
 }
@@ -102,16 +102,16 @@ const weightOf = (name: string, { score, multiPoint }: Sets): number =>
 /** A profile whose plugins have been created, but not yet put in order. */
 interface Draft {
   readonly sets: Sets;
-  readonly made: ReadonlyMap<string, ProfilePlugin>;
+  readonly created: ReadonlyMap<string, ProfilePlugin>;
   fail(why: string): never;
 }
 
 type Point = (typeof points)[number];
 
-function checkSet({ sets, made, fail }: Draft, [point, type, method]: Point): void {
+function checkSet({ sets, created, fail }: Draft, [point, type, method]: Point): void {
   const seen = new Set<string>();
   for (const { name } of sets[point].enabled ?? []) {
-    const plugin = made.get(name)?.plugin ?? fail(`${type} "${name}" does not exist`);
+    const plugin = created.get(name)?.plugin ?? fail(`${type} "${name}" does not exist`);
     if (plugin[method] === undefined) fail(`plugin "${name}" does not extend ${type} plugin`);
     if (seen.has(name)) fail(`plugin "${name}" already registered as "${type}"`);
     seen.add(name);
@@ -119,29 +119,29 @@ function checkSet({ sets, made, fail }: Draft, [point, type, method]: Point): vo
 }
 
 /** The order at an extension point: overrides of MultiPoint, then MultiPoint, then the other plugins. */
-function orderAt({ sets, made, fail }: Draft, [point, type, method]: Point): string[] {
+function orderAt({ sets, created, fail }: Draft, [point, type, method]: Point): string[] {
   const { enabled = [], disabled = [] } = sets[point];
-  const own = enabled.map(({ name }) => name);
+  const explicit = enabled.map(({ name }) => name);
   const off = new Set(disabled.map(({ name }) => name));
-  if (off.has('*')) return own;
+  if (off.has('*')) return explicit;
   const multiPoint: string[] = [];
   const overridden = new Set<string>();
   for (const { name } of sets.multiPoint.enabled ?? []) {
-    const plugin = made.get(name)?.plugin ?? fail(`${type} "${name}" does not exist`);
+    const plugin = created.get(name)?.plugin ?? fail(`${type} "${name}" does not exist`);
     if (plugin[method] === undefined || off.has(name)) continue;
-    if (own.includes(name)) overridden.add(name);
+    if (explicit.includes(name)) overridden.add(name);
     else if (multiPoint.includes(name)) fail(`plugin "${name}" already registered as "${type}"`);
     else multiPoint.push(name);
   }
-  const others = own.filter((name) => !overridden.has(name));
-  return [...own.filter((name) => overridden.has(name)), ...multiPoint, ...others];
+  const others = explicit.filter((name) => !overridden.has(name));
+  return [...explicit.filter((name) => overridden.has(name)), ...multiPoint, ...others];
 }
 
-function checkQueueSort(made: readonly Profile[], profiles: readonly CompleteProfile[]): void {
+function checkQueueSort(created: readonly Profile[], profiles: readonly CompleteProfile[]): void {
   const argsOf = (index: number, name: string): string =>
     JSON.stringify(profiles[index]?.pluginConfig.find((config) => config.name === name)?.args ?? null);
-  const first = made[0]?.order.get('queueSort')?.[0] ?? '';
-  for (const [index, { schedulerName, order }] of made.entries()) {
+  const first = created[0]?.order.get('queueSort')?.[0] ?? '';
+  for (const [index, { schedulerName, order }] of created.entries()) {
     const sorter = order.get('queueSort')?.[0] ?? '';
     const different = 'initializing profiles: different queue sort';
     if (sorter !== first)

@@ -18,86 +18,88 @@ import {
 } from './scheduler-configuration.ts';
 import type { Json } from './schema.ts';
 
-export function defaultConfiguration(given: SchedulerConfiguration): CompleteConfiguration {
-  const { extenders } = given;
-  const enableProfiling = given.enableProfiling ?? true;
-  const profiles = given.profiles?.length ? given.profiles : [{}];
+export function defaultConfiguration(input: SchedulerConfiguration): CompleteConfiguration {
+  const { extenders } = input;
+  const enableProfiling = input.enableProfiling ?? true;
+  const profiles = input.profiles?.length ? input.profiles : [{}];
   return {
     apiVersion: 'kubescheduler.config.k8s.io/v1',
     kind: 'KubeSchedulerConfiguration',
-    parallelism: given.parallelism ?? 16,
-    leaderElection: leaderElection(given.leaderElection ?? {}),
-    clientConnection: clientConnection(given.clientConnection ?? {}),
+    parallelism: input.parallelism ?? 16,
+    leaderElection: leaderElection(input.leaderElection ?? {}),
+    clientConnection: clientConnection(input.clientConnection ?? {}),
     enableProfiling,
-    enableContentionProfiling: given.enableContentionProfiling ?? enableProfiling,
-    percentageOfNodesToScore: given.percentageOfNodesToScore ?? 0,
-    podInitialBackoffSeconds: given.podInitialBackoffSeconds ?? 1,
-    podMaxBackoffSeconds: given.podMaxBackoffSeconds ?? 10,
+    enableContentionProfiling: input.enableContentionProfiling ?? enableProfiling,
+    percentageOfNodesToScore: input.percentageOfNodesToScore ?? 0,
+    podInitialBackoffSeconds: input.podInitialBackoffSeconds ?? 1,
+    podMaxBackoffSeconds: input.podMaxBackoffSeconds ?? 10,
     profiles: profiles.map((profile) =>
       defaultProfile(profile, profiles.length === 1 ? 'default-scheduler' : ''),
     ),
     ...(extenders?.length && { extenders }),
-    ...(given.delayCacheUntilActive && { delayCacheUntilActive: true }),
+    ...(input.delayCacheUntilActive && { delayCacheUntilActive: true }),
   };
 }
 
-function leaderElection(given: Json): Json {
+function leaderElection(input: Json): Json {
   const duration = (name: string, otherwise: string): string => {
-    const nanos = durationNanos(String(given[name] ?? '0'));
+    const nanos = durationNanos(String(input[name] ?? '0'));
     return nanos === 0 ? otherwise : printDuration(nanos);
   };
   return {
-    leaderElect: given.leaderElect ?? true,
+    leaderElect: input.leaderElect ?? true,
     leaseDuration: duration('leaseDuration', '15s'),
     renewDeadline: duration('renewDeadline', '10s'),
     retryPeriod: duration('retryPeriod', '2s'),
-    resourceLock: given.resourceLock || 'leases',
-    resourceName: given.resourceName || 'kube-scheduler',
-    resourceNamespace: given.resourceNamespace || 'kube-system',
+    resourceLock: input.resourceLock || 'leases',
+    resourceName: input.resourceName || 'kube-scheduler',
+    resourceNamespace: input.resourceNamespace || 'kube-system',
   };
 }
 
-const clientConnection = (given: Json): Json => ({
-  kubeconfig: given.kubeconfig ?? '',
-  acceptContentTypes: given.acceptContentTypes ?? '',
-  contentType: given.contentType || 'application/vnd.kubernetes.protobuf',
-  qps: given.qps || 50,
-  burst: given.burst || 100,
+const clientConnection = (input: Json): Json => ({
+  kubeconfig: input.kubeconfig ?? '',
+  acceptContentTypes: input.acceptContentTypes ?? '',
+  contentType: input.contentType || 'application/vnd.kubernetes.protobuf',
+  qps: input.qps || 50,
+  burst: input.burst || 100,
 });
 
 /** Fills in a profile's defaults. `defaultName` is empty if there are several profiles. */
-function defaultProfile(given: SchedulerProfile, defaultName: string): CompleteProfile {
-  const { schedulerName, percentageOfNodesToScore } = given;
+function defaultProfile(input: SchedulerProfile, defaultName: string): CompleteProfile {
+  const { schedulerName, percentageOfNodesToScore } = input;
   const sets = pluginSets.map((point) => {
     const defaults = point === 'multiPoint' ? defaultReferences() : [];
-    return [point, mergeSet(defaults, given.plugins?.[point] ?? {})];
+    return [point, mergeSet(defaults, input.plugins?.[point] ?? {})];
   });
   const plugins: CompleteProfile['plugins'] = Object.fromEntries(sets);
-  const own = (given.pluginConfig ?? []).map(({ name, args }) => ({
+  const configured = (input.pluginConfig ?? []).map(({ name, args }) => ({
     name,
     args: argsStructOf(name) ? defaultArgs(name, args ?? {}) : (args ?? {}),
   }));
-  const named = new Set(own.map(({ name }) => name));
+  const named = new Set(configured.map(({ name }) => name));
   const others = [...enabledNames(plugins)].filter((name) => !named.has(name) && argsStructOf(name)).sort();
   return {
     schedulerName: schedulerName ?? defaultName,
     ...(percentageOfNodesToScore !== undefined && { percentageOfNodesToScore }),
     plugins,
-    pluginConfig: [...own, ...others.map((name) => ({ name, args: defaultArgs(name, {}) }))],
+    pluginConfig: [...configured, ...others.map((name) => ({ name, args: defaultArgs(name, {}) }))],
   };
 }
 
-function mergeSet(defaults: readonly PluginReference[], given: PluginSet): PluginSet {
-  const weighted = (given.enabled ?? []).map(({ name, weight = 0 }) => ({ name, weight }));
-  const disabled = (given.disabled ?? []).map(({ name }) => ({ name, weight: 0 }));
-  const gone = new Set(disabled.map(({ name }) => name));
+function mergeSet(defaults: readonly PluginReference[], input: PluginSet): PluginSet {
+  const weighted = (input.enabled ?? []).map(({ name, weight = 0 }) => ({ name, weight }));
+  const disabled = (input.disabled ?? []).map(({ name }) => ({ name, weight: 0 }));
+  const disabledNames = new Set(disabled.map(({ name }) => name));
   const replaced = new Set<PluginReference>();
-  const kept = gone.has('*') ? [] : defaults.filter(({ name }) => !gone.has(name));
-  const enabled = kept.map((plugin) => {
+  const remainingDefaults = disabledNames.has('*')
+    ? []
+    : defaults.filter(({ name }) => !disabledNames.has(name));
+  const enabled = remainingDefaults.map((plugin) => {
     // If a name is listed twice, the last entry wins. Creating the profile reports the duplicate later.
-    const own = weighted.findLast(({ name }) => name === plugin.name);
-    if (own) replaced.add(own);
-    return own ?? plugin;
+    const override = weighted.findLast(({ name }) => name === plugin.name);
+    if (override) replaced.add(override);
+    return override ?? plugin;
   });
   enabled.push(...weighted.filter((plugin) => !replaced.has(plugin)));
   return { ...(enabled.length > 0 && { enabled }), ...(disabled.length > 0 && { disabled }) };

@@ -11,7 +11,7 @@ const nanosByUnit: Readonly<Record<string, number>> = {
   s: NANOS_PER_SECOND,
 };
 
-/** In nanoseconds. The decoder has already refused an invalid duration. */
+/** Parses a duration into nanoseconds. Returns 0 for an invalid one, which the decoder rejects earlier. */
 export function durationNanos(text: string): number {
   const nanos = scanDuration(text);
   return typeof nanos === 'string' ? 0 : Number(nanos);

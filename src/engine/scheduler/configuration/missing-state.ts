@@ -6,16 +6,16 @@ import type { AnyPlugin } from '../../plugin-api/scheduling/framework.ts';
 import { Status } from '../../plugin-api/scheduling/status.ts';
 import type { PluginOrder } from '../framework/extension-points.ts';
 
-/** By plugin: the methods that take the place of the usual ones. Plugins that aren't listed work as before. */
+/** Method overrides, by plugin name. Plugins that aren't listed are unaffected. */
 type Replacements = Readonly<Record<string, (plugin: AnyPlugin) => Partial<AnyPlugin>>>;
 
 const fails = (message: string) => (): Status => Status.error(message);
 const notFound = fails('not found');
-const unread = (start: string): (() => Status) => fails(`${start} from cycleState: not found`);
+const missingState = (start: string): (() => Status) => fails(`${start} from cycleState: not found`);
 const untilBinding = { filter: notFound, reserve: notFound, preBindPreFlight: notFound };
 
 const withoutPreFilter: Replacements = {
-  NodePorts: () => ({ filter: unread('reading "PreFilterNodePorts"') }),
+  NodePorts: () => ({ filter: missingState('reading "PreFilterNodePorts"') }),
   VolumeRestrictions: () => ({ filter: fails('cannot read "PreFilterVolumeRestrictions" from cycleState') }),
   VolumeBinding: () => untilBinding,
   VolumeZone: (plugin) => ({
@@ -26,8 +26,8 @@ const withoutPreFilter: Replacements = {
         : plugin.filter?.(pod, node, state);
     },
   }),
-  PodTopologySpread: () => ({ filter: unread('reading "PreFilterPodTopologySpread"') }),
-  InterPodAffinity: () => ({ filter: unread('error reading "PreFilterInterPodAffinity"') }),
+  PodTopologySpread: () => ({ filter: missingState('reading "PreFilterPodTopologySpread"') }),
+  InterPodAffinity: () => ({ filter: missingState('error reading "PreFilterInterPodAffinity"') }),
   DynamicResources: () => ({ ...untilBinding, score: notFound }),
   NodeDeclaredFeatures: () => ({
     filter: fails('error reading "PreFilterNodeDeclaredFeatures" from cycle-state: not found'),
@@ -35,9 +35,9 @@ const withoutPreFilter: Replacements = {
 };
 
 const withoutPreScore: Replacements = {
-  TaintToleration: () => ({ score: unread('failed to read "PreScoreTaintToleration"') }),
-  PodTopologySpread: () => ({ score: unread('error reading "PreScorePodTopologySpread"') }),
-  InterPodAffinity: () => ({ score: unread('failed to read "PreScoreInterPodAffinity"') }),
+  TaintToleration: () => ({ score: missingState('failed to read "PreScoreTaintToleration"') }),
+  PodTopologySpread: () => ({ score: missingState('error reading "PreScorePodTopologySpread"') }),
+  InterPodAffinity: () => ({ score: missingState('failed to read "PreScoreInterPodAffinity"') }),
   NodeResourcesBalancedAllocation: (plugin) => ({
     score(pod, node, state) {
       const isSkipped = plugin.preScore?.(pod, [node], state) instanceof Status;

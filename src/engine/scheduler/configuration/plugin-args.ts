@@ -17,7 +17,7 @@ export const argsStructOf = (plugin: string): string | undefined =>
   `v1.${plugin}Args` in structs ? `v1.${plugin}Args` : undefined;
 
 interface Arguments {
-  readonly defaults: (given: Json) => Json;
+  readonly defaults: (input: Json) => Json;
   readonly validate?: (args: never, path: string, errors: ErrorList) => void;
 }
 
@@ -33,21 +33,21 @@ const defaultResources: readonly ResourceWeight[] = [
 ];
 
 /** The resources to score. The default is CPU and memory, and the default weight is 1. */
-function resourcesOf(given: unknown): ResourceWeight[] {
-  const resources = given as readonly Partial<ResourceWeight>[] | undefined;
+function resourcesOf(input: unknown): ResourceWeight[] {
+  const resources = input as readonly Partial<ResourceWeight>[] | undefined;
   if (!resources?.length) return [...defaultResources];
   return resources.map(({ name = '', weight }) => ({ name, weight: weight || 1 }));
 }
 
-const duration = (given: unknown, otherwise: string): string =>
-  given === undefined ? otherwise : printDuration(durationNanos(String(given)));
+const duration = (input: unknown, otherwise: string): string =>
+  input === undefined ? otherwise : printDuration(durationNanos(String(input)));
 
 const pluginArguments: Readonly<Record<string, Arguments>> = {
   DefaultPreemption: {
-    defaults: (given) => ({
-      ...given,
-      minCandidateNodesPercentage: given.minCandidateNodesPercentage ?? 10,
-      minCandidateNodesAbsolute: given.minCandidateNodesAbsolute ?? 100,
+    defaults: (input) => ({
+      ...input,
+      minCandidateNodesPercentage: input.minCandidateNodesPercentage ?? 10,
+      minCandidateNodesAbsolute: input.minCandidateNodesAbsolute ?? 100,
     }),
     validate(args: DefaultPreemptionArgs, path, errors) {
       const { minCandidateNodesPercentage: percentage, minCandidateNodesAbsolute: absolute } = args;
@@ -62,10 +62,10 @@ const pluginArguments: Readonly<Record<string, Arguments>> = {
     },
   },
   DynamicResources: {
-    defaults: (given) => ({
-      ...given,
-      filterTimeout: duration(given.filterTimeout, '10s'),
-      bindingTimeout: duration(given.bindingTimeout, '10m0s'),
+    defaults: (input) => ({
+      ...input,
+      filterTimeout: duration(input.filterTimeout, '10s'),
+      bindingTimeout: duration(input.bindingTimeout, '10m0s'),
     }),
     validate({ filterTimeout, bindingTimeout }: DynamicResourcesArgs, path, errors) {
       if (durationNanos(filterTimeout) < 0)
@@ -75,10 +75,10 @@ const pluginArguments: Readonly<Record<string, Arguments>> = {
     },
   },
   InterPodAffinity: {
-    defaults: (given) => ({
-      ...given,
-      hardPodAffinityWeight: given.hardPodAffinityWeight ?? 1,
-      ignorePreferredTermsOfExistingPods: given.ignorePreferredTermsOfExistingPods ?? false,
+    defaults: (input) => ({
+      ...input,
+      hardPodAffinityWeight: input.hardPodAffinityWeight ?? 1,
+      ignorePreferredTermsOfExistingPods: input.ignorePreferredTermsOfExistingPods ?? false,
     }),
     validate({ hardPodAffinityWeight: weight }: { hardPodAffinityWeight: number }, path, errors) {
       if (weight < 0 || weight > 100)
@@ -86,12 +86,12 @@ const pluginArguments: Readonly<Record<string, Arguments>> = {
     },
   },
   NodeAffinity: {
-    defaults: (given) => given,
+    defaults: (input) => input,
     validate: ({ addedAffinity }: { addedAffinity?: AddedAffinity }, path, errors) =>
       validateAddedAffinity(addedAffinity ?? {}, `${path}.addedAffinity`, errors),
   },
   NodeResourcesBalancedAllocation: {
-    defaults: (given) => ({ ...given, resources: resourcesOf(given.resources) }),
+    defaults: (input) => ({ ...input, resources: resourcesOf(input.resources) }),
     validate({ resources }: { resources: readonly ResourceWeight[] }, path, errors) {
       const seen = new Set<string>();
       for (const [index, { name, weight }] of resources.entries()) {
@@ -102,20 +102,20 @@ const pluginArguments: Readonly<Record<string, Arguments>> = {
     },
   },
   NodeResourcesFit: {
-    defaults(given) {
-      const strategy = given.scoringStrategy as Json | undefined;
+    defaults(input) {
+      const strategy = input.scoringStrategy as Json | undefined;
       const type = strategy ? strategy.type : 'LeastAllocated';
       const resources = resourcesOf(strategy?.resources);
-      return { ...given, scoringStrategy: { ...strategy, ...(type !== undefined && { type }), resources } };
+      return { ...input, scoringStrategy: { ...strategy, ...(type !== undefined && { type }), resources } };
     },
     validate: validateFit,
   },
   PodTopologySpread: {
-    defaults: (given) => ({ ...given, defaultingType: given.defaultingType || 'System' }),
+    defaults: (input) => ({ ...input, defaultingType: input.defaultingType || 'System' }),
     validate: validateSpread,
   },
   VolumeBinding: {
-    defaults: (given) => ({ ...given, bindTimeoutSeconds: given.bindTimeoutSeconds ?? 600 }),
+    defaults: (input) => ({ ...input, bindTimeoutSeconds: input.bindTimeoutSeconds ?? 600 }),
     validate(args: { bindTimeoutSeconds: number; shape?: readonly ShapePoint[] }, path, errors) {
       const { bindTimeoutSeconds, shape } = args;
       const negative = 'invalid BindTimeoutSeconds, should not be a negative value';
@@ -132,8 +132,8 @@ const pluginArguments: Readonly<Record<string, Arguments>> = {
 };
 
 /** Fills in the defaults, `apiVersion` and `kind` of a plugin's arguments. */
-export const defaultArgs = (plugin: string, given: Json): Json => ({
-  ...(pluginArguments[plugin]?.defaults(given) ?? given),
+export const defaultArgs = (plugin: string, input: Json): Json => ({
+  ...(pluginArguments[plugin]?.defaults(input) ?? input),
   apiVersion: 'kubescheduler.config.k8s.io/v1',
   kind: `${plugin}Args`,
 });
@@ -154,16 +154,16 @@ interface FitArgs {
 
 function validateFit(args: FitArgs, path: string, errors: ErrorList): void {
   const { ignoredResources = [], ignoredResourceGroups = [], scoringStrategy } = args;
-  const below = (field: string): string => (path === '' ? field : `${path}.${field}`);
+  const pathOf = (field: string): string => (path === '' ? field : `${path}.${field}`);
   for (const [index, name] of ignoredResources.entries())
-    errors.allInvalid(below(`ignoredResources[${index}]`), name, qualifiedNameErrors(name));
+    errors.allInvalid(pathOf(`ignoredResources[${index}]`), name, qualifiedNameErrors(name));
   for (const [index, group] of ignoredResourceGroups.entries()) {
-    const field = below(`ignoredResourceGroups[${index}]`);
+    const field = pathOf(`ignoredResourceGroups[${index}]`);
     if (group.includes('/')) errors.invalid(field, group, "resource group name can't contain '/'");
     errors.allInvalid(field, group, qualifiedNameErrors(group));
   }
   const { type = '', resources, requestedToCapacityRatio: ratio } = scoringStrategy;
-  const strategy = below('scoringStrategy');
+  const strategy = pathOf('scoringStrategy');
   const types = ['LeastAllocated', 'MostAllocated', 'RequestedToCapacityRatio'];
   if (!types.includes(type)) errors.notSupported(`${strategy}.type`, type, types);
   for (const [index, { name, weight }] of resources.entries()) {

@@ -1,7 +1,7 @@
 /** kubescheduler.config.k8s.io/v1. Source: k8s.io/kube-scheduler/config/v1/types.go, 1.36.4. */
 import type { TlsConfig } from '../../sim/http.ts';
 
-/** The sets of a profile's `plugins`. */
+/** The keys of a profile's `plugins`: the extension points, and `multiPoint`. */
 export const pluginSets = [
   'preEnqueue',
   'queueSort',
@@ -43,23 +43,23 @@ export interface SchedulerConfiguration {
 }
 
 export interface Extender {
-  /** `http://localhost:8888`. The verbs are added to it. */
+  /** The extender's base URL, such as `http://localhost:8888`. Requests go to `<urlPrefix>/<verb>`. */
   readonly urlPrefix: string;
   readonly filterVerb?: string;
   readonly prioritizeVerb?: string;
   readonly preemptVerb?: string;
   readonly bindVerb?: string;
-  /** Multiplies its scores. Needed with a `prioritizeVerb`. */
+  /** The multiplier for the extender's scores. Required with a `prioritizeVerb`. */
   readonly weight?: number;
   readonly enableHTTPS?: boolean;
   readonly tlsConfig?: TlsConfig;
-  /** The default is `5s`. */
+  /** The timeout of each request. The default is `5s`. */
   readonly httpTimeout?: string;
   /** Whether the extender has its own copy of the nodes, so that it only needs their names. */
   readonly nodeCacheCapable?: boolean;
-  /** It's only asked about Pods that request one of these. */
+  /** If set, the extender is only called for Pods that request one of these resources. */
   readonly managedResources?: readonly { readonly name: string; readonly ignoredByScheduler?: boolean }[];
-  /** Pods are scheduled even if it fails. */
+  /** Whether scheduling continues if the extender fails. */
   readonly ignorable?: boolean;
 }
 
@@ -67,13 +67,13 @@ export interface SchedulerProfile {
   readonly schedulerName?: string;
   readonly percentageOfNodesToScore?: number;
   readonly plugins?: Partial<Readonly<Record<PluginSetName, PluginSet>>>;
-  /** Arguments of plugins, over their defaults. */
+  /** Arguments for plugins, which override their defaults. */
   readonly pluginConfig?: readonly PluginConfig[];
 }
 
 export interface PluginSet {
   readonly enabled?: readonly PluginReference[];
-  /** `*` stands for all. */
+  /** The default plugins to turn off. The name `*` turns off all of them. */
   readonly disabled?: readonly PluginReference[];
 }
 

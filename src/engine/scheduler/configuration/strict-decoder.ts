@@ -15,7 +15,7 @@ export class StrictDecodingError extends Error {
   }
 }
 
-/** Where a value is. Unlike `path`, `fields` leaves out list indexes and map keys. */
+/** A value's location, for error messages. Unlike `path`, `fields` leaves out list indexes and map keys. */
 interface Place {
   readonly struct: string;
   readonly path: string;

@@ -19,12 +19,12 @@ import type {
 } from './scheduler-configuration.ts';
 import type { Json } from './schema.ts';
 
-/** Plugins that earlier versions had. */
+/** Plugins that have been removed from Kubernetes. */
 const removedPlugins = ['AzureDiskLimits', 'CinderLimits', 'EBSLimits', 'GCEPDLimits'];
-const removed =
+const removedMessage =
   'was invalid in version "v1" (KubeSchedulerConfiguration is version "kubescheduler.config.k8s.io/v1")';
 
-/** @throws Error that names every error */
+/** Validates a configuration, and throws one Error that lists all problems. */
 export function validateConfiguration(configuration: CompleteConfiguration): void {
   const errors = new ErrorList();
   const burst = configuration.clientConnection?.burst;
@@ -97,7 +97,7 @@ function validateProfile(profile: CompleteProfile, path: string, errors: ErrorLi
     if (point === 'multiPoint' || point.startsWith('placement')) continue;
     for (const [index, { name }] of enabled.entries()) {
       if (removedPlugins.includes(name))
-        errors.invalid(`${path}.plugins.${point}.enabled[${index}]`, name, removed);
+        errors.invalid(`${path}.plugins.${point}.enabled[${index}]`, name, removedMessage);
     }
   }
   const seen = new Set<string>();
@@ -105,12 +105,12 @@ function validateProfile(profile: CompleteProfile, path: string, errors: ErrorLi
     const config = `${path}.pluginConfig[${index}]`;
     if (seen.has(name)) errors.duplicate(config, name);
     seen.add(name);
-    if (removedPlugins.includes(name)) errors.invalid(config, name, removed);
+    if (removedPlugins.includes(name)) errors.invalid(config, name, removedMessage);
     else if (name !== 'NodeResourcesFit') validateArgs(name, args, `${config}.args`, errors);
   }
 }
 
-/** All profiles share one queue, so they must use the same QueueSort plugin. */
+/** Checks that all profiles use the same QueueSort plugin, because they share one queue. */
 function validateQueueSort(profiles: readonly CompleteProfile[], errors: ErrorList): void {
   const [first, ...others] = profiles;
   const sorters = first?.plugins.queueSort.enabled ?? [];
@@ -143,9 +143,9 @@ function validateExtenders(extenders: readonly Extender[], errors: ErrorList): v
       errors.invalid(`extenders[${index}].weight`, weight, 'must have a positive weight applied to it');
     for (const [position, { name = '' }] of managedResources.entries()) {
       const path = `extenders[${index}].managedResources[${position}].name`;
-      const sentences = qualifiedNameErrors(name);
-      errors.allInvalid(path, name, sentences);
-      if (sentences.length === 0 && !isExtendedResource(name))
+      const nameErrors = qualifiedNameErrors(name);
+      errors.allInvalid(path, name, nameErrors);
+      if (nameErrors.length === 0 && !isExtendedResource(name))
         errors.invalid(path, name, 'is an invalid extended resource name');
       if (managed.has(name)) errors.invalid(path, name, 'duplicate extender managed resource name');
       managed.add(name);

@@ -13,7 +13,10 @@ interface MetaVictims {
   readonly NumPDBViolations?: number;
 }
 
-/** Throws an ExtenderError if the call fails, or the answer names nodes or Pods that don't exist. */
+/**
+ * Returns the preemption candidates that the extender accepts. Throws an ExtenderError if the call fails, or
+ * if the answer names nodes or Pods that don't exist.
+ */
 export async function processPreemption(
   extender: HttpExtender,
   pod: ReadonlyPod,

@@ -19,9 +19,9 @@ export interface ExtenderFilterResult {
   readonly NodeNames?: readonly string[] | null;
   /** Why the other nodes can't run the Pod, by name. */
   readonly FailedNodes?: Readonly<Record<string, string>> | null;
-  /** The same, for nodes where it wouldn't help to evict other Pods. */
+  /** Like `FailedNodes`, for nodes where it wouldn't help to evict other Pods. */
   readonly FailedAndUnresolvableNodes?: Readonly<Record<string, string>> | null;
-  /** Says that the extender failed. */
+  /** An error message, if the extender failed. */
   readonly Error?: string;
 }
 

@@ -1,7 +1,8 @@
 /**
- * Scheduler extenders: servers that can rule out nodes, add to the scores, take part in preemption, and bind Pods. They
- * load with a configuration that has some. Source: pkg/scheduler/schedule_one.go (`findNodesThatPassExtenders`,
- * `prioritizeNodes`, `extendersBinding`) and scheduler.go (`buildExtenders`), 1.36.4.
+ * Scheduler extenders: servers that can rule out nodes, add to the scores, take part in preemption, and bind
+ * Pods. This module is only loaded if the configuration has extenders.
+ * Source: pkg/scheduler/schedule_one.go (`findNodesThatPassExtenders`, `prioritizeNodes`, `extendersBinding`)
+ * and scheduler.go (`buildExtenders`), 1.36.4.
  */
 import { goQuote } from '../../api/encoding/go-quote.ts';
 import type { Diagnosis, PreemptionCandidate } from '../../plugin-api/scheduling/framework.ts';
@@ -16,10 +17,10 @@ import { processPreemption } from './extender-preemption.ts';
 import type { ExtenderFilterResult, HostPriorityList } from './extender-v1.ts';
 import { type Caller, ExtenderError, HttpExtender, named } from './http-extender.ts';
 
-/** Stands for all extenders among the plugins that have refused a Pod. */
+/** The pseudo-plugin name that goes into `unschedulablePlugins` when any extender rejects a node. */
 const EXTENDERS = 'Extender';
 
-/** An extender's scores go from 0 to 10, and a plugin's from 0 to 100. */
+/** Scales an extender's scores (0 to 10) to the range of a plugin's (0 to 100). */
 const SCALE = 10;
 
 const filterFields = ['Nodes', 'NodeNames', 'FailedNodes', 'FailedAndUnresolvableNodes', 'Error'] as const;
@@ -34,7 +35,7 @@ export class Extenders {
     this.#all = [...needed, ...ignorable].map((config) => new HttpExtender(config));
   }
 
-  /** The trace calls an extender by its URL. */
+  /** The extenders' names in the trace, which are their URLs. */
   get names(): string[] {
     return this.#all.map(({ config }) => config.urlPrefix);
   }
@@ -43,7 +44,7 @@ export class Extenders {
     return this.#all.some(({ config }) => config[verb]);
   }
 
-  /** Extenders can't say which events help, so any event brings back a Pod that they've refused. */
+  /** Makes every cluster event retry a Pod that an extender rejected. Extenders have no queueing hints. */
   register(eventsOfProfiles: ReadonlyMap<string, Map<string, unknown>>): void {
     for (const events of eventsOfProfiles.values()) events.set(EXTENDERS, undefined);
   }
@@ -70,29 +71,29 @@ export class Extenders {
     diagnosis: Diagnosis,
     caller: Caller,
   ): Promise<NodeInfo[] | Status> {
-    let left = feasible;
+    let remaining = feasible;
     for (const extender of this.#all) {
       const { filterVerb, ignorable, urlPrefix } = extender.config;
-      if (left.length === 0) break;
+      if (remaining.length === 0) break;
       if (!filterVerb || !extender.isInterested(pod)) continue;
       try {
-        const answer = await extender.ask(filterVerb, pod, left, caller);
+        const answer = await extender.ask(filterVerb, pod, remaining, caller);
         const result = named<ExtenderFilterResult>(answer, filterFields);
         if (result.Error) throw new ExtenderError(result.Error);
-        const next = leftBy(result, left, extender.config);
+        const next = acceptedNodes(result, remaining, extender.config);
         const { nodes } = diagnosis.nodeToStatus;
         for (const [name, why] of Object.entries(result.FailedNodes ?? {}))
           nodes.set(name, Status.unschedulable(why).withPlugin(urlPrefix));
         for (const [name, why] of Object.entries(result.FailedAndUnresolvableNodes ?? {}))
           nodes.set(name, Status.unresolvable(why).withPlugin(urlPrefix));
-        left = next;
+        remaining = next;
       } catch (error) {
         if (!(error instanceof ExtenderError)) throw error;
         if (!ignorable) return Status.error(error.message);
       }
     }
-    if (left.length !== feasible.length) diagnosis.unschedulablePlugins.add(EXTENDERS);
-    return left;
+    if (remaining.length !== feasible.length) diagnosis.unschedulablePlugins.add(EXTENDERS);
+    return remaining;
   }
 
   /** Adds the extenders' scores to the plugins' scores. An extender that fails adds nothing. */
@@ -109,7 +110,7 @@ export class Extenders {
       const { prioritizeVerb, weight = 1, urlPrefix } = extender.config;
       if (!extender.isInterested(pod)) continue;
       const raw = prioritizeVerb
-        ? await pointsOf(extender, prioritizeVerb, pod, nodes, caller)
+        ? await fetchScores(extender, prioritizeVerb, pod, nodes, caller)
         : new Map(nodes.map(({ name }) => [name, 0]));
       for (const name of raw.keys()) scored.add(name);
       if (!prioritizeVerb || raw.size === 0) continue;
@@ -129,20 +130,22 @@ export class Extenders {
     candidates: readonly PreemptionCandidate[],
     caller: Caller & { readonly cache: SchedulerCache },
   ): Promise<readonly PreemptionCandidate[] | Status> {
-    let left = candidates;
+    let remaining = candidates;
     for (const extender of this.#all) {
-      if (left.length === 0 || !extender.config.preemptVerb || !extender.isInterested(pod)) continue;
+      if (remaining.length === 0 || !extender.config.preemptVerb || !extender.isInterested(pod)) continue;
       try {
-        left = await processPreemption(extender, pod, left, caller.cache.snapshot, caller);
+        remaining = await processPreemption(extender, pod, remaining, caller.cache.snapshot, caller);
       } catch (error) {
         if (!(error instanceof ExtenderError)) throw error;
         if (!extender.config.ignorable) return Status.error(`preemption: ${error.message}`);
       }
     }
-    return left;
+    return remaining;
   }
 
-  /** Has the extender with a `bindVerb` bind the Pod. Undefined leaves that to the Bind plugins. */
+  /**
+   * Asks the extender with a `bindVerb` to bind the Pod. Returns undefined if the Bind plugins should do it.
+   */
   async bind(
     pod: ReadonlyPod,
     node: string,
@@ -165,7 +168,11 @@ export class Extenders {
   }
 }
 
-function leftBy(result: ExtenderFilterResult, asked: readonly NodeInfo[], config: Extender): NodeInfo[] {
+function acceptedNodes(
+  result: ExtenderFilterResult,
+  asked: readonly NodeInfo[],
+  config: Extender,
+): NodeInfo[] {
   const { nodeCacheCapable, urlPrefix } = config;
   const nodeNames = nodeCacheCapable && result.NodeNames;
   const names = nodeNames || (result.Nodes?.items ?? []).map(({ metadata }) => metadata.name ?? '');
@@ -180,7 +187,7 @@ function leftBy(result: ExtenderFilterResult, asked: readonly NodeInfo[], config
 }
 
 /** Asks an extender for its scores, by node name. If a node is listed twice, its scores are added. */
-async function pointsOf(
+async function fetchScores(
   extender: HttpExtender,
   verb: string,
   pod: ReadonlyPod,
@@ -201,7 +208,7 @@ async function pointsOf(
     for (const { Host, Score = 0 } of list) points.set(Host, (points.get(Host) ?? 0) + Score);
   } catch (error) {
     if (!(error instanceof ExtenderError)) throw error;
-    // The real scheduler only mentions it in a detailed log.
+    // Show the error to the reader. The real scheduler only logs it at high verbosity.
     const message = `The scheduler goes on without this extender's scores: ${error.message}`;
     host.readerError(urlPrefix, new Error(message));
   }

@@ -1,5 +1,5 @@
 /**
- * One extender: a server that the scheduler asks about the nodes that its plugins have left.
+ * The HTTP client for one extender: a server that the scheduler consults after its own plugins.
  * Source: pkg/scheduler/extender.go, 1.36.4.
  */
 import { callLocalServer, failureWords, readBody } from '../../api/client/local-server.ts';
@@ -45,7 +45,9 @@ export class HttpExtender {
     this.#managed = new Set(config.managedResources?.map(({ name }) => name));
   }
 
-  /** With `managedResources`, it's only asked about Pods that request one of them. */
+  /**
+   * Whether to call the extender for a Pod. If it has `managedResources`, the Pod must request one of them.
+   */
   isInterested({ spec }: ReadonlyPod): boolean {
     if (this.#managed.size === 0) return true;
     return [...spec.containers, ...(spec.initContainers ?? [])].some(({ resources }) =>
@@ -55,7 +57,7 @@ export class HttpExtender {
     );
   }
 
-  /** Asks it to filter or to score these nodes. */
+  /** Asks the extender to filter or score these nodes. */
   ask(verb: string, pod: ReadonlyPod, nodes: readonly NodeInfo[], caller: Caller): Promise<object> {
     const { nodeCacheCapable, filterVerb } = this.config;
     const args = {

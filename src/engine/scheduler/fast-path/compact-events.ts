@@ -52,14 +52,14 @@ export function scoredEvent(pod: string, scores: ScoreTable): EventData['nodes.s
 /** Returns a function that lists the rejected nodes. Copies `nodeToStatus` now: preemption may change it. */
 function refusals({ nodeToStatus }: Diagnosis): () => NodeRefusal[] {
   const nodes = [...nodeToStatus.nodes.keys()];
-  const statuses = sharing([...nodeToStatus.nodes.values()]);
+  const statuses = deduplicate([...nodeToStatus.nodes.values()]);
   return lazy(() =>
     statuses.map(({ plugin, code, reasons }, index) => ({ node: nodes[index] ?? '', plugin, code, reasons })),
   );
 }
 
 /** Replaces equal Statuses with one shared object, to save memory. */
-function sharing(statuses: readonly Status[]): Status[] {
+function deduplicate(statuses: readonly Status[]): Status[] {
   const lastOf = new Map<string, Status>();
   return statuses.map((status) => {
     const last = lastOf.get(status.plugin);

@@ -7,8 +7,8 @@ import type { Snapshot } from '../cache/snapshot.ts';
 
 /** Calculates a value the first time it's needed. */
 export function lazy<T>(make: () => T): () => T {
-  let made: { readonly value: T } | undefined;
-  return () => (made ??= { value: make() }).value;
+  let cached: { readonly value: T } | undefined;
+  return () => (cached ??= { value: make() }).value;
 }
 
 type NumberArray = Uint8Array | Uint16Array | Float64Array;
@@ -52,17 +52,17 @@ export function nameList(
   const { length } = nodes;
   const start = nodes[0]?.position ?? 0;
   let next = start;
-  let inOneRow = true;
+  let isContiguous = true;
   for (let index = 0; index < length; index++) {
     const { position, name } = nodes[index] as NodeInfo;
     if (names[position] !== name) {
       const list = nodes.map((node) => node.name);
       return () => list;
     }
-    if (position !== next) inOneRow = false;
+    if (position !== next) isContiguous = false;
     next = position + 1 === names.length ? 0 : position + 1;
   }
-  if (inOneRow)
+  if (isContiguous)
     return lazy(() => Array.from({ length }, (_, index) => names[(start + index) % names.length] ?? ''));
   const positions = new Int32Array(length);
   for (let index = 0; index < length; index++) positions[index] = nodes[index]?.position ?? 0;

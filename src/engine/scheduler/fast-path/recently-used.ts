@@ -1,5 +1,6 @@
 const KEYS_MAX = 8;
 
+/** A small cache that evicts the least recently used key. */
 export class RecentlyUsed<T> {
   readonly #byKey = new Map<string, T>();
 

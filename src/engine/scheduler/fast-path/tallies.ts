@@ -13,15 +13,15 @@ export function countAnew<T>({ start, count }: Omit<Tally<T>, 'key'>, nodes: rea
 
 /** Implements `handle.tally` with a cache, so that only the nodes that have changed are counted again. */
 export function keptTallies(snapshot: Snapshot): <T>(tally: Tally<T>) => T {
-  const kept = new RecentlyUsed<KeptTally<unknown>>();
+  const cache = new RecentlyUsed<CachedTally<unknown>>();
   return <T>(tally: Tally<T>): T => {
-    const found = kept.get(tally.key, () => new KeptTally<unknown>(tally as Tally<unknown>));
-    found.update(snapshot);
-    return found.counts(snapshot.list) as T;
+    const entry = cache.get(tally.key, () => new CachedTally<unknown>(tally as Tally<unknown>));
+    entry.update(snapshot);
+    return entry.counts(snapshot.list) as T;
   };
 }
 
-class KeptTally<T> extends KeptByNode {
+class CachedTally<T> extends KeptByNode {
   readonly #tally: Tally<T>;
   /** Each node as it was last counted, so that its old share of the counts can be removed when it changes. */
   #counted: NodeInfo[] = [];

@@ -6,7 +6,7 @@ export interface ProfilePlugin {
   readonly plugin: AnyPlugin;
   readonly weight: number;
   readonly builtIn: boolean;
-  /** For a custom factory: the object to which its handle forwards each call. */
+  /** The Handle behind the forwarding handle that a custom plugin's factory receives. */
   readonly handle?: Handle;
 }
 
@@ -26,7 +26,7 @@ export const points = [
   ['queueSort', 'QueueSortPlugin', 'less'],
 ] as const;
 
-/** For example, `addPod: 'preFilter'` means that `addPod` runs the plugins in `preFilter` order. */
+/** Maps each secondary method to the extension point whose plugins and order it shares. */
 export const companions: Partial<Record<keyof AnyPlugin, keyof AnyPlugin>> = {
   addPod: 'preFilter',
   removePod: 'preFilter',

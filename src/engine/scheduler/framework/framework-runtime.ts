@@ -62,11 +62,11 @@ type Having<K extends keyof AnyPlugin> = AnyPlugin & Required<Pick<AnyPlugin, K>
 
 export class Framework {
   plugins!: readonly ProfilePlugin[];
-  /** The names of the plugins that aren't in the registry. An edited built-in plugin is. */
+  /** The names of the custom plugins, except for those that replace a built-in plugin. */
   added: readonly string[] = [];
   readonly #sim: Simulation;
   readonly #nominated: Handle['nominatedPods'];
-  readonly #readers = new Set<string>();
+  readonly #customNames = new Set<string>();
   readonly #byName = new Map<string, ProfilePlugin>();
   #filters!: readonly FilterStep[];
   readonly #byPoint = new Map<keyof AnyPlugin, readonly AnyPlugin[]>();
@@ -101,34 +101,34 @@ export class Framework {
     this.#order = order;
     this.plugins = plugins;
     this.#signers = undefined;
-    for (const known of [this.#byPoint, this.#byName, this.#readers]) known.clear();
+    for (const known of [this.#byPoint, this.#byName, this.#customNames]) known.clear();
     for (const each of plugins) {
       const { name } = each.plugin;
-      // A framework without a snapshot only answers a question, such as `whatIf`.
+      // Record a custom plugin's calls, except in a dry run such as `whatIf`, which has no snapshot.
       const recorder = !each.builtIn && this.#snapshot && host.calls;
       const plugin = !each.builtIn && this.#isolated ? this.#isolated(each.plugin, each.handle) : each.plugin;
       this.#byName.set(name, { ...each, plugin: recorder ? recorder.wrapPlugin(plugin) : plugin });
-      if (!each.builtIn) this.#readers.add(name);
+      if (!each.builtIn) this.#customNames.add(name);
     }
     this.#filters = this.#at('filter').map((plugin) => ({ plugin, known: undefined }));
-    this.added = [...this.#readers].filter(
+    this.added = [...this.#customNames].filter(
       (name) => !defaultPlugins().some(({ plugin }) => plugin.name === name),
     );
   }
 
   /**
-   * Makes custom plugins work on copies of the scheduler's data, with code that loads on demand. `use` can't wait for
-   * that code, so PreFilter and PreScore call this too.
+   * Loads the code that gives custom plugins copies of the scheduler's data, and wraps those plugins. `use`
+   * is synchronous and can't load it, so `runPreFilter` and `runPreScore` call this first.
    */
   async isolate(): Promise<void> {
-    if (this.#isolated || this.#readers.size === 0) return;
+    if (this.#isolated || this.#customNames.size === 0) return;
     this.#isolated = (await this.#sim.load(() => import('../isolation/isolated-plugin.ts'))).isolatedPlugin;
     this.use(this.plugins, this.#order);
   }
 
   /** The names of the custom plugins that replace a built-in plugin listed in shared-rules.ts. */
   get swapped(): string[] {
-    return [...this.#readers].filter(followsSharedRule);
+    return [...this.#customNames].filter(followsSharedRule);
   }
 
   /** The names of the plugins at an extension point, in the order in which they run. */
@@ -176,7 +176,7 @@ export class Framework {
       const answer = this.#guard(plugin.name, () => plugin.preEnqueue(pod));
       const status = isThenable(answer)
         ? wrongAnswer(plugin.name, 'preEnqueue', 'a promise', "it can't return one. Remove async")
-        : this.#checked(plugin.name, 'preEnqueue', answer);
+        : this.#toStatus(plugin.name, 'preEnqueue', answer);
       if (status) return status.withPlugin(plugin.name);
     }
     return undefined;
@@ -212,13 +212,13 @@ export class Framework {
         if (nodeNames.size === 0) return { status: emptyNodeSet(narrowedBy), nodeNames, narrowedBy };
         continue;
       }
-      const status = this.#checked(plugin.name, 'preFilter', answer)?.withPlugin(plugin.name);
+      const status = this.#toStatus(plugin.name, 'preFilter', answer)?.withPlugin(plugin.name);
       if (!status) continue;
       each?.(plugin.name, status);
       if (status.code === 'Skip') skipped.add(plugin.name);
       else if (status.code === 'UnschedulableAndUnresolvable') return { status, narrowedBy };
       else if (status.code === 'Unschedulable') refusal = status;
-      else return { status: broken('PreFilter', plugin.name, status), narrowedBy };
+      else return { status: pluginFailure('PreFilter', plugin.name, status), narrowedBy };
     }
     state.skippedFilterPlugins = skipped;
     return { ...(refusal && { status: refusal }), ...(nodeNames && { nodeNames }), narrowedBy };
@@ -245,15 +245,17 @@ export class Framework {
     state: CycleState,
     nominated: readonly ReadonlyPod[],
   ): Promise<PluginStatus> {
-    const withThem = node.clone();
-    const stateWithThem = state.clone();
+    const nodeWithNominated = node.clone();
+    const stateWithNominated = state.clone();
     for (const other of nominated) {
       const info = podInfoOf(other);
-      withThem.addPod(info);
-      const status = await this.runAddPod(pod, info, withThem, stateWithThem);
+      nodeWithNominated.addPod(info);
+      const status = await this.runAddPod(pod, info, nodeWithNominated, stateWithNominated);
       if (status) return status;
     }
-    return (await this.runFilters(pod, withThem, stateWithThem)) ?? this.runFilters(pod, node, state);
+    return (
+      (await this.runFilters(pod, nodeWithNominated, stateWithNominated)) ?? this.runFilters(pod, node, state)
+    );
   }
 
   /** Runs the Filter plugins on one node. Returns the first rejection, or undefined if the Pod fits. */
@@ -310,9 +312,9 @@ export class Framework {
   }
 
   #refusal(plugin: string, answer: unknown): PluginStatus {
-    const status = this.#checked(plugin, 'filter', answer);
+    const status = this.#toStatus(plugin, 'filter', answer);
     if (!status || status.rejected) return status?.withPlugin(plugin);
-    const failure = wrapped(`running ${quoted(plugin)} filter plugin`, status).withPlugin(plugin);
+    const failure = wrapError(`running ${quoted(plugin)} filter plugin`, status).withPlugin(plugin);
     return new PluginFailure(failure, 'Filter', plugin, status);
   }
 
@@ -335,7 +337,7 @@ export class Framework {
     for (const plugin of this.#at(point)) {
       if (state.skippedFilterPlugins.has(plugin.name)) continue;
       const status = await this.#run(plugin.name, point, () => plugin[point]?.(...change));
-      if (status) return wrapped(`running ${name} on PreFilter plugin ${quoted(plugin.name)}`, status);
+      if (status) return wrapError(`running ${name} on PreFilter plugin ${quoted(plugin.name)}`, status);
     }
     return undefined;
   }
@@ -358,7 +360,7 @@ export class Framework {
     for (const plugin of this.#at('preScore')) {
       const status = await this.#run(plugin.name, 'preScore', () => plugin.preScore(pod, nodes, state));
       if (status?.code === 'Skip') skipped.add(plugin.name);
-      else if (status) return broken('PreScore', plugin.name, status);
+      else if (status) return pluginFailure('PreScore', plugin.name, status);
     }
     state.skippedScorePlugins = skipped;
     return undefined;
@@ -371,38 +373,38 @@ export class Framework {
     state: CycleState,
   ): Promise<ScoreTable | Status> {
     const plugins = this.#at('score').filter(({ name }) => !state.skippedScorePlugins.has(name));
-    const positions = this.#memory('positions', nodes.length);
+    const positions = this.#scratchArray('positions', nodes.length);
     for (let index = 0; index < nodes.length; index++) positions[index] = nodes[index]?.position ?? -1;
     const scoring = { pod, nodes, positions, state };
     const failed = (what: string, plugin: string, error: Status): Status =>
       new PluginFailure(
-        wrapped(`${what}: plugin ${quoted(plugin)} failed with`, error),
+        wrapError(`${what}: plugin ${quoted(plugin)} failed with`, error),
         'Score',
         plugin,
         error,
       );
     const raws = new Map<Having<'score'>, Float64Array>();
     for (const plugin of plugins) {
-      const raw = this.#memory(`${plugin.name} raw`, nodes.length);
+      const raw = this.#scratchArray(`${plugin.name} raw`, nodes.length);
       const error = await this.#rawScores(plugin, scoring, raw);
       if (error) return failed('running Score plugins', plugin.name, error);
       raws.set(plugin, raw);
     }
     const scores: PluginScores[] = [];
     for (const [plugin, raw] of raws) {
-      const normalized = await this.#normalized(plugin, scoring, raw);
+      const normalized = await this.#normalize(plugin, scoring, raw);
       if (normalized instanceof Status)
         return failed('running Normalize on Score plugins', plugin.name, normalized);
       scores.push({ plugin: plugin.name, weight: this.weightOf(plugin.name), raw, normalized });
     }
-    const totals = this.#memory('totals', nodes.length).fill(0);
+    const totals = this.#scratchArray('totals', nodes.length).fill(0);
     for (const { plugin, weight, raw, normalized } of scores) {
       const { least, most } = rangeOf(normalized);
       if (least < 0 || most > MAX_NODE_SCORE) {
         const score = least < 0 ? least : most;
         if (normalized === raw) host.calls?.blame(plugin, nodes[raw.indexOf(score)]?.name ?? '');
         const error = scoreOutOfRange(plugin, score, MAX_NODE_SCORE, normalized !== raw);
-        const failure = wrapped('applying score defaultWeights on Score plugins', error);
+        const failure = wrapError('applying score defaultWeights on Score plugins', error);
         return new PluginFailure(failure, 'Score', plugin, error);
       }
       for (let index = 0; index < totals.length; index++)
@@ -443,9 +445,11 @@ export class Framework {
     return undefined;
   }
 
-  async #normalized(plugin: AnyPlugin, scoring: Scoring, raw: Float64Array): Promise<Float64Array | Status> {
+  async #normalize(plugin: AnyPlugin, scoring: Scoring, raw: Float64Array): Promise<Float64Array | Status> {
     const { pod, nodes, state } = scoring;
     if (!plugin.normalizeScore) return raw;
+    // Where possible, pass each distinct score to the plugin only once. Otherwise, the dummy range of 0 to 1
+    // turns off the shortcut for all-equal scores.
     const byValue = this.#fastPath?.normalizesByValue(plugin) ?? false;
     const { least, most } = byValue ? rangeOf(raw) : { least: 0, most: 1 };
     const entryOf = byValue && least !== most ? new Map<number, PluginNodeScore>() : undefined;
@@ -466,7 +470,7 @@ export class Framework {
       const error = wrongScore(plugin.name, score, name, 'normalizeScore');
       if (error) return error;
     }
-    const normalized = this.#memory(`${plugin.name} normalized`, raw.length);
+    const normalized = this.#scratchArray(`${plugin.name} normalized`, raw.length);
     if (least === most) return normalized.fill(scores[0]?.score ?? 0);
     for (let index = 0; index < raw.length; index++)
       normalized[index] = (entryOf ? entryOf.get(raw[index] ?? 0) : scores[index])?.score ?? 0;
@@ -474,7 +478,7 @@ export class Framework {
   }
 
   /** A scratch array that's reused in every cycle. */
-  #memory(use: string, length: number): Float64Array {
+  #scratchArray(use: string, length: number): Float64Array {
     let memory = this.#scratch.get(use);
     if (!memory || memory.length < length) this.#scratch.set(use, (memory = new Float64Array(length)));
     return memory.length === length ? memory : memory.subarray(0, length);
@@ -483,7 +487,7 @@ export class Framework {
   async runReserve(pod: ReadonlyPod, nodeName: string, state: CycleState): Promise<PluginStatus> {
     for (const plugin of this.#at('reserve')) {
       const status = await this.#run(plugin.name, 'reserve', () => plugin.reserve(pod, nodeName, state));
-      if (status) return refusedOrBroken('Reserve', plugin.name, status);
+      if (status) return rejectionOrFailure('Reserve', plugin.name, status);
     }
     return undefined;
   }
@@ -500,9 +504,9 @@ export class Framework {
     for (const plugin of this.#at('permit')) {
       const answer = await this.#settle(plugin.name, () => plugin.permit(pod, nodeName, state));
       const timed = isTimed(answer) ? answer : undefined;
-      const status = this.#checked(plugin.name, 'permit', timed ? timed.status : answer);
+      const status = this.#toStatus(plugin.name, 'permit', timed ? timed.status : answer);
       if (!status) continue;
-      if (status.code !== 'Wait') return refusedOrBroken('Permit', plugin.name, status);
+      if (status.code !== 'Wait') return rejectionOrFailure('Permit', plugin.name, status);
       waits.set(plugin.name, timed?.timeout);
     }
     if (waits.size === 0) return undefined;
@@ -540,7 +544,7 @@ export class Framework {
       if (!status) continue;
       if (status.code === 'Skip') skipped.add(plugin.name);
       else if (status.code === 'Error')
-        return wrapped(`running PreBindPreFlight ${quoted(plugin.name)}`, status);
+        return wrapError(`running PreBindPreFlight ${quoted(plugin.name)}`, status);
       else
         return Status.error(
           `PreBindPreFlight ${plugin.name} returned "${status.code}", which is unsupported. It is supposed to return Success, Skip, or Error status`,
@@ -554,7 +558,7 @@ export class Framework {
     for (const plugin of this.#at('preBind')) {
       if (state.skippedPreBindPlugins.has(plugin.name)) continue;
       const status = await this.#run(plugin.name, 'preBind', () => plugin.preBind(pod, nodeName, state));
-      if (status) return refusedOrBroken('PreBind', plugin.name, status);
+      if (status) return rejectionOrFailure('PreBind', plugin.name, status);
     }
     return undefined;
   }
@@ -568,7 +572,10 @@ export class Framework {
     for (const plugin of this.#at('bind')) {
       const status = await this.#run(plugin.name, 'bind', () => plugin.bind(pod, nodeName, state));
       if (status?.code === 'Skip') continue;
-      return { plugin: plugin.name, ...(status && { status: refusedOrBroken('Bind', plugin.name, status) }) };
+      return {
+        plugin: plugin.name,
+        ...(status && { status: rejectionOrFailure('Bind', plugin.name, status) }),
+      };
     }
     return { plugin: '', status: new Status('Skip') };
   }
@@ -596,18 +603,18 @@ export class Framework {
   }
 
   #enter(plugin: string): void {
-    if (this.#readers.has(plugin)) host.entering(plugin);
+    if (this.#customNames.has(plugin)) host.entering(plugin);
   }
 
   /** Calls a plugin, waits if it returns a promise, and checks the answer. Returns undefined for Success. */
   async #run(plugin: string, point: string, call: () => unknown): Promise<PluginStatus> {
     const answer = await this.#settle(plugin, call);
-    return this.#checked(plugin, point, answer);
+    return this.#toStatus(plugin, point, answer);
   }
 
   /** Awaits a plugin's answer. If a custom plugin throws or gets stuck waiting, returns an Error status. */
   async #settle<T>(plugin: string, call: () => Awaitable<T>): Promise<T | Status> {
-    if (!this.#readers.has(plugin)) {
+    if (!this.#customNames.has(plugin)) {
       const answer = call();
       return isThenable(answer) ? await answer : answer;
     }
@@ -628,7 +635,7 @@ export class Framework {
     }
   }
 
-  #checked(plugin: string, point: string, answer: unknown): PluginStatus {
+  #toStatus(plugin: string, point: string, answer: unknown): PluginStatus {
     if (answer === undefined || answer === null) return undefined;
     if (answer instanceof Status) return answer.code === 'Success' ? undefined : answer;
     return wrongStatus(plugin, point, answer);
@@ -638,14 +645,14 @@ export class Framework {
 const quoted = (name: string): string => JSON.stringify(name);
 
 /** Adds a prefix to the status's message, like Go's `fmt.Errorf("…: %w", err)`. */
-const wrapped = (what: string, status: Status): Status =>
+const wrapError = (what: string, status: Status): Status =>
   new Status('Error', [`${what}: ${status.message}`], status.plugin);
 
-const broken = (point: PluginError['point'], plugin: string, status: Status): Status =>
-  new PluginFailure(wrapped(`running ${point} plugin ${quoted(plugin)}`, status), point, plugin, status);
+const pluginFailure = (point: PluginError['point'], plugin: string, status: Status): Status =>
+  new PluginFailure(wrapError(`running ${point} plugin ${quoted(plugin)}`, status), point, plugin, status);
 
-const refusedOrBroken = (point: PluginError['point'], plugin: string, status: Status): Status =>
-  status.rejected ? status.withPlugin(plugin) : broken(point, plugin, status);
+const rejectionOrFailure = (point: PluginError['point'], plugin: string, status: Status): Status =>
+  status.rejected ? status.withPlugin(plugin) : pluginFailure(point, plugin, status);
 
 const isPreFilterResult = (answer: unknown): answer is PreFilterResult =>
   typeof answer === 'object' && answer !== null && 'nodeNames' in answer;

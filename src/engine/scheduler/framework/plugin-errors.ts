@@ -13,7 +13,7 @@ import type { PluginError } from '../trace-events.ts';
 export class PluginFailure extends Status {
   readonly error: PluginError;
 
-  /** @param status has the scheduler's message, which wraps the plugin's */
+  /** @param status The scheduler's Status, whose message wraps the plugin's message. */
   constructor(status: Status, point: PluginError['point'], plugin: string, { message }: Status) {
     super(status.code, status.reasons, status.plugin);
     this.error = { plugin, point, message };
@@ -40,13 +40,13 @@ export function wrongAnswer(
   hint?: string,
 ): Status {
   const message = `${point} returned ${describe(answer)}, but ${expected}`;
-  // What's wrong with `normalizeScore` may be an entry that it changed, which only the message shows.
+  // Omit `expected` for `normalizeScore`, where the bad value may be a list entry and not the return value.
   const fields = { hint, expected: point === 'normalizeScore' ? undefined : expected };
   host.readerError(plugin, Object.assign(new TypeError(message), fields));
   return Status.error(message);
 }
 
-/** At these points, a plugin can't turn a Pod down. */
+/** The expected return values at the extension points where a plugin can't reject a Pod. */
 const expectations: Readonly<Record<string, string>> = {
   normalizeScore: 'it has to return nothing. Change each entry of the list: entry.score = …',
   preScore: 'it has to return undefined for Success, or Status.skip()',

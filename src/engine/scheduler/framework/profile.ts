@@ -48,9 +48,9 @@ export type MakeProfiles = (
 /** Creates one profile, `default-scheduler`, with the default plugins and any custom plugins. */
 export const defaultProfiles: MakeProfiles = (readers, handleOf, snapshot) => {
   const schedulerName = 'default-scheduler';
-  const own = ownPlugins(readers);
+  const customPlugins = ownPlugins(readers);
   const handle = handleOf(schedulerName);
-  const available = availablePlugins(own);
+  const available = availablePlugins(customPlugins);
   const plugins = available.map(({ plugin, weight, builtIn }) => ({
     ...profilePlugin({ plugin, builtIn }, undefined, handle, snapshot),
     weight: weight || 1,
@@ -84,7 +84,10 @@ export const registeredEvents = (
       }),
   );
 
-/** The queue calls a custom plugin's hint outside any scheduling cycle, so each call gets its own copies. */
+/**
+ * Wraps a custom plugin's hint to deep-copy its arguments. Hints run outside any scheduling cycle, so they
+ * can't use the per-cycle copies.
+ */
 function withCopies({ hint, ...event }: ClusterEventWithHint): ClusterEventWithHint {
   return hint ? { ...event, hint: (...objects) => hint(...deepCopy(objects)) } : event;
 }
@@ -93,26 +96,26 @@ export type OwnPlugin = NonNullable<ReaderPlugins['plugins']>[number];
 
 /** Lists the custom plugins. Throws an Error unless each plugin has a unique name. */
 export function ownPlugins({ plugins = [], score = [] }: ReaderPlugins): OwnPlugin[] {
-  const own = [...plugins, ...score];
+  const customPlugins = [...plugins, ...score];
   const seen = new Set<string>();
-  for (const { name } of own.map(({ plugin }) => plugin)) {
+  for (const { name } of customPlugins.map(({ plugin }) => plugin)) {
     if (typeof name !== 'string' || name === '')
       throw new Error(`One of your scheduler plugins doesn't have a name. Write { name: 'MyPlugin', … }.`);
     if (seen.has(name))
       throw new Error(`There are two scheduler plugins called "${name}". Give each plugin its own name.`);
     seen.add(name);
   }
-  return own;
+  return customPlugins;
 }
 
-/** Merges the default plugins with the custom plugins (`own`). If two share a name, the custom one wins. */
+/** Merges the default plugins with the custom plugins. If two share a name, the custom one wins. */
 export function availablePlugins(
-  own: readonly OwnPlugin[],
+  customPlugins: readonly OwnPlugin[],
 ): { plugin: PluginOrFactory; weight: number | undefined; builtIn: boolean }[] {
   const byName = new Map(
     defaultPlugins().map(({ plugin, weight }) => [plugin.name, { plugin, weight, builtIn: true }]),
   );
-  for (const { plugin, weight = byName.get(plugin.name)?.weight } of own)
+  for (const { plugin, weight = byName.get(plugin.name)?.weight } of customPlugins)
     byName.set(plugin.name, { plugin, weight, builtIn: false });
   return [...byName.values()];
 }
@@ -129,7 +132,10 @@ export function checkOrder(schedulerName: string, order: PluginOrder): void {
     throw profileError(schedulerName, `at least one bind plugin is needed ${profile}`);
 }
 
-/** kube-scheduler's check for an overflow also fails if the weights before a Score plugin add up to less than 0. */
+/**
+ * Throws if the weights before any Score plugin add up to less than 0. kube-scheduler reports that as an
+ * overflow.
+ */
 export function checkWeights(schedulerName: string, plugins: Iterable<ProfilePlugin>): void {
   let total = 0;
   for (const { plugin, weight } of plugins) {
@@ -154,10 +160,11 @@ export function profilePlugin(
 ): Omit<ProfilePlugin, 'weight'> {
   if (!isFactory(plugin)) return { plugin, builtIn };
   if (builtIn) {
-    const own = snapshot ? { ...handle, tally: keptTallies(snapshot) } : handle;
-    return { plugin: instance(plugin, args, own), builtIn };
+    const pluginHandle = snapshot ? { ...handle, tally: keptTallies(snapshot) } : handle;
+    return { plugin: instance(plugin, args, pluginHandle), builtIn };
   }
-  // A factory may keep the handle's methods, so they forward to ones that `Framework.isolate` can still replace.
+  // A factory may store the handle's methods. Give it forwarders to `target`, so that `Framework.isolate` can
+  // still replace the methods later.
   const target: Handle = { ...handle, nodes: () => [...handle.nodes()] };
   const forwarding = Object.entries(target).map(([name, member]) => [
     name,
@@ -171,12 +178,12 @@ export function profilePlugin(
 /** Creates a plugin from its factory. */
 export function instance(plugin: PluginOrFactory, args: PluginArgs, handle: Handle): AnyPlugin {
   if (!isFactory(plugin)) return plugin;
-  const made = plugin.create({ ...(plugin.defaultArgs as object), ...args }, handle);
-  if (typeof made !== 'object' || made === null || 'then' in made)
+  const created = plugin.create({ ...(plugin.defaultArgs as object), ...args }, handle);
+  if (typeof created !== 'object' || created === null || 'then' in created)
     throw new Error(
       `The create method of ${plugin.name} has to return an object, such as { score() { … } }, and can't be async.`,
     );
-  return (made.name ? made : Object.assign(made, { name: plugin.name })) as AnyPlugin;
+  return (created.name ? created : Object.assign(created, { name: plugin.name })) as AnyPlugin;
 }
 
 const isFactory = (plugin: PluginOrFactory): plugin is PluginFactory =>

@@ -1,6 +1,7 @@
 /**
  * Lists the helper functions that default plugins share. If you replace one of these plugins, the others
- * still use the original helper, and `keptRules` warns you. A test checks this list against the imports.
+ * still use the original helper, and `sharedRuleWarnings` says so. A test checks this list against the
+ * imports.
  */
 const fitAndBalance = ['NodeResourcesBalancedAllocation', 'NodeResourcesFit'];
 const limitsAndBinding = ['NodeVolumeLimits', 'VolumeBinding'];

@@ -13,11 +13,13 @@ import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../../plugin-api/scheduling/status.ts';
 import { memoized } from '../../sim/memoized.ts';
 
-/** An object's method with this key tells `console.log` what to print. Node.js would print a getter as `[Getter]`. */
+/**
+ * The key of the method that customizes `console.log` in Node.js, which would print a getter as `[Getter]`.
+ */
 export const INSPECT: unique symbol = Symbol.for('nodejs.util.inspect.custom');
 const SOURCE = Symbol('source');
 
-/** What a copy's getters work with. */
+/** The hidden state behind a copy's getters: the original object, and the fields copied so far. */
 interface Source {
   readonly copies: Copies;
   readonly original: Readonly<Record<string, unknown>>;
@@ -37,12 +39,12 @@ export class Copies {
   /** The fields that the plugin has used in this cycle. */
   #used: Field[] = [];
   /** The copies that outlast a cycle, by their originals. */
-  readonly #lasting = new WeakMap<object, object>();
+  readonly #cache = new WeakMap<object, object>();
 
   readonly of = <T>(value: T): T =>
-    isObject(value) ? ((this.#lasting.get(value) ?? this.#copy(value)) as T) : value;
+    isObject(value) ? ((this.#cache.get(value) ?? this.#copy(value)) as T) : value;
 
-  /** Copies a plain object that the scheduler keeps changing, so the copy can't be used again. */
+  /** Copies a plain object without caching the copy, for objects that the scheduler keeps changing. */
   ofFields(object: object): object {
     return Object.fromEntries(Object.entries(object).map(([key, value]) => [key, this.of(value)]));
   }
@@ -63,7 +65,10 @@ export class Copies {
     Object.defineProperty(copy, SOURCE, { value: { copies: this, original, fields: {} } });
   }
 
-  /** A linked field, without the plugin's changes from earlier cycles. */
+  /**
+   * Returns a field that `link` has set up. On its first use in a cycle, discards the plugin's earlier
+   * changes.
+   */
   field({ original, fields }: Source, key: string): Field {
     const field = (fields[key] ??= { cycle: -1, original: undefined, copy: undefined });
     if (field.cycle === this.cycle) return field;
@@ -89,16 +94,16 @@ export class Copies {
       return copy.length === original.length && original.every((item, at) => this.#isSame(copy[at], item));
     if (copy instanceof Map && original instanceof Map)
       return this.#isSame(contentsOf(copy), contentsOf(original));
-    return copy === this.#lasting.get(original);
+    return copy === this.#cache.get(original);
   }
 
   #copy(value: object): object {
     if (Array.isArray(value)) return value.map(this.of);
-    if (value instanceof NodeInfo) return this.#node(value);
-    if (isPlain(value)) return this.#frozen(value);
+    if (value instanceof NodeInfo) return this.#copyNode(value);
+    if (isPlain(value)) return this.#frozenCopy(value);
     if (value instanceof Set) return new Set(value);
     if (value instanceof Map) {
-      // A Pod's requests are a Map with fields.
+      // Copy the Map's own properties too, such as `milliCpu` in a Pod's requests.
       const copy = Object.assign(new (value.constructor as MapConstructor)(), value);
       for (const [key, item] of value) copy.set(key, this.of(item));
       return copy;
@@ -108,7 +113,7 @@ export class Copies {
     return 'clone' in value && typeof value.clone === 'function' ? value.clone() : value;
   }
 
-  #frozen(object: object): object {
+  #frozenCopy(object: object): object {
     if (Object.isFrozen(object) && !Object.values(object).some(isObject)) return object;
     const copy: Record<string, unknown> = {};
     let hasGetters = false;
@@ -119,20 +124,23 @@ export class Copies {
       } else copy[key] = this.of(value);
     }
     if (hasGetters) this.link(Object.defineProperty(copy, INSPECT, { value: withoutGetters }), object, []);
-    this.#lasting.set(object, Object.freeze(copy));
+    this.#cache.set(object, Object.freeze(copy));
     return copy;
   }
 
-  #node(node: NodeInfo): NodeInfo {
+  #copyNode(node: NodeInfo): NodeInfo {
     const copy: NodeInfo = Object.create(NodeCopy.prototype);
     this.link(copy, node, [...Object.keys(node), 'usedPorts']);
-    // A node in the snapshot never changes. Preemption changes its own nodes between two calls.
-    if (node.position >= 0) this.#lasting.set(node, copy);
+    // Only cache nodes in the snapshot, which never change. Preemption mutates its clones between calls.
+    if (node.position >= 0) this.#cache.set(node, copy);
     return copy;
   }
 }
 
-/** All copies share their getters and setters, because V8 makes an object with its own ones much slower. */
+/**
+ * Returns the getter and setter for a key. All copies share them, because per-object accessors are slow in
+ * V8.
+ */
 const accessorsOf = memoized((key: string): PropertyDescriptor & ThisType<{ [SOURCE]: Source }> => ({
   enumerable: true,
   get() {

@@ -22,7 +22,10 @@ export interface IsolatedPlugin extends AnyPlugin {
   changedArguments?(values: readonly unknown[]): unknown[] | undefined;
 }
 
-/** @param factoryHandle the handle behind the plugin's factory. Its methods are replaced with ones that copy. */
+/**
+ * Wraps a custom plugin so that its methods receive copies of their arguments.
+ * @param factoryHandle The handle behind the plugin's factory. Its methods are replaced to return copies.
+ */
 export function isolatedPlugin(plugin: AnyPlugin, factoryHandle?: Handle): IsolatedPlugin {
   const copies = new Copies();
   const states = new WeakMap<CycleState, CycleState>();
@@ -42,7 +45,7 @@ export function isolatedPlugin(plugin: AnyPlugin, factoryHandle?: Handle): Isola
   const isolated = (method: string): unknown => {
     const call = (values: unknown[]): unknown => Reflect.get(plugin, method).apply(plugin, values);
     if (method === 'less') return (...queued: object[]) => call(queued.map((each) => copies.ofFields(each)));
-    // These two run for each node, so they avoid the lists of arguments.
+    // `filter` and `score` run once per node, so avoid allocating argument arrays for them.
     if (method === 'filter' || method === 'score')
       return (pod: ReadonlyPod, node: NodeInfo, state: CycleState) =>
         plugin[method]?.(copies.of(pod), copies.of(node), stateOf(state));
@@ -55,13 +58,16 @@ export function isolatedPlugin(plugin: AnyPlugin, factoryHandle?: Handle): Isola
     name: plugin.name,
     ...Object.fromEntries(methods.map((method) => [method, isolated(method)])),
     changedArguments(values) {
-      const given = values.map(copyOf);
-      return copies.hasChanges ? given : undefined;
+      const copiedValues = values.map(copyOf);
+      return copies.hasChanges ? copiedValues : undefined;
     },
   };
 }
 
-/** The scheduler finds a node's score by its position, so `normalize` gets a list of its own to sort. */
+/**
+ * Calls `normalize` with a copy of the list, which it may sort, and then writes the entries back in their
+ * original order. The scheduler finds a node's score by its position.
+ */
 function keepingOrder(scores: PluginNodeScore[], normalize: (list: PluginNodeScore[]) => unknown): unknown {
   const positions = new Map(scores.map(({ name }, at) => [name, at]));
   const list = [...scores];
@@ -167,5 +173,8 @@ class IsolatedState extends CycleState {
   }
 }
 
-/** A program isn't type-checked, so its key may be a symbol or an object. No built-in plugin has such a key. */
+/**
+ * Prefixes a custom plugin's state key, so that it can't clash with a built-in plugin's. A program with type
+ * errors may pass a symbol or an object, which can't clash anyway.
+ */
 const customKey = (key: string): string => (typeof key === 'string' ? `custom/${key}` : key);

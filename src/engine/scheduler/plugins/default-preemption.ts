@@ -158,7 +158,7 @@ async function selectVictims(
   for (const info of violating) if (!(await reprieve(info))) budgetViolations++;
   for (const info of others) await reprieve(info);
   if (error) return error;
-  // Without a victim, a Filter plugin has given two answers for the same node.
+  // The node was rejected earlier, so if all Pods fit now, a Filter plugin has contradicted itself.
   if (victims.length === 0) return Status.error(`expected at least one victim pod on node "${node.name}"`);
   return { node: node.name, victims: victims.sort(byImportance).map((info) => info.pod), budgetViolations };
 }

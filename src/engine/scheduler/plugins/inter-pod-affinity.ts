@@ -104,7 +104,7 @@ function bump(counts: Counts, { topologyKey }: AffinityTerm, node: NodeInfo, by:
 }
 
 /** Replaces each term's `namespaceSelector` with the names of the namespaces that it matches now. */
-const resolved = (terms: readonly AffinityTerm[], handle: Handle): AffinityTerm[] =>
+const resolveNamespaces = (terms: readonly AffinityTerm[], handle: Handle): AffinityTerm[] =>
   terms.map((term) => {
     if (term.namespaceSelector.empty) return term;
     const selected = handle
@@ -131,8 +131,8 @@ function incomingOf(pod: ReadonlyPod, kind: 'required' | 'preferred', handle: Ha
   const namespace = handle
     .list('namespaces')
     .find(({ metadata }) => metadata.name === pod.metadata.namespace);
-  const near = resolved(terms[`${kind}Affinity`], handle);
-  const away = resolved(terms[`${kind}AntiAffinity`], handle);
+  const near = resolveNamespaces(terms[`${kind}Affinity`], handle);
+  const away = resolveNamespaces(terms[`${kind}AntiAffinity`], handle);
   return { pod, near, away, namespaceLabels: namespace?.metadata.labels };
 }
 
@@ -171,9 +171,9 @@ class Affinity {
 
   clone(): Affinity {
     const copy = new Affinity(this.incoming);
-    copy.existing = copied(this.existing);
-    copy.matching = copied(this.matching);
-    copy.avoided = copied(this.avoided);
+    copy.existing = copyCounts(this.existing);
+    copy.matching = copyCounts(this.matching);
+    copy.avoided = copyCounts(this.avoided);
     return copy;
   }
 
@@ -223,7 +223,7 @@ class Affinity {
   }
 }
 
-const copied = (counts: Counts): Counts =>
+const copyCounts = (counts: Counts): Counts =>
   new Map([...counts].map(([key, values]) => [key, new Map(values)]));
 
 /** For each node label and value (`zone` → `a`): how many affinity terms apply, and their total weight. */

@@ -59,7 +59,7 @@ export const NodeAffinity = {
         for (const { preference, weight } of [...(addedPreferred ?? []), ...preferred]) {
           if (matchesNodeSelectorTerm(preference, node)) sum += weight;
         }
-        // A profile may have switched off PreScore.
+        // Check the terms here too, because a profile may have switched off PreScore.
         return checkPreferred(pod) ?? sum;
       },
       normalizeScore: (scores) => defaultNormalizeScore(scores),
@@ -81,7 +81,9 @@ export const NodeAffinity = {
   },
 } satisfies PluginFactory<NodeAffinityArgs, AnyPlugin>;
 
-/** A preferred term that can't be parsed fails the whole cycle, so the Pod stays Pending. */
+/**
+ * Returns an Error status if a preferred term can't be parsed. The cycle fails, and the Pod stays Pending.
+ */
 function checkPreferred(pod: ReadonlyPod): Status | undefined {
   const error = preferredNodeAffinityError(pod);
   return error ? Status.error(error) : undefined;

@@ -58,9 +58,9 @@ export const PodTopologySpread = {
     const constraintsOf = (pod: ReadonlyPod, action: string): Constraint[] => {
       const own = pod.spec.topologySpreadConstraints ?? [];
       const applied = (own.length > 0 ? own : defaults).filter((each) => each.whenUnsatisfiable === action);
-      if (own.length > 0) return applied.map((constraint) => parsed(constraint, pod));
+      if (own.length > 0) return applied.map((constraint) => parseConstraint(constraint, pod));
       const selector = applied.length > 0 ? defaultSelector(pod, handle) : undefined;
-      return selector ? applied.map((constraint) => ({ ...parsed(constraint, pod), selector })) : [];
+      return selector ? applied.map((constraint) => ({ ...parseConstraint(constraint, pod), selector })) : [];
     };
     return {
       name: 'PodTopologySpread',
@@ -127,7 +127,7 @@ interface Constraint {
   readonly honorTaints: boolean;
 }
 
-function parsed(constraint: DeepReadonly<TopologySpreadConstraint>, pod: ReadonlyPod): Constraint {
+function parseConstraint(constraint: DeepReadonly<TopologySpreadConstraint>, pod: ReadonlyPod): Constraint {
   const { labelSelector: own, matchLabelKeys = [], nodeAffinityPolicy, nodeTaintsPolicy } = constraint;
   const labels = pod.metadata.labels ?? {};
   const keys = matchLabelKeys.flatMap((key) =>
@@ -207,7 +207,11 @@ const hasKeys = (node: NodeInfo, all: readonly Constraint[]): boolean =>
  * Whether to count the Pods on this node. The constraint's `nodeAffinityPolicy` and `nodeTaintsPolicy` can
  * exclude nodes where `pod` couldn't run.
  */
-const counts = ({ honorAffinity, honorTaints }: Constraint, pod: ReadonlyPod, node: NodeInfo): boolean =>
+const includesNode = (
+  { honorAffinity, honorTaints }: Constraint,
+  pod: ReadonlyPod,
+  node: NodeInfo,
+): boolean =>
   !(honorAffinity && !matchesRequiredNodeAffinity(pod, node)) &&
   !(honorTaints && findUntoleratedTaint(node.taints, pod.spec.tolerations));
 
@@ -246,7 +250,7 @@ class Spread {
   countNode(node: NodeInfo, by: number): void {
     if (!hasKeys(node, this.constraints)) return;
     for (const [index, constraint] of this.constraints.entries()) {
-      if (!counts(constraint, this.pod, node)) continue;
+      if (!includesNode(constraint, this.pod, node)) continue;
       this.#add(index, node, by * countPods(node, constraint.selector, this.pod.metadata.namespace));
     }
   }
@@ -254,7 +258,7 @@ class Spread {
   update(pod: ReadonlyPod, changed: ReadonlyPod, node: NodeInfo, by: number): void {
     if (changed.metadata.namespace !== pod.metadata.namespace || !hasKeys(node, this.constraints)) return;
     for (const [index, constraint] of this.constraints.entries()) {
-      if (constraint.selector.matches(changed.metadata.labels) && counts(constraint, pod, node))
+      if (constraint.selector.matches(changed.metadata.labels) && includesNode(constraint, pod, node))
         this.#add(index, node, by);
     }
   }
@@ -319,7 +323,7 @@ function countDomains(
         const counted = domains[index];
         // A hostname constraint ignores `nodeAffinityPolicy` and `nodeTaintsPolicy` here.
         const isHost = constraint.topologyKey === HOSTNAME;
-        if (!counted || !(isHost || counts(constraint, pod, node))) continue;
+        if (!counted || !(isHost || includesNode(constraint, pod, node))) continue;
         const domain = isHost ? node.name : (node.labels[constraint.topologyKey] ?? '');
         if (constraint.selector !== selector)
           pods = countPods(node, constraint.selector, pod.metadata.namespace);

@@ -2,19 +2,22 @@
 import type { PostFilterResult } from '../../plugin-api/scheduling/framework.ts';
 import { Status } from '../../plugin-api/scheduling/status.ts';
 
-/** @param ask calls a plugin, and turns an exception into an Error status */
+/**
+ * Runs the PostFilter plugins until one succeeds, fails, or says that nothing can help.
+ * @param callPlugin Calls a plugin, and turns an exception into an Error status.
+ */
 export async function runPostFilter<Plugin extends { readonly name: string }>(
   plugins: readonly Plugin[],
-  ask: (plugin: Plugin) => Promise<unknown>,
+  callPlugin: (plugin: Plugin) => Promise<unknown>,
 ): Promise<{ status: Status; result?: PostFilterResult }> {
   const reasons: string[] = [];
   let result: PostFilterResult | undefined;
   let rejector = '';
   for (const plugin of plugins) {
-    const { status, result: own } = postFilterAnswer(await ask(plugin));
-    if (own) result = own;
+    const { status, result: pluginResult } = postFilterAnswer(await callPlugin(plugin));
+    if (pluginResult) result = pluginResult;
     if (status.code === 'Success' || status.code === 'UnschedulableAndUnresolvable')
-      return { status: status.withPlugin(plugin.name), ...(own && { result: own }) };
+      return { status: status.withPlugin(plugin.name), ...(pluginResult && { result: pluginResult }) };
     if (!status.rejected) return { status: Status.error(status.message).withPlugin(plugin.name) };
     reasons.push(...status.reasons);
     rejector ||= plugin.name;

@@ -344,8 +344,9 @@ export class SchedulingQueue {
    */
   #renominate({ status: before }: ReadonlyPod, pod: ReadonlyPod): void {
     const named = pod.status?.nominatedNodeName ?? '';
-    const kept = !before?.nominatedNodeName && named === '' ? this.#nominatedNode.get(uidOf(pod)) : undefined;
-    this.nominate(pod, kept ?? named);
+    const existing =
+      !before?.nominatedNodeName && named === '' ? this.#nominatedNode.get(uidOf(pod)) : undefined;
+    this.nominate(pod, existing ?? named);
   }
 
   nominatedPods(nodeName: string): readonly ReadonlyPod[] {
