@@ -16,7 +16,7 @@ export const NodeUnschedulable = {
   name: 'NodeUnschedulable',
   filter(pod, node) {
     if (!node.node.spec?.unschedulable) return undefined;
-    return toleratesCordon(pod) ? undefined : Status.unresolvable(reason);
+    return toleratesIt(pod) ? undefined : Status.unresolvable(reason);
   },
   signPod: (pod) => [tolerationsFragment(pod)],
   eventsToRegister: () => [
@@ -33,14 +33,12 @@ export const NodeUnschedulable = {
       resource: 'Pod',
       actions: ['UpdatePodToleration'],
       hint: (pod, _before, after) =>
-        after?.metadata.uid === pod.metadata.uid && toleratesCordon(after as ReadonlyPod)
-          ? 'Queue'
-          : 'QueueSkip',
+        after?.metadata.uid === pod.metadata.uid && toleratesIt(after as ReadonlyPod) ? 'Queue' : 'QueueSkip',
     },
   ],
 } satisfies FilterPlugin & SignPlugin;
 
-const toleratesCordon = (pod: ReadonlyPod): boolean =>
+const toleratesIt = (pod: ReadonlyPod): boolean =>
   pod.spec.tolerations?.some((toleration) =>
     tolerates(toleration, { key: 'node.kubernetes.io/unschedulable', effect: 'NoSchedule' }),
   ) ?? false;
