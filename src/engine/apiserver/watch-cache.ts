@@ -14,7 +14,7 @@ import type { Emit } from '../trace/trace.ts';
 const WINDOW_EVENTS_MIN = 100;
 const WINDOW_EVENTS_MAX = 102_400;
 /** How long the cache tries to keep a change. The buffer of recent changes grows to cover this time. */
-const FRESH = seconds(75);
+const RETENTION_PERIOD = seconds(75);
 const BOOKMARK_PERIOD = seconds(60);
 /**
  * If a cache has more watchers than this, the trace only records the events sent to cluster components.
@@ -53,7 +53,7 @@ export interface WatcherOptions {
 type SharedEvents = Map<string, WatchEvent>;
 
 interface Watcher extends WatcherOptions {
-  /** The watcher already has the changes up to this revision. */
+  /** The revision that the watch started from. Only later changes are sent. */
   readonly from: number;
   /** The watcher's sequence number. Older watchers have lower numbers and get each change first. */
   readonly turn: number;
@@ -80,7 +80,7 @@ export class WatchCache {
    * Watchers grouped by the field value that they select, such as `node-1` for `spec.nodeName=node-1`.
    * This lets a change to a Pod go straight to the right kubelet.
    */
-  readonly #triggered = new Map<string, Set<Watcher>>();
+  readonly #watchersByTrigger = new Map<string, Set<Watcher>>();
   readonly #untriggered = new Set<Watcher>();
   /** The cached objects, grouped by the value of the indexed field. Pods are grouped by `spec.nodeName`. */
   readonly #indexed = new Map<string, Map<string, KubeObject>>();
@@ -132,14 +132,17 @@ export class WatchCache {
     return this.#objects.get(key);
   }
 
-  /** Lists the cached objects under a key prefix, in the order in which they were created. */
+  /**
+   * Lists the cached objects under a key prefix, oldest first. With `trigger`, lists only those whose indexed
+   * field has that value, such as the Pods on one node, in the order of their last write.
+   */
   list(prefix: string, trigger?: string): KubeObject[] {
     const objects = trigger === undefined ? this.#objects : this.#indexOf(trigger);
-    const found: KubeObject[] = [];
+    const matches: KubeObject[] = [];
     objects.forEach((object, key) => {
-      if (key.startsWith(prefix)) found.push(object);
+      if (key.startsWith(prefix)) matches.push(object);
     });
-    return found;
+    return matches;
   }
 
   /** Adds one of the cluster's initial objects, without sending an event to watchers. */
@@ -175,12 +178,12 @@ export class WatchCache {
       for (const change of this.#window) this.#dispatch(watcher, change, new Map());
     }
     this.#watchers.add(watcher);
-    const peers = this.#peersOf(watcher);
-    peers.add(watcher);
+    const group = this.#watcherGroupOf(watcher);
+    group.add(watcher);
     if (watcher.bookmark) this.#scheduleBookmarks();
     return () => {
       this.#watchers.delete(watcher);
-      peers.delete(watcher);
+      group.delete(watcher);
     };
   }
 
@@ -201,22 +204,22 @@ export class WatchCache {
     return objects;
   }
 
-  #peersOf({ trigger }: WatcherOptions): Set<Watcher> {
+  #watcherGroupOf({ trigger }: WatcherOptions): Set<Watcher> {
     if (trigger === undefined || !this.#triggerOf) return this.#untriggered;
-    let peers = this.#triggered.get(trigger);
-    if (!peers) this.#triggered.set(trigger, (peers = new Set()));
-    return peers;
+    let group = this.#watchersByTrigger.get(trigger);
+    if (!group) this.#watchersByTrigger.set(trigger, (group = new Set()));
+    return group;
   }
 
   // region: concerned
   /** The watchers that may need this change, in the order in which they get it. */
-  #concerned({ object, before }: Change): Iterable<Watcher> {
+  #watchersFor({ object, before }: Change): Iterable<Watcher> {
     const triggerOf = this.#triggerOf;
-    if (!triggerOf || this.#triggered.size === 0) return this.#untriggered;
+    if (!triggerOf || this.#watchersByTrigger.size === 0) return this.#untriggered;
     const values = new Set([object, before].filter((state) => !!state).map(triggerOf));
-    const concerned = [...this.#untriggered];
-    for (const value of values) concerned.push(...(this.#triggered.get(value) ?? []));
-    return concerned.sort((one, other) => one.turn - other.turn);
+    const watchers = [...this.#untriggered];
+    for (const value of values) watchers.push(...(this.#watchersByTrigger.get(value) ?? []));
+    return watchers.sort((one, other) => one.turn - other.turn);
   }
   // endregion
 
@@ -226,7 +229,7 @@ export class WatchCache {
     for (const event of events) {
       const change = this.#apply(event);
       const shared: SharedEvents = new Map();
-      for (const watcher of this.#concerned(change)) {
+      for (const watcher of this.#watchersFor(change)) {
         if (cause !== undefined) this.#sim.cause = cause;
         this.#dispatch(watcher, change, shared);
       }
@@ -242,7 +245,7 @@ export class WatchCache {
     this.#revision = revision;
     this.#store(key, object);
     const change: Change = { at: this.#sim.now, revision, key, object, before };
-    this.#remember(change);
+    this.#addToWindow(change);
     return change;
   }
 
@@ -250,12 +253,13 @@ export class WatchCache {
    * Adds a change to the buffer of recent changes (`#window`), and resizes the buffer if necessary.
    * Source: `updateCache` and `resizeCacheLocked` of watch_cache.go.
    */
-  #remember(change: Change): void {
+  #addToWindow(change: Change): void {
     const window = this.#window;
     const age = (index: number): number => change.at - (window.at(index) as Change).at;
     if (window.length - this.#first === this.#capacity) {
-      if (age(this.#first) < FRESH) this.#capacity = Math.min(this.#capacity * 2, WINDOW_EVENTS_MAX);
-      else if (age(-this.#capacity / 4) > FRESH)
+      if (age(this.#first) < RETENTION_PERIOD)
+        this.#capacity = Math.min(this.#capacity * 2, WINDOW_EVENTS_MAX);
+      else if (age(-this.#capacity / 4) > RETENTION_PERIOD)
         this.#capacity = Math.max(this.#capacity / 2, WINDOW_EVENTS_MIN);
     }
     window.push(change);
@@ -273,15 +277,15 @@ export class WatchCache {
   /** Sends a change: ADDED if the object newly matches the selector, DELETED if it no longer matches. */
   #dispatch(watcher: Watcher, { revision, key, object, before }: Change, shared: SharedEvents): void {
     if (revision <= watcher.from || !key.startsWith(watcher.prefix)) return;
-    const is = object !== undefined && watcher.matches(object);
-    const was = before !== undefined && watcher.matches(before);
-    if (!is && !was) return;
-    const type = !is ? 'DELETED' : was ? 'MODIFIED' : 'ADDED';
-    const known = `${type} ${watcher.view}`;
-    let event = shared.get(known);
+    const matchesNow = object !== undefined && watcher.matches(object);
+    const matchedBefore = before !== undefined && watcher.matches(before);
+    if (!matchesNow && !matchedBefore) return;
+    const type = !matchesNow ? 'DELETED' : matchedBefore ? 'MODIFIED' : 'ADDED';
+    const eventKey = `${type} ${watcher.view}`;
+    let event = shared.get(eventKey);
     if (!event) {
-      const state = is ? object : this.#decode({ value: before, modRevision: revision });
-      shared.set(known, (event = { type, object: deepFreeze(watcher.present(state)) }));
+      const state = matchesNow ? object : this.#decode({ value: before, modRevision: revision });
+      shared.set(eventKey, (event = { type, object: deepFreeze(watcher.present(state)) }));
     }
     this.#send(watcher, event);
   }

@@ -1,4 +1,4 @@
-/** The syntax tree of an expression, macros expanded. Source: cel.dev/expr syntax.proto. */
+/** The syntax tree of a CEL expression, after macros are expanded. Source: cel.dev/expr syntax.proto. */
 import type { CelValue } from './values.ts';
 
 interface Node {
@@ -13,7 +13,7 @@ export type Expression =
       readonly kind: 'select';
       readonly operand: Expression;
       readonly field: string;
-      /** `has(a.b)` */
+      /** Whether this only tests that the field is present, as in `has(a.b)`. */
       readonly testOnly: boolean;
     })
   | Call
@@ -32,6 +32,7 @@ export interface Call extends Node {
   readonly args: readonly Expression[];
 }
 
+/** A loop over a list or a map. Macros such as `all` and `filter` expand to this. */
 export interface Comprehension extends Node {
   readonly kind: 'comprehension';
   readonly range: Expression;
@@ -61,7 +62,7 @@ export interface Parsed {
 
 export interface Source {
   readonly text: string;
-  /** By the id of a node, the position of its first character, in code points. */
+  /** Maps each node's ID to its offset in `text`, in code points. */
   readonly positions: ReadonlyMap<number, number>;
 }
 

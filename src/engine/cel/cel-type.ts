@@ -1,4 +1,6 @@
-/** The types of expressions. Source: common/types/types.go, checker/format.go, cel-go 0.26.0. */
+/**
+ * Represents, parses and formats CEL types. Source: common/types/types.go, checker/format.go, cel-go 0.26.0.
+ */
 
 export type CelKind =
   | 'bool'
@@ -13,7 +15,7 @@ export type CelKind =
   | 'null'
   /** A library's type that has parameters, such as `optional_type`. */
   | 'opaque'
-  /** A parameter of a signature, or a type that is not known yet. */
+  /** A type parameter, such as the `T` in `list(T)`, or a type that hasn't been inferred yet. */
   | 'param'
   | 'string'
   /** A type with fields, or one with only methods, such as `kubernetes.Quantity`. */
@@ -58,7 +60,7 @@ export const structType = (name: string): CelType => plain('struct', name);
 export const paramType = (name: string): CelType => plain('param', name);
 export const typeType = (of: CelType): CelType => ({ ...TYPE, parameters: [of] });
 
-/** Names that stand for types. */
+/** The identifiers that name a type in an expression, such as the `int` in `type(x) == int`. */
 export const namedTypes: Readonly<Record<string, CelType>> = {
   bool: BOOL,
   bytes: BYTES,
@@ -83,7 +85,7 @@ export function formatType({ kind, name, parameters }: CelType): string {
   return parameters.length === 0 ? name : `${name}(${parameters.map(formatType).join(', ')})`;
 }
 
-/** As Go prints a type: `google.protobuf.Timestamp`. */
+/** Formats a type with its full name, as Go does: `google.protobuf.Timestamp` instead of `timestamp`. */
 export function printType(type: CelType): string {
   if (type.parameters.length === 0) return type.name;
   return `${type.name}(${type.parameters.map(printType).join(', ')})`;
@@ -93,18 +95,18 @@ const simpleTypes = [BOOL, BYTES, DOUBLE, DURATION, DYN, INT, NULL, STRING, TIME
 
 /** Parses a type such as `map(K, list(int))`. A single capital letter is a type parameter. */
 export function parseType(text: string): CelType {
-  const { type, rest } = typeAt(text);
+  const { type, rest } = parseLeadingType(text);
   if (rest !== '') throw new Error(`not a type: ${text}`);
   return type;
 }
 
-function typeAt(text: string): { type: CelType; rest: string } {
+function parseLeadingType(text: string): { type: CelType; rest: string } {
   const [name = ''] = /^[\w.]+/.exec(text) ?? [];
   let rest = text.slice(name.length);
   const parameters: CelType[] = [];
   if (rest.startsWith('(')) {
     do {
-      const parameter = typeAt(rest.slice(1).trimStart());
+      const parameter = parseLeadingType(rest.slice(1).trimStart());
       parameters.push(parameter.type);
       rest = parameter.rest;
     } while (rest.startsWith(','));

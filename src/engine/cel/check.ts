@@ -34,9 +34,9 @@ import { typeOf } from './values.ts';
 export interface Checked extends Parsed {
   readonly type: CelType;
   readonly types: ReadonlyMap<number, CelType>;
-  /** By the id of an ident or select: the variable or type that it names. */
+  /** Maps the ID of an ident, select or struct node to the variable or type that it names. */
   readonly names: ReadonlyMap<number, string>;
-  /** By the id of a call: the overloads that its types allow. */
+  /** Maps the ID of a call node to the overloads that match its argument types. */
   readonly overloads: ReadonlyMap<number, readonly Overload[]>;
 }
 
@@ -88,21 +88,21 @@ class Checker {
         );
       case 'select': {
         const name = qualifiedName(expression);
-        const found = name === undefined ? undefined : this.#lookup(expression.id, name);
-        if (found) return found.type;
-        const type = this.#selected(expression.id, expression.operand, expression.field, false);
+        const declaration = name === undefined ? undefined : this.#lookup(expression.id, name);
+        if (declaration) return declaration.type;
+        const type = this.#checkSelect(expression.id, expression.operand, expression.field, false);
         return expression.testOnly ? BOOL : this.#substitutions.apply(type);
       }
       case 'call':
-        return this.#call(expression);
+        return this.#checkCall(expression);
       case 'list':
-        return this.#list(expression);
+        return this.#checkList(expression);
       case 'map':
-        return this.#map(expression);
+        return this.#checkMap(expression);
       case 'struct':
-        return this.#struct(expression);
+        return this.#checkStruct(expression);
       case 'comprehension':
-        return this.#comprehension(expression);
+        return this.#checkComprehension(expression);
     }
   }
 
@@ -131,7 +131,7 @@ class Checker {
     return this.#error(id, `undeclared reference to '${name}' (in container '')`);
   }
 
-  #selected(id: number, operand: Expression, field: string, isOptional: boolean): CelType {
+  #checkSelect(id: number, operand: Expression, field: string, isOptional: boolean): CelType {
     const operandType = this.#substitutions.apply(this.#check(operand));
     const inner = unwrapOptional(operandType);
     const target = inner ?? operandType;
@@ -161,11 +161,11 @@ class Checker {
     return structs.field(type, field) ?? this.#error(id, `undefined field '${field}'`);
   }
 
-  #call(call: Call): CelType {
+  #checkCall(call: Call): CelType {
     if (call.name === '_?._') {
       const [operand, field] = call.args as [Expression, Expression];
       const name = field.kind === 'literal' ? String(field.value) : '';
-      return this.#substitutions.apply(this.#selected(call.id, operand, name, true));
+      return this.#substitutions.apply(this.#checkSelect(call.id, operand, name, true));
     }
     const argTypes = call.args.map((arg) => this.#check(arg));
     if (!call.target) return this.#resolve(call, call.name.replace(/^\./, ''), argTypes, false);
@@ -180,12 +180,12 @@ class Checker {
   #resolve(call: Call, name: string, argTypes: readonly CelType[], isMember: boolean): CelType {
     const overloads = this.#environment.functions.get(name);
     if (!overloads) return this.#undeclared(call.id, call.name);
-    if (name === '_&&_' || name === '_||_') return this.#logical(call, overloads, argTypes);
+    if (name === '_&&_' || name === '_||_') return this.#checkLogical(call, overloads, argTypes);
     const fitting: Overload[] = [];
     let result: CelType | undefined;
     for (const each of overloads) {
       if (each.isMember !== isMember) continue;
-      const fresh = this.#instantiated(each);
+      const fresh = this.#instantiate(each);
       if (!this.#substitutions.fitsAll(argTypes, fresh.args)) continue;
       fitting.push(each);
       const type = this.#substitutions.apply(fresh.result);
@@ -201,7 +201,7 @@ class Checker {
     return result;
   }
 
-  #logical(call: Call, overloads: readonly Overload[], argTypes: readonly CelType[]): CelType {
+  #checkLogical(call: Call, overloads: readonly Overload[], argTypes: readonly CelType[]): CelType {
     let type = BOOL;
     for (const [index, argType] of argTypes.entries()) {
       if (this.#substitutions.fits(argType, BOOL)) continue;
@@ -213,7 +213,7 @@ class Checker {
   }
 
   /** Copies a signature with fresh type variables. */
-  #instantiated({ args, result }: Overload): { args: readonly CelType[]; result: CelType } {
+  #instantiate({ args, result }: Overload): { args: readonly CelType[]; result: CelType } {
     const fresh = new Map<string, CelType>();
     const instance = (type: CelType): CelType => {
       if (type.kind === 'param') {
@@ -230,25 +230,25 @@ class Checker {
     return paramType(`_var${this.#typeVariables++}`);
   }
 
-  #list(list: NodeOf<'list'>): CelType {
+  #checkList(list: NodeOf<'list'>): CelType {
     let joined: CelType | undefined;
     for (const { optional, value } of list.elements)
-      joined = this.#join(joined, this.#unwrapped(value, optional));
+      joined = this.#join(joined, this.#checkAndUnwrap(value, optional));
     return listType(joined ?? this.#typeVariable());
   }
 
-  #map(map: NodeOf<'map'>): CelType {
+  #checkMap(map: NodeOf<'map'>): CelType {
     let keyType: CelType | undefined;
     let valueType: CelType | undefined;
     for (const { optional, key, value } of map.entries) {
       keyType = this.#join(keyType, this.#check(key));
-      valueType = this.#join(valueType, this.#unwrapped(value, optional));
+      valueType = this.#join(valueType, this.#checkAndUnwrap(value, optional));
     }
     return mapType(keyType ?? this.#typeVariable(), valueType ?? this.#typeVariable());
   }
 
   /** The type of a value. If the value is marked with `?`, this is the type inside the optional. */
-  #unwrapped(value: Expression, isOptional: boolean): CelType {
+  #checkAndUnwrap(value: Expression, isOptional: boolean): CelType {
     const type = this.#check(value);
     if (!isOptional) return type;
     const inner = unwrapOptional(type);
@@ -262,13 +262,13 @@ class Checker {
     return this.#substitutions.fits(previous, current) ? mostGeneral(previous, current) : DYN;
   }
 
-  #struct(struct: NodeOf<'struct'>): CelType {
-    const found = this.#lookup(struct.id, struct.type);
-    if (!found) return this.#undeclared(struct.id, struct.type);
-    const type = this.#structType(struct.id, found.type);
+  #checkStruct(struct: NodeOf<'struct'>): CelType {
+    const declaration = this.#lookup(struct.id, struct.type);
+    if (!declaration) return this.#undeclared(struct.id, struct.type);
+    const type = this.#structType(struct.id, declaration.type);
     for (const field of struct.fields) {
-      const valueType = this.#unwrapped(field.value, field.optional);
-      const fieldType = this.#structField(field.id, found.name, field.name);
+      const valueType = this.#checkAndUnwrap(field.value, field.optional);
+      const fieldType = this.#structField(field.id, declaration.name, field.name);
       if (this.#substitutions.fits(fieldType, valueType)) continue;
       const [wanted, provided] = [formatType(fieldType), formatType(valueType)];
       this.#issues.at(
@@ -281,15 +281,17 @@ class Checker {
 
   #structType(id: number, type: CelType): CelType {
     if (type.kind !== 'type') return this.#error(id, `'${type.name}' is not a type`);
-    const [made] = type.parameters;
-    return made?.kind === 'struct' ? made : this.#error(id, `'${made?.name}' is not a message type`);
+    const [messageType] = type.parameters;
+    return messageType?.kind === 'struct'
+      ? messageType
+      : this.#error(id, `'${messageType?.name}' is not a message type`);
   }
 
-  #comprehension(comprehension: Comprehension): CelType {
+  #checkComprehension(comprehension: Comprehension): CelType {
     const { range, init, condition, step, result, accumulator, variable, variable2 } = comprehension;
     const rangeType = this.#substitutions.apply(this.#check(range));
     const accumulated = this.#check(init);
-    const [type, type2] = this.#iterated(range.id, rangeType, variable2 !== undefined);
+    const [type, type2] = this.#loopVariableTypes(range.id, rangeType, variable2 !== undefined);
     const outer = this.#locals;
     const withAccumulator = new Map(outer).set(accumulator, accumulated);
     const inner = new Map(withAccumulator).set(variable, type);
@@ -302,12 +304,15 @@ class Checker {
     return this.#substitutions.apply(resultType);
   }
 
-  /** The types of the variables: element, or index and element; key, or key and value. */
-  #iterated(id: number, type: CelType, isTwo: boolean): readonly [CelType, CelType] {
+  /**
+   * Returns the types of a comprehension's loop variables. A list gives its element, or its index and element
+   * if there are two variables. A map gives its key and value.
+   */
+  #loopVariableTypes(id: number, type: CelType, hasTwoVariables: boolean): readonly [CelType, CelType] {
     switch (type.kind) {
       case 'list': {
         const element = type.parameters[0] as CelType;
-        return isTwo ? [INT, element] : [element, DYN];
+        return hasTwoVariables ? [INT, element] : [element, DYN];
       }
       case 'map':
         return [type.parameters[0] as CelType, type.parameters[1] as CelType];
@@ -317,8 +322,8 @@ class Checker {
         this.#substitutions.fits(DYN, type);
         return [DYN, DYN];
       default: {
-        const words = `expression of type '${formatType(type)}' cannot be range of a comprehension`;
-        this.#issues.at(id, `${words} (must be list, map, or dynamic)`);
+        const message = `expression of type '${formatType(type)}' cannot be range of a comprehension`;
+        this.#issues.at(id, `${message} (must be list, map, or dynamic)`);
         return [ERROR, ERROR];
       }
     }

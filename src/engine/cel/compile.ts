@@ -20,7 +20,7 @@ export interface Compiled {
   program(): Program;
 }
 
-/** Throws a CompileError with all errors. */
+/** Parses and type-checks a CEL expression. Throws a CompileError that lists all errors. */
 export function compile(text: string, environment: Environment): Compiled {
   const checked = check(parse(text), environment);
   checkLiterals(checked);
@@ -73,7 +73,7 @@ function isPattern(text: string): boolean {
     compileRegex(text);
     return true;
   } catch {
-    // The error message doesn't say why the pattern is invalid.
+    // Drop the reason, because the compile error only says "invalid matches argument".
     return false;
   }
 }
@@ -95,15 +95,19 @@ function checkMap({ entries }: NodeOf<'map'>, { types }: Checked, issues: Issues
   for (const { optional, key, value } of entries) {
     const type = types.get(key.id);
     if (keyType && type && !isSameType(keyType, type)) issues.mismatch(key.id, keyType, type);
-    const held = elementType(types.get(value.id), optional);
-    if (valueType && held && !isSameType(valueType, held)) issues.mismatch(value.id, valueType, held);
+    const entryType = elementType(types.get(value.id), optional);
+    if (valueType && entryType && !isSameType(valueType, entryType))
+      issues.mismatch(value.id, valueType, entryType);
   }
 }
 
 const elementType = (type: CelType | undefined, isOptional: boolean): CelType | undefined =>
   type && isOptional ? unwrapOptional(type) : type;
 
-/** Checks a call of `format` if its text and its list are both literals. Only the first error is reported. */
+/**
+ * Checks a call such as `'%d'.format([1])`, if the string and the list are literals. Stops at the first
+ * error.
+ */
 function checkFormat({ id, target, args: [args] }: Call, checked: Checked, issues: Issues): void {
   if (target?.kind !== 'literal' || typeof target.value !== 'string' || args?.kind !== 'list') return;
   let index = 0;
@@ -119,7 +123,7 @@ function checkFormat({ id, target, args: [args] }: Call, checked: Checked, issue
     if (type?.kind === 'opaque' || type?.kind === 'struct')
       return issues.at(argument.id, unprintable(type.name));
     const sample = type && samples[type.kind];
-    // A text might be NaN or Infinity.
+    // Allow a string for %f and %e, because it might be "NaN" or "Infinity".
     if (sample === undefined || (type?.kind === 'string' && 'fe'.includes(verb))) continue;
     const result = format(`%${verb}`, [sample]);
     if (result instanceof CelError) return issues.at(argument.id, result.message);

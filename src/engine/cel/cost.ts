@@ -16,7 +16,7 @@ export const REGEX = 0.25;
 /** The IDs of the overloads that compare two values, which stop at the end of the shorter value. */
 export const COMPARISON = /^((not_)?equals|(less|greater)(_equals)?_(string|bytes))$/;
 
-/** An opaque value that has a size when costs are counted. */
+/** A library value, such as an IP address, that declares its own size for cost calculations. */
 export interface Sized {
   readonly costSize: number;
 }
@@ -32,8 +32,8 @@ export function callCost(name: string, id: string, args: readonly CelValue[], re
 }
 
 function overloadCost(id: string, first: CelValue, second: CelValue, result: CelValue): number | undefined {
-  if (/^list_.+_sort$/.test(id)) return selfComparison(first);
-  if (id.endsWith('_sortByAssociatedKeys')) return selfComparison(second);
+  if (/^list_.+_sort$/.test(id)) return pairwiseComparisonCost(first);
+  if (id.endsWith('_sortByAssociatedKeys')) return pairwiseComparisonCost(second);
   switch (id) {
     case 'list_slice':
     case 'lists_range':
@@ -44,7 +44,7 @@ function overloadCost(id: string, first: CelValue, second: CelValue, result: Cel
     case 'list_flatten_int':
       return size(first) * Number(second) + 1 + LIST_COST;
     case 'list_distinct':
-      return selfComparison(first);
+      return pairwiseComparisonCost(first);
     case 'list_sets_contains_list':
     case 'list_sets_intersects_list':
       return 1 + size(first) * size(second);
@@ -150,7 +150,7 @@ function selectorCost(length: number): number {
 }
 
 /** The cost of comparing every element of a list with every other. */
-function selfComparison(list: CelValue): number {
+function pairwiseComparisonCost(list: CelValue): number {
   const [element] = Array.isArray(list) ? list : [];
   const isText = typeof element === 'string' || element instanceof Uint8Array;
   return Math.floor(size(list) * size(list) * (isText ? 2 + TRAVERSAL : 2)) + 1 + LIST_COST;

@@ -1,4 +1,4 @@
-/** What an expression may name: functions, variables, and structs with their fields. */
+/** A CEL environment declares the functions, variables and struct types that an expression can use. */
 import type { CelType } from './cel-type.ts';
 import type { Overload } from './overload.ts';
 import type { CelValue } from './values.ts';
@@ -19,7 +19,7 @@ export interface Environment {
   readonly structs: StructTypes;
 }
 
-/** Functions by name, in the order of the libraries. */
+/** Groups the libraries' overloads by function name, and keeps their order. */
 export function functionsOf(...libraries: readonly (readonly Overload[])[]): Environment['functions'] {
   const functions = new Map<string, Overload[]>();
   for (const each of libraries.flat()) functions.set(each.name, [...(functions.get(each.name) ?? []), each]);

@@ -1,6 +1,7 @@
 /**
- * The most that one call can cost, and how large its result can be. cost.ts has what a call costs when it runs.
- * Source: checker/cost.go, ext/lists.go, ext/sets.go of cel-go 0.26.0 and k8s.io/apiserver/pkg/cel/library/cost.go, 1.36.4.
+ * Estimates the worst-case cost of one CEL call, and the size of its result. cost.ts has the run-time costs.
+ * Source: checker/cost.go, ext/lists.go, ext/sets.go of cel-go 0.26.0 and
+ * k8s.io/apiserver/pkg/cel/library/cost.go, 1.36.4.
  */
 import { type CelType, DYN } from './cel-type.ts';
 import { COMPARISON, LIST_COST, REGEX, TRAVERSAL } from './cost.ts';
@@ -11,7 +12,7 @@ import type { CelValue } from './values.ts';
 export interface Operand {
   readonly type: CelType;
   readonly size: number;
-  /** If it's a list. */
+  /** The maximum size of an item, if the operand is a list. Infinity if it's unknown. */
   readonly itemSize: number;
   readonly literal: CelValue | undefined;
 }
@@ -22,28 +23,31 @@ interface CallEstimate {
 }
 
 const absent: Operand = { type: DYN, size: 0, itemSize: 0, literal: undefined };
-/** Go's sums and products stop here. */
+/** The value at which cel-go caps costs and sizes, to avoid overflow. */
 export const UINT64_MAX: number = Number(0xffff_ffff_ffff_ffffn);
 const ADDRESS_BYTES = 16;
 const FORMAT_PATTERN_LENGTH = 128;
 /** Types whose values take one step to compare. */
 const smallTypes = ['net.IP', 'net.CIDR', 'kubernetes.Quantity', 'kubernetes.Semver'];
 
-/** Zero times Infinity is zero. */
+/** Multiplies two costs or sizes. Zero times Infinity gives zero instead of NaN. */
 export const times = (a: number, b: number): number => (a === 0 || b === 0 ? 0 : a * b);
 
-/** Go counts in 64 bits, so a tenth of an unknown size is still a number. */
+/** Multiplies a size by a cost factor. As in cel-go, an unbounded size counts as `UINT64_MAX`. */
 const scaled = (size: number, factor: number): number => Math.ceil(Math.min(size, UINT64_MAX) * factor);
 const traversal = (size: number): number => scaled(size, TRAVERSAL);
-const search = (text: number, pattern: number): number => times(traversal(text + 1), scaled(pattern, REGEX));
+const regexCost = (text: number, pattern: number): number =>
+  times(traversal(text + 1), scaled(pattern, REGEX));
 const isText = (type: CelType | undefined): boolean => type?.kind === 'string' || type?.kind === 'bytes';
 const integerOr = ({ literal }: Operand, otherwise: number): number =>
   typeof literal === 'bigint' ? Math.max(0, Number(literal)) : otherwise;
 
 export const estimateCall = (overload: Overload, operands: readonly Operand[]): CallEstimate =>
-  listCall(overload, operands) ?? kubernetesCall(overload, operands) ?? standardCall(overload, operands);
+  estimateListCall(overload, operands) ??
+  estimateKubernetesCall(overload, operands) ??
+  estimateStandardCall(overload, operands);
 
-function listCall(
+function estimateListCall(
   { id, args }: Overload,
   [first = absent, second = absent, third = absent]: readonly Operand[],
 ): CallEstimate | undefined {
@@ -79,7 +83,7 @@ function listCall(
   }
 }
 
-function kubernetesCall(
+function estimateKubernetesCall(
   { name, id }: Overload,
   [first = absent, second = absent, third = absent]: readonly Operand[],
 ): CallEstimate | undefined {
@@ -111,7 +115,7 @@ function kubernetesCall(
     }
     case 'find':
     case 'findAll':
-      return { cost: search(size, second.size), size };
+      return { cost: regexCost(size, second.size), size };
     case 'ip':
     case 'cidr':
     case 'isIP':
@@ -141,14 +145,18 @@ function kubernetesCall(
   }
 }
 
-/** Unless it's written out, the old text may be empty, and then the new one goes between all characters. */
+/** Returns the maximum length of the result of `replace`. */
 function sizeAfterReplacing(size: number, old: Operand, newSize: number): number {
+  // Unless `old` is a literal, assume that it's empty, which inserts the replacement around every character.
   const shortest = typeof old.literal === 'string' ? old.size : 0;
   if (shortest === 0) return times(size + 1, newSize) + size;
   return newSize <= shortest ? size : times(Math.ceil(size / shortest), newSize);
 }
 
-function standardCall({ id }: Overload, [first = absent, second = absent]: readonly Operand[]): CallEstimate {
+function estimateStandardCall(
+  { id }: Overload,
+  [first = absent, second = absent]: readonly Operand[],
+): CallEstimate {
   const [{ size }, { size: other }] = [first, second];
   if (COMPARISON.test(id)) return { cost: traversal(Math.min(size, other)) };
   switch (id) {
@@ -166,7 +174,7 @@ function standardCall({ id }: Overload, [first = absent, second = absent]: reado
     case 'in_list':
       return { cost: other };
     case 'matches_string':
-      return { cost: search(size, other) };
+      return { cost: regexCost(size, other) };
     case 'contains_string':
       return { cost: traversal(size) * traversal(other) };
     case 'add_list':

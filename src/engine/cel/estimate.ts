@@ -1,5 +1,6 @@
 /**
- * The most that an expression can cost, worked out before it runs. Costs and sizes without a limit are Infinity.
+ * Estimates the worst-case cost of a CEL expression without running it. Unbounded costs and sizes are
+ * Infinity.
  * Source: checker/cost.go, cel-go 0.26.0.
  */
 import type { Call, Comprehension, Expression } from './ast.ts';
@@ -11,44 +12,44 @@ import { unwrapOptional } from './type-substitutions.ts';
 import { sizeOf } from './values.ts';
 
 /**
- * How long the value at a path can be, if that's known. A path is a variable, followed by the names of fields or by
- * `@items`, `@keys` and `@values`.
+ * Returns the maximum length of the value at a path, if it's known. A path is a variable, followed by field
+ * names, `@items`, `@keys` or `@values`. For example: `['self', 'ports', '@items']`.
  */
 export type SizeAt = (path: readonly string[]) => number | undefined;
 
 export const estimateCost = (checked: Checked, sizeAt: SizeAt): number =>
   new Estimator(checked, sizeAt).of(checked.expression).cost;
 
-/** The sizes of what's in a list or a map that the expression builds. */
-interface Entries {
+/** The maximum sizes of the keys and values in a list or map that the expression builds. */
+interface EntrySizes {
   readonly key: number;
   readonly value: number;
 }
 
-/** What's known of a value. */
-interface Known {
+/** What's known about a value before evaluation: the path that it's read from, and its maximum size. */
+interface ValueBounds {
   readonly path?: readonly string[] | undefined;
   readonly size?: number | undefined;
-  readonly entries?: Entries | undefined;
+  readonly entries?: EntrySizes | undefined;
 }
 
-interface Estimate extends Known {
+interface Estimate extends ValueBounds {
   readonly cost: number;
 }
 
 const scalars: readonly CelType['kind'][] = ['bool', 'double', 'duration', 'int', 'timestamp', 'uint'];
 
 const total = (parts: readonly Estimate[]): number => parts.reduce((sum, { cost }) => sum + cost, 0);
-const largest = (parts: readonly Known[]): number =>
+const largest = (parts: readonly ValueBounds[]): number =>
   parts.reduce((most, { size = Infinity }) => Math.max(most, size), 0);
-const either = (a: Entries | undefined, b: Entries | undefined): Entries | undefined =>
+const maxEntrySizes = (a: EntrySizes | undefined, b: EntrySizes | undefined): EntrySizes | undefined =>
   a && b && { key: Math.max(a.key, b.key), value: Math.max(a.value, b.value) };
-const below = ({ path = [] }: Known, name: string): readonly string[] => [...path, name];
+const childPath = ({ path = [] }: ValueBounds, name: string): readonly string[] => [...path, name];
 
 class Estimator {
   readonly #checked: Checked;
   readonly #sizeAt: SizeAt;
-  #locals: ReadonlyMap<string, Known> = new Map();
+  #locals: ReadonlyMap<string, ValueBounds> = new Map();
 
   constructor(checked: Checked, sizeAt: SizeAt) {
     this.#checked = checked;
@@ -56,21 +57,21 @@ class Estimator {
   }
 
   of(expression: Expression): Estimate {
-    const own = this.#own(expression);
+    const estimate = this.#estimateByKind(expression);
     const type = this.#typeOf(expression);
     const size =
-      own.size ??
-      (own.path && this.#sizeAt(own.path)) ??
+      estimate.size ??
+      (estimate.path && this.#sizeAt(estimate.path)) ??
       (scalars.includes((unwrapOptional(type) ?? type).kind) ? 1 : undefined) ??
       (expression.kind === 'ident' ? this.#locals.get(expression.name)?.size : undefined);
-    return { ...own, size };
+    return { ...estimate, size };
   }
 
   #typeOf({ id }: Expression): CelType {
     return this.#checked.types.get(id) ?? DYN;
   }
 
-  #own(expression: Expression): Estimate {
+  #estimateByKind(expression: Expression): Estimate {
     switch (expression.kind) {
       case 'literal':
         return { cost: 0, size: sizeOf(expression.value) ?? 1 };
@@ -84,7 +85,7 @@ class Estimator {
         const operand = this.of(expression.operand);
         if (expression.testOnly) return { cost: operand.cost };
         const hasFields = ['map', 'struct', 'param'].includes(this.#typeOf(expression.operand).kind);
-        return { cost: operand.cost + Number(hasFields), path: below(operand, expression.field) };
+        return { cost: operand.cost + Number(hasFields), path: childPath(operand, expression.field) };
       }
       case 'list': {
         const items = expression.elements.map(({ value }) => this.of(value));
@@ -124,12 +125,12 @@ class Estimator {
         return {
           cost: first.cost + Math.max(second.cost, third.cost),
           size: largest([second, third]),
-          entries: either(second.entries, third.entries),
+          entries: maxEntrySizes(second.entries, third.entries),
         };
     }
     const index = overloads.findLast(({ id }) => id === 'index_list' || id === 'index_map');
     if (index) {
-      const path = below(first, index.id === 'index_list' ? '@items' : '@values');
+      const path = childPath(first, index.id === 'index_list' ? '@items' : '@values');
       return { cost: cost + 1, path, size: first.entries?.value };
     }
     const operands = nodes.map((node, i) => this.#operand(node, parts[i] ?? first));
@@ -138,11 +139,11 @@ class Estimator {
     return {
       cost: cost + Math.max(0, ...calls.map((each) => each.cost)),
       size: sized.length > 0 ? largest(sized) : undefined,
-      entries: call.name === '_+_' ? either(first.entries, second.entries) : undefined,
+      entries: call.name === '_+_' ? maxEntrySizes(first.entries, second.entries) : undefined,
     };
   }
 
-  #operand(node: Expression, { size = Infinity, path }: Known): Operand {
+  #operand(node: Expression, { size = Infinity, path }: ValueBounds): Operand {
     return {
       type: this.#typeOf(node),
       size,
@@ -154,8 +155,8 @@ class Estimator {
   #comprehension(loop: Comprehension): Estimate {
     const [range, init] = [this.of(loop.range), this.of(loop.init)];
     const isList = this.#typeOf(loop.range).kind === 'list';
-    const key = { path: below(range, isList ? '@indices' : '@keys'), size: range.entries?.key };
-    const value = { path: below(range, isList ? '@items' : '@values'), size: range.entries?.value };
+    const key = { path: childPath(range, isList ? '@indices' : '@keys'), size: range.entries?.key };
+    const value = { path: childPath(range, isList ? '@items' : '@values'), size: range.entries?.value };
     const outer = this.#locals;
     const accumulating = new Map(outer).set(loop.accumulator, init);
     const inner = new Map(accumulating).set(loop.variable, isList && !loop.variable2 ? value : key);
@@ -166,7 +167,8 @@ class Estimator {
     this.#locals = outer;
     const { size: rounds = Infinity } = range;
     const cost = total([range, init, result]) + times(rounds, condition.cost + step.cost);
-    // A macro such as optMap only gives a value a name.
+    // Macros such as `optMap` use a comprehension only to bind a variable. They name the loop variable
+    // `#unused`.
     if (loop.variable === '#unused') return { cost, size: result.size, entries: result.entries };
     if (loop.init.kind === 'list' || loop.init.kind === 'map')
       return { cost, size: rounds, entries: step.entries };

@@ -1,7 +1,7 @@
 /**
- * Runs a checked expression, and counts what that costs.
- * Source: interpreter/{planner,interpretable,attributes,runtimecost}.go, cel-go 0.26.0, as Kubernetes sets it up:
- * constants are folded, `has` costs nothing.
+ * Evaluates a type-checked CEL expression, and tracks its cost. As in Kubernetes, constants are folded and
+ * `has` costs nothing.
+ * Source: interpreter/{planner,interpretable,attributes,runtimecost}.go, cel-go 0.26.0.
  */
 import type { Call, Comprehension, Expression, ListElement, NodeOf } from './ast.ts';
 import { type CelType, namedTypes } from './cel-type.ts';
@@ -24,7 +24,7 @@ import {
   Uint,
 } from './values.ts';
 
-/** The variables of an expression. Undefined for one that has no value. */
+/** Looks up a variable's value by name. Returns undefined if the variable isn't set. */
 export type Activation = (name: string) => CelValue | undefined;
 
 export interface Evaluation {
@@ -37,7 +37,7 @@ export interface Program {
   evaluate(activation: Activation): Evaluation;
 }
 
-/** No expression may cost more. Source: k8s.io/apiserver/pkg/apis/cel/config.go. */
+/** The cost at which an evaluation is canceled. Source: k8s.io/apiserver/pkg/apis/cel/config.go. */
 const PER_CALL_LIMIT = 1_000_000;
 
 /** Plans how to run an expression. Throws a CelError if a constant part can't be computed. */
@@ -61,7 +61,7 @@ class CostExceeded extends Error {}
 
 class Evaluator {
   cost = 0;
-  /** Looks up a variable. While a comprehension runs, it puts its own variables in front. */
+  /** Looks up a variable. A comprehension temporarily replaces this function to add its loop variables. */
   resolve: Activation;
 
   constructor(activation: Activation) {
@@ -84,25 +84,27 @@ class Evaluator {
 
 type Compute = (run: Evaluator) => CelValue;
 
+/** A node of the syntax tree, compiled into a function. */
 interface Step {
   readonly run: Compute;
   /** The step's value, if it's a constant. */
   readonly constant?: CelValue;
-  /** Set if the step reads an attribute, which further selections can extend. */
+  /** The attribute that the step reads, if any. A following `.field` or `[index]` extends it. */
   readonly attribute?: Attribute;
 }
 
 /** An element of a list, or the value of an entry or a field. An optional item that's empty gives undefined. */
 type Item = Pick<Step, 'constant'> & { run(run: Evaluator): CelValue | undefined };
 
-/** A variable or value with the selections after it. */
+/** A variable or value, followed by any number of field selections and indexes, as in `a.b[0]`. */
 interface Attribute {
   readonly resolve: Compute;
   with(qualifier: Qualifier): Attribute;
-  /** Reading an attribute costs 1, unless the attribute is the result of `?:`. */
+  /** Whether the attribute is exempt from the usual read cost of 1. Only the result of `?:` is. */
   readonly isFree: boolean;
 }
 
+/** One `.field` or `[index]` in an attribute. */
 interface Qualifier {
   readonly isOptional: boolean;
   readonly testOnly?: boolean;
@@ -120,13 +122,13 @@ const attributeStep = (attribute: Attribute): Step => ({
   },
 });
 
-const attributeOf = (step: Step): Attribute => step.attribute ?? qualified(step.run);
+const attributeOf = (step: Step): Attribute => step.attribute ?? createAttribute(step.run);
 
 /** Computes a step without the cost of 1 for reading an attribute. */
 const uncharged = (step: Step): Compute => step.attribute?.resolve ?? step.run;
 
-/** Functions whose second argument is a pattern. */
-const patterned = new Set(['matches', 'find', 'findAll']);
+/** The functions whose second argument is a regular expression. */
+const regexFunctions = new Set(['matches', 'find', 'findAll']);
 
 const conversions = new Set('bool bytes double duration dyn int string timestamp type uint'.split(' '));
 
@@ -152,7 +154,7 @@ class Planner {
       case 'literal':
         return constant(expression.value);
       case 'ident':
-        return this.#named(expression.id, expression.name);
+        return this.#planName(expression.id, expression.name);
       case 'select':
         return this.#select(expression);
       case 'call':
@@ -168,7 +170,7 @@ class Planner {
     }
   }
 
-  #named(id: number, text: string): Step {
+  #planName(id: number, text: string): Step {
     const name = this.#checked.names.get(id) ?? text;
     if (this.#checked.types.get(id)?.kind === 'type') {
       const type = namedTypes[name];
@@ -179,11 +181,11 @@ class Planner {
       const value = run.resolve(name);
       return value === undefined ? new CelError(`no such attribute(s): ${name}`) : value;
     };
-    return attributeStep(qualified(variable));
+    return attributeStep(createAttribute(variable));
   }
 
   #select(select: NodeOf<'select'>): Step {
-    if (this.#checked.names.has(select.id)) return this.#named(select.id, '');
+    if (this.#checked.names.has(select.id)) return this.#planName(select.id, '');
     const { operand, field, testOnly } = select;
     const tested = attributeOf(this.plan(operand)).with({ isOptional: false, testOnly, key: () => field });
     if (!testOnly) return attributeStep(tested);
@@ -200,10 +202,10 @@ class Planner {
     const args = call.args.map((arg) => this.plan(arg));
     switch (name) {
       case '_[_]':
-        return indexed(args as [Step, Step], false);
+        return indexStep(args as [Step, Step], false);
       case '_[?_]':
       case '_?._':
-        return indexed(args as [Step, Step], true);
+        return indexStep(args as [Step, Step], true);
       case '_?_:_':
         return conditional(args as [Step, Step, Step]);
       case '_&&_':
@@ -223,10 +225,10 @@ class Planner {
     const isMember = overloads[0]?.isMember ?? target !== undefined;
     const steps = isMember && target ? [this.plan(target), ...args] : args;
     if (isMember && (name === 'or' || name === 'orValue')) return optionalOr(name, steps as [Step, Step]);
-    return this.#folded(overloads, steps) ?? this.#overloaded(overloads, steps);
+    return this.#foldConstants(overloads, steps) ?? this.#planOverloadCall(overloads, steps);
   }
 
-  #overloaded(overloads: readonly Overload[], steps: readonly Step[]): Step {
+  #planOverloadCall(overloads: readonly Overload[], steps: readonly Step[]): Step {
     const [first] = overloads as [Overload];
     const id = overloads.length === 1 ? first.id : '';
     return {
@@ -240,11 +242,14 @@ class Planner {
     };
   }
 
-  /** Conversions of constants are computed at once, and membership of a list of constants costs nothing. */
-  #folded(overloads: readonly Overload[], steps: readonly Step[]): Step | undefined {
+  /**
+   * Optimizes a call with constant arguments, or returns undefined. `int('1')` is computed in advance, and
+   * the `in` of `x in [1, 2]` costs nothing. Throws a CelError for an invalid constant, such as a bad regex.
+   */
+  #foldConstants(overloads: readonly Overload[], steps: readonly Step[]): Step | undefined {
     const [first] = overloads as [Overload];
     const [argument, list] = steps;
-    if (patterned.has(first.name) && typeof list?.constant === 'string') checkPattern(list.constant);
+    if (regexFunctions.has(first.name) && typeof list?.constant === 'string') checkPattern(list.constant);
     if (steps.length === 1 && conversions.has(first.name) && argument?.constant !== undefined) {
       const value = invoke(overloads, [argument.constant]);
       if (value instanceof CelError) throw value;
@@ -311,7 +316,7 @@ class Planner {
 
   #item({ optional, value }: ListElement, what: string): Item {
     const step = this.plan(value);
-    return optional ? { ...step, run: (run) => unwrapped(step.run(run), what) } : step;
+    return optional ? { ...step, run: (run) => unwrapOptionalValue(step.run(run), what) } : step;
   }
 
   #comprehension(comprehension: Comprehension): Step {
@@ -352,7 +357,7 @@ class Planner {
   }
 }
 
-function indexed([operand, index]: [Step, Step], isOptional: boolean): Step {
+function indexStep([operand, index]: [Step, Step], isOptional: boolean): Step {
   return attributeStep(attributeOf(operand).with({ isOptional, key: uncharged(index) }));
 }
 
@@ -362,15 +367,18 @@ function conditional([condition, whenTrue, whenFalse]: [Step, Step, Step]): Step
     if (value instanceof CelError) return value;
     return typeof value === 'boolean' ? uncharged(value ? whenTrue : whenFalse)(run) : noSuchOverload;
   };
-  return attributeStep(qualified(chosen, true));
+  return attributeStep(createAttribute(chosen, true));
 }
 
 /** The values of the loop variables in each round of a comprehension. */
-function itemsOf(value: CelValue, isTwo: boolean): readonly (readonly [CelValue, CelValue])[] | CelError {
+function itemsOf(
+  value: CelValue,
+  hasTwoVariables: boolean,
+): readonly (readonly [CelValue, CelValue])[] | CelError {
   if (Array.isArray(value))
-    return value.map((each: CelValue, index) => (isTwo ? [BigInt(index), each] : [each, null]));
+    return value.map((each: CelValue, index) => (hasTwoVariables ? [BigInt(index), each] : [each, null]));
   if (value instanceof CelMap)
-    return isTwo ? value.pairs() : Array.from(value.entries.keys(), (key) => [key, null]);
+    return hasTwoVariables ? value.pairs() : Array.from(value.entries.keys(), (key) => [key, null]);
   const type = goTypes[typeOf(value).kind] ?? 'types.Object';
   return new CelError(`got '${type}', expected iterable type`);
 }
@@ -403,7 +411,7 @@ function literal(parts: readonly Item[], cost: number, build: Compute): Step {
 }
 
 /** The value inside an optional, or undefined if the optional is empty. */
-function unwrapped(value: CelValue, what: string): CelValue | undefined {
+function unwrapOptionalValue(value: CelValue, what: string): CelValue | undefined {
   if (value instanceof CelError) return value;
   if (value instanceof Optional) return value.value;
   return new CelError(`cannot initialize optional ${what} from non-optional value ${shown(value)}`);
@@ -412,6 +420,7 @@ function unwrapped(value: CelValue, what: string): CelValue | undefined {
 const isHashable = (value: CelValue): boolean =>
   ['string', 'bigint', 'number', 'boolean'].includes(typeof value) || value instanceof Uint;
 
+/** Builds the step for `&&` (`decisive` is false) or `||` (true). A decisive operand overrides any error. */
 function logical(args: readonly Step[], decisive: boolean): Step {
   return {
     run(run) {
@@ -427,7 +436,7 @@ function logical(args: readonly Step[], decisive: boolean): Step {
   };
 }
 
-/** `a.or(b)` and `a.orValue(b)`, which only evaluate `b` if `a` is empty. */
+/** Builds the step for `a.or(b)` or `a.orValue(b)`, which only evaluate `b` if `a` is empty. */
 function optionalOr(name: 'or' | 'orValue', [target, other]: [Step, Step]): Step {
   return {
     run(run) {
@@ -441,23 +450,26 @@ function optionalOr(name: 'or' | 'orValue', [target, other]: [Step, Step]): Step
 
 /** Calls the first overload that accepts the arguments. */
 function invoke(overloads: readonly Overload[], args: readonly CelValue[]): CelValue {
-  const found = overloads.find((each) => each.args.every((type, index) => takes(type, args[index] ?? null)));
-  if (found) return found.call(...args);
+  const overload = overloads.find((each) =>
+    each.args.every((type, index) => matchesType(type, args[index] ?? null)),
+  );
+  if (overload) return overload.call(...args);
   const [{ name }] = overloads as [Overload];
-  const able = operands[name];
-  if (asksItsOperand.has(name) || (able && overloads.length === 1)) return noSuchOverload;
-  if (able) return able.includes(typeOf(args[0] ?? null).kind) ? noSuchOverload : notFound(name);
+  const supportedTypes = operands[name];
+  if (selfCheckingFunctions.has(name) || (supportedTypes && overloads.length === 1)) return noSuchOverload;
+  if (supportedTypes)
+    return supportedTypes.includes(typeOf(args[0] ?? null).kind) ? noSuchOverload : notFound(name);
   return notFound(`${name}(${args.map((arg) => typeOf(arg).name).join(', ')})`);
 }
 
 const notFound = (what: string): CelError => new CelError(`no such overload: ${what}`);
 
 /** These functions check their own operands, so their "no such overload" error has no details. */
-const asksItsOperand = new Set(['contains', 'startsWith', 'endsWith', 'matches', '!_', '-_', '@in']);
+const selfCheckingFunctions = new Set(['contains', 'startsWith', 'endsWith', 'matches', '!_', '-_', '@in']);
 
-/** The types that support each operator. With any other left operand, the error names the operator. */
 const numeric = ['double', 'int', 'uint'];
 const ordered = [...numeric, 'bool', 'bytes', 'duration', 'string', 'timestamp'];
+/** The types that support each operator. With any other left operand, the error names the operator. */
 const operands: Readonly<Record<string, readonly string[]>> = {
   '_+_': [...numeric, 'bytes', 'duration', 'list', 'string', 'timestamp'],
   '_-_': [...numeric, 'duration', 'timestamp'],
@@ -472,17 +484,19 @@ const operands: Readonly<Record<string, readonly string[]>> = {
   sort: [],
 };
 
-/** Whether a value has a type. Only the first element of a list or a map is checked. */
-function takes(type: CelType, value: CelValue): boolean {
+/** Whether a value has the given type. Only checks a list's first element, or a map's first key. */
+function matchesType(type: CelType, value: CelValue): boolean {
   switch (type.kind) {
     case 'dyn':
     case 'param':
       return true;
     case 'list':
-      return Array.isArray(value) && (value.length === 0 || takes(type.parameters[0] as CelType, value[0]));
+      return (
+        Array.isArray(value) && (value.length === 0 || matchesType(type.parameters[0] as CelType, value[0]))
+      );
     case 'map': {
       if (!(value instanceof CelMap)) return false;
-      for (const key of value.entries.keys()) return takes(type.parameters[0] as CelType, key);
+      for (const key of value.entries.keys()) return matchesType(type.parameters[0] as CelType, key);
       return true;
     }
     default:
@@ -490,10 +504,10 @@ function takes(type: CelType, value: CelValue): boolean {
   }
 }
 
-function qualified(base: Compute, isFree = false, qualifiers: readonly Qualifier[] = []): Attribute {
+function createAttribute(base: Compute, isFree = false, qualifiers: readonly Qualifier[] = []): Attribute {
   return {
     isFree,
-    with: (qualifier) => qualified(base, isFree, [...qualifiers, qualifier]),
+    with: (qualifier) => createAttribute(base, isFree, [...qualifiers, qualifier]),
     resolve(run) {
       let value = base(run);
       if (value instanceof CelError || qualifiers.length === 0) return value;
@@ -506,13 +520,13 @@ function qualified(base: Compute, isFree = false, qualifiers: readonly Qualifier
         isOptional ||= qualifier.isOptional;
         const key = qualifier.key(run);
         if (key instanceof CelError) return key;
-        const found = part(value, key, isOptional || qualifier.testOnly === true);
-        if (found !== undefined || qualifier.testOnly) run.spend(1);
-        if (found instanceof CelError) return found;
+        const member = lookUpMember(value, key, isOptional || qualifier.testOnly === true);
+        if (member !== undefined || qualifier.testOnly) run.spend(1);
+        if (member instanceof CelError) return member;
         if (qualifier.testOnly)
-          return found instanceof Optional ? found.value !== undefined : found !== undefined;
-        if (found === undefined) return Optional.none;
-        value = found;
+          return member instanceof Optional ? member.value !== undefined : member !== undefined;
+        if (member === undefined) return Optional.none;
+        value = member;
       }
       return isOptional ? Optional.of(value) : value;
     },
@@ -520,10 +534,10 @@ function qualified(base: Compute, isFree = false, qualifiers: readonly Qualifier
 }
 
 /** The value at a key or an index. A missing value is an error, or undefined if `mayBeMissing` is true. */
-function part(value: CelValue, key: CelValue, mayBeMissing: boolean): CelValue | undefined {
+function lookUpMember(value: CelValue, key: CelValue, mayBeMissing: boolean): CelValue | undefined {
   if (value instanceof CelMap) {
-    const found = value.entries.get(key);
-    if (found !== undefined || mayBeMissing) return found;
+    const member = value.entries.get(key);
+    if (member !== undefined || mayBeMissing) return member;
     // An unset field of a struct literal is null.
     return value.type.kind === 'struct' ? null : noSuchKey(key);
   }
@@ -531,8 +545,10 @@ function part(value: CelValue, key: CelValue, mayBeMissing: boolean): CelValue |
     const index = indexOf(key);
     if (index === undefined)
       return mayBeMissing ? undefined : new CelError(`unsupported index type '${typeOf(key).name}' in list`);
-    const found = index < 0 ? undefined : value[index];
-    return found === undefined && !mayBeMissing ? new CelError(`index out of bounds: ${shown(key)}`) : found;
+    const member = index < 0 ? undefined : value[index];
+    return member === undefined && !mayBeMissing
+      ? new CelError(`index out of bounds: ${shown(key)}`)
+      : member;
   }
   return mayBeMissing ? undefined : noSuchKey(key);
 }

@@ -1,4 +1,4 @@
-/** The range of int and uint: 64 bits. */
+/** Range checks for CEL's 64-bit `int` and `uint`. An overflow is an error. */
 import { CelError, type CelValue, Uint } from './values.ts';
 
 export const INT_MIN = -(1n << 63n);

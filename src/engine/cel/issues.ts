@@ -1,4 +1,7 @@
-/** What is wrong with an expression, in the words of cel-go. Source: common/error.go, common/errors.go, cel-go 0.26.0. */
+/**
+ * Collects the errors in a CEL expression, and formats them as cel-go does.
+ * Source: common/error.go, common/errors.go, cel-go 0.26.0.
+ */
 
 import type { Source } from './ast.ts';
 import { type CelType, formatType } from './cel-type.ts';
@@ -11,7 +14,7 @@ export interface Issue {
 
 const REPORTED_MAX = 100;
 
-/** The issues of an expression, by position. */
+/** The error for an expression that doesn't compile. Its message lists the issues, sorted by position. */
 export class CompileError extends Error {
   override readonly name = 'CompileError';
 }
@@ -37,19 +40,19 @@ export class Issues {
     this.#all.push({ position, message });
   }
 
-  /** Reports an issue after which there's no point in going on. */
+  /** Reports a fatal issue, and throws a CompileError with all issues so far. */
   fail(position: number | undefined, message: string): never {
     this.report(position, message);
-    throw new CompileError(shown(this.#all, this.source.text));
+    throw new CompileError(formatIssues(this.#all, this.source.text));
   }
 
-  /** Throws a CompileError if there are any. */
+  /** Throws a CompileError if any issues were reported. */
   check(): void {
-    if (this.#all.length > 0) throw new CompileError(shown(this.#all, this.source.text));
+    if (this.#all.length > 0) throw new CompileError(formatIssues(this.#all, this.source.text));
   }
 }
 
-function shown(issues: readonly Issue[], text: string): string {
+function formatIssues(issues: readonly Issue[], text: string): string {
   const lines = text.split('\n').map((line) => [...line]);
   const placed = issues
     .slice(0, REPORTED_MAX)
@@ -58,7 +61,7 @@ function shown(issues: readonly Issue[], text: string): string {
   const texts = placed.map(({ message, line, column }) => {
     const head = `ERROR: <input>:${line}:${column + 1}: ${message}`;
     const snippet = lines[line - 1];
-    return snippet && text ? head + pointed(snippet, column) : head;
+    return snippet && text ? head + formatSnippet(snippet, column) : head;
   });
   if (issues.length > REPORTED_MAX) texts.push(`${issues.length - REPORTED_MAX} more errors were truncated`);
   return texts.join('\n');
@@ -78,8 +81,8 @@ function lineAndColumn(
   return { line: lines.length, column: position - start };
 }
 
-/** The line, and below it a mark at the column; wide characters get wide marks. */
-function pointed(snippet: readonly string[], column: number): string {
+/** Formats a source line with a `^` under the column. Uses full-width marks under non-ASCII characters. */
+function formatSnippet(snippet: readonly string[], column: number): string {
   const isWide = (character: string | undefined): boolean => (character ?? '') > '\x7f';
   const dots = snippet.slice(0, column).map((character) => (isWide(character) ? '\uff0e' : '.'));
   const mark = isWide(snippet[column]) ? '\uff3e' : '^';

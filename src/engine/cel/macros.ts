@@ -1,13 +1,14 @@
 /**
- * Macros are calls that the parser expands, usually into a comprehension.
- * Source: parser/macro.go, cel/library.go (optionals), ext/comprehensions.go, ext/lists.go (sortBy), cel-go 0.26.0.
+ * Expands CEL macros, such as `list.all(x, x > 0)`, for the parser. Most become a comprehension (a loop).
+ * Source: parser/macro.go, cel/library.go (optionals), ext/comprehensions.go, ext/lists.go (sortBy), cel-go
+ * 0.26.0.
  */
 import type { Call, Comprehension, Expression } from './ast.ts';
 import type { CelValue } from './values.ts';
 
 /** The error for an invalid argument of a macro. */
 export class MacroError extends Error {
-  /** The id of the argument. */
+  /** The node ID of the invalid argument. */
   readonly at: number;
   constructor(at: number, message: string) {
     super(message);
@@ -17,7 +18,7 @@ export class MacroError extends Error {
 
 /** Gives ids to the nodes that a macro makes. */
 export interface NodeFactory {
-  /** A new id for a node that stands where another one does. */
+  /** Allocates a node ID with the same source position as the node `at`. */
   id(at: number): number;
 }
 
@@ -32,6 +33,7 @@ export function expandMacro(factory: NodeFactory, call: MacroCall): Expression |
   return macros[key]?.(new Macro(factory, call));
 }
 
+/** The macros by name and number of arguments. A leading dot marks a method, as in `.all/2`. */
 const macros: Readonly<Record<string, (macro: Macro) => Expression>> = {
   'has/1': (macro) => macro.has(),
   '.all/2': (macro) => macro.all(macro.iteration('argument must be a simple name')),

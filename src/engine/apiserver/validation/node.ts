@@ -85,16 +85,16 @@ const validateTaintList: Check<Taint[]> = (taints, path, errors) => {
   const seen = new Set<string>();
   eachItem(taints, path, ({ key = '', value = '', effect = '', timeAdded = null }, field) => {
     errors.allInvalid(`${field}.key`, key, qualifiedNameErrors(key));
-    const wrong = labelValueErrors(value);
-    if (wrong.length > 0) errors.invalid(`${field}.value`, value, wrong.join(';'));
+    const messages = labelValueErrors(value);
+    if (messages.length > 0) errors.invalid(`${field}.value`, value, messages.join(';'));
     requireOneOf(`${field}.effect`, effect, taintEffects, errors);
-    const what = `${effect} ${key}`;
-    if (seen.has(what)) {
+    const taintKey = `${effect} ${key}`;
+    if (seen.has(taintKey)) {
       const taint = JSON.stringify({ Key: key, Value: value, Effect: effect, TimeAdded: timeAdded });
       const message = `Duplicate value: ${taint}: taints must be unique by key and effect pair`;
       errors.causes.push({ reason: 'FieldValueDuplicate', message, field });
     }
-    seen.add(what);
+    seen.add(taintKey);
   });
 };
 

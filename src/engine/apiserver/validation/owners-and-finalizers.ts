@@ -24,22 +24,22 @@ export function validateOwners(owners: DeepReadonly<ObjectMeta['ownerReferences'
       errors.invalid(field, owner, '/v1, Kind=Event is disallowed from being an owner');
     }
     if (!owner.controller) continue;
-    const who = `${kind}/${name}`;
+    const ownerName = `${kind}/${name}`;
     if (controller !== undefined) {
       errors.invalid(
         field,
         owners,
-        `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${who}`,
+        `Only one reference can have Controller set to true. Found "true" in references for ${controller} and ${ownerName}`,
       );
     }
-    controller ??= who;
+    controller ??= ownerName;
   }
 }
 
 export function validateFinalizers(
   finalizers: readonly string[] = [],
   errors: ErrorList,
-  anyFinalizer: boolean,
+  allowUnprefixedFinalizers: boolean,
 ): void {
   for (const finalizer of finalizers) {
     errors.allInvalid('metadata.finalizers', finalizer, qualifiedNameErrors(finalizer));
@@ -51,7 +51,7 @@ export function validateFinalizers(
       'finalizer orphan and foregroundDeletion cannot be both set',
     );
   }
-  if (!anyFinalizer) validateFinalizerKinds(finalizers, errors);
+  if (!allowUnprefixedFinalizers) validateFinalizerPrefixes(finalizers, errors);
 }
 
 /** The API groups whose finalizers don't need a domain prefix. */
@@ -65,16 +65,16 @@ export function validateUpdatedFinalizers(
   errors: ErrorList,
 ): void {
   if (!goType && !lenientGroups.test(group) && resource !== 'events')
-    validateFinalizerKinds(finalizers, errors);
+    validateFinalizerPrefixes(finalizers, errors);
 }
 
-function validateFinalizerKinds(finalizers: readonly string[], errors: ErrorList): void {
+function validateFinalizerPrefixes(finalizers: readonly string[], errors: ErrorList): void {
   finalizers.forEach((finalizer, i) => {
-    validateFinalizerKind(finalizer, `metadata.finalizers[${i}]`, errors);
+    validateFinalizerPrefix(finalizer, `metadata.finalizers[${i}]`, errors);
   });
 }
 
-const validateFinalizerKind: Check<string> = (finalizer, field, errors) => {
+const validateFinalizerPrefix: Check<string> = (finalizer, field, errors) => {
   if (finalizer.includes('/') || standardFinalizers.includes(finalizer)) return;
   errors.invalid(field, finalizer, 'name is neither a standard finalizer name nor is it fully qualified');
 };
@@ -85,7 +85,7 @@ const validateFinalizerKind: Check<string> = (finalizer, field, errors) => {
  */
 export const validateFinalizerName: Check<string> = (name, field, errors) => {
   errors.allInvalid(field, name, qualifiedNameErrors(name));
-  validateFinalizerKind(name, field, errors);
+  validateFinalizerPrefix(name, field, errors);
 };
 
 /** Rejects new finalizers on an object that's being deleted. */

@@ -1,4 +1,4 @@
-/** Source: pkg/apis/scheduling/validation, pkg/apis/scheduling/v1/helpers.go. */
+/** Validates a PriorityClass. Source: pkg/apis/scheduling/validation, pkg/apis/scheduling/v1/helpers.go. */
 
 import type { DeepReadonly } from '../../api/object.ts';
 import type { PriorityClass } from '../../api/types/scheduling-v1.ts';
@@ -13,7 +13,7 @@ export const validate: Validate<PriorityClass> = (object) => {
   const { metadata, value, preemptionPolicy } = object;
   const errors = validateMetadata(metadata);
   if (metadata.name?.startsWith('system-')) {
-    const why = notKnown(object);
+    const why = systemClassError(object);
     if (why) {
       errors.forbidden(
         'metadata.name',
@@ -34,7 +34,7 @@ export const validateUpdate: ValidateUpdate<PriorityClass> = (object, old) => {
   return errors.causes;
 };
 
-function notKnown({
+function systemClassError({
   metadata: { name },
   value,
   globalDefault = false,

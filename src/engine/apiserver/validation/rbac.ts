@@ -87,12 +87,15 @@ function validateSubject(
   }
 }
 
-/** The roleRef is immutable, so that permission to edit the subjects isn't enough to grant another role. */
+/**
+ * Validates an update of a binding. The roleRef is immutable, so that permission to edit the subjects isn't
+ * enough to grant another role.
+ */
 export const validateBindingUpdate: ValidateUpdate<RoleBinding> = (binding, old) => {
   const { apiGroup, kind, name } = binding.roleRef;
   const errors = new ErrorList();
-  const was = old.roleRef;
-  if (was.apiGroup !== apiGroup || was.kind !== kind || was.name !== name)
+  const oldRef = old.roleRef;
+  if (oldRef.apiGroup !== apiGroup || oldRef.kind !== kind || oldRef.name !== name)
     errors.invalid('roleRef', { APIGroup: apiGroup, Kind: kind, Name: name }, 'cannot change roleRef');
   return [...validateBinding(binding), ...errors.causes];
 };

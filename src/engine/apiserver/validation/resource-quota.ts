@@ -1,4 +1,7 @@
-/** Source: pkg/apis/core/validation/validation.go `ValidateResourceQuota`, pkg/apis/core/helper/helpers.go. */
+/**
+ * Validates a ResourceQuota.
+ * Source: pkg/apis/core/validation/validation.go `ValidateResourceQuota`, pkg/apis/core/helper/helpers.go.
+ */
 
 import type { ResourceQuota, ResourceQuotaSpec } from '../../api/generated/core-v1.ts';
 import type { DeepReadonly, Quantity } from '../../api/object.ts';
@@ -29,7 +32,7 @@ const scopedResources: Readonly<Record<string, readonly string[]>> = {
   CrossNamespacePodAffinity: ['pods', ...compute],
   VolumeAttributesClass: ['persistentvolumeclaims', 'requests.storage'],
 };
-const existing = [
+const existsOnlyScopes = [
   'Terminating',
   'NotTerminating',
   'BestEffort',
@@ -52,7 +55,6 @@ export const validateUpdate: ValidateUpdate<ResourceQuota> = ({ spec = {} }, old
   return errors.causes;
 };
 
-/** For the subresource `status`. */
 export const validateStatus: Validate<ResourceQuota> = ({ metadata, status }) => {
   const errors = new ErrorList();
   if (!metadata.resourceVersion) errors.required('resourceVersion');
@@ -68,7 +70,7 @@ function validateSpec(spec: DeepReadonly<ResourceQuotaSpec>, errors: ErrorList):
     if (!ownValue(scopedResources, scope)) errors.invalid('spec.scopes', scopes, 'unsupported scope');
     validateScopeUse(scope, spec, 'spec.scopes', scopes, errors);
   }
-  validatePairs(scopes, 'spec.scopes', scopes, errors);
+  rejectConflictingScopes(scopes, 'spec.scopes', scopes, errors);
   if (!scopeSelector) return;
   const field = 'spec.scopeSelector.matchExpressions';
   const { matchExpressions = [] } = scopeSelector;
@@ -83,7 +85,7 @@ function validateSpec(spec: DeepReadonly<ResourceQuotaSpec>, errors: ErrorList):
     if (!ownValue(scopedResources, scopeName))
       errors.invalid(`${field}.scopeName`, scopeName, 'unsupported scope');
     validateScopeUse(scopeName, spec, field, shown, errors);
-    if (existing.includes(scopeName) && operator !== 'Exists') {
+    if (existsOnlyScopes.includes(scopeName) && operator !== 'Exists') {
       const why =
         "must be 'Exists' when scope is any of ResourceQuotaScopeTerminating, ResourceQuotaScopeNotTerminating, " +
         'ResourceQuotaScopeBestEffort, ResourceQuotaScopeNotBestEffort or ResourceQuotaScopeCrossNamespacePodAffinity';
@@ -102,7 +104,7 @@ function validateSpec(spec: DeepReadonly<ResourceQuotaSpec>, errors: ErrorList):
       }
     } else errors.invalid(`${field}.operator`, operator, 'not a valid selector operator');
   }
-  validatePairs(
+  rejectConflictingScopes(
     matchExpressions.map(({ scopeName }) => scopeName),
     field,
     scopes,
@@ -137,7 +139,12 @@ function validateScopeUse(
   }
 }
 
-function validatePairs(scopes: readonly string[], field: string, shown: unknown, errors: ErrorList): void {
+function rejectConflictingScopes(
+  scopes: readonly string[],
+  field: string,
+  shown: unknown,
+  errors: ErrorList,
+): void {
   for (const scope of ['BestEffort', 'Terminating']) {
     if (scopes.includes(scope) && scopes.includes(`Not${scope}`))
       errors.invalid(field, shown, 'conflicting scopes');

@@ -1,4 +1,4 @@
-/** Source: pkg/apis/node/validation/validation.go. */
+/** Validates a RuntimeClass. Source: pkg/apis/node/validation/validation.go. */
 
 import type { RuntimeClass } from '../../api/generated/node-v1.ts';
 import { ErrorList } from '../../api/validation/field-errors.ts';
@@ -21,9 +21,9 @@ export const validate: Validate<RuntimeClass> = (runtimeClass) => {
   const seen = new Set<string>();
   eachItem(tolerations, 'scheduling.tolerations', (toleration, at) => {
     const { key, operator, value, effect } = toleration;
-    const what = JSON.stringify([key, operator, value, effect]);
-    if (seen.has(what)) errors.duplicate(at, goStruct('Toleration', toleration));
-    seen.add(what);
+    const tolerationKey = JSON.stringify([key, operator, value, effect]);
+    if (seen.has(tolerationKey)) errors.duplicate(at, goStruct('Toleration', toleration));
+    seen.add(tolerationKey);
   });
   return errors.causes;
 };

@@ -7,11 +7,11 @@ import type { ErrorList } from '../../api/validation/field-errors.ts';
 const isPercent = (value: IntOrString): value is string =>
   typeof value === 'string' && /^[0-9]+%$/.test(value);
 
-const shareValue = (value: IntOrString): number => Number.parseInt(String(value), 10) || 0;
+const numericValue = (value: IntOrString): number => Number.parseInt(String(value), 10) || 0;
 
-export const isZeroShare = (value: IntOrString): boolean => shareValue(value) === 0;
+export const isZeroShare = (value: IntOrString): boolean => numericValue(value) === 0;
 
-/** Source: `ValidatePositiveIntOrPercent`. */
+/** Checks that a value is a non-negative number or a percentage. Source: `ValidatePositiveIntOrPercent`. */
 export function validateShare(field: string, value: IntOrString, errors: ErrorList): void {
   if (typeof value === 'number') return errors.notNegative(field, value);
   if (isPercent(value)) return;
@@ -21,9 +21,9 @@ export function validateShare(field: string, value: IntOrString, errors: ErrorLi
   errors.invalid(field, value, sentence);
 }
 
-/** Source: `IsNotMoreThan100Percent`. */
+/** Rejects a percentage above 100%. Source: `IsNotMoreThan100Percent`. */
 export function validateShareMost(field: string, value: IntOrString, errors: ErrorList): void {
-  if (isPercent(value) && shareValue(value) > 100)
+  if (isPercent(value) && numericValue(value) > 100)
     errors.invalid(field, value, 'must not be greater than 100%');
 }
 

@@ -19,8 +19,11 @@ interface Condition {
 
 type Status = Readonly<Record<string, number | undefined>> & { readonly conditions?: readonly Condition[] };
 
-/** Each kind's counters, in the order of their errors, and the counters that can't exceed `replicas`. */
-const counts: Readonly<Record<string, readonly [all: string, parts?: string]>> = {
+/**
+ * Two space-separated lists for each kind: all of its status counters, in the order that errors are reported,
+ * and the counters that can't exceed `replicas`.
+ */
+const counts: Readonly<Record<string, readonly [all: string, bounded?: string]>> = {
   DaemonSet: [
     'currentNumberScheduled numberMisscheduled desiredNumberScheduled numberReady observedGeneration updatedNumberScheduled numberAvailable numberUnavailable collisionCount',
   ],
@@ -58,15 +61,15 @@ export const validateUpdate: Validate<KubeObject> = (object) => {
 };
 
 function validateCounts(kind: string, status: Status, errors: ErrorList): void {
-  const [all, parts] = counts[kind] ?? [];
+  const [all, bounded] = counts[kind] ?? [];
   for (const name of all?.split(' ') ?? []) errors.notNegative(`status.${name}`, status[name]);
-  if (!parts) return;
-  const atMost = (name: string, most: string, said: string): void => {
+  if (!bounded) return;
+  const atMost = (name: string, limitField: string, limitLabel: string): void => {
     const count = status[name] ?? 0;
-    if (count > (status[most] ?? 0))
-      errors.invalid(`status.${name}`, count, `cannot be greater than ${said}`);
+    if (count > (status[limitField] ?? 0))
+      errors.invalid(`status.${name}`, count, `cannot be greater than ${limitLabel}`);
   };
-  for (const name of parts.split(' ')) atMost(name, 'replicas', 'status.replicas');
+  for (const name of bounded.split(' ')) atMost(name, 'replicas', 'status.replicas');
   atMost('availableReplicas', 'readyReplicas', `${kind === 'StatefulSet' ? 'status.' : ''}readyReplicas`);
 }
 
@@ -74,7 +77,10 @@ const REASON = '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?';
 const REASON_RULE =
   "a condition reason must start with alphabetic character, optionally followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric character or '_'";
 
-/** Source: k8s.io/apimachinery/pkg/apis/meta/v1/validation `ValidateConditions`. */
+/**
+ * Validates a list of standard status conditions.
+ * Source: k8s.io/apimachinery/pkg/apis/meta/v1/validation `ValidateConditions`.
+ */
 export const validateConditions: Check<readonly Condition[]> = (conditions, field, errors) => {
   const seen = new Set<string>();
   conditions.forEach(({ type = '', status = '', observedGeneration = 0, lastTransitionTime, reason }, i) => {

@@ -9,13 +9,16 @@ export const structDiff = (name: string, before: unknown, after: unknown): strin
     JSON.stringify(goStruct(name, after), null, 1),
   );
 
-/** Decoding drops empty lists and maps, but Go prints `[]` and `{}` for those that were sent. This puts them back. */
+/** Restores the empty lists and maps in `sent` that decoding dropped, because Go's diff shows them. */
 export function withEmpties(decoded: unknown, sent: unknown): unknown {
   if (typeof sent !== 'object' || sent === null) return decoded;
   if (decoded === undefined) return Object.keys(sent).length === 0 ? sent : undefined;
   if (typeof decoded !== 'object' || decoded === null) return decoded;
-  const [own, given] = [decoded, sent] as [Record<string, unknown>, Record<string, unknown>];
-  if (Array.isArray(decoded)) return decoded.map((item, index) => withEmpties(item, given[index]));
-  const entries = Object.keys({ ...own, ...given }).map((key) => [key, withEmpties(own[key], given[key])]);
+  const [decodedFields, sentFields] = [decoded, sent] as [Record<string, unknown>, Record<string, unknown>];
+  if (Array.isArray(decoded)) return decoded.map((item, index) => withEmpties(item, sentFields[index]));
+  const entries = Object.keys({ ...decodedFields, ...sentFields }).map((key) => [
+    key,
+    withEmpties(decodedFields[key], sentFields[key]),
+  ]);
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined));
 }

@@ -1,6 +1,7 @@
 /**
- * What expressions of policies and webhooks may name.
- * Source: k8s.io/apiserver/pkg/cel/environment/base.go, pkg/admission/plugin/cel/{compile,composition}.go, 1.36.4.
+ * Declares the functions, variables and types for the CEL expressions in admission policies and webhooks.
+ * Source: k8s.io/apiserver/pkg/cel/environment/base.go, pkg/admission/plugin/cel/{compile,composition}.go,
+ * 1.36.4.
  */
 
 import { type CelType, DYN, listType, mapType, parseType, STRING, structType } from '../cel-type.ts';
@@ -39,7 +40,10 @@ const base = functionsOf(
 );
 const withPatches = functionsOf([...base.values()].flat(), jsonPatch);
 
-/** Types by name, and their fields: `name:type`, `string` if nothing is said. Other names are of structs. */
+/**
+ * The fields of each struct type, as space-separated `name:type` pairs. The type is a CEL type, another
+ * struct or a key of `aggregates`, and defaults to `string`.
+ */
 const structs: Readonly<Record<string, string>> = {
   'kubernetes.GroupVersionKind': 'group version kind',
   'kubernetes.GroupVersionResource': 'group version resource',
@@ -76,13 +80,13 @@ function fieldTypes(fields: string): Fields {
 const VARIABLES = 'kubernetes.variables';
 
 export interface AdmissionEnvironmentOptions {
-  /** Whether there is `params`. */
+  /** Whether expressions can use `params`. */
   readonly params?: boolean;
   /** Whether expressions can use `authorizer`. Defaults to true. */
   readonly authorizer?: boolean;
-  /** Whether `Object{}` and `JSONPatch{}` can be made. */
+  /** Whether expressions can construct `Object{}` and `JSONPatch{}`. */
   readonly patchTypes?: boolean;
-  /** The types of a policy's `variables`, by name. Undefined: there are none. */
+  /** The types of a policy's variables, by name. If unset, expressions can't use `variables`. */
   readonly variables?: ReadonlyMap<string, CelType>;
 }
 
@@ -124,7 +128,9 @@ function structTypes(variables: Fields | undefined, hasPatchTypes: boolean): Str
   };
 }
 
-/** The type of a variable as other expressions see it: what is opaque or a struct is dyn. */
+/**
+ * Returns the type that other expressions see for a policy variable. Opaque, struct and `type` become `dyn`.
+ */
 export function variableType(type: CelType): CelType {
   if (['opaque', 'struct', 'type'].includes(type.kind)) return DYN;
   return { ...type, parameters: type.parameters.map(variableType) };

@@ -1,10 +1,13 @@
-/** `authorizer`: asks who may do what. Source: k8s.io/apiserver/pkg/cel/library/authz.go, 1.36.4. */
+/**
+ * CEL's `authorizer` library, which checks permissions, as in `authorizer.path('/healthz').check('get')`.
+ * Source: k8s.io/apiserver/pkg/cel/library/authz.go, 1.36.4.
+ */
 import { dnsLabelErrors, dnsSubdomainErrors } from '../../api/validation/names.ts';
 import { structType } from '../cel-type.ts';
 import { type Overload, overload } from '../overload.ts';
 import { CelError, Opaque } from '../values.ts';
 
-/** A question for the API server's authorizers. */
+/** A permission to check: a verb on either a non-resource path or a resource. */
 export type AuthorizationCheck =
   | { readonly serviceAccount?: ServiceAccount; readonly verb: string; readonly path: string }
   | ({ readonly serviceAccount?: ServiceAccount; readonly verb: string } & ResourceCheck);
@@ -27,14 +30,14 @@ export interface ResourceCheck {
 export interface AuthorizationDecision {
   readonly allowed: boolean;
   readonly reason: string;
-  /** Empty unless the authorizer failed. */
+  /** The error message, if the authorizer failed. */
   readonly error?: string;
 }
 
-/** Asks for the user of the request, or for a service account. */
+/** Checks a permission for the request's user, or for `check.serviceAccount` if it's set. */
 export type Authorize = (check: AuthorizationCheck) => AuthorizationDecision;
 
-interface Asking {
+interface AuthorizerContext {
   readonly authorize: Authorize;
   readonly serviceAccount?: ServiceAccount;
 }
@@ -48,15 +51,16 @@ const D = 'kubernetes.authorization.Decision';
 export const AUTHORIZER_TYPE = structType(A);
 export const RESOURCE_CHECK_TYPE = structType(R);
 
-export const authorizerValue = (asking: Asking): Opaque<Asking> => new Opaque(AUTHORIZER_TYPE, asking);
+export const authorizerValue = (context: AuthorizerContext): Opaque<AuthorizerContext> =>
+  new Opaque(AUTHORIZER_TYPE, context);
 
-type Path = Opaque<Asking & { readonly path: string }>;
-type Group = Opaque<Asking & { readonly group: string }>;
-type Resource = Opaque<Asking & { readonly check: ResourceCheck }>;
+type Path = Opaque<AuthorizerContext & { readonly path: string }>;
+type Group = Opaque<AuthorizerContext & { readonly group: string }>;
+type Resource = Opaque<AuthorizerContext & { readonly check: ResourceCheck }>;
 type Decision = Opaque<AuthorizationDecision>;
 
-export const resourceCheckValue = (asking: Asking, check: ResourceCheck): Resource =>
-  new Opaque(RESOURCE_CHECK_TYPE, { ...asking, check });
+export const resourceCheckValue = (context: AuthorizerContext, check: ResourceCheck): Resource =>
+  new Opaque(RESOURCE_CHECK_TYPE, { ...context, check });
 
 /** A method that returns a copy of a resource check with one field set. */
 const setter = (id: string, field: keyof ResourceCheck): Overload =>
@@ -64,24 +68,27 @@ const setter = (id: string, field: keyof ResourceCheck): Overload =>
     resourceCheckValue(value, { ...value.check, [field]: text }),
   );
 
-const decide = ({ authorize, serviceAccount }: Asking, check: AuthorizationCheck): Decision =>
+const decide = ({ authorize, serviceAccount }: AuthorizerContext, check: AuthorizationCheck): Decision =>
   new Opaque(structType(D), authorize({ ...(serviceAccount && { serviceAccount }), ...check }));
 
 export const authorizer: readonly Overload[] = [
-  overload('authorizer_path', `(${A}).path(string): ${P}`, ({ value }: Opaque<Asking>, path: string) =>
-    path.trim() === ''
-      ? new CelError('path must not be empty')
-      : new Opaque(structType(P), { ...value, path }),
+  overload(
+    'authorizer_path',
+    `(${A}).path(string): ${P}`,
+    ({ value }: Opaque<AuthorizerContext>, path: string) =>
+      path.trim() === ''
+        ? new CelError('path must not be empty')
+        : new Opaque(structType(P), { ...value, path }),
   ),
   overload(
     'authorizer_group',
     `(${A}).group(string): ${G}`,
-    ({ value }: Opaque<Asking>, group: string) => new Opaque(structType(G), { ...value, group }),
+    ({ value }: Opaque<AuthorizerContext>, group: string) => new Opaque(structType(G), { ...value, group }),
   ),
   overload(
     'authorizer_serviceaccount',
     `(${A}).serviceAccount(string, string): ${A}`,
-    ({ value }: Opaque<Asking>, namespace: string, name: string) => {
+    ({ value }: Opaque<AuthorizerContext>, namespace: string, name: string) => {
       if (dnsSubdomainErrors(name).length > 0) return new CelError('Invalid service account name');
       if (dnsLabelErrors(namespace).length > 0) return new CelError('Invalid service account namespace');
       return authorizerValue({ ...value, serviceAccount: { namespace, name } });

@@ -1,4 +1,7 @@
-/** Networks. Source: k8s.io/apiserver/pkg/cel/library/cidr.go, 1.36.4; Go's net/netip. */
+/**
+ * The CEL functions for CIDR blocks, such as `cidr('10.0.0.0/8').containsIP('10.0.0.1')`.
+ * Source: k8s.io/apiserver/pkg/cel/library/cidr.go, 1.36.4; Go's net/netip.
+ */
 
 import { type Address, bitsOf, isMapped, parseAddress, printAddress, zoneOf } from '../../api/ip-address.ts';
 import { structType } from '../cel-type.ts';
@@ -25,11 +28,13 @@ const cidrValue = (address: Address, bits: number): Cidr =>
       other.bits === bits && other.address.family === address.family && other.address.value === address.value,
   );
 
-const FAILED = 'network address parse error during conversion from string: ';
+const PARSE_ERROR_PREFIX = 'network address parse error during conversion from string: ';
 
 function parseCidr(text: string): Cidr | CelError {
   const fail = (why: string): CelError =>
-    new CelError(`${FAILED}${FAILED}netip.ParsePrefix(${JSON.stringify(text)}): ${why}`);
+    new CelError(
+      `${PARSE_ERROR_PREFIX}${PARSE_ERROR_PREFIX}netip.ParsePrefix(${JSON.stringify(text)}): ${why}`,
+    );
   const slash = text.lastIndexOf('/');
   if (slash < 0) return fail("no '/'");
   let address: Address;
@@ -44,23 +49,25 @@ function parseCidr(text: string): Cidr | CelError {
   const bits = Number(length);
   if (bits > bitsOf(address)) return fail('prefix length out of range');
   if (isMapped(address))
-    return new CelError(`${FAILED}IPv4-mapped IPv6 address ${JSON.stringify(text)} is not allowed`);
+    return new CelError(
+      `${PARSE_ERROR_PREFIX}IPv4-mapped IPv6 address ${JSON.stringify(text)} is not allowed`,
+    );
   return cidrValue(address, bits);
 }
 
 /** The first `bits` bits of an address. */
 const prefix = (address: Address, bits: number): bigint => address.value >> BigInt(bitsOf(address) - bits);
 
-const holds = ({ address, bits }: Network, other: Address): boolean =>
+const containsAddress = ({ address, bits }: Network, other: Address): boolean =>
   address.family === other.family && prefix(address, bits) === prefix(other, bits);
 
 const containsIp = ({ value }: Cidr, ip: CelValue): CelValue =>
-  ip instanceof Opaque ? holds(value, (ip as Ip).value) : noSuchOverload;
+  ip instanceof Opaque ? containsAddress(value, (ip as Ip).value) : noSuchOverload;
 
 const containsCidr = ({ value }: Cidr, other: CelValue): CelValue => {
   if (!(other instanceof Opaque)) return noSuchOverload;
   const inner = (other as Cidr).value;
-  return value.bits <= inner.bits && holds(value, inner.address);
+  return value.bits <= inner.bits && containsAddress(value, inner.address);
 };
 
 const printCidr = ({ value: { address, bits } }: Cidr): string => `${printAddress(address)}/${bits}`;

@@ -1,25 +1,27 @@
-/** URLs as Go's net/url parses them by ParseRequestURI: what a request may name, without a fragment. */
+/**
+ * A port of Go's `url.ParseRequestURI`. It accepts an absolute URL or path, and doesn't split off a fragment.
+ */
 
 export interface GoUrl {
   readonly text: string;
   readonly scheme: string;
-  /** With the port, and brackets around IPv6. */
+  /** The host and port, such as `example.com:80` or `[::1]:80`. */
   readonly host: string;
-  /** As it is sent. */
+  /** The percent-encoded path. */
   readonly escapedPath: string;
   readonly query: string;
 }
 
-/** Throws an Error in Go's words. */
+/** Parses a URL. Throws an Error with Go's message if it's invalid. */
 export function parseRequestUrl(text: string): GoUrl {
   try {
-    return parsed(text);
+    return parseUrl(text);
   } catch (error) {
     throw new Error(`parse ${JSON.stringify(text)}: ${(error as Error).message}`);
   }
 }
 
-function parsed(text: string): GoUrl {
+function parseUrl(text: string): GoUrl {
   if (/\p{Cc}/u.test(text)) throw new Error('net/url: invalid control character in URL');
   if (text === '') throw new Error('empty url');
   const url = { text, scheme: '', host: '', escapedPath: '', query: '' };
@@ -50,8 +52,8 @@ function hostOf(authority: string): string {
     const colon = host.lastIndexOf(':');
     if (colon >= 0) checkPort(host.slice(colon));
   }
-  const wrong = /[^A-Za-z0-9\-_.~!$&'()*+,;=:[\]<>"%\x80-\uffff]/.exec(host)?.[0];
-  if (wrong !== undefined) throw new Error(`invalid character ${JSON.stringify(wrong)} in host name`);
+  const invalid = /[^A-Za-z0-9\-_.~!$&'()*+,;=:[\]<>"%\x80-\uffff]/.exec(host)?.[0];
+  if (invalid !== undefined) throw new Error(`invalid character ${JSON.stringify(invalid)} in host name`);
   return unescaped(host);
 }
 
@@ -59,10 +61,10 @@ function checkPort(port: string): void {
   if (port !== '' && !/^:\d*$/.test(port)) throw new Error(`invalid port ${JSON.stringify(port)} after host`);
 }
 
-/** Percent signs decoded. */
+/** Decodes percent escapes such as `%20`. Throws an Error if one is malformed. */
 export function unescaped(text: string, plusIsSpace = false): string {
-  const wrong = /%(?![0-9a-fA-F]{2})[\s\S]{0,2}/.exec(text)?.[0];
-  if (wrong !== undefined) throw new Error(`invalid URL escape ${JSON.stringify(wrong)}`);
+  const invalid = /%(?![0-9a-fA-F]{2})[\s\S]{0,2}/.exec(text)?.[0];
+  if (invalid !== undefined) throw new Error(`invalid URL escape ${JSON.stringify(invalid)}`);
   const spaced = plusIsSpace ? text.replaceAll('+', ' ') : text;
   try {
     return decodeURIComponent(spaced);

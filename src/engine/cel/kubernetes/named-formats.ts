@@ -1,4 +1,7 @@
-/** Formats by name. Source: k8s.io/apiserver/pkg/cel/library/format.go, 1.36.4; k8s.io/kube-openapi/pkg/validation/strfmt. */
+/**
+ * The CEL functions that validate string formats, such as `format.dns1123Label().validate('web')`.
+ * Source: k8s.io/apiserver/pkg/cel/library/format.go, 1.36.4; k8s.io/kube-openapi/pkg/validation/strfmt.
+ */
 import {
   dnsLabelErrors,
   dnsSubdomainErrors,
@@ -13,7 +16,7 @@ import { type Overload, overload } from '../overload.ts';
 import { Opaque, Optional } from '../values.ts';
 import { parseRequestUrl } from './go-url.ts';
 
-/** Returns the errors in a text. */
+/** Validates a string, and returns the error messages. */
 type Check = (text: string) => readonly string[];
 
 interface NamedFormat extends Sized {
@@ -61,9 +64,9 @@ const formats: Readonly<Record<string, readonly [name: string, cost: number, err
 };
 
 function formatNamed(key: string): Format | undefined {
-  const found = Object.hasOwn(formats, key) ? formats[key] : undefined;
-  if (!found) return undefined;
-  const [name, costSize, errors] = found;
+  const entry = Object.hasOwn(formats, key) ? formats[key] : undefined;
+  if (!entry) return undefined;
+  const [name, costSize, errors] = entry;
   return new Opaque(FORMAT, { name, costSize, errors }, (other) => other.name === name);
 }
 

@@ -1,5 +1,5 @@
 /**
- * `Object{…}` and `JSONPatch{…}`, which mutating policies make.
+ * The CEL types `Object{…}` and `JSONPatch{…}`, in which mutating policies describe their changes.
  * Source: k8s.io/apiserver/pkg/cel/mutation and pkg/cel/library/jsonpatch.go, 1.36.4.
  */
 
@@ -44,7 +44,7 @@ export const jsonPatch: readonly Overload[] = [
 const goType = (value: CelValue): string =>
   typeof value === 'bigint' ? 'int64' : typeof value === 'number' ? 'float64' : typeof value;
 
-/** A message for each object whose type isn't the path of the field that it's in. */
+/** Returns an error for each object whose type name doesn't match its path. `spec` needs `Object.spec{…}`. */
 export function misnamedTypes(value: CelValue, path: string): readonly string[] {
   if (Array.isArray(value)) return value.flatMap((each: CelValue) => misnamedTypes(each, path));
   if (!(value instanceof CelMap)) return [];
@@ -54,11 +54,13 @@ export function misnamedTypes(value: CelValue, path: string): readonly string[] 
     .pairs()
     .flatMap(([key, each]) => misnamedTypes(each, isStruct ? `${path}.${shown(key)}` : path));
   if (!isStruct || type.name === path) return inner;
-  const own = `unexpected type name "${type.name}", expected "${path}", which matches field name path from root Object type`;
-  return [own, ...inner];
+  const message = `unexpected type name "${type.name}", expected "${path}", which matches field name path from root Object type`;
+  return [message, ...inner];
 }
 
-/** A value as JSON; undefined for what JSON cannot hold. */
+/**
+ * Converts a CEL value to JSON. An error becomes undefined, and other types that JSON lacks become strings.
+ */
 export function toJson(value: CelValue): unknown {
   if (typeof value === 'bigint') return Number(value);
   if (value === null || typeof value !== 'object') return value;

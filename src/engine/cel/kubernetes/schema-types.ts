@@ -1,6 +1,6 @@
 /**
- * The types of an API's objects, from their OpenAPI schemas. Source: k8s.io/apiserver/pkg/cel/common/schemas.go,
- * pkg/cel/escaping.go, 1.36.4.
+ * Derives the CEL types of API objects from their OpenAPI schemas.
+ * Source: k8s.io/apiserver/pkg/cel/common/schemas.go, pkg/cel/escaping.go, 1.36.4.
  */
 import {
   BOOL,
@@ -21,7 +21,7 @@ import { type AdmissionEnvironmentOptions, admissionEnvironment } from './admiss
 
 export interface OpenApiSchema {
   readonly $ref?: string;
-  /** A reference that has a description of its own. */
+  /** A wrapper around a `$ref`, which Kubernetes uses to give the reference its own description. */
   readonly allOf?: readonly OpenApiSchema[];
   readonly type?: string;
   readonly format?: string;
@@ -43,7 +43,7 @@ const isIntOrString = (schema: OpenApiSchema): boolean =>
   schema.format === 'int-or-string' || schema['x-kubernetes-int-or-string'] === true;
 
 export class SchemaTypes {
-  /** By the names that the schemas have in references. */
+  /** The schemas that a `$ref` can point to, by name. */
   readonly #definitions: Readonly<Record<string, OpenApiSchema>>;
   readonly #structs = new Map<string, OpenApiSchema>();
 
@@ -58,22 +58,25 @@ export class SchemaTypes {
   field(struct: string, field: string): CelType | undefined {
     const { properties = {} } = this.#structs.get(struct) ?? {};
     const name = Object.keys(properties).find(
-      (each) => escaped(each) === (keywords.has(field) ? escaped(field) : field),
+      (each) => escapeFieldName(each) === (keywords.has(field) ? escapeFieldName(field) : field),
     );
     const schema = name === undefined ? undefined : properties[name];
     return schema && this.#hasType(schema) ? this.typeOf(`${struct}.${field}`, schema) : undefined;
   }
 
-  /** A Quantity is a text or a number, so it has no type. The real check then calls a field such as `limits` undefined. */
-  #hasType(given: OpenApiSchema): boolean {
-    const schema = this.#resolved(given);
+  /**
+   * Whether a schema, or its items or values, declares a type. A Quantity doesn't, because it can be a string
+   * or a number. So the real type checker reports a field such as `limits` as undefined.
+   */
+  #hasType(schemaOrRef: OpenApiSchema): boolean {
+    const schema = this.#resolveRef(schemaOrRef);
     const inner = schema.items ?? schema.additionalProperties;
     return typeof inner === 'object' ? this.#hasType(inner) : Boolean(schema.type) || isIntOrString(schema);
   }
 
-  /** @param name the type's name, if it's one with fields */
-  typeOf(name: string, given: OpenApiSchema): CelType {
-    const schema = this.#resolved(given);
+  /** Converts a schema to a CEL type. If that's a struct, it's registered as `name`. */
+  typeOf(name: string, schemaOrRef: OpenApiSchema): CelType {
+    const schema = this.#resolveRef(schemaOrRef);
     const { type = '', format = '', items, additionalProperties } = schema;
     if (isIntOrString(schema)) return DYN;
     if (type === 'array') return listType(items ? this.typeOf(`${name}.@idx`, items) : DYN);
@@ -85,7 +88,7 @@ export class SchemaTypes {
     return structType(name);
   }
 
-  #resolved(schema: OpenApiSchema): OpenApiSchema {
+  #resolveRef(schema: OpenApiSchema): OpenApiSchema {
     const reference = schema.$ref ?? schema.allOf?.find(({ $ref }) => $ref)?.$ref;
     return (reference && this.#definitions[reference.replace('#/components/schemas/', '')]) || schema;
   }
@@ -96,13 +99,20 @@ const keywords = new Set(
     ' ',
   ),
 );
-const signs: Readonly<Record<string, string>> = { __: 'underscores', '.': 'dot', '-': 'dash', '/': 'slash' };
+const escapeNames: Readonly<Record<string, string>> = {
+  __: 'underscores',
+  '.': 'dot',
+  '-': 'dash',
+  '/': 'slash',
+};
 
-/** A field's name as expressions have it, such as `x__dash__y`. */
-const escaped = (name: string): string =>
-  keywords.has(name) ? `__${name}__` : name.replace(/__|[./-]/g, (sign) => `__${signs[sign]}__`);
+/** Escapes a field name for use in CEL. For example, `x-y` becomes `x__dash__y`. */
+const escapeFieldName = (name: string): string =>
+  keywords.has(name) ? `__${name}__` : name.replace(/__|[./-]/g, (sign) => `__${escapeNames[sign]}__`);
 
-/** What a policy's expressions may name if the types of the object and the parameter are known. */
+/**
+ * Builds an admission environment in which `object`, `oldObject` and `params` have these types, not `dyn`.
+ */
 export function typedEnvironment(
   options: AdmissionEnvironmentOptions,
   types: readonly SchemaTypes[],

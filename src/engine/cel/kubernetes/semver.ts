@@ -1,11 +1,14 @@
-/** Semantic versions. Source: k8s.io/apiserver/pkg/cel/library/semverlib.go, 1.36.4; github.com/blang/semver/v4. */
+/**
+ * The CEL functions for semantic versions, such as `semver('1.2.3').major()`.
+ * Source: k8s.io/apiserver/pkg/cel/library/semverlib.go, 1.36.4; github.com/blang/semver/v4.
+ */
 import { structType } from '../cel-type.ts';
 import { comparisons, type Overload, overload } from '../overload.ts';
 import { CelError, type CelValue, Opaque, order } from '../values.ts';
 
 interface Version {
   readonly numbers: readonly [major: bigint, minor: bigint, patch: bigint];
-  /** Numeric identifiers sort before text. */
+  /** The identifiers after the `-`, such as `['rc', 1n]` for `1.0.0-rc.1`. Numbers sort before text. */
   readonly prerelease: readonly (bigint | string)[];
   readonly build: readonly string[];
 }
@@ -18,10 +21,10 @@ const SEMVER = structType(NAME);
 const semver = (version: Version): Semver =>
   new Opaque(SEMVER, version, (other) => compareVersions(version, other) === 0);
 
-/** As `1.2.3`; with `normalize` as `v1.2` or `01.2.3`, too. */
+/** Parses a version such as `1.2.3`. With `normalize`, also accepts forms such as `v1.2` and `01.2.3`. */
 function parse(text: string, normalize = false): CelValue {
   try {
-    return semver(parseVersion(normalize ? normalized(text) : text));
+    return semver(parseVersion(normalize ? normalizeVersion(text) : text));
   } catch (error) {
     if (error instanceof VersionError) return new CelError(error.message);
     throw error;
@@ -30,13 +33,13 @@ function parse(text: string, normalize = false): CelValue {
 
 class VersionError extends Error {}
 
-/** At the first two dots. */
+/** Splits a version at its first two dots, so `1.0.0-rc.1` gives `['1', '0', '0-rc.1']`. */
 function split(text: string): string[] {
   const parts = text.split('.');
   return parts.length > 3 ? [...parts.slice(0, 2), parts.slice(2).join('.')] : parts;
 }
 
-function normalized(text: string): string {
+function normalizeVersion(text: string): string {
   const parts = split(text.replace(/^v/, '')).map((part) =>
     part.length > 1 ? part.replace(/^0+(?=\d)/, '').replace(/^0+(?=[^\d]|$)/, '0') : part,
   );
@@ -52,17 +55,21 @@ function parseVersion(text: string): Version {
   if (parts.length !== 3) throw new VersionError('No Major.Minor.Patch elements found');
   const [major = '', minor = '', rest = ''] = parts;
   const [, patch = '', , prerelease, , build] = /^([^+-]*)(-([^+]*))?(\+([\s\S]*))?$/.exec(rest) ?? [];
-  const numbers = [number('major', major), number('minor', minor), number('patch', patch)] as const;
+  const numbers = [
+    parseNumber('major', major),
+    parseNumber('minor', minor),
+    parseNumber('patch', patch),
+  ] as const;
   return {
     numbers,
-    prerelease: prerelease === undefined ? [] : prerelease.split('.').map(identifier),
-    build: build === undefined ? [] : build.split('.').map(buildPart),
+    prerelease: prerelease === undefined ? [] : prerelease.split('.').map(parsePrereleasePart),
+    build: build === undefined ? [] : build.split('.').map(parseBuildPart),
   };
 }
 
 const quoted = (text: string): string => JSON.stringify(text);
 
-function number(name: string, text: string): bigint {
+function parseNumber(name: string, text: string): bigint {
   if (/[^0-9]/.test(text))
     throw new VersionError(`Invalid character(s) found in ${name} number ${quoted(text)}`);
   if (/^0./.test(text)) {
@@ -73,7 +80,7 @@ function number(name: string, text: string): bigint {
   return BigInt(text);
 }
 
-function identifier(text: string): bigint | string {
+function parsePrereleasePart(text: string): bigint | string {
   if (text === '') throw new VersionError('Prerelease is empty');
   if (/^\d+$/.test(text)) {
     if (/^0./.test(text))
@@ -85,7 +92,7 @@ function identifier(text: string): bigint | string {
   return text;
 }
 
-function buildPart(text: string): string {
+function parseBuildPart(text: string): string {
   if (text === '') throw new VersionError('Build meta data is empty');
   if (/[^0-9A-Za-z-]/.test(text))
     throw new VersionError(`Invalid character(s) found in build meta data ${quoted(text)}`);

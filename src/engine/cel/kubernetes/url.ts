@@ -1,4 +1,7 @@
-/** URLs. Source: k8s.io/apiserver/pkg/cel/library/urls.go, 1.36.4. */
+/**
+ * The CEL functions for URLs, such as `url('https://example.com').getHost()`.
+ * Source: k8s.io/apiserver/pkg/cel/library/urls.go, 1.36.4.
+ */
 import { structType } from '../cel-type.ts';
 import { type Overload, overload } from '../overload.ts';
 import { CelError, CelMap, type CelValue, Opaque } from '../values.ts';
@@ -17,7 +20,7 @@ function parse(text: string): CelValue {
   }
 }
 
-/** Without brackets and port. */
+/** Strips the port and any IPv6 brackets from a host, so `[::1]:80` becomes `::1`. */
 function hostname(host: string): string {
   const bracketed = /^\[(.*)\](:\d*)?$/.exec(host)?.[1];
   return bracketed ?? host.replace(/:\d*$/, '');
@@ -26,7 +29,7 @@ function hostname(host: string): string {
 const port = (host: string): string => /:(\d*)$/.exec(host.replace(/^\[.*\]/, ''))?.[1] ?? '';
 
 /** Parses a query string, and skips invalid parameters. */
-function queryValues(query: string): CelValue {
+function parseQuery(query: string): CelValue {
   const values = new Map<string, string[]>();
   for (const part of query.split('&')) {
     if (part === '' || part.includes(';')) continue;
@@ -35,24 +38,24 @@ function queryValues(query: string): CelValue {
       const name = unescaped(key, true);
       values.set(name, [...(values.get(name) ?? []), unescaped(value, true)]);
     } catch {
-      // As Go's Query() does.
+      // Skip a parameter with a malformed escape, as Go's `URL.Query` does.
     }
   }
   return CelMap.of(values);
 }
 
-const part = (id: string, name: string, of: (url: GoUrl) => string): Overload =>
+const getterOverload = (id: string, name: string, of: (url: GoUrl) => string): Overload =>
   overload(`url_get_${id}`, `(${NAME}).${name}(): string`, ({ value }: Url) => of(value));
 
 export const urls: readonly Overload[] = [
   overload('string_to_url', `url(string): ${NAME}`, parse),
   overload('is_url_string', 'isURL(string): bool', (text: string) => parse(text) instanceof Opaque),
-  part('scheme', 'getScheme', ({ scheme }) => scheme),
-  part('host', 'getHost', ({ host }) => host),
-  part('hostname', 'getHostname', ({ host }) => hostname(host)),
-  part('port', 'getPort', ({ host }) => port(host)),
-  part('escaped_path', 'getEscapedPath', ({ escapedPath }) => escapedPath),
+  getterOverload('scheme', 'getScheme', ({ scheme }) => scheme),
+  getterOverload('host', 'getHost', ({ host }) => host),
+  getterOverload('hostname', 'getHostname', ({ host }) => hostname(host)),
+  getterOverload('port', 'getPort', ({ host }) => port(host)),
+  getterOverload('escaped_path', 'getEscapedPath', ({ escapedPath }) => escapedPath),
   overload('url_get_query', `(${NAME}).getQuery(): map(string, list(string))`, ({ value }: Url) =>
-    queryValues(value.query),
+    parseQuery(value.query),
   ),
 ];

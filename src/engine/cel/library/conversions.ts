@@ -1,4 +1,4 @@
-/** From one type to another. Source: common/types, cel-go 0.26.0. */
+/** CEL's type conversions, such as `int('42')`. Source: common/types, cel-go 0.26.0. */
 
 import { utf8 } from '../../api/encoding/utf8.ts';
 import { parseType } from '../cel-type.ts';
@@ -15,7 +15,7 @@ import {
   timestampInRange,
 } from './time.ts';
 
-/** As Go's strconv prints one with as many digits as needed. */
+/** Formats a double like Go's `%g`, with only as many digits as needed: `0.5` or `1e+06`. */
 export function printDouble(value: number): string {
   if (Number.isNaN(value)) return 'NaN';
   if (!Number.isFinite(value)) return value > 0 ? '+Inf' : '-Inf';
@@ -47,7 +47,7 @@ function parseDouble(text: string): number | undefined {
   return Number.isFinite(value) ? value : undefined;
 }
 
-const same = (value: CelValue): CelValue => value;
+const identity = (value: CelValue): CelValue => value;
 
 /** A conversion from a string, which fails if `parse` returns undefined. */
 function fromString(id: string, type: string, parse: (text: string) => CelValue | undefined): Overload {
@@ -55,25 +55,25 @@ function fromString(id: string, type: string, parse: (text: string) => CelValue 
   return overload(`string_to_${id}`, `${type}(string): ${type}`, (text: string) => parse(text) ?? failure);
 }
 
-/** Rounds down, also before 1970. */
+/** Converts a timestamp to Unix seconds. Rounds down, even for times before 1970. */
 const unixSeconds = ({ nanos }: Timestamp): bigint => nanos / SECOND - (nanos % SECOND < 0n ? 1n : 0n);
 
 const trues = ['1', 't', 'T', 'TRUE', 'true', 'True'];
 const falses = ['0', 'f', 'F', 'FALSE', 'false', 'False'];
 
 export const conversions: readonly Overload[] = [
-  overload('bool_to_bool', 'bool(bool): bool', same),
+  overload('bool_to_bool', 'bool(bool): bool', identity),
   fromString('bool', 'bool', (text) => trues.includes(text) || (falses.includes(text) ? false : undefined)),
-  overload('bytes_to_bytes', 'bytes(bytes): bytes', same),
+  overload('bytes_to_bytes', 'bytes(bytes): bytes', identity),
   overload('string_to_bytes', 'bytes(string): bytes', (text: string) => Uint8Array.from(utf8(text))),
-  overload('double_to_double', 'double(double): double', same),
+  overload('double_to_double', 'double(double): double', identity),
   overload('int64_to_double', 'double(int): double', (value: bigint) => Number(value)),
   fromString('double', 'double', parseDouble),
   overload('uint64_to_double', 'double(uint): double', ({ value }: Uint) => Number(value)),
-  overload('duration_to_duration', 'duration(duration): duration', same),
+  overload('duration_to_duration', 'duration(duration): duration', identity),
   overload('int64_to_duration', 'duration(int): duration', (value: bigint) => new Duration(value)),
   fromString('duration', 'duration', parseDuration),
-  overload('int64_to_int64', 'int(int): int', same),
+  overload('int64_to_int64', 'int(int): int', identity),
   overload('double_to_int64', 'int(double): int', (value: number) =>
     value > Number(INT_MIN) && value < Number(INT_MAX) ? BigInt(Math.trunc(value)) : intOverflow,
   ),
@@ -81,7 +81,7 @@ export const conversions: readonly Overload[] = [
   fromString('int64', 'int', (text) => parseInteger(text, INT_MIN, INT_MAX)),
   overload('timestamp_to_int64', 'int(timestamp): int', unixSeconds),
   overload('uint64_to_int64', 'int(uint): int', ({ value }: Uint) => toInt(value)),
-  overload('string_to_string', 'string(string): string', same),
+  overload('string_to_string', 'string(string): string', identity),
   overload('bool_to_string', 'string(bool): string', String),
   overload(
     'bytes_to_string',
@@ -94,12 +94,12 @@ export const conversions: readonly Overload[] = [
   overload('int64_to_string', 'string(int): string', String),
   overload('timestamp_to_string', 'string(timestamp): string', printTimestamp),
   overload('uint64_to_string', 'string(uint): string', ({ value }: Uint) => String(value)),
-  overload('timestamp_to_timestamp', 'timestamp(timestamp): timestamp', same),
+  overload('timestamp_to_timestamp', 'timestamp(timestamp): timestamp', identity),
   overload('int64_to_timestamp', 'timestamp(int): timestamp', (seconds: bigint) =>
     timestampInRange(seconds * SECOND),
   ),
   fromString('timestamp', 'timestamp', parseTimestamp),
-  overload('uint64_to_uint64', 'uint(uint): uint', same),
+  overload('uint64_to_uint64', 'uint(uint): uint', identity),
   overload('double_to_uint64', 'uint(double): uint', (value: number) =>
     value >= 0 && value < Number(UINT_MAX) ? new Uint(BigInt(Math.trunc(value))) : uintOverflow,
   ),

@@ -1,4 +1,6 @@
-/** `'%s has %d'.format(['a', 1])`. Source: ext/formatting.go, cel-go 0.26.0. */
+/**
+ * CEL's string formatting, as in `'%s has %d'.format(['a', 1])`. Source: ext/formatting.go, cel-go 0.26.0.
+ */
 import { hexadecimal } from '../../api/encoding/sha256.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
 import { fromUtf8 } from '../unquote.ts';
@@ -21,56 +23,59 @@ export function format(text: string, args: readonly CelValue[]): CelValue {
   try {
     return text.replace(/%(%|(\.\d*)?(.?))/gs, (_match, clause: string, precision?: string, verb = '') => {
       if (clause === '%') return '%';
-      if (next >= args.length) throw new Unformatted(`index ${next} out of range`);
+      if (next >= args.length) throw new FormatError(`index ${next} out of range`);
       const places = precision === undefined ? 6 : Number(precision.slice(1) || 0);
-      return formatted(verb, places, args[next++] as CelValue);
+      return formatClause(verb, places, args[next++] as CelValue);
     });
   } catch (error) {
-    if (error instanceof Unformatted) return new CelError(error.message);
+    if (error instanceof FormatError) return new CelError(error.message);
     throw error;
   }
 }
 
-class Unformatted extends Error {}
+class FormatError extends Error {}
 
 /** The error message for a value that `%s` can't print. */
 export const unprintable = (type: string): string =>
   `error during formatting: string clause can only be used on strings, bools, bytes, ints, doubles, maps, lists, types, durations, and timestamps, was given ${type}`;
 
-const unusable = (words: string, value: CelValue): Unformatted =>
-  new Unformatted(`error during formatting: ${words}, was given ${typeOf(value).name}`);
+const argumentError = (message: string, value: CelValue): FormatError =>
+  new FormatError(`error during formatting: ${message}, was given ${typeOf(value).name}`);
 
-const wrong = (clause: string, wanted: string, value: CelValue): Unformatted =>
-  unusable(`${clause} clause can only be used on ${wanted}`, value);
+const wrongTypeError = (clause: string, wanted: string, value: CelValue): FormatError =>
+  argumentError(`${clause} clause can only be used on ${wanted}`, value);
 
-function formatted(verb: string, places: number, value: CelValue): string {
+function formatClause(verb: string, places: number, value: CelValue): string {
   switch (verb) {
     case 's':
       return textOf(value, false);
     case 'd': {
       if (typeof value === 'bigint' || value instanceof Uint) return shown(value);
       if (typeof value === 'number' && !Number.isFinite(value)) return notFinite(value);
-      throw wrong('decimal', 'integers', value);
+      throw wrongTypeError('decimal', 'integers', value);
     }
     case 'f':
       if (typeof value === 'number') return Number.isFinite(value) ? value.toFixed(places) : notFinite(value);
-      throw wrong('fixed-point', 'doubles', value);
+      throw wrongTypeError('fixed-point', 'doubles', value);
     case 'e':
-      if (typeof value === 'number') return Number.isFinite(value) ? scientific(value) : notFinite(value);
-      throw wrong('scientific', 'doubles', value);
+      if (typeof value === 'number')
+        return Number.isFinite(value) ? formatScientific(value) : notFinite(value);
+      throw wrongTypeError('scientific', 'doubles', value);
     case 'b':
       if (typeof value === 'boolean') return value ? '1' : '0';
-      return inBase(value, 2, () => unusable('only integers and bools can be formatted as binary', value));
+      return inBase(value, 2, () =>
+        argumentError('only integers and bools can be formatted as binary', value),
+      );
     case 'o':
-      return inBase(value, 8, () => wrong('octal', 'integers', value));
+      return inBase(value, 8, () => wrongTypeError('octal', 'integers', value));
     case 'x':
       return inHex(value);
     case 'X':
       return inHex(value).toUpperCase();
     case '':
-      throw new Unformatted('unexpected end of string');
+      throw new FormatError('unexpected end of string');
     default:
-      throw new Unformatted(`could not parse formatting clause: unrecognized formatting clause "${verb}"`);
+      throw new FormatError(`could not parse formatting clause: unrecognized formatting clause "${verb}"`);
   }
 }
 
@@ -79,15 +84,15 @@ const notFinite = (value: number): string =>
 
 const superscripts = '⁰¹²³⁴⁵⁶⁷⁸⁹';
 
-/** With six places, whatever was asked for, as cel-go does. */
-function scientific(value: number): string {
+/** Formats a number for `%e`, as in `1.500000×10⁰³`. Like cel-go, ignores the requested precision. */
+function formatScientific(value: number): string {
   const [mantissa = '', exponent = '0'] = value.toExponential(6).split('e');
   const digits = exponent.replace(/[+-]/, '').padStart(2, '0');
   const raised = [...digits].map((digit) => superscripts[Number(digit)]).join('');
   return `${mantissa}×10${exponent.startsWith('-') ? '⁻' : ''}${raised}`;
 }
 
-function inBase(value: CelValue, base: number, error: () => Unformatted): string {
+function inBase(value: CelValue, base: number, error: () => FormatError): string {
   if (typeof value === 'bigint') return value.toString(base);
   if (value instanceof Uint) return value.value.toString(base);
   throw error();
@@ -96,17 +101,17 @@ function inBase(value: CelValue, base: number, error: () => Unformatted): string
 function inHex(value: CelValue): string {
   if (typeof value === 'string') return hexadecimal(utf8(value));
   if (value instanceof Uint8Array) return hexadecimal([...value]);
-  const words = 'only integers, byte buffers, and strings can be formatted as hex';
-  return inBase(value, 16, () => unusable(words, value));
+  const message = 'only integers, byte buffers, and strings can be formatted as hex';
+  return inBase(value, 16, () => argumentError(message, value));
 }
 
 /** Formats a value for `%s`. Strings inside lists and maps are quoted. */
-function textOf(value: CelValue, isWithin: boolean): string {
+function textOf(value: CelValue, isNested: boolean): string {
   if (value === null) return 'null';
-  if (typeof value === 'string') return isWithin ? JSON.stringify(value) : value;
+  if (typeof value === 'string') return isNested ? JSON.stringify(value) : value;
   if (typeof value === 'number') {
     if (!Number.isFinite(value)) return notFinite(value);
-    return isWithin ? value.toFixed(6) : printDouble(value);
+    return isNested ? value.toFixed(6) : printDouble(value);
   }
   if (typeof value === 'boolean' || typeof value === 'bigint' || value instanceof Uint) return shown(value);
   if (Array.isArray(value)) return `[${value.map((each) => textOf(each, true)).join(', ')}]`;
@@ -119,5 +124,5 @@ function textOf(value: CelValue, isWithin: boolean): string {
   if (value instanceof Timestamp) return printTimestamp(value);
   if (value instanceof TypeValue) return value.type.name;
   if (value instanceof Uint8Array) return fromUtf8(value) ?? '\ufffd';
-  throw new Unformatted(unprintable(typeOf(value).name));
+  throw new FormatError(unprintable(typeOf(value).name));
 }

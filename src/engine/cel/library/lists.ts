@@ -1,6 +1,7 @@
 /**
- * Lists and sets: those of cel-go (ext/lists.go version 3, ext/sets.go, 0.26.0), and those of Kubernetes
- * (k8s.io/apiserver/pkg/cel/library/lists.go, 1.36.4).
+ * The CEL functions for lists and sets, such as `[2, 1].sort()`.
+ * Source: ext/lists.go (version 3) and ext/sets.go of cel-go 0.26.0;
+ * k8s.io/apiserver/pkg/cel/library/lists.go, 1.36.4.
  */
 import { parseType } from '../cel-type.ts';
 import { toInt, toUint } from '../integers.ts';
@@ -25,7 +26,7 @@ const comparable = ['int', 'uint', 'double', 'bool', 'duration', 'timestamp', 's
 const isSorted = (list: List): boolean =>
   list.every((each, index) => index === 0 || (compare(list[index - 1] as CelValue, each) ?? 0) <= 0);
 
-const extreme = (name: 'min' | 'max', type: string): Overload =>
+const minMaxOverload = (name: 'min' | 'max', type: string): Overload =>
   overload(`list_${type}_${name}_${type}`, `(list(${type})).${name}(): ${type}`, (list: List) => {
     if (list.length === 0) return new CelError(`${name} called on empty list`);
     const wanted = name === 'min' ? -1 : 1;
@@ -76,12 +77,12 @@ function slice(list: List, start: bigint, end: bigint): CelValue {
 
 export const holds = (list: List, value: CelValue): boolean => list.some((each) => isEqual(each, value));
 
-/** Kubernetes' own. */
+/** The list functions that Kubernetes adds to CEL. */
 export const kubernetesLists: readonly Overload[] = [
   ...comparable.flatMap((type) => [
     overload(`list_${type}_is_sorted_bool`, `(list(${type})).isSorted(): bool`, isSorted),
-    extreme('min', type),
-    extreme('max', type),
+    minMaxOverload('min', type),
+    minMaxOverload('max', type),
   ]),
   ...['int', 'uint', 'double', 'duration'].map((type) =>
     overload(`list_${type}_sum_${type}`, `(list(${type})).sum(): ${type}`, (list: List) => sum(type, list)),
@@ -135,8 +136,8 @@ export const sets: readonly Overload[] = [
 ];
 
 function insert(map: CelMap, pairs: readonly (readonly [CelValue, CelValue])[]): CelValue {
-  const twice = pairs.find(([key]) => map.entries.get(key) !== undefined);
-  if (twice) return new CelError(`insert failed: key ${shown(twice[0])} already exists`);
+  const duplicate = pairs.find(([key]) => map.entries.get(key) !== undefined);
+  if (duplicate) return new CelError(`insert failed: key ${shown(duplicate[0])} already exists`);
   return CelMap.of([...map.pairs(), ...pairs]);
 }
 

@@ -1,4 +1,7 @@
-/** Optional values. Source: cel/library.go `OptionalTypes`, cel-go 0.26.0. */
+/**
+ * The CEL functions for optional values, such as `object.?spec.hasValue()`.
+ * Source: cel/library.go `OptionalTypes`, cel-go 0.26.0.
+ */
 import { type Overload, overload } from '../overload.ts';
 import {
   CelError,
@@ -12,11 +15,14 @@ import {
   Uint,
 } from '../values.ts';
 
+/** Go's zero time, January 1 of year 1, in nanoseconds since 1970. */
+const ZERO_TIME_NANOS = -62_135_596_800_000_000_000n;
+
 function isZero(value: CelValue): boolean {
   if (value === null || value === false || value === 0 || value === 0n) return true;
   if (value instanceof Uint) return value.value === 0n;
   if (value instanceof Duration) return value.nanos === 0n;
-  if (value instanceof Timestamp) return value.nanos === -62_135_596_800_000_000_000n;
+  if (value instanceof Timestamp) return value.nanos === ZERO_TIME_NANOS;
   return value instanceof CelMap ? value.entries.size === 0 : sizeOf(value) === 0;
 }
 

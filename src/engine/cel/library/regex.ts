@@ -1,4 +1,4 @@
-/** Regular expressions are RE2's, as in Go. */
+/** The CEL functions for regular expressions, which use RE2 syntax as in Go. */
 
 import { RE2JS } from 're2js';
 import { type Overload, overload } from '../overload.ts';
@@ -9,7 +9,7 @@ export function compileRegex(pattern: string): RE2JS {
   return RE2JS.compile(pattern);
 }
 
-function compiled(pattern: string, use: (regex: RE2JS) => CelValue): CelValue {
+function withRegex(pattern: string, use: (regex: RE2JS) => CelValue): CelValue {
   try {
     return use(compileRegex(pattern));
   } catch (error) {
@@ -18,29 +18,29 @@ function compiled(pattern: string, use: (regex: RE2JS) => CelValue): CelValue {
 }
 
 export const matches = (text: string, pattern: string): CelValue =>
-  compiled(pattern, (regex) => regex.matcher(text).find());
+  withRegex(pattern, (regex) => regex.matcher(text).find());
 
-/** The first match, or nothing. */
+/** Returns the first match, or `''` if there's none. */
 const find = (text: string, pattern: string): CelValue =>
-  compiled(pattern, (regex) => {
+  withRegex(pattern, (regex) => {
     const matcher = regex.matcher(text);
     return matcher.find() ? (matcher.group() ?? '') : '';
   });
 
-/** All matches, or the first so many. */
+/** Returns up to `limit` matches, or all of them if `limit` is negative. */
 const findAll = (text: string, pattern: string, limit = -1n): CelValue =>
-  compiled(pattern, (regex) => {
+  withRegex(pattern, (regex) => {
     const matcher = regex.matcher(text);
-    const found: string[] = [];
+    const results: string[] = [];
     let end = -1;
-    while ((limit < 0n || BigInt(found.length) < limit) && matcher.find()) {
+    while ((limit < 0n || BigInt(results.length) < limit) && matcher.find()) {
       const [from, to] = [matcher.start(), matcher.end()];
       // As in Go, an empty match right after another match doesn't count.
       if (from === to && from === end) continue;
       end = to;
-      found.push(matcher.group() ?? '');
+      results.push(matcher.group() ?? '');
     }
-    return found;
+    return results;
   });
 
 /** The functions that Kubernetes adds. Source: k8s.io/apiserver/pkg/cel/library/regex.go, 1.36.4. */

@@ -1,4 +1,4 @@
-/** The functions and operators of the language. Source: common/stdlib/standard.go, common/types, cel-go 0.26.0. */
+/** CEL's standard functions and operators. Source: common/stdlib/standard.go, common/types, cel-go 0.26.0. */
 
 import { toInt, toUint } from '../integers.ts';
 import { type Overload, overload } from '../overload.ts';
@@ -111,7 +111,7 @@ const arithmetic: readonly Overload[] = [
   overload('negate_int64', '-_(int): int', (a: bigint) => toInt(-a)),
 ];
 
-const texts: readonly Overload[] = [
+const stringFunctions: readonly Overload[] = [
   overload('contains_string', '(string).contains(string): bool', (a: string, b: string) => a.includes(b)),
   overload('ends_with_string', '(string).endsWith(string): bool', (a: string, b: string) => a.endsWith(b)),
   overload('starts_with_string', '(string).startsWith(string): bool', (a: string, b: string) =>
@@ -121,7 +121,10 @@ const texts: readonly Overload[] = [
   overload('matches_string', '(string).matches(string): bool', matches),
 ];
 
-/** The overloads of `&&`, `||`, `?:` and `[]` say only which types they take: the evaluator knows them itself. */
+/**
+ * A placeholder for `&&`, `||`, `?:` and `[]`, which evaluate.ts implements. Their overloads only declare
+ * types.
+ */
 const byEvaluator = (): CelValue => noSuchOverload;
 
 export const standard: readonly Overload[] = [
@@ -143,7 +146,7 @@ export const standard: readonly Overload[] = [
     overload('in_map', `${name}(A, map(A, B)): bool`, hasKey),
   ]),
   ...sizes,
-  ...texts,
+  ...stringFunctions,
   ...conversions,
   ...timeFunctions,
   overload('type', 'type(A): type(A)', (value: CelValue) => new TypeValue(typeOf(value))),

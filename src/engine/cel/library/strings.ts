@@ -1,4 +1,4 @@
-/** The strings extension, version 2. Source: ext/strings.go, cel-go 0.26.0. */
+/** CEL's strings extension (version 2), such as `split` and `trim`. Source: ext/strings.go, cel-go 0.26.0. */
 import { type Overload, overload } from '../overload.ts';
 import { CelError, type CelValue } from '../values.ts';
 import { format } from './format.ts';
@@ -44,10 +44,10 @@ function substring(text: string, start: bigint, end?: bigint): CelValue {
 }
 
 /** Like Go's strings.Replace. An empty `old` matches before each character and at the end. */
-function replace(text: string, old: string, with_: string, limit = -1n): CelValue {
+function replace(text: string, old: string, replacement: string, limit = -1n): CelValue {
   const pieces = old === '' ? ['', ...text, ''] : text.split(old);
   const most = limit < 0n ? pieces.length : Number(limit);
-  return pieces.reduce((result, piece, index) => result + (index <= most ? with_ : old) + piece);
+  return pieces.reduce((result, piece, index) => result + (index <= most ? replacement : old) + piece);
 }
 
 function split(text: string, separator: string, limit = -1n): CelValue {

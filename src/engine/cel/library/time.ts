@@ -1,4 +1,7 @@
-/** Times and durations. Source: common/types/{timestamp,duration}.go, cel-go 0.26.0. */
+/**
+ * CEL's timestamps and durations, in nanoseconds. Source: common/types/{timestamp,duration}.go, cel-go
+ * 0.26.0.
+ */
 
 import { goDuration } from '../../api/encoding/go-duration.ts';
 import { goQuote } from '../../api/encoding/go-quote.ts';
@@ -12,7 +15,7 @@ import { CelError, type CelValue, Duration, Timestamp } from '../values.ts';
 
 export const SECOND = 1_000_000_000n;
 const DAY = 86_400n * SECOND;
-/** From year 1 to year 9999. */
+/** The range of valid timestamps, from year 1 through year 9999. */
 const EARLIEST = -62_135_596_800n * SECOND;
 const LATEST = 253_402_300_800n * SECOND;
 
@@ -22,24 +25,24 @@ export const timestampInRange = (nanos: bigint): CelValue =>
 export const durationInRange = (nanos: bigint): CelValue =>
   isInt(nanos) ? new Duration(nanos) : new CelError('duration overflow');
 
-/** RFC 3339. Undefined for another text. */
+/** Parses an RFC 3339 timestamp, such as `2024-01-02T03:04:05Z`. Returns undefined if it's invalid. */
 export function parseTimestamp(text: string): Timestamp | undefined {
-  const found =
+  const match =
     /^(\d{4})-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})(?:[.,](\d+))?(?:Z|([+-])(\d{2}):(\d{2}))$/.exec(text);
-  if (!found) return undefined;
-  const [, year = 0, month = 0, day = 0, hours = 0, minutes = 0, seconds = 0] = found.map(Number);
+  if (!match) return undefined;
+  const [, year = 0, month = 0, day = 0, hours = 0, minutes = 0, seconds = 0] = match.map(Number);
   if (month < 1 || month > 12 || day < 1 || day > daysIn(year, month)) return undefined;
   if (hours > 23 || minutes > 59 || seconds > 59) return undefined;
-  const offsetMinutes = Number(found[9] ?? 0) * 60 + Number(found[10] ?? 0);
-  const offset = found[8] === '-' ? -offsetMinutes : offsetMinutes;
-  const fraction = BigInt((found[7] ?? '').slice(0, 9).padEnd(9, '0'));
+  const offsetMinutes = Number(match[9] ?? 0) * 60 + Number(match[10] ?? 0);
+  const offset = match[8] === '-' ? -offsetMinutes : offsetMinutes;
+  const fraction = BigInt((match[7] ?? '').slice(0, 9).padEnd(9, '0'));
   const wall = BigInt(daysSince1970({ year, month, day }) * 86_400 + hours * 3600 + minutes * 60 + seconds);
   return new Timestamp((wall - BigInt(offset * 60)) * SECOND + fraction, offset);
 }
 
-/** In the time zone that it was given in. */
+/** Formats a timestamp as RFC 3339, with its original UTC offset. */
 export function printTimestamp({ nanos, offsetMinutes }: Timestamp): string {
-  const { year, month, day, hours, minutes, seconds, fraction } = parts(nanos, offsetMinutes);
+  const { year, month, day, hours, minutes, seconds, fraction } = toTimeParts(nanos, offsetMinutes);
   const two = (value: number): string => String(value).padStart(2, '0');
   const date = `${String(year).padStart(4, '0')}-${two(month)}-${two(day)}`;
   const offset = `${two(Math.floor(Math.abs(offsetMinutes) / 60))}:${two(Math.abs(offsetMinutes) % 60)}`;
@@ -51,13 +54,13 @@ export function printTimestamp({ nanos, offsetMinutes }: Timestamp): string {
 const printFraction = (nanos: bigint): string =>
   nanos === 0n ? '' : `.${String(nanos).padStart(9, '0').replace(/0+$/, '')}`;
 
-/** In seconds. */
+/** Formats a duration in seconds, such as `90s` or `1.5s`. */
 export function printDuration({ nanos }: Duration): string {
   const size = nanos < 0n ? -nanos : nanos;
   return `${nanos < 0n ? '-' : ''}${size / SECOND}${printFraction(size % SECOND)}s`;
 }
 
-/** `1h30m`. Undefined for another text. Source: Go's time.ParseDuration. */
+/** Parses a duration such as `1h30m`. Returns undefined if it's invalid. Source: Go's time.ParseDuration. */
 export function parseDuration(text: string): Duration | undefined {
   const nanos = goDuration(text);
   return typeof nanos === 'string' ? undefined : new Duration(nanos);
@@ -78,7 +81,7 @@ interface TimeParts extends CivilDate {
   readonly dayOfWeek: number;
 }
 
-function parts(nanos: bigint, offsetMinutes: number): TimeParts {
+function toTimeParts(nanos: bigint, offsetMinutes: number): TimeParts {
   const local = nanos + BigInt(offsetMinutes * 60) * SECOND;
   const inDay = ((local % DAY) + DAY) % DAY;
   const days = Number((local - inDay) / DAY);
@@ -91,6 +94,7 @@ function parts(nanos: bigint, offsetMinutes: number): TimeParts {
     seconds: seconds % 60,
     fraction: inDay % SECOND,
     dayOfYear: days - daysSince1970({ year: date.year, month: 1, day: 1 }),
+    // January 1, 1970 was a Thursday, which is day 4.
     dayOfWeek: (((days + 4) % 7) + 7) % 7,
   };
 }
@@ -100,8 +104,9 @@ function offsetOf(zone: string, nanos: bigint): number | CelError {
   if (zone === '' || zone === 'UTC' || zone === 'Local') return 0;
   const [hours = '', minutes] = zone.split(/:(.*)/s);
   if (minutes !== undefined) {
-    const wrong = [hours, minutes].find((part) => !/^[+-]?\d+$/.test(part));
-    if (wrong !== undefined) return new CelError(`strconv.Atoi: parsing ${goQuote(wrong)}: invalid syntax`);
+    const invalid = [hours, minutes].find((part) => !/^[+-]?\d+$/.test(part));
+    if (invalid !== undefined)
+      return new CelError(`strconv.Atoi: parsing ${goQuote(invalid)}: invalid syntax`);
     return Number(hours) * 60 + (zone.startsWith('-') ? -1 : 1) * Number(minutes);
   }
   const named = timeZoneNamed(zone);
@@ -136,7 +141,7 @@ export const timeFunctions: readonly Overload[] = fields.flatMap(([name, id, of]
   const suffix = id === 'seconds' ? '_tz' : '_with_tz';
   const ofTimestamp = ({ nanos }: Timestamp, zone = ''): CelValue => {
     const offset = offsetOf(zone, nanos);
-    return offset instanceof CelError ? offset : BigInt(of(parts(nanos, offset)));
+    return offset instanceof CelError ? offset : BigInt(of(toTimeParts(nanos, offset)));
   };
   const overloads = [
     overload(`timestamp_to_${id}`, `(timestamp).${name}(): int`, ofTimestamp),

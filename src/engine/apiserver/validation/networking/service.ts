@@ -44,8 +44,8 @@ export const validateUpdate: ValidateUpdate<Service> = (service, old) => {
 };
 
 const types = ['ClusterIP', 'ExternalName', 'LoadBalancer', 'NodePort'];
-const HINTS = 'service.kubernetes.io/topology-aware-hints';
-const MODE = 'service.kubernetes.io/topology-mode';
+const TOPOLOGY_HINTS = 'service.kubernetes.io/topology-aware-hints';
+const TOPOLOGY_MODE = 'service.kubernetes.io/topology-mode';
 
 /** Whether the Service can be reached from outside the cluster. Source: pkg/api/service/util.go. */
 export const isExternal = ({ type, externalIPs = [] }: Spec): boolean =>
@@ -59,10 +59,10 @@ function validateService(
   old: Spec | undefined,
   errors: ErrorList,
 ): void {
-  const { [HINTS]: hints, [MODE]: mode } = metadata.annotations ?? {};
+  const { [TOPOLOGY_HINTS]: hints, [TOPOLOGY_MODE]: mode } = metadata.annotations ?? {};
   if (mode !== undefined && hints !== undefined && mode !== hints) {
-    const why = `must match annotations[${HINTS}] when both are specified`;
-    errors.invalid(`metadata.annotations[${MODE}]`, mode, why);
+    const why = `must match annotations[${TOPOLOGY_HINTS}] when both are specified`;
+    errors.invalid(`metadata.annotations[${TOPOLOGY_MODE}]`, mode, why);
   }
   const { ports = [], type = '', sessionAffinity = '' } = spec;
   if (ports.length === 0 && !isHeadless(spec) && type !== 'ExternalName') errors.required('spec.ports');
@@ -74,8 +74,8 @@ function validateService(
   validateAffinity(spec, errors);
   validateClusterIps(spec, old, errors);
   eachItem(spec.externalIPs, 'spec.externalIPs', (address, at) => {
-    const wrong = old?.externalIPs?.includes(address) ? [] : addressErrors(address);
-    errors.allInvalid(at, address, wrong.length > 0 ? wrong : endpointAddressErrors(address));
+    const messages = old?.externalIPs?.includes(address) ? [] : addressErrors(address);
+    errors.allInvalid(at, address, messages.length > 0 ? messages : endpointAddressErrors(address));
   });
   errors.oneOf('spec.type', type, types);
   validateUniquePorts(ports, type, errors);
@@ -116,11 +116,11 @@ function validateAffinity({ sessionAffinity, sessionAffinityConfig: config }: Sp
 function validatePort(
   { name = '', port, protocol, targetPort, appProtocol }: DeepReadonly<ServicePort>,
   field: string,
-  named: boolean,
+  needsName: boolean,
   names: Set<string>,
   errors: ErrorList,
 ): void {
-  if (named && !name) errors.required(`${field}.name`);
+  if (needsName && !name) errors.required(`${field}.name`);
   else if (name) {
     errors.allInvalid(`${field}.name`, name, dnsLabelErrors(name));
     requireUnique(`${field}.name`, name, names, errors);

@@ -71,11 +71,11 @@ const notForEphemeral = [
 /** Validates a Pod's ephemeral containers. Source: `validateEphemeralContainers`. */
 export function validateEphemeral(
   spec: DeepReadonly<PodSpec>,
-  others: ReadonlySet<string>,
+  otherContainerNames: ReadonlySet<string>,
   errors: ErrorList,
   validateCommon: (container: DeepReadonly<Container>, field: string) => void,
 ): void {
-  const names = new Set(others);
+  const names = new Set(otherContainerNames);
   eachItem(spec.ephemeralContainers, 'spec.ephemeralContainers', (container, field) => {
     validateCommon(container as DeepReadonly<Container>, field);
     const { image = '' } = container;
@@ -83,7 +83,7 @@ export function validateEphemeral(
       errors.invalid(`${field}.image`, image, 'must not have leading or trailing whitespace');
     requireUnique(`${field}.name`, container.name, names, errors);
     const target = container.targetContainerName;
-    if (target && !others.has(target)) errors.notFound(`${field}.targetContainerName`, target);
+    if (target && !otherContainerNames.has(target)) errors.notFound(`${field}.targetContainerName`, target);
     const why = 'cannot be set for an Ephemeral Container';
     for (const part of notForEphemeral) {
       const value = container[part];

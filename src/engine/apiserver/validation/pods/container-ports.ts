@@ -15,9 +15,9 @@ export const validatePorts: Check<ContainerPort[]> = (ports, field, errors) => {
   const names = new Set<string>();
   eachItem(ports, field, ({ name, containerPort, hostPort, protocol = '' }, at) => {
     if (name) {
-      const wrong = portNameErrors(name);
-      errors.allInvalid(`${at}.name`, name, wrong);
-      if (wrong.length === 0 && names.has(name)) errors.duplicate(`${at}.name`, name);
+      const messages = portNameErrors(name);
+      errors.allInvalid(`${at}.name`, name, messages);
+      if (messages.length === 0 && names.has(name)) errors.duplicate(`${at}.name`, name);
       names.add(name);
     }
     if (!containerPort) errors.required(`${at}.containerPort`);

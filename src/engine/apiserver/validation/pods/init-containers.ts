@@ -7,9 +7,9 @@ import { eachItem } from '../checks.ts';
 import { requirePolicy, validateLife, validateRestart } from './container-fields.ts';
 import { validateHostPorts } from './container-ports.ts';
 
-const notWithoutRestart = ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const;
+const sidecarOnlyFields = ['lifecycle', 'livenessProbe', 'readinessProbe', 'startupProbe'] as const;
 
-/** Also adds the init containers' names to the set of names in use. */
+/** Validates the init containers, and adds their names to `names`, the set of container names in use. */
 export function validateInitContainers(
   spec: DeepReadonly<PodSpec>,
   names: Set<string>,
@@ -25,15 +25,15 @@ export function validateInitContainers(
     else if (container.name) names.add(container.name);
     // Init containers run one at a time, so their host ports can't conflict with each other.
     validateHostPorts([container], () => 'spec.initContainers[0]', errors);
-    const restarts = container.restartPolicy === 'Always';
-    if (restarts) {
+    const isSidecar = container.restartPolicy === 'Always';
+    if (isSidecar) {
       validateLife(container, field, spec, errors);
     } else {
       const why = 'may not be set for init containers without restartPolicy=Always';
-      for (const part of notWithoutRestart) if (container[part]) errors.forbidden(`${field}.${part}`, why);
+      for (const part of sidecarOnlyFields) if (container[part]) errors.forbidden(`${field}.${part}`, why);
     }
     eachItem(container.resizePolicy, `${field}.resizePolicy`, ({ restartPolicy }, at) => {
-      if (restarts || restartPolicy !== 'RestartContainer') return;
+      if (isSidecar || restartPolicy !== 'RestartContainer') return;
       const why = "must not be set to 'RestartContainer' for non-sidecar initContainers";
       errors.invalid(`${at}.restartPolicy`, restartPolicy, why);
     });

@@ -29,7 +29,9 @@ export function validateGates(spec: DeepReadonly<PodSpec>, errors: ErrorList): v
   });
 }
 
-/** A Pod with its own user namespace can't share the host's other namespaces. Source: `validateHostUsers`. */
+/**
+ * Rejects host namespaces and volume devices in a Pod with `hostUsers: false`. Source: `validateHostUsers`.
+ */
 export function validateHostUsers(spec: DeepReadonly<PodSpec>, errors: ErrorList): void {
   const why = 'when `hostUsers` is false';
   if (spec.hostNetwork) errors.forbidden('spec.hostNetwork', why);
@@ -72,7 +74,7 @@ export function validateDns({ dnsPolicy, dnsConfig }: DeepReadonly<PodSpec>, err
   });
 }
 
-/** The checks that run last, such as those of the host aliases and the class names. */
+/** Validates the fields that are checked last, such as host aliases, class names, overhead and OS. */
 export function validateRareNames(spec: DeepReadonly<PodSpec>, errors: ErrorList): void {
   const { hostAliases = [], priorityClassName, runtimeClassName, preemptionPolicy, overhead } = spec;
   validateHostAliases(hostAliases, errors);
@@ -143,6 +145,7 @@ export function validateHostNetwork(
 ): void {
   eachItem(containers, 'spec.containers', ({ ports }, at) => {
     eachItem(ports, `${at}.ports`, ({ hostPort = 0, containerPort }, path) => {
+      // A Pod template, whose `podName` is empty, may leave `hostPort` unset.
       if (hostPort === containerPort || (hostPort === 0 && !podName)) return;
       const why = 'must match `containerPort` when `hostNetwork` is true';
       errors.invalid(`${path}.hostPort`, hostPort, why);

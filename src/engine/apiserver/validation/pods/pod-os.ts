@@ -8,7 +8,7 @@ import type { DeepReadonly } from '../../../api/object.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { visitContainers } from './visit-containers.ts';
 
-/** The fields that a Windows Pod can't set, in the order of their errors. A path with a dot is relative to spec.securityContext. */
+/** The fields that a Windows Pod can't set, relative to `spec`, in the order that errors are reported. */
 const notForWindows = [
   ...['securityContext.appArmorProfile', 'securityContext.seLinuxOptions', 'hostUsers', 'hostPID', 'hostIPC'],
   ...['securityContext.seccompProfile', 'securityContext.fsGroup', 'securityContext.fsGroupChangePolicy'],
@@ -41,7 +41,7 @@ function validateWindows(spec: DeepReadonly<PodSpec>, errors: ErrorList): void {
   const why = 'cannot be set for a windows pod';
   const isSet = (owner: unknown, key: string): boolean => {
     const value = (owner as Record<string, unknown> | undefined)?.[key];
-    // For the host namespace flags, false counts as not set.
+    // For `hostPID` and `hostIPC`, false counts as not set.
     return value !== undefined && !(value === false && (key === 'hostPID' || key === 'hostIPC'));
   };
   for (const path of notForWindows) {

@@ -11,11 +11,11 @@ const MIRROR = 'kubernetes.io/config.mirror';
 const MUTABLE = 'only cpu and memory resources are mutable';
 
 export const validateUpdate: ValidateUpdate<Pod> = (pod, old) => {
-  const never = new ErrorList();
+  const fatalErrors = new ErrorList();
   if (old.metadata.annotations?.[MIRROR] !== undefined)
-    never.forbidden('[]', 'static pods cannot be resized');
-  else if (old.spec.os?.name === 'windows') never.forbidden('[]', 'windows pods cannot be resized');
-  if (never.causes.length > 0) return never.causes;
+    fatalErrors.forbidden('[]', 'static pods cannot be resized');
+  else if (old.spec.os?.name === 'windows') fatalErrors.forbidden('[]', 'windows pods cannot be resized');
+  if (fatalErrors.causes.length > 0) return fatalErrors.causes;
   const errors = validatePodState(pod);
   if ((old.status.qosClass ?? qosClass(old)) !== qosClass(pod)) {
     const why = 'Pod QOS Class may not change as a result of resizing';
@@ -24,21 +24,21 @@ export const validateUpdate: ValidateUpdate<Pod> = (pod, old) => {
   const running = old.status.containerStatuses?.find(({ state }) => state?.running);
   if (running && !running.resources)
     errors.forbidden('spec', 'Pod running on node without support for resize');
-  validateOfPod(pod.spec.resources, old.spec.resources, errors);
+  validatePodLevelResize(pod.spec.resources, old.spec.resources, errors);
   if (!validateOrder(pod, old, errors)) return errors.causes;
   for (const part of ['initContainers', 'containers'] as const) {
     pod.spec[part]?.forEach(({ resources }, i) => {
       const field = `spec.${part}[${i}].resources`;
-      validateKept(resources, old.spec[part]?.[i]?.resources, field, 'resource', errors);
+      validateNoneRemoved(resources, old.spec[part]?.[i]?.resources, field, 'resource', errors);
     });
   }
   pod.spec.containers.forEach((container, i) => {
-    if (!sameBesides(container, old.spec.containers[i])) errors.forbidden('spec', MUTABLE);
+    if (!equalExceptCpuAndMemory(container, old.spec.containers[i])) errors.forbidden('spec', MUTABLE);
   });
   pod.spec.initContainers?.forEach((container, i) => {
     const before = old.spec.initContainers?.[i];
     const field = `spec.initContainers[${i}]`;
-    if (!sameBesides(container, before))
+    if (!equalExceptCpuAndMemory(container, before))
       errors.forbidden(field, 'only cpu and memory resources for init or sidecar containers are mutable');
     const restarts = container.resizePolicy?.some(
       ({ restartPolicy }) => restartPolicy === 'RestartContainer',
@@ -53,15 +53,16 @@ export const validateUpdate: ValidateUpdate<Pod> = (pod, old) => {
 
 type Requirements = DeepReadonly<ResourceRequirements> | undefined;
 
-function validateOfPod(now: Requirements, before: Requirements, errors: ErrorList): void {
+function validatePodLevelResize(now: Requirements, before: Requirements, errors: ErrorList): void {
   if (!before && !now) return;
   if (before && !now) return errors.forbidden('spec.resources', 'pod-level resources cannot be removed');
-  validateKept(now, before, 'spec.resources', 'pod-level resource', errors);
-  if (!deepEqual(others(now), others(before))) errors.forbidden('spec', `${MUTABLE} at pod-level`);
+  validateNoneRemoved(now, before, 'spec.resources', 'pod-level resource', errors);
+  if (!deepEqual(nonResizableResources(now), nonResizableResources(before)))
+    errors.forbidden('spec', `${MUTABLE} at pod-level`);
 }
 
-/** A resize can change a request or a limit, but can't remove it. */
-function validateKept(
+/** Rejects a resize that removes a request or a limit. */
+function validateNoneRemoved(
   now: Requirements,
   before: Requirements,
   field: string,
@@ -89,13 +90,19 @@ function validateOrder(pod: DeepReadonly<Pod>, old: DeepReadonly<Pod>, errors: E
   return errors.causes.length === before;
 }
 
-function sameBesides(now: DeepReadonly<Container>, before: DeepReadonly<Container> | undefined): boolean {
-  const bare = ({ resources, ...rest }: DeepReadonly<Container>): unknown => [rest, others(resources)];
+function equalExceptCpuAndMemory(
+  now: DeepReadonly<Container>,
+  before: DeepReadonly<Container> | undefined,
+): boolean {
+  const bare = ({ resources, ...rest }: DeepReadonly<Container>): unknown => [
+    rest,
+    nonResizableResources(resources),
+  ];
   return before !== undefined && deepEqual(bare(now), bare(before));
 }
 
-/** The requests and limits other than cpu and memory, which a resize can't change. */
-function others(requirements: Requirements): unknown {
+/** Returns the requests and limits that a resize can't change: all except cpu and memory. */
+function nonResizableResources(requirements: Requirements): unknown {
   const without = (list: Readonly<Record<string, string>> = {}): unknown =>
     Object.entries(list).filter(([name]) => name !== 'cpu' && name !== 'memory');
   return [without(requirements?.limits), without(requirements?.requests)];

@@ -70,7 +70,7 @@ const validateGeneration: Check<number> = (value, field, errors) => {
   if (value < 0) errors.invalid(field, value, 'must be a non-negative integer');
 };
 
-/** A terminated container must stay terminated, unless its restart policy restarts it. */
+/** Checks that a terminated container stays terminated, unless its restart policy restarts it. */
 function validateTransitions(
   status: DeepReadonly<Pod['status']>,
   { status: old, spec }: DeepReadonly<Pod>,
@@ -90,13 +90,15 @@ function validateTransitions(
     );
     if (!ended || !now || now.state?.terminated) return;
     const container = containers?.find((each) => each.name === name);
-    if (container && restarts(container, spec, ended.exitCode ?? 0)) return;
+    if (container && shouldRestart(container, spec, ended.exitCode ?? 0)) return;
     errors.forbidden(`${at}.state`, 'may not be transitioned to non-terminated state');
   });
 }
 
-/** Source: pkg/api/v1/pod/util.go `ContainerShouldRestart`. */
-function restarts(
+/**
+ * Whether a container restarts after this exit code. Source: pkg/api/v1/pod/util.go `ContainerShouldRestart`.
+ */
+function shouldRestart(
   { restartPolicy, restartPolicyRules }: DeepReadonly<Container>,
   spec: DeepReadonly<PodSpec>,
   exitCode: number,
@@ -118,13 +120,13 @@ function validateAddresses(now: Addresses = [], before: Addresses, field: string
     if (!before?.some((old) => old.ip === ip)) errors.allInvalid(at, ip, addressErrors(ip));
   });
   if (now.length < 2) return;
-  const wrong = now.findIndex(({ ip }) => !/^([\d.]+|[\da-f.]*:[\da-f:.]*)$/i.test(ip));
-  if (wrong >= 0) {
-    const message = `Internal error: failed to check for dual stack with error:invalid IP[${wrong}]: ${now[wrong]?.ip}`;
+  const invalidIndex = now.findIndex(({ ip }) => !/^([\d.]+|[\da-f.]*:[\da-f:.]*)$/i.test(ip));
+  if (invalidIndex >= 0) {
+    const message = `Internal error: failed to check for dual stack with error:invalid IP[${invalidIndex}]: ${now[invalidIndex]?.ip}`;
     errors.causes.push({ reason: 'InternalError', message, field });
   }
   const families = new Set(now.map(({ ip }) => ip.includes(':')));
-  if (wrong >= 0 || families.size < 2 || now.length > 2) {
+  if (invalidIndex >= 0 || families.size < 2 || now.length > 2) {
     const shown = now.map(({ ip }) => ({ IP: ip }));
     errors.invalid(field, shown, 'may specify no more than one IP for each IP family');
   }

@@ -22,7 +22,10 @@ const INT32_MAX = 2_147_483_647;
 const MUTABLE_FIELDS =
   'pod updates may not change fields other than `spec.containers[*].image`,`spec.initContainers[*].image`,`spec.activeDeadlineSeconds`,`spec.tolerations` (only additions to existing tolerations),`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)';
 
-/** Only a few fields can change after a Pod is created. */
+/**
+ * Validates an update, which may only change a few fields. `sent` is the Pod as the client sent it, so that
+ * the diff in the error can show its empty lists.
+ */
 export function validatePodUpdate(
   pod: DeepReadonly<Pod>,
   old: DeepReadonly<Pod>,
@@ -48,20 +51,21 @@ export function validatePodUpdate(
   validateTolerationsUpdate(pod.spec.tolerations ?? [], old.spec.tolerations ?? [], errors);
   validateGatesUpdate(pod.spec.schedulingGates ?? [], old.spec.schedulingGates ?? [], errors);
   if (semanticEqual(pod.spec, old.spec)) return errors.causes;
-  const munged = frozenPart(pod, old);
-  if (old.spec.schedulingGates?.length) relaxGated(munged, old.spec, errors);
-  if (semanticEqual(munged, old.spec)) return errors.causes;
-  // The real server builds these lists again before it compares, so it doesn't show that they were sent empty.
+  const comparable = resetMutableFields(pod, old);
+  if (old.spec.schedulingGates?.length) allowGatedPodChanges(comparable, old.spec, errors);
+  if (semanticEqual(comparable, old.spec)) return errors.causes;
+  // The real server rebuilds these lists before comparing, so its diff doesn't show that they were sent
+  // empty.
   const rebuilt = { initContainers: undefined, tolerations: undefined, schedulingGates: undefined };
-  const given = { ...(sent as Partial<Pod> | undefined)?.spec, ...rebuilt };
-  const diff = structDiff('PodSpec', old.spec, withEmpties(munged, given));
+  const sentSpec = { ...(sent as Partial<Pod> | undefined)?.spec, ...rebuilt };
+  const diff = structDiff('PodSpec', old.spec, withEmpties(comparable, sentSpec));
   errors.forbidden('spec', `${MUTABLE_FIELDS}\n${diff}`);
   return errors.causes;
 }
 
 // region: frozen
-/** The new spec, but with the old values in all fields that can change. */
-function frozenPart(pod: DeepReadonly<Pod>, { spec: old }: DeepReadonly<Pod>): PodSpec {
+/** Copies the new spec, and resets the fields that may change to their old values. */
+function resetMutableFields(pod: DeepReadonly<Pod>, { spec: old }: DeepReadonly<Pod>): PodSpec {
   const spec = deepCopy<PodSpec>(pod.spec);
   for (const part of ['containers', 'initContainers'] as const) {
     spec[part]?.forEach((container, i) => {
@@ -77,7 +81,7 @@ function frozenPart(pod: DeepReadonly<Pod>, { spec: old }: DeepReadonly<Pod>): P
 }
 // endregion
 
-/** Returns false if the deadline is invalid in a way that ends the validation. */
+/** Checks that `activeDeadlineSeconds` isn't raised or removed. Returns false if validation should stop. */
 function validateDeadlineUpdate(
   now: number | undefined,
   before: number | undefined,
@@ -97,17 +101,17 @@ function validateDeadlineUpdate(
   return true;
 }
 
-/** An update can add tolerations. In an existing toleration, only tolerationSeconds can change. */
+/** Checks that an update only adds tolerations, or changes the `tolerationSeconds` of existing ones. */
 function validateTolerationsUpdate(
   now: readonly DeepReadonly<Toleration>[],
   before: readonly DeepReadonly<Toleration>[],
   errors: ErrorList,
 ): void {
-  const kept = before.every((old) =>
+  const hasAllOld = before.every((old) =>
     now.some((each) => deepEqual({ ...each, tolerationSeconds: 0 }, { ...old, tolerationSeconds: 0 })),
   );
   // The real server reports the errors in tolerations a second time here.
-  if (kept) validateTolerations(now, 'spec.tolerations', errors);
+  if (hasAllOld) validateTolerations(now, 'spec.tolerations', errors);
   else
     errors.forbidden(
       'spec.tolerations',
@@ -115,7 +119,7 @@ function validateTolerationsUpdate(
     );
 }
 
-/** An update can only remove scheduling gates. */
+/** Rejects new scheduling gates, because an update may only remove them. */
 function validateGatesUpdate(
   now: readonly DeepReadonly<PodSchedulingGate>[],
   before: readonly DeepReadonly<PodSchedulingGate>[],
@@ -128,14 +132,17 @@ function validateGatesUpdate(
   });
 }
 
-/** While a Pod has scheduling gates, an update can narrow its node selector and node affinity. */
-function relaxGated(munged: PodSpec, old: DeepReadonly<PodSpec>, errors: ErrorList): void {
-  const { nodeSelector = {}, affinity } = munged;
+/**
+ * Checks that an update of a Pod with scheduling gates only narrows its node selector and node affinity.
+ * Resets both to their old values in `comparable`, so that the caller's comparison ignores them.
+ */
+function allowGatedPodChanges(comparable: PodSpec, old: DeepReadonly<PodSpec>, errors: ErrorList): void {
+  const { nodeSelector = {}, affinity } = comparable;
   if (Object.entries(old.nodeSelector ?? {}).some(([key, value]) => nodeSelector[key] !== value)) {
     const why = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)';
     errors.invalid('spec.nodeSelector', nodeSelector, why);
   }
-  assignOrDelete(munged, 'nodeSelector', old.nodeSelector);
+  assignOrDelete(comparable, 'nodeSelector', old.nodeSelector);
   const [now, before] = [affinity?.nodeAffinity, old.affinity?.nodeAffinity];
   if (deepEqual(now, before)) return;
   validateNodeAffinityUpdate(
@@ -145,8 +152,12 @@ function relaxGated(munged: PodSpec, old: DeepReadonly<PodSpec>, errors: ErrorLi
   );
   const rest = { ...affinity };
   delete rest.nodeAffinity;
-  const kept = { ...rest, ...(before && { nodeAffinity: before }) };
-  assignOrDelete(munged, 'affinity', !old.affinity && Object.keys(kept).length === 0 ? undefined : kept);
+  const restored = { ...rest, ...(before && { nodeAffinity: before }) };
+  assignOrDelete(
+    comparable,
+    'affinity',
+    !old.affinity && Object.keys(restored).length === 0 ? undefined : restored,
+  );
 }
 
 const REQUIRED = 'requiredDuringSchedulingIgnoredDuringExecution';

@@ -61,26 +61,26 @@ export function validatePodSpec(
   if (!dnsPolicies.includes(spec.dnsPolicy ?? ''))
     errors.notSupported('spec.dnsPolicy', spec.dnsPolicy, dnsPolicies);
   validateLabels('spec.nodeSelector', spec.nodeSelector, errors);
-  let isSecured = saysSomething(spec.securityContext) || spec.hostPID;
+  let hasSecuritySettings = saysSomething(spec.securityContext) || spec.hostPID;
   visitContainers(spec, ({ securityContext }) => {
-    isSecured ||= securityContext !== undefined;
+    hasSecuritySettings ||= securityContext !== undefined;
   });
-  if (isSecured) rareFields().validatePodSecurityContext(spec, errors);
+  if (hasSecuritySettings) rareFields().validatePodSecurityContext(spec, errors);
   if (spec.affinity) rareFields().validateAffinity(spec.affinity, errors);
   if (spec.dnsConfig || spec.dnsPolicy === 'None') rareFields().validateDns(spec, errors);
   if (readinessGates || schedulingGates) rareFields().validateGates(spec, errors);
   if (topologySpreadConstraints) rareFields().validateSpread(topologySpreadConstraints, errors);
-  if (isSecured) rareFields().validateHostProcess(spec, errors);
+  if (hasSecuritySettings) rareFields().validateHostProcess(spec, errors);
   if (spec.hostUsers === false) rareFields().validateHostUsers(spec, errors);
   validateNames(spec, errors);
   if (spec.tolerations) validateTolerations(spec.tolerations, 'spec.tolerations', errors);
   const { preemptionPolicy = 'PreemptLowerPriority' } = spec;
   const isPlain = preemptionPolicy === 'PreemptLowerPriority' && !spec.containers?.some(({ env }) => env);
-  if (!isPlain || rareNames.some((name) => spec[name] !== undefined))
+  if (!isPlain || remainingFields.some((name) => spec[name] !== undefined))
     rareFields().validateRareNames(spec, errors);
 }
 
-const rareNames = [
+const remainingFields = [
   'initContainers',
   'ephemeralContainers',
   'hostAliases',

@@ -1,4 +1,7 @@
-/** Validates the handler of a probe or a lifecycle hook. Source: pkg/apis/core/validation/validation.go `validateHandler`. */
+/**
+ * Validates a container's probes and lifecycle hooks.
+ * Source: pkg/apis/core/validation/validation.go `validateHandler`.
+ */
 
 import type { Container, Lifecycle, PodSpec, Probe } from '../../../api/generated/core-v1.ts';
 import type { DeepReadonly, IntOrString } from '../../../api/object.ts';
@@ -60,7 +63,7 @@ export function validateLifecycle(
 
 const validateHandler: Check<Probe & NonNullable<Lifecycle['preStop']>> = (handler, field, errors) => {
   let handlers = 0;
-  /** Only the first handler is validated. Any other one is an error. */
+  /** Counts a handler, and returns whether it's the first. Reports any later one as an error. */
   const isFirst = (kind: string): boolean => {
     if (handlers++ === 0) return true;
     errors.forbidden(`${field}.${kind}`, 'may not specify more than 1 handler type');

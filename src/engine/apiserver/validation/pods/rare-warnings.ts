@@ -78,7 +78,7 @@ export function warnOfOverhead(overhead: Readonly<Record<string, Quantity>>, war
     warnOfFraction(overhead, resource, 'spec.overhead', warn);
 }
 
-/** Warns about a seccomp annotation that should be a field. Without a container's name, it checks the Pod's annotation. */
+/** Warns about a seccomp annotation that should be a field. Pass `''` as `container` to check the Pod's. */
 export function warnOfSeccomp(
   annotations: Annotations,
   context: DeepReadonly<Pick<SecurityContext, 'seccompProfile'>> | undefined,
@@ -182,8 +182,8 @@ export function warnOfVariables(env: readonly DeepReadonly<EnvVar>[], field: str
   const names = new Set<string>();
   eachItem(env, field, ({ name, value = '', valueFrom }, at) => {
     const reference = `$(${name})`;
-    const extendsIt = !valueFrom && value !== reference && value.includes(reference);
-    if (names.has(name) && !extendsIt)
+    const extendsPrevious = !valueFrom && value !== reference && value.includes(reference);
+    if (names.has(name) && !extendsPrevious)
       warn(`${at}: hides previous definition of ${goQuote(name)}, which may be dropped when using apply`);
     names.add(name);
   });
@@ -192,7 +192,7 @@ export function warnOfVariables(env: readonly DeepReadonly<EnvVar>[], field: str
 export function warnOfPorts(spec: DeepReadonly<PodSpec>, warn: Warn): void {
   const seen: { readonly field: string; readonly port: DeepReadonly<ContainerPort> }[] = [];
   const names = new Map<string, string>();
-  const named: string[] = [];
+  const nameWarnings: string[] = [];
   visitContainers(spec, ({ ports }, path) => {
     eachItem(ports, `${path}.ports`, (port, field) => {
       const { name = '', hostPort = 0, hostIP = '', containerPort, protocol } = port;
@@ -212,16 +212,18 @@ export function warnOfPorts(spec: DeepReadonly<PodSpec>, warn: Warn): void {
       seen.push({ field, port });
       const first = names.get(name);
       if (name && first !== undefined) {
-        named.push(
+        nameWarnings.push(
           `${field}: duplicate port name ${goQuote(name)} with ${first}, services and probes that select ports by name will use ${first}`,
         );
       } else if (name) names.set(name, field);
     });
   });
-  for (const text of named) warn(text);
+  for (const text of nameWarnings) warn(text);
 }
 
-/** Only a template can have a negative grace period. In a Pod, the default replaces it. */
+/**
+ * Warns about a negative grace period. Only a template can have one, because defaulting fixes it in a Pod.
+ */
 export function warnOfGracePeriod(warn: Warn): void {
   warn(
     'spec.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1',

@@ -31,7 +31,7 @@ export const countedResources: readonly string[] = [
   'services.nodeports',
   'services.loadbalancers',
 ];
-/** The other built-in resource names, except for huge pages. */
+/** The built-in resource names, except for `countedResources` and huge pages. */
 const knownResources: readonly string[] = [
   ...standardResources,
   ...standardResources.map((name) => `requests.${name}`),
@@ -86,10 +86,10 @@ function validateWithinLimit(
       errors.required(`${field}.limits`, 'Limit must be set for non overcommitable resources');
     return;
   }
-  const [asked, most] = [quantityMillis(quantity), quantityMillis(limit)];
-  if (asked !== most && !isOvercommittable(name)) {
+  const [requestMillis, limitMillis] = [quantityMillis(quantity), quantityMillis(limit)];
+  if (requestMillis !== limitMillis && !isOvercommittable(name)) {
     errors.invalid(`${field}.requests`, quantity, `must be equal to ${name} limit of ${limit}`);
-  } else if (asked > most) {
+  } else if (requestMillis > limitMillis) {
     errors.invalid(`${field}.requests`, quantity, `must be less than or equal to ${name} limit of ${limit}`);
   }
 }
@@ -104,11 +104,11 @@ export const validateContainerResourceName: Check<string> = (name, field, errors
 };
 
 export const validateResourceName: Check<string> = (name, field, errors) => {
-  const wrong = qualifiedNameErrors(name);
-  errors.allInvalid(field, name, wrong);
+  const messages = qualifiedNameErrors(name);
+  errors.allInvalid(field, name, messages);
   if (name.includes('/')) return;
   const isKnown = knownResources.includes(name) || countedResources.includes(name) || isQuotaHugePages(name);
-  if (!isKnown && wrong.length === 0)
+  if (!isKnown && messages.length === 0)
     errors.invalid(field, name, 'must be a standard resource type or fully qualified');
 };
 
@@ -117,10 +117,10 @@ function validateQuantity(
   quantity: Quantity,
   field: string,
   errors: ErrorList,
-  before: () => void = () => {},
+  checkLimit: () => void = () => {},
 ): void {
   validateAmount(name, quantity, field, errors);
-  before();
+  checkLimit();
   if (!isHugePages(name)) return;
   const size = name.slice(HUGE_PAGES.length);
   const page = /^\d+(\.\d+)?([KMGTPE]i|[kMGTPE])?$/.test(size) ? quantityValue(size) : 0;
@@ -175,17 +175,18 @@ export function validatePodClaims(
       errors.forbidden('[]', 'static pods do not support resource claims');
       return;
     }
-    const { name, resourceClaimName: own, resourceClaimTemplateName: template } = claim;
+    const { name, resourceClaimName: claimName, resourceClaimTemplateName: template } = claim;
     if (!name) errors.required(`${field}.name`);
     else if (names.has(name)) errors.duplicate(`${field}.name`, name);
     else errors.allInvalid(`${field}.name`, name, dnsLabelErrors(name));
     names.add(name);
     const refuse = (why: string): void => errors.invalid(field, goStruct('PodResourceClaim', claim), why);
-    if (own !== undefined && template !== undefined)
+    if (claimName !== undefined && template !== undefined)
       refuse('at most one of `resourceClaimName` or `resourceClaimTemplateName` may be specified');
-    if (own === undefined && template === undefined)
+    if (claimName === undefined && template === undefined)
       refuse('must specify one of: `resourceClaimName`, `resourceClaimTemplateName`');
-    if (own !== undefined) errors.allInvalid(`${field}.resourceClaimName`, own, dnsSubdomainErrors(own));
+    if (claimName !== undefined)
+      errors.allInvalid(`${field}.resourceClaimName`, claimName, dnsSubdomainErrors(claimName));
     if (template !== undefined)
       errors.allInvalid(`${field}.resourceClaimTemplateName`, template, dnsSubdomainErrors(template));
   });
@@ -229,17 +230,21 @@ export function validatePodResources(
   });
   const { requests = {}, limits = {} } = resources;
   for (const [name, sum] of Object.entries(podTotals(spec, 'requests'))) {
-    const own = ownValue(requests, name);
-    if (own === undefined || quantityMillis(sum) <= quantityMillis(own)) continue;
+    const podRequest = ownValue(requests, name);
+    if (podRequest === undefined || quantityMillis(sum) <= quantityMillis(podRequest)) continue;
     const why = `must be greater than or equal to aggregate container requests of ${sum}`;
-    errors.invalid(`${field}.requests[${name}]`, own, why);
+    errors.invalid(`${field}.requests[${name}]`, podRequest, why);
   }
-  eachItem(spec.containers, `${field}.containers`, ({ resources: { limits: own = {} } = {} }, at) => {
-    for (const [name, limit] of Object.entries(own)) {
-      const most = ownValue(limits, name);
-      if (most === undefined || quantityMillis(limit) <= quantityMillis(most)) continue;
-      const why = `must be less than or equal to pod limits of ${most}`;
-      errors.invalid(`${at}[${name}].limits`, limit, why);
-    }
-  });
+  eachItem(
+    spec.containers,
+    `${field}.containers`,
+    ({ resources: { limits: containerLimits = {} } = {} }, at) => {
+      for (const [name, limit] of Object.entries(containerLimits)) {
+        const podLimit = ownValue(limits, name);
+        if (podLimit === undefined || quantityMillis(limit) <= quantityMillis(podLimit)) continue;
+        const why = `must be less than or equal to pod limits of ${podLimit}`;
+        errors.invalid(`${at}[${name}].limits`, limit, why);
+      }
+    },
+  );
 }

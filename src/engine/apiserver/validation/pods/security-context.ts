@@ -161,22 +161,25 @@ const validateWindowsOptions: Check<WindowsSecurityContextOptions | undefined> =
   if (runAsUserName !== undefined) validateRunAsUserName(runAsUserName, `${field}.runAsUserName`, errors);
 };
 
-/** On Windows, either all of a Pod's containers are host processes, or none are. Source: `validateWindowsHostProcessPod`. */
+/**
+ * Checks that all or none of a Windows Pod's containers are host processes, which also need `hostNetwork`.
+ * Source: `validateWindowsHostProcessPod`.
+ */
 export function validateHostProcess(spec: DeepReadonly<PodSpec>, errors: ErrorList): void {
-  const ofPod = spec.securityContext?.windowsOptions?.hostProcess;
-  let all = 0;
+  const podValue = spec.securityContext?.windowsOptions?.hostProcess;
+  let containerCount = 0;
   let hostProcesses = 0;
   visitContainers(spec, ({ securityContext }, path) => {
-    const own = securityContext?.windowsOptions?.hostProcess;
-    all++;
-    if (ofPod !== undefined && own !== undefined && ofPod !== own) {
-      const why = `pod hostProcess value must be identical if both are specified, was ${ofPod}`;
-      errors.invalid(`${path}.securityContext.windowsOptions.hostProcess`, own, why);
+    const containerValue = securityContext?.windowsOptions?.hostProcess;
+    containerCount++;
+    if (podValue !== undefined && containerValue !== undefined && podValue !== containerValue) {
+      const why = `pod hostProcess value must be identical if both are specified, was ${podValue}`;
+      errors.invalid(`${path}.securityContext.windowsOptions.hostProcess`, containerValue, why);
     }
-    if (own ?? ofPod) hostProcesses++;
+    if (containerValue ?? podValue) hostProcesses++;
   });
   if (hostProcesses === 0) return;
-  if (hostProcesses !== all) {
+  if (hostProcesses !== containerCount) {
     const why =
       'If pod contains any hostProcess containers then all containers must be HostProcess containers';
     errors.invalid('spec', '', why);

@@ -7,7 +7,7 @@ import type { PodTemplateSpec } from '../../../api/types/apps-v1.ts';
 import { dnsLabelErrors } from '../../../api/validation/names.ts';
 import { podWarnings } from './pod-warnings.ts';
 
-/** @param field where the template is, such as `spec.template` */
+/** Returns the Pod warnings for a template, with their paths prefixed by `field`, such as `spec.template`. */
 export const templateWarnings = (
   template: DeepReadonly<PodTemplateSpec> | undefined,
   field: string,
@@ -29,7 +29,7 @@ export const workloadWarnings = (
   ...templateWarnings(spec?.template, 'spec.template'),
 ];
 
-/** @param field where the Job's spec is */
+/** Returns the warnings for a Job's spec. `field` is its path, such as `spec.jobTemplate.spec`. */
 export function jobWarnings(spec: DeepReadonly<JobSpec> | undefined, field: string): readonly string[] {
   const { completionMode, completions = 0, parallelism = 0 } = spec ?? {};
   const isHuge = completionMode === 'Indexed' && completions > 100_000 && parallelism > 10_000;
@@ -37,7 +37,7 @@ export function jobWarnings(spec: DeepReadonly<JobSpec> | undefined, field: stri
   return [...(isHuge ? [huge] : []), ...templateWarnings(spec?.template, `${field}.template`)];
 }
 
-/** A workload's name becomes part of the names of its Pods. */
+/** Warns if a workload's name isn't a DNS label, because it becomes part of its Pods' hostnames. */
 export function nameWarnings(name = ''): readonly string[] {
   const errors = dnsLabelErrors(name);
   if (errors.length === 0) return [];

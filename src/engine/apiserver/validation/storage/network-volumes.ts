@@ -10,17 +10,17 @@ import type { Check } from '../checks.ts';
 /** The fields of a volume source. */
 export type SourceFields = Readonly<Record<string, unknown>>;
 
-const text = (value: unknown): string => (typeof value === 'string' ? value : '');
-const list = (value: unknown): readonly string[] => (Array.isArray(value) ? value : []);
+const asString = (value: unknown): string => (typeof value === 'string' ? value : '');
+const asList = (value: unknown): readonly string[] => (Array.isArray(value) ? value : []);
 
 const requires =
   (...keys: readonly string[]): Check<SourceFields> =>
   (source, field, errors) => {
     for (const key of keys)
-      if (!text(source[key]) && list(source[key]).length === 0) errors.required(`${field}.${key}`);
+      if (!asString(source[key]) && asList(source[key]).length === 0) errors.required(`${field}.${key}`);
   };
 
-const disk =
+const createDiskCheck =
   (name: string): Check<SourceFields> =>
   (source, field, errors) => {
     requires(name)(source, field, errors);
@@ -35,15 +35,15 @@ const hostPathTypes = [
 
 const checks: Readonly<Record<string, Check<SourceFields>>> = {
   hostPath({ path, type }, field, errors) {
-    if (!text(path)) return errors.required(`${field}.path`);
-    errors.allInvalid(`${field}.path`, path, localPathErrors(text(path), false));
+    if (!asString(path)) return errors.required(`${field}.path`);
+    errors.allInvalid(`${field}.path`, path, localPathErrors(asString(path), false));
     errors.oneOf(`${field}.type`, type as string | undefined, hostPathTypes);
   },
-  gcePersistentDisk: disk('pdName'),
-  awsElasticBlockStore: disk('volumeID'),
+  gcePersistentDisk: createDiskCheck('pdName'),
+  awsElasticBlockStore: createDiskCheck('volumeID'),
   nfs(source, field, errors) {
     requires('server', 'path')(source, field, errors);
-    const path = text(source.path);
+    const path = asString(source.path);
     if (!path.startsWith('/')) errors.invalid(`${field}.path`, path, 'must be an absolute path');
   },
   glusterfs: requires('endpoints', 'path'),
@@ -67,10 +67,14 @@ const checks: Readonly<Record<string, Check<SourceFields>>> = {
   scaleIO: requires('gateway', 'system', 'volumeName'),
   cinder: requires('volumeID'),
   storageos({ volumeName, volumeNamespace }, field, errors) {
-    if (!text(volumeName)) errors.required(`${field}.volumeName`);
-    else errors.allInvalid(`${field}.volumeName`, volumeName, dnsLabelErrors(text(volumeName)));
-    if (text(volumeNamespace))
-      errors.allInvalid(`${field}.volumeNamespace`, volumeNamespace, dnsLabelErrors(text(volumeNamespace)));
+    if (!asString(volumeName)) errors.required(`${field}.volumeName`);
+    else errors.allInvalid(`${field}.volumeName`, volumeName, dnsLabelErrors(asString(volumeName)));
+    if (asString(volumeNamespace))
+      errors.allInvalid(
+        `${field}.volumeNamespace`,
+        volumeNamespace,
+        dnsLabelErrors(asString(volumeNamespace)),
+      );
   },
 };
 
@@ -85,7 +89,7 @@ export function validateNetworkVolume(
 }
 
 function validateFlocker({ datasetName, datasetUUID }: SourceFields, field: string, errors: ErrorList): void {
-  const [name, uuid] = [text(datasetName), text(datasetUUID)];
+  const [name, uuid] = [asString(datasetName), asString(datasetUUID)];
   if (!name && !uuid) errors.required(field, 'one of datasetName and datasetUUID is required');
   if (name && uuid)
     errors.invalid(field, 'resource', 'datasetName and datasetUUID can not be specified simultaneously');
@@ -94,18 +98,18 @@ function validateFlocker({ datasetName, datasetUUID }: SourceFields, field: stri
 
 function validateQuobyte(source: SourceFields, field: string, errors: ErrorList): void {
   const pairs = 'must be a host:port pair or multiple pairs separated by commas';
-  const registry = text(source.registry);
+  const registry = asString(source.registry);
   if (!registry) errors.required(`${field}.registry`, pairs);
-  else if (text(source.tenant).length >= 65)
+  else if (asString(source.tenant).length >= 65)
     errors.required(`${field}.tenant`, 'must be a UUID and may not exceed a length of 64 characters');
   else
     for (const pair of registry.split(','))
       if (!hasPort(pair)) errors.invalid(`${field}.registry`, registry, pairs);
-  if (!text(source.volume)) errors.required(`${field}.volume`);
+  if (!asString(source.volume)) errors.required(`${field}.volume`);
 }
 
 function validateFibreChannel(source: SourceFields, field: string, errors: ErrorList): void {
-  const [names, ids] = [list(source.targetWWNs), list(source.wwids)];
+  const [names, ids] = [asList(source.targetWWNs), asList(source.wwids)];
   const { lun } = source as { lun?: number };
   if (names.length === 0 && ids.length === 0)
     errors.required(`${field}.targetWWNs`, 'must specify either targetWWNs or wwids, but not both');
@@ -127,7 +131,7 @@ function validateAzureDisk(source: SourceFields, field: string, errors: ErrorLis
   const { cachingMode, kind } = source as { cachingMode?: string; kind?: string };
   errors.oneOf(`${field}.cachingMode`, cachingMode, ['None', 'ReadOnly', 'ReadWrite']);
   errors.oneOf(`${field}.kind`, kind, ['Dedicated', 'Managed', 'Shared']);
-  const uri = text(source.diskURI);
+  const uri = asString(source.diskURI);
   if (kind === 'Managed') {
     if (!uri.startsWith('/subscriptions/')) errors.notSupported(`${field}.diskURI`, uri, [managedDisks]);
   } else if (kind !== undefined && !uri.startsWith('https://'))
@@ -150,13 +154,20 @@ export interface Iscsi {
   readonly initiatorName?: string;
 }
 
-/** `unknown` is the error message for a name without a known prefix. */
-export function validateIscsi(source: Iscsi, field: string, unknown: string, errors: ErrorList): void {
+/**
+ * Validates an iSCSI source. `unknownPrefixMessage` is the error if `iqn` doesn't start with iqn, eui or naa.
+ */
+export function validateIscsi(
+  source: Iscsi,
+  field: string,
+  unknownPrefixMessage: string,
+  errors: ErrorList,
+): void {
   const { iqn, lun = 0, secretRef, initiatorName } = source;
   if (!iqn) errors.required(`${field}.iqn`);
   else {
     const pattern = iscsiNames[iqn.slice(0, 3)];
-    if (!pattern) errors.invalid(`${field}.iqn`, iqn, unknown);
+    if (!pattern) errors.invalid(`${field}.iqn`, iqn, unknownPrefixMessage);
     else if (!pattern.test(iqn)) errors.invalid(`${field}.iqn`, iqn, 'must be valid format');
   }
   errors.range(`${field}.lun`, lun, 0, 255);

@@ -49,18 +49,18 @@ function overlaps(all: readonly PathAndSource[]): string[] {
   const texts: string[] = [];
   const seen: PathAndSource[] = [];
   for (const { path, source } of all) {
-    const own = { path: path.replace(/\/+$/, ''), source };
+    const current = { path: path.replace(/\/+$/, ''), source };
     for (const other of seen) {
-      const hidden =
-        own.path !== '' &&
+      const isOverlap =
+        current.path !== '' &&
         other.path !== '' &&
-        (`${other.path}/`.startsWith(`${own.path}/`) || `${own.path}/`.startsWith(`${other.path}/`));
-      if (hidden) texts.push(`${shown(own)} with ${shown(other)}`);
+        (`${other.path}/`.startsWith(`${current.path}/`) || `${current.path}/`.startsWith(`${other.path}/`));
+      if (isOverlap) texts.push(`${formatPath(current)} with ${formatPath(other)}`);
     }
-    seen.push(own);
+    seen.push(current);
   }
   return texts;
 }
 
-const shown = ({ path, source }: PathAndSource): string =>
+const formatPath = ({ path, source }: PathAndSource): string =>
   source ? `${goQuote(path)} (${source})` : goQuote(path);

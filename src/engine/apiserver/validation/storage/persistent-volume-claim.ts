@@ -77,7 +77,10 @@ function assign<K extends keyof PersistentVolumeClaimSpec>(
   else spec[key] = value;
 }
 
-/** A claim can lower its request after a failed expansion, but not down to its current size. */
+/**
+ * Checks that a lowered storage request stays above the current capacity. Lowering is allowed so that a claim
+ * can recover from a failed expansion.
+ */
 function validateShrinking(
   { spec }: DeepReadonly<PersistentVolumeClaim>,
   old: DeepReadonly<PersistentVolumeClaim>,
@@ -178,8 +181,10 @@ export const classAnnotationWarnings = ({ annotations }: DeepReadonly<ObjectMeta
       ];
 
 export const warnings: Warnings<PersistentVolumeClaim> = ({ metadata, spec }) => {
-  const found = classAnnotationWarnings(metadata);
+  const messages = classAnnotationWarnings(metadata);
   for (const part of ['requests', 'limits'] as const)
-    warnOfFraction(spec?.resources?.[part], 'storage', `spec.resources.${part}`, (text) => found.push(text));
-  return found;
+    warnOfFraction(spec?.resources?.[part], 'storage', `spec.resources.${part}`, (text) =>
+      messages.push(text),
+    );
+  return messages;
 };

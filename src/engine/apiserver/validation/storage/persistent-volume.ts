@@ -48,7 +48,7 @@ export const validate: Validate<PersistentVolume> = ({ metadata, spec = {} }) =>
 
 export const validateUpdate: ValidateUpdate<PersistentVolume> = (volume, old) => {
   const errors = new ErrorList();
-  // The real server reports these twice.
+  // The real server validates the volume twice on an update, so each error appears twice.
   errors.causes.push(...validate(volume), ...validate(volume));
   const { spec = {} } = volume;
   const before = old.spec ?? {};
@@ -152,7 +152,7 @@ function validateSources(spec: DeepReadonly<PersistentVolumeSpec>, name: string,
   const [first, ...more] = sources.filter((source) => spec[source]);
   if (first) validateSource(spec, first, name, errors);
   else errors.required('spec', 'must specify a volume type');
-  // The real server lets a flexVolume pass beside another type.
+  // The real server accepts a flexVolume alongside another volume type.
   for (const source of more)
     if (source === 'flexVolume') validateSource(spec, source, name, errors);
     else
@@ -191,8 +191,8 @@ function validateSource(
     errors.allInvalid(`${at}.endpointsNamespace`, namespace, namespace ? dnsLabelErrors(namespace) : [why]);
   } else if (name === 'iscsi' && iscsi) {
     if (!iscsi.targetPortal) errors.required(`${at}.targetPortal`);
-    const whole = `${volumeName}:${iscsi.targetPortal ?? ''}`;
-    if (iscsi.initiatorName !== undefined && whole.length > ISCSI_LENGTH_MAX)
+    const interfaceName = `${volumeName}:${iscsi.targetPortal ?? ''}`;
+    if (iscsi.initiatorName !== undefined && interfaceName.length > ISCSI_LENGTH_MAX)
       errors.invalid(`${at}.targetportal`, iscsi.targetPortal, iscsiTooLong);
     validateIscsi(iscsi, at, 'must be valid format', errors);
     if (iscsi.secretRef && !iscsi.secretRef.name) errors.required(`${at}.secretRef.name`);
@@ -227,9 +227,9 @@ const validateSecretRef: Check<SecretReference | undefined> = (reference, field,
 };
 
 export const warnings: Warnings<PersistentVolume> = ({ metadata, spec = {} }) => {
-  const found = classAnnotationWarnings(metadata);
+  const messages = classAnnotationWarnings(metadata);
   if (spec.persistentVolumeReclaimPolicy === 'Recycle')
-    found.push(
+    messages.push(
       'spec.persistentVolumeReclaimPolicy: The Recycle reclaim policy is deprecated. Instead, the recommended approach is to use dynamic provisioning.',
     );
   for (const source of [
@@ -241,6 +241,6 @@ export const warnings: Warnings<PersistentVolume> = ({ metadata, spec = {} }) =>
     'rbd',
   ] as const)
     if (spec[source])
-      found.push(`spec.${source === 'storageos' ? 'storageOS' : source}: ${deprecatedVolumes[source]}`);
-  return found;
+      messages.push(`spec.${source === 'storageos' ? 'storageOS' : source}: ${deprecatedVolumes[source]}`);
+  return messages;
 };

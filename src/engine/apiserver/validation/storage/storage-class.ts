@@ -29,11 +29,9 @@ export function validate({
 
 type Topologies = NonNullable<DeepReadonly<StorageClass>['allowedTopologies']>;
 
-/**
- * As on a real server, an empty term counts as a duplicate, once for each term in the list.
- * Source: `validateAllowedTopologies`.
- */
+/** Validates `allowedTopologies`, and rejects duplicate terms. Source: `validateAllowedTopologies`. */
 function validateTopologies(terms: Topologies, errors: ErrorList): void {
+  // Like the real server, start with one empty entry per term. An empty term counts as a duplicate of each.
   const seen: unknown[] = terms.map(() => ({}));
   eachItem(terms, 'allowedTopologies', ({ matchLabelExpressions = [] }, at) => {
     const field = `${at}.matchLabelExpressions`;

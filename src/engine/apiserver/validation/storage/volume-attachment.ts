@@ -34,12 +34,12 @@ export const validate: Validate<VolumeAttachment> = ({ metadata, spec }) => {
 
 export const validateUpdate: ValidateUpdate<VolumeAttachment> = (object, old) => {
   const errors = new ErrorList();
-  errors.immutable('spec', internalForm(object), internalForm(old));
+  errors.immutable('spec', toGoSpec(object), toGoSpec(old));
   return [...validate(object), ...errors.causes];
 };
 
 /** Formats a spec for an error message, which uses the field names of the Go struct. */
-const internalForm = ({ spec: { attacher, source, nodeName } }: DeepReadonly<VolumeAttachment>): object => ({
+const toGoSpec = ({ spec: { attacher, source, nodeName } }: DeepReadonly<VolumeAttachment>): object => ({
   Attacher: attacher,
   Source: {
     PersistentVolumeName: source?.persistentVolumeName ?? null,

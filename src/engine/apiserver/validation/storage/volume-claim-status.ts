@@ -1,4 +1,7 @@
-/** Source: pkg/apis/core/validation `ValidatePersistentVolumeClaimStatusUpdate`. */
+/**
+ * Validates an update of a PersistentVolumeClaim's status.
+ * Source: pkg/apis/core/validation `ValidatePersistentVolumeClaimStatusUpdate`.
+ */
 import type { PersistentVolumeClaim } from '../../../api/generated/core-v1.ts';
 import type { ErrorList } from '../../../api/validation/field-errors.ts';
 import { qualifiedNameErrors } from '../../../api/validation/names.ts';
@@ -20,7 +23,7 @@ export function validateClaimStatus({ status }: PersistentVolumeClaim, errors: E
   for (const [name, state] of Object.entries(allocatedResourceStatuses)) {
     const field = 'status.allocatedResourceStatuses';
     validateName(name, field, errors);
-    // The real server names the key, not the state.
+    // The real server's error shows the resource's name instead of the invalid state.
     if (!resizeStates.includes(state)) errors.notSupported(field, name, resizeStates);
   }
   for (const [name, amount] of Object.entries(allocatedResources))

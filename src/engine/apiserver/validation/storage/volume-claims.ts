@@ -14,11 +14,11 @@ interface VolumeSpec {
 
 export function validateAccessModes(
   { accessModes: modes = [] }: VolumeSpec,
-  spec: string,
+  specPath: string,
   whyRequired: string,
   errors: ErrorList,
 ): void {
-  const field = `${spec}.accessModes`;
+  const field = `${specPath}.accessModes`;
   if (modes.length === 0) errors.required(field, whyRequired);
   for (const mode of modes) errors.oneOf(field, mode, Object.keys(shortModes).sort());
   if (
@@ -30,12 +30,12 @@ export function validateAccessModes(
 
 export function validateClassAndMode(
   { storageClassName, volumeMode }: VolumeSpec,
-  spec: string,
+  specPath: string,
   errors: ErrorList,
 ): void {
   if (storageClassName)
-    errors.allInvalid(`${spec}.storageClassName`, storageClassName, dnsSubdomainErrors(storageClassName));
-  errors.oneOf(`${spec}.volumeMode`, volumeMode, ['Block', 'Filesystem']);
+    errors.allInvalid(`${specPath}.storageClassName`, storageClassName, dnsSubdomainErrors(storageClassName));
+  errors.oneOf(`${specPath}.volumeMode`, volumeMode, ['Block', 'Filesystem']);
 }
 
 export function validateSize(field: string, size: Quantity, errors: ErrorList): void {

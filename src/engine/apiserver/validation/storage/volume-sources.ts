@@ -31,7 +31,7 @@ const forbiddenNames: Readonly<Record<string, string>> = { cephfs: 'cephFS', dow
 
 const pullPolicies = ['Always', 'IfNotPresent', 'Never'];
 
-/** `podName` is empty for a Pod template. */
+/** Checks that a volume has exactly one source, and validates it. `podName` is empty for a Pod template. */
 export function validateVolumeSource(
   volume: DeepReadonly<Volume>,
   field: string,
@@ -40,7 +40,7 @@ export function validateVolumeSource(
 ): void {
   const [first, ...more] = sources.filter((source) => volume[source]);
   if (!first) return errors.required(field, 'must specify a volume type');
-  validateFirst(volume, first, field, podName, errors);
+  validateSourceFields(volume, first, field, podName, errors);
   for (const source of more)
     errors.forbidden(
       `${field}.${forbiddenNames[source] ?? source}`,
@@ -48,7 +48,7 @@ export function validateVolumeSource(
     );
 }
 
-function validateFirst(
+function validateSourceFields(
   volume: DeepReadonly<Volume>,
   name: keyof Volume,
   field: string,
@@ -82,8 +82,8 @@ function validateFirst(
   else if (name === 'iscsi' && iscsi) {
     if (!iscsi.targetPortal) errors.required(`${at}.targetPortal`);
     validateIscsi(iscsi, at, 'must be valid format starting with iqn, eui, or naa', errors);
-    const whole = `${volume.name}:${iscsi.targetPortal ?? ''}`;
-    if (iscsi.initiatorName !== undefined && whole.length > ISCSI_LENGTH_MAX)
+    const interfaceName = `${volume.name}:${iscsi.targetPortal ?? ''}`;
+    if (iscsi.initiatorName !== undefined && interfaceName.length > ISCSI_LENGTH_MAX)
       errors.invalid(`${field}.name`, volume.name, iscsiTooLong);
   } else if (name === 'csi' && csi) {
     validateDriverName(csi.driver, `${at}.driver`, errors);
@@ -121,7 +121,7 @@ function validateClaimName(podName: string, volumeName: string, field: string, e
     errors.invalid(`${field}.name`, volumeName, `PVC name ${goQuote(claimName)}: ${why}`);
 }
 
-/** A volume can't refer to the claim that's created for one of the Pod's own ephemeral volumes. */
+/** Rejects a volume that refers to the claim generated for one of the Pod's own ephemeral volumes. */
 export function validateClaimOf(
   { persistentVolumeClaim }: DeepReadonly<Volume>,
   volumes: readonly DeepReadonly<Volume>[],

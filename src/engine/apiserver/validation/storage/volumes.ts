@@ -21,6 +21,7 @@ export function validateVolumes(
     const field = `spec.volumes[${i}]`;
     const before = errors.causes.length;
     const { name, projected } = volume;
+    // Nearly every Pod has a token volume with just `name` and `projected`. Don't load `rareFields` for it.
     if (projected && Object.keys(volume).length === 2)
       validateProjected(projected, `${field}.projected`, errors);
     else rareFields().validateVolumeSource(volume, field, podName, errors);

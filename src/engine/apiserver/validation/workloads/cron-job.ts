@@ -10,7 +10,7 @@ import { validateMetadata } from '../metadata.ts';
 import { jobWarnings, nameWarnings } from '../pods/template-warnings.ts';
 import { validateJobFields } from './job-spec.ts';
 
-/** A CronJob's Jobs get names that are 11 characters longer than its own. */
+/** The longest CronJob name. Its Jobs' names add 11 characters, and can't exceed 63. */
 const NAME_CHARACTERS_MAX = 52;
 
 export const validate: Validate<CronJob> = (cronJob) => {

@@ -38,11 +38,11 @@ function validateUpdateStrategy(strategy: Strategy | undefined, errors: ErrorLis
   if (strategy?.type !== 'RollingUpdate')
     return errors.notSupported(field, strategyInGo(strategy), ['RollingUpdate', 'OnDelete']);
   const { maxUnavailable = 0, maxSurge = 0 } = strategy.rollingUpdate ?? {};
-  const shares = { maxUnavailable, maxSurge };
-  for (const [name, share] of Object.entries(shares))
-    validateShare(`${field}.rollingUpdate.${name}`, share, errors);
-  for (const [name, share] of Object.entries(shares))
-    validateShareMost(`${field}.rollingUpdate.${name}`, share, errors);
+  const limits = { maxUnavailable, maxSurge };
+  for (const [name, limit] of Object.entries(limits))
+    validateShare(`${field}.rollingUpdate.${name}`, limit, errors);
+  for (const [name, limit] of Object.entries(limits))
+    validateShareMost(`${field}.rollingUpdate.${name}`, limit, errors);
   if (!isZeroShare(maxUnavailable) && !isZeroShare(maxSurge)) {
     const why = 'may not be set when maxUnavailable is non-zero';
     errors.invalid(`${field}.rollingUpdate.maxSurge`, maxSurge, why);

@@ -1,4 +1,4 @@
-/** Source: pkg/apis/apps/validation/validation.go `ValidateDeploymentSpec`. */
+/** Validates a Deployment. Source: pkg/apis/apps/validation/validation.go `ValidateDeploymentSpec`. */
 
 import type { DeepReadonly } from '../../../api/object.ts';
 import type { Deployment, DeploymentStrategy } from '../../../api/types/apps-v1.ts';

@@ -46,8 +46,8 @@ function validateSpec(
     errors.invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to 1');
   if (minReplicas !== undefined && maxReplicas < minReplicas)
     errors.invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to `minReplicas`');
-  const { scaleTargetRef: was } = old ?? {};
-  const isSameKind = was?.kind === target.kind && was.apiVersion === target.apiVersion;
+  const { scaleTargetRef: oldTarget } = old ?? {};
+  const isSameKind = oldTarget?.kind === target.kind && oldTarget.apiVersion === target.apiVersion;
   const needsGroup = !isSameKind && target.kind !== 'ReplicationController';
   validateReference(target, 'spec.scaleTargetRef', needsGroup, errors);
   eachItem(metrics, 'spec.metrics', (metric, at) => validateMetric(metric, at, errors));
@@ -112,9 +112,9 @@ interface AnySource {
   readonly target?: DeepReadonly<MetricTarget>;
 }
 
-function validateSource(source: Source, given: AnySource, field: string, errors: ErrorList): void {
-  const { describedObject = { kind: '', name: '' }, metric = { name: '' }, name, container } = given;
-  const target = given.target ?? { type: '' };
+function validateSource(source: Source, details: AnySource, field: string, errors: ErrorList): void {
+  const { describedObject = { kind: '', name: '' }, metric = { name: '' }, name, container } = details;
+  const target = details.target ?? { type: '' };
   const isResource = source === 'resource' || source === 'containerResource';
   if (source === 'object') validateReference(describedObject, `${field}.describedObject`, false, errors);
   if (isResource) {

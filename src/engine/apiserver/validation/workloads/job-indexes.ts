@@ -1,18 +1,21 @@
-/** Indexes of an indexed Job, such as `1,3-5`. Source: pkg/apis/batch/validation `validateIndexesFormat`. */
+/**
+ * Parses an indexed Job's lists of indexes, such as `1,3-5`.
+ * Source: pkg/apis/batch/validation `validateIndexesFormat`.
+ */
 
-interface Unreadable {
+interface ParseFailure {
   readonly error: string;
 }
 
 type Interval = readonly [from: number, to: number];
 
 /** Counts the indexes in the text, or returns an error if the text is invalid. */
-export function totalOfIndexes(text: string, completions: number): number | Unreadable {
+export function totalOfIndexes(text: string, completions: number): number | ParseFailure {
   if (text === '') return 0;
   let last: number | undefined;
   let total = 0;
   for (const part of text.split(',')) {
-    const interval = intervalOf(part, completions);
+    const interval = parseInterval(part, completions);
     if ('error' in interval) return interval;
     const [from, to] = interval;
     if (last !== undefined && last >= from) return notIncreasing(last, from);
@@ -22,11 +25,11 @@ export function totalOfIndexes(text: string, completions: number): number | Unre
   return total;
 }
 
-const notIncreasing = (previous: number, current: number): Unreadable => ({
+const notIncreasing = (previous: number, current: number): ParseFailure => ({
   error: `non-increasing order, previous: ${previous}, current: ${current}`,
 });
 
-function intervalOf(text: string, completions: number): Interval | Unreadable {
+function parseInterval(text: string, completions: number): Interval | ParseFailure {
   const limits = text.split('-');
   if (limits.length > 2) {
     const rule = "an index interval can have at most two parts separated by '-'";
@@ -47,7 +50,7 @@ function intervalOf(text: string, completions: number): Interval | Unreadable {
 export function sharedIndex(one: string, other: string, completions: number): number | undefined {
   const intervals = (text: string): Interval[] =>
     text.split(',').flatMap((part) => {
-      const interval = intervalOf(part, completions);
+      const interval = parseInterval(part, completions);
       return 'error' in interval ? [] : [interval];
     });
   if (one === '' || other === '') return undefined;

@@ -13,8 +13,8 @@ import { validateTemplate } from './workload.ts';
 
 const PARALLELISM_MAX = 100_000;
 const COMPLETIONS_SOFT_MAX = 100_000;
-const PARALLELISM_MAX_OF_MANY = 10_000;
-const FAILED_INDEXES_MAX_OF_MANY = 10_000;
+const LARGE_JOB_PARALLELISM_MAX = 10_000;
+const LARGE_JOB_FAILED_INDEXES_MAX = 10_000;
 const RULES_MAX = 20;
 const EXIT_CODES_MAX = 255;
 const CONDITIONS_MAX = 20;
@@ -65,9 +65,9 @@ const validateRestartPolicy: Check<JobSpec> = ({ template, podFailurePolicy }, f
 
 const validateIndexed: Check<JobSpec> = (spec, field, errors) => {
   const { completions, parallelism, maxFailedIndexes, backoffLimitPerIndex } = spec;
-  const atMost = (name: keyof JobSpec, value: number | undefined, most: number, when = ''): void => {
-    if (value !== undefined && value > most)
-      errors.invalid(`${field}.${name}`, value, `must be less than or equal to ${most}${when}`);
+  const atMost = (name: keyof JobSpec, value: number | undefined, max: number, when = ''): void => {
+    if (value !== undefined && value > max)
+      errors.invalid(`${field}.${name}`, value, `must be less than or equal to ${max}${when}`);
   };
   if (completions === undefined) errors.required(`${field}.completions`, 'when completion mode is Indexed');
   atMost('parallelism', parallelism, PARALLELISM_MAX, ' when completion mode is Indexed');
@@ -83,8 +83,8 @@ const validateIndexed: Check<JobSpec> = (spec, field, errors) => {
       `must be specified when completions is above ${COMPLETIONS_SOFT_MAX}`,
     );
   const when = ` when completions are above ${COMPLETIONS_SOFT_MAX} and used with backoff limit per index`;
-  atMost('parallelism', parallelism, PARALLELISM_MAX_OF_MANY, when);
-  atMost('maxFailedIndexes', maxFailedIndexes, FAILED_INDEXES_MAX_OF_MANY, when);
+  atMost('parallelism', parallelism, LARGE_JOB_PARALLELISM_MAX, when);
+  atMost('maxFailedIndexes', maxFailedIndexes, LARGE_JOB_FAILED_INDEXES_MAX, when);
 };
 
 const validateFailurePolicy: Check<JobSpec> = (spec, field, errors) => {
@@ -166,9 +166,9 @@ function validateSuccessRule(
   if (succeededCount === undefined) return;
   const at = `${field}.succeededCount`;
   errors.notNegative(at, succeededCount);
-  const atMost = (most: number, what: string): void => {
-    if (succeededCount > most)
-      errors.invalid(at, succeededCount, `must be less than or equal to ${most} (${what})`);
+  const atMost = (max: number, what: string): void => {
+    if (succeededCount > max)
+      errors.invalid(at, succeededCount, `must be less than or equal to ${max} (${what})`);
   };
   atMost(completions, 'the number of specified completions');
   if (succeededIndexes !== undefined)

@@ -14,17 +14,20 @@ const has = ({ conditions = [] }: Status, type: string, value = 'True'): boolean
 
 const isFinished = (status: Status): boolean => has(status, 'Complete') || has(status, 'Failed');
 
-/** Most checks only apply to fields that changed, because a user may have changed the spec since the last update. */
+/**
+ * Validates the new status. Most checks only apply to fields that changed, because a user may have edited the
+ * spec since the last status update.
+ */
 export const validateUpdate: ValidateUpdate<Job> = (job, old) => {
   const errors = new ErrorList();
-  const [status, was] = [job.status ?? {}, old.status ?? {}];
+  const [status, before] = [job.status ?? {}, old.status ?? {}];
   for (const count of ['active', 'succeeded', 'failed', 'ready', 'terminating'] as const)
     errors.notNegative(`status.${count}`, status[count]);
   validateUncounted(status, errors);
-  validateConditions(job, status, was, errors);
-  validateIndexes(job, status, was, errors);
-  validateRemaining(job, status, was, errors);
-  validateChanges(job, status, was, errors);
+  validateConditions(job, status, before, errors);
+  validateIndexes(job, status, before, errors);
+  validateCountsAndSuccess(job, status, before, errors);
+  validateChanges(job, status, before, errors);
   return errors.causes;
 };
 
@@ -39,18 +42,18 @@ function validateUncounted({ uncountedTerminatedPods }: Status, errors: ErrorLis
   }
 }
 
-function validateConditions(job: DeepReadonly<Job>, status: Status, was: Status, errors: ErrorList): void {
+function validateConditions(job: DeepReadonly<Job>, status: Status, before: Status, errors: ErrorList): void {
   const changed = (...types: readonly string[]): boolean =>
-    types.some((type) => has(status, type) !== has(was, type));
+    types.some((type) => has(status, type) !== has(before, type));
   const refuse = (why: string): void => invalidWithoutValue(errors, 'status.conditions', why);
   const { startTime, completionTime, active = 0, uncountedTerminatedPods } = status;
   const isComplete = has(status, 'Complete');
-  const finishes = isFinished(status) !== isFinished(was);
+  const finishes = isFinished(status) !== isFinished(before);
   if (isComplete && has(status, 'Failed') && changed('Complete', 'Failed'))
     refuse('cannot set Complete=True and Failed=true conditions');
   if (isComplete && has(status, 'FailureTarget') && changed('Complete', 'FailureTarget'))
     refuse('cannot set Complete=True and FailureTarget=true conditions');
-  if (changed('Complete') || completionTime !== was.completionTime) {
+  if (changed('Complete') || completionTime !== before.completionTime) {
     if (completionTime && !isComplete) {
       const why = 'cannot set completionTime when there is no Complete=True condition';
       errors.invalid('status.completionTime', completionTime, why);
@@ -65,10 +68,10 @@ function validateConditions(job: DeepReadonly<Job>, status: Status, was: Status,
   if (isComplete && !has(status, 'SuccessCriteriaMet') && changed('Complete', 'SuccessCriteriaMet'))
     refuse('cannot set Complete=True condition without the SuccessCriteriaMet=true condition');
   if (isFinished(status)) {
-    if (active > 0 && (finishes || active !== was.active))
+    if (active > 0 && (finishes || active !== before.active))
       errors.invalid('status.active', active, 'active>0 is invalid for finished job');
     const nothingToRun = job.spec?.suspend && job.spec.completions === 0;
-    if (!startTime && (finishes || was.startTime) && !nothingToRun)
+    if (!startTime && (finishes || before.startTime) && !nothingToRun)
       errors.required('status.startTime', 'startTime is required for finished job');
     const { succeeded = [], failed = [] } = uncountedTerminatedPods ?? {};
     if (succeeded.length + failed.length > 0) {
@@ -78,14 +81,22 @@ function validateConditions(job: DeepReadonly<Job>, status: Status, was: Status,
   }
 }
 
-/** The checks that a real server runs after those of the indexes. */
-function validateRemaining(job: DeepReadonly<Job>, status: Status, was: Status, errors: ErrorList): void {
+/**
+ * Validates the `terminating` and `ready` counts, and the SuccessCriteriaMet condition. The real server
+ * reports these errors after the errors in the indexes.
+ */
+function validateCountsAndSuccess(
+  job: DeepReadonly<Job>,
+  status: Status,
+  before: Status,
+  errors: ErrorList,
+): void {
   const refuse = (why: string): void => invalidWithoutValue(errors, 'status.conditions', why);
   const { active = 0, terminating = 0, ready } = status;
   const isComplete = has(status, 'Complete');
-  if (isFinished(status) && terminating > 0 && (!isFinished(was) || terminating !== was.terminating))
+  if (isFinished(status) && terminating > 0 && (!isFinished(before) || terminating !== before.terminating))
     errors.invalid('status.terminating', terminating, 'terminating>0 is invalid for finished job');
-  if (ready !== undefined && ready > active && (ready !== was.ready || active !== was.active))
+  if (ready !== undefined && ready > active && (ready !== before.ready || active !== before.active))
     errors.invalid('status.ready', ready, 'cannot set more ready pods than active');
   const isMet = has(status, 'SuccessCriteriaMet');
   if (isMet && has(status, 'Failed')) refuse('cannot set SuccessCriteriaMet=True and Failed=true conditions');
@@ -95,7 +106,12 @@ function validateRemaining(job: DeepReadonly<Job>, status: Status, was: Status, 
     refuse('cannot set Complete=True for Job with SuccessPolicy unless SuccessCriteriaMet=True');
 }
 
-function validateIndexes({ spec }: DeepReadonly<Job>, status: Status, was: Status, errors: ErrorList): void {
+function validateIndexes(
+  { spec }: DeepReadonly<Job>,
+  status: Status,
+  before: Status,
+  errors: ErrorList,
+): void {
   const { completions = 0, completionMode, backoffLimitPerIndex } = spec ?? {};
   const { completedIndexes = '', failedIndexes } = status;
   const check = (field: 'completedIndexes' | 'failedIndexes', text: string): void => {
@@ -103,8 +119,8 @@ function validateIndexes({ spec }: DeepReadonly<Job>, status: Status, was: Statu
     if (typeof total !== 'number')
       errors.invalid(`status.${field}`, text, `error parsing ${field}: ${total.error}`);
   };
-  const completedChanged = completedIndexes !== (was.completedIndexes ?? '');
-  const failedChanged = failedIndexes !== was.failedIndexes;
+  const completedChanged = completedIndexes !== (before.completedIndexes ?? '');
+  const failedChanged = failedIndexes !== before.failedIndexes;
   if (completedChanged) {
     if (spec?.completions !== undefined) check('completedIndexes', completedIndexes);
     if (completedIndexes !== '' && completionMode !== 'Indexed') {
@@ -128,24 +144,29 @@ function validateIndexes({ spec }: DeepReadonly<Job>, status: Status, was: Statu
   }
 }
 
-function validateChanges({ spec }: DeepReadonly<Job>, status: Status, was: Status, errors: ErrorList): void {
+function validateChanges(
+  { spec }: DeepReadonly<Job>,
+  status: Status,
+  before: Status,
+  errors: ErrorList,
+): void {
   const refuse = (why: string): void => invalidWithoutValue(errors, 'status.conditions', why);
   for (const type of ['Failed', 'Complete', 'FailureTarget'])
-    if (has(was, type) && !has(status, type)) refuse(`cannot disable the terminal ${type}=True condition`);
+    if (has(before, type) && !has(status, type)) refuse(`cannot disable the terminal ${type}=True condition`);
   const { failed = 0, succeeded = 0, completionTime, startTime } = status;
-  if (failed < (was.failed ?? 0))
+  if (failed < (before.failed ?? 0))
     errors.invalid('status.failed', failed, 'cannot decrease the failed counter');
-  // An indexed Job may shrink.
+  // An elastic indexed Job can be scaled down, which may lower `succeeded`.
   const canShrink = spec?.completionMode === 'Indexed' && spec.completions === spec.parallelism;
-  if (succeeded < (was.succeeded ?? 0) && !canShrink)
+  if (succeeded < (before.succeeded ?? 0) && !canShrink)
     errors.invalid('status.succeeded', succeeded, 'cannot decrease the succeeded counter');
-  if (completionTime && was.completionTime)
-    errors.immutable('status.completionTime', completionTime, was.completionTime);
-  const resumes = has(was, 'Suspended') && has(status, 'Suspended', 'False');
-  if (was.startTime && !deepEqual(startTime, was.startTime) && !spec?.suspend && !resumes)
+  if (completionTime && before.completionTime)
+    errors.immutable('status.completionTime', completionTime, before.completionTime);
+  const resumes = has(before, 'Suspended') && has(status, 'Suspended', 'False');
+  if (before.startTime && !deepEqual(startTime, before.startTime) && !spec?.suspend && !resumes)
     errors.invalid('status.startTime', startTime, 'field is immutable for unsuspended job once set');
-  if (has(was, 'SuccessCriteriaMet') && !has(status, 'SuccessCriteriaMet'))
+  if (has(before, 'SuccessCriteriaMet') && !has(status, 'SuccessCriteriaMet'))
     refuse('cannot disable the SuccessCriteriaMet=True condition');
-  if (has(was, 'Complete') && !has(was, 'SuccessCriteriaMet') && has(status, 'SuccessCriteriaMet'))
+  if (has(before, 'Complete') && !has(before, 'SuccessCriteriaMet') && has(status, 'SuccessCriteriaMet'))
     refuse('cannot set SuccessCriteriaMet=True for Job already has Complete=true conditions');
 }

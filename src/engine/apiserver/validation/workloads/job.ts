@@ -24,9 +24,9 @@ const labels = {
 
 export const validate: Validate<Job> = (job) => {
   const { metadata, spec = { template: {} } } = job;
-  // Labels that come from the template are reported there.
-  const { labels: own, ...others } = metadata;
-  const errors = validateMetadata(own?.[labels.uid[0]] === metadata.uid ? others : metadata);
+  // If the Job inherited its template's labels, skip them here. They're validated with the template.
+  const { labels: jobLabels, ...others } = metadata;
+  const errors = validateMetadata(jobLabels?.[labels.uid[0]] === metadata.uid ? others : metadata);
   if (!spec.manualSelector && spec.selector) validateGeneratedSelector(job, spec, errors);
   validateSpec(spec, errors);
   const { name = '' } = metadata;
@@ -47,16 +47,16 @@ function validateSpec(spec: Spec, errors: ErrorList): void {
 
 /** Checks that the template still has the generated labels, which identify the Job's Pods. */
 function validateGeneratedSelector({ metadata }: DeepReadonly<Job>, spec: Spec, errors: ErrorList): void {
-  const given = spec.template.metadata?.labels ?? {};
+  const templateLabels = spec.template.metadata?.labels ?? {};
   const expected: Record<string, string> = {};
   for (const [from, keys] of Object.entries(labels)) {
     for (const key of keys) expected[key] = metadata[from as keyof typeof labels] ?? '';
   }
   for (const key of [labels.uid[0], labels.name[0], labels.uid[1], labels.name[1]]) {
     const field = 'spec.template.metadata.labels';
-    if (given[key] === undefined) errors.required(`${field}[${key}]`, `must be '${expected[key]}'`);
-    else if (given[key] !== expected[key])
-      errors.invalid(`${field}[${key}]`, given, `must be '${expected[key]}'`);
+    if (templateLabels[key] === undefined) errors.required(`${field}[${key}]`, `must be '${expected[key]}'`);
+    else if (templateLabels[key] !== expected[key])
+      errors.invalid(`${field}[${key}]`, templateLabels, `must be '${expected[key]}'`);
   }
   const inSelector = new ErrorList();
   validateSelector(spec.selector, 'spec.selector', inSelector);
@@ -79,14 +79,14 @@ const structs: Readonly<Record<string, string>> = {
 
 export const validateUpdate: ValidateUpdate<Job> = (job, old) => {
   const errors = new ErrorList();
-  const [spec, was] = [job.spec ?? { template: {} }, old.spec ?? { template: {} }];
+  const [spec, oldSpec] = [job.spec ?? { template: {} }, old.spec ?? { template: {} }];
   validateSpec(spec, errors);
-  validateCompletions(spec, was, errors);
-  errors.immutable('spec.selector', spec.selector, was.selector);
+  validateCompletions(spec, oldSpec, errors);
+  errors.immutable('spec.selector', spec.selector, oldSpec.selector);
   validateTemplateUpdate(job, old, errors);
   for (const field of immutable) {
     const type = structs[field];
-    const [now, then] = [spec, was].map((each) => (type ? withGoNames(type, each[field]) : each[field]));
+    const [now, then] = [spec, oldSpec].map((each) => (type ? withGoNames(type, each[field]) : each[field]));
     errors.immutable(`spec.${field}`, now, then);
   }
   return [...validate(job), ...errors.causes];
@@ -100,30 +100,30 @@ function validateCompletions(spec: Spec, old: Spec, errors: ErrorList): void {
   errors.invalid('spec.completions', completions, 'can only be modified in tandem with spec.parallelism');
 }
 
-/** The template is immutable, except for the scheduling fields and resources of a suspended Job. */
+/** Rejects template changes, except to the metadata, scheduling fields and resources of a suspended Job. */
 function validateTemplateUpdate(job: DeepReadonly<Job>, old: DeepReadonly<Job>, errors: ErrorList): void {
   const { startTime, active = 0, conditions = [] } = old.status ?? {};
   const isSuspended = conditions.some(({ type, status }) => type === 'Suspended' && status === 'True');
-  const canMove = old.spec?.suspend === true && (!startTime || isSuspended) && active === 0;
-  const [template = {}, was = {}] = [job.spec?.template, old.spec?.template];
+  const isPartlyMutable = old.spec?.suspend === true && (!startTime || isSuspended) && active === 0;
+  const [template = {}, oldTemplate = {}] = [job.spec?.template, old.spec?.template];
   const why = 'field is immutable';
-  if (canMove) {
-    if (!deepEqual(fixedPart(template.spec), fixedPart(was.spec)))
+  if (isPartlyMutable) {
+    if (!deepEqual(immutableFieldsOf(template.spec), immutableFieldsOf(oldTemplate.spec)))
       errors.invalid('spec.template.spec', goStruct('PodSpec', template.spec), why);
-  } else if (!deepEqual(template, was)) {
+  } else if (!deepEqual(template, oldTemplate)) {
     const shown = { ...template.metadata, Spec: goStruct('PodSpec', template.spec) };
     errors.invalid('spec.template', shown, why);
   }
 }
 
 /** The fields of a template's spec that can't change even while the Job is suspended. */
-function fixedPart(spec: DeepReadonly<PodSpec> = { containers: [] }): unknown {
+function immutableFieldsOf(spec: DeepReadonly<PodSpec> = { containers: [] }): unknown {
   const { nodeSelector: _, tolerations: __, schedulingGates: ___, affinity, ...fixed } = spec;
   const { nodeAffinity: ____, ...others } = affinity ?? {};
-  const unsized = (containers: DeepReadonly<PodSpec['containers']> = []): unknown[] =>
+  const withoutResources = (containers: DeepReadonly<PodSpec['containers']> = []): unknown[] =>
     containers.map(({ resources: _____, ...container }) => container);
   const { containers, initContainers, ...rest } = fixed;
-  return [rest, others, unsized(containers), unsized(initContainers)];
+  return [rest, others, withoutResources(containers), withoutResources(initContainers)];
 }
 
 export const warnings: Warnings<Job> = ({ metadata, spec }, old) => [

@@ -11,10 +11,10 @@ export const validate: Validate<PodDisruptionBudget> = ({ spec = {} }) => {
   const errors = new ErrorList();
   const { minAvailable, maxUnavailable, selector, unhealthyPodEvictionPolicy } = spec;
   if (minAvailable !== undefined && maxUnavailable !== undefined)
-    errors.invalid('spec', internal(spec), 'minAvailable and maxUnavailable cannot be both set');
-  for (const [name, share] of Object.entries({ minAvailable, maxUnavailable })) {
-    validateShare(`spec.${name}`, share ?? 0, errors);
-    validateShareMost(`spec.${name}`, share ?? 0, errors);
+    errors.invalid('spec', toGoSpec(spec), 'minAvailable and maxUnavailable cannot be both set');
+  for (const [name, value] of Object.entries({ minAvailable, maxUnavailable })) {
+    validateShare(`spec.${name}`, value ?? 0, errors);
+    validateShareMost(`spec.${name}`, value ?? 0, errors);
   }
   validateSelector(selector, 'spec.selector', errors);
   errors.oneOf('spec.unhealthyPodEvictionPolicy', unhealthyPodEvictionPolicy, [
@@ -27,7 +27,7 @@ export const validate: Validate<PodDisruptionBudget> = ({ spec = {} }) => {
 export { validate as validateUpdate };
 
 /** Formats a spec for an error message, which uses the field names of the Go struct. */
-const internal = (spec: DeepReadonly<PodDisruptionBudget>['spec'] = {}): object => ({
+const toGoSpec = (spec: DeepReadonly<PodDisruptionBudget>['spec'] = {}): object => ({
   MinAvailable: spec.minAvailable ?? null,
   Selector: spec.selector ?? null,
   MaxUnavailable: spec.maxUnavailable ?? null,

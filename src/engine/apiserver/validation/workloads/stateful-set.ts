@@ -49,7 +49,9 @@ export const validateUpdate: ValidateUpdate<StatefulSet> = ({ spec = {} }, { spe
 
 const quoted = (name: string): string => `'${name}'`;
 
-/** Immutable fields are only checked if the StatefulSet `isNew`. */
+/**
+ * Validates the spec. The claim templates and `serviceName` can't change, so they're only checked if `isNew`.
+ */
 function validateSpec(spec: Spec, errors: ErrorList, isNew: boolean): void {
   const { podManagementPolicy = '', volumeClaimTemplates = [], serviceName, selector, template = {} } = spec;
   if (!['OrderedReady', 'Parallel'].includes(podManagementPolicy))
@@ -65,16 +67,16 @@ function validateSpec(spec: Spec, errors: ErrorList, isNew: boolean): void {
   errors.notNegative('spec.ordinals.start', spec.ordinals?.start);
   if (isNew && serviceName) errors.allInvalid('spec.serviceName', serviceName, dnsLabelErrors(serviceName));
   const before = errors.causes.length;
-  let isWrong = false;
+  let isSelectorInvalid = false;
   if (!selector) errors.required('spec.selector');
   else {
     validateSelector(selector, 'spec.selector', errors);
-    isWrong = errors.causes.length > before;
+    isSelectorInvalid = errors.causes.length > before;
     if (Object.values(selector).every((part) => Object.keys(part ?? {}).length === 0))
       errors.invalid('spec.selector', selector, 'empty selector is invalid for statefulset');
   }
   const { labels, annotations } = template.metadata ?? {};
-  if (selector && isWrong) return errors.invalid('spec.selector', selector, '');
+  if (selector && isSelectorInvalid) return errors.invalid('spec.selector', selector, '');
   validateSelectorMatches(labelSelector(selector), template, errors);
   const podSpec = withClaims(spec, template.spec ?? { containers: [] });
   errors.causes.push(...validateTemplate({ ...template, spec: podSpec }, 'spec.template'));
@@ -83,7 +85,10 @@ function validateSpec(spec: Spec, errors: ErrorList, isNew: boolean): void {
   validateRunsForever(template, 'StatefulSet', errors);
 }
 
-/** The spec as the controller will create it, with a volume for each claim and without the template's hostname. */
+/**
+ * Returns the Pod spec with a volume for each claim template, as the controller will create it. Drops
+ * `hostname` and `subdomain`, which the controller overwrites.
+ */
 function withClaims(
   { volumeClaimTemplates = [] }: Spec,
   template: DeepReadonly<PodSpec>,
@@ -96,7 +101,7 @@ function withClaims(
 }
 
 /** Formats a strategy for an error message, which uses the field names of the Go struct. */
-function internal({ type = '', rollingUpdate }: NonNullable<Spec['updateStrategy']> = {}): object {
+function toGoUpdateStrategy({ type = '', rollingUpdate }: NonNullable<Spec['updateStrategy']> = {}): object {
   const { partition = 0, maxUnavailable = null } = rollingUpdate ?? {};
   return {
     Type: type,
@@ -108,7 +113,11 @@ function validateStrategy(strategy: Spec['updateStrategy'], errors: ErrorList): 
   const field = 'spec.updateStrategy';
   const { type = '', rollingUpdate } = strategy ?? {};
   if (!strategies.includes(type))
-    return errors.invalid(field, internal(strategy), `must be ${strategies.map(quoted).join(' or ')}`);
+    return errors.invalid(
+      field,
+      toGoUpdateStrategy(strategy),
+      `must be ${strategies.map(quoted).join(' or ')}`,
+    );
   if (!rollingUpdate) return;
   if (type === 'OnDelete') {
     const why = "only allowed for updateStrategy 'RollingUpdate'";

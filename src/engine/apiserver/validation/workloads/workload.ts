@@ -32,7 +32,7 @@ export const replicationController: Validation<ReplicationController> = {
 type Template = DeepReadonly<PodTemplateSpec>;
 type Spec<T extends KubeObject & { spec?: object }> = NonNullable<DeepReadonly<T>['spec']>;
 
-/** Source: pkg/apis/apps/validation/validation.go `ValidateReplicaSetSpec`. */
+/** Validates a ReplicaSet's spec. Source: pkg/apis/apps/validation/validation.go `ValidateReplicaSetSpec`. */
 function validateReplicaSet(spec: Spec<ReplicaSet>, errors: ErrorList): ErrorList {
   errors.notNegative('spec.replicas', spec.replicas);
   errors.notNegative('spec.minReadySeconds', spec.minReadySeconds);
@@ -40,14 +40,17 @@ function validateReplicaSet(spec: Spec<ReplicaSet>, errors: ErrorList): ErrorLis
   return errors;
 }
 
-/** Source: pkg/apis/core/validation/validation.go `ValidateReplicationControllerSpec`. */
+/**
+ * Validates a ReplicationController's spec.
+ * Source: pkg/apis/core/validation/validation.go `ValidateReplicationControllerSpec`.
+ */
 function validateController(spec: Spec<ReplicationController>, errors: ErrorList): ErrorList {
   const { selector = {}, template } = spec;
   errors.notNegative('spec.minReadySeconds', spec.minReadySeconds);
   const isEmpty = Object.keys(selector).length === 0;
   if (isEmpty) errors.required('spec.selector');
   errors.notNegative('spec.replicas', spec.replicas);
-  if (template) validateSelected(template, selectorFromSet(selector), 'ReplicationController', errors);
+  if (template) validateReplicaTemplate(template, selectorFromSet(selector), 'ReplicationController', errors);
   else errors.required('spec.template');
   return errors;
 }
@@ -63,10 +66,15 @@ export function validateSelecting({ selector, template = {} }: Spec<ReplicaSet>,
     if (labelSelector(selector).empty)
       errors.invalid('spec.selector', selector, 'empty selector is invalid for deployment');
   }
-  validateSelected(template, labelSelector(selector), 'ReplicaSet', errors);
+  validateReplicaTemplate(template, labelSelector(selector), 'ReplicaSet', errors);
 }
 
-function validateSelected(template: Template, selector: Selector, kind: string, errors: ErrorList): void {
+function validateReplicaTemplate(
+  template: Template,
+  selector: Selector,
+  kind: string,
+  errors: ErrorList,
+): void {
   validateSelectorMatches(selector, template, errors);
   errors.causes.push(...validateTemplate(template, 'spec.template'));
   validateRunsForever(template, kind, errors);
@@ -88,7 +96,10 @@ export function validateRunsForever({ spec }: Template, kind: string, errors: Er
   }
 }
 
-/** Source: pkg/apis/core/validation/validation.go `ValidatePodTemplateSpec`. */
+/**
+ * Validates the Pod template at the path `field`.
+ * Source: pkg/apis/core/validation/validation.go `ValidatePodTemplateSpec`.
+ */
 export function validateTemplate(template: Template, field: string): ReasonCause[] {
   const errors = new ErrorList();
   const { metadata = {}, spec = { containers: [] } } = template;
