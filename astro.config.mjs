@@ -13,10 +13,10 @@ import { scriptGroups } from './src/build/bundles/page-scripts.ts';
 import { noLazyStyles } from './src/build/bundles/page-styles.ts';
 import { drafts } from './src/build/integrations/drafts.ts';
 import { offline } from './src/build/integrations/offline.ts';
-import { playground } from './src/build/integrations/programs.ts';
+import { programAssets } from './src/build/integrations/programs.ts';
 import { search } from './src/build/integrations/search.ts';
 import { workshopPack } from './src/build/integrations/workshop-pack.ts';
-import { surroundings } from './src/cli/surroundings.ts';
+import { projectUrls } from './src/cli/project-urls.ts';
 
 // A page's first script lists what each lazy part imports, to fetch it all at once. These parts can wait a moment longer.
 const unhurried =
@@ -47,7 +47,7 @@ const entryFileNames = ({ name }) => `_astro/${plainName(name)}.[hash].js`;
 const assetFileNames = ({ names: [name] }) =>
   `_astro/${plainName(name?.replace(/\.\w+$/, ''))}.[hash][extname]`;
 
-const site = surroundings.site && new URL(surroundings.site);
+const site = projectUrls.site && new URL(projectUrls.site);
 const isText = (address) => !/\/(?:embed|source|search|your-work)\//.test(address);
 
 // Every page but 404 links relatively, so that one build works at any path; `base` matters to 404.html alone,
@@ -59,7 +59,7 @@ export default defineConfig({
   trailingSlash: 'ignore',
   integrations: [
     mdx(),
-    playground(),
+    programAssets(),
     drafts(),
     thirdPartyNotices(),
     ...(site ? [sitemap({ filter: isText })] : []),

@@ -4,7 +4,7 @@ import { basename, dirname, join, resolve } from 'node:path';
 import { type Plugin, rolldown } from 'rolldown';
 import { noticeOf, packagesOf } from '../src/build/book/third-party-notices.ts';
 import { nameEmitCalls } from '../src/build/bundles/emit-calls.ts';
-import { engineDeclarations } from '../src/build/bundles/engine-declarations.ts';
+import { buildEngineDeclarations } from '../src/build/bundles/engine-declarations.ts';
 import { inlineDescriptions } from '../src/build/bundles/inline-descriptions.ts';
 import { onlyTypeStripping } from '../src/build/bundles/only-type-stripping.ts';
 
@@ -36,7 +36,7 @@ export async function buildPackage(folder: string): Promise<void> {
     'third-party-notices.txt': packagesOf(modules)
       .map(noticeOf)
       .join(`\n\n${'-'.repeat(80)}\n\n`),
-    ...engineDeclarations(),
+    ...buildEngineDeclarations(),
   };
   for (const [path, text] of Object.entries(files)) {
     await mkdir(dirname(join(folder, path)), { recursive: true });

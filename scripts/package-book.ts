@@ -4,8 +4,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { unzipSync } from 'fflate';
-import { builtPack } from '../src/build/workshop-pack/pack.ts';
-import { archiveOf } from '../src/cli/book/archive.ts';
+import { readPackInfo } from '../src/build/workshop-pack/pack.ts';
+import { createArchive } from '../src/cli/book/archive.ts';
 import { PACKAGE_FILE } from '../src/cli/book/tarball.ts';
 
 const BOOK = 'one-pod/book/';
@@ -18,7 +18,7 @@ export function currentPack(): string {
     env: { ...process.env, ONE_POD_PAGES: undefined, ONE_POD_PACK: undefined },
   });
   if (status !== 0) throw new Error('The book didn’t build, so there’s no package.');
-  return builtPack().file;
+  return readPackInfo().file;
 }
 
 export function archiveOfPack(zip: string): Buffer {
@@ -27,7 +27,7 @@ export function archiveOfPack(zip: string): Buffer {
     filter: ({ name }) =>
       name.startsWith(BOOK) && !name.startsWith(`${BOOK}from-file/`) && name !== BOOK + PACKAGE_FILE,
   });
-  return archiveOf(
+  return createArchive(
     new Map(Object.entries(files).map(([name, content]) => [name.slice(BOOK.length), plain(name, content)])),
   );
 }

@@ -3,14 +3,14 @@
  * sentences, words that aren't in a dictionary. In the book, the docs and the words in the code: habits that make a text
  * hard to read.
  */
-import { mistakesInProse, mistakesInWriting, proseFiles } from '../src/build/book/prose-mistakes.ts';
-import { writtenFiles } from '../src/build/book/written-text.ts';
+import { checkPhrasesInFile, checkProse, proseFiles } from '../src/build/book/prose-mistakes.ts';
+import { listFilesWithText } from '../src/build/book/written-text.ts';
 
 const named = process.argv.slice(2);
-const files = named.length > 0 ? named : [...proseFiles(), ...writtenFiles()];
+const files = named.length > 0 ? named : [...proseFiles(), ...listFilesWithText()];
 let count = 0;
 for (const file of files) {
-  const mistakes = file.endsWith('.mdx') ? await mistakesInProse(file) : mistakesInWriting(file);
+  const mistakes = file.endsWith('.mdx') ? await checkProse(file) : checkPhrasesInFile(file);
   for (const mistake of mistakes) {
     console.log(mistake);
     count++;

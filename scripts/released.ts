@@ -12,12 +12,12 @@ import { fileOfCell } from '../src/build/book/card-files.ts';
 import { chapterSlugs } from '../src/build/book/chapters.ts';
 import { guides } from '../src/build/book/guides.ts';
 import { movedSources } from '../src/build/book/moved-sources.ts';
-import { publicSurface } from '../src/build/book/public-surface.ts';
+import { readPublicSurface } from '../src/build/book/public-surface.ts';
 import { retiredPrograms } from '../src/build/book/retired.ts';
 import { bookSteps } from '../src/build/book/steps.ts';
 import * as engine from '../src/engine/index.ts';
 import { coursePages } from '../src/explain/course.ts';
-import { formerPrograms } from '../src/explain/mystery-keys.ts';
+import { legacyProgressKeys } from '../src/explain/mystery-keys.ts';
 
 export const LISTS = 'tests/released';
 
@@ -32,7 +32,7 @@ export const releasedEntries = (): string[] =>
 
 /** What a release would have today. An `export` is a value or a type, and a `value` also exists at run time. */
 export function currentEntries(): Set<string> {
-  const exports = publicSurface((file) => readFileSync(join('src/engine', file), 'utf8'));
+  const exports = readPublicSurface((file) => readFileSync(join('src/engine', file), 'utf8'));
   return new Set([
     ...exports.map(({ name }) => `export ${name}`),
     ...Object.keys(engine).map((name) => `value ${name}`),
@@ -71,7 +71,7 @@ function programs(): string[] {
     ...named,
     ...retired,
     ...builtIns().map(({ program }) => program),
-    ...formerPrograms.values(),
+    ...legacyProgressKeys.values(),
   ].filter((file) => existsSync(join('content/cells', fileOfCell(file))));
 }
 

@@ -47,12 +47,12 @@ const { url, port } = await serve({
   isolation: values.isolation,
   strictPort: values['strict-port'],
   ...((values.webcontainers ?? values.build) && { pageHeaders: startHeaders }),
-  ...(book && { beside: book }),
+  ...(book && { middleware: book }),
 });
 if (wanted !== 0 && port !== wanted) console.log(`${otherPortWarning(wanted, port)}\n`);
 if (book) {
   console.log(`${site.name} is being built. You can open ${url} now: each page shows as soon as it's ready.`);
-  const status = await buildBook((message) => book.hear(message));
+  const status = await buildBook((message) => book.handleBuildMessage(message));
   if (status !== 0) process.exit(status);
   book.finish();
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
-import { PACKAGE_FILE, tarballOf } from '../src/cli/book/tarball.ts';
+import { buildTarball, PACKAGE_FILE } from '../src/cli/book/tarball.ts';
 import { buildPackage } from './build-package.ts';
 
 /** It runs after the offline copy is listed, which leaves the package out, and before the workshop pack, which has it. */
@@ -24,7 +24,7 @@ export async function packageTarball(): Promise<Buffer> {
   const folder = await mkdtemp(join(tmpdir(), 'one-pod-'));
   try {
     await buildPackage(folder);
-    return await tarballOf(join(import.meta.dirname, '..'), folder);
+    return await buildTarball(join(import.meta.dirname, '..'), folder);
   } finally {
     await rm(folder, { recursive: true });
   }

@@ -6,6 +6,7 @@ import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { completeLock, type Lock } from '../scripts/complete-lock.ts';
 import { browserImportsRunDownward } from '../scripts/lint/browser-structure.ts';
+import { sharingIsConfirmed } from '../scripts/lint/confirmed-sharing.ts';
 import { foldersImportWhatTheyMay, outOfOrder } from '../scripts/lint/engine-structure.ts';
 import {
   contentDoesNotImportThePage,
@@ -24,7 +25,6 @@ import {
   type SourceFile,
   tellingNames,
 } from '../scripts/lint/tidy.ts';
-import { oneWayOut } from '../scripts/lint/way-out.ts';
 import { projectFiles } from './project-files.ts';
 
 const root = resolve(import.meta.dirname, '..');
@@ -43,7 +43,7 @@ const rules = {
   noImportCycles,
   importsNameTheirFiles,
   everyFileIsUsed,
-  oneWayOut,
+  sharingIsConfirmed,
 };
 
 describe('the tree', () => {
@@ -78,14 +78,14 @@ describe('the rules', () => {
   test('a link or a handout can’t skip the question', () => {
     const start = "import { encodeLink } from '../../widgets/permalink/link.ts';\n";
     const refused = (code: string): number =>
-      oneWayOut([file('src/browser/pages/a/b.ts', start + code)]).length;
-    expect(refused('sendOut(parcel, () => copy(encodeLink(link)));')).toBe(0);
+      sharingIsConfirmed([file('src/browser/pages/a/b.ts', start + code)]).length;
+    expect(refused('confirmAndShare(parcel, () => copy(encodeLink(link)));')).toBe(0);
     for (const code of [
       'copy(encodeLink(link));',
-      'await sendOut(parcel, () => true); encodeLink(link);',
-      'sendOut(encodeLink(link), () => true);',
+      'await confirmAndShare(parcel, () => true); encodeLink(link);',
+      'confirmAndShare(encodeLink(link), () => true);',
       "import { pack as squeeze } from '../../widgets/permalink/packing.ts';",
-      "(await import('../story/link.ts')).fragmentOf(story);",
+      "(await import('../story/link.ts')).encodeStoryLink(story);",
       "askServer('POST', 'handouts', key, { text });",
       "new CompressionStream('gzip');",
     ])
@@ -105,7 +105,7 @@ describe('the rules', () => {
   });
 
   test('only the code for old work and embeds knows the flag of the busy day', () => {
-    const paths = ['content/cells/steps/score.ts', 'src/browser/state/saved-work/home.ts'];
+    const paths = ['content/cells/steps/score.ts', 'src/browser/state/saved-work/owning-card.ts'];
     expect(
       busyDayIsOnlyForOldWork(paths.map((path) => file(path, 'withBusyDay();\nawait busyDay();'))),
     ).toEqual([

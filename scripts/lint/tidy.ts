@@ -41,9 +41,7 @@ const homes: Readonly<Record<string, string>> = {
   Scene: 'src/browser/pictures/close-ups/scene.ts',
   Moment: 'src/browser/state/run/run.ts',
   Verdict: 'src/engine/plugin-api/scheduling/framework.ts',
-  Answer: 'src/explain/why/answer.ts',
   Cause: 'src/explain/why/causes/cause.ts',
-  Outcome: 'src/explain/story/outcome.ts',
   conditionOf: 'src/explain/questions/pod-state.ts',
   nameOf: 'src/explain/questions/run.ts',
 };
@@ -65,7 +63,7 @@ export const oneWordOneMeaning: Rule = (files) =>
 
 /** The code that opens the saved work and the embeds of earlier releases. */
 const forOldWork =
-  /^src\/browser\/(?:state\/saved-work\/home|pictures\/close-ups\/(?:embed-top|share\/[\w-]+))\.tsx?$/;
+  /^src\/browser\/(?:state\/saved-work\/owning-card|pictures\/close-ups\/(?:embed-top|share\/[\w-]+))\.tsx?$/;
 
 /** A workbench has a program of its own, so nothing else has a reason to know this flag. */
 export const busyDayIsOnlyForOldWork: Rule = (files) =>

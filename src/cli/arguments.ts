@@ -1,18 +1,18 @@
 /** Parsers for command-line values. Each throws a UsageError if the value is invalid. */
 import { UsageError } from './user-error.ts';
 
-export function oneFile([file, ...others]: readonly string[]): string {
+export function requireOneFile([file, ...others]: readonly string[]): string {
   if (file === undefined) throw new UsageError('Specify the file that contains your program.');
   if (others.length > 0) throw new UsageError(`Name only one file. You also named ${others.join(', ')}.`);
   return file;
 }
 
-export function wholeNumber(flag: string, text: string, min: number, max: number): number {
+export function parseWholeNumber(flag: string, text: string, min: number, max: number): number {
   if (/^\d+$/.test(text) && Number(text) >= min && Number(text) <= max) return Number(text);
   throw new UsageError(`${flag} must be a whole number from ${min} to ${max}, not "${text}".`);
 }
 
-export function oneOf<const Choice extends string>(
+export function parseChoice<const Choice extends string>(
   flag: string,
   text: string,
   choices: readonly Choice[],
@@ -24,4 +24,4 @@ export function oneOf<const Choice extends string>(
   );
 }
 
-export const parsePort = (text: string): number => wholeNumber('--port', text, 0, 65_535);
+export const parsePort = (text: string): number => parseWholeNumber('--port', text, 0, 65_535);

@@ -5,17 +5,17 @@
 import type { KubeObject } from '#engine';
 import type { Fleet } from './questions/fleet.ts';
 
-export const targetOf = ({ kind, metadata: { name, namespace = 'default' } }: KubeObject): string =>
+export const kubectlTargetOf = ({ kind, metadata: { name, namespace = 'default' } }: KubeObject): string =>
   `${kind.toLowerCase()}/${name}${namespace === 'default' ? '' : ` -n ${namespace}`}`;
 
 export const rolloutCommand = (workload: KubeObject): string =>
-  `kubectl rollout restart ${targetOf(workload)}`;
+  `kubectl rollout restart ${kubectlTargetOf(workload)}`;
 
 /**
  * Returns the commands that drain and uncordon one node. Callers run them for each node in turn, without a
  * pause, and stop at a node that can't be drained.
  */
-export const drainTurn = (node: string): { empty(seconds: number): string; reopen: string } => ({
+export const drainCommands = (node: string): { empty(seconds: number): string; reopen: string } => ({
   empty: (seconds) =>
     `kubectl drain ${node} --ignore-daemonsets --delete-emptydir-data --timeout ${seconds}s`,
   reopen: `kubectl uncordon ${node}`,

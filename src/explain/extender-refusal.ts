@@ -10,11 +10,11 @@ const SERVED_POINTS = ['PreFilter', 'Filter', 'PreScore', 'Score'];
 export const isWeight = (value: unknown): value is number =>
   Number.isSafeInteger(value) && Number(value) >= 0;
 
-export const wrongWeight = (file: string, weight: string): string =>
+export const describeInvalidWeight = (file: string, weight: string): string =>
   `The weight in ${file} is ${weight}. It has to be a positive whole number: export const weight = 3.`;
 
 /** Explains why the extender can't serve the plugins, and how to fix that. Returns undefined if it can. */
-export function extenderRefusal(plugins: PluginUses, file: string): string | undefined {
+export function describeExtenderRefusal(plugins: PluginUses, file: string): string | undefined {
   const mistakes = plugins.flatMap(({ name, points }) => {
     const others = points.filter((point) => !SERVED_POINTS.includes(point));
     return others.length > 0 ? `${name} uses ${new Intl.ListFormat('en').format(others)}.` : [];
@@ -24,5 +24,5 @@ export function extenderRefusal(plugins: PluginUses, file: string): string | und
   if (plugins.every(({ points }) => points.every((point) => point === 'PreScore')))
     return `${file} has no plugin that filters or scores. Export one: export const plugin = { name: 'Yours', score(pod, node) { … } }.`;
   const wrong = plugins.find(({ weight }) => !isWeight(weight));
-  return wrong && wrongWeight(file, `${wrong.weight}`);
+  return wrong && describeInvalidWeight(file, `${wrong.weight}`);
 }

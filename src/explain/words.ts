@@ -8,7 +8,7 @@ export const count = (amount: number, noun: string): string =>
 export const capitalized = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
 
 /** Joins items as "a, b and c". A long list is cut after `most` items, as in "a, b and 3 more". */
-export function series(items: readonly string[], conjunction = 'and', most = 4): string {
+export function formatList(items: readonly string[], conjunction = 'and', most = 4): string {
   const rest = items.length - most;
   const shown = rest > 1 ? [...items.slice(0, most), `${rest.toLocaleString('en-US')} more`] : items;
   return shown.length < 2
@@ -17,5 +17,5 @@ export function series(items: readonly string[], conjunction = 'and', most = 4):
 }
 
 /** Formats a noun with names, such as "the label `a`" or "the labels `a` and `b`". */
-export const named = (noun: string, names: readonly string[]): string =>
-  `the ${noun}${names.length === 1 ? '' : 's'} ${series(names.map(code))}`;
+export const formatNamed = (noun: string, names: readonly string[]): string =>
+  `the ${noun}${names.length === 1 ? '' : 's'} ${formatList(names.map(code))}`;

@@ -34,13 +34,13 @@ export const SEPARATE_PARTS: readonly string[] = [STORY, REHEARSAL, STARTUP];
  */
 const SINGLE_PARTS_MAX = 32;
 
-export const partsIn = (text: string): Record<string, string> => JSON.parse(text.slice(text.indexOf('{')));
+export const parseParts = (text: string): Record<string, string> => JSON.parse(text.slice(text.indexOf('{')));
 
 /**
  * Creates a loader for the files in `folder`. Results are cached, but failures aren't, so the next call tries
  * again.
  */
-export function fetchAssets(folder: URL): LoadAsset {
+export function createAssetLoader(folder: URL): LoadAsset {
   const cache = new Map<string, Promise<unknown>>();
   const cached = <T>(name: string, load: () => Promise<T>): Promise<T> => {
     const known = cache.get(name) as Promise<T> | undefined;
@@ -61,7 +61,7 @@ export function fetchAssets(folder: URL): LoadAsset {
     cached(name, async () => {
       if (name !== ON_DEMAND) return (await firstRun())[name] ?? onDemand[name] ?? fetchPart(name);
       const text = await fetchText(name);
-      onDemand = partsIn(text);
+      onDemand = parseParts(text);
       return text;
     });
   const fromAllParts = async (name: string): Promise<string | undefined> => {

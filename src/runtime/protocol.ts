@@ -16,7 +16,7 @@ import type { CallLabel } from '../engine/sim/call-recorder.ts';
 import type { Listing } from '../engine/wire/capture/listing.ts';
 import type { ValueTable } from './calls/value-table.ts';
 import type { SandboxFailure } from './failure.ts';
-import type { Rewound, TypedCommand } from './replay/typed-commands.ts';
+import type { RewindRequest, TypedCommand } from './replay/typed-commands.ts';
 
 export type LogLevel = 'log' | 'info' | 'warn' | 'error' | 'debug';
 
@@ -162,11 +162,11 @@ export interface CallQuestion {
 }
 
 export interface CallAnswer {
-  list?: KeptCalls;
+  list?: RecordedCalls;
   details?: CallDetails;
 }
 
-export interface KeptCalls {
+export interface RecordedCalls {
   /**
    * The busy day that these calls are from, out of `days`. Both are 0 unless the program compares schedulers.
    */
@@ -174,12 +174,12 @@ export interface KeptCalls {
   days: number;
   /** The first day on which a call logged something. */
   loggedDay?: number | undefined;
-  calls: readonly KeptCall[];
+  calls: readonly RecordedCall[];
   /** How many calls weren't recorded. */
   omitted: number;
 }
 
-export interface KeptCall extends CallLabel {
+export interface RecordedCall extends CallLabel {
   /** How many events the trace had when the call began. */
   position: number;
   /** A summary of the result: a number, or a word such as `patch` or `failed`. */
@@ -216,7 +216,7 @@ export interface RunOptions {
   /** Runs the unedited program up to an event before this one takes over. Only the sandbox supports this. */
   fork?: Fork;
   /** Stops the run at an event, so that the terminal can continue from there. Only in the sandbox. */
-  rewound?: Rewound;
+  rewound?: RewindRequest;
   /**
    * Whether another version of the program is running, so that this one needs virtual ports. WebContainer
    * only.

@@ -1,6 +1,6 @@
 /** Finds a file's imports and strings. It's in the first download, and reads half-typed code, so it uses no parser. */
 
-export interface Import {
+export interface ScannedImport {
   /** The imported path, such as `./plugin.ts`. */
   readonly path: string;
   /** The offset of the path in the file. */
@@ -20,7 +20,7 @@ export interface ScannedCode {
   readonly bare: string;
   /** The text of each string, and of each part of a template. */
   readonly strings: readonly string[];
-  readonly imports: readonly Import[];
+  readonly imports: readonly ScannedImport[];
 }
 
 /** A comment, a string, or a character that can begin a regular expression or a part of a template. */
@@ -75,8 +75,8 @@ const TYPE_CLAUSE = /^\w+\s+type\b\s*[^\s,]/;
 /** Matches the member access that shows an `import()` to be a type, as in `import('node:http').Server`. */
 const TYPE_MEMBER = /^\s*\)\.[A-Z]/;
 
-function importsIn(code: string, bare: string): Import[] {
-  const imports: Import[] = [];
+function importsIn(code: string, bare: string): ScannedImport[] {
+  const imports: ScannedImport[] = [];
   let start = 0;
   for (const match of bare.matchAll(KEYWORD)) {
     const [whole, prefix = '', keyword, parenthesis, , spaces] = match;
@@ -109,5 +109,5 @@ export const withoutImportFolder = (code: string, folder: string): string =>
   withImportPaths(code, (path) => (path.startsWith(folder) ? `./${path.slice(folder.length)}` : path));
 
 /** The imports of other files, without `#engine`, packages and Node.js modules. */
-export const relativeImports = (code: string): Import[] =>
+export const relativeImports = (code: string): ScannedImport[] =>
   scanCode(code).imports.filter(({ path }) => path.startsWith('.'));

@@ -2,8 +2,8 @@
 import { strictEqual } from 'node:assert';
 import { readFileSync } from 'node:fs';
 import { Cluster, host } from '#engine';
-import { byTitle, tableOf } from '../../src/browser/pictures/close-ups/steps/admission/rows.ts';
-import { admissionsOf } from '../../src/explain/questions/admission.ts';
+import { buildTrialTable, indexByTitle } from '../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import { readAdmissions } from '../../src/explain/questions/admission.ts';
 import { type Bench, median } from './bench.ts';
 
 const OBJECTS = 200;
@@ -25,7 +25,10 @@ export const bench: Bench = {
       const cluster = new Cluster();
       await cluster.applyPolicies('policy.yaml');
       await cluster.sendEach('objects.yaml');
-      strictEqual(tableOf(cluster.trace, byTitle(admissionsOf(cluster.trace)), '').rows.length, OBJECTS);
+      strictEqual(
+        buildTrialTable(cluster.trace, indexByTitle(readAdmissions(cluster.trace)), '').rows.length,
+        OBJECTS,
+      );
       times.push(performance.now() - start);
     }
     host.files = files;

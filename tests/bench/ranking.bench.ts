@@ -32,7 +32,7 @@ export const bench: Bench = {
       base: '/',
       isolation: true,
       strictPort: true,
-      beside,
+      middleware: beside,
     });
     const page = await (await browser()).newPage({ serviceWorkers: 'block' });
     try {

@@ -1,6 +1,6 @@
 /** All four events of a Deployment with three replicas, and of ten. The goals are two seconds, and ten times one's CPU time. */
 import { rehearse } from '../../src/extras/rehearsal/core/rehearse.ts';
-import { usualSetup } from '../../src/extras/rehearsal/core/report.ts';
+import { defaultSetup } from '../../src/extras/rehearsal/core/report.ts';
 import { app, budget } from '../extras/rehearsal/core/manifests.ts';
 import { type Bench, median } from './bench.ts';
 
@@ -11,7 +11,7 @@ async function measure(deployments: number): Promise<{ ms: number; cpuMs: number
     )
     .join('');
   const [began, usage] = [performance.now(), process.cpuUsage()];
-  await rehearse(text, usualSetup, { isQuick: true });
+  await rehearse(text, defaultSetup, { isQuick: true });
   const { user, system } = process.cpuUsage(usage);
   return { ms: performance.now() - began, cpuMs: (user + system) / 1_000 };
 }

@@ -9,7 +9,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Catalog } from '../../src/workshop/agenda/catalog.ts';
-import { seatsIn } from '../../src/workshop/client/seats-in.ts';
+import { readSeatStream } from '../../src/workshop/client/seat-stream.ts';
 import type { Room, RoomMoment, Seat } from '../../src/workshop/protocol/room.ts';
 import type { Bench, Measures } from './bench.ts';
 
@@ -76,7 +76,7 @@ async function measureRoom(classView: string, key: string): Promise<Measures> {
     await (await ask('GET', 'lesson', '')).arrayBuffer();
     const { token }: { token: string } = await (await ask('POST', 'join', '', { name: '' })).json();
     await ask('PUT', 'solved', token, { cells: [] });
-    const seats = seatsIn(await ask('POST', 'stream', token, {}));
+    const seats = readSeatStream(await ask('POST', 'stream', token, {}));
     const own: (typeof arrivals)[number] = [];
     arrivals.push(own);
     const listen = async (): Promise<void> => {

@@ -5,7 +5,7 @@ import { gunzipSync, zipSync } from 'fflate';
 import { unpackTar } from 'modern-tar';
 import { expect, onTestFinished, test } from 'vitest';
 import { archiveOfPack } from '../../scripts/package-book.ts';
-import { filesInArchive } from '../../src/cli/book/archive.ts';
+import { readArchive } from '../../src/cli/book/archive.ts';
 import { withTarball } from '../../src/cli/book/tarball.ts';
 import { filesIn } from '../../src/cli/site/book-files.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
@@ -28,7 +28,7 @@ test('the package has the pack’s book and the engine’s parts, and nothing el
     Object.fromEntries(Object.entries(files).map(([name, all]) => [`one-pod/${name}`, all])),
   );
   writeFileSync(join(folder, 'pack.zip'), zip);
-  const book = filesInArchive(archiveOfPack(join(folder, 'pack.zip')));
+  const book = readArchive(archiveOfPack(join(folder, 'pack.zip')));
   const options = { port: 0, host: '127.0.0.1', base: '/', isolation: true, strictPort: true };
   const { url, close } = await serve({ ...options, folder: book });
   onTestFinished(close);

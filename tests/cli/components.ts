@@ -1,6 +1,6 @@
 /** Our scheduler and our kubelet by themselves, as clients of any API server. */
 import { onTestFinished } from 'vitest';
-import { systemTime } from '../../src/cli/serve/system-clock.ts';
+import { createSystemClock } from '../../src/cli/serve/system-clock.ts';
 import { ApiClient, type Transport } from '../../src/engine/api/client/client.ts';
 import { podCidrOf } from '../../src/engine/cluster/initial-objects.ts';
 import { Containerd } from '../../src/engine/containerd/containerd.ts';
@@ -9,7 +9,7 @@ import { Kubelet } from '../../src/engine/kubelet/kubelet.ts';
 import { Scheduler } from '../../src/engine/scheduler/scheduler.ts';
 import { Simulation } from '../../src/engine/sim/simulation.ts';
 import { Trace } from '../../src/engine/trace/trace.ts';
-import { clockThatReads } from '../../src/runtime/bridge/wall-clock.ts';
+import { createRealClock } from '../../src/runtime/bridge/wall-clock.ts';
 
 export function startScheduler(sim: Simulation, transport: Transport, config?: string): Promise<void> {
   const client = new ApiClient(transport, 'kube-scheduler');
@@ -27,12 +27,12 @@ export function startKubelet(sim: Simulation, transport: Transport): Promise<voi
 
 /** A simulation that follows the system's clock until the test ends. If one of its processes fails, so does the test. */
 export async function realTimeSimulation(): Promise<Simulation> {
-  const time = systemTime();
+  const time = createSystemClock();
   const sim = new Simulation();
   // Inside a simulated process, `Date` may read the simulation's clock.
   const now = time();
   await sim.call('set the clock', () => sim.sleep(now));
-  const serving = sim.serve(clockThatReads(time));
+  const serving = sim.serve(createRealClock(time));
   let failure: unknown;
   // A simulation only reads the clock when a timer is due, and not when an answer arrives over HTTP.
   const tick = async (): Promise<never> => {

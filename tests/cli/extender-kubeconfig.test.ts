@@ -10,16 +10,23 @@ import type { TLSSocket } from 'node:tls';
 import { afterAll, expect, onTestFinished, test, vi } from 'vitest';
 import { parse } from 'yaml';
 import { type Connection, connect } from '../../src/cli/extender/connection.ts';
-import { currentContext, singleKubeconfig } from '../../src/cli/extender/kubeconfig.ts';
+import { ensureSingleKubeconfig, loadCurrentContext } from '../../src/cli/extender/kubeconfig.ts';
 import { proxyFor } from '../../src/cli/extender/proxy.ts';
-import { clientCertificate, createAuthority, serverCertificate } from '../../src/cli/server/certificates.ts';
+import {
+  createAuthority,
+  issueClientCertificate,
+  issueServerCertificate,
+} from '../../src/cli/server/certificates.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'one-pod-kubeconfig-'));
 const authority = await createAuthority();
 const idToken = (exp: number): string =>
   `e30.${Buffer.from(JSON.stringify({ exp })).toString('base64url')}.x`;
 const FRESH = idToken(4e9);
-const tls = { ...(await serverCertificate(authority, ['127.0.0.1', 'cluster.test'])), ca: authority.cert };
+const tls = {
+  ...(await issueServerCertificate(authority, ['127.0.0.1', 'cluster.test'])),
+  ca: authority.cert,
+};
 const server = createServer(
   { ...tls, requestCert: true, rejectUnauthorized: false },
   async (request, response) => {
@@ -80,7 +87,7 @@ test.skipIf(process.platform === 'win32')(
     const apiVersion = 'client.authentication.k8s.io/v1';
     const connection = as({ exec: { apiVersion, command: './login', interactiveMode: 'Never' } });
     for (const name of ['first', 'second']) {
-      const { cert, key } = await clientCertificate(authority, name, []);
+      const { cert, key } = await issueClientCertificate(authority, name, []);
       file('credential', {
         status: {
           clientCertificateData: cert,
@@ -109,7 +116,7 @@ test('an expired OIDC token is refreshed and saved', async () => {
   expect(await sent(as({ 'auth-provider': { name: 'oidc', config } }))).toMatchObject({
     authorization: [`Bearer ${FRESH}`],
   });
-  expect(currentContext([join(folder, 'config')]).user['auth-provider']?.config).toEqual({
+  expect(loadCurrentContext([join(folder, 'config')]).user['auth-provider']?.config).toEqual({
     ...config,
     'id-token': FRESH,
     'refresh-token': 'next',
@@ -145,7 +152,8 @@ test.each([
 test("kube-scheduler's file keeps a value that YAML 1.1 would read as a boolean", () => {
   const user = { exec: { command: 'login', env: [{ name: 'COLOR', value: 'off' }] } };
   const merged =
-    singleKubeconfig([file('context', context()), file('users', { users: [{ name: 'a', user }] })]) ?? '';
+    ensureSingleKubeconfig([file('context', context()), file('users', { users: [{ name: 'a', user }] })]) ??
+    '';
   onTestFinished(() => rmSync(join(merged, '..'), { recursive: true }));
   expect(parse(readFileSync(merged, 'utf8'), { version: '1.1' }).users[0].user).toEqual(user);
 });
@@ -153,10 +161,10 @@ test("kube-scheduler's file keeps a value that YAML 1.1 would read as a boolean"
 test('kube-scheduler gets one file with the whole context', () => {
   const users = { users: [{ name: 'a', user: { tokenFile: 'token' } }] };
   const whole = file('whole', { ...context(), ...users });
-  expect(singleKubeconfig([file('empty', ''), whole])).toBe(whole);
-  const merged = singleKubeconfig([file('context', context()), file('users', users)]) ?? '';
+  expect(ensureSingleKubeconfig([file('empty', ''), whole])).toBe(whole);
+  const merged = ensureSingleKubeconfig([file('context', context()), file('users', users)]) ?? '';
   onTestFinished(() => rmSync(join(merged, '..'), { recursive: true }));
-  expect(currentContext([merged])).toMatchObject({
+  expect(loadCurrentContext([merged])).toMatchObject({
     cluster: { 'certificate-authority': ca },
     user: { tokenFile: join(folder, 'token') },
   });

@@ -10,16 +10,16 @@ import { connect as connectTls, type TLSSocket } from 'node:tls';
 import { expect, onTestFinished, test } from 'vitest';
 import { type RequestError, readBody } from '../../src/cli/server/body.ts';
 import {
-  authorityIn,
-  clientCertificate,
   createAuthority,
+  issueClientCertificate,
+  issueServerCertificate,
   LOOPBACK_NAMES,
-  serverCertificate,
+  loadOrCreateAuthority,
 } from '../../src/cli/server/certificates.ts';
 import { type Handler, type ListenOptions, listen } from '../../src/cli/server/listen.ts';
 
 const authority = await createAuthority();
-const tls = await serverCertificate(authority, LOOPBACK_NAMES);
+const tls = await issueServerCertificate(authority, LOOPBACK_NAMES);
 const ca = authority.cert;
 const limits = { headersMs: 300, requestMs: 400, idleMs: 300 };
 
@@ -57,7 +57,10 @@ test('a server and a client trust each other through the CA, over HTTP/2', async
   const { url } = await start({ tls: { ...tls, ca, requestCert: true } }, (request, response) => {
     response.end(JSON.stringify((request.socket as TLSSocket).getPeerCertificate().subject));
   });
-  const session = connectHttp2(url, { ca, ...(await clientCertificate(authority, 'jo', ['a', 'system:b'])) });
+  const session = connectHttp2(url, {
+    ca,
+    ...(await issueClientCertificate(authority, 'jo', ['a', 'system:b'])),
+  });
   expect(JSON.parse(await text(session.request()))).toEqual({ CN: 'jo', O: ['a', 'system:b'] });
   session.destroy();
   expect(new X509Certificate(tls.cert).checkIP('::1')).toBe('::1');
@@ -66,7 +69,7 @@ test('a server and a client trust each other through the CA, over HTTP/2', async
 test('a folder keeps its CA, and only the owner can read the key', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-ca-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
-  expect(await authorityIn(folder)).toEqual(await authorityIn(folder));
+  expect(await loadOrCreateAuthority(folder)).toEqual(await loadOrCreateAuthority(folder));
   expect(statSync(join(folder, 'ca.key')).mode & 0o077).toBe(0);
 });
 

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { pluginOrder } from '#engine';
-import { builtIns, programOf } from '../../src/build/book/built-ins.ts';
+import { builtIns, readBuiltInProgram } from '../../src/build/book/built-ins.ts';
 import { fewThenSlow } from '../soak.ts';
 import { runCell } from './run-cell.ts';
 
@@ -30,7 +30,7 @@ for (const [some, options] of fewThenSlow(
     '%s runs from the file that is shown as it does built in',
     options,
     async (name, builtIn) => {
-      const { files, entry } = programOf(builtIn);
+      const { files, entry } = readBuiltInProgram(builtIn);
       const swaps = new RegExp(`admission: \\{ plugins: \\[${name}\\] \\}|authorizers: \\[${name}\\]`);
       expect(files[entry]).toMatch(swaps);
       const run = (variant: string, change: (text: string) => string) => {
@@ -56,7 +56,7 @@ for (const [some, options] of fewThenSlow(
 test.each(inServer.map((each) => [each.name, each] as const))(
   '%s, swapped in, is what decides',
   async (name, builtIn) => {
-    const { files, entry } = programOf(builtIn);
+    const { files, entry } = readBuiltInProgram(builtIn);
     const file = `src/engine/${builtIn.file}`;
     // Without it, the cluster does something else: the program shows that the plugin matters.
     const silent =

@@ -3,15 +3,15 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { basename, join, resolve } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
 import { isPrinted } from '../../src/browser/state/change/written-sentence.ts';
-import { withEdits } from '../../src/build/book/placed-cells.ts';
-import { placedThings } from '../../src/build/book/placed-things.ts';
+import { contentIndex } from '../../src/build/book/content-index.ts';
+import { withEdits } from '../../src/build/book/mdx-cells.ts';
 import { isSmallPart } from '../../src/build/book/small.ts';
 import { fewThenSlow } from '../soak.ts';
 import { type CellRun, programOf, runAsBuilt, runCell, runText } from './run-cell.ts';
 import { expectSentence } from './sentences.ts';
 import { outlineOf, runUpFront } from './up-front.ts';
 
-const placed = [...placedThings().cells.values()];
+const placed = [...contentIndex().cells.values()];
 
 // Inside the project, because a cell finds '#engine' through the package it lies in.
 const engine = resolve(import.meta.dirname, '../../src/engine');

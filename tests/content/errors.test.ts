@@ -2,12 +2,12 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
-import { errorGroups } from '../../src/build/book/error-groups.ts';
+import { parseErrorGroups } from '../../src/build/book/error-groups.ts';
 import { fewThenSlow } from '../soak.ts';
 import { runCell } from './run-cell.ts';
 
 const text = readFileSync(join(resolve(import.meta.dirname, '../..'), 'content/pages/errors.mdx'), 'utf8');
-const errors = errorGroups(text).flatMap((group) => group.errors);
+const errors = parseErrorGroups(text).flatMap((group) => group.errors);
 
 test('the index has every entry', () => {
   expect(errors.length).toBeGreaterThan(10);

@@ -5,7 +5,7 @@ import type { TraceEvent } from '#engine';
 import { settings } from '../../src/browser/pictures/close-ups/steps/score/settings.ts';
 import { explainMistakes } from '../../src/browser/widgets/cell/mistakes.ts';
 import { readCard } from '../../src/build/book/card-files.ts';
-import { engineOf } from '../../src/build/prerender/prerender-engine.ts';
+import { loadPrerenderEngine } from '../../src/build/prerender/prerender-engine.ts';
 import { runInThread } from '../../src/build/prerender/prerender-threads.ts';
 import { adviceForRun } from '../../src/explain/admission/advice.ts';
 import { fileIn, programOfText, withFile } from '../../src/runtime/card-text.ts';
@@ -72,7 +72,7 @@ async function runWith(name: keyof typeof places, change: (rule: string) => stri
   const rule = change(fileIn(original, file) ?? '');
   const code = withFile(original, file, rule);
   const run = { outputs: [] as Output[], events: [] as TraceEvent[] };
-  await runInThread(await engineOf(process.cwd()), {
+  await runInThread(await loadPrerenderEngine(process.cwd()), {
     program: programOfText(code, key),
     timeoutMs: 30_000,
     onMessage(message) {

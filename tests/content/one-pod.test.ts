@@ -2,7 +2,7 @@
 import { assert, expect, test } from 'vitest';
 import type { ReadonlyPod } from '#engine';
 import { loadCloseUp } from '../../src/browser/pictures/close-ups/load-close-up.ts';
-import { sceneOf, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
+import { buildScene, stopsOf } from '../../src/browser/pictures/close-ups/scene.ts';
 import { partOneSteps } from '../../src/build/book/steps.ts';
 import { runCell } from './run-cell.ts';
 
@@ -12,7 +12,7 @@ test.each(partOneSteps())('step $number opens on nginx getting through', async (
   const run = await runCell(`steps/${name}.ts`);
   const closeUp = await loadCloseUp(name);
   assert(closeUp);
-  const scene = sceneOf(closeUp, run);
+  const scene = buildScene(closeUp, run);
   // The subject of steps 5 and 6 is a request, because the API server hasn't read the Pod's name yet.
   if (closeUp.program === 'steps/authentication.ts')
     expect(scene.facts).toMatchObject({ hasPod: true, user: { name: 'kubernetes-admin' } });

@@ -1,8 +1,8 @@
 /** The questions at the end of each chapter. The build runs all of them, and fails if an output has changed. */
 import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { chapterQuestions, type Question } from '../../src/build/book/chapter-questions.ts';
-import { habitIn } from '../../src/build/book/habits.ts';
+import { findAwkwardPhrase } from '../../src/build/book/awkward-phrases.ts';
+import { type ChapterQuestion, loadChapterQuestions } from '../../src/build/book/chapter-questions.ts';
 import { runQuestion } from '../../src/build/book/question-run.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
 
@@ -11,21 +11,21 @@ const lastSteps = new Map(bookSteps().map(({ path, number }) => [path.split('/')
 test.each([...lastSteps])(
   '%s ends with three questions about steps up to %i, and a mystery',
   (slug, last) => {
-    const { questions = [], mystery = '' } = chapterQuestions(slug) ?? {};
+    const { questions = [], mystery = '' } = loadChapterQuestions(slug) ?? {};
     expect(new Set(questions.map(({ key }) => key)).size).toBe(3);
     expect(existsSync(`content/mysteries/${mystery}.yaml`)).toBe(true);
     const choices = questions.flatMap((question) => question.choices);
     expect(choices.filter(({ reread = 0 }) => reread > last)).toEqual([]);
-    expect(choices.flatMap(({ says, because }) => [says, ...because.split('. ')]).filter(habitIn)).toEqual(
-      [],
-    );
+    expect(
+      choices.flatMap(({ says, because }) => [says, ...because.split('. ')]).filter(findAwkwardPhrase),
+    ).toEqual([]);
   },
 );
 
 test('a question quotes its run, and is refused if the run shows something else', {
   tags: ['slow'],
 }, async () => {
-  const question = chapterQuestions('4-node')?.questions[0] as Question;
+  const question = loadChapterQuestions('4-node')?.questions[0] as ChapterQuestion;
   const { commands, proof } = await runQuestion(question);
   expect(commands).toMatchObject([{ output: expect.stringMatching(/10\.244\.1\.2 +<none>/) }]);
   expect(proof).toMatchObject([{ command: 'kubectl get pods' }]);

@@ -2,14 +2,14 @@
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { type Cluster, host, type TraceEvent, type UntracedWrite } from '#engine';
-import { programWith } from '../../src/browser/widgets/cell/source.ts';
+import { buildCardProgram } from '../../src/browser/widgets/cell/source.ts';
 import { fileOfCell, readCard, readCardText } from '../../src/build/book/card-files.ts';
 import { isSmallPart } from '../../src/build/book/small.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { type Files, joinFiles, splitFiles, yamlFilesOf } from '../../src/runtime/card-text.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
 import type { Program } from '../../src/runtime/protocol.ts';
-import { receivedMessage } from '../../src/runtime/run/received-message.ts';
+import { validateRunMessage } from '../../src/runtime/run/received-message.ts';
 
 export const cells = resolve(import.meta.dirname, '../../content/cells');
 
@@ -31,7 +31,8 @@ export interface CellRun {
 let runs = 0;
 
 /** What runs if a reader's card for the program `key` has this text. */
-export const programFor = (key: string, text: string): string => textOf(programWith(readCard(key), text));
+export const programFor = (key: string, text: string): string =>
+  textOf(buildCardProgram(readCard(key), text));
 
 /** A program and the files next to it as one text, for `runText`. */
 export const textOf = ({ files, entry }: Program): string =>
@@ -88,7 +89,7 @@ export async function runCell(
     Object.assign(host, { clusterCreated, traceCreated, files, output, note, readerError });
   }
   const events = trace?.events ?? [];
-  const refused = events.find((event) => !receivedMessage({ type: 'trace', events: [event] }));
+  const refused = events.find((event) => !validateRunMessage({ type: 'trace', events: [event] }));
   if (refused) throw new Error(`${file}: a page refuses this event: ${JSON.stringify(refused)}`);
   return { shown, notes, events, untraced: trace?.untraced ?? [], cluster, error, readerErrors };
 }

@@ -6,7 +6,7 @@ import { join, resolve } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { replicaSet } from '../../content/cells/small/driver/manifests.ts';
 import { readText } from '../../src/build/book/read-text.ts';
-import { smallAnswer } from '../../src/build/book/small.ts';
+import { readPartVariant } from '../../src/build/book/small.ts';
 import { runToEnd } from '../interop/real-programs.ts';
 import { FakeDocker } from './fake-docker.ts';
 import { serveDownload, unzipDownload } from './small-download.ts';
@@ -41,7 +41,7 @@ const create = (url: string, name: string, image: string, spec = {}) =>
 test('our kubectl can run, apply, label, scale and replace', async () => {
   const other = (name: string) => [
     `${name}.ts`,
-    smallAnswer(`content/cells/small/${name}.ts`, 'other-solution'),
+    readPartVariant(`content/cells/small/${name}.ts`, 'other-solution'),
   ];
   const folder = unzipDownload(Object.fromEntries(['update', 'schedule', 'reconcile'].map(other)));
   const { url } = await serveDownload({ folder });

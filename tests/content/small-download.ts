@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
 import { onTestFinished } from 'vitest';
-import { zipOf } from '../../src/browser/pages/small/zip.ts';
+import { createClusterZip } from '../../src/browser/pages/small/zip.ts';
 import type { Files } from '../../src/runtime/card-text.ts';
 import { type RunningProgram, start } from '../interop/real-programs.ts';
 
@@ -12,7 +12,7 @@ import { type RunningProgram, start } from '../interop/real-programs.ts';
 export function unzipDownload(own: Files = {}): string {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-small-'));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
-  for (const [name, bytes] of Object.entries(unzipSync(zipOf(own)))) {
+  for (const [name, bytes] of Object.entries(unzipSync(createClusterZip(own)))) {
     mkdirSync(dirname(join(folder, name)), { recursive: true });
     writeFileSync(join(folder, name), bytes);
   }

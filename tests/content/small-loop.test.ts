@@ -2,14 +2,14 @@
 /** The loop's check accepts any correct design, and gives each wrong one its own reason. */
 import { expect, test } from 'vitest';
 import { check } from '../../content/cells/small/driver/check.ts';
-import { type Edit, withEdits } from '../../src/build/book/placed-cells.ts';
-import { smallAnswer } from '../../src/build/book/small.ts';
+import { type Edit, withEdits } from '../../src/build/book/mdx-cells.ts';
+import { readPartVariant } from '../../src/build/book/small.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 
 const PART = 'content/cells/small/loop.ts';
 const SOLVED = /^solved$/;
 
-const edited = (...edits: Edit[]): string => withEdits(PART, smallAnswer(PART, 'other-solution'), edits);
+const edited = (...edits: Edit[]): string => withEdits(PART, readPartVariant(PART, 'other-solution'), edits);
 
 const onEachEvent = (body: string): string => `export async function loop(api, { own, other }, work) {
   let last = Promise.resolve();

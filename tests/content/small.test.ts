@@ -4,10 +4,10 @@ import { basename } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { check, storeLogIn } from '../../content/cells/small/driver/check.ts';
 import { readCardText } from '../../src/build/book/card-files.ts';
-import { withEdits } from '../../src/build/book/placed-cells.ts';
+import { withEdits } from '../../src/build/book/mdx-cells.ts';
 import { readText } from '../../src/build/book/read-text.ts';
 import { sectionsOf } from '../../src/build/book/sections.ts';
-import { smallAnswer, smallFiles, smallQuote } from '../../src/build/book/small.ts';
+import { extractSmallFunction, readPartVariant, smallFiles } from '../../src/build/book/small.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { COURSE, courseExercises, LOOP_EXERCISE } from '../../src/explain/course.ts';
 import { withFile } from '../../src/runtime/card-text.ts';
@@ -47,10 +47,10 @@ test('the parts only import each other, and use no timers', () => {
 });
 
 test('a step can quote a function or a method, but no answer', () => {
-  expect(smallQuote('admission.ts', 'mutate')).toMatch(/^export function mutate.*\n.*\n\}$/);
-  expect(smallQuote('store.ts', '#commit')).toMatch(/^#commit.*(\n {2}.*){5}\n\}$/);
-  expect(() => smallQuote('store.ts', 'compact')).toThrow('has no function');
-  expect(() => smallQuote('schedule.ts', 'schedule')).toThrow('answer');
+  expect(extractSmallFunction('admission.ts', 'mutate')).toMatch(/^export function mutate.*\n.*\n\}$/);
+  expect(extractSmallFunction('store.ts', '#commit')).toMatch(/^#commit.*(\n {2}.*){5}\n\}$/);
+  expect(() => extractSmallFunction('store.ts', 'compact')).toThrow('has no function');
+  expect(() => extractSmallFunction('schedule.ts', 'schedule')).toThrow('answer');
 });
 
 const ALL = ['start scheduler', 'start kubelet node-1', 'start kubelet node-2'];
@@ -136,7 +136,7 @@ describe.each([...courseExercises, LOOP_EXERCISE])('the exercise %s', (key) => {
     .map((name) => basename(name, '.ts'));
 
   test('both solutions pass', async () => {
-    for (const text of [readText(part), smallAnswer(part, 'other-solution')]) {
+    for (const text of [readText(part), readPartVariant(part, 'other-solution')]) {
       const results = await resultsOf(text);
       expect(results.filter(({ passed }) => !passed)).toEqual([]);
       expectSentence(results.at(-1)?.outcome);
@@ -146,7 +146,7 @@ describe.each([...courseExercises, LOOP_EXERCISE])('the exercise %s', (key) => {
   test('the starter fails, and each near miss is told what it missed', { tags: ['slow'] }, async () => {
     const told: string[] = [];
     for (const which of ['starter', ...nearMisses]) {
-      const outputs = await outputsOf(smallAnswer(part, which));
+      const outputs = await outputsOf(readPartVariant(part, which));
       const words = check([], outputs).find(({ passed }) => !passed)?.words ?? '';
       expect(words, which).toContain(outputs.map(storeLogIn).at(-1)?.problem ?? 'a problem in the log');
       told.push(`${which}: ${words}`);
@@ -163,7 +163,7 @@ describe.each([...courseExercises, LOOP_EXERCISE])('the exercise %s', (key) => {
 
 test('a controller that runs away gets a few rows, and the number of the rest', async () => {
   const part = 'content/cells/small/reconcile.ts';
-  const { outputs } = await runAtBuild(part, { text: smallAnswer(part, 'near-miss-always-creates') });
+  const { outputs } = await runAtBuild(part, { text: readPartVariant(part, 'near-miss-always-creates') });
   const last = outputs.map(storeLogIn).at(-1)?.commands.at(-1);
   // One set, 100 Pods, and six of them bound and started. The 13th row is the error.
   expect(last).toMatchObject({ rows: { length: 13 }, more: 1 + 100 + 2 * 6 - 12 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { readCard } from '../../src/build/book/card-files.ts';
-import { placedThings } from '../../src/build/book/placed-things.ts';
+import { contentIndex } from '../../src/build/book/content-index.ts';
 import type { Check } from '../../src/explain/exercise/checks.ts';
 import { cells, programFor, runText } from './run-cell.ts';
 
@@ -22,7 +22,7 @@ const saved = readWorkFile(readFileSync(join(import.meta.dirname, 'typescript-an
 
 describe('an answer that was saved as TypeScript', () => {
   test.each(saved.revisions)('still belongs to an exercise, and runs as it is: $cell', ({ cell, text }) => {
-    expect(placedThings().cells.get(cell)?.exercise).toBeDefined();
+    expect(contentIndex().cells.get(cell)?.exercise).toBeDefined();
     expect(readCard(cell).yaml).toBeDefined();
     expect(programFor(cell, text)).toBe(text);
   });

@@ -3,7 +3,7 @@ import { existsSync, globSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
 import { guidePath, guides } from '../../src/build/book/guides.ts';
-import { builtPack, PACK_BYTES_MAX } from '../../src/build/workshop-pack/pack.ts';
+import { PACK_BYTES_MAX, readPackInfo } from '../../src/build/workshop-pack/pack.ts';
 import { stepTitles } from '../../src/explain/step-titles.ts';
 import { lookups, pages, readersWay, stepPages } from './fixtures.ts';
 import { oldPlaces } from './old-places.ts';
@@ -184,6 +184,6 @@ test("no style uses light-dark(), which Safari before 17.5 doesn't know", () => 
 });
 
 test('the workshop pack is at most 22 MB', () => {
-  const { bytes, parts } = builtPack();
+  const { bytes, parts } = readPackInfo();
   expect(bytes, [...parts].map((part) => part.join(' ')).join('\n')).toBeLessThanOrEqual(PACK_BYTES_MAX);
 });

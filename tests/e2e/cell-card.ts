@@ -3,13 +3,13 @@
 import type { Locator, Page } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { ruleFileOf } from '../../src/browser/widgets/cell/source.ts';
-import { placedThings } from '../../src/build/book/placed-things.ts';
+import { contentIndex } from '../../src/build/book/content-index.ts';
 import { fileIn, splitFiles } from '../../src/runtime/card-text.ts';
 import { expect } from './fixtures.ts';
 
 /** The page that has a program, as a path below the base URL. */
 export function pageOf(file: string): string {
-  const path = placedThings().cells.get(file)?.path;
+  const path = contentIndex().cells.get(file)?.path;
   if (path === undefined) throw new Error(`No page of the book has ${file}`);
   return path;
 }
@@ -99,8 +99,8 @@ export async function runBy(card: Locator, act: () => Promise<void>): Promise<vo
       let hasStarted = false;
       cell.runs.running.subscribe((running) => {
         hasStarted ||= running !== undefined && running !== before;
-        const words = cell.status.value?.words ?? '';
-        const notices = Object.values(cell.notices.byName.value).map((notice) => notice?.words);
+        const words = cell.status.value?.text ?? '';
+        const notices = Object.values(cell.notices.byName.value).map((notice) => notice?.message);
         if (hasStarted && !running) resolve(/^Couldn['’]t/.test(words) ? `${words}: ${notices}` : '');
       });
     }),

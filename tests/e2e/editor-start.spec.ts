@@ -51,7 +51,7 @@ plainTest.describe('WebKitGTK', () => {
     };
     const beside = { pageHeaders: {}, answer };
     const address = { host: 'localhost', port: 0, strictPort: true, base: '/' };
-    const site = await serve({ ...address, folder, isolation: true, beside });
+    const site = await serve({ ...address, folder, isolation: true, middleware: beside });
     try {
       const page = await browser().newPage();
       const reader = new Reader(page);

@@ -2,7 +2,7 @@
 import { expect, test } from '@playwright/test';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.ts';
 import { bookMystery } from '../../src/build/book/mysteries.ts';
-import { variantOf } from '../../src/extras/mysteries/core/variant.ts';
+import { buildVariant } from '../../src/extras/mysteries/core/variant.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../src/runtime/protocol.ts';
 import { soakUnless } from '../soak.ts';
 import type { InteractivePage } from './browsers/driven-page.ts';
@@ -86,8 +86,8 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
         // WebKit freezes a page that the reader leaves, along with the locks that it holds.
         const saveOnLeaving = async (): Promise<void> => {
           const { cell } = document.querySelector('one-pod-cell[data-file^="steps/"]') as CellElement;
-          await cell.keep();
-          addEventListener('pagehide', () => cell.type(`${cell.tabs.openText.peek()}// left`));
+          await cell.loadSavedDraft();
+          addEventListener('pagehide', () => cell.applyTypedText(`${cell.tabs.openText.peek()}// left`));
         };
         await page.evaluate(saveOnLeaving, undefined);
         await open('2-gate/authentication/');
@@ -139,7 +139,7 @@ for (const name of ['WebKitGTK', 'Firefox'] as const) {
       await reader.press('Start');
       await reader.sees('[role="log"]', /0\/1 +Pending/);
       expect(await reader.textOf('main')).not.toContain('Solved');
-      for (const line of variantOf(bookMystery('stuck-pending'), 1).causes.flatMap(({ fix }) => fix))
+      for (const line of buildVariant(bookMystery('stuck-pending'), 1).causes.flatMap(({ fix }) => fix))
         await reader.runCommand(line);
       await reader.sees('main', 'Solved');
     });

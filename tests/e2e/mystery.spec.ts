@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { bookMysteries, bookMystery } from '../../src/build/book/mysteries.ts';
-import { variantOf } from '../../src/extras/mysteries/core/variant.ts';
+import { buildVariant } from '../../src/extras/mysteries/core/variant.ts';
 import { oneThenSoak } from '../soak.ts';
 import { cell, outputOf } from './cell-card.ts';
 import {
@@ -29,7 +29,7 @@ for (const [[name, size], details] of oneThenSoak([
     `${name}: a mystery survives a reload, and explains itself once it's solved`,
     details,
     async ({ page }) => {
-      const { hints, causes, story } = variantOf(bookMystery('stuck-pending'), 1);
+      const { hints, causes, story } = buildVariant(bookMystery('stuck-pending'), 1);
       await page.setViewportSize(size);
       const [, app] = story.split('`');
       await page.goto('mysteries/play/#stuck-pending/1');
@@ -76,7 +76,7 @@ for (const [[name, size], details] of oneThenSoak([
   );
 
 test('a file from a mystery’s setup can be edited, and starting over brings it back', async ({ page }) => {
-  const [, file] = variantOf(bookMystery('locked-out'), 1).story.split('`');
+  const [, file] = buildVariant(bookMystery('locked-out'), 1).story.split('`');
   const editor = fileOf(page);
   await page.goto('mysteries/play/#locked-out/1');
   await button(page, 'Start').click();

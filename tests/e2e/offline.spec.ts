@@ -5,7 +5,12 @@ import { join, resolve } from 'node:path';
 import type { Page } from '@playwright/test';
 import { writeWorker } from '../../src/build/integrations/offline.ts';
 import { type BookFiles, filesIn } from '../../src/cli/site/book-files.ts';
-import { type Beside, type RunningServer, type ServeOptions, serve } from '../../src/cli/site/site-server.ts';
+import {
+  type Middleware,
+  type RunningServer,
+  type SiteServerOptions,
+  serve,
+} from '../../src/cli/site/site-server.ts';
 import { asClassEdition } from '../../src/workshop/server/class-edition.ts';
 import { writeReleasedWorker } from '../browser/widgets/offline/write-released-worker.ts';
 import { cell, codeOf, pageOf, write } from './cell-card.ts';
@@ -30,11 +35,11 @@ test.afterEach(async ({ page }) => {
 });
 
 const book: BookFiles = {
-  about: async (path) => (await filesIn(folder).about(path)) ?? filesIn(dist).about(path),
+  stat: async (path) => (await filesIn(folder).stat(path)) ?? filesIn(dist).stat(path),
   read: (path) => filesIn(existsSync(join(folder, path)) ? folder : dist).read(path),
 };
 
-const start = (options: Partial<ServeOptions> = {}): Promise<RunningServer> =>
+const start = (options: Partial<SiteServerOptions> = {}): Promise<RunningServer> =>
   serve({
     folder: book,
     port: 0,
@@ -69,7 +74,7 @@ test('a host that adds a script to pages, and replaces one, costs nothing but th
   const pages = ['', 'glossary/', 'offline/', '2-gate/', '3-handoff/score/'];
   await saveOnly('_astro', 'icon.svg', 'glossary.json', ...pages.map((path) => `${path}index.html`));
   const asked: string[] = [];
-  const answer: Beside['answer'] = async ({ method }, response, path) => {
+  const answer: Middleware['answer'] = async ({ method }, response, path) => {
     if (method === 'GET' && path !== 'service-worker.js') asked.push(path);
     if (path !== '' && !path.endsWith('/')) return false;
     const html = readFileSync(join(folder, path, 'index.html'), 'utf8');
@@ -80,7 +85,7 @@ test('a host that adds a script to pages, and replaces one, costs nothing but th
     return true;
   };
   await server.close();
-  server = await start({ beside: { pageHeaders: {}, answer } });
+  server = await start({ middleware: { pageHeaders: {}, answer } });
   await saveBook(page, 'glossary/', /^Saved for offline, except 1 file$/);
 
   asked.length = 0;

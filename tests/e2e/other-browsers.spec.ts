@@ -5,7 +5,7 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { expect, test } from '@playwright/test';
-import { programAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { readProgramAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { SEPARATE_PARTS } from '../../src/runtime/assets.ts';
 import { CHUNK_LOADER } from '../../src/runtime/sandbox/messages.ts';
 import { serveListener, type TestServer } from '../runtime/webcontainer/standin/servers.ts';
@@ -80,7 +80,7 @@ for (const { name, origin } of browsers) {
         test(`${file} shows and traces what Node did, byte for byte`, details, async () => {
           const entry = join(root, 'content/cells', file);
           const built = await runAtBuild(entry, { root });
-          const result = await run(page, await programAt(root, entry));
+          const result = await run(page, await readProgramAt(root, entry));
           expect(outputs(result)).toEqual(built.outputs);
           expectSameBytes(lastTrace(result), built.trace);
         });

@@ -2,7 +2,7 @@
 import { readFileSync } from 'node:fs';
 import type { Locator, Page } from '@playwright/test';
 import { plainPod } from '../../src/browser/pages/story/examples.ts';
-import { fragmentOf } from '../../src/browser/pages/story/link.ts';
+import { encodeStoryLink } from '../../src/browser/pages/story/link.ts';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { readCard } from '../../src/build/book/card-files.ts';
 import { cell, codeOf, openEditor, outputOf, pageOf, run, statusOf } from './cell-card.ts';
@@ -32,7 +32,7 @@ test('the story’s webhook survives an edited link, “Delete all” removes it
   const webhook = readFileSync('content/story/webhook.ts', 'utf8');
   const link = { input: plainPod.input, programs: { webhook: `// theirs\n${webhook}` }, scene: 'check' };
   await page.goto('your-work/');
-  await page.goto((await fragmentOf(link, { webhook, plugin: '' })).fragment);
+  await page.goto((await encodeStoryLink(link, { webhook, plugin: '' })).fragment);
   await button(page, 'Run this story').click();
   await expect(page.locator('.offer')).toBeHidden();
   await type(' ');

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import type { Locator } from '@playwright/test';
 import { unzipSync } from 'fflate';
 import manifest from '../../package.json' with { type: 'json' };
-import { builtPack } from '../../src/build/workshop-pack/pack.ts';
+import { readPackInfo } from '../../src/build/workshop-pack/pack.ts';
 import { PACK_FILE } from '../../src/workshop/pack/pack-zip.ts';
 import { installPackage } from '../cli/book-commands.ts';
 import { removeFolder } from '../cli/running-service.ts';
@@ -26,7 +26,7 @@ let room: Room;
 test.beforeAll(async () => {
   // Compressing the book takes minutes on a busy machine.
   test.setTimeout(600_000);
-  folder = await installPackage(undefined, builtPack().file);
+  folder = await installPackage(undefined, readPackInfo().file);
   room = await Room.open();
 });
 test.afterAll(async () => {
@@ -41,7 +41,7 @@ const book = (until: RegExp, ...flags: string[]): Promise<string> =>
 
 test('the package is small, and serves the book to this computer only, without the workshop pack', async () => {
   expect(statSync(join(folder, `one-pod-${manifest.version}.tgz`)).size).toBeLessThan(PACKAGE_BYTES_MAX);
-  expect(readFileSync(builtPack().file, 'latin1')).not.toMatch(/one-pod\/[\w/.-]*book\.br/);
+  expect(readFileSync(readPackInfo().file, 'latin1')).not.toMatch(/one-pod\/[\w/.-]*book\.br/);
   const before = readdirSync(folder);
   const said = await book(/can’t open it/);
   expect(said).toContain('It listens on 127.0.0.1 only');

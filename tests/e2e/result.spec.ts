@@ -43,7 +43,9 @@ for (const [[name, size], details] of oneThenSoak(sizes))
       await expect(resultOf(page).locator('.sides')).toBeAttached();
       // The card shows the result before it's saved.
       const savedRun = () =>
-        card.evaluate(async ({ cell }: CellElement) => (await cell.keep())?.lastRun(cell.source.key));
+        card.evaluate(async ({ cell }: CellElement) =>
+          (await cell.loadSavedDraft())?.lastRun(cell.source.key),
+        );
       await expect.poll(savedRun).toBeDefined();
       await page.reload();
       await expect(resultOf(page)).toContainText(

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { readdir } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { expect, type Page, test } from '@playwright/test';
-import { programAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
+import { readProgramAt, runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { needsNode } from '../../src/runtime/needs-node.ts';
 import { soakUnless } from '../soak.ts';
 import { outputs } from './runtime-contract.ts';
@@ -53,7 +53,7 @@ for (const kind of ['sandbox', 'webcontainer'] as const) {
     for (const [index, file] of samples.entries()) {
       test(file, soakUnless(kind === 'sandbox' || index === 0), async () => {
         const built = await runAtBuild(join(folder, file), { root });
-        const result = await run(page, await programAt(root, join(folder, file)));
+        const result = await run(page, await readProgramAt(root, join(folder, file)));
         expect(outputs(result)).toEqual(built.outputs);
         expectSameBytes(lastTrace(result), built.trace);
         expect(result.exit).toBe(0);

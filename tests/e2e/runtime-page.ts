@@ -1,10 +1,10 @@
 /** The page of the runtimes' tests: the smallest caller of a CellRuntime, driven from outside. */
 
 import { h, render } from 'preact';
-import { describe } from '../../src/browser/base/words/event-words.ts';
+import { describeEvent } from '../../src/browser/base/words/describe-event.ts';
 import { Output } from '../../src/browser/pictures/output/output.tsx';
-import { EventWords } from '../../src/browser/pictures/output/trace-list.tsx';
-import { fetchAssets } from '../../src/runtime/assets.ts';
+import { EventDescriberContext } from '../../src/browser/pictures/output/trace-list.tsx';
+import { createAssetLoader } from '../../src/runtime/assets.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
   type CellRuntime,
@@ -74,7 +74,7 @@ globalThis.runtimePage = {
   containerStates,
 
   async boot(kind, options = {}) {
-    const load = fetchAssets(new URL('/', location.href));
+    const load = createAssetLoader(new URL('/', location.href));
     runtime =
       kind === 'sandbox'
         ? createSandbox({ load, typesOf: (text) => typesByText.get(text) })
@@ -119,7 +119,7 @@ globalThis.runtimePage = {
     const results = await Promise.all(commands);
     if (draw) {
       const outputs = messages.flatMap((message) => (message.type === 'output' ? [message.output] : []));
-      render(h(EventWords.Provider, { value: describe }, h(Output, { outputs })), shown);
+      render(h(EventDescriberContext.Provider, { value: describeEvent }, h(Output, { outputs })), shown);
     }
     if (keep) kept = run;
     else run.kill();

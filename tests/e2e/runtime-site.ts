@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import type { Page } from '@playwright/test';
-import { buildRuntimeAssets, bundled } from '../../src/build/bundles/build-engine.ts';
+import { buildRuntimeAssets, bundleScript } from '../../src/build/bundles/build-engine.ts';
 import { isolationHeaders, servePage, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import type { DrivenPage } from './browsers/driven-page.ts';
 import type { RunRequest, RunResult } from './runtime-page.ts';
@@ -42,7 +42,7 @@ async function buildSmallEngine(): Promise<string> {
 
 export async function startRuntimeSite(engine: TestedEngine): Promise<RuntimeSite> {
   const folder = await folders[engine]();
-  const script = await bundled(join(import.meta.dirname, 'runtime-page.ts'), {
+  const script = await bundleScript(join(import.meta.dirname, 'runtime-page.ts'), {
     format: 'esm',
     define: { 'import.meta.env.PUBLIC_WEBCONTAINER_KEY': 'undefined' },
   });

@@ -1,6 +1,6 @@
 import { expect, type Page, test } from '@playwright/test';
 import { freePort } from '../../scripts/free-port.ts';
-import { typesInText } from '../../src/runtime/link/types-in-text.ts';
+import { findTypeRanges } from '../../src/runtime/link/types-in-text.ts';
 import { type StandIn, serveStandIn } from '../runtime/webcontainer/standin/servers.ts';
 import { soakUnless } from '../soak.ts';
 import { contract, errors, logs } from './runtime-contract.ts';
@@ -121,7 +121,7 @@ test.describe('sandbox', () => {
     const source = `import { b } from './b.ts';\nconst a: number = b;\nconsole.log('a is', a);\nthrow new Error('at ' + a);`;
     const files = { 'cell.ts': source, 'b.ts': 'export const b: number = 2;' };
     const types = Object.fromEntries(
-      Object.entries(files).map(([file, text]) => [file, typesInText(text) ?? '']),
+      Object.entries(files).map(([file, text]) => [file, findTypeRanges(text) ?? '']),
     );
     await context.setOffline(true);
     const result = await run(page, { files, types });

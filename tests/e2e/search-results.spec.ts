@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from '@playwright/test';
-import { find, type Pagefind } from '../../src/browser/widgets/search/index-reader.ts';
+import { type Pagefind, searchIndex } from '../../src/browser/widgets/search/index-reader.ts';
 import { steps } from '../../src/engine/trace/steps.ts';
 
 // The tests share one worker, so the index is only loaded once.
@@ -82,11 +82,11 @@ test.beforeAll(async () => {
 });
 
 const search = async (question: string): Promise<string[]> =>
-  (await find(index, question)).map(({ address }) => address);
+  (await searchIndex(index, question)).map(({ address }) => address);
 
 test('each step is found by its name', async () => {
   for (const { number, title } of steps)
-    expect.soft((await find(index, title))[0]?.title).toContain(`Step ${number}, ${title}: `);
+    expect.soft((await searchIndex(index, title))[0]?.title).toContain(`Step ${number}, ${title}: `);
 });
 
 test('a question finds more after its answer, each with a whole sentence', async () => {
@@ -97,7 +97,7 @@ test('a question finds more after its answer, each with a whole sentence', async
     ['x509: certificate signed by unknown authority', 'x509: certificate signed by unknown authority'],
     ['liveness vs readiness', 'Step 22, '],
   ] as const) {
-    const found = await find(index, question);
+    const found = await searchIndex(index, question);
     expect(found[0]?.title).toContain(title);
     expect(found.length, question).toBeGreaterThan(1);
     const [first, ...others] = found.map(({ excerpt }) => excerpt.join(''));

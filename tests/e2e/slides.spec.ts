@@ -1,6 +1,6 @@
 /** The projector's page: its pictures' controls, the frame with the code, and the sandbox's guards under its own policy. */
 import type { Page } from '@playwright/test';
-import { policyFor } from '../../src/build/book/content-security-policy.ts';
+import { buildPolicy } from '../../src/build/book/content-security-policy.ts';
 import { FIRST_RUN } from '../../src/runtime/assets.ts';
 import { inlineScript } from '../../src/runtime/sandbox/frame-document.ts';
 import { serveListener } from '../runtime/webcontainer/standin/servers.ts';
@@ -81,7 +81,7 @@ test('only the projector may frame the book, and its sandbox still lets nothing 
     const { origin } = new URL(baseURL ?? '');
     // The small engine's frame has another hash. The rest of the page's policy stays as it's built.
     const { 'frame.js': frame } = await (await request.get(`${site.plain}/${FIRST_RUN}`)).json();
-    const [hash] = /'sha256-.*?'/.exec(policyFor([inlineScript(frame)])) ?? [];
+    const [hash] = /'sha256-.*?'/.exec(buildPolicy([inlineScript(frame)])) ?? [];
     await page.route('**/projector/', async (route) => {
       const response = await route.fetch();
       await route.fulfill({ response, body: (await response.text()).replace('script-src ', `$&${hash} `) });

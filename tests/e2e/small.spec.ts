@@ -8,7 +8,7 @@ import { strFromU8, unzipSync } from 'fflate';
 import { withTabs } from '../../src/browser/pages/small/cluster-text.ts';
 import type { CellElement } from '../../src/browser/widgets/cell/cell-element.tsx';
 import { encodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { smallAnswer, smallFiles } from '../../src/build/book/small.ts';
+import { readPartVariant, smallFiles } from '../../src/build/book/small.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
 import { challengeKey, coursePages, YOUR_CLUSTER } from '../../src/explain/course.ts';
 import { ClassRequests } from '../../src/workshop/server/class-requests.ts';
@@ -21,7 +21,8 @@ import { expect, phone, setRunLimit, test, violations } from './fixtures.ts';
 import { choose, closeAfterPage, containersAt, menuOf } from './runtime-menu.ts';
 
 const [SCHEDULER, MACHINE] = ['8-small/scheduler/', '8-small/your-machine/'];
-const answer = (key: string, which = 'other-solution'): string => smallAnswer(`content/cells/${key}`, which);
+const answer = (key: string, which = 'other-solution'): string =>
+  readPartVariant(`content/cells/${key}`, which);
 const CLUSTER = YOUR_CLUSTER.key;
 const SCHEDULE = smallFiles()['schedule.ts'] ?? '';
 const ONLY_NODE_2 = SCHEDULE.replace('room > 0', "node.metadata.name === 'node-2'");
@@ -51,7 +52,7 @@ async function kubectl(page: Page, words: string): Promise<void> {
 
 async function edit(page: Page, tab: string, text: string): Promise<void> {
   await page.getByRole('tab', { name: tab }).click();
-  await cell(page, CLUSTER).evaluate(({ cell }: CellElement, typed) => cell.type(typed), text);
+  await cell(page, CLUSTER).evaluate(({ cell }: CellElement, typed) => cell.applyTypedText(typed), text);
 }
 
 async function solve(page: Page, exercise: string): Promise<void> {
@@ -237,7 +238,7 @@ test('a class hands out a cluster, checks a challenge, and projects what’s sen
     base: '/',
     isolation: false,
     strictPort: true,
-    beside,
+    middleware: beside,
   });
   const ana = await browser.newPage({ serviceWorkers: 'block' });
   try {

@@ -12,14 +12,14 @@ test('a page that is not ready says so, and opens when it is', async ({ page, co
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-unfinished-'));
   const book = new UnfinishedBook(folder);
   const options = { folder, port: 0, host: 'localhost', base: '/', isolation: true, strictPort: true };
-  const server = await serve({ ...options, beside: book });
+  const server = await serve({ ...options, middleware: book });
   try {
     await page.goto(server.url, { waitUntil: 'load' });
     const heading = page.getByRole('heading', { level: 1 });
     await expect(heading).toHaveText('This page is still being built');
-    book.hear({ type: 'rendering' });
+    book.handleBuildMessage({ type: 'rendering' });
     writeFileSync(join(folder, 'index.html'), '<!doctype html><h1>One Pod</h1>');
-    book.hear({ type: 'ready', file: 'index.html' });
+    book.handleBuildMessage({ type: 'ready', file: 'index.html' });
     await expect(heading).toHaveText('One Pod');
     consoleErrors.length = 0; // The browser mentions the status of the first answer, 503.
   } finally {

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { unzipSync } from 'fflate';
-import { builtPack } from '../../src/build/workshop-pack/pack.ts';
+import { readPackInfo } from '../../src/build/workshop-pack/pack.ts';
 
 export interface UnpackedWorkshop {
   /** Where the servers and the folder `book` are. */
@@ -15,7 +15,7 @@ export interface UnpackedWorkshop {
 export const unpackForServer = (zip?: string): UnpackedWorkshop =>
   unpackWorkshop(zip, /^one-pod\/book\/(?:from-file|pagefind)\//);
 
-export function unpackWorkshop(zip = builtPack().file, leftOut?: RegExp): UnpackedWorkshop {
+export function unpackWorkshop(zip = readPackInfo().file, leftOut?: RegExp): UnpackedWorkshop {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-workshop-'));
   const files = unzipSync(readFileSync(zip), { filter: ({ name }) => !leftOut?.test(name) });
   for (const [name, content] of Object.entries(files)) {

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { ARCHIVE, filesInArchive } from '../../src/cli/book/archive.ts';
+import { ARCHIVE, readArchive } from '../../src/cli/book/archive.ts';
 import { installPackage } from '../cli/book-commands.ts';
 import { cell, ROOT, removeFolder } from '../cli/running-service.ts';
 import { needs, runToEnd } from './real-programs.ts';
@@ -24,7 +24,7 @@ test('the package installs from a Git URL, without a compiler on the PATH', asyn
   );
   onTestFinished(() => removeFolder(cwd));
   expect(readdirSync(join(cwd, 'node_modules')).filter((name) => !name.startsWith('.'))).toEqual(['one-pod']);
-  const book = filesInArchive(readFileSync(join(cwd, 'node_modules/one-pod/lib', ARCHIVE)));
+  const book = readArchive(readFileSync(join(cwd, 'node_modules/one-pod/lib', ARCHIVE)));
   expect(String(await book.read('index.html'))).toContain('One Pod');
   writeFileSync(join(cwd, 'scores.ts'), cell('retired/scores.ts'));
   const { stdout } = await runToEnd(process.execPath, ['node_modules/.bin/one-pod', 'trace', 'scores.ts'], {

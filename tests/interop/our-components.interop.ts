@@ -1,7 +1,7 @@
 /** Our scheduler and our kubelet as clients of the real API server, each with the real one's user and permissions. */
 import { Agent } from 'node:https';
 import { expect, test } from 'vitest';
-import { authorityIn, clientCertificate } from '../../src/cli/server/certificates.ts';
+import { issueClientCertificate, loadOrCreateAuthority } from '../../src/cli/server/certificates.ts';
 import { HttpTransport } from '../../src/runtime/bridge/http-transport.ts';
 import { realTimeSimulation, startKubelet, startScheduler } from '../cli/components.ts';
 import { record } from '../cli/recorded.ts';
@@ -9,11 +9,11 @@ import { type Entry, recording } from '../cli/recorded-transport.ts';
 import { type RealCluster, realCluster } from './real-cluster.ts';
 
 async function connect({ url, folder }: RealCluster, user: string, groups: string[] = []) {
-  const authority = await authorityIn(folder);
+  const authority = await loadOrCreateAuthority(folder);
   const agent = new Agent({
     keepAlive: true,
     ca: authority.cert,
-    ...(await clientCertificate(authority, user, groups)),
+    ...(await issueClientCertificate(authority, user, groups)),
   });
   const sim = await realTimeSimulation();
   const entries: Entry[] = [];

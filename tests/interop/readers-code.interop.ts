@@ -4,7 +4,11 @@ import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
-import { authorityIn, LOOPBACK_NAMES, serverCertificate } from '../../src/cli/server/certificates.ts';
+import {
+  issueServerCertificate,
+  LOOPBACK_NAMES,
+  loadOrCreateAuthority,
+} from '../../src/cli/server/certificates.ts';
 import { listen } from '../../src/cli/server/listen.ts';
 import { adviceFor } from '../browser/pages/workbench/run-plugin.ts';
 import {
@@ -38,7 +42,10 @@ async function startRecorded(line: string, files: Files) {
   const service = await startService(line, files);
   const exchanges: Json[] = [];
   const tls = service.url.startsWith('https')
-    ? await serverCertificate(await authorityIn(join(service.folder, '.one-pod')), LOOPBACK_NAMES)
+    ? await issueServerCertificate(
+        await loadOrCreateAuthority(join(service.folder, '.one-pod')),
+        LOOPBACK_NAMES,
+      )
     : undefined;
   const proxy = await listen({ port: 0, tls }, async (incoming, outgoing) => {
     const [path, request] = [incoming.url ?? '', await json(incoming)];

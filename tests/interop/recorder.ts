@@ -5,7 +5,11 @@ import type { Duplex } from 'node:stream';
 import { buffer } from 'node:stream/consumers';
 import type { TLSSocket } from 'node:tls';
 import { expect, onTestFinished } from 'vitest';
-import { authorityIn, LOOPBACK_NAMES, serverCertificate } from '../../src/cli/server/certificates.ts';
+import {
+  issueServerCertificate,
+  LOOPBACK_NAMES,
+  loadOrCreateAuthority,
+} from '../../src/cli/server/certificates.ts';
 import { listen, type Request } from '../../src/cli/server/listen.ts';
 import { ADMINISTRATOR, type Address, Client, contentOf, objectIn } from '../cli/serve/client.ts';
 import { isEndless, type RecordedRequest, recordingPath, STREAM_RESULT } from '../cli/serve/recording.ts';
@@ -27,8 +31,8 @@ export async function serverForFlow(
   });
   if (!process.env['RECORD']) return server;
   const recorder = new Recorder(server);
-  const authority = await authorityIn(server.folder);
-  const own = await serverCertificate(authority, LOOPBACK_NAMES);
+  const authority = await loadOrCreateAuthority(server.folder);
+  const own = await issueServerCertificate(authority, LOOPBACK_NAMES);
   const tls = { ...own, ca: authority.cert, requestCert: true, rejectUnauthorized: false };
   const proxy = await listen({ port: 0, tls }, (request, response) =>
     recorder.pass(request, response as ServerResponse),

@@ -1,7 +1,7 @@
 /** A rehearsal's fix has to work on the live object, also with server-side apply, which Helm 4 uses. */
 import { expect, test } from 'vitest';
 import { rehearse } from '../../src/extras/rehearsal/core/rehearse.ts';
-import { usualSetup } from '../../src/extras/rehearsal/core/report.ts';
+import { defaultSetup } from '../../src/extras/rehearsal/core/report.ts';
 import { app, budget, object } from '../extras/rehearsal/core/manifests.ts';
 import { realCluster } from './real-cluster.ts';
 
@@ -23,7 +23,7 @@ test('server-side apply accepts the fixes for a stuck disk, a budget and a strat
     [app() + budget({ minAvailable: 3 }), 'maxUnavailable: 1'],
     [app({ spec: { strategy: { rollingUpdate: { maxUnavailable: 3 } } } }), 'maxUnavailable: 0'],
   ] as const) {
-    const { workloads } = await rehearse(text, usualSetup);
+    const { workloads } = await rehearse(text, defaultSetup);
     await cluster.kubectl('delete deployments,pdb --all');
     await cluster.apply(text);
     await cluster.apply(workloads[0]?.findings[0]?.fix?.manifest ?? '');

@@ -6,7 +6,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { expect, onTestFinished, test } from 'vitest';
 import { Cluster, type PatchOperation } from '#engine';
 import { freePort } from '../../scripts/free-port.ts';
-import { authorityIn, LOOPBACK_NAMES, serverCertificate } from '../../src/cli/server/certificates.ts';
+import {
+  issueServerCertificate,
+  LOOPBACK_NAMES,
+  loadOrCreateAuthority,
+} from '../../src/cli/server/certificates.ts';
 import { listen } from '../../src/cli/server/listen.ts';
 import type { Json } from '../cli/running-service.ts';
 import { type RealCluster, realCluster } from './real-cluster.ts';
@@ -144,7 +148,7 @@ test('CEL expressions, and their type checks', async (context) => {
 test("a webhook's patches", async (context) => {
   const real = await realCluster(context);
   const patchFor = (name: string): PatchOperation[] => [patches[Number(name)] as PatchOperation];
-  const tls = await serverCertificate(await authorityIn(real.folder), LOOPBACK_NAMES);
+  const tls = await issueServerCertificate(await loadOrCreateAuthority(real.folder), LOOPBACK_NAMES);
   const server = await listen({ port: await freePort('127.0.0.1'), tls }, async (incoming, outgoing) => {
     const { request, ...review }: Json = await json(incoming);
     const patch = btoa(JSON.stringify(patchFor(request.name)));

@@ -3,10 +3,10 @@
  * also draws the released program, so rewording a caption doesn't break the comparison.
  */
 import { expect } from 'vitest';
-import { settingsIn, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
-import { programOfFragment } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
+import { readSettings, withSettings } from '../../src/browser/pictures/close-ups/settings.ts';
+import { buildEmbedProgram } from '../../src/browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../src/browser/pictures/close-ups/share/version-2.ts';
-import { embedded } from '../../src/build/book/embedded.ts';
+import { loadEmbedContent } from '../../src/build/book/embedded.ts';
 import { workbenchAfter, workbenchKey } from '../../src/explain/workbenches.ts';
 import { type Drawn, draw } from '../browser/pictures/close-ups/play.ts';
 import {
@@ -45,15 +45,15 @@ const BUSY_DAY_SETTINGS = ['request', 'user', 'groups', 'extra'];
 export async function checkEmbed(embed: RecordedEmbed, release: Release): Promise<void> {
   const { step, fragment, settings, printed, programIn = release.name } = embed;
   const { embedVersion } = release;
-  const { closeUp, program: original } = await embedded(step);
+  const { closeUp, program: original } = await loadEmbedContent(step);
   // Version 2's programs had their settings in constants, and some had other names.
   const [places, former] = embedVersion === 2 ? [undefined, version2[step]] : [closeUp.settings];
-  const program = programOfFragment(fragment, original, embedVersion, closeUp.settings, former);
+  const program = buildEmbedProgram(fragment, original, embedVersion, closeUp.settings, former);
   const elsewhere = settings['busyDay'] ? ONE_POD_SETTINGS : BUSY_DAY_SETTINGS;
   const here = Object.entries(settings).filter(
     ([name]) => !('busyDay' in settings && elsewhere.includes(name)),
   );
-  if (!former) expect(settingsIn(program, places)).toMatchObject(Object.fromEntries(here));
+  if (!former) expect(readSettings(program, places)).toMatchObject(Object.fromEntries(here));
   if (!printed) return;
   // A release's own busy day is in the text that it saved for the workbench.
   const workbench = !former && settings['busyDay'] && workbenchAfter(closeUp.program);

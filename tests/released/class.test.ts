@@ -5,12 +5,12 @@
 import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { homeOf } from '../../src/browser/state/saved-work/home.ts';
+import { owningCardOf } from '../../src/browser/state/saved-work/owning-card.ts';
 import { GET } from '../../src/build/pages/cells.json.ts';
 import { filesIn } from '../../src/cli/site/book-files.ts';
 import { serve } from '../../src/cli/site/site-server.ts';
-import type { Plan } from '../../src/workshop/protocol/contents.ts';
-import { openClassOf } from '../../src/workshop/server/open-class.ts';
+import type { ClassPlan } from '../../src/workshop/protocol/contents.ts';
+import { openClassInFolder } from '../../src/workshop/server/open-class.ts';
 import { contents, smallBook } from '../workshop/server/small-book.ts';
 import { newFolder } from '../workshop/server/started-class.ts';
 import { textOf } from './recordings.ts';
@@ -20,7 +20,7 @@ interface RecordedClass {
   /** The answer to each GET request, by its path. The plan has a part of the book's contents. */
   readonly answers: {
     readonly anybody: { readonly 'mysteries/shop': string };
-    readonly instructor: { readonly plan: Plan };
+    readonly instructor: { readonly plan: ClassPlan };
   };
   /** The addresses that put each submission on the projector. */
   readonly addresses: readonly string[];
@@ -38,10 +38,10 @@ async function startRecordedClass(): Promise<Ask> {
   );
   const folder = newFolder({ 'mysteries/shop.yaml': answers.anybody['mysteries/shop'] });
   copyFileSync(join(import.meta.dirname, 'c78be430/class-6.sqlite'), join(folder, 'class.sqlite'));
-  const opened = await openClassOf(folder, book);
-  if ('trouble' in opened) throw new Error(opened.trouble);
+  const opened = await openClassInFolder(folder, book);
+  if ('error' in opened) throw new Error(opened.error);
   const options = { port: 0, host: '127.0.0.1', base: '/', isolation: false, strictPort: true };
-  const server = await serve({ ...options, folder: book, beside: opened.requests });
+  const server = await serve({ ...options, folder: book, middleware: opened.requests });
   onTestFinished(() => server.close().then(opened.close));
   return (method, path, token = opened.key, body) =>
     fetch(`${server.url}class/api/${path}`, {
@@ -82,6 +82,6 @@ test('each #submission address names a submission, and the page with its card', 
   for (const address of addresses) {
     const [, page, id] = /^(.*)#submission\/(\d+)/.exec(address) ?? [];
     const { cell, text } = await (await ask('GET', `submissions/${id}`)).json();
-    expect([homeOf(cell, text), pages[cell]], address).toEqual([cell, page]);
+    expect([owningCardOf(cell, text), pages[cell]], address).toEqual([cell, page]);
   }
 });

@@ -4,7 +4,7 @@ import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
 import { readCard } from '../../src/build/book/card-files.ts';
-import { chapterQuestions } from '../../src/build/book/chapter-questions.ts';
+import { loadChapterQuestions } from '../../src/build/book/chapter-questions.ts';
 import { chapterSlugs } from '../../src/build/book/chapters.ts';
 import { goalsOf } from '../../src/build/book/step-goals.ts';
 import { bookSteps } from '../../src/build/book/steps.ts';
@@ -26,7 +26,7 @@ test('the book has every goal and question that a reader solved in c78be430', {
   tags: ['slow'],
 }, async () => {
   const goals = await Promise.all(bookSteps().map(({ name }) => goalsOf(name)));
-  const questions = chapterSlugs().flatMap((slug) => chapterQuestions(slug)?.questions ?? []);
+  const questions = chapterSlugs().flatMap((slug) => loadChapterQuestions(slug)?.questions ?? []);
   const keys = [...goals.flat(), ...questions].map(({ key }) => key);
   const { solved } = readWorkFile(textOf('c78be430/work.json'));
   expect(solved.filter(({ cell }) => !keys.includes(cell))).toEqual([]);

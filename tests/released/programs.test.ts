@@ -5,12 +5,12 @@
  */
 import { basename } from 'node:path';
 import { afterAll, describe, expect, test } from 'vitest';
-import { homeOf } from '../../src/browser/state/saved-work/home.ts';
+import { owningCardOf } from '../../src/browser/state/saved-work/owning-card.ts';
 import { readWorkFile } from '../../src/browser/state/saved-work/work-file.ts';
 import { isStepProgram } from '../../src/browser/widgets/cell/source.ts';
 import { readCardText } from '../../src/build/book/card-files.ts';
 import { workbenchOf } from '../../src/explain/workbenches.ts';
-import { withOwnFiles } from '../../src/workshop/participant/sent-files.ts';
+import { addMissingYamlFiles } from '../../src/workshop/participant/sent-files.ts';
 import { draw } from '../browser/pictures/close-ups/play.ts';
 import { programFor } from '../content/run-cell.ts';
 import { checkEmbed } from './check-embed.ts';
@@ -22,7 +22,7 @@ async function checkSaved(cell: string, text: string, printed?: readonly string[
   expect(run.error).toBeUndefined();
   expect(run.shown.map(withoutSummary)).toEqual(printed?.map(withoutSummary));
   if (!isStepProgram({ key: cell })) return;
-  const picture = draw(await closeUpOf(homeOf(cell, text)), run, { program: text });
+  const picture = draw(await closeUpOf(owningCardOf(cell, text)), run, { program: text });
   expect(picture.stops).not.toEqual([]);
   expect(picture.text).not.toMatch(/undefined|NaN/);
 }
@@ -30,8 +30,8 @@ async function checkSaved(cell: string, text: string, printed?: readonly string[
 const CODE_TABS = /^\/\/# file=.*\.ts$/gm;
 
 async function checkSent(cell: string, text: string, printed: readonly string[]): Promise<void> {
-  expect(homeOf(cell, text)).toBe(cell);
-  const whole = withOwnFiles(text, readCardText(cell));
+  expect(owningCardOf(cell, text)).toBe(cell);
+  const whole = addMissingYamlFiles(text, readCardText(cell));
   expect(whole.match(CODE_TABS)).toEqual(text.match(CODE_TABS));
   const run = await runOnce(whole);
   expect([run.error, run.shown.map(withoutSummary)]).toEqual([undefined, printed.map(withoutSummary)]);

@@ -1,6 +1,6 @@
 /** Runs each program once, however many releases have it in their saved work, embeds or classes. */
 import { KNOWN_DAYS_FILE, knownDaysText } from '../../src/engine/workbench/comparison/known-days.ts';
-import { comparisonOf } from '../../src/explain/questions/comparison.ts';
+import { readComparison } from '../../src/explain/questions/comparison.ts';
 import { joinFiles, splitFiles } from '../../src/runtime/card-text.ts';
 import { type CellRun, runText } from '../content/run-cell.ts';
 
@@ -36,7 +36,7 @@ export async function runOnce(text: string): Promise<SharedRun> {
   const { shown, error, events, untraced } = await runText(withKnownDays(text));
   const run = { shown, error, events, untraced };
   runs.set(key, run);
-  const comparison = comparisonOf(run);
+  const comparison = readComparison(run);
   if (comparison) Object.assign(knownDays, JSON.parse(knownDaysText(comparison)));
   return run;
 }

@@ -1,6 +1,6 @@
 /** The title page's released links open whole, and its two saved programs still do what they did. */
 import { expect, test } from 'vitest';
-import { linkIn } from '../../src/browser/pages/story/link.ts';
+import { decodeStoryLink } from '../../src/browser/pages/story/link.ts';
 import { joinFiles } from '../../src/runtime/card-text.ts';
 import { runText } from '../content/run-cell.ts';
 import { recordedStory } from './recordings.ts';
@@ -8,7 +8,7 @@ import { recordedStory } from './recordings.ts';
 const { originals, localStorage, links, pod } = recordedStory;
 
 test.each(links)('a story link from 990543a0 opens whole (%#)', async ({ fragment, link }) => {
-  expect(await linkIn(fragment, originals)).toEqual(link);
+  expect(await decodeStoryLink(fragment, originals)).toEqual(link);
 });
 
 test('the saved webhook adds its container, and the saved plugin picks its node', async () => {

@@ -4,15 +4,15 @@
  */
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { whose, whoseWords } from '../../src/browser/pages/small/answers.ts';
+import { tabOriginLabels, tabOriginOf } from '../../src/browser/pages/small/answers.ts';
 import { bookCluster } from '../../src/browser/pages/small/book-cluster.ts';
 import { ClusterWork } from '../../src/browser/pages/small/cluster-work.ts';
-import { outcomeOf } from '../../src/browser/pages/small/run-aside.ts';
+import { readLogOrError } from '../../src/browser/pages/small/run-in-background.ts';
 import { savedOrigins } from '../../src/browser/state/saved-work/file-origins.ts';
 import type { Revision } from '../../src/browser/state/saved-work/revision.ts';
-import { programWith, shownTabs } from '../../src/browser/widgets/cell/source.ts';
+import { buildCardProgram, shownTabs } from '../../src/browser/widgets/cell/source.ts';
 import { decodeLink } from '../../src/browser/widgets/permalink/link.ts';
-import { stillCluster } from '../../src/build/book/still-cluster.ts';
+import { prerenderCluster } from '../../src/build/book/still-cluster.ts';
 import { runAtBuild } from '../../src/build/prerender/prerender.ts';
 import { YOUR_CLUSTER } from '../../src/explain/course.ts';
 
@@ -36,13 +36,14 @@ const { revisions, owners, own, link }: RecordedCluster = JSON.parse(
 const history = async (key: string): Promise<Revision[]> => revisions.filter(({ cell }) => cell === key);
 
 test('the notes give the reader’s own text, and the answers that its tabs got', async () => {
-  const work = new ClusterWork({ tab: 'today', history, keep: async () => {} }, bookCluster);
-  await work.read();
-  expect(work.ownText).toBe(own.text);
+  const work = new ClusterWork({ tab: 'today', history, saveRevision: async () => {} }, bookCluster);
+  await work.load();
+  expect(work.trustedText).toBe(own.text);
   expect(work.notes.taken).toEqual(work.sources.passed);
   // The book's tabs may have changed since.
   for (const [tab, owner] of Object.entries(owners))
-    if (owner !== 'the book’s') expect(whoseWords[whose(own.text, tab, work.sources)], tab).toBe(owner);
+    if (owner !== 'the book’s')
+      expect(tabOriginLabels[tabOriginOf(own.text, tab, work.sources)], tab).toBe(owner);
 });
 
 test('`isFromOutside` alone marks the edited link as someone else’s code', async () => {
@@ -58,10 +59,10 @@ test.each([
   ['the reader’s cluster', own],
   ['the link’s cluster', link],
 ])('%s has its tabs, and prints what it printed', { tags: ['slow'] }, async (_, { text, commands }) => {
-  const { source } = await stillCluster();
+  const { source } = await prerenderCluster();
   expect(shownTabs(source, text)).toEqual(Object.keys(owners));
-  const program = programWith(source, text);
-  const { log, error } = outcomeOf((await runAtBuild(program.entry, { program })).outputs);
+  const program = buildCardProgram(source, text);
+  const { log, error } = readLogOrError((await runAtBuild(program.entry, { program })).outputs);
   expect([error, log?.bug]).toEqual([undefined, undefined]);
   expect(log?.commands).toMatchObject(commands);
 });

@@ -1,7 +1,7 @@
 /** The files of the runtime, when only some of them can be had. */
 import { setImmediate } from 'node:timers/promises';
 import { afterEach, expect, test, vi } from 'vitest';
-import { fetchAssets } from '../../src/runtime/assets.ts';
+import { createAssetLoader } from '../../src/runtime/assets.ts';
 import { projectFiles } from '../../src/runtime/webcontainer/project.ts';
 
 afterEach(() => void vi.unstubAllGlobals());
@@ -15,7 +15,7 @@ function loadFrom(files: Readonly<Record<string, string>>, asked: string[] = [])
     if (text === undefined) throw new TypeError('Failed to fetch');
     return new Response(text);
   });
-  return fetchAssets(new URL('https://example.org/runtime/'));
+  return createAssetLoader(new URL('https://example.org/runtime/'));
 }
 
 test('a WebContainer gets the whole engine in three requests', async () => {
@@ -90,7 +90,7 @@ test('after an update, a page doesn’t get the files that the browser cached fo
   });
   const frameOfPage = (content: string): Promise<string> => {
     vi.stubGlobal('document', { querySelector: () => ({ content }) });
-    return fetchAssets(new URL('https://example.org/runtime/'))('frame.js');
+    return createAssetLoader(new URL('https://example.org/runtime/'))('frame.js');
   };
   expect(await frameOfPage('1')).toBe('old');
   published = 'new';

@@ -27,8 +27,8 @@ class FakeWorker {
 
 const FRAME = '../../src/runtime/sandbox/frame';
 const mocks = {
-  page: { tellPage: (message: FrameToPage) => told.push(message) },
-  program: { linkProgram: async () => [], programUrls: async () => ({}) },
+  page: { postToPage: (message: FrameToPage) => told.push(message) },
+  program: { linkProgram: async () => [], createProgramUrls: async () => ({}) },
   chunks: { chunkUrl: async () => '', codeFormat: async () => ({ startWorker: () => new FakeWorker() }) },
 };
 const ENDED: RunMessage = { type: 'ended', exitCode: 0 };

@@ -3,7 +3,7 @@ import { chunkImports, relinkChunk } from '../../src/runtime/built-files.ts';
 import { CellException } from '../../src/runtime/errors/errors.ts';
 import { link } from '../../src/runtime/link/link.ts';
 import { type LinkedModule, originalColumn, relink } from '../../src/runtime/link/linked-module.ts';
-import { neverCalled } from '../../src/runtime/link/module-body.ts';
+import { wrapForSyntaxCheck } from '../../src/runtime/link/module-body.ts';
 import { readModule } from '../../src/runtime/link/module-syntax.ts';
 
 const engine = { values: ['Cluster', 'display'], types: ['ScorePlugin'] };
@@ -192,7 +192,7 @@ test('exports are found by name', () => {
 test('a module becomes a script that parses and does nothing', () => {
   const js =
     "import {\n a } from 'x';\nexport const b = import.meta.url;\nexport default function c() {}\nexport { b as d };\nexport default 1;\nawait a;";
-  const { script, prefixLength } = neverCalled(js);
+  const { script, prefixLength } = wrapForSyntaxCheck(js);
   expect(() => new Function(script)).not.toThrow();
   expect(script.split('\n')).toHaveLength(js.split('\n').length + 1);
   expect(script.slice(prefixLength).split('\n')[5]).toBe(';var $$value=  1;');

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
-import { receivedMessage } from '../../src/runtime/run/received-message.ts';
+import { validateRunMessage } from '../../src/runtime/run/received-message.ts';
 
 const event = {
   id: 1,
@@ -27,7 +27,7 @@ test.each([
   [{ type: 'ended', exitCode: 0 }],
   [{ type: 'command-result', id: 1, result: { stdout: '', stderr: '', exitCode: 0 } }],
 ])('%j is a message', (message) => {
-  expect(receivedMessage(message)).toEqual(message);
+  expect(validateRunMessage(message)).toEqual(message);
 });
 
 test.each([
@@ -45,7 +45,7 @@ test.each([
   [{ type: 'ended', exitCode: '0' }],
   [{ type: 'command-result', id: 1, result: null }],
 ])('%j is none', (message) => {
-  expect(receivedMessage(message)).toBeUndefined();
+  expect(validateRunMessage(message)).toBeUndefined();
 });
 
 test('whatever is posted, nothing is thrown', () => {
@@ -53,9 +53,9 @@ test('whatever is posted, nothing is thrown', () => {
     fc.property(
       fc.anything({ withBigInt: true, withNullPrototype: true, withSparseArray: true }),
       (value) => {
-        receivedMessage(value);
-        receivedMessage({ type: 'output', output: value });
-        receivedMessage({ type: 'trace', events: [value] });
+        validateRunMessage(value);
+        validateRunMessage({ type: 'output', output: value });
+        validateRunMessage({ type: 'trace', events: [value] });
       },
     ),
     { seed: 1 },

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { type AnyPlugin, Cluster, compareSchedulers, host } from '#engine';
-import { receivedCalls } from '../../src/runtime/calls/received-calls.ts';
+import { validateCallAnswer } from '../../src/runtime/calls/received-calls.ts';
 import { callLimits, Recorder } from '../../src/runtime/calls/recorder.ts';
-import { type TableValue, type ValueTable, valueTableOf } from '../../src/runtime/calls/value-table.ts';
+import { buildValueTable, type TableValue, type ValueTable } from '../../src/runtime/calls/value-table.ts';
 import { placeForgottenAwait } from '../../src/runtime/errors/forgotten-await.ts';
 import { startCellHost } from '../../src/runtime/host/cell-host.ts';
 import type { CallAnswer, CallQuestion, RunMessage } from '../../src/runtime/protocol.ts';
@@ -28,7 +28,7 @@ async function run(program: () => Promise<unknown>) {
   await cellHost.run(program);
   const ask = async (call: CallQuestion): Promise<CallAnswer> => {
     await cellHost.command(1, { kind: 'trace', from: 0, to: 0, call });
-    return receivedCalls(JSON.parse(JSON.stringify(posted.at(-1))).answer.call);
+    return validateCallAnswer(JSON.parse(JSON.stringify(posted.at(-1))).answer.call);
   };
   return { ask, outputs: posted.flatMap((each) => (each.type === 'output' ? each.output : [])) };
 }
@@ -157,14 +157,14 @@ test('calls past the limit are only counted, unless they fail', () => {
 test('a value table survives a cycle, and counts the fields that it leaves out', () => {
   const value: Record<string, unknown> = { list: [1, 2, 3] };
   value.self = value;
-  const table = valueTableOf(value, 3);
+  const table = buildValueTable(value, 3);
   expect(read(table, 'self.self.list.0')).toBe('1');
   expect(table.objects[1]?.omitted).toBe(2);
 });
 
 test('a malformed answer counts as empty', () => {
   const details = { given: { root: 3, objects: [] }, logs: [], omittedLogs: 0 };
-  expect(receivedCalls({ list: { calls: 1 }, details })).toEqual({});
+  expect(validateCallAnswer({ list: { calls: 1 }, details })).toEqual({});
 });
 
 test('crypto follows the seed', async () => {

@@ -2,8 +2,8 @@
 import { afterEach, expect, test } from 'vitest';
 import { Cluster, display, host } from '#engine';
 import { rewind } from '../../src/runtime/replay/rewind.ts';
-import type { Rewound } from '../../src/runtime/replay/typed-commands.ts';
-import { typedAcross } from '../../src/runtime/replay/typed-program.ts';
+import type { RewindRequest } from '../../src/runtime/replay/typed-commands.ts';
+import { joinCommandSegments } from '../../src/runtime/replay/typed-program.ts';
 import { typeAt } from './typed.ts';
 
 const kept = { ...host };
@@ -27,7 +27,7 @@ async function ran(run: () => Promise<void>): Promise<{ cluster: Cluster; shown:
   return { cluster: created.at(-1) as Cluster, shown };
 }
 
-const rewound = (stretches: Rewound['stretches']) =>
+const rewound = (stretches: RewindRequest['stretches']) =>
   ran(() => rewind(host, program, { cluster: 2, stretches }));
 
 const lines = (cluster: Cluster): string[] => String(cluster.trace).split('\n');
@@ -64,7 +64,7 @@ test('a fork of a fork, among what was typed: a cell does the same', async () =>
   expect(lines(twice).slice(0, second.position)).toEqual(lines(once).slice(0, second.position));
 
   // One line after the other does it too, to the microsecond.
-  const across = typedAcross([first, second], last);
+  const across = joinCommandSegments([first, second], last);
   expect(across?.map(({ line }) => line)).toEqual([
     'run cat --image nginx',
     '60s',
@@ -74,7 +74,7 @@ test('a fork of a fork, among what was typed: a cell does the same', async () =>
   ]);
   const { cluster: plain } = await rewound([{ commands: across ?? [], position: twice.trace.length }]);
   expect(lines(plain)).toEqual(lines(twice));
-  expect(typedAcross([{ commands: [], position: 50 }], last)).toBeUndefined();
+  expect(joinCommandSegments([{ commands: [], position: 50 }], last)).toBeUndefined();
 });
 
 test('a run that does not come to the event again says so', async () => {

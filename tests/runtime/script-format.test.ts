@@ -2,8 +2,8 @@
 import { globSync, readFileSync } from 'node:fs';
 import { createContext, runInContext } from 'node:vm';
 import { expect, test } from 'vitest';
-import { builtScript, programScript } from '../../src/runtime/sandbox/scripts/convert.ts';
-import { scriptLoader } from '../../src/runtime/sandbox/scripts/load-script.ts';
+import { convertBuiltModule, convertProgramModule } from '../../src/runtime/sandbox/scripts/convert.ts';
+import { createScriptLoader } from '../../src/runtime/sandbox/scripts/load-script.ts';
 
 function asScripts(convert: (js: string) => string, library: string, main: string): Promise<unknown> {
   const scope = {
@@ -12,7 +12,7 @@ function asScripts(convert: (js: string) => string, library: string, main: strin
     },
   };
   createContext(scope);
-  return scriptLoader(scope, async (name) => name)('blob:main');
+  return createScriptLoader(scope, async (name) => name)('blob:main');
 }
 
 function asModules(library: string, main: string): Promise<unknown> {
@@ -43,13 +43,15 @@ test.each([
   ['', 'export const text = `\nexport default 1\n`, o = { import: 1, export: 2 }, p = o.export;'],
   ['', 'export default [typeof import.meta, typeof (function () { return this })()];\r\n'],
 ])('a program: %j, %j', async (library, main) => {
-  expect(plain(await asScripts(programScript, library, main))).toEqual(plain(await asModules(library, main)));
+  expect(plain(await asScripts(convertProgramModule, library, main))).toEqual(
+    plain(await asModules(library, main)),
+  );
 });
 
 test('a built file', async () => {
   const library = 'var $=1,t=`export{a}`;export{$ as n,t};';
   const main = 'import"blob:lib";import{n as $e,t}from"blob:lib";export{$e as default,t};\n';
-  expect(plain(await asScripts(builtScript, library, main))).toEqual({
+  expect(plain(await asScripts(convertBuiltModule, library, main))).toEqual({
     default: 1,
     t: 'export{a}',
   });
@@ -57,7 +59,7 @@ test('a built file', async () => {
 
 test('an error keeps its line and column', async () => {
   const main = "import {\n  n } from 'blob:lib';\nexport const a = new Error(n).stack;";
-  expect(JSON.stringify(await asScripts(programScript, counter, main))).toContain('blob:main:3:18');
+  expect(JSON.stringify(await asScripts(convertProgramModule, counter, main))).toContain('blob:main:3:18');
 });
 
 test('the engine exports no variable that changes, since its chunks import constants', () => {

@@ -4,7 +4,7 @@ import { join, resolve } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
 import { Cluster, type Micros, type PromptAnswer, type PromptRequest } from '#engine';
 import type { TypedCommand } from '../../src/runtime/replay/typed-commands.ts';
-import { clusterVariable, typedProgram } from '../../src/runtime/replay/typed-program.ts';
+import { appendCommands, clusterVariable } from '../../src/runtime/replay/typed-program.ts';
 import { runCell } from '../content/run-cell.ts';
 
 // Inside the project, because a cell finds '#engine' through the package it lies in.
@@ -54,7 +54,7 @@ test('the cell that a typed session becomes has its trace, byte for byte', async
     { kind: 'kubectl', line: 'wait --for=condition=Ready pod/nginx --timeout=1h', seconds: 7 },
     { kind: 'kubectl', line: 'get events' },
   ]);
-  const made = typedProgram(fresh, commands);
+  const made = appendCommands(fresh, commands);
   const file = join(folder, entry);
   writeFileSync(file, made?.files[entry] ?? '');
   const { error, events } = await runCell(file);
@@ -66,7 +66,7 @@ test('the cell that a typed session becomes has its trace, byte for byte', async
 
 test('a command line becomes a line of the program, with what it read and when it was stopped', () => {
   const base = { startedAt: 0 as Micros, endedAt: 90_000_000 as Micros, exitCode: 0 };
-  const made = typedProgram(fresh, [
+  const made = appendCommands(fresh, [
     { ...base, kind: 'kubectl', line: "run a --image nginx -l 'a=b'" },
     { ...base, kind: 'kubectl', line: 'apply -f -', stdin: `a: \`\${b}\`\n` },
     { ...base, kind: 'kubectl', line: 'exec -it a -- sh', stdin: 'cat\n\x04exit\n' },
@@ -93,7 +93,7 @@ display((await cluster.kubectl('get podz')).stderr);
 
 test('the last Cluster of a program is the one that lines name; one in no variable cannot be', () => {
   expect(clusterVariable('const a = new Cluster();\nlet b: Cluster = new Cluster({});')).toBe('b');
-  expect(typedProgram(program('new Cluster();'), [])).toBeUndefined();
+  expect(appendCommands(program('new Cluster();'), [])).toBeUndefined();
   expect(clusterVariable('if (true) {\n  const a = new Cluster();\n}')).toBeUndefined();
 });
 
@@ -108,7 +108,7 @@ test.each([
   ["import { Cluster, display as show } from '#engine';", 'as show, display }'],
 ])('display is imported once after %j', (imports, expected) => {
   const at = 0 as Micros;
-  const made = typedProgram(program(`${imports}\nconst cluster = new Cluster();`), [
+  const made = appendCommands(program(`${imports}\nconst cluster = new Cluster();`), [
     { kind: 'kubectl', line: 'get pods', startedAt: at, endedAt: at, exitCode: 0 },
   ]);
   expect(made?.files[entry]).toContain(expected);

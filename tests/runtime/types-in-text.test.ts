@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import { expect, test } from 'vitest';
 import { link } from '../../src/runtime/link/link.ts';
 import { relink } from '../../src/runtime/link/linked-module.ts';
-import { typesInText } from '../../src/runtime/link/types-in-text.ts';
+import { findTypeRanges } from '../../src/runtime/link/types-in-text.ts';
 import { linkWithoutTypes, withoutTypes } from '../../src/runtime/link/without-types.ts';
 
 const root = resolve(import.meta.dirname, '../..');
@@ -17,7 +17,7 @@ export type B = {
   c: 1;
 };
 const { e } = await import('./e.ts');`;
-  const types = typesInText(source) as string;
+  const types = findTypeRanges(source) as string;
   const { js, imports } = withoutTypes('a.ts', source, types);
   expect(js.replaceAll(/ +/g, ' ').split('\n')).toEqual([
     "import { Cluster, } from '#engine';",
@@ -44,7 +44,7 @@ test('a text that is more than types and JavaScript has to be parsed', () => {
     'const a: = 1;',
     "import('a' + b)",
   ])
-    expect(typesInText(text), text).toBeUndefined();
+    expect(findTypeRanges(text), text).toBeUndefined();
 });
 
 test('every program of the book, and every file that it swaps in, runs without a parser', () => {
@@ -53,7 +53,8 @@ test('every program of the book, and every file that it swaps in, runs without a
     { cwd: root, exclude: ['**/check.ts', '**/near-miss-*'] },
   );
   expect(files.length).toBeGreaterThan(200);
-  for (const file of files) expect(typesInText(readFileSync(join(root, file), 'utf8')), file).toBeDefined();
+  for (const file of files)
+    expect(findTypeRanges(readFileSync(join(root, file), 'utf8')), file).toBeDefined();
 });
 
 test('the modules are those that the parser finds, in the same order', () => {
@@ -63,7 +64,7 @@ test('the modules are those that the parser finds, in the same order', () => {
     'c.ts': 'export const c = 1;',
   };
   const types = Object.fromEntries(
-    Object.entries(files).map(([file, text]) => [file, typesInText(text) ?? '?']),
+    Object.entries(files).map(([file, text]) => [file, findTypeRanges(text) ?? '?']),
   );
   const program = { files, entry: 'cell.ts' };
   const parsed = link(program, { engine: { values: ['Cluster'], types: [] } });

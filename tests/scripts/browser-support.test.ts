@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { tooNewInBundle, tooNewInStyles } from '../../scripts/lint/browser-support.ts';
-import { oldestBrowsersInWords } from '../../src/build/book/oldest-browsers.ts';
+import { oldestBrowsersText } from '../../src/build/book/oldest-browsers.ts';
 
 test.each([
   ['link.checkVisibility()', ['.checkVisibility']],
@@ -37,5 +37,5 @@ test.each([
 });
 
 test('the README names the versions that are checked', () => {
-  expect(readFileSync('README.md', 'utf8')).toContain(oldestBrowsersInWords);
+  expect(readFileSync('README.md', 'utf8')).toContain(oldestBrowsersText);
 });

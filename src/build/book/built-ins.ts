@@ -6,7 +6,7 @@ import { readdirSync } from 'node:fs';
 import { join, posix } from 'node:path';
 import { relativeImports } from '../../runtime/scan-code.ts';
 import { readText } from './read-text.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 export interface BuiltIn {
   readonly name: string;
@@ -25,7 +25,7 @@ const kinds = {
 
 const cells = join(process.cwd(), 'content/cells');
 
-export const builtIns = untilFilesChange((): BuiltIn[] => {
+export const builtIns = cacheUntilFilesChange((): BuiltIn[] => {
   return Object.entries(kinds).flatMap(([folder, kind]) =>
     readdirSync(join(cells, folder))
       .sort()
@@ -46,7 +46,10 @@ function readBuiltIn(program: string, kind: BuiltIn['kind']): BuiltIn {
  * Returns the files that a cell needs to edit a built-in: its program, its source, and the source's static
  * relative imports.
  */
-export function programOf({ file, program }: BuiltIn): { files: Record<string, string>; entry: string } {
+export function readBuiltInProgram({ file, program }: BuiltIn): {
+  files: Record<string, string>;
+  entry: string;
+} {
   const entry = `content/cells/${program}`;
   const files: Record<string, string> = { [entry]: readText(join(process.cwd(), entry)) };
   const add = (path: string): void => {

@@ -3,13 +3,13 @@
  */
 import { existsSync, readdirSync } from 'node:fs';
 import { basename, isAbsolute, join, relative, resolve } from 'node:path';
-import { type CellSource, programWith } from '../../browser/widgets/cell/source.ts';
+import { buildCardProgram, type CellSource } from '../../browser/widgets/cell/source.ts';
 import { isRule, isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
-import { typesInText } from '../../runtime/link/types-in-text.ts';
+import { findTypeRanges } from '../../runtime/link/types-in-text.ts';
 import { needsNode } from '../../runtime/needs-node.ts';
 import { relativeImports, withoutImportFolder } from '../../runtime/scan-code.ts';
 import { readText } from './read-text.ts';
-import { driverOf, filesBeside, isSmallExercise, isSmallPart, smallStarter } from './small.ts';
+import { driverOf, isSmallExercise, isSmallPart, readSupportingFiles, smallStarter } from './small.ts';
 
 const STARTER_OR_ANSWER = /^(?:starter-|solution\.|other-solution\.|near-miss-)/;
 
@@ -64,7 +64,8 @@ export function readCard(key: string, opens?: string): CellSource {
     return { key, opens, original, beside: { [`content/cells/${key}`]: text } };
   }
   const path = `content/cells/${key}`;
-  if (isSmallPart(path)) return { key, original: text, driver: driverOf(path), beside: filesBeside(path) };
+  if (isSmallPart(path))
+    return { key, original: text, driver: driverOf(path), beside: readSupportingFiles(path) };
   if (!hasYamlAnswers(key)) return { key, original: text };
   const { first: program, others } = splitFiles(text);
   const [file, another] = Object.entries(others);
@@ -74,11 +75,11 @@ export function readCard(key: string, opens?: string): CellSource {
 }
 
 /** Finds the type annotations in each file, so that the browser can strip them without loading a parser. */
-export const typesOf = (card: CellSource): CellSource['types'] =>
+export const findTypeAnnotations = (card: CellSource): CellSource['types'] =>
   Object.fromEntries(
-    Object.entries(programWith(card, card.original).files).flatMap(([path, code]) =>
+    Object.entries(buildCardProgram(card, card.original).files).flatMap(([path, code]) =>
       // Skip files that import Node.js modules, because linking them needs the full parser anyway.
-      isYaml(path) || needsNode({ [path]: code }) ? [] : [[path, typesInText(code)]],
+      isYaml(path) || needsNode({ [path]: code }) ? [] : [[path, findTypeRanges(code)]],
     ),
   );
 

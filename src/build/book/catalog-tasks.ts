@@ -8,14 +8,14 @@ import { challenges } from '../../../content/cells/small/challenges/texts.ts';
 import { challengeKey, LOOP_EXERCISE, YOUR_CLUSTER } from '../../explain/course.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
 import { type Workbench, workbenchKey, workbenchOf, workbenchPath } from '../../explain/workbenches.ts';
-import { variantOf } from '../../extras/mysteries/core/variant.ts';
-import { type CatalogTask, CONTEST } from '../../workshop/agenda/catalog.ts';
-import { exerciseAnswer } from './exercise-answer.ts';
-import { hintsIn } from './hints.ts';
+import { buildVariant } from '../../extras/mysteries/core/variant.ts';
+import { type CatalogTask, CONTEST_TASK_ID } from '../../workshop/agenda/catalog.ts';
+import { contentIndex } from './content-index.ts';
+import { readExerciseAnswer } from './exercise-answer.ts';
+import { parseHints } from './hints.ts';
 import { bookMysteries } from './mysteries.ts';
-import { placedThings } from './placed-things.ts';
 import { readText } from './read-text.ts';
-import { finaleAnswer } from './scheduler-answers.ts';
+import { contestAnswer } from './scheduler-answers.ts';
 import { goalsOf } from './step-goals.ts';
 import { type BookStep, bookSteps } from './steps.ts';
 import { challengeSolution } from './still-cluster.ts';
@@ -27,12 +27,12 @@ export const workbenchTaskTitles: Readonly<Record<Workbench['name'], string>> = 
   score: 'Write a Score plugin',
 };
 
-export async function catalogTasks(): Promise<CatalogTask[]> {
+export async function buildCatalogTasks(): Promise<CatalogTask[]> {
   const goals = await Promise.all(bookSteps().map(goalTasks));
   return [...goals.flat(), contestTask(), ...exerciseTasks(), ...clusterTasks(), ...mysteryTasks()];
 }
 
-const hintsOf = (file: string): string[] => (existsSync(file) ? hintsIn(file, readText(file)) : []);
+const hintsOf = (file: string): string[] => (existsSync(file) ? parseHints(file, readText(file)) : []);
 
 export const contestHints = (): string[] => hintsOf('content/workshop/hints/contest.md');
 
@@ -72,27 +72,27 @@ async function goalTasks(step: BookStep): Promise<CatalogTask[]> {
 
 /** Suggests the step's exercise, if it has one, to participants who have reached a card's last goal. */
 function suggestExercise(step: BookStep): string | undefined {
-  const exercise = [...placedThings().cells.values()].find(
+  const exercise = [...contentIndex().cells.values()].find(
     (cell) => cell.path === step.path && cell.exercise,
   );
   return exercise && `Solve the exercise “${exercise.exercise}” in step ${step.number}.`;
 }
 
 const contestTask = (): CatalogTask => ({
-  id: CONTEST,
+  id: CONTEST_TASK_ID,
   title: workbenchTaskTitles.score,
   text: 'Write the Score plugin with the lowest bill on three clusters.',
   path: 'workbench/score/#contest',
   cell: 'workbench/score.ts',
   hints: contestHints(),
-  answer: [{ file: 'plugin.ts', code: finaleAnswer }],
+  answer: [{ file: 'plugin.ts', code: contestAnswer }],
 });
 
 function exerciseTasks(): CatalogTask[] {
-  const exercises = [...placedThings().cells.values()].filter(({ exercise }) => exercise !== undefined);
+  const exercises = [...contentIndex().cells.values()].filter(({ exercise }) => exercise !== undefined);
   return exercises.map(({ file, path, exercise = '', task = '' }, index) => {
     const id = file.replace(/\.ts$/, '');
-    const { code, language } = exerciseAnswer(file, 'solution');
+    const { code, language } = readExerciseAnswer(file, 'solution');
     const following = exercises[index + 1];
     return {
       id,
@@ -145,7 +145,7 @@ function clusterTasks(): CatalogTask[] {
  */
 const mysteryTasks = (): CatalogTask[] =>
   bookMysteries().map(({ id, mystery }) => {
-    const { title, story, hints, causes } = variantOf(mystery, 1);
+    const { title, story, hints, causes } = buildVariant(mystery, 1);
     return {
       id: `mysteries/${id}`,
       key: progressKey(id),

@@ -3,39 +3,39 @@
  * agendas.
  */
 import { parse } from 'yaml';
-import { surroundings } from '../../cli/surroundings.ts';
+import { projectUrls } from '../../cli/project-urls.ts';
 import type { Agenda } from '../../workshop/agenda/agenda.ts';
 import type { BookAgenda, Catalog, CatalogQuestion, CatalogStep } from '../../workshop/agenda/catalog.ts';
 import { parseAgenda } from '../../workshop/agenda/parse.ts';
-import { catalogTasks } from './catalog-tasks.ts';
-import { chapterQuestions } from './chapter-questions.ts';
+import { buildCatalogTasks } from './catalog-tasks.ts';
+import { loadChapterQuestions } from './chapter-questions.ts';
 import { chapterSlugs } from './chapters.ts';
 import { runQuestion } from './question-run.ts';
 import { readText } from './read-text.ts';
 import { sceneNotes, slidePartsOf, storyScenes } from './slide-parts.ts';
 import { bookSteps } from './steps.ts';
 import { talkingPoints } from './talking-points.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 /** The names of the files in content/workshop/agendas. The first is the default. */
 export const AGENDA_IDS = ['hands-on', 'your-rules', '90-minutes', 'build-your-own', 'a-day', 'part-two'];
 
 const fileOf = (id: string): string => `content/workshop/agendas/${id}.yaml`;
 
-export const bookCatalog = untilFilesChange(
+export const bookCatalog = cacheUntilFilesChange(
   async (): Promise<Catalog> => ({
     scenes: await storyScenes(),
     sceneNotes: await sceneNotes(),
     steps: await catalogSteps(),
     questions: await catalogQuestions(),
-    tasks: await catalogTasks(),
+    tasks: await buildCatalogTasks(),
     agendas: AGENDA_IDS.map(readAgendaFile),
-    ...(surroundings.site && { publicAddress: surroundings.site }),
+    ...(projectUrls.site && { publicAddress: projectUrls.site }),
   }),
 );
 
 /** Reads and parses one of the book's agendas. Throws an error with the file and line of each mistake. */
-export async function bookAgenda(id: string): Promise<Agenda> {
+export async function loadBookAgenda(id: string): Promise<Agenda> {
   const result = parseAgenda(readText(fileOf(id)), await bookCatalog());
   if ('agenda' in result) return result.agenda;
   throw new Error(result.problems.map(({ line, message }) => `${fileOf(id)}:${line}: ${message}`).join('\n'));
@@ -63,7 +63,7 @@ function catalogSteps(): Promise<CatalogStep[]> {
 const catalogQuestions = (): Promise<CatalogQuestion[]> =>
   Promise.all(
     chapterSlugs().flatMap((slug) => {
-      const { path = '', questions = [] } = chapterQuestions(slug) ?? {};
+      const { path = '', questions = [] } = loadChapterQuestions(slug) ?? {};
       return questions.map(async (question) => ({
         id: question.id,
         key: question.key,

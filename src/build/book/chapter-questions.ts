@@ -45,7 +45,7 @@ const questionsFile = z.strictObject({
 
 export type QuestionLine = z.infer<typeof line>;
 
-export interface Question extends z.infer<typeof question> {
+export interface ChapterQuestion extends z.infer<typeof question> {
   /** The key under which the reader's answer is saved. */
   readonly key: string;
 }
@@ -53,13 +53,13 @@ export interface Question extends z.infer<typeof question> {
 export interface ChapterQuestions {
   readonly path: string;
   readonly file: string;
-  readonly questions: readonly Question[];
+  readonly questions: readonly ChapterQuestion[];
   /** The ID of the mystery that the page recommends, from content/mysteries. */
   readonly mystery: string;
 }
 
 /** Reads a chapter's questions. Returns undefined if it has none, and throws if the file is invalid. */
-export function chapterQuestions(slug: string): ChapterQuestions | undefined {
+export function loadChapterQuestions(slug: string): ChapterQuestions | undefined {
   const file = `content/questions/${slug}.yaml`;
   if (!existsSync(file)) return undefined;
   const { data, error } = questionsFile.safeParse(parse(readText(file)));

@@ -13,7 +13,7 @@ import {
 } from 'satteri';
 
 /** Whether an ID, such as `c20`, refers to the recordings' claims.json rather than to content/ledger. */
-export const isRecorded = (id: string): boolean => /^[cm]\d\d$/.test(id);
+export const isRecordedClaimId = (id: string): boolean => /^[cm]\d\d$/.test(id);
 
 type Claim = Readonly<MdxJsxFlowElement | MdxJsxTextElement>;
 
@@ -68,7 +68,9 @@ function withSection({ attributes }: Claim, { fileURL }: MdastVisitorContext): P
   const section = fileURL && sectionOf(fileURLToPath(fileURL));
   return {
     attributes: attributes.map((attribute) =>
-      attribute.type === 'mdxJsxAttribute' && attribute.name === 'id' && !isRecorded(String(attribute.value))
+      attribute.type === 'mdxJsxAttribute' &&
+      attribute.name === 'id' &&
+      !isRecordedClaimId(String(attribute.value))
         ? { ...attribute, value: `${section}/${basename(String(attribute.value))}` }
         : attribute,
     ),

@@ -11,11 +11,11 @@ import { parse } from 'yaml';
 import { runAtBuild } from '../prerender/prerender.ts';
 import { fileOfCell } from './card-files.ts';
 import { claimOf, factOf } from './ledger.ts';
-import { type Project, releases, upstream } from './links.ts';
+import { releases, type UpstreamProject, upstreamUrl } from './links.ts';
 import { readText } from './read-text.ts';
-import { placeIn, textsOf } from './recorded-places.ts';
-import { recordedText } from './recorded-text.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { formatRecordingExcerpt } from './recording-excerpt.ts';
+import { findInRecording, toSearchableText } from './recording-lookup.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 import { programOfWhatIf } from './what-ifs.ts';
 
 const texts = z.union([z.string(), z.number(), z.array(z.union([z.string(), z.number()]))]);
@@ -34,7 +34,7 @@ const evidence = z.union([
   z.strictObject({
     source: z.string().regex(/\.(?:go|c|h|proto|json|yaml)$/),
     function: z.string().min(1),
-    project: z.enum(Object.keys(releases) as [Project, ...Project[]]).optional(),
+    project: z.enum(Object.keys(releases) as [UpstreamProject, ...UpstreamProject[]]).optional(),
   }),
   /**
    * A cell whose output must contain `holds`. `whatIf` is the label of a `<WhatIf>` button to press first.
@@ -58,13 +58,13 @@ const sectionLedger = z.strictObject({
     .default({}),
 });
 
-export type Evidence = z.infer<typeof evidence>;
+export type LedgerEvidence = z.infer<typeof evidence>;
 export type SectionLedger = z.infer<typeof sectionLedger>;
 
 /**
  * A piece of evidence, ready for display: introductory words, the source's name, and its URL if it's public.
  */
-export interface Found {
+export interface ResolvedEvidence {
   readonly words: string;
   readonly name: string;
   readonly href?: string;
@@ -81,7 +81,7 @@ export const ledgerFiles = (): string[] =>
  * Reads the ledger of a section, such as `post`. Returns an empty one if there's no file, and throws if it's
  * invalid.
  */
-export const ledgerOf = untilFilesChange((section: string): SectionLedger => {
+export const ledgerOf = cacheUntilFilesChange((section: string): SectionLedger => {
   const file = join(folder, `${section}.yaml`);
   if (!existsSync(file)) return { claims: {}, waived: {} };
   const { success, data, error } = sectionLedger.safeParse(parse(readText(file)) ?? {});
@@ -90,7 +90,7 @@ export const ledgerOf = untilFilesChange((section: string): SectionLedger => {
 });
 
 /** Looks up and verifies all evidence for a claim, such as `post/one-request`. Throws if any is missing. */
-export async function evidenceOf(id: string): Promise<Found[]> {
+export async function resolveEvidence(id: string): Promise<ResolvedEvidence[]> {
   const [section = '', name = ''] = id.split('/');
   const file = join(folder, `${section}.yaml`);
   const pieces = ledgerOf(section).claims[name];
@@ -98,7 +98,7 @@ export async function evidenceOf(id: string): Promise<Found[]> {
   const lists = await Promise.all(
     pieces.map(async (piece) => {
       try {
-        return 'claim' in piece ? await evidenceOf(piece.claim) : [await resolvePiece(piece)];
+        return 'claim' in piece ? await resolveEvidence(piece.claim) : [await resolvePiece(piece)];
       } catch (error) {
         throw new Error(`${file}, ${name}: ${error instanceof Error ? error.message : error}`);
       }
@@ -107,13 +107,13 @@ export async function evidenceOf(id: string): Promise<Found[]> {
   return lists.flat();
 }
 
-async function resolvePiece(piece: Exclude<Evidence, { claim: string }>): Promise<Found> {
+async function resolvePiece(piece: Exclude<LedgerEvidence, { claim: string }>): Promise<ResolvedEvidence> {
   if ('source' in piece) {
     const { source, project = 'kubernetes' } = piece;
     return {
       words: `${piece.function} in`,
       name: source.replace(/^staging\/src\/k8s\.io\//, ''),
-      href: upstream(project, source),
+      href: upstreamUrl(project, source),
     };
   }
   if ('ledger' in piece) {
@@ -123,7 +123,7 @@ async function resolvePiece(piece: Exclude<Evidence, { claim: string }>): Promis
   if ('cell' in piece) {
     const text = piece.whatIf && programOfWhatIf(piece.cell, piece.whatIf);
     const { outputs } = await runAtBuild(join('content/cells', fileOfCell(piece.cell)), { text });
-    assertContains(textsOf(outputs), piece.holds, `what ${piece.cell} shows`);
+    assertContains(toSearchableText(outputs), piece.holds, `what ${piece.cell} shows`);
     return { words: 'shown by', name: piece.whatIf ? `${piece.cell}, after “${piece.whatIf}”` : piece.cell };
   }
   const places = [piece.at ?? []].flat();
@@ -131,10 +131,12 @@ async function resolvePiece(piece: Exclude<Evidence, { claim: string }>): Promis
     throw new Error(
       `say what ${piece.recording} holds (holds: …), or name several entries whose order matters`,
     );
-  const value = placeIn(piece.recording, places);
-  assertContains(textsOf(value), piece.holds ?? [], [piece.recording, ...places].join(', '));
+  const value = findInRecording(piece.recording, places);
+  assertContains(toSearchableText(value), piece.holds ?? [], [piece.recording, ...places].join(', '));
   const holds = [piece.holds ?? []].flat().map(String);
-  const texts = (places.length > 0 ? (value as unknown[]) : [value]).map((each) => recordedText(each, holds));
+  const texts = (places.length > 0 ? (value as unknown[]) : [value]).map((each) =>
+    formatRecordingExcerpt(each, holds),
+  );
   return {
     words: 'recording',
     name: [piece.recording, ...places].join(', '),

@@ -1,5 +1,5 @@
 /** Marks where code in a page's HTML may wrap, and where it may not. Its text stays the same, so it can still be copied. */
-import { breaksIn, hyphenated } from '../../browser/base/code/line-breaks.ts';
+import { findBreakOffsets, hyphenated } from '../../browser/base/code/line-breaks.ts';
 
 const tags = /<(?:"[^"]*"|[^>"])*>/g;
 const entities = /&#?\w+;/g;
@@ -15,7 +15,7 @@ const characterOf = (entity: string): string => brackets[entity] ?? '&';
 
 /** Adds a `<wbr>` wherever a long expression or path may wrap. */
 export function withBreaks(code: string): string {
-  const breaks = breaksIn(code.replace(tags, '').replace(entities, characterOf));
+  const breaks = findBreakOffsets(code.replace(tags, '').replace(entities, characterOf));
   if (breaks.length === 0) return code;
   let end = 0;
   let done = 0;

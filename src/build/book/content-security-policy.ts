@@ -4,8 +4,8 @@
  * also applies to readers' programs.
  */
 import { createHash } from 'node:crypto';
+import { PROBE } from '../../runtime/sandbox/blocking-directive.ts';
 import { inlineScript } from '../../runtime/sandbox/frame-document.ts';
-import { PROBE } from '../../runtime/sandbox/policy-in-the-way.ts';
 
 /** Where the frames of WebContainers come from. Reading the book never loads one. */
 const WEBCONTAINERS = 'https://stackblitz.com https://*.webcontainer-api.io';
@@ -17,7 +17,7 @@ interface Exceptions {
 }
 
 /** Builds the policy for a page. `scripts` has the exact text of each inline script. */
-export function policyFor(
+export function buildPolicy(
   scripts: readonly string[],
   { allowsWebAssembly, allowsOwnFrames }: Exceptions = {},
 ): string {
@@ -46,7 +46,7 @@ const inlineScripts = /<script(?![^>]*\ssrc=)[^>]*>([\s\S]*?)<\/script>/g;
 /** Adds the policy's `<meta>` tag to a page. `frame` is the script that runs in the sandbox's frame. */
 export function withPolicy(html: string, frame: string, options?: Exceptions): string {
   const pageScripts = [...html.matchAll(inlineScripts)].map(([, text = '']) => text);
-  const policy = policyFor([...pageScripts, inlineScript(frame), PROBE], options);
+  const policy = buildPolicy([...pageScripts, inlineScript(frame), PROBE], options);
   return html.replace(
     /<head[^>]*>(?:\s*<meta charset[^>]*>)?/,
     (head) => `${head}<meta http-equiv="Content-Security-Policy" content="${policy}">`,

@@ -5,7 +5,7 @@
 import { CONTEST_CELL, contestClusters } from '../../workshop/participant/contest.ts';
 import { readCardText } from './card-files.ts';
 import { readText } from './read-text.ts';
-import { finaleAnswer, scoreAnswers } from './scheduler-answers.ts';
+import { contestAnswer, scoreAnswers } from './scheduler-answers.ts';
 
 export const otherClusters = (): string[] =>
   contestClusters.slice(1).map(({ file }) => readText(`content/workshop/contest/${file}`).trimEnd());
@@ -14,5 +14,5 @@ export const otherClusters = (): string[] =>
 export const contestData = (): Record<string, string> => ({
   'data-contest': readCardText(CONTEST_CELL),
   'data-others': JSON.stringify(otherClusters()),
-  'data-solutions': JSON.stringify([finaleAnswer, ...scoreAnswers]),
+  'data-solutions': JSON.stringify([contestAnswer, ...scoreAnswers]),
 });

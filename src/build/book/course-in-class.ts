@@ -2,11 +2,11 @@
 import { basename } from 'node:path';
 import { challenges } from '../../../content/cells/small/challenges/texts.ts';
 import { COURSE, challengeKey, courseExercises, YOUR_CLUSTER } from '../../explain/course.ts';
-import type { Contents } from '../../workshop/protocol/contents.ts';
-import { placedThings } from './placed-things.ts';
+import type { ClassContents } from '../../workshop/protocol/contents.ts';
+import { contentIndex } from './content-index.ts';
 
-export function courseInClass(): Pick<Contents, 'exercises' | 'goals' | 'cards'> {
-  const placed = [...placedThings().cells.values()].filter(({ path }) => path.startsWith(`${COURSE}/`));
+export function courseInClass(): Pick<ClassContents, 'exercises' | 'goals' | 'cards'> {
+  const placed = [...contentIndex().cells.values()].filter(({ path }) => path.startsWith(`${COURSE}/`));
   return {
     exercises: courseExercises.map((cell) => ({ cell, title: `Write ${basename(cell)}`, step: 0 })),
     goals: challenges.map(({ id, title }) => ({ cell: challengeKey(id), title, step: 0 })),

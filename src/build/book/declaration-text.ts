@@ -18,7 +18,7 @@ const compilerOptions = {
  *
  * @param path the file's path, relative to src/engine
  */
-export function declarationText(path: string, text: string): string {
+export function generateDeclarations(path: string, text: string): string {
   const cached = cache.read(text);
   if (cached) return cached.toString();
   const { outputText, diagnostics = [] } = ts.transpileDeclaration(text, {

@@ -5,14 +5,14 @@ import { workbenchAfter, workbenchKey } from '../../explain/workbenches.ts';
 import { joinFiles, splitFiles } from '../../runtime/card-text.ts';
 import { readCardText } from './card-files.ts';
 
-export interface Embedded {
+export interface EmbedContent {
   readonly closeUp: CloseUp;
   /** The step's files and its workbench's extra files, joined into one string. */
   readonly program: string;
   readonly workbenchProgram?: string | undefined;
 }
 
-export async function embedded(step: string): Promise<Embedded> {
+export async function loadEmbedContent(step: string): Promise<EmbedContent> {
   const key = `steps/${step}.ts`;
   const [{ first, others }, workbench] = [splitFiles(readCardText(key)), workbenchAfter(key)];
   const workbenchFiles = workbench && splitFiles(readCardText(workbenchKey(workbench)));

@@ -15,7 +15,7 @@ export interface TourStop {
 const row = /^\| (\d+) [^|]+\| \[(.+?)\]\(\2\) \| `(#?\w+)` \| (.+) \|\r?$/gm;
 
 /** Parses the README's table of steps. Throws if a row names a file or a function that doesn't exist. */
-export function engineTour(readme: string = readFileSync('src/engine/README.md', 'utf8')): TourStop[] {
+export function readEngineTour(readme: string = readFileSync('src/engine/README.md', 'utf8')): TourStop[] {
   return [...readme.matchAll(row)].map(([, step, file = '', entry = '', summary = '']) => {
     const declaration = new RegExp(`^(export (async )?function |  (async )?)${entry}[(<](?!.*;$)`);
     const lines = readFileSync(`src/engine/${file}`, 'utf8').split(/\r?\n/);

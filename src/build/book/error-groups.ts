@@ -8,7 +8,7 @@ export interface ErrorGroup {
 
 const entry = /<ErrorMessage text="([^"]+)"(?: .*program="([^"]+)")?/g;
 
-export function errorGroups(mdx: string): ErrorGroup[] {
+export function parseErrorGroups(mdx: string): ErrorGroup[] {
   const [, ...sections] = mdx.split(/^## /m);
   return sections.map((section) => ({
     heading: section.slice(0, section.indexOf('\n')),

@@ -1,16 +1,17 @@
 /** The code of an exercise's answer, for the solutions page and the projector. */
 import { answerFile } from './card-files.ts';
 import { readText } from './read-text.ts';
-import { isSmallPart, smallAnswer } from './small.ts';
+import { isSmallPart, readPartVariant } from './small.ts';
 
 /** @param file the exercise's path, relative to content/cells */
-export function exerciseAnswer(
+export function readExerciseAnswer(
   file: string,
   which: 'solution' | 'other-solution',
 ): { code: string; language: 'ts' | 'yaml' } {
   const path = answerFile(file, which);
   const part = `content/cells/${file}`;
-  if (isSmallPart(part) && which !== 'solution') return { code: smallAnswer(part, which), language: 'ts' };
+  if (isSmallPart(part) && which !== 'solution')
+    return { code: readPartVariant(part, which), language: 'ts' };
   return {
     code: readText(`content/cells/${path}`).trimEnd(),
     language: path.endsWith('.yaml') ? 'yaml' : 'ts',

@@ -1,6 +1,7 @@
 /** The exercises of the book's steps in order. */
+
+import { cellsIn } from './mdx-cells.ts';
 import type { Chapter } from './outline.ts';
-import { cellsIn } from './placed-cells.ts';
 
 export interface PlacedExercise {
   /** The exercise's path, relative to content/cells. */

@@ -3,7 +3,7 @@ import { z } from 'astro/zod';
 import { parseDocument } from 'yaml';
 import { stepTitles } from '../../explain/step-titles.ts';
 import { readText } from './read-text.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 const file = 'content/glossary.yaml';
 
@@ -20,16 +20,16 @@ const entry = z.strictObject({
   text: z.string().min(1).max(300),
 });
 
-export type Word = Readonly<z.infer<typeof entry>>;
+export type GlossaryTerm = Readonly<z.infer<typeof entry>>;
 
 /**
  * Reads the glossary. It isn't an Astro collection, because those only log a parse error instead of failing
  * the build.
  */
-export const glossary = untilFilesChange(() => wordsIn(readText(file)));
+export const glossary = cacheUntilFilesChange(() => parseGlossary(readText(file)));
 
 /** Parses the glossary's YAML. Throws if it's invalid. */
-export function wordsIn(yaml: string): readonly Word[] {
+export function parseGlossary(yaml: string): readonly GlossaryTerm[] {
   const document = parseDocument(yaml);
   const [mistake] = document.errors;
   if (mistake) throw new Error(`${file}: ${mistake.message}`);
@@ -47,7 +47,11 @@ const voidElements = /^(?:area|br|col|hr|img|input|link|meta|source|wbr)$/;
 /**
  * Links the first use of each term in the HTML to `address(id)`. Only paragraphs and list items are searched.
  */
-export function withGlossary(html: string, words: readonly Word[], address: (id: string) => string): string {
+export function withGlossary(
+  html: string,
+  words: readonly GlossaryTerm[],
+  address: (id: string) => string,
+): string {
   const marked = words.filter(({ unmarked }) => !unmarked);
   const idOf = new Map(marked.flatMap(({ id, word, forms }) => [word, ...forms].map((form) => [form, id])));
   if (idOf.size === 0) return html;

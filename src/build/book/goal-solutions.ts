@@ -13,7 +13,7 @@ export type Solution = Settings | ((program: string, places?: Places) => string)
  * Creates a solution that sets the controls and then replaces text, such as `codeSolution({ yourWeight: 4 },
  * ['return 0', 'return 100'])`.
  */
-export const code =
+export const codeSolution =
   (settings: Settings, ...edits: (readonly [from: string | RegExp, to: string])[]) =>
   (program: string, places?: Places): string =>
     edits.reduce(
@@ -48,7 +48,7 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution?]>>
   authentication: [{ user: 'robot' }, { issuer: 'me', user: 'both' }],
   authorization: [
     { creator: 'jane', usesSecret: true },
-    code(
+    codeSolution(
       { question: 'get secret db --as jane' },
       ['user, verb', 'user, verb, resource, name'],
       [
@@ -126,7 +126,7 @@ export const solutions: Readonly<Record<string, readonly [Settings, Solution?]>>
 /** How to reach each workbench's goals. */
 export const workbenchSolutions: Readonly<Record<Workbench['name'], readonly Solution[]>> = {
   mutate: [
-    code({}, [
+    codeSolution({}, [
       /metadata.labels = .*/,
       `for (const c of [...(spec.initContainers ?? []), ...spec.containers]) {
         c.resources ??= {};
@@ -136,7 +136,7 @@ export const workbenchSolutions: Readonly<Record<Workbench['name'], readonly Sol
     ]),
   ],
   validate: [
-    code({ readsInit: true }, [
+    codeSolution({ readsInit: true }, [
       '  validations:',
       `  # This exempts kube-system from both rules.
   matchConditions:
@@ -147,7 +147,7 @@ export const workbenchSolutions: Readonly<Record<Workbench['name'], readonly Sol
   ],
   filter: [withPlugin(filterAnswers[0])],
   score: [
-    code({}, ['node.name === favorite', 'node.allocatable.milliCpu < 8000']),
+    codeSolution({}, ['node.name === favorite', 'node.allocatable.milliCpu < 8000']),
     withPlugin(scoreAnswers[0]),
   ],
 };

@@ -35,7 +35,7 @@ export function withSiteLinks(html: string, { base, repository }: Addresses): st
  * Removes the title, and wraps each `h2` and its text in a `<section>`, which becomes a separate search
  * result. `oldAnchors` maps a section's ID to an extra ID that older links use.
  */
-export function inSections(html: string, oldAnchors: Readonly<Record<string, string>> = {}): string {
+export function wrapInSections(html: string, oldAnchors: Readonly<Record<string, string>> = {}): string {
   return html
     .replace(/<h1\b.*?<\/h1>/s, '')
     .replace(/<h2 id="([^"]+)">(.*?)(?=<h2 |$)/gs, (_part, id: string, rest: string) => {

@@ -5,10 +5,10 @@
 
 export interface Flight {
   readonly from: 'client' | 'server';
-  readonly messages: readonly Message[];
+  readonly messages: readonly HandshakeMessage[];
 }
 
-export interface Message {
+export interface HandshakeMessage {
   /** The message's type, such as `SYN`, `ClientHello` or `POST`. */
   readonly name: string;
   /** The subject's common name, if the message is a certificate. */
@@ -42,7 +42,7 @@ export interface WireRecording {
 const HEADER_BYTES = 4;
 
 /** Returns the flights from the first SYN to the first request. Throws if the recording has no request. */
-export function flightsOf({ tcp, connections: [connection] }: WireRecording): Flight[] {
+export function readFlights({ tcp, connections: [connection] }: WireRecording): Flight[] {
   const firstContent = tcp.findIndex(({ len }) => len > 0);
   const segments = tcp.slice(0, firstContent).map(({ dir, flags }) => ({
     from: dir,
@@ -62,7 +62,7 @@ export function flightsOf({ tcp, connections: [connection] }: WireRecording): Fl
   const request = connection?.http2?.find(({ headers }) => headers);
   const method = request?.headers?.find(([name]) => name === ':method')?.[1];
   if (!request || !method) throw new Error('no request follows the handshake in this recording');
-  const flights: { from: Flight['from']; messages: Message[] }[] = [];
+  const flights: { from: Flight['from']; messages: HandshakeMessage[] }[] = [];
   const first = { from: request.dir, message: { name: method, encrypted: true } };
   for (const { from, message } of [...segments, ...handshake, first]) {
     if (flights.at(-1)?.from !== from) flights.push({ from, messages: [] });

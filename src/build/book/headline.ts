@@ -6,10 +6,10 @@ import { join } from 'node:path';
 import type { TraceEvent } from '#engine';
 import type { BookStep } from './steps.ts';
 
-export const headline = join(process.cwd(), 'content/cells/prologue/headline.ts');
+export const HEADLINE_PROGRAM = join(process.cwd(), 'content/cells/prologue/headline.ts');
 
 /** Returns the number of events until the Pod is running. The rest come from a final `kubectl get pods`. */
-export const runningAt = (trace: readonly TraceEvent[]): number =>
+export const countEventsUntilRunning = (trace: readonly TraceEvent[]): number =>
   trace.findLastIndex(({ kind }) => kind === 'command.started');
 
 /**
@@ -26,10 +26,13 @@ export interface EventPattern {
  * running.
  */
 export const positionOfStep = (trace: readonly TraceEvent[], { number, moment }: BookStep): number =>
-  moment ? positionOf(trace, { step: number, ...moment }) : runningAt(trace);
+  moment ? findEventPosition(trace, { step: number, ...moment }) : countEventsUntilRunning(trace);
 
 /** Returns the 1-based position of the first event that matches the pattern. Throws if there's none. */
-export function positionOf(trace: readonly TraceEvent[], { kind, where = {}, step }: EventPattern): number {
+export function findEventPosition(
+  trace: readonly TraceEvent[],
+  { kind, where = {}, step }: EventPattern,
+): number {
   const at = trace.findIndex((event) => {
     const data: Record<string, unknown> = { ...event.data };
     if (event.kind !== kind || (step !== undefined && event.step !== step)) return false;

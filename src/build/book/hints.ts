@@ -4,7 +4,7 @@ import { escapeHtml } from './escape-html.ts';
 /**
  * Returns the text of each hint. Throws if the file is empty, or if a line isn't a correctly numbered hint.
  */
-export function hintsIn(file: string, text: string): string[] {
+export function parseHints(file: string, text: string): string[] {
   const lines = text.trimEnd().split('\n');
   return lines.map((line, index) => {
     const [, number, hint] = /^(\d+)\. (.+)$/.exec(line) ?? [];
@@ -15,7 +15,7 @@ export function hintsIn(file: string, text: string): string[] {
 }
 
 /** Converts text to HTML. Backticks become `<code>`, and apostrophes outside them become curly. */
-export const codeInBackquotes = (text: string): string =>
+export const backticksToHtml = (text: string): string =>
   text
     .split('`')
     .map((part, at) =>

@@ -22,6 +22,6 @@ export const releases = {
   'Gateway API': 'https://github.com/kubernetes-sigs/gateway-api/tree/v1.3.0/',
 } as const;
 
-export type Project = keyof typeof releases;
+export type UpstreamProject = keyof typeof releases;
 
-export const upstream = (project: Project, path: string) => releases[project] + path;
+export const upstreamUrl = (project: UpstreamProject, path: string) => releases[project] + path;

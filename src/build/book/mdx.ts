@@ -21,11 +21,11 @@ export function htmlOf(node: MdastNode): string {
 }
 
 /** Returns a node's text with backticks around inline code. Each list item becomes a paragraph. */
-export function wordsOf(node: MdastNode): string {
+export function textWithBackticks(node: MdastNode): string {
   if (node.type === 'inlineCode') return `\`${textOf(node)}\``;
   if ('value' in node) return textOf(node);
   return childrenOf(node)
-    .map(wordsOf)
+    .map(textWithBackticks)
     .join(node.type === 'list' ? '\n\n' : '');
 }
 

@@ -4,7 +4,7 @@ import { basename } from 'node:path';
 import type { Mystery } from '../../extras/mysteries/core/format.ts';
 import { parseMystery } from '../../extras/mysteries/core/parse.ts';
 import { difficulties } from '../../extras/mysteries/core/topics.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 export interface BookMystery {
   readonly id: string;
@@ -14,7 +14,7 @@ export interface BookMystery {
 const folder = 'content/mysteries';
 
 /** Reads all mysteries, sorted from easy to hard rather than by step. Throws if a file is invalid. */
-export const bookMysteries = untilFilesChange((): readonly BookMystery[] =>
+export const bookMysteries = cacheUntilFilesChange((): readonly BookMystery[] =>
   readdirSync(folder)
     .filter((name) => name.endsWith('.yaml'))
     .sort()

@@ -8,7 +8,7 @@ export const oldestBrowsers = { chrome: '117', firefox: '125', safari: '16.4', s
 
 const { chrome, firefox, safari } = oldestBrowsers;
 
-export const oldestBrowsersInWords = `Chrome or Edge ${chrome}, Firefox ${firefox}, or Safari ${safari}`;
+export const oldestBrowsersText = `Chrome or Edge ${chrome}, Firefox ${firefox}, or Safari ${safari}`;
 
 /** The minimum versions as bundler targets, such as `chrome117`. */
 export const buildTargets: string[] = Object.entries(oldestBrowsers).map(

@@ -1,23 +1,23 @@
 /** Draws the pictures of the chapters' openings, and the handout's map. */
 
 import { plainPod } from '../../browser/pages/story/examples.ts';
-import { scriptOf } from '../../browser/pictures/world/story/frame.ts';
+import { buildScript } from '../../browser/pictures/world/story/frame.ts';
 import { drawStills, type Stills } from '../../browser/pictures/world/story/stills.tsx';
 import type { Chapter } from './outline.ts';
 import { exampleStory } from './story-examples.ts';
 
 /** Draws the opening pictures of these chapters, keyed by scene. */
-export async function openingStills(chapters: readonly Chapter[]): Promise<Stills> {
+export async function drawOpeningStills(chapters: readonly Chapter[]): Promise<Stills> {
   const shots = chapters
     .flatMap(({ opening }) => opening ?? [])
-    .map(async ({ example, scene }) => ({ script: scriptOf(await exampleStory(example)), scene }));
+    .map(async ({ example, scene }) => ({ script: buildScript(await exampleStory(example)), scene }));
   return drawStills(await Promise.all(shots));
 }
 
 /** Draws the labeled map of the whole cluster, as HTML. */
-export async function mapStill(): Promise<string> {
+export async function drawMapStill(): Promise<string> {
   const { shared, byScene } = drawStills([
-    { script: scriptOf(await exampleStory(plainPod.id)), scene: 'title' },
+    { script: buildScript(await exampleStory(plainPod.id)), scene: 'title' },
   ]);
   return shared + byScene['title'];
 }

@@ -3,14 +3,14 @@
 import { getCollection } from 'astro:content';
 import { existsSync } from 'node:fs';
 import { stepTitles } from '../../explain/step-titles.ts';
-import { type ChapterQuestions, chapterQuestions } from './chapter-questions.ts';
-import { mistakesIn } from './chapter-text.ts';
+import { type ChapterQuestions, loadChapterQuestions } from './chapter-questions.ts';
 import { chapterFile, chapterSlugs } from './chapters.ts';
+import { findBrokenLinks } from './check-links.ts';
 import type { Opening } from './openings.ts';
 import { readText } from './read-text.ts';
-import { mistakesInHeadings } from './step-headings.ts';
+import { checkHeadings } from './step-headings.ts';
 import { allowsDrafts, type BookStep, bookSteps } from './steps.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 export interface Chapter {
   /** File name and path segment, such as `3-handoff`. */
@@ -32,7 +32,7 @@ export interface Chapter {
  * Returns all chapters in order. Outside `npm run dev`, throws one error that lists all mistakes in their
  * MDX.
  */
-export const outline = untilFilesChange(async (): Promise<Chapter[]> => {
+export const outline = cacheUntilFilesChange(async (): Promise<Chapter[]> => {
   const entries = await getCollection('chapters');
   const all = bookSteps();
   if (!allowsDrafts) assertNoMistakes(all);
@@ -41,7 +41,7 @@ export const outline = untilFilesChange(async (): Promise<Chapter[]> => {
       slug: id,
       ...data,
       steps: all.filter(({ path }) => path.startsWith(`${id}/`)),
-      ending: chapterQuestions(id),
+      ending: loadChapterQuestions(id),
     }))
     .sort((a, b) => a.number - b.number);
 });
@@ -50,17 +50,17 @@ export const outline = untilFilesChange(async (): Promise<Chapter[]> => {
 export const phases = async (): Promise<Chapter[]> =>
   (await outline()).filter(({ steps }) => steps[0]?.part === 1);
 
-export function mistakesInFile(file: string): string[] {
+export function findMistakesInFile(file: string): string[] {
   const step = bookSteps().find((each) => each.file === file);
   return [
-    ...mistakesIn(file, readText(file), existsSync),
-    ...(step ? [...step.mistakes, ...mistakesInHeadings(file, step.text)] : []),
+    ...findBrokenLinks(file, readText(file), existsSync),
+    ...(step ? [...step.mistakes, ...checkHeadings(file, step.text)] : []),
   ];
 }
 
 function assertNoMistakes(all: readonly BookStep[]) {
   const chapters = chapterSlugs().map(chapterFile);
-  const mistakes = [...chapters, ...all.map(({ file }) => file)].flatMap(mistakesInFile);
+  const mistakes = [...chapters, ...all.map(({ file }) => file)].flatMap(findMistakesInFile);
   const wrong = stepTitles.find(({ number }, at) => all[at]?.number !== number);
   if (wrong || all.length !== stepTitles.length)
     mistakes.push(

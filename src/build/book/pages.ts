@@ -7,15 +7,15 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration, PathWithRoute, RouteData } from 'astro';
+import { projectUrls } from '../../cli/project-urls.ts';
 import type { BuildMessage } from '../../cli/site/build-message.ts';
-import { surroundings } from '../../cli/surroundings.ts';
 import { FIRST_RUN } from '../../runtime/assets.ts';
 import { buildRuntimeAssets } from '../bundles/build-engine.ts';
 import { PageStyles } from '../bundles/page-styles.ts';
 import { Preloads } from '../bundles/preloads.ts';
 import { withWholeFlagsInCode } from './code-breaks.ts';
 import { withPolicy } from './content-security-policy.ts';
-import { plainText } from './read-text.ts';
+import { normalizeText } from './read-text.ts';
 import { baseOf, makeStylesRelative, withRelativeLinks } from './relative-links.ts';
 import { bookSteps } from './steps.ts';
 import { withUntranslatedNames } from './untranslated.ts';
@@ -34,7 +34,7 @@ const renderOrder = [
 ];
 const rankOf = (file: string): number => renderOrder.findIndex((pattern) => pattern.test(file));
 
-export const inOrder = <Page>(all: readonly Page[], fileOfPage: (page: Page) => string): Page[] =>
+export const sortByRenderOrder = <Page>(all: readonly Page[], fileOfPage: (page: Page) => string): Page[] =>
   all.toSorted((a, b) => rankOf(fileOfPage(a)) - rankOf(fileOfPage(b)));
 
 /** `ONE_POD_PAGES='score|filter' npm run build` makes a draft: only the pages whose paths match, and the title page. */
@@ -64,7 +64,7 @@ export function pages(): AstroIntegration {
         runtime.catch(() => {});
       },
       'astro:build:start': ({ setPrerenderer, logger }) => {
-        if (!surroundings.site)
+        if (!projectUrls.site)
           logger.info('Links to this book get no preview picture. To publish it, set ONE_POD_SITE.');
         setPrerenderer((standard) => {
           const styles = new PageStyles(folder, base, (file) => notifyParent({ type: 'ready', file }));
@@ -87,8 +87,9 @@ export function pages(): AstroIntegration {
               const firstRun = JSON.parse(readFileSync(join(folder, 'runtime', FIRST_RUN), 'utf8'));
               frame = firstRun['frame.js'];
               version = hashOfFiles(join(folder, 'runtime'));
-              const fileOfPath = ({ pathname, route }: PathWithRoute): string => fileOf(pathname, route);
-              const paths = inOrder(await standard.getStaticPaths(), fileOfPath);
+              const fileOfPath = ({ pathname, route }: PathWithRoute): string =>
+                outputFileOf(pathname, route);
+              const paths = sortByRenderOrder(await standard.getStaticPaths(), fileOfPath);
               notifyParent({ type: 'rendering' });
               return paths.filter((path) => shouldBuild(fileOfPath(path)));
             },
@@ -96,10 +97,13 @@ export function pages(): AstroIntegration {
               reportLastPage();
               const result = await standard.render(request, options);
               const response = result instanceof Response ? result : result.response;
-              const file = fileOf(new URL(request.url).pathname.slice(base.length - 1), options.routeData);
+              const file = outputFileOf(
+                new URL(request.url).pathname.slice(base.length - 1),
+                options.routeData,
+              );
               rendered = file;
               if (!response.headers.get('content-type')?.startsWith('text/html')) return result;
-              const bundled = preloads.addTo(styles.joinIn(await response.text()));
+              const bundled = preloads.addTo(styles.mergeStyleLinks(await response.text()));
               const html = postProcessHtml(bundled, { file, base, frame, version });
               return new Response(html, { status: response.status, headers: response.headers });
             },
@@ -116,7 +120,7 @@ export function pages(): AstroIntegration {
 }
 
 /** Returns the output file for a URL path, such as `about/index.html` for `/about/`. */
-export function fileOf(pathname: string, { type }: Pick<RouteData, 'type'>): string {
+export function outputFileOf(pathname: string, { type }: Pick<RouteData, 'type'>): string {
   const path = decodeURI(pathname).replace(/^\/+|\/+$/g, '');
   if (type === 'endpoint') return path;
   if (path === '404') return '404.html';
@@ -135,7 +139,7 @@ function postProcessHtml(
 ): string {
   // Normalize line endings, as a browser does before it checks a script's hash.
   // src/runtime/assets.ts reads the runtime's version from the `<meta>` tag.
-  const html = withUntranslatedNames(withWholeFlagsInCode(plainText(rendered))).replace(
+  const html = withUntranslatedNames(withWholeFlagsInCode(normalizeText(rendered))).replace(
     '</head>',
     `<meta name="runtime" content="${version}"></head>`,
   );

@@ -2,13 +2,13 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { spellCheckDocument } from 'cspell-lib';
+import { findAwkwardPhrase } from './awkward-phrases.ts';
 import { sectionOf } from './claim-paragraphs.ts';
-import { evidenceOf } from './claims.ts';
-import { habitIn } from './habits.ts';
+import { resolveEvidence } from './claims.ts';
 import { claimsIn, type Sentence, sentencesIn } from './prose.ts';
 import { readText } from './read-text.ts';
-import { unproven } from './unproven.ts';
-import { writtenSentences } from './written-text.ts';
+import { findUnprovenFacts } from './unproven.ts';
+import { extractSentences } from './written-text.ts';
 
 const WORDS_MAX = 40;
 const folders = [
@@ -29,16 +29,16 @@ export const proseFiles = (): string[] =>
   );
 
 /** Runs all checks on an MDX file, and returns a message for each mistake. */
-export const mistakesInProse = async (file: string): Promise<string[]> => [
-  ...(await mistakesInWording(file)),
+export const checkProse = async (file: string): Promise<string[]> => [
+  ...(await checkWording(file)),
   ...(await claimsWithoutEvidence(file)),
 ];
 
 /** Runs the checks that don't need to run a program. */
-export async function mistakesInWording(file: string): Promise<string[]> {
+export async function checkWording(file: string): Promise<string[]> {
   const sentences = sentencesIn(readText(file));
   return [
-    ...unproven(file),
+    ...findUnprovenFacts(file),
     ...sentences
       .filter(({ text }) => text.split(/\s+/).length > WORDS_MAX)
       .map(({ line, text }) => `${file}:${line}: over ${WORDS_MAX} words; make two sentences of it: ${text}`),
@@ -48,17 +48,17 @@ export async function mistakesInWording(file: string): Promise<string[]> {
 }
 
 /** Checks a Markdown document, or the text in a source file, for awkward phrases only. */
-export const mistakesInWriting = (file: string): string[] => checkPhrases(file, writtenSentences(file));
+export const checkPhrasesInFile = (file: string): string[] => checkPhrases(file, extractSentences(file));
 
 const checkPhrases = (file: string, sentences: readonly { line: number; text: string }[]): string[] =>
   sentences.flatMap(({ line, text }) => {
-    const advice = habitIn(text);
+    const advice = findAwkwardPhrase(text);
     return advice ? [`${file}:${line}: ${advice}: ${text}`] : [];
   });
 
 export async function claimsWithoutEvidence(file: string): Promise<string[]> {
   const ids = [...new Set(claimsIn(readText(file)).map(({ id }) => id))];
-  const results = await Promise.allSettled(ids.map((id) => evidenceOf(`${sectionOf(file)}/${id}`)));
+  const results = await Promise.allSettled(ids.map((id) => resolveEvidence(`${sectionOf(file)}/${id}`)));
   return results.flatMap((each) => (each.status === 'rejected' ? [(each.reason as Error).message] : []));
 }
 

@@ -1,6 +1,6 @@
 /** Splits a chapter's or step's MDX into sentences, and finds the words that state facts without evidence. */
 import { type MdastNode, mdxToMdast } from 'satteri';
-import { isRecorded } from './claim-paragraphs.ts';
+import { isRecordedClaimId } from './claim-paragraphs.ts';
 import { attribute, childrenOf, componentNameOf, textOf } from './mdx.ts';
 
 export interface Sentence {
@@ -18,7 +18,7 @@ export interface Sentence {
   readonly unproven: readonly string[];
 }
 
-export interface Claimed {
+export interface ClaimText {
   readonly id: string;
   readonly text: string;
 }
@@ -72,12 +72,12 @@ export function sentencesIn(text: string): Sentence[] {
 /**
  * Returns the ID and text of each `<Claim>`, and of each `<TrueOrFalse>` whose evidence is in content/ledger.
  */
-export function claimsIn(text: string): Claimed[] {
-  const claims: Claimed[] = [];
+export function claimsIn(text: string): ClaimText[] {
+  const claims: ClaimText[] = [];
   const visit = (node: MdastNode): void => {
     const id = attribute(node, 'id') ?? '';
     if (componentNameOf(node) === 'Claim') claims.push({ id, text: textOf(node) });
-    if (componentNameOf(node) === 'TrueOrFalse' && !isRecorded(id))
+    if (componentNameOf(node) === 'TrueOrFalse' && !isRecordedClaimId(id))
       claims.push({ id, text: `“${attribute(node, 'statement')}” ${textOf(node).trim()}` });
     for (const child of childrenOf(node)) visit(child);
   };

@@ -4,7 +4,7 @@
  */
 import { posix } from 'node:path';
 import ts from 'typescript';
-import { declarationText } from './declaration-text.ts';
+import { generateDeclarations } from './declaration-text.ts';
 
 export interface PublicName {
   readonly name: string;
@@ -20,11 +20,11 @@ export interface PublicName {
  * Returns all exports, in the order of `index.ts`. `read` returns the text of a file in src/engine. Throws if
  * an export lacks an explicit type, because the reference couldn't show one.
  */
-export function publicSurface(read: (file: string) => string): PublicName[] {
+export function readPublicSurface(read: (file: string) => string): PublicName[] {
   const modules = new Map<string, ReadonlyMap<string, Exported>>();
   const exportsOf = (file: string): ReadonlyMap<string, Exported> => {
     const fileExports =
-      modules.get(file) ?? exportsIn(parseSource(file, declarationText(file, read(file))), exportsOf);
+      modules.get(file) ?? exportsIn(parseSource(file, generateDeclarations(file, read(file))), exportsOf);
     modules.set(file, fileExports);
     return fileExports;
   };

@@ -1,12 +1,12 @@
 /** Runs a chapter question's commands, so that the page quotes what they really print. */
 import { joinFiles } from '../../runtime/card-text.ts';
 import { prerender } from '../prerender/prerender.ts';
-import type { Question, QuestionLine } from './chapter-questions.ts';
+import type { ChapterQuestion, QuestionLine } from './chapter-questions.ts';
 import { readText } from './read-text.ts';
 
 const PROGRAM = 'content/questions/run.ts';
 
-export interface Printed {
+export interface CommandOutput {
   readonly command: string;
   readonly output: string;
 }
@@ -18,13 +18,15 @@ const inputOf = (line: QuestionLine): string | object =>
  * Runs a question's commands and returns their output. Throws if one fails unexpectedly or lacks its `shows`
  * text.
  */
-export async function runQuestion(question: Question): Promise<Record<'commands' | 'proof', Printed[]>> {
+export async function runQuestion(
+  question: ChapterQuestion,
+): Promise<Record<'commands' | 'proof', CommandOutput[]>> {
   const { key, manifests, setup, commands, proof } = question;
   const lines = [...setup, ...commands, ...proof];
   const others = { 'question.yaml': JSON.stringify({ manifests, lines: lines.map(inputOf) }) };
   const { outputs } = await prerender(PROGRAM, { text: joinFiles({ first: readText(PROGRAM), others }) });
   const results = outputs.flatMap((output) => (output.kind === 'view' ? [output.text] : []));
-  const printed = lines.map((line, index): Printed[] => {
+  const printed = lines.map((line, index): CommandOutput[] => {
     const command = inputOf(line);
     if (typeof command !== 'string') return [];
     const { output, exitCode } = JSON.parse(results[index] ?? '') as { output: string; exitCode: number };

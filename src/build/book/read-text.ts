@@ -4,18 +4,18 @@ import { relative } from 'node:path';
 import type { Plugin } from 'vite';
 
 /** Strips a byte order mark, and converts CRLF line endings to LF. */
-export const plainText = (text: string): string => text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
+export const normalizeText = (text: string): string => text.replace(/^\uFEFF/, '').replaceAll('\r\n', '\n');
 
 export function readText(file: string): string {
   if (!existsSync(file))
     throw new Error(
       `There's no file ${relative('.', file)}. Create it, or correct the name where it's used.`,
     );
-  return plainText(readFileSync(file, 'utf8'));
+  return normalizeText(readFileSync(file, 'utf8'));
 }
 
 /** A Vite plugin that applies `normalizeText` to imported MDX files and `?raw` imports. */
-export const importedText: Plugin = {
+export const normalizeImportedText: Plugin = {
   name: 'imported-text',
   enforce: 'pre',
   load: {

@@ -1,7 +1,7 @@
 /** The reference's sections, each of which is a page. */
-import { type PublicName, publicSurface } from './public-surface.ts';
+import { type PublicName, readPublicSurface } from './public-surface.ts';
 import { readText } from './read-text.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 interface Group {
   readonly title: string;
@@ -221,8 +221,8 @@ const groups: readonly Group[] = [
   },
 ];
 
-export const referenceSections: () => ReferenceGroup[] = untilFilesChange(() =>
-  referenceOf(publicSurface((file) => readText(`src/engine/${file}`))),
+export const referenceSections: () => ReferenceGroup[] = cacheUntilFilesChange(() =>
+  groupExports(readPublicSurface((file) => readText(`src/engine/${file}`))),
 );
 
 /** The path of an export's entry, with its anchor. Throws an Error if there's no such export. */
@@ -236,7 +236,7 @@ export function pathOfExport(name: string): string {
  * Sorts the exports into groups. Throws if an export has no group, or if a name in `first` isn't in its
  * group.
  */
-export function referenceOf(surface: readonly PublicName[]): ReferenceGroup[] {
+export function groupExports(surface: readonly PublicName[]): ReferenceGroup[] {
   const ungrouped = surface
     .filter(({ file }) => !groupOf(file))
     .map(({ name, file }) => `${name} of ${file}`);

@@ -2,7 +2,7 @@
  * Returns the lines between `// region: NAME` and `// endregion`, outdented, or the whole text if there's no
  * `name`. Throws if the region doesn't exist.
  */
-export function regionOf(text: string, file: string, name?: string): string {
+export function extractRegion(text: string, file: string, name?: string): string {
   if (name === undefined) return text.trimEnd();
   const lines = text.split('\n');
   const start = lines.findIndex((line) => line.trim() === `// region: ${name}`);

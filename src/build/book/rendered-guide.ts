@@ -8,7 +8,7 @@ interface RenderedGuide extends Guide {
   readonly sections: readonly { readonly id: string; readonly title: string }[];
 }
 
-export async function renderedGuide(name: string): Promise<RenderedGuide> {
+export async function renderGuide(name: string): Promise<RenderedGuide> {
   const guide = guides.find((each) => each.name === name);
   const entry = await getEntry('guides', name);
   if (!guide || !entry?.rendered) throw new Error(`There's no guide ${guideFile(name)}.`);

@@ -6,7 +6,7 @@ import { basename } from 'node:path';
 import { z } from 'astro/zod';
 import { parse } from 'yaml';
 import { readText } from './read-text.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 const TABLE = 'content/cells/retired.yaml';
 
@@ -21,7 +21,7 @@ export interface RetiredProgram {
 }
 
 /** Reads retired.yaml, which is keyed by step name. Throws if it's invalid. */
-export const retiredTable = untilFilesChange((): z.infer<typeof table> => {
+export const retiredTable = cacheUntilFilesChange((): z.infer<typeof table> => {
   const { success, data, error } = table.safeParse(parse(readText(TABLE)));
   if (success) return data;
   throw new Error(`${TABLE}: ${z.prettifyError(error)}`);

@@ -68,7 +68,7 @@ export const weight = 3;`,
 ] as const;
 
 /** A solution to the workshop's contest, which scores a plugin on three different clusters. */
-export const finaleAnswer = `import type { AnyPlugin, NodeInfo, ReadonlyPod } from '#engine';
+export const contestAnswer = `import type { AnyPlugin, NodeInfo, ReadonlyPod } from '#engine';
 
 export const plugin: AnyPlugin = {
   name: 'Yours',

@@ -4,7 +4,7 @@
  */
 import { CODE_BEGINS, CODE_ENDS } from '../../browser/widgets/search/excerpt.ts';
 
-export interface Entry {
+export interface SearchEntry {
   /** The URL fragment, such as `#try-it`. Empty for the page itself. */
   readonly anchor: string;
   readonly title: string;
@@ -25,7 +25,7 @@ const closeUps = /<one-pod-close-up\b[\s\S]*?<\/one-pod-close-up>/g;
 const nonProseBlocks = /<(pre|figcaption)\b[\s\S]*?<\/\1>/g;
 
 /** Returns a page's entries in document order, or none if it has no `<main>` with a heading. */
-export function entriesIn(html: string): Entry[] {
+export function extractSearchEntries(html: string): SearchEntry[] {
   const [, attributes = '', main = ''] = /<main\b([^>]*)>([\s\S]*)<\/main>/.exec(html) ?? [];
   const pageHeading = titleOf(main);
   if (!pageHeading) return [];

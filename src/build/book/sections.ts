@@ -8,7 +8,7 @@ import type { Chapter } from './outline.ts';
 import { readText } from './read-text.ts';
 import type { BookStep } from './steps.ts';
 
-export interface Section {
+export interface BookSection {
   /** The name of its file and of its ledger, such as `post`. */
   readonly name: string;
   readonly title: string;
@@ -24,7 +24,7 @@ export interface Section {
 const STORY_FILE = 'content/story/story.mdx';
 
 /** The title page's text. */
-export const storySection = (): Section => ({
+export const storySection = (): BookSection => ({
   name: 'story',
   title: 'The whole story',
   path: '',
@@ -33,7 +33,7 @@ export const storySection = (): Section => ({
 });
 
 /** Returns each workbench's "Use it on your cluster" text. Filter is left out, because it shares Score's. */
-export const workbenchSections = (): Section[] =>
+export const workbenchSections = (): BookSection[] =>
   workbenches
     .filter(({ name }) => name !== 'filter')
     .map((workbench) => {
@@ -43,7 +43,7 @@ export const workbenchSections = (): Section[] =>
     });
 
 /** Returns a chapter's opening text, followed by the texts of its other pages and steps. */
-export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title' | 'steps'>): Section[] {
+export function sectionsOf({ slug, title, steps }: Pick<Chapter, 'slug' | 'title' | 'steps'>): BookSection[] {
   const file = chapterFile(slug);
   return [
     { name: sectionOf(slug), title, path: `${slug}/`, text: readText(file), file },

@@ -1,5 +1,5 @@
 /** The short path: the steps that a developer needs most, for someone who has only read the story. */
-import { cellsIn } from './placed-cells.ts';
+import { cellsIn } from './mdx-cells.ts';
 import { type BookStep, bookSteps } from './steps.ts';
 
 const names = ['pleg', 'first-request', 'deleting', 'coming-back', 'rollout', 'node-dies'];
@@ -10,10 +10,13 @@ const MINUTES_PER_STEP = 7;
 export const shortPath = (): BookStep[] => bookSteps().filter(({ name }) => names.includes(name));
 
 /** Returns a step's URL with `?short-path`, which makes its Back and Next links follow the short path. */
-export const onShortPath = ({ path }: BookStep): string => `${path}?short-path`;
+export const shortPathUrl = ({ path }: BookStep): string => `${path}?short-path`;
 
 /** How long these steps take, to the nearest five minutes. Only each step's "Your turn" counts, not the exercises under More. */
-export function minutesOf(steps: readonly Pick<BookStep, 'text'>[]): { reading: number; exercises: number } {
+export function estimateMinutes(steps: readonly Pick<BookStep, 'text'>[]): {
+  reading: number;
+  exercises: number;
+} {
   const exercises = steps.map(({ text }) => cellsIn(text).find(({ exercise }) => exercise)?.minutes ?? 0);
   const rounded = (minutes: number): number => 5 * Math.round(minutes / 5);
   return {

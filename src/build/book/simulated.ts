@@ -4,21 +4,21 @@ import { type FieldGroup, specFields } from '../../engine/cluster/simulated/fiel
 import { simulatedFlags } from '../../engine/userland/simulated-flags.ts';
 
 /** A table row: fields, kinds or commands that share one description. */
-export interface Row {
+export interface NamedRow {
   readonly names: readonly string[];
   readonly text: string;
 }
 
 export interface FieldSection {
   readonly title: string;
-  readonly notSimulated: readonly Row[];
-  readonly noEffect: readonly Row[];
-  readonly remarks: readonly Row[];
+  readonly notSimulated: readonly NamedRow[];
+  readonly noEffect: readonly NamedRow[];
+  readonly remarks: readonly NamedRow[];
   readonly simulated: readonly string[];
 }
 
 /** Groups the entries into rows, so that names with the same text share a row. */
-function rowsOf(entries: readonly (readonly [name: string, text: string])[]): Row[] {
+function rowsOf(entries: readonly (readonly [name: string, text: string])[]): NamedRow[] {
   const texts = new Set(entries.map(([, text]) => text));
   return [...texts].map((text) => ({
     text,
@@ -42,7 +42,7 @@ export const fieldSections = (): FieldSection[] =>
     }),
   );
 
-export const idleKindRows = (): Row[] =>
+export const idleKindRows = (): NamedRow[] =>
   rowsOf(
     Object.entries(idleKinds).map(([name, why]) => {
       const kind = name.replace(/\..*/, '');
@@ -50,7 +50,7 @@ export const idleKindRows = (): Row[] =>
     }),
   );
 
-export const flagRows = (): Row[] =>
+export const flagRows = (): NamedRow[] =>
   Object.entries(simulatedFlags).flatMap(([names, flags]) => {
     const text = flags.replace(/:| ?…/g, '');
     return text ? { names: names.split(' '), text: `\`${text}\`` } : [];

@@ -11,11 +11,11 @@ import type { BuiltPictures, BuiltStep, SceneText } from '../../workshop/slides/
 import { attribute, childrenOf, componentNameOf, textOf } from './mdx.ts';
 import { readText } from './read-text.ts';
 import { bookSteps } from './steps.ts';
-import { builtWhatIfs, closeUpOf, stillCloseUp } from './still-close-up.ts';
+import { closeUpOf, prerenderCloseUp, prerenderWhatIfs } from './still-close-up.ts';
 import { exampleStory } from './story-examples.ts';
 
 export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 'stops' | 'whatIfs'>> {
-  const [closeUp, { scene }] = await Promise.all([closeUpOf(stepName), stillCloseUp(stepName)]);
+  const [closeUp, { scene }] = await Promise.all([closeUpOf(stepName), prerenderCloseUp(stepName)]);
   return {
     stops: stopsOf(closeUp, scene).flatMap(({ name, isMissed }) => (isMissed ? [] : name)),
     whatIfs: questionsIn(readText(`content/steps/${stepName}.mdx`)),
@@ -43,9 +43,12 @@ async function sceneTexts(): Promise<SceneText[]> {
   });
 }
 
-export async function builtPictures(): Promise<BuiltPictures> {
+export async function buildSlidePictures(): Promise<BuiltPictures> {
   const steps = bookSteps().map(async (step): Promise<[string, BuiltStep]> => {
-    const [{ program, scene }, whatIfs] = await Promise.all([stillCloseUp(step.name), builtWhatIfs(step)]);
+    const [{ program, scene }, whatIfs] = await Promise.all([
+      prerenderCloseUp(step.name),
+      prerenderWhatIfs(step),
+    ]);
     return [step.name, { program, scene, whatIfs: whatIfs.slice(0, questionsIn(step.text).length) }];
   });
   return { steps: Object.fromEntries(await Promise.all(steps)), scenes: await sceneTexts() };

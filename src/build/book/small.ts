@@ -30,12 +30,14 @@ export const driverOf = (part: string): string =>
  * Reads another version of a part, such as `NAME/starter.ts`, and adjusts its imports so that it can replace
  * `NAME.ts`.
  */
-export const smallAnswer = (part: string, which: string): string =>
+export const readPartVariant = (part: string, which: string): string =>
   withoutImportFolder(readText(part.replace(/\.ts$/, `/${which}.ts`)), '../').trimEnd();
 
 /** Returns the initial code of a part's card: `NAME/starter.ts` if it exists, or else the part itself. */
 export const smallStarter = (part: string): string =>
-  existsSync(part.replace(/\.ts$/, '/starter.ts')) ? smallAnswer(part, 'starter') : readText(part).trimEnd();
+  existsSync(part.replace(/\.ts$/, '/starter.ts'))
+    ? readPartVariant(part, 'starter')
+    : readText(part).trimEnd();
 
 /** Reads the control plane's top-level TypeScript files, keyed by file name. */
 export const smallFiles = (): Files =>
@@ -47,7 +49,7 @@ export const smallFiles = (): Files =>
   );
 
 /** Reads a part's driver and everything that it imports, except the part itself, keyed by path. */
-export function filesBeside(part: string, driver = driverOf(part)): Files {
+export function readSupportingFiles(part: string, driver = driverOf(part)): Files {
   const files = new Map<string, string>();
   const add = (path: string): void => {
     if (files.has(path)) return;
@@ -64,7 +66,7 @@ export function filesBeside(part: string, driver = driverOf(part)): Files {
  * Returns the source of a function or method. It's found by name, because region markers would show up in the
  * readers' editors. `file` is relative to content/cells/small.
  */
-export function smallQuote(file: string, name: string): string {
+export function extractSmallFunction(file: string, name: string): string {
   const path = `${FOLDER}/${file}`;
   if (isSmallExercise(path))
     throw new Error(`${path} is an exercise's answer, so link to the exercise instead.`);

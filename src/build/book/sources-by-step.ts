@@ -1,7 +1,7 @@
 /** Collects the upstream source files that a step cites, in its links, claims and beliefs. */
 import type { SectionLedger } from './claims.ts';
-import { claimOf, sourceOf } from './ledger.ts';
-import { type Project, upstream } from './links.ts';
+import { claimOf, resolveUpstreamSource } from './ledger.ts';
+import { type UpstreamProject, upstreamUrl } from './links.ts';
 
 export interface CitedSource {
   readonly href: string;
@@ -12,9 +12,9 @@ export interface CitedSource {
 }
 
 /** Returns the files that a step's MDX and its ledger cite, sorted by path. */
-export function sourcesIn(text: string, { claims }: Pick<SectionLedger, 'claims'>): CitedSource[] {
+export function findCitedSources(text: string, { claims }: Pick<SectionLedger, 'claims'>): CitedSource[] {
   const source = (project: string | undefined, path: string, functions: readonly string[]) => ({
-    href: upstream((project ?? 'kubernetes') as Project, path),
+    href: upstreamUrl((project ?? 'kubernetes') as UpstreamProject, path),
     path,
     functions,
   });
@@ -26,7 +26,9 @@ export function sourcesIn(text: string, { claims }: Pick<SectionLedger, 'claims'
     .flatMap((each) => ('source' in each ? [source(each.project, each.source, [each.function])] : []));
   const believed = [...text.matchAll(/<Belief id="([^"]+)"/g)]
     .flatMap(([, id = '']) => claimOf(id).evidence)
-    .flatMap((each) => ('source' in each ? [{ ...sourceOf(each.source), functions: [each.function] }] : []));
+    .flatMap((each) =>
+      'source' in each ? [{ ...resolveUpstreamSource(each.source), functions: [each.function] }] : [],
+    );
   const files = new Map<string, CitedSource>();
   for (const { href, path, functions } of [...linked, ...claimed, ...believed]) {
     const known = files.get(href)?.functions ?? [];

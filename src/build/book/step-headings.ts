@@ -7,7 +7,7 @@ const headings = ['Try it', 'True or false?', 'Your turn', 'More'] as const;
 const required: readonly string[] = ['Try it', 'Your turn'];
 
 /** Returns a message for each heading that's missing or out of order. */
-export function mistakesInHeadings(file: string, text: string): string[] {
+export function checkHeadings(file: string, text: string): string[] {
   const mistakes: string[] = [];
   let next = 0;
   for (const [index, line] of text.split('\n').entries()) {

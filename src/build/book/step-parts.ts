@@ -9,7 +9,7 @@ export interface StepParts {
   readonly rest: string;
 }
 
-export function partsOfStep(html: string): StepParts {
+export function splitStepHtml(html: string): StepParts {
   const find = (text: string, from: number): number => {
     const at = html.indexOf(text, from);
     return at < 0 ? html.length : at;

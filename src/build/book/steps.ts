@@ -10,7 +10,7 @@ import { parse } from 'yaml';
 import { type StepTitle, stepTitles } from '../../explain/step-titles.ts';
 import { chapterSlugs, frontmatterOf } from './chapters.ts';
 import { readText } from './read-text.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 /** The schema of a step's frontmatter. In its texts, backticks mark code. */
 export const stepFrontmatter = z.strictObject({
@@ -63,7 +63,7 @@ const folder = 'content/steps';
 const searchesFile = 'content/searches.yaml';
 
 /** Reads all steps, sorted by number. Throws if a frontmatter is invalid, unless drafts are allowed. */
-export const bookSteps = untilFilesChange((): readonly BookStep[] => {
+export const bookSteps = cacheUntilFilesChange((): readonly BookStep[] => {
   const chapters = chapterSlugs();
   const searches = parse(readText(searchesFile)) as Readonly<Record<string, string[]>>;
   const all = readdirSync(folder)

@@ -6,21 +6,21 @@
 import { join } from 'node:path';
 import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { bookRunName } from '../../browser/base/words/run-words.ts';
+import { bookRunName } from '../../browser/base/words/run-names.ts';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { Controls, Frame } from '../../browser/pictures/close-ups/frame.tsx';
-import { type Scene, sceneOf, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
+import { buildScene, type Scene, stopsOf } from '../../browser/pictures/close-ups/scene.ts';
 import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
-import { type EmbedVersion, programOfFragment } from '../../browser/pictures/close-ups/share/embed-link.ts';
+import { buildEmbedProgram, type EmbedVersion } from '../../browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../browser/pictures/close-ups/share/version-2.ts';
 import { StillPicture } from '../../browser/pictures/close-ups/stage.tsx';
 import { StepTop } from '../../browser/pictures/close-ups/step-top.tsx';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
 import { fileOfCell, readCardText } from './card-files.ts';
-import { drawn } from './drawn.ts';
-import { embedded } from './embedded.ts';
+import { loadEmbedContent } from './embedded.ts';
+import { renderHtml } from './render-html.ts';
 import type { BookStep } from './steps.ts';
 import { whatIfsIn } from './what-ifs.ts';
 
@@ -50,16 +50,16 @@ export interface StillCloseUp {
 export const embedVersionsOf = (step: string): EmbedVersion[] => (step in version2 ? [1, 2, 3] : [3]);
 
 /** Renders a step's close-up for one version of its embed, or for the step's page if `embed` is undefined. */
-export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
+export async function prerenderCloseUp(step: string, embed?: EmbedVersion): Promise<StillCloseUp> {
   const stepCloseUp = await closeUpOf(step, embed);
   const { closeUp, program, workbenchProgram } =
     embed && embed > 1
-      ? await embedded(step)
+      ? await loadEmbedContent(step)
       : { closeUp: stepCloseUp, program: readCardText(stepCloseUp.program) };
   const file = join('content/cells', fileOfCell(closeUp.program));
-  const text = embed === 2 ? programOfFragment('', program, 2, closeUp.settings, version2[step]) : program;
+  const text = embed === 2 ? buildEmbedProgram('', program, 2, closeUp.settings, version2[step]) : program;
   const { trace, untraced } = await runAtBuild(file, { text });
-  const scene = sceneOf(closeUp, { events: trace, untraced });
+  const scene = buildScene(closeUp, { events: trace, untraced });
   if (scene.facts === undefined)
     throw new Error(
       `${file} doesn't reach its step. ${scene.stopped ?? `Its subject has to match one of: ${scene.subjects.join(', ')}`}`,
@@ -70,7 +70,7 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
   const runName = bookRunName(closeUp);
   const top = embed
     ? undefined
-    : h(StepTop, { name: { words: runName, of: 'book' }, scene, program: closeUp.program });
+    : h(StepTop, { name: { text: runName, of: 'book' }, scene, program: closeUp.program });
   const start = renderToString(h(Frame, { closeUp, scene, clock, top, original: text, program: text }));
   return {
     start,
@@ -85,9 +85,9 @@ export async function stillCloseUp(step: string, embed?: EmbedVersion): Promise<
 }
 
 /** Renders the controls that a step's card shows in a narrow window. */
-export async function stillControls(step: string): Promise<string> {
+export async function prerenderControls(step: string): Promise<string> {
   const closeUp = await closeUpOf(step);
-  return drawn(Controls, { closeUp, program: readCardText(closeUp.program) });
+  return renderHtml(Controls, { closeUp, program: readCardText(closeUp.program) });
 }
 
 export async function closeUpOf(step: string, embed?: EmbedVersion): Promise<CloseUp> {
@@ -99,7 +99,7 @@ export async function closeUpOf(step: string, embed?: EmbedVersion): Promise<Clo
 /**
  * Runs each of a step's what-ifs at build time, so that the browser can show them without running a program.
  */
-export async function builtWhatIfs({ name, text }: BookStep): Promise<BuiltWhatIf[]> {
+export async function prerenderWhatIfs({ name, text }: BookStep): Promise<BuiltWhatIf[]> {
   const closeUp = await closeUpOf(name);
   const program = readCardText(closeUp.program);
   return Promise.all(
@@ -107,7 +107,7 @@ export async function builtWhatIfs({ name, text }: BookStep): Promise<BuiltWhatI
       const { trace, untraced } = await runAtBuild(join('content/cells', closeUp.program), {
         text: withSettings(program, whatIf.set, closeUp.settings),
       });
-      return { ...whatIf, scene: sceneOf(closeUp, { events: trace, untraced }) };
+      return { ...whatIf, scene: buildScene(closeUp, { events: trace, untraced }) };
     }),
   );
 }

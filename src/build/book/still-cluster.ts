@@ -7,20 +7,20 @@ import type { StoreLog } from '../../../content/cells/small/driver/store-log.ts'
 import { bookCluster } from '../../browser/pages/small/book-cluster.ts';
 import { COMMANDS_FILE, tabsIn } from '../../browser/pages/small/cluster-text.ts';
 import { CLUSTER_DRIVER } from '../../browser/pages/small/programs.ts';
-import { outcomeOf } from '../../browser/pages/small/run-aside.ts';
-import { type CellSource, fileNameOf, programWith } from '../../browser/widgets/cell/source.ts';
+import { readLogOrError } from '../../browser/pages/small/run-in-background.ts';
+import { buildCardProgram, type CellSource, fileNameOf } from '../../browser/widgets/cell/source.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { isYaml } from '../../runtime/card-text.ts';
-import { typesInText } from '../../runtime/link/types-in-text.ts';
+import { findTypeRanges } from '../../runtime/link/types-in-text.ts';
 import { withoutImportFolder } from '../../runtime/scan-code.ts';
 import { prerender } from '../prerender/prerender.ts';
 import { readText } from './read-text.ts';
-import { filesBeside } from './small.ts';
+import { readSupportingFiles } from './small.ts';
 
-export async function stillCluster(): Promise<{ source: CellSource; log: StoreLog }> {
+export async function prerenderCluster(): Promise<{ source: CellSource; log: StoreLog }> {
   const { key, firstFile } = YOUR_CLUSTER;
   const [path, tabs] = [`content/cells/${firstFile}`, tabsIn(bookCluster)];
-  const beside = Object.entries(filesBeside(path, CLUSTER_DRIVER)).filter(
+  const beside = Object.entries(readSupportingFiles(path, CLUSTER_DRIVER)).filter(
     ([file]) => !(fileNameOf(file) in tabs),
   );
   const card: CellSource = {
@@ -32,11 +32,11 @@ export async function stillCluster(): Promise<{ source: CellSource; log: StoreLo
     driver: CLUSTER_DRIVER,
     beside: Object.fromEntries(beside),
   };
-  const program = programWith(card, bookCluster);
+  const program = buildCardProgram(card, bookCluster);
   const types = Object.entries(program.files).flatMap(([file, code]) =>
-    isYaml(file) ? [] : [[file, typesInText(code)]],
+    isYaml(file) ? [] : [[file, findTypeRanges(code)]],
   );
-  const { log } = outcomeOf((await prerender(path, { program })).outputs);
+  const { log } = readLogOrError((await prerender(path, { program })).outputs);
   if (!log) throw new Error(`${CLUSTER_DRIVER} shows no log.`);
   return { source: { ...card, types: Object.fromEntries(types) }, log };
 }

@@ -5,13 +5,13 @@ import { renderToString } from 'preact-render-to-string';
 import { Poster } from '../../browser/pages/story/ending.tsx';
 import { plainPod } from '../../browser/pages/story/examples.ts';
 import { FirstScreen } from '../../browser/pages/story/first-screen.tsx';
-import { pageOf } from '../../browser/pages/story/page.ts';
+import { createStoryPage } from '../../browser/pages/story/page.ts';
 import { RunNote } from '../../browser/pages/story/run-note.tsx';
 import type { BuiltStory } from '../../browser/pages/story/story-element.tsx';
-import { Telling } from '../../browser/pages/story/telling.ts';
-import { type Stills, stillsOf } from '../../browser/pictures/world/story/stills.tsx';
+import { StoryStore } from '../../browser/pages/story/story-store.ts';
+import { drawStoryStills, type Stills } from '../../browser/pictures/world/story/stills.tsx';
 import { exampleStory, switchPrograms } from './story-examples.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 export interface StillStory {
   readonly built: BuiltStory;
@@ -24,20 +24,24 @@ export interface StillStory {
   runNote(scene: string): string;
 }
 
-export const stillStory = untilFilesChange(async (): Promise<StillStory> => {
+export const prerenderStory = cacheUntilFilesChange(async (): Promise<StillStory> => {
   const built = { story: await exampleStory(plainPod.id), originals: switchPrograms() };
   const run = (): Promise<never> => Promise.reject(new Error("A still page doesn't run programs."));
-  const telling = new Telling(built.story, { originals: built.originals, built: exampleStory, run });
-  const page = pageOf(telling, {
+  const telling = new StoryStore(built.story, {
+    originals: built.originals,
+    fetchPrebuilt: exampleStory,
+    run,
+  });
+  const page = createStoryPage(telling, {
     titles: {},
     goTo() {},
     hasMoreText: signal(false),
-    readOn: () => false,
+    scrollToMoreText: () => false,
     warmUp() {},
   });
   return {
     built,
-    stills: stillsOf(built.story),
+    stills: drawStoryStills(built.story),
     firstScreen: renderToString(h(FirstScreen, { page })),
     poster: renderToString(h(Poster, { page })),
     runNote: (id) => renderToString(h(RunNote, { page, id })),

@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { withReport } from '../../browser/pages/workbench/days/with-report.ts';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUpOf } from '../../browser/pictures/close-ups/load-close-up.ts';
-import { type Scene, sceneOf } from '../../browser/pictures/close-ups/scene.ts';
+import { buildScene, type Scene } from '../../browser/pictures/close-ups/scene.ts';
 import type { CellSource } from '../../browser/widgets/cell/source.ts';
 import { type Workbench, workbenchKey } from '../../explain/workbenches.ts';
 import type { Output } from '../../runtime/protocol.ts';
 import { prerender } from '../prerender/prerender.ts';
-import { readCardText, typesOf } from './card-files.ts';
+import { findTypeAnnotations, readCardText } from './card-files.ts';
 import { startersOf } from './starters.ts';
 
 export interface StillWorkbench {
@@ -26,7 +26,7 @@ const tabs: Readonly<Record<Workbench['name'], string>> = {
   validate: 'policy.yaml',
 };
 
-export async function stillWorkbench(workbench: Workbench): Promise<StillWorkbench> {
+export async function prerenderWorkbench(workbench: Workbench): Promise<StillWorkbench> {
   const key = workbenchKey(workbench);
   const closeUp = await loadCloseUpOf(key);
   if (!closeUp) throw new Error(`There's no close-up in src/browser/pictures/close-ups/${key}x`);
@@ -37,11 +37,11 @@ export async function stillWorkbench(workbench: Workbench): Promise<StillWorkben
       key,
       original,
       tab: tabs[workbench.name],
-      types: typesOf({ key, original }),
+      types: findTypeAnnotations({ key, original }),
       starters: startersOf(key),
     },
     closeUp,
-    scene: sceneOf(withReport(closeUp), { events: trace, untraced }),
+    scene: buildScene(withReport(closeUp), { events: trace, untraced }),
     outputs,
   };
 }

@@ -1,11 +1,11 @@
 /** Runs the title page's examples during the build, so that they play before the engine has loaded. */
 import { plugin, weight } from '../../../content/story/plugin.ts';
 import { webhook } from '../../../content/story/webhook.ts';
-import { builtName, examples, type SwitchName } from '../../browser/pages/story/examples.ts';
+import { examples, prebuiltStoryName, type SwitchName } from '../../browser/pages/story/examples.ts';
 import type { Story } from '../../explain/story/story.ts';
 import { tellStory } from '../../explain/story/tell.ts';
 import { readText } from './read-text.ts';
-import { untilFilesChange } from './until-files-change.ts';
+import { cacheUntilFilesChange } from './until-files-change.ts';
 
 const switchCombinations: readonly (readonly SwitchName[])[] = [
   [],
@@ -15,13 +15,13 @@ const switchCombinations: readonly (readonly SwitchName[])[] = [
 ];
 
 const runs = examples.flatMap((example) =>
-  switchCombinations.map((on) => ({ name: builtName(example, on), example, on })),
+  switchCombinations.map((on) => ({ name: prebuiltStoryName(example, on), example, on })),
 );
 
 export const exampleNames: readonly string[] = runs.map(({ name }) => name);
 
 /** Runs an example and returns its story. The title page opens with the example `pod`. */
-export const exampleStory = untilFilesChange((name: string): Promise<Story> => {
+export const exampleStory = cacheUntilFilesChange((name: string): Promise<Story> => {
   const run = runs.find((each) => each.name === name);
   if (!run) throw new Error(`There's no example ${name}. There are: ${exampleNames.join(', ')}`);
   return tellStory(run.example.input, {

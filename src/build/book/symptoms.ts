@@ -2,7 +2,7 @@
  * The data for the symptom diagram: six stages in a Pod's life, and the symptoms of getting stuck at each.
  */
 
-export interface Lead {
+export interface Symptom {
   /** The text that kubectl prints, or a short description if `isDescribed` is set. */
   readonly symptom: string;
   readonly isDescribed?: true;
@@ -12,16 +12,16 @@ export interface Lead {
   readonly step: number;
 }
 
-export interface Place {
+export interface SymptomStage {
   readonly name: 'laptop' | 'server' | 'scheduler' | 'node' | 'program' | 'replicas';
   /** The number of the chapter whose color this stage uses. */
   readonly phase: number;
   /** A yes-or-no question. "Yes" leads to the next stage, and "no" to the symptoms. */
   readonly question: string;
-  readonly leads: readonly Lead[];
+  readonly leads: readonly Symptom[];
 }
 
-export const places: readonly Place[] = [
+export const symptomStages: readonly SymptomStage[] = [
   {
     name: 'laptop',
     phase: 1,

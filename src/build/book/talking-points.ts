@@ -1,6 +1,6 @@
 /** Each step's talking points as plain text, for the presenter's notes. */
 import { mdxToMdast } from 'satteri';
-import { attribute, childrenOf, componentNameOf, wordsOf } from './mdx.ts';
+import { attribute, childrenOf, componentNameOf, textWithBackticks } from './mdx.ts';
 import { readText } from './read-text.ts';
 
 /** Reads the talking points, keyed by step number. */
@@ -11,7 +11,7 @@ export function talkingPoints(): Map<number, string> {
   return new Map(
     sections.map((section) => {
       const paragraphs = childrenOf(section).filter(({ type }) => type === 'paragraph');
-      return [Number(attribute(section, 'step')), paragraphs.map(wordsOf).join('\n\n')];
+      return [Number(attribute(section, 'step')), paragraphs.map(textWithBackticks).join('\n\n')];
     }),
   );
 }

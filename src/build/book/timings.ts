@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /** The median and the 90th percentile, in milliseconds. */
-export interface Times {
+export interface Percentiles {
   readonly p50: number;
   readonly p90: number;
 }
@@ -22,7 +22,7 @@ export interface TimedPart {
   /** Whether the time is already included in the previous part. */
   readonly within?: true;
   /** The times for each of `kindsOfRuns`. An entry is undefined if that kind of run skips this part. */
-  readonly times: readonly (Times | undefined)[];
+  readonly times: readonly (Percentiles | undefined)[];
 }
 
 export const kindsOfRuns = [
@@ -82,17 +82,22 @@ const totalName = 'total: kubectl start to Running seen by a watcher';
 const unusedTotalName = 'total: POST received to Running stored';
 
 type Recorded = {
-  readonly results: Readonly<Record<string, { readonly phases: Readonly<Record<string, Times | null>> }>>;
+  readonly results: Readonly<
+    Record<string, { readonly phases: Readonly<Record<string, Percentiles | null>> }>
+  >;
 };
 
 /**
  * Returns the times of all parts in order, and the totals. Throws if the recording has a part that `parts`
  * lacks.
  */
-export function timings(): { readonly parts: readonly TimedPart[]; readonly whole: readonly Times[] } {
+export function readTimings(): {
+  readonly parts: readonly TimedPart[];
+  readonly whole: readonly Percentiles[];
+} {
   const file = 'tests/golden/recordings/story/timings.json';
   const { results } = JSON.parse(readFileSync(join(process.cwd(), file), 'utf8')) as Recorded;
-  const timesOf = (name: string): (Times | undefined)[] =>
+  const timesOf = (name: string): (Percentiles | undefined)[] =>
     kindsOfRuns.map(({ mode }) => results[mode]?.phases[name] ?? undefined);
   const names = new Set(Object.values(results).flatMap(({ phases }) => Object.keys(phases)));
   for (const name of names)

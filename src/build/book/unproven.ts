@@ -11,7 +11,7 @@ import { bookSteps } from './steps.ts';
  * Returns a message for each sentence that lacks evidence, and for each ledger entry that the text doesn't
  * use.
  */
-export function unproven(file: string): string[] {
+export function findUnprovenFacts(file: string): string[] {
   if (!needsEvidence(file)) return [];
   const text = readText(file);
   const section = sectionOf(file);

@@ -1,15 +1,15 @@
-import { fileChanges } from '../prerender/file-changes.ts';
+import { fileChangeCount } from '../prerender/file-changes.ts';
 
 /**
  * Memoizes `compute` until a file in the project changes. Doesn't cache if file changes aren't being tracked.
  */
-export function untilFilesChange<Arguments extends readonly string[], Answer>(
+export function cacheUntilFilesChange<Arguments extends readonly string[], Answer>(
   compute: (...args: Arguments) => Answer,
 ): (...args: Arguments) => Answer {
   const cache = new Map<string, Answer>();
   let changes: number | undefined;
   return (...args) => {
-    const current = fileChanges();
+    const current = fileChangeCount();
     if (current === undefined) return compute(...args);
     if (current !== changes) cache.clear();
     changes = current;

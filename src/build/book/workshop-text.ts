@@ -1,13 +1,13 @@
 /** Checks that the cells, claims, beliefs and steps that content/workshop refers to exist in the book. */
 
 import { stepTitles } from '../../explain/step-titles.ts';
-import type { PlacedThings } from './placed-things.ts';
+import type { ContentIndex } from './content-index.ts';
 
 /** Returns a `file:line: message` string for each broken reference in one file. */
-export function mistakesInWorkshop(
+export function checkWorkshopReferences(
   file: string,
   text: string,
-  { cells, claims, beliefs }: PlacedThings,
+  { cells, claims, beliefs }: ContentIndex,
 ): string[] {
   const mistakes: string[] = [];
   for (const [index, line] of text.split('\n').entries()) {

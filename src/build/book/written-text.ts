@@ -30,18 +30,18 @@ const findFiles = (places: readonly string[], ending: RegExp): string[] =>
     .filter((name) => ending.test(name))
     .sort();
 
-export const writtenFiles = (): string[] => [
+export const listFilesWithText = (): string[] => [
   ...findFiles(DOCS, /\.md$/),
   ...findFiles(CODE, /\.(tsx?|astro)$/),
 ];
 
-export interface Written {
+export interface TextAtLine {
   readonly line: number;
   readonly text: string;
 }
 
 /** Returns the sentences in a Markdown file, or the user-facing strings in a source file. */
-export function writtenSentences(file: string): readonly Written[] {
+export function extractSentences(file: string): readonly TextAtLine[] {
   const lines = readText(file).split('\n');
   return lines.flatMap((line, index) =>
     (file.endsWith('.md') ? sentencesOf(line) : extractStrings(line)).map((text) => ({

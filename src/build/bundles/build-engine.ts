@@ -9,11 +9,11 @@ import { brotliCompressSync } from 'node:zlib';
 import { type OutputChunk, rolldown } from 'rolldown';
 import { FIRST_RUN, ON_DEMAND, PARTS_BY_PROGRAM, SEPARATE_PARTS } from '../../runtime/assets.ts';
 import type { EngineNames } from '../../runtime/link/link.ts';
-import { engineTypes } from '../prerender/engine-types.ts';
+import { readExportedTypeNames } from '../prerender/engine-types.ts';
 import { runAtBuild } from '../prerender/prerender.ts';
-import { engineChunks, type ModulesByProgram } from './engine-chunks.ts';
+import { buildEngineChunks, type ModulesByProgram } from './engine-chunks.ts';
 import { inlineDescriptions } from './inline-descriptions.ts';
-import { checkOneCopy } from './one-copy.ts';
+import { assertNoDuplicateModules } from './one-copy.ts';
 import { onlyTypeStripping } from './only-type-stripping.ts';
 
 export interface RuntimeAssetsOptions {
@@ -85,7 +85,7 @@ export async function buildRuntimeAssets(
       startup: join(src, 'explain/admission/startup/check.ts'),
     }),
   };
-  const { chunks, exported, atFirst, partsByProgram } = await engineChunks(
+  const { chunks, exported, initialFiles, partsByProgram } = await buildEngineChunks(
     input,
     await findLoadedModules(programs),
     !readable,
@@ -96,7 +96,7 @@ export async function buildRuntimeAssets(
   // Only one page needs each of the `SEPARATE_PARTS`, so leave them out of the files that every page fetches.
   const engineFiles = chunks.map(({ fileName }) => fileName).filter((name) => !SEPARATE_PARTS.includes(name));
 
-  const names: EngineNames = { values: exported, types: await engineTypes(engine) };
+  const names: EngineNames = { values: exported, types: await readExportedTypeNames(engine) };
   const ENGINE_NAMES = JSON.stringify(names);
   const script = (input: string, options: BundleOptions) =>
     buildChunk(join(src, input), { minify: !readable, ...options });
@@ -115,16 +115,16 @@ export async function buildRuntimeAssets(
   }
   const modules = Object.assign({}, ...chunks.map((chunk) => chunk.modules));
   const bundles = Object.entries({ ...scripts, worker, engine: { modules } });
-  for (const realm of realms) checkOneCopy(bundles.filter(([name]) => realm.includes(name)));
+  for (const realm of realms) assertNoDuplicateModules(bundles.filter(([name]) => realm.includes(name)));
   for (const [name, { code }] of Object.entries(scripts)) await writeFile(join(outdir, name), code);
   await writeFile(
     join(outdir, 'assets.json'),
     JSON.stringify({ engine: engineFiles, sandbox: Object.keys(sandboxScripts) }),
   );
-  const later = engineFiles.filter((name) => !atFirst.includes(name));
+  const later = engineFiles.filter((name) => !initialFiles.includes(name));
   await pack(outdir, ON_DEMAND, [...later, ...Object.keys(sandboxScripts)], 'onePodParts=');
   // This order compresses best.
-  const first = ['frame.js', ...atFirst.toReversed(), PARTS_BY_PROGRAM];
+  const first = ['frame.js', ...initialFiles.toReversed(), PARTS_BY_PROGRAM];
   await pack(outdir, FIRST_RUN, first);
   await Promise.all(first.map((name) => rm(join(outdir, name))));
 }
@@ -153,7 +153,7 @@ export interface BundleOptions {
 }
 
 /** Bundles an entry file and its imports into one script. `#engine` stays external. */
-export const bundled = async (input: string, options: BundleOptions): Promise<string> =>
+export const bundleScript = async (input: string, options: BundleOptions): Promise<string> =>
   (await buildChunk(input, options)).code;
 
 async function buildChunk(

@@ -27,7 +27,7 @@ const ENGINE = 'src/engine';
 const RUNTIME = 'trace/emit-calls.ts';
 
 /** Returns all emit calls in the engine. `root` is the repository's root. */
-export const emitCalls = (root = process.cwd()): EmitCall[] =>
+export const findEmitCalls = (root = process.cwd()): EmitCall[] =>
   emittingFiles(root).flatMap(({ calls }) => calls.map(({ argument: _, ...call }) => call));
 
 const VIRTUAL_MODULE = 'virtual:emit-calls';
@@ -39,7 +39,7 @@ export function emitCallsModule(root = process.cwd()): Plugin {
     resolveId: (id) => (id === VIRTUAL_MODULE ? `\0${VIRTUAL_MODULE}` : undefined),
     load(id) {
       if (id !== `\0${VIRTUAL_MODULE}`) return undefined;
-      const calls = emitCalls(root);
+      const calls = findEmitCalls(root);
       for (const { file } of calls) this.addWatchFile(join(root, ENGINE, file));
       return `export default ${JSON.stringify(calls)};`;
     },

@@ -4,7 +4,7 @@ import { resolve } from 'node:path';
 import { type CodeSplittingGroup, type OutputChunk, type Plugin, rolldown, VERSION } from 'rolldown';
 import { nameEmitCalls } from './emit-calls.ts';
 import { inlineDescriptions } from './inline-descriptions.ts';
-import { sharedGroups } from './shared-groups.ts';
+import { groupModules } from './shared-groups.ts';
 
 /** For each program, such as `steps/rollout.ts`, the absolute paths of the engine's modules that its run loads. */
 export type ModulesByProgram = ReadonlyMap<string, ReadonlySet<string>>;
@@ -14,7 +14,7 @@ export interface EngineChunks {
   /** The names of the engine's exports. */
   readonly exported: readonly string[];
   /** The file names of `engine.js` and its imports. */
-  readonly atFirst: readonly string[];
+  readonly initialFiles: readonly string[];
   /** The file names of the on-demand chunks that each program loads. */
   readonly partsByProgram: Readonly<Record<string, readonly string[]>>;
 }
@@ -25,7 +25,7 @@ const root = resolve(import.meta.dirname, '../../..');
  * Bundles the engine twice: once to learn its module graph, and again with the modules grouped into chunks.
  * @param input the engine's entry file, and other entries that use its inner modules, such as the story's
  */
-export async function engineChunks(
+export async function buildEngineChunks(
   input: { engine: string } & Record<string, string>,
   programs: ModulesByProgram,
   minify: boolean,
@@ -42,7 +42,7 @@ export async function engineChunks(
   const eagerModules = withImports([input.engine]);
   const needs = [...programs].map(([key, modules]) => ({ key, modules: withImports(modules) }));
   const rendered = new Map(ungrouped.flatMap(({ modules }) => Object.entries(modules)));
-  const groups = sharedGroups(
+  const groups = groupModules(
     without(imports.keys(), eagerModules)
       .sort()
       .map((id) => ({
@@ -94,7 +94,7 @@ export async function engineChunks(
   return {
     chunks,
     exported: ungrouped.find(({ fileName }) => fileName === 'engine.js')?.exports ?? [],
-    atFirst: [...atFirst],
+    initialFiles: [...atFirst],
     partsByProgram: Object.fromEntries(
       [...programs].map(([key, modules]) => [key, without(filesFor(modules), atFirst)]),
     ),

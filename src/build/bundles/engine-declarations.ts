@@ -11,7 +11,7 @@ const engine = resolve(import.meta.dirname, '../../engine');
  * src/engine. The editor doesn't need the other files, and the plugins' inferred types alone would be
  * megabytes.
  */
-export function engineDeclarations(): Record<string, string> {
+export function buildEngineDeclarations(): Record<string, string> {
   const files: Record<string, string> = {};
   const add = (path: string): void => {
     const name = path.replace(/\.ts$/, '.d.ts');

@@ -116,11 +116,11 @@ function bookScripts(dist: string, names: readonly string[]): Plugin {
   };
 }
 
-export async function addFromFile(dist: string): Promise<void> {
+export async function addFileProtocolSupport(dist: string): Promise<void> {
   for (const [name, content] of Object.entries(await generateFiles(dist))) {
     mkdirSync(dirname(join(dist, name)), { recursive: true });
     writeFileSync(join(dist, name), content);
   }
 }
 
-if (import.meta.main) await addFromFile(resolve(process.argv[2] ?? 'dist'));
+if (import.meta.main) await addFileProtocolSupport(resolve(process.argv[2] ?? 'dist'));

@@ -22,7 +22,9 @@ function hasClassesOrState(code: string): boolean {
  * Throws if two of these bundles contain the same module with classes or state. Pass bundles that run in one
  * realm.
  */
-export function checkOneCopy(bundles: readonly (readonly [string, Pick<OutputChunk, 'modules'>])[]): void {
+export function assertNoDuplicateModules(
+  bundles: readonly (readonly [string, Pick<OutputChunk, 'modules'>])[],
+): void {
   const seenModules = new Map<string, { name: string; code: string }>();
   const copies: string[] = [];
   for (const [name, { modules }] of bundles)

@@ -26,7 +26,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/state/saved-work/used-solutions.ts',
     'engine/sim/memoized.ts',
     'runtime/card-text.ts',
-    'runtime/time-words.ts',
+    'runtime/format-time.ts',
   ],
   store: [
     'browser/state/run/store-of.ts',
@@ -38,7 +38,7 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   draft: ['browser/state/saved-work/draft.ts'],
   card: ['browser/widgets/cell/cell-element.tsx'],
   helpers: [
-    'browser/base/words/count-words.ts',
+    'browser/base/words/format-count.ts',
     'browser/pictures/output/whole-words.tsx',
     'explain/questions/run.ts',
     'explain/words.ts',
@@ -62,7 +62,10 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
     'browser/pictures/shapes/watcher.tsx',
     'explain/why/messages/refusals.ts',
   ],
-  things: ['browser/pictures/close-ups/kit/components.tsx', 'browser/pictures/close-ups/kit/things.tsx'],
+  things: [
+    'browser/pictures/close-ups/kit/components.tsx',
+    'browser/pictures/close-ups/kit/basic-shapes.tsx',
+  ],
   places: [
     'browser/pictures/close-ups/load-close-up.ts',
     'browser/pictures/close-ups/places/command.ts',
@@ -101,12 +104,12 @@ export const filesByGroup: Readonly<Record<string, readonly string[]>> = {
   scheduling: ['browser/pictures/close-ups/steps/scheduling/cpu.ts', 'explain/questions/scheduling.ts'],
   comparison: ['engine/workbench/comparison/figures.ts', 'explain/questions/comparison.ts'],
   changes: [
-    'browser/base/words/answer-words.ts',
-    'browser/base/words/refusal-words.ts',
+    'browser/base/words/describe-api-error.ts',
+    'browser/base/words/describe-refusals.ts',
     'browser/state/change/generated-names.ts',
     'browser/state/change/output-changes.ts',
     'browser/state/change/output-lines.ts',
-    'browser/state/change/same-words.ts',
+    'browser/state/change/timing-noise.ts',
     'browser/state/change/sentence.ts',
   ],
   prompt: [

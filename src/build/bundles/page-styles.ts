@@ -30,7 +30,7 @@ export class PageStyles {
   }
 
   /** Replaces the page's links with one, and writes that sheet. The rules keep their order. */
-  joinIn(html: string): string {
+  mergeStyleLinks(html: string): string {
     return html.replace(ADJACENT_LINKS, (links) => {
       const path = this.#joined.get(links) ?? this.#write(links);
       this.#joined.set(links, path);

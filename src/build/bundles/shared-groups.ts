@@ -1,6 +1,6 @@
 /** Groups the engine's modules by the programs that need them. Each group becomes one file. */
 
-export interface Module {
+export interface EngineModule {
   readonly id: string;
   /** The module's size before minification. */
   readonly bytes: number;
@@ -11,7 +11,7 @@ export interface Module {
 
 interface Group {
   readonly programs: readonly string[];
-  readonly modules: Module[];
+  readonly modules: EngineModule[];
 }
 
 /**
@@ -26,11 +26,11 @@ const SMALL_BYTES = 30_000;
 const UNNEEDED_SHARE = 0.3;
 
 /** Groups the modules, and returns the IDs in each group. A group only imports from earlier groups. */
-export function sharedGroups(modules: readonly Module[]): string[][] {
+export function groupModules(modules: readonly EngineModule[]): string[][] {
   const groups: Group[] = [];
   const hasRoom = (program: string, group: Group): boolean => {
     const loaded = groups.filter(({ programs }) => programs.includes(program));
-    const isNeeded = ({ programs }: Module): boolean => programs.includes(program);
+    const isNeeded = ({ programs }: EngineModule): boolean => programs.includes(program);
     const unneeded = [...loaded, group].flatMap((each) => each.modules).filter((module) => !isNeeded(module));
     return bytesOf(unneeded) <= UNNEEDED_SHARE * bytesOf(modules.filter(isNeeded));
   };
@@ -51,7 +51,7 @@ export function sharedGroups(modules: readonly Module[]): string[][] {
 }
 
 /** Groups modules that exactly the same programs need. The groups with the most programs come first. */
-function exactGroups(modules: readonly Module[]): Group[] {
+function exactGroups(modules: readonly EngineModule[]): Group[] {
   const groups = new Map<string, Group>();
   for (const module of modules.filter(({ programs }) => programs.length > 0)) {
     const group = groups.get(module.programs.join()) ?? { programs: module.programs, modules: [] };
@@ -64,4 +64,5 @@ function exactGroups(modules: readonly Module[]): Group[] {
 const covers = (wider: Group, group: Group): boolean =>
   group.programs.every((key) => wider.programs.includes(key));
 
-const bytesOf = (modules: readonly Module[]): number => modules.reduce((sum, { bytes }) => sum + bytes, 0);
+const bytesOf = (modules: readonly EngineModule[]): number =>
+  modules.reduce((sum, { bytes }) => sum + bytes, 0);

@@ -9,12 +9,12 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import type { Plugin } from 'vite';
 import { isolationHeaders } from '../../cli/site/isolation-headers.ts';
-import { typesInText } from '../../runtime/link/types-in-text.ts';
-import { importedText, readText } from '../book/read-text.ts';
+import { findTypeRanges } from '../../runtime/link/types-in-text.ts';
+import { normalizeImportedText, readText } from '../book/read-text.ts';
 import { buildRuntimeAssets, bundledModules } from '../bundles/build-engine.ts';
 import { addMonaco } from '../bundles/build-monaco.ts';
 import { emitCallsModule } from '../bundles/emit-calls.ts';
-import { engineDeclarations } from '../bundles/engine-declarations.ts';
+import { buildEngineDeclarations } from '../bundles/engine-declarations.ts';
 import { inlineDescriptions } from '../bundles/inline-descriptions.ts';
 import { countFileChange } from '../prerender/file-changes.ts';
 
@@ -25,7 +25,7 @@ const runtimeSources = ['engine', 'runtime', 'explain'].map((name) => join(root,
 const cells = join(root, 'content/cells');
 const developmentAssets = join(root, '.cache/runtime');
 
-export function playground(): AstroIntegration {
+export function programAssets(): AstroIntegration {
   return {
     name: 'playground',
     hooks: {
@@ -34,7 +34,7 @@ export function playground(): AstroIntegration {
           server: { headers: isolationHeaders },
           vite: {
             plugins: [
-              importedText,
+              normalizeImportedText,
               inlineDescriptions as Plugin,
               emitCallsModule(root),
               headline(),
@@ -46,7 +46,7 @@ export function playground(): AstroIntegration {
       'astro:build:done': async ({ dir }) => {
         const site = fileURLToPath(dir);
         for (const id of await addMonaco(site)) bundledModules.add(id);
-        await writeFile(join(site, ENGINE_TYPES), JSON.stringify(engineDeclarations()));
+        await writeFile(join(site, ENGINE_TYPES), JSON.stringify(buildEngineDeclarations()));
       },
     },
   };
@@ -66,7 +66,7 @@ function headline(): Plugin {
       if (id !== `\0${HEADLINE}`) return undefined;
       this.addWatchFile(file);
       const text = readText(file);
-      return `export const text = ${JSON.stringify(text)}; export const types = ${JSON.stringify(typesInText(text))};`;
+      return `export const text = ${JSON.stringify(text)}; export const types = ${JSON.stringify(findTypeRanges(text))};`;
     },
   };
 }
@@ -90,7 +90,7 @@ function serveRuntimeAssets(): Plugin {
       });
       server.middlewares.use(`/${ENGINE_TYPES}`, (_request, response) => {
         response.setHeader('Content-Type', 'application/json');
-        response.end(JSON.stringify(engineDeclarations()));
+        response.end(JSON.stringify(buildEngineDeclarations()));
       });
       server.middlewares.use('/runtime/', (request, response, next) => {
         const name = (request.url ?? '').replace(/^\/|\?.*$/g, '');

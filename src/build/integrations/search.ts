@@ -8,9 +8,9 @@ import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { close, createIndex } from 'pagefind';
 import { TEXT_BEGINS } from '../../browser/widgets/search/excerpt.ts';
-import { type Kind, normalizedName, unescaped } from '../../browser/widgets/search/ranking.ts';
+import { normalizedName, type SearchResultKind, unescapeHtml } from '../../browser/widgets/search/ranking.ts';
 import { guidePath, guides } from '../book/guides.ts';
-import { type Entry, entriesIn } from '../book/search-entries.ts';
+import { extractSearchEntries, type SearchEntry } from '../book/search-entries.ts';
 
 /**
  * Pages that aren't indexed: those that repeat other pages or contain wrong answers, the instructor's notes,
@@ -50,7 +50,7 @@ export async function writeIndex(root: string): Promise<number> {
   const paths = readdirSync(root, { recursive: true, encoding: 'utf8' });
   for (const file of paths.map((path) => path.replaceAll('\\', '/')).sort()) {
     if (!file.endsWith('.html') || notSearched.test(file)) continue;
-    const entries = entriesIn(readFileSync(join(root, file), 'utf8'));
+    const entries = extractSearchEntries(readFileSync(join(root, file), 'utf8'));
     // The one-page book repeats the steps, so only index its introduction.
     for (const entry of file === 'book/index.html' ? entries.slice(0, 1) : entries) {
       const url = `/${file.replace(/index\.html$/, '')}${entry.anchor}`;
@@ -70,7 +70,7 @@ export async function writeIndex(root: string): Promise<number> {
   return count;
 }
 
-function kindOf(file: string, { anchor, title, page, searches }: Entry): Kind {
+function kindOf(file: string, { anchor, title, page, searches }: SearchEntry): SearchResultKind {
   if (references.test(file)) return 'reference';
   if (guides.some(({ name }) => file.startsWith(guidePath(name)))) return 'guide';
   if (anchor === '') return /^Step \d+, /.test(title) ? 'step' : 'page';
@@ -80,10 +80,10 @@ function kindOf(file: string, { anchor, title, page, searches }: Entry): Kind {
 }
 
 /** Wraps an entry in an HTML document for Pagefind, with its kind and its names as filters. */
-function documentOf({ title, page, html, searches }: Entry, kind: Kind): string {
+function documentOf({ title, page, html, searches }: SearchEntry, kind: SearchResultKind): string {
   // A guide's heading, such as "webhook", must not come before the step about that term.
   const phrases = kind === 'guide' && page ? [] : [title, ...searches];
-  const names = new Set(phrases.map((phrase) => normalizedName(unescaped(phrase))).filter(Boolean));
+  const names = new Set(phrases.map((phrase) => normalizedName(unescapeHtml(phrase))).filter(Boolean));
   return `<html lang="en"><body data-pagefind-meta="kind:${kind}" data-pagefind-filter="kind:${kind}">
     ${[...names].map((name) => `<i data-pagefind-filter="name:${name}"></i>`).join('')}
     <h1 data-pagefind-weight="${kind === 'step' ? 10 : 2}">${title}</h1>

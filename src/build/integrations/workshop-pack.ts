@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import type { AstroIntegration } from 'astro';
 import { PACK_FILE } from '../../workshop/pack/pack-zip.ts';
-import { addFromFile } from '../bundles/from-file.ts';
-import { pack } from '../workshop-pack/pack.ts';
+import { addFileProtocolSupport } from '../bundles/from-file.ts';
+import { writePack } from '../workshop-pack/pack.ts';
 
 const OFFERING_PAGES = ['workshop/index.html', 'offline/index.html'];
 
@@ -19,7 +19,7 @@ export function workshopPack(): AstroIntegration {
     hooks: {
       'astro:build:done': async ({ dir, logger }) => {
         const folder = fileURLToPath(dir);
-        await addFromFile(folder);
+        await addFileProtocolSupport(folder);
         logger.info(await offerPack(folder, process.env['ONE_POD_PACK'] !== 'none'));
       },
     },
@@ -28,7 +28,7 @@ export function workshopPack(): AstroIntegration {
 
 /** Builds the pack if `isIncluded`, and updates the pages to say where to get it. Returns a log message. */
 export async function offerPack(folder: string, isIncluded: boolean): Promise<string> {
-  const size = isIncluded && `${((await pack(folder)) / 1_000_000).toFixed(1)} MB`;
+  const size = isIncluded && `${((await writePack(folder)) / 1_000_000).toFixed(1)} MB`;
   const sentence = size
     ? `<a href="../${PACK_FILE}" download>Download the workshop pack</a> (${size}).`
     : 'To get the workshop pack, run <code>npm run pack</code> in the book’s source.';

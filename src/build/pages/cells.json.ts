@@ -3,16 +3,16 @@
  * page.
  */
 import { YOUR_CLUSTER } from '../../explain/course.ts';
-import { formerPrograms } from '../../explain/mystery-keys.ts';
+import { legacyProgressKeys } from '../../explain/mystery-keys.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../explain/workbenches.ts';
-import { MYSTERY_PROGRAMS, placedThings } from '../book/placed-things.ts';
+import { contentIndex, MYSTERY_PROGRAMS } from '../book/content-index.ts';
 
 export const GET = (): Response =>
   Response.json(
     Object.fromEntries([
-      ...[...placedThings().cells].map(([file, { path }]) => [file, path]),
+      ...[...contentIndex().cells].map(([file, { path }]) => [file, path]),
       [YOUR_CLUSTER.key, YOUR_CLUSTER.path],
       ...workbenches.map((each) => [workbenchKey(each), workbenchPath(each)]),
-      ...[...formerPrograms.values()].map((file) => [file, MYSTERY_PROGRAMS]),
+      ...[...legacyProgressKeys.values()].map((file) => [file, MYSTERY_PROGRAMS]),
     ]),
   );

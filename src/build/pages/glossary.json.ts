@@ -1,6 +1,6 @@
 /** Each glossary definition as HTML, by ID, for the popups on terms in the text. */
 import { glossary } from '../book/glossary.ts';
-import { codeInBackquotes } from '../book/hints.ts';
+import { backticksToHtml } from '../book/hints.ts';
 
 export const GET = () =>
-  Response.json(Object.fromEntries(glossary().map(({ id, text }) => [id, codeInBackquotes(text)])));
+  Response.json(Object.fromEntries(glossary().map(({ id, text }) => [id, backticksToHtml(text)])));

@@ -5,7 +5,7 @@ import { readText } from '../book/read-text.ts';
  * Returns the names of the types that the engine exports. Types don't exist at run time, so this scans the
  * text of the entry file, which only has exports, and follows each `export *`.
  */
-export async function engineTypes(entry: string): Promise<string[]> {
+export async function readExportedTypeNames(entry: string): Promise<string[]> {
   const text = readText(entry).replace(/\/\*[\s\S]*?\*\/|^\s*\/\/.*$/gm, '');
   const declared = text.matchAll(/^export\s+(?:declare\s+)?(?:type|interface)\s+([A-Za-z_$][\w$]*)/gm);
   const names = [...declared].flatMap(([, name]) => name ?? []);
@@ -16,7 +16,7 @@ export async function engineTypes(entry: string): Promise<string[]> {
     }
   }
   for (const [, from] of text.matchAll(/^export\s+(?:type\s+)?\*\s+from\s+'(\.[^']+)'/gm)) {
-    if (from) names.push(...(await engineTypes(resolve(dirname(entry), from))));
+    if (from) names.push(...(await readExportedTypeNames(resolve(dirname(entry), from))));
   }
   return names;
 }

@@ -17,4 +17,4 @@ export function countFileChange(): void {
  * Returns the count, which is always 0 in a production build. Returns undefined if nothing is watching the
  * files.
  */
-export const fileChanges = (): number | undefined => (import.meta.env?.PROD ? 0 : counted[COUNT]);
+export const fileChangeCount = (): number | undefined => (import.meta.env?.PROD ? 0 : counted[COUNT]);

@@ -11,14 +11,14 @@ import { yamlFilesOf } from '../../runtime/card-text.ts';
 import { withReaderCodePlace } from '../../runtime/errors/reader-code-place.ts';
 import { startCellHost } from '../../runtime/host/cell-host.ts';
 import { outputLimits } from '../../runtime/host/limited-output.ts';
-import { useOwnPorts } from '../../runtime/host/own-ports.ts';
+import { virtualizePorts } from '../../runtime/host/own-ports.ts';
 import { link } from '../../runtime/link/link.ts';
 import type { LinkedModule } from '../../runtime/link/linked-module.ts';
 import { withSyntaxErrorPlace } from '../../runtime/link/syntax-error-in-node.ts';
 import type { RunMessage } from '../../runtime/protocol.ts';
 import type { NodeProgram } from './prerender-node.ts';
 
-useOwnPorts();
+virtualizePorts();
 process.once('message', async ({ root, program, types }: NodeProgram) => {
   // Unref the channel, so that the process exits if the program awaits a promise that can never settle.
   process.channel?.unref();

@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { type OutputChunk, type OutputOptions, rolldown } from 'rolldown';
 import { nameEmitCalls } from '../bundles/emit-calls.ts';
 import { inlineDescriptions } from '../bundles/inline-descriptions.ts';
-import { engineTypes } from './engine-types.ts';
-import { fileChanges } from './file-changes.ts';
+import { readExportedTypeNames } from './engine-types.ts';
+import { fileChangeCount } from './file-changes.ts';
 import { listLoadedModules } from './loaded-modules.ts';
 
 export interface PrerenderEngine {
@@ -34,7 +34,7 @@ interface CachedBundle {
 const bundles = new Map<string, Promise<CachedBundle>>();
 
 /** Bundles the engine, and caches the result until a source file changes. */
-export async function engineOf(root: string): Promise<PrerenderEngine> {
+export async function loadPrerenderEngine(root: string): Promise<PrerenderEngine> {
   const cached = bundles.get(root);
   const bundled = await cached;
   if (bundled && isCurrent(bundled)) return bundled.engine;
@@ -43,11 +43,11 @@ export async function engineOf(root: string): Promise<PrerenderEngine> {
     bundles.set(root, building);
     building.catch(() => bundles.delete(root));
   }
-  return (await bundles.get(root))?.engine ?? engineOf(root);
+  return (await bundles.get(root))?.engine ?? loadPrerenderEngine(root);
 }
 
 function isCurrent(bundled: CachedBundle): boolean {
-  const changes = fileChanges();
+  const changes = fileChangeCount();
   if (changes !== undefined && changes === bundled.seenAt) return true;
   if (bundled.times !== readModificationTimes(bundled.files)) return false;
   bundled.seenAt = changes;
@@ -59,7 +59,7 @@ async function bundle(root: string): Promise<CachedBundle> {
   const [program, thread, types] = await Promise.all([
     bundleScript(root, 'prerender-program.ts', { format: 'iife', name: 'onePodProgram', keepNames: true }),
     bundleScript(root, 'prerender-thread.ts', { format: 'cjs' }),
-    engineTypes(join(root, 'src/engine/index.ts')),
+    readExportedTypeNames(join(root, 'src/engine/index.ts')),
   ]);
   const scripts = { thread: thread.code, engine: `${program.code}\nonePodProgram;`, types };
   const hash = createHash('sha256').update(JSON.stringify(scripts)).digest('hex');

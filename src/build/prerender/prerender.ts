@@ -15,7 +15,7 @@ import { relativeImports } from '../../runtime/scan-code.ts';
 import { readCardText } from '../book/card-files.ts';
 import { readText } from '../book/read-text.ts';
 import { driverOf, isSmallPart } from '../book/small.ts';
-import { engineOf, type PrerenderEngine } from './prerender-engine.ts';
+import { loadPrerenderEngine, type PrerenderEngine } from './prerender-engine.ts';
 import { runInNode } from './prerender-node.ts';
 import { runInThread, type ThreadRun } from './prerender-threads.ts';
 
@@ -78,8 +78,8 @@ export async function runAtBuild(
   }: Omit<PrerenderOptions, 'breaks'> = {},
 ): Promise<Prerendered> {
   const path = resolve(root, file);
-  const program = customProgram ?? (await programAt(root, path, text));
-  const engine = await engineOf(root);
+  const program = customProgram ?? (await readProgramAt(root, path, text));
+  const engine = await loadPrerenderEngine(root);
   const key = createHash('sha256')
     .update(process.version)
     .update(engine.hash)
@@ -145,7 +145,7 @@ async function runProgram({ root, program, engine, timeoutMs }: BuildRun): Promi
 }
 
 /** Reads the program at an absolute path, with the files that it imports and its YAML files. */
-export async function programAt(root: string, path: string, text = readCardText(path)): Promise<Program> {
+export async function readProgramAt(root: string, path: string, text = readCardText(path)): Promise<Program> {
   const pathOf = (file: string): string => relative(root, file).replaceAll('\\', '/');
   const entry = isSmallPart(pathOf(path)) ? driverOf(pathOf(path)) : pathOf(path);
   const texts = (await importedFiles(resolve(root, entry))).map((file) => [pathOf(file), readText(file)]);

@@ -8,8 +8,8 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { rolldown } from 'rolldown';
-import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
-import { asInPack, PACK_FILE, zipOf } from '../../workshop/pack/pack-zip.ts';
+import { ON_DEMAND, parseParts } from '../../runtime/assets.ts';
+import { addPackAttribute, createZip, PACK_FILE } from '../../workshop/pack/pack-zip.ts';
 import { noticeOf, packagesOf } from '../book/third-party-notices.ts';
 import { packedDocs } from './packed-docs.ts';
 import { withPlainSource } from './plain-source.ts';
@@ -20,7 +20,7 @@ const workshop = join(root, 'src/workshop/pack');
 /** The pack's size limit, which keeps it small enough to download over a bad network. */
 export const PACK_BYTES_MAX = 22_000_000;
 
-export interface Packed {
+export interface PackInfo {
   readonly file: string;
   readonly bytes: number;
   /** The compressed size of each top-level file or folder, largest first. */
@@ -30,7 +30,7 @@ export interface Packed {
 /**
  * Zips the built book with the servers and docs, and writes the zip into `dist`. Returns its size in bytes.
  */
-export async function pack(dist: string): Promise<number> {
+export async function writePack(dist: string): Promise<number> {
   const contents: Record<string, Uint8Array> = {
     'README.txt': readFileSync(join(workshop, 'README.txt')),
     LICENSE: readFileSync(join(root, 'LICENSE')),
@@ -39,13 +39,13 @@ export async function pack(dist: string): Promise<number> {
     'serve.py': readFileSync(join(workshop, 'serve.py')),
     ...readBookFiles(dist),
   };
-  const zip = await zipOf(contents);
+  const zip = await createZip(contents);
   writeFileSync(join(dist, PACK_FILE), zip);
   return zip.length;
 }
 
 /** Returns the path and the sizes of the pack in `dist`. Throws if it hasn't been built. */
-export function builtPack(dist = join(root, 'dist')): Packed {
+export function readPackInfo(dist = join(root, 'dist')): PackInfo {
   const file = join(dist, PACK_FILE);
   if (!existsSync(file)) throw new Error(`There’s no ${file}. Run npm run pack, without ONE_POD_PACK=none.`);
   const zip = readFileSync(file);
@@ -57,7 +57,7 @@ export function builtPack(dist = join(root, 'dist')): Packed {
  * servers extract from on-demand.js.
  */
 function readBookFiles(dist: string): Record<string, Uint8Array> {
-  const parts = Object.keys(partsIn(readFileSync(join(dist, 'runtime', ON_DEMAND), 'utf8')));
+  const parts = Object.keys(parseParts(readFileSync(join(dist, 'runtime', ON_DEMAND), 'utf8')));
   const leftOut = new Set([PACK_FILE, ...parts.map((name) => `runtime/${name}`)]);
   const names = readdirSync(dist, { recursive: true, encoding: 'utf8' })
     .map((name) => name.replaceAll('\\', '/'))
@@ -66,7 +66,7 @@ function readBookFiles(dist: string): Record<string, Uint8Array> {
     );
   const files = withPlainSource(new Map(names.sort().map((name) => [name, readFileSync(join(dist, name))])));
   return Object.fromEntries(
-    [...files].map(([name, content]) => [`book/${name}`, asInPack(name, Buffer.from(content))]),
+    [...files].map(([name, content]) => [`book/${name}`, addPackAttribute(name, Buffer.from(content))]),
   );
 }
 
@@ -114,7 +114,7 @@ const formatMegabytes = (bytes: number): string => `${(bytes / 1_000_000).toFixe
 
 if (import.meta.main) {
   const [target = 'one-pod.zip'] = process.argv.slice(2);
-  const { file, bytes, parts } = builtPack();
+  const { file, bytes, parts } = readPackInfo();
   copyFileSync(file, resolve(target));
   for (const [name, size] of [...parts].slice(0, 8))
     console.log(`${formatMegabytes(size).padStart(9)}  ${name}`);

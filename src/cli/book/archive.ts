@@ -4,13 +4,13 @@
  * writes to node_modules.
  */
 import { brotliCompressSync, brotliDecompressSync, constants, crc32 } from 'node:zlib';
-import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
+import { ON_DEMAND, parseParts } from '../../runtime/assets.ts';
 import type { BookFiles } from '../site/book-files.ts';
 
 /** The archive's file name. It's in the same folder as the bundled CLI. */
 export const ARCHIVE = 'book.br';
 
-export function archiveOf(files: ReadonlyMap<string, Uint8Array>): Buffer {
+export function createArchive(files: ReadonlyMap<string, Uint8Array>): Buffer {
   const sizes = [...files].map(([path, content]) => [path, content.length]);
   return brotliCompressSync(Buffer.concat([Buffer.from(`${JSON.stringify(sizes)}\n`), ...files.values()]), {
     params: {
@@ -23,7 +23,7 @@ export function archiveOf(files: ReadonlyMap<string, Uint8Array>): Buffer {
   });
 }
 
-export function filesInArchive(archive: Uint8Array): BookFiles {
+export function readArchive(archive: Uint8Array): BookFiles {
   const all = brotliDecompressSync(archive, {
     params: { [constants.BROTLI_DECODER_PARAM_LARGE_WINDOW]: true },
   });
@@ -34,11 +34,11 @@ export function filesInArchive(archive: Uint8Array): BookFiles {
     start += bytes;
   }
   // Split the engine's on-demand parts into separate files, as unpack-parts.ts does for the workshop pack.
-  for (const [name, text] of Object.entries(partsIn(String(files.get(`runtime/${ON_DEMAND}`) ?? '{}'))))
+  for (const [name, text] of Object.entries(parseParts(String(files.get(`runtime/${ON_DEMAND}`) ?? '{}'))))
     files.set(`runtime/${name}`, Buffer.from(text));
   const version = crc32(archive).toString(36);
   return {
-    async about(path) {
+    async stat(path) {
       const content = files.get(path);
       return content && { bytes: content.length, version };
     },

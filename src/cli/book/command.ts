@@ -2,11 +2,11 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseOptions } from '../../workshop/pack/options.ts';
-import { asInPack, contentsOf, PACK_FILE, zipOf } from '../../workshop/pack/pack-zip.ts';
+import { addPackAttribute, createZip, PACK_FILE, readPackFiles } from '../../workshop/pack/pack-zip.ts';
 import { runWorkshop, type Workshop } from '../../workshop/pack/workshop.ts';
 import { filesIn } from '../site/book-files.ts';
 import { UserError } from '../user-error.ts';
-import { ARCHIVE, filesInArchive } from './archive.ts';
+import { ARCHIVE, readArchive } from './archive.ts';
 import { withTarball } from './tarball.ts';
 
 export const help = `Usage: one-pod book [OPTIONS]
@@ -30,10 +30,10 @@ export async function run(args: string[]): Promise<void> {
 function openBook(): Pick<Workshop, 'book' | 'zip'> {
   if (import.meta.url.endsWith('.ts')) {
     const dist = new URL('../../../dist/', import.meta.url);
-    const { about, read } = filesIn(fileURLToPath(dist));
+    const { stat, read } = filesIn(fileURLToPath(dist));
     if (existsSync(new URL('index.html', dist)))
       return {
-        book: { about, read: async (path) => asInPack(path, await read(path)) },
+        book: { stat, read: async (path) => addPackAttribute(path, await read(path)) },
         zip: () => read(PACK_FILE),
       };
     throw new UserError("The book hasn't been built. Run npm run build first.");
@@ -41,7 +41,7 @@ function openBook(): Pick<Workshop, 'book' | 'zip'> {
   const archive = new URL(ARCHIVE, import.meta.url);
   const root = fileURLToPath(new URL('../', archive));
   if (existsSync(archive))
-    return { book: withTarball(filesInArchive(readFileSync(archive)), root), zip: () => zipPackage(root) };
+    return { book: withTarball(readArchive(readFileSync(archive)), root), zip: () => zipPackage(root) };
   throw new UserError(
     'This package was built without the book. Use the workshop pack, or pack it again without ONE_POD_BOOK=none.',
   );
@@ -49,8 +49,8 @@ function openBook(): Pick<Workshop, 'book' | 'zip'> {
 
 /** Zips the installed package, and adds a `serve.mjs` so that it starts the same way as the workshop pack. */
 const zipPackage = async (root: string): Promise<Buffer> =>
-  zipOf({
-    ...(await contentsOf(root, ['LICENSE', 'package.json', 'lib'])),
+  createZip({
+    ...(await readPackFiles(root, ['LICENSE', 'package.json', 'lib'])),
     'serve.mjs': Buffer.from("process.argv.splice(2, 0, 'book');\nawait import('./lib/one-pod.js');\n"),
     'README.txt': Buffer.from('To open the book, run this with Node 22.18 or later:\n\n  node serve.mjs\n'),
   });

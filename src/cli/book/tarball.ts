@@ -6,7 +6,7 @@ import { readdir, readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { packTar } from 'modern-tar';
-import { type BookFiles, withMadeFile } from '../site/book-files.ts';
+import { type BookFiles, withGeneratedFile } from '../site/book-files.ts';
 import { ARCHIVE } from './archive.ts';
 
 /** The tarball's file name, at the root of the site. */
@@ -16,7 +16,7 @@ export const PACKAGE_FILE = 'one-pod.tgz';
 const PACKED_AT = new Date('1985-10-26T08:15:00Z');
 
 /** Builds the tarball from package.json and LICENSE in `root`, and the bundled code in `lib`. */
-export async function tarballOf(root: string, lib = join(root, 'lib')): Promise<Buffer> {
+export async function buildTarball(root: string, lib = join(root, 'lib')): Promise<Buffer> {
   const { scripts, allowScripts, devDependencies, imports, ...published } = JSON.parse(
     await readFile(join(root, 'package.json'), 'utf8'),
   );
@@ -38,4 +38,4 @@ export async function tarballOf(root: string, lib = join(root, 'lib')): Promise<
  * doesn't contain its code twice.
  */
 export const withTarball = (book: BookFiles, root: string): BookFiles =>
-  withMadeFile(book, PACKAGE_FILE, () => tarballOf(root));
+  withGeneratedFile(book, PACKAGE_FILE, () => buildTarball(root));

@@ -62,7 +62,7 @@ export class ClusterView {
   }
 
   /** Replaces the cached nodes with the ones from a request. Used when there's no cluster to watch. */
-  useNodes(nodes: readonly Node[]): void {
+  replaceNodes(nodes: readonly Node[]): void {
     try {
       // Try a scratch cache first, because a malformed node would leave the real cache half updated.
       const scratchCache = new SchedulerCache();
@@ -93,7 +93,7 @@ export class ClusterView {
    * Waits briefly until the Pod is bound or nominated to a node. kube-scheduler starts on the next Pod while
    * it's still binding this one, and plugins expect to see this one on its node, as they do in the book.
    */
-  async untilPlaced(pod: ReadonlyPod): Promise<void> {
+  async waitUntilPlaced(pod: ReadonlyPod): Promise<void> {
     const stored = (): Pod | undefined => {
       const current = this.store('pods')?.get(objectKey(pod)) as Pod | undefined;
       return current?.metadata.uid === pod.metadata.uid ? current : undefined;
@@ -105,7 +105,7 @@ export class ClusterView {
   }
 
   /** Waits briefly until our watch has all these nodes. The scheduler may see a new node before we do. */
-  untilKnown(nodeNames: readonly string[]): Promise<void> {
+  waitForNodes(nodeNames: readonly string[]): Promise<void> {
     const nodes = this.store('nodes');
     return this.#waitUntil(() => nodeNames.every((name) => nodes?.has(name)), WATCH_LAG_MS);
   }

@@ -3,16 +3,16 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 import { parseArgs } from 'node:util';
-import { oneFile, wholeNumber } from '../arguments.ts';
-import { addressFlags, addressHelp, addressOf } from '../service/address.ts';
+import { parseWholeNumber, requireOneFile } from '../arguments.ts';
+import { addressFlags, addressHelp, resolveServiceAddress } from '../service/address.ts';
 import { log } from '../service/log.ts';
-import { installationOf, installFlags, installHelp, toYaml } from '../service/manifests.ts';
+import { installFlags, installHelp, parseInstallation, toYaml } from '../service/manifests.ts';
 import { ProgramThread } from '../service/program-thread.ts';
 import { type Route, type RouteResponse, runService } from '../service/service.ts';
-import { losses, PORT, schedulerConfiguration, TIMEOUT_SECONDS } from './configuration.ts';
+import { buildSchedulerConfiguration, describeLimitations, PORT, TIMEOUT_SECONDS } from './configuration.ts';
 import type { Credentials } from './connection.ts';
-import { singleKubeconfig } from './kubeconfig.ts';
-import { SCHEDULER_IMAGE, schedulerManifests } from './manifests.ts';
+import { ensureSingleKubeconfig } from './kubeconfig.ts';
+import { buildSchedulerManifests, SCHEDULER_IMAGE } from './manifests.ts';
 import type { PluginCall, PluginOptions, PluginProgram, VerbCall } from './thread.ts';
 
 export const help = `Usage: one-pod extender FILE [OPTIONS] > config.yaml
@@ -58,27 +58,30 @@ export async function run(args: string[]): Promise<void> {
     },
   });
   const { image, 'scheduler-image': schedulerImage } = values;
-  const file = oneFile(positionals);
-  const installation = installationOf(file, values);
+  const file = requireOneFile(positionals);
+  const installation = parseInstallation(file, values);
   const credentials = image ? undefined : findCredentials(values.kubeconfig);
   const weight =
-    values.weight === undefined ? undefined : wholeNumber('--weight', values.weight, 1, WEIGHT_MAX);
+    values.weight === undefined ? undefined : parseWholeNumber('--weight', values.weight, 1, WEIGHT_MAX);
   const options: PluginOptions = { file, config: values.config, weight, credentials, timeoutMs: TIMEOUT_MS };
   const thread: Thread = new ProgramThread(new URL('./thread.ts', import.meta.url), options);
   const plugins = await thread.start<PluginProgram>();
   const watches = Boolean(image || credentials);
-  const limitations = losses(plugins, watches);
+  const limitations = describeLimitations(plugins, watches);
   const comments = [
     `This scheduler only places Pods with schedulerName: ${installation.name}.`,
     ...limitations,
   ];
   if (image) {
     process.stdout.write(
-      toYaml(comments, schedulerManifests(plugins, installation, schedulerImage, { image, weight })),
+      toYaml(comments, buildSchedulerManifests(plugins, installation, schedulerImage, { image, weight })),
     );
     return;
   }
-  const address = await addressOf(values, { port: PORT, tlsOnLoopback: Boolean(values.manifests) });
+  const address = await resolveServiceAddress(values, {
+    port: PORT,
+    tlsOnLoopback: Boolean(values.manifests),
+  });
   for (const limitation of limitations) log('warn', limitation);
   await runService({
     name: 'extender',
@@ -91,10 +94,12 @@ export async function run(args: string[]): Promise<void> {
       if (values.quiet) return '';
       const endpoint = { url, ca: address.tls?.ca, watches };
       if (values.manifests)
-        return toYaml(comments, schedulerManifests(plugins, installation, schedulerImage, endpoint));
+        return toYaml(comments, buildSchedulerManifests(plugins, installation, schedulerImage, endpoint));
       const kubeconfig =
-        credentials && credentials !== 'in-cluster' ? singleKubeconfig(credentials) : undefined;
-      return toYaml(comments, [schedulerConfiguration(plugins, installation.name, endpoint, kubeconfig)]);
+        credentials && credentials !== 'in-cluster' ? ensureSingleKubeconfig(credentials) : undefined;
+      return toYaml(comments, [
+        buildSchedulerConfiguration(plugins, installation.name, endpoint, kubeconfig),
+      ]);
     },
   });
 }

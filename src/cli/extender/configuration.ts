@@ -22,7 +22,7 @@ export interface Endpoint {
  * Builds the configuration for a second scheduler, which only places Pods with this `schedulerName`. Omit
  * `kubeconfig` if the scheduler runs in a Pod.
  */
-export function schedulerConfiguration(
+export function buildSchedulerConfiguration(
   {
     filters,
     weight,
@@ -60,7 +60,10 @@ export function schedulerConfiguration(
 }
 
 /** Lists the ways in which the plugins behave differently in an extender than in the book. */
-export function losses({ filters, weight, configured }: PluginSettings, watches: boolean): string[] {
+export function describeLimitations(
+  { filters, weight, configured }: PluginSettings,
+  watches: boolean,
+): string[] {
   return [
     !watches && "There's no kubeconfig, so your plugins won't see any Pods on the nodes. Add --kubeconfig.",
     weight > 0 &&

@@ -5,8 +5,8 @@ import { request as httpsRequest, type RequestOptions } from 'node:https';
 import { text } from 'node:stream/consumers';
 import { readBody } from '../../engine/api/client/local-server.ts';
 import { RequestError } from '../server/body.ts';
-import { forLog, isObject } from '../service/json.ts';
-import { type CurrentContext, currentContext } from './kubeconfig.ts';
+import { isObject, truncateForLog } from '../service/json.ts';
+import { type CurrentContext, loadCurrentContext } from './kubeconfig.ts';
 import { Login } from './login.ts';
 
 /** The paths of kubeconfig files, or the service account of the Pod that we run in. */
@@ -22,7 +22,7 @@ export interface Connection {
 const IDLE_TIMEOUT_SECONDS = 30;
 
 export function connect(credentials: Credentials): Connection {
-  const context = credentials === 'in-cluster' ? serviceAccountContext() : currentContext(credentials);
+  const context = credentials === 'in-cluster' ? serviceAccountContext() : loadCurrentContext(credentials);
   const login = new Login(context);
   const server = context.cluster.server.replace(/\/$/, '');
   const secure = server.startsWith('https:');
@@ -47,11 +47,11 @@ export function connect(credentials: Credentials): Connection {
       });
       const { statusCode = 0 } = response;
       if (statusCode === 200) return response;
-      if (statusCode === 401) login.forget();
+      if (statusCode === 401) login.clearCredential();
       const body = readBody(await text(response));
       throw new RequestError(
         statusCode,
-        forLog(isObject(body) ? body['message'] : body) || `status ${statusCode}`,
+        truncateForLog(isObject(body) ? body['message'] : body) || `status ${statusCode}`,
       );
     },
   };

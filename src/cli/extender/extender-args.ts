@@ -4,7 +4,7 @@ import { deepFreeze } from '../../engine/api/object.ts';
 import { RequestError } from '../server/body.ts';
 import { isObject, isStringList, type JsonObject, parseObject } from '../service/json.ts';
 
-export interface Args {
+export interface ParsedExtenderArgs {
   readonly pod: Pod;
   readonly nodeNames: readonly string[];
   /** The full Node objects. They're only sent if the extender isn't configured as `nodeCacheCapable`. */
@@ -14,7 +14,7 @@ export interface Args {
 /**
  * Parses a request body, or throws a RequestError. Like Go, it ignores the case of the top-level field names.
  */
-export function readArgs(body: string): Args {
+export function parseExtenderArgs(body: string): ParsedExtenderArgs {
   const fields = new Map(
     Object.entries(parseObject(body)).map(([name, value]) => [name.toLowerCase(), value]),
   );

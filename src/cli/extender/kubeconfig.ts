@@ -3,7 +3,7 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { parse } from 'yaml';
-import { decodedText } from '../../runtime/bridge/decoded-text.ts';
+import { decodeLikeKubectl } from '../../runtime/bridge/decoded-text.ts';
 import { UserError } from '../user-error.ts';
 
 export interface ClusterEntry {
@@ -62,7 +62,7 @@ export interface CurrentContext {
 export function readKubeconfig(file: string): KubeconfigFile {
   try {
     const content: KubeconfigFile =
-      parse(decodedText(readFileSync(file)), { uniqueKeys: false, logLevel: 'error' }) ?? {};
+      parse(decodeLikeKubectl(readFileSync(file)), { uniqueKeys: false, logLevel: 'error' }) ?? {};
     for (const list of ['contexts', 'clusters', 'users'] as const)
       if (!Array.isArray(content[list] ?? [])) throw new Error(`${list} should be a list`);
     return content;
@@ -76,7 +76,7 @@ export function readKubeconfig(file: string): KubeconfigFile {
  * Loads the current context from a list of kubeconfig files. The first file that defines an entry wins, and
  * relative paths are resolved against that file.
  */
-export function currentContext(paths: readonly string[]): CurrentContext {
+export function loadCurrentContext(paths: readonly string[]): CurrentContext {
   const files = paths.map((path) => ({ path, content: readKubeconfig(path) }));
   const findFirst = <T>(find: (content: KubeconfigFile) => T | undefined): { path?: string; found?: T } =>
     files.flatMap(({ path, content }) => {
@@ -120,8 +120,8 @@ function makeAbsolute<Field extends string>(
  * Returns the path of one kubeconfig with the whole current context, because kube-scheduler only reads one. A
  * context that spans several files is merged into a private temporary file, which is deleted on exit.
  */
-export function singleKubeconfig(paths: readonly string[]): string | undefined {
-  const { cluster, user, files } = currentContext(paths);
+export function ensureSingleKubeconfig(paths: readonly string[]): string | undefined {
+  const { cluster, user, files } = loadCurrentContext(paths);
   if (files.length === 1) return files[0];
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-extender-'));
   process.once('exit', () => rmSync(folder, { recursive: true, force: true }));

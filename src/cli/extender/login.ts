@@ -4,7 +4,7 @@ import type { RequestOptions } from 'node:https';
 import { KubeConfig } from '@kubernetes/client-node/dist/config.js';
 import { type Credential, runCredentialPlugin } from './credential-plugin.ts';
 import type { CurrentContext, UserEntry } from './kubeconfig.ts';
-import { oidcCredential } from './oidc.ts';
+import { loadOidcCredential } from './oidc.ts';
 import { proxyFor } from './proxy.ts';
 
 export class Login {
@@ -18,7 +18,7 @@ export class Login {
   }
 
   /** Clears the cached credential. Call this when the server has rejected it. */
-  forget(): void {
+  clearCredential(): void {
     this.#credential = undefined;
   }
 
@@ -75,7 +75,7 @@ export class Login {
     const { cluster, user, userFile = '', userName = '' } = this.#context;
     if (user.token || user.tokenFile) return {};
     if (user.exec) return runCredentialPlugin(user.exec, cluster);
-    return user['auth-provider']?.name === 'oidc' ? oidcCredential(userFile, userName) : {};
+    return user['auth-provider']?.name === 'oidc' ? loadOidcCredential(userFile, userName) : {};
   }
 }
 

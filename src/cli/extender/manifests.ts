@@ -4,15 +4,15 @@
  */
 import { KUBERNETES_VERSION } from '../../engine/api/kubernetes-version.ts';
 import {
+  buildDeployment,
+  buildProgramMount,
   clusterWideName,
-  deployment,
   type Installation,
-  mountedProgram,
-  ownNamespace,
+  namespaceManifests,
   securityContext,
   toYaml,
 } from '../service/manifests.ts';
-import { type Endpoint, PORT, schedulerConfiguration } from './configuration.ts';
+import { buildSchedulerConfiguration, type Endpoint, PORT } from './configuration.ts';
 import type { PluginProgram } from './thread.ts';
 
 export const SCHEDULER_IMAGE: string = `registry.k8s.io/kube-scheduler:v${KUBERNETES_VERSION}`;
@@ -35,7 +35,7 @@ interface Sidecar {
  * Builds the scheduler's Deployment, configuration and RBAC objects.
  * @param extender the endpoint of an extender outside the cluster, or the image to run as a sidecar
  */
-export function schedulerManifests(
+export function buildSchedulerManifests(
   plugins: PluginProgram,
   installation: Installation,
   schedulerImage: string,
@@ -43,7 +43,7 @@ export function schedulerManifests(
 ): object[] {
   const { name } = installation;
   const sidecar = 'image' in extender ? buildSidecar(plugins, installation, extender) : undefined;
-  const configuration = schedulerConfiguration(plugins, name, 'image' in extender ? SIDECAR : extender);
+  const configuration = buildSchedulerConfiguration(plugins, name, 'image' in extender ? SIDECAR : extender);
   const configMaps = [
     {
       apiVersion: 'v1',
@@ -72,14 +72,14 @@ export function schedulerManifests(
     volumes: [{ name: 'config', configMap: { name } }, ...(sidecar ? [sidecar.volume] : [])],
   };
   return [
-    ...ownNamespace(installation),
+    ...namespaceManifests(installation),
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: installation },
     roleBinding(installation, 'system:kube-scheduler'),
     roleBinding(installation, 'system:volume-scheduler'),
     roleBinding(installation, 'extension-apiserver-authentication-reader', 'kube-system'),
     ...configMaps,
     // Without leader election, the old scheduler has to stop before the new one starts.
-    deployment(installation, { replicas: 1, strategy: { type: 'Recreate' } }, pod, configMaps),
+    buildDeployment(installation, { replicas: 1, strategy: { type: 'Recreate' } }, pod, configMaps),
   ];
 }
 
@@ -88,7 +88,7 @@ export function schedulerManifests(
  * sidecar is ready. Otherwise, it would place Pods without the extender's scores.
  */
 function buildSidecar({ files }: PluginProgram, installation: Installation, { image, weight }: Sidecar) {
-  const { configMap, volume, mount, entry } = mountedProgram(installation, files);
+  const { configMap, volume, mount, entry } = buildProgramMount(installation, files);
   // The kubelet can't reach the Pod's loopback address with httpGet.
   const probe = (path: string) => ({
     exec: {

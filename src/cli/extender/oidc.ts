@@ -4,10 +4,10 @@ import type { IncomingMessage } from 'node:http';
 import { request } from 'node:https';
 import { json } from 'node:stream/consumers';
 import { parseDocument } from 'yaml';
-import { decodedText } from '../../runtime/bridge/decoded-text.ts';
+import { decodeLikeKubectl } from '../../runtime/bridge/decoded-text.ts';
 import type { Credential } from './credential-plugin.ts';
 import { readKubeconfig } from './kubeconfig.ts';
-import { proxiedAgent } from './proxy.ts';
+import { createProxyAgent } from './proxy.ts';
 
 type Settings = Readonly<Record<string, string | undefined>>;
 
@@ -19,7 +19,7 @@ const TIMEOUT_MS = 30_000;
  * Returns the user's ID token, and refreshes it if needed. Reads the kubeconfig each time, because kubectl
  * may have refreshed the token.
  */
-export async function oidcCredential(file: string, userName: string): Promise<Credential> {
+export async function loadOidcCredential(file: string, userName: string): Promise<Credential> {
   const users = readKubeconfig(file).users ?? [];
   const index = users.findIndex(({ name }) => name === userName);
   const settings: Settings = users[index]?.user?.['auth-provider']?.config ?? {};
@@ -28,7 +28,7 @@ export async function oidcCredential(file: string, userName: string): Promise<Cr
     const tokens = await refresh(settings);
     token = tokens['id_token'];
     // Like kubectl, we save the new tokens: a provider may accept each refresh token only once.
-    const document = parseDocument(decodedText(readFileSync(file)), { uniqueKeys: false });
+    const document = parseDocument(decodeLikeKubectl(readFileSync(file)), { uniqueKeys: false });
     const path = ['users', index, 'user', 'auth-provider', 'config'];
     document.setIn([...path, 'id-token'], token);
     if (tokens['refresh_token']) document.setIn([...path, 'refresh-token'], tokens['refresh_token']);
@@ -79,7 +79,7 @@ async function requestJson(
 ): Promise<Settings> {
   const { 'idp-certificate-authority-data': caData, 'idp-certificate-authority': caFile } = settings;
   const options = {
-    agent: await proxiedAgent({ server: url, caData, caFile }),
+    agent: await createProxyAgent({ server: url, caData, caFile }),
     signal: AbortSignal.timeout(TIMEOUT_MS),
     auth,
     ...(form && { method: 'POST', headers: { 'content-type': 'application/x-www-form-urlencoded' } }),

@@ -16,11 +16,11 @@ import { Framework } from '../../engine/scheduler/framework/framework-runtime.ts
 import { Simulation } from '../../engine/sim/simulation.ts';
 import { configurationIn, withoutPlugins } from '../../engine/workbench/comparison/configuration.ts';
 import { pluginUsesIn } from '../../engine/workbench/comparison/plugin-uses.ts';
-import { extenderRefusal, isWeight, wrongWeight } from '../../explain/extender-refusal.ts';
+import { describeExtenderRefusal, describeInvalidWeight, isWeight } from '../../explain/extender-refusal.ts';
 import type { ProgramRun } from '../program.ts';
 import { RequestError } from '../server/body.ts';
-import { exported } from '../service/exported.ts';
 import { isObject } from '../service/json.ts';
+import { selectExports } from '../service/select-exports.ts';
 import { UserError } from '../user-error.ts';
 import type { ClusterView } from './cluster-view.ts';
 
@@ -52,7 +52,7 @@ export interface PluginFlags {
  * Sets up a scheduler framework with only the program's plugins. Throws a UserError if there are none, or if
  * they use extension points that an extender can't serve.
  */
-export function pluginsIn(
+export function setUpPlugins(
   program: ProgramRun,
   { file, config: configFile, weight }: PluginFlags,
   view: ClusterView,
@@ -75,7 +75,7 @@ export function pluginsIn(
     plugins.some(({ builtIn }) => !builtIn),
   );
   framework.use(profile?.plugins.filter(({ builtIn }) => !builtIn) ?? [], profile?.order);
-  const refusal = extenderRefusal(pluginUsesIn(framework), file);
+  const refusal = describeExtenderRefusal(pluginUsesIn(framework), file);
   if (refusal) throw new UserError(refusal);
   const names = framework.plugins.map(({ plugin }) => plugin.name);
   const settings = {
@@ -111,10 +111,10 @@ function findSchedulerOptions(program: ProgramRun, file: string): SchedulerOptio
     ({ scheduler = {} }) => customPlugins(scheduler).length > 0,
   );
   if (clusterOptions?.scheduler) return clusterOptions.scheduler;
-  const plugins = exported(program, 'plugin', isPlugin);
+  const plugins = selectExports(program, 'plugin', isPlugin);
   const { weight } = program.exports;
   if (weight === undefined) return { plugins: plugins.map((plugin) => ({ plugin })) };
-  if (!isWeight(weight)) throw new UserError(wrongWeight(file, inspect(weight)));
+  if (!isWeight(weight)) throw new UserError(describeInvalidWeight(file, inspect(weight)));
   return { plugins: plugins.map((plugin) => ({ plugin, weight })) };
 }
 

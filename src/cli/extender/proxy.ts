@@ -42,7 +42,7 @@ function matchesNoProxy(exception: string, host: string, port: string): boolean 
 }
 
 /** Creates an HTTPS agent that follows the proxy settings, for a server that needs no client certificate. */
-export async function proxiedAgent(server: {
+export async function createProxyAgent(server: {
   server: string;
   caData?: string | undefined;
   caFile?: string | undefined;

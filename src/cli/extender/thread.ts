@@ -3,14 +3,14 @@ import { host } from '#engine';
 import { describeError, type ProgramFile, programFiles } from '../program.ts';
 import { RequestError } from '../server/body.ts';
 import { answerCalls } from '../service/answer-calls.ts';
-import { forLog } from '../service/json.ts';
+import { truncateForLog } from '../service/json.ts';
 import { log } from '../service/log.ts';
 import type { RouteResponse } from '../service/service.ts';
 import { ClusterView } from './cluster-view.ts';
 import type { Credentials } from './connection.ts';
-import { readArgs } from './extender-args.ts';
-import { type PluginFlags, type PluginSettings, pluginsIn } from './plugins.ts';
-import { Verbs } from './verbs.ts';
+import { parseExtenderArgs } from './extender-args.ts';
+import { type PluginFlags, type PluginSettings, setUpPlugins } from './plugins.ts';
+import { ExtenderVerbs } from './verbs.ts';
 
 export interface PluginOptions extends PluginFlags {
   /** The credentials for the cluster to watch, or undefined to watch none. */
@@ -33,7 +33,7 @@ export type PluginCall = VerbCall | 'ready';
 
 await answerCalls<PluginOptions, PluginCall>(async (program, { credentials, timeoutMs, ...flags }) => {
   const view = new ClusterView();
-  const { framework, handle, settings } = pluginsIn(program, flags, view);
+  const { framework, handle, settings } = setUpPlugins(program, flags, view);
   if (credentials) {
     const connection = (await import('./connection.ts')).connect(credentials);
     await view.watch(connection);
@@ -45,7 +45,7 @@ await answerCalls<PluginOptions, PluginCall>(async (program, { credentials, time
   }
   host.readerError = (plugin, error) =>
     log('error', 'plugin failed', { plugin, error: describeError(error) });
-  const verbs = new Verbs(framework, handle, view, settings.weight);
+  const verbs = new ExtenderVerbs(framework, handle, view, settings.weight);
   const enqueue = createSerialQueue(timeoutMs);
   return {
     description: { ...settings, files: programFiles() } satisfies PluginProgram,
@@ -56,11 +56,15 @@ await answerCalls<PluginOptions, PluginCall>(async (program, { credentials, time
   };
 });
 
-async function answerVerb(verbs: Verbs, { verb, body }: VerbCall): Promise<RouteResponse> {
+async function answerVerb(verbs: ExtenderVerbs, { verb, body }: VerbCall): Promise<RouteResponse> {
   try {
-    const args = readArgs(body);
+    const args = parseExtenderArgs(body);
     const { namespace, name } = args.pod.metadata;
-    const logFields = { namespace: forLog(namespace), pod: forLog(name), nodes: args.nodeNames.length };
+    const logFields = {
+      namespace: truncateForLog(namespace),
+      pod: truncateForLog(name),
+      nodes: args.nodeNames.length,
+    };
     if (verb === 'prioritize') {
       const { list, tiedByRounding } = await verbs.prioritize(args);
       return { json: JSON.stringify(list), result: 'ok', details: { ...logFields, tiedByRounding } };

@@ -14,7 +14,7 @@ import {
 import { type Framework, MAX_NODE_SCORE } from '../../engine/scheduler/framework/framework-runtime.ts';
 import { UserError } from '../user-error.ts';
 import type { ClusterView } from './cluster-view.ts';
-import type { Args } from './extender-args.ts';
+import type { ParsedExtenderArgs } from './extender-args.ts';
 
 /** Source: k8s.io/kube-scheduler/extender/v1, `MaxExtenderPriority`. */
 const MAX_EXTENDER_PRIORITY = 10;
@@ -37,7 +37,7 @@ export interface Priorities {
  * Handles `filter` and `prioritize` requests. Both reject with a UserError if a plugin fails. Make one call
  * at a time, as a scheduler does.
  */
-export class Verbs {
+export class ExtenderVerbs {
   readonly #framework: Framework;
   readonly #handle: Handle;
   readonly #view: ClusterView;
@@ -53,7 +53,7 @@ export class Verbs {
     this.#weight = weight;
   }
 
-  async filter(args: Args): Promise<ExtenderFilterResult> {
+  async filter(args: ParsedExtenderArgs): Promise<ExtenderFilterResult> {
     const cycle = await this.#beginCycle(args);
     const filter = this.#framework.filtering(args.pod, cycle.state);
     const passed = new Set<string>();
@@ -76,7 +76,7 @@ export class Verbs {
     };
   }
 
-  async prioritize(args: Args): Promise<Priorities> {
+  async prioritize(args: ParsedExtenderArgs): Promise<Priorities> {
     const { pod, nodeNames } = args;
     // Reuse the cycle from `filter` for the same Pod, so that Score can read the state that Filter wrote.
     const last = this.#last;
@@ -101,13 +101,13 @@ export class Verbs {
     };
   }
 
-  async #beginCycle({ pod, nodes, nodeNames }: Args): Promise<Cycle> {
+  async #beginCycle({ pod, nodes, nodeNames }: ParsedExtenderArgs): Promise<Cycle> {
     const view = this.#view;
     const previous = this.#last?.pod;
     this.#last = undefined;
-    if (previous && !isSamePod(previous, pod)) await view.untilPlaced(previous);
-    if (view.connection) await view.untilKnown(nodeNames);
-    else if (nodes) view.useNodes(nodes);
+    if (previous && !isSamePod(previous, pod)) await view.waitUntilPlaced(previous);
+    if (view.connection) await view.waitForNodes(nodeNames);
+    else if (nodes) view.replaceNodes(nodes);
     else
       throw new UserError(
         'The extender has no kubeconfig, so it needs whole nodes. Set nodeCacheCapable to false.',

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { TLSSocket } from 'node:tls';
 import type { ClientCertificate, IdentifyCaller } from '../../runtime/bridge/caller.ts';
-import { decodedText } from '../../runtime/bridge/decoded-text.ts';
+import { decodeLikeKubectl } from '../../runtime/bridge/decoded-text.ts';
 import { UserError } from '../user-error.ts';
 
 /** Users by the hash of their token, so the time of a lookup says nothing about a token. */
@@ -24,7 +24,7 @@ function parseCsvLine(line: string): string[] {
 /** Reads kube-apiserver's --token-auth-file. */
 export function readTokenFile(path: string): StaticTokens {
   const tokens = new Map<string, ClientCertificate>();
-  for (const [index, line] of decodedText(readFileSync(path))
+  for (const [index, line] of decodeLikeKubectl(readFileSync(path))
     .split(/\r\n?|\n/)
     .entries()) {
     if (line.trim() === '') continue;
@@ -40,7 +40,7 @@ export function readTokenFile(path: string): StaticTokens {
  * Returns a function that identifies a caller by client certificate or static token. It never rejects a
  * request: the API server checks other tokens itself, and treats a request without credentials as anonymous.
  */
-export function tlsCallers(tokens: StaticTokens = new Map()): IdentifyCaller {
+export function createTlsAuthenticator(tokens: StaticTokens = new Map()): IdentifyCaller {
   const subjects = new WeakMap<object, ClientCertificate | undefined>();
   return (request) => {
     const connection = ('stream' in request && request.stream.session) || request.socket;

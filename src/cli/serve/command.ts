@@ -2,7 +2,7 @@
 import { resolve } from 'node:path';
 import { setImmediate } from 'node:timers/promises';
 import { host } from '#engine';
-import { interrupted } from '../server/listen.ts';
+import { waitForInterrupt } from '../server/listen.ts';
 import { UserError } from '../user-error.ts';
 import { lockFolder } from './folder-lock.ts';
 import { parseOptions, type ServeOptions } from './options.ts';
@@ -27,7 +27,7 @@ export async function run(args: string[]): Promise<void> {
 async function serve(options: ServeOptions): Promise<void> {
   let cannotSave: (error: Error) => void = () => {};
   const ended = Promise.race([
-    interrupted(),
+    waitForInterrupt(),
     new Promise<Error>((failed) => {
       cannotSave = failed;
     }),

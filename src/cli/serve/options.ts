@@ -2,7 +2,7 @@
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
 import { plugins } from '../../engine/apiserver/admission/plugins/registry.ts';
-import { parsePort, wholeNumber } from '../arguments.ts';
+import { parsePort, parseWholeNumber } from '../arguments.ts';
 import { UsageError } from '../user-error.ts';
 
 const COMPONENTS = ['scheduler', 'controllers', 'nodes'];
@@ -70,7 +70,7 @@ export function parseOptions(args: readonly string[]): ServeOptions {
     names: values['tls-san'],
     data,
     kubeconfig: values.kubeconfig ?? join(data ?? '.', 'one-pod.kubeconfig'),
-    nodes: nodes ? wholeNumber('--nodes', nodes, 0, NODES_MAX) : undefined,
+    nodes: nodes ? parseWholeNumber('--nodes', nodes, 0, NODES_MAX) : undefined,
     without: choices('without', COMPONENTS),
     tokenFile: values['token-auth-file'],
     disabledAdmissionPlugins: choices(

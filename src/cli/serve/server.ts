@@ -5,33 +5,33 @@ import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
 import { firstState } from '../../engine/cluster/standalone/saved-state.ts';
 import { startStandalone } from '../../engine/cluster/standalone/standalone.ts';
 import { type Micros, micros, seconds } from '../../engine/sim/time.ts';
-import { answer, type Backend } from '../../runtime/bridge/answer.ts';
+import { type Backend, handleApiRequest } from '../../runtime/bridge/answer.ts';
 import { upgrade } from '../../runtime/bridge/streams/upgrade.ts';
-import { clockThatReads } from '../../runtime/bridge/wall-clock.ts';
+import { createRealClock } from '../../runtime/bridge/wall-clock.ts';
 import {
-  authorityIn,
-  clientCertificate,
   createAuthority,
+  issueClientCertificate,
+  issueServerCertificate,
   type KeyPair,
   LOOPBACK_NAMES,
-  reissued,
-  serverCertificate,
+  loadOrCreateAuthority,
+  reissueCertificate,
 } from '../server/certificates.ts';
-import { defaultLimits, type Limits, listen } from '../server/listen.ts';
-import { readTokenFile, tlsCallers } from './callers.ts';
+import { defaultLimits, listen, type ServerLimits } from '../server/listen.ts';
+import { createTlsAuthenticator, readTokenFile } from './callers.ts';
 import { Journal, readJournal, type SavedCluster } from './journal.ts';
 import { kubeconfigText, writeKubeconfig } from './kubeconfig.ts';
 import type { ServeOptions } from './options.ts';
-import { systemTime } from './system-clock.ts';
+import { createSystemClock } from './system-clock.ts';
 
-export interface Surroundings {
+export interface ServerEnvironment {
   /** Called for non-fatal errors. */
   report(error: unknown): void;
   /** Called for warnings and for the components' log lines. */
   log?(line: string): void;
   /** Called if the disk refuses a write. From then on, no write is acknowledged. */
   cannotSave(error: Error): void;
-  readonly limits?: Partial<Limits>;
+  readonly limits?: Partial<ServerLimits>;
 }
 
 export interface RunningServer {
@@ -51,13 +51,16 @@ const CA_NAME = 'kubernetes';
 const randomSeed = (): number => randomInt(2 ** 32);
 
 /** Resolves when the server listens and the kubeconfig is written. */
-export async function startServer(options: ServeOptions, environment: Surroundings): Promise<RunningServer> {
+export async function startServer(
+  options: ServeOptions,
+  environment: ServerEnvironment,
+): Promise<RunningServer> {
   const { host, port, data, tokenFile } = options;
   const { report, limits = {} } = environment;
-  const identify = tlsCallers(tokenFile ? readTokenFile(tokenFile) : undefined);
-  const authority = await (data ? authorityIn(data, CA_NAME) : createAuthority(CA_NAME));
-  const serverKeyPair = await serverCertificate(authority, [...LOOPBACK_NAMES, host, ...options.names]);
-  const administrator = await clientCertificate(authority, 'kubernetes-admin', ['system:masters']);
+  const identify = createTlsAuthenticator(tokenFile ? readTokenFile(tokenFile) : undefined);
+  const authority = await (data ? loadOrCreateAuthority(data, CA_NAME) : createAuthority(CA_NAME));
+  const serverKeyPair = await issueServerCertificate(authority, [...LOOPBACK_NAMES, host, ...options.names]);
+  const administrator = await issueClientCertificate(authority, 'kubernetes-admin', ['system:masters']);
   const { clients, journal } = await startCluster(options, authority, environment);
   const backend: Backend = {
     clients,
@@ -68,7 +71,7 @@ export async function startServer(options: ServeOptions, environment: Surroundin
   // A certificate that's missing or not valid doesn't end the handshake: the client may have a token.
   const tls = { ...serverKeyPair, ca: authority.cert, requestCert: true, rejectUnauthorized: false };
   const listener = await listen({ host, port, tls, limits, onError: report }, (request, response) =>
-    answer(request, response, backend),
+    handleApiRequest(request, response, backend),
   );
   listener.server.on('upgrade', (request, socket, head) => upgrade(request, socket, head, backend));
   writeKubeconfig(options.kubeconfig, kubeconfigText(listener.url, authority, administrator));
@@ -81,23 +84,23 @@ export async function startServer(options: ServeOptions, environment: Surroundin
   };
 }
 
-async function startCluster(options: ServeOptions, authority: KeyPair, environment: Surroundings) {
+async function startCluster(options: ServeOptions, authority: KeyPair, environment: ServerEnvironment) {
   const { report, cannotSave, log = () => {} } = environment;
   const { data, without, disabledAdmissionPlugins } = options;
-  const time = systemTime();
+  const time = createSystemClock();
   const now = micros(Math.max(0, time() - START_UP));
   const path = data && join(data, 'cluster.journal');
   const state = (path && readJournal(path, log)) || (await newCluster(options, now));
   const journal = path ? new Journal(path, state, cannotSave) : undefined;
   const sign = (certificate: string): Promise<string> =>
-    reissued(authority, certificate).catch((error: unknown) => {
+    reissueCertificate(authority, certificate).catch((error: unknown) => {
       report(error);
       return '';
     });
   const clients = await startStandalone({
     seed: randomSeed(),
     now,
-    wallClock: () => clockThatReads(time),
+    wallClock: () => createRealClock(time),
     state,
     tokenKey: [...new Uint8Array(hkdfSync('sha256', authority.key, '', 'service account tokens', 32))],
     kubelets: without.includes('nodes') ? [] : state.kubelets,

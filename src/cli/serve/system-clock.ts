@@ -5,7 +5,7 @@ import { EPOCH_SECONDS, type Micros, millis } from '../../engine/sim/time.ts';
  * Returns a function that reads the time. It never goes backward, even if the system's clock does, and it catches up
  * after the machine has been asleep. The engine's time begins at EPOCH_SECONDS, so it's never earlier than that.
  */
-export function systemTime(): () => Micros {
+export function createSystemClock(): () => Micros {
   let offsetMs = 0;
   return () => {
     const system = Date.now() - EPOCH_SECONDS * 1_000;

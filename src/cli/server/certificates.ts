@@ -31,7 +31,7 @@ export const createAuthority = (commonName = 'one-pod-ca'): Promise<KeyPair> =>
  * Loads the CA from a folder's `ca.crt` and `ca.key`, or creates and saves one. That way, clients still trust
  * a restarted server.
  */
-export async function authorityIn(folder: string, commonName?: string): Promise<KeyPair> {
+export async function loadOrCreateAuthority(folder: string, commonName?: string): Promise<KeyPair> {
   const [certFile, keyFile] = [join(folder, 'ca.crt'), join(folder, 'ca.key')];
   try {
     return await readKeyPair(certFile, keyFile);
@@ -61,7 +61,7 @@ export async function readKeyPair(certFile: string, keyFile: string): Promise<Ke
 }
 
 /** Issues a server certificate for these DNS names and IP addresses. It's valid for a year. */
-export function serverCertificate(authority: KeyPair, hosts: readonly string[]): Promise<KeyPair> {
+export function issueServerCertificate(authority: KeyPair, hosts: readonly string[]): Promise<KeyPair> {
   const names = [...new Set(hosts)].map((value) => ({ type: isIP(value) ? 'ip' : 'dns', value }) as const);
   const extensions = [
     ...usageExtensions(x509.ExtendedKeyUsage.serverAuth),
@@ -71,7 +71,7 @@ export function serverCertificate(authority: KeyPair, hosts: readonly string[]):
 }
 
 /** Issues a client certificate with a user's name and groups. It's valid for a year. */
-export function clientCertificate(
+export function issueClientCertificate(
   authority: KeyPair,
   user: string,
   groups: readonly string[] = [],
@@ -81,7 +81,7 @@ export function clientCertificate(
 }
 
 /** Returns a copy of a certificate, signed by `authority`. The input and the result are PEM. */
-export async function reissued(authority: KeyPair, pem: string): Promise<string> {
+export async function reissueCertificate(authority: KeyPair, pem: string): Promise<string> {
   const { subjectName, notBefore, notAfter, publicKey, extensions } = new x509.X509Certificate(pem);
   const certificate = await x509.X509CertificateGenerator.create({
     subject: subjectName,

@@ -36,7 +36,7 @@ export const defaultLimits = {
   streams: 1_000,
 };
 
-export type Limits = Readonly<typeof defaultLimits>;
+export type ServerLimits = Readonly<typeof defaultLimits>;
 
 export interface ListenOptions {
   /** The default is 127.0.0.1. */
@@ -45,7 +45,7 @@ export interface ListenOptions {
   readonly port: number;
   /** With TLS, the server speaks HTTP/2 as well as HTTP/1.1. */
   readonly tls?: TlsOptions | undefined;
-  readonly limits?: Partial<Limits>;
+  readonly limits?: Partial<ServerLimits>;
   /** Called with server errors and with whatever the handler throws. If it throws, the request is aborted. */
   readonly onError?: (error: unknown) => void;
 }
@@ -67,7 +67,7 @@ export const isLoopback = (host: string): boolean =>
   host === 'localhost' || host === '::1' || (isIPv4(host) && host.startsWith('127.'));
 
 /** Resolves when the user presses Ctrl+C, or the process gets SIGTERM. */
-export const interrupted = (): Promise<void> =>
+export const waitForInterrupt = (): Promise<void> =>
   new Promise((resolve) => {
     for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => resolve());
   });
@@ -127,7 +127,7 @@ export async function listen(options: ListenOptions, handler: Handler): Promise<
   };
 }
 
-function createLimitedServer(tls: TlsOptions | undefined, limits: Limits): Server {
+function createLimitedServer(tls: TlsOptions | undefined, limits: ServerLimits): Server {
   const server = tls
     ? createSecureServer({
         ...tls,
@@ -149,7 +149,7 @@ function createLimitedServer(tls: TlsOptions | undefined, limits: Limits): Serve
 }
 
 /** Applies the idle and request timeouts to an HTTP/2 session, because Node's own only cover HTTP/1.1. */
-function closeWhenIdle(session: ServerHttp2Session, limits: Limits): void {
+function closeWhenIdle(session: ServerHttp2Session, limits: ServerLimits): void {
   const closeIn = (ms: number) => setTimeout(() => session.destroy(), ms).unref();
   let idleTimer = closeIn(limits.headersMs);
   let streams = 0;

@@ -3,11 +3,11 @@ import { readFile } from 'node:fs/promises';
 import { fileText } from '../../engine/api/encoding/file-text.ts';
 import { parsePort } from '../arguments.ts';
 import {
-  authorityIn,
+  issueServerCertificate,
   type KeyPair,
   LOOPBACK_NAMES,
+  loadOrCreateAuthority,
   readKeyPair,
-  serverCertificate,
 } from '../server/certificates.ts';
 import { isLoopback } from '../server/listen.ts';
 import { UsageError } from '../user-error.ts';
@@ -35,7 +35,7 @@ type Flags = Readonly<
   Partial<Record<keyof typeof addressFlags, string>> & Record<'host' | 'cert-dir', string>
 >;
 
-export interface Address {
+export interface ServiceAddress {
   readonly host: string;
   readonly port: number;
   /** The URL at which the cluster reaches the server (`--url`), without a trailing slash. */
@@ -50,10 +50,10 @@ export interface Address {
   };
 }
 
-export async function addressOf(
+export async function resolveServiceAddress(
   flags: Flags,
   defaults: { readonly port: number; readonly tlsOnLoopback: boolean },
-): Promise<Address> {
+): Promise<ServiceAddress> {
   const { host, 'tls-cert': certFile, 'tls-key': keyFile, 'tls-ca': caFile } = flags;
   if (host === '') throw new UsageError("--host is empty. Give it one of this machine's IP addresses.");
   const url = flags.url === undefined ? undefined : parseHttpsUrl(flags.url);
@@ -70,9 +70,9 @@ export async function addressOf(
     throw new UsageError(
       `The TLS certificate needs the address that your cluster uses. Add it with --url, such as https://my-machine:${port}.`,
     );
-  const authority = await authorityIn(flags['cert-dir']);
+  const authority = await loadOrCreateAuthority(flags['cert-dir']);
   const names = [url?.hostname.replace(/^\[|\]$/g, '') ?? host, ...LOOPBACK_NAMES];
-  return { ...address, tls: { ca: authority.cert, keyPair: () => serverCertificate(authority, names) } };
+  return { ...address, tls: { ca: authority.cert, keyPair: () => issueServerCertificate(authority, names) } };
 }
 
 function parseHttpsUrl(text: string): URL {

@@ -5,7 +5,7 @@ import { host } from '#engine';
 import { describeError, type ProgramRun, runProgram } from '../program.ts';
 import { UserError } from '../user-error.ts';
 import { log } from './log.ts';
-import { type Call, STARTUP, type ThreadData } from './thread-messages.ts';
+import { STARTUP_REPLY_ID, type ThreadCall, type ThreadData } from './thread-messages.ts';
 
 export interface Answerer<Input> {
   /** What `ProgramThread.start` resolves with. */
@@ -19,9 +19,9 @@ export async function answerCalls<Options extends { readonly file: string }, Inp
   const { options, lastStarted } = workerData as ThreadData<Options>;
   // The server turns standard output into log entries.
   globalThis.console = new Console(process.stdout);
-  await reply(STARTUP, async () => {
+  await reply(STARTUP_REPLY_ID, async () => {
     const { description, answer } = await prepare(await runQuietly(options.file), options);
-    parentPort?.on('message', ({ id, input }: Call<Input>) => {
+    parentPort?.on('message', ({ id, input }: ThreadCall<Input>) => {
       lastStarted[0] = id;
       void reply(id, async () => input && answer(input));
     });

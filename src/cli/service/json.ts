@@ -22,5 +22,5 @@ export function parseObject(body: string): JsonObject {
 }
 
 /** Truncates a client's string for the log. Returns undefined for any other type. */
-export const forLog = (value: unknown): string | undefined =>
+export const truncateForLog = (value: unknown): string | undefined =>
   typeof value === 'string' ? value.slice(0, 253) : undefined;

@@ -26,7 +26,7 @@ export const installHelp = `\
 const PROGRAM_BYTES_MAX = 250_000;
 const PREFIX = 'one-pod-';
 
-export function installationOf(
+export function parseInstallation(
   file: string,
   flags: { readonly name?: string; readonly namespace?: string },
 ): Installation {
@@ -53,7 +53,7 @@ export const clusterWideName = ({ name }: Installation): string => PREFIX + name
  * Returns the Namespace to create, or `[]` if the user chose an existing one. That one stays out of the
  * manifests, because `kubectl delete -f` would delete everything in it.
  */
-export const ownNamespace = ({ name, namespace }: Installation): object[] =>
+export const namespaceManifests = ({ name, namespace }: Installation): object[] =>
   namespace === PREFIX + name ? [{ apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } }] : [];
 
 export const labelsOf = ({ name }: Installation): object => ({
@@ -89,7 +89,7 @@ export const securityContext = {
  * Builds a ConfigMap, volume and mount for the program's files, so that one image can run any program.
  * `entry` is the main file's path in the container.
  */
-export function mountedProgram({ name, namespace }: Installation, files: readonly ProgramFile[]) {
+export function buildProgramMount({ name, namespace }: Installation, files: readonly ProgramFile[]) {
   let folder = dirname(resolve(files[0]?.file ?? ''));
   while (files.some(({ file }) => relative(folder, file).startsWith(`..${sep}`))) folder = dirname(folder);
   const items = files.map(({ file }, index) => ({
@@ -128,7 +128,7 @@ const preferWorkers = {
  * Builds a Deployment.
  * @param mounted data that the Pods only read at startup. Its checksum makes a change trigger a rollout.
  */
-export function deployment(
+export function buildDeployment(
   installation: Installation,
   spec: object,
   podSpec: object,

@@ -6,13 +6,19 @@ import { createInterface } from 'node:readline';
 import { Worker } from 'node:worker_threads';
 import { UserError } from '../user-error.ts';
 import { log } from './log.ts';
-import { type Call, type OutputOrError, type Reply, STARTUP, type ThreadData } from './thread-messages.ts';
+import {
+  type OutputOrError,
+  STARTUP_REPLY_ID,
+  type ThreadCall,
+  type ThreadData,
+  type ThreadReply,
+} from './thread-messages.ts';
 
 /** After a call has timed out, the thread has this long to show that it isn't stuck. */
 const STUCK_MS = 1_000;
 const CALLS_MAX = 1_000;
 
-interface OpenCall<Input, Output> extends Call<Input> {
+interface OpenCall<Input, Output> extends ThreadCall<Input> {
   settle(outcome: OutputOrError<Output>): void;
 }
 
@@ -26,7 +32,7 @@ export class ProgramThread<Input, Output> {
   /** Undefined while a thread is starting. */
   #worker: Worker | undefined;
   #stuckTimer: NodeJS.Timeout | undefined;
-  #lastId = STARTUP;
+  #lastId = STARTUP_REPLY_ID;
 
   /** @param script the worker's entry point. It has to call `answerCalls`, which passes `options` on. */
   constructor(script: URL, options: unknown) {
@@ -51,9 +57,9 @@ export class ProgramThread<Input, Output> {
         worker === this.#worker ? this.#replace(why) : reject(new UserError(why));
       worker.on('error', (error) => ended(`The program crashed: ${String(error)}`));
       worker.on('exit', (code) => ended(`The program exited with code ${code}.`));
-      worker.on('message', (reply: Reply<Output & Description>) => {
+      worker.on('message', (reply: ThreadReply<Output & Description>) => {
         this.#clearStuckTimer();
-        if (reply.id !== STARTUP) return this.#calls.get(reply.id)?.settle(reply);
+        if (reply.id !== STARTUP_REPLY_ID) return this.#calls.get(reply.id)?.settle(reply);
         if ('error' in reply) return ended(reply.error);
         this.#worker = worker;
         for (const { id, input } of this.#calls.values()) worker.postMessage({ id, input });
@@ -107,7 +113,7 @@ export class ProgramThread<Input, Output> {
     old
       ?.terminate()
       .then(() => {
-        const [lastStarted = STARTUP] = this.#data.lastStarted;
+        const [lastStarted = STARTUP_REPLY_ID] = this.#data.lastStarted;
         for (const call of this.#calls.values()) if (call.id <= lastStarted) call.settle({ error });
         return this.start();
       })

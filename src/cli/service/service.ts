@@ -2,8 +2,8 @@
 import type { Server } from 'node:tls';
 import { Counter, collectDefaultMetrics, Histogram, Registry } from 'prom-client';
 import { RequestError, readBody } from '../server/body.ts';
-import { interrupted, listen, type Request } from '../server/listen.ts';
-import type { Address } from './address.ts';
+import { listen, type Request, waitForInterrupt } from '../server/listen.ts';
+import type { ServiceAddress } from './address.ts';
 import { log } from './log.ts';
 
 export interface RouteResponse {
@@ -20,7 +20,7 @@ export type Route = (body: string) => Promise<RouteResponse>;
 
 export interface Service {
   readonly name: 'webhook' | 'extender';
-  readonly address: Address;
+  readonly address: ServiceAddress;
   readonly routes: ReadonlyMap<string, Route>;
   readonly bodyBytesMax: number;
   isReady(): Promise<boolean>;
@@ -56,7 +56,7 @@ export async function runService(service: Service): Promise<void> {
       .catch(onError);
   }, CERTIFICATE_RELOAD_MS);
   try {
-    const stopped = interrupted();
+    const stopped = waitForInterrupt();
     await new Promise((written) => process.stdout.write(service.instructions(url ?? listener.url), written));
     log('info', 'listening', { url: listener.url, paths: [...service.routes.keys()] });
     await Promise.race([stopped, service.failed]);

@@ -7,7 +7,7 @@ export interface ThreadData<Options> {
 }
 
 /** A request to the thread. One without `input` is a ping, which checks that the thread still responds. */
-export interface Call<Input> {
+export interface ThreadCall<Input> {
   readonly id: number;
   readonly input?: Input;
 }
@@ -15,6 +15,6 @@ export interface Call<Input> {
 export type OutputOrError<Output> = { readonly output: Output } | { readonly error: string };
 
 /** The reply with this id describes the program, or says why it can't be used. */
-export const STARTUP = 0;
+export const STARTUP_REPLY_ID = 0;
 
-export type Reply<Output> = { readonly id: number } & OutputOrError<Output>;
+export type ThreadReply<Output> = { readonly id: number } & OutputOrError<Output>;

@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
-export interface AboutFile {
+export interface BookFileInfo {
   readonly bytes: number;
   /** Changes when the file does. */
   readonly version: string;
@@ -11,12 +11,12 @@ export interface AboutFile {
 
 export interface BookFiles {
   /** Returns a file's size and version, or undefined if there's no such file. */
-  about(path: string): Promise<AboutFile | undefined>;
+  stat(path: string): Promise<BookFileInfo | undefined>;
   read(path: string): Promise<Buffer>;
 }
 
 export const filesIn = (folder: string): BookFiles => ({
-  async about(path) {
+  async stat(path) {
     const stats = await stat(join(folder, path)).catch(() => undefined);
     if (!stats?.isFile()) return undefined;
     return {
@@ -28,8 +28,8 @@ export const filesIn = (folder: string): BookFiles => ({
 });
 
 /** Adds a file that's generated on the first request, and then cached. */
-export function withMadeFile(book: BookFiles, name: string, generate: () => Promise<Buffer>): BookFiles {
-  let cached: Promise<AboutFile & { readonly content: Buffer }> | undefined;
+export function withGeneratedFile(book: BookFiles, name: string, generate: () => Promise<Buffer>): BookFiles {
+  let cached: Promise<BookFileInfo & { readonly content: Buffer }> | undefined;
   const getFile = () =>
     (cached ??= generate().then((content) => ({
       content,
@@ -37,8 +37,8 @@ export function withMadeFile(book: BookFiles, name: string, generate: () => Prom
       version: createHash('sha256').update(content).digest('hex'),
     })));
   return {
-    async about(path) {
-      if (path !== name) return book.about(path);
+    async stat(path) {
+      if (path !== name) return book.stat(path);
       const { bytes, version } = await getFile();
       return { bytes, version };
     },

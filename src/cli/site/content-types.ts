@@ -21,7 +21,7 @@ export const contentTypes: Readonly<Record<string, string>> = {
 };
 
 /** Whether files with this extension are worth compressing. */
-export const isText = (extension: string): boolean =>
+export const isCompressible = (extension: string): boolean =>
   /^(?:text|application\/(?:json|manifest|wasm|xml)|image\/(?:svg|x-icon)|font\/ttf)/.test(
     contentTypes[extension] ?? '',
   );

@@ -1,8 +1,8 @@
 /** The messages that the book's server prints at startup. `serve.py` prints the same ones. */
 import { renderUnicodeCompact } from 'uqr';
-import type { Reach } from './lan-addresses.ts';
+import type { ServerAddresses } from './lan-addresses.ts';
 
-export function greeting(port: number, { only, own, others }: Reach): string {
+export function formatGreeting(port: number, { only, own, others }: ServerAddresses): string {
   const lines = [
     'The book is running. Press Ctrl+C to stop it.',
     only

@@ -21,7 +21,7 @@ export function lanAddresses(interfaces = networkInterfaces()): string[] {
 }
 
 /** The addresses at which a server can be reached. IPv6 addresses are in brackets, as in a URL. */
-export interface Reach {
+export interface ServerAddresses {
   /** The one address that the server listens on, or undefined if it listens on all. */
   readonly only: string | undefined;
   /** The host for a browser on this computer. */
@@ -31,7 +31,7 @@ export interface Reach {
 }
 
 /** Returns where a server can be reached, given the address that its socket is bound to. */
-export function reachOf(address: string): Reach {
+export function serverAddressesOf(address: string): ServerAddresses {
   if (address === '::' || address === '0.0.0.0')
     return { only: undefined, own: 'localhost', others: lanAddresses() };
   const only = address.includes(':') ? `[${address}]` : address;

@@ -6,8 +6,8 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import { posix } from 'node:path';
 import { promisify } from 'node:util';
 import { gzip } from 'node:zlib';
-import type { AboutFile, BookFiles } from './book-files.ts';
-import { contentTypes, isText } from './content-types.ts';
+import type { BookFileInfo, BookFiles } from './book-files.ts';
+import { contentTypes, isCompressible } from './content-types.ts';
 import { isolationHeaders } from './isolation-headers.ts';
 
 export interface SiteOptions {
@@ -60,7 +60,7 @@ export class SiteFiles {
       response.writeHead(304, headers).end();
       return;
     }
-    const isCompressed = isText(extension) && lookup.bytes >= COMPRESSED_BYTES_MIN;
+    const isCompressed = isCompressible(extension) && lookup.bytes >= COMPRESSED_BYTES_MIN;
     const vary = isCompressed ? { vary: 'accept-encoding' } : {};
     if (isCompressed && acceptsGzip(request)) {
       const body = await this.#gzipped(file, version);
@@ -100,7 +100,7 @@ function isSecureOrigin({ headers }: IncomingMessage): boolean {
 const acceptsGzip = ({ headers }: IncomingMessage): boolean =>
   /\bgzip\b(?!\s*;\s*q=0(?:\.0*)?\s*(?:,|$))/.test(String(headers['accept-encoding'] ?? ''));
 
-type FileLookup = ({ status: 200 | 404; file: string } & AboutFile) | { redirect: string };
+type FileLookup = ({ status: 200 | 404; file: string } & BookFileInfo) | { redirect: string };
 
 /**
  * Resolves a URL to a file, a folder's index.html, a redirect that adds a trailing slash, or the 404 page.
@@ -111,17 +111,17 @@ async function findFile(url: string, { files, base }: SiteOptions): Promise<File
   if (`${pathname}/` === base) return { redirect: base };
   const file = posix.join('.', path?.slice(base.length) ?? '');
   if (path?.startsWith(base) && file.split('/')[0] !== '..') {
-    const about = path.endsWith('/') ? undefined : await files.about(file);
+    const about = path.endsWith('/') ? undefined : await files.stat(file);
     if (about) return { status: 200, file, ...about };
     const index = posix.join(file, 'index.html');
-    const indexAbout = await files.about(index);
+    const indexAbout = await files.stat(index);
     if (indexAbout && path.endsWith('/')) return { status: 200, file: index, ...indexAbout };
     if (indexAbout)
       return {
         redirect: `${encodeURI(path).replace(/^\/+/, '/')}/${query === undefined ? '' : `?${query}`}`,
       };
   }
-  const about = await files.about('404.html');
+  const about = await files.stat('404.html');
   return about
     ? { status: 404, file: '404.html', ...about }
     : { status: 404, file: 'not found', bytes: 0, version: '' };

@@ -8,7 +8,7 @@ import { resolve } from 'node:path';
 import { type BookFiles, filesIn } from './book-files.ts';
 import { SiteFiles } from './site-files.ts';
 
-export interface ServeOptions {
+export interface SiteServerOptions {
   /** The built book, as a folder's path or as a set of files. */
   folder: string | BookFiles;
   port: number;
@@ -22,11 +22,11 @@ export interface ServeOptions {
   strictPort: boolean;
   /** Extra headers to send with each HTML page. */
   pageHeaders?: Readonly<Record<string, string>>;
-  beside?: Beside;
+  middleware?: Middleware;
 }
 
 /** A handler that sees each request under the base path before the static files do. */
-export interface Beside {
+export interface Middleware {
   /** Extra headers to send with each HTML page. */
   readonly pageHeaders: Readonly<Record<string, string>>;
   /**
@@ -49,20 +49,20 @@ const PORTS_TRIED_MAX = 50;
 /** The timeout for receiving a request, so that a slow client can't hold a connection forever. */
 const REQUEST_MS_MAX = 20_000;
 
-export async function serve(options: ServeOptions): Promise<RunningServer> {
-  const { host = 'localhost', folder, beside } = options;
+export async function serve(options: SiteServerOptions): Promise<RunningServer> {
+  const { host = 'localhost', folder, middleware } = options;
   const base = `/${options.base}/`.replace(/\/+/g, '/');
   const files = new SiteFiles({
     files: typeof folder === 'string' ? filesIn(resolve(folder)) : folder,
     base,
     isolation: options.isolation,
-    pageHeaders: { ...options.pageHeaders, ...beside?.pageHeaders },
+    pageHeaders: { ...options.pageHeaders, ...middleware?.pageHeaders },
   });
   const server = createServer({ requestTimeout: REQUEST_MS_MAX }, (request, response) => {
     const path = (request.url ?? '/').split('?', 1)[0] ?? '/';
     const handleRequest = async (): Promise<void> => {
       const isHandled =
-        path.startsWith(base) && (await beside?.answer(request, response, path.slice(base.length)));
+        path.startsWith(base) && (await middleware?.answer(request, response, path.slice(base.length)));
       if (!isHandled) await files.answer(request, response);
     };
     handleRequest().catch((error: unknown) => {
@@ -85,7 +85,7 @@ export async function serve(options: ServeOptions): Promise<RunningServer> {
   };
 }
 
-async function listen(server: Server, { port, host, strictPort }: ServeOptions): Promise<void> {
+async function listen(server: Server, { port, host, strictPort }: SiteServerOptions): Promise<void> {
   for (let tried = 0; ; tried++) {
     try {
       await new Promise<void>((listening, failed) => {

@@ -6,9 +6,9 @@ import { EventEmitter, once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { BuildMessage } from './build-message.ts';
-import type { Beside } from './site-server.ts';
+import type { Middleware } from './site-server.ts';
 
-export class UnfinishedBook implements Beside {
+export class UnfinishedBook implements Middleware {
   readonly pageHeaders = {};
   readonly #folder: string;
   readonly #progress = new EventEmitter().setMaxListeners(0);
@@ -20,7 +20,7 @@ export class UnfinishedBook implements Beside {
     this.#folder = folder;
   }
 
-  hear(message: BuildMessage): void {
+  handleBuildMessage(message: BuildMessage): void {
     if (message.type === 'ready') this.#ready.add(message.file);
     else {
       this.#ready.clear(); // After a crash a build begins again.

@@ -4,11 +4,11 @@
  */
 import { readFileSync, renameSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ON_DEMAND, partsIn } from '../../runtime/assets.ts';
+import { ON_DEMAND, parseParts } from '../../runtime/assets.ts';
 
 export function unpackParts(folder: string): void {
   try {
-    for (const [name, text] of Object.entries(partsIn(readFileSync(join(folder, ON_DEMAND), 'utf8')))) {
+    for (const [name, text] of Object.entries(parseParts(readFileSync(join(folder, ON_DEMAND), 'utf8')))) {
       const file = join(folder, name);
       writeFileSync(`${file}.part`, text);
       renameSync(`${file}.part`, file);

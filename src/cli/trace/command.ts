@@ -4,8 +4,8 @@ import { createWriteStream } from 'node:fs';
 import { pipeline } from 'node:stream/promises';
 import { parseArgs } from 'node:util';
 import { host } from '#engine';
-import { useProgramDate } from '../../runtime/host/program-date.ts';
-import { oneFile, wholeNumber } from '../arguments.ts';
+import { simulateDateAndRandom } from '../../runtime/host/program-date.ts';
+import { parseWholeNumber, requireOneFile } from '../arguments.ts';
 import { describeError, runProgram } from '../program.ts';
 import { UsageError, UserError } from '../user-error.ts';
 import { formats } from './formats.ts';
@@ -30,12 +30,12 @@ export async function run(args: string[]): Promise<void> {
       seed: { type: 'string', default: '1' },
     },
   });
-  const file = oneFile(positionals);
+  const file = requireOneFile(positionals);
   const format = formats.get(values.format);
   if (!format) throw new UsageError(`--format must be text, json or perfetto, not "${values.format}".`);
-  host.seed = wholeNumber('--seed', values.seed, 0, 2 ** 32 - 1);
+  host.seed = parseWholeNumber('--seed', values.seed, 0, 2 ** 32 - 1);
   host.readerError = (name, error) => console.error(`${name} failed: ${describeError(error)}`);
-  useProgramDate(host);
+  simulateDateAndRandom(host);
   globalThis.console = new Console(process.stderr);
 
   const { clusters, failure } = await runProgram(file);

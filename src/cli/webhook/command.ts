@@ -1,9 +1,9 @@
 /** `one-pod webhook`: serves a program's admission hooks to a real API server. */
 import { parseArgs } from 'node:util';
-import { oneFile } from '../arguments.ts';
-import { authorityIn } from '../server/certificates.ts';
-import { addressFlags, addressHelp, addressOf } from '../service/address.ts';
-import { installationOf, installFlags, installHelp } from '../service/manifests.ts';
+import { requireOneFile } from '../arguments.ts';
+import { loadOrCreateAuthority } from '../server/certificates.ts';
+import { addressFlags, addressHelp, resolveServiceAddress } from '../service/address.ts';
+import { installFlags, installHelp, parseInstallation } from '../service/manifests.ts';
 import { ProgramThread } from '../service/program-thread.ts';
 import { runService } from '../service/service.ts';
 import type { HookOptions, WireResponse } from './hooks.ts';
@@ -36,16 +36,16 @@ export async function run(args: string[]): Promise<void> {
       quiet: { type: 'boolean' },
     },
   });
-  const options: HookOptions = { file: oneFile(positionals), validating: values.validating };
-  const installation = installationOf(options.file, values);
+  const options: HookOptions = { file: requireOneFile(positionals), validating: values.validating };
+  const installation = parseInstallation(options.file, values);
   const thread = new ProgramThread<HookCall, WireResponse>(new URL('./thread.ts', import.meta.url), options);
   const program = await thread.start<HookProgram>();
   if (values.image) {
-    const authority = await authorityIn(values['cert-dir']);
+    const authority = await loadOrCreateAuthority(values['cert-dir']);
     process.stdout.write(await manifestsForImage(program, installation, values.image, authority));
     return;
   }
-  const address = await addressOf(values, { port: PORT, tlsOnLoopback: true });
+  const address = await resolveServiceAddress(values, { port: PORT, tlsOnLoopback: true });
   await runService({
     name: 'webhook',
     address,

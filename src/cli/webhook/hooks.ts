@@ -4,8 +4,8 @@ import { deepFreeze } from '../../engine/api/object.ts';
 import { ignoredField } from '../../engine/apiserver/admission/hook-call.ts';
 import { whyIgnored } from '../../engine/apiserver/admission/response-advice.ts';
 import type { ProgramRun } from '../program.ts';
-import { exported } from '../service/exported.ts';
 import { isObject, isStringList } from '../service/json.ts';
+import { selectExports } from '../service/select-exports.ts';
 import { UserError } from '../user-error.ts';
 
 type Hook = MutatingHook<KubeObject>;
@@ -24,7 +24,7 @@ export interface HookSettings extends Pick<Hook, 'name' | 'rules'> {
   readonly reinvocationPolicy: Hook['reinvocationPolicy'];
 }
 
-export interface FoundHook {
+export interface ServedHook {
   readonly hook: Hook;
   readonly settings: HookSettings;
 }
@@ -47,8 +47,8 @@ export interface WireResponse extends Omit<ReviewResponse, 'patch'> {
  * Returns the hooks of the program's last cluster that has any, or else the exported hooks. Throws a
  * UserError if there are none.
  */
-export function hooksIn(program: ProgramRun, { file, validating }: HookOptions): FoundHook[] {
-  const collectHooks = (values: readonly unknown[] = [], mutates: boolean): FoundHook[] =>
+export function findHooks(program: ProgramRun, { file, validating }: HookOptions): ServedHook[] {
+  const collectHooks = (values: readonly unknown[] = [], mutates: boolean): ServedHook[] =>
     [...new Set(values)].filter(isHook).map((hook) => ({ hook, settings: settingsOf(hook, mutates) }));
   const servedHooks =
     program.options
@@ -57,7 +57,7 @@ export function hooksIn(program: ProgramRun, { file, validating }: HookOptions):
         ...collectHooks(admission?.validating, false),
       ])
       .findLast((hooks) => hooks.length > 0) ??
-    collectHooks(exported(program, 'webhook', isHook), !validating);
+    collectHooks(selectExports(program, 'webhook', isHook), !validating);
   if (servedHooks.length === 0)
     throw new UserError(
       `${file} has no hook with a review function. Export one: export const webhook = { name, rules, review(request) { … } }.`,
@@ -107,7 +107,7 @@ function settingsOf(hook: Hook, mutates: boolean): HookSettings {
  * something that an API server couldn't read.
  */
 export async function callHook(
-  { hook, settings }: FoundHook,
+  { hook, settings }: ServedHook,
   wireRequest: Partial<AdmissionRequest<KubeObject>>,
 ): Promise<WireResponse> {
   if (wireRequest.dryRun && (hook.sideEffects === 'Some' || hook.sideEffects === 'Unknown'))

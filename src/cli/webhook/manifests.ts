@@ -1,13 +1,13 @@
 /** The manifests that install a webhook. */
 import { base64 } from '../../engine/api/encoding/base64.ts';
-import { type KeyPair, serverCertificate } from '../server/certificates.ts';
+import { issueServerCertificate, type KeyPair } from '../server/certificates.ts';
 import {
+  buildDeployment,
+  buildProgramMount,
   clusterWideName,
-  deployment,
   type Installation,
   labelsOf,
-  mountedProgram,
-  ownNamespace,
+  namespaceManifests,
   securityContext,
   toYaml,
 } from '../service/manifests.ts';
@@ -51,8 +51,8 @@ export async function manifestsForImage(
   const { name, namespace } = installation;
   const metadata = installation;
   const selector = { matchLabels: labelsOf(installation) };
-  const program = mountedProgram(installation, files);
-  const { cert, key } = await serverCertificate(authority, [`${name}.${namespace}.svc`]);
+  const program = buildProgramMount(installation, files);
+  const { cert, key } = await issueServerCertificate(authority, [`${name}.${namespace}.svc`]);
   const probe = (path: string) => ({ httpGet: { scheme: 'HTTPS', port: 'https', path }, timeoutSeconds: 5 });
   const container = {
     name: 'webhook',
@@ -101,7 +101,7 @@ export async function manifestsForImage(
       exemptNote(exempt),
     ],
     [
-      ...ownNamespace(installation),
+      ...namespaceManifests(installation),
       program.configMap,
       {
         apiVersion: 'v1',
@@ -110,7 +110,7 @@ export async function manifestsForImage(
         type: 'kubernetes.io/tls',
         data: { 'tls.crt': base64(cert), 'tls.key': base64(key) },
       },
-      deployment(installation, { replicas: 2 }, pod, [program.configMap, caBundle]),
+      buildDeployment(installation, { replicas: 2 }, pod, [program.configMap, caBundle]),
       {
         apiVersion: 'v1',
         kind: 'Service',

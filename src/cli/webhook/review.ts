@@ -1,6 +1,6 @@
 /** Answers an AdmissionReview (admission.k8s.io/v1). If the hook fails, its failure policy decides the answer. */
 import { RequestError } from '../server/body.ts';
-import { forLog, isObject, parseObject } from '../service/json.ts';
+import { isObject, parseObject, truncateForLog } from '../service/json.ts';
 import type { ProgramThread } from '../service/program-thread.ts';
 import type { Route } from '../service/service.ts';
 import type { HookSettings, WireResponse } from './hooks.ts';
@@ -28,7 +28,7 @@ export const reviewRoute =
     // Objects stay out of the log, because they can be Secrets.
     const logFields = ['uid', 'operation', 'namespace', 'name'].map((field) => [
       field,
-      forLog(request[field]),
+      truncateForLog(request[field]),
     ]);
     return {
       json: JSON.stringify({ apiVersion, kind, response: { uid: request['uid'], ...response } }),

@@ -3,7 +3,7 @@ import { type ProgramFile, programFiles } from '../program.ts';
 import { answerCalls } from '../service/answer-calls.ts';
 import { UserError } from '../user-error.ts';
 import { refuseClusterUse, withoutCluster } from './cluster-use.ts';
-import { callHook, type HookOptions, type HookSettings, hooksIn } from './hooks.ts';
+import { callHook, findHooks, type HookOptions, type HookSettings } from './hooks.ts';
 
 export interface HookProgram {
   readonly hooks: readonly HookSettings[];
@@ -17,7 +17,7 @@ export interface HookCall {
 }
 
 await answerCalls<HookOptions, HookCall>(async (program, options) => {
-  const hooks = hooksIn(program, options);
+  const hooks = findHooks(program, options);
   refuseClusterUse(program);
   return {
     description: {

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { createInterface } from 'node:readline';
 import type { Resource } from '../../engine/workbench/export/fields.ts';
-import { printable } from '../../explain/why/answer-text.ts';
+import { toPrintable } from '../../explain/why/answer-text.ts';
 import type { ClusterExport } from '../../explain/why/cluster-export.ts';
 import { readCluster } from '../../explain/why/read-file.ts';
 import { UserError } from '../user-error.ts';
@@ -22,7 +22,7 @@ const resources: readonly Resource[] = [
   'namespaces',
 ];
 
-export interface Question {
+export interface PodQuery {
   readonly name: string | undefined;
   readonly namespace: string | undefined;
   /** Extra flags for kubectl, such as `--context=staging`. */
@@ -38,7 +38,7 @@ interface Listing {
  * Lists the resources in all namespaces. Where that's forbidden, it falls back to one namespace, and then to
  * the named Pod.
  */
-export async function askKubectl({ name, namespace, flags }: Question): Promise<Listing> {
+export async function askKubectl({ name, namespace, flags }: PodQuery): Promise<Listing> {
   const all = await kubectlGet([resources.join(), '--all-namespaces', ...flags]);
   for (const resource of resources) if (!all.forbidden.includes(resource)) all.cluster.complete.add(resource);
   const toRetry = namespaced.filter((resource) => all.forbidden.includes(resource));
@@ -88,7 +88,7 @@ async function forwardStderr(input: NodeJS.ReadableStream): Promise<string> {
   const lines: string[] = [];
   for await (const line of createInterface({ input })) {
     lines.push(line);
-    if (!line.includes('(Forbidden)')) console.error(printable(line));
+    if (!line.includes('(Forbidden)')) console.error(toPrintable(line));
   }
   return lines.join('\n');
 }

@@ -3,14 +3,14 @@ import { createReadStream } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { InputError } from '../../engine/workbench/export/shape.ts';
 import { Analysis, type ListedPod } from '../../explain/why/analysis.ts';
-import { answerText, plain, wrapped } from '../../explain/why/answer-text.ts';
+import { formatAnswer, toPlainText, wrapText } from '../../explain/why/answer-text.ts';
 import { ClusterExport } from '../../explain/why/cluster-export.ts';
 import { limits } from '../../explain/why/limits.ts';
-import { readFile } from '../../explain/why/read-file.ts';
-import { count, series } from '../../explain/words.ts';
-import { surroundings } from '../surroundings.ts';
+import { readClusterFile } from '../../explain/why/read-file.ts';
+import { count, formatList } from '../../explain/words.ts';
+import { projectUrls } from '../project-urls.ts';
 import { UsageError, UserError } from '../user-error.ts';
-import { askKubectl, type Question } from './ask-kubectl.ts';
+import { askKubectl, type PodQuery } from './ask-kubectl.ts';
 
 /** How many pending Pods to explain if the user doesn't name one. */
 const ANSWERS_MAX = 5;
@@ -53,7 +53,7 @@ export async function run(args: string[]): Promise<void> {
     cluster.merge(await (values.filename ? readFiles(values.filename) : readCluster(question)));
     await printAnswers(new Analysis(cluster), question);
   } catch (error) {
-    throw error instanceof InputError ? new UserError(plain(error.message)) : error;
+    throw error instanceof InputError ? new UserError(toPlainText(error.message)) : error;
   }
 }
 
@@ -61,29 +61,31 @@ async function readFiles(paths: readonly string[]): Promise<ClusterExport> {
   const cluster = new ClusterExport();
   for (const path of paths)
     cluster.merge(
-      await (path === '-' ? readFile('stdin', process.stdin) : readFile(path, createReadStream(path))),
+      await (path === '-'
+        ? readClusterFile('stdin', process.stdin)
+        : readClusterFile(path, createReadStream(path))),
     );
   return cluster;
 }
 
-async function readCluster(question: Question): Promise<ClusterExport> {
+async function readCluster(question: PodQuery): Promise<ClusterExport> {
   if (process.stderr.isTTY) console.error('Reading your cluster with kubectl…\n');
   const { cluster, forbidden } = await askKubectl(question);
   if (forbidden.length > 0)
     console.error(
-      `You aren't allowed to list all ${series(forbidden)}, so the answer uses only what you can see.\n`,
+      `You aren't allowed to list all ${formatList(forbidden)}, so the answer uses only what you can see.\n`,
     );
   return cluster;
 }
 
-function choosePods(analysis: Analysis, { name, namespace }: Question): ListedPod[] {
+function choosePods(analysis: Analysis, { name, namespace }: PodQuery): ListedPod[] {
   const isInScope = (pod: ListedPod): boolean => !namespace || pod.namespace === namespace;
-  if (!name) return analysis.waiting().filter(isInScope);
+  if (!name) return analysis.listWaitingPods().filter(isInScope);
   const similar = analysis.search(name);
   const matches = similar.filter((pod) => pod.name === name && isInScope(pod));
   if (matches.length > 0) return matches;
   const hint =
-    similar.length > 0 ? ` Did you mean ${series(similar.slice(0, 3).map(argumentsFor), 'or')}?` : '';
+    similar.length > 0 ? ` Did you mean ${formatList(similar.slice(0, 3).map(argumentsFor), 'or')}?` : '';
   throw new InputError(
     `Couldn't find a Pod called ${name}${namespace ? ` in the namespace ${namespace}` : ''}.${hint}`,
   );
@@ -91,7 +93,7 @@ function choosePods(analysis: Analysis, { name, namespace }: Question): ListedPo
 
 const argumentsFor = ({ name, namespace }: ListedPod): string => `${name} -n ${namespace}`;
 
-async function printAnswers(analysis: Analysis, question: Question): Promise<void> {
+async function printAnswers(analysis: Analysis, question: PodQuery): Promise<void> {
   if (analysis.cluster.lacks('pods')) throw new InputError("Couldn't find any Pods.");
   const pods = choosePods(analysis, question);
   if (pods.length === 0) {
@@ -104,20 +106,21 @@ async function printAnswers(analysis: Analysis, question: Question): Promise<voi
   for (const pod of pods.slice(0, ANSWERS_MAX)) {
     const answer = await analysis.explain(pod);
     const alike = pod.alike > 0 ? `, and ${pod.alike} more like it` : '';
-    if (!question.name || pods.length > 1) console.log(plain(`── ${pod.namespace}/${pod.name}${alike} ──\n`));
-    console.log(`${answerText(answer, surroundings.site)}\n`);
+    if (!question.name || pods.length > 1)
+      console.log(toPlainText(`── ${pod.namespace}/${pod.name}${alike} ──\n`));
+    console.log(`${formatAnswer(answer, projectUrls.site)}\n`);
     ranScheduler ||= answer.step <= 13;
   }
   const rest = pods.slice(ANSWERS_MAX);
   if (rest.length > 0)
     console.log(
-      plain(
-        `You can ask about ${count(rest.length, 'more Pod')} by name: ${series(rest.map(argumentsFor), 'and', 20)}\n`,
+      toPlainText(
+        `You can ask about ${count(rest.length, 'more Pod')} by name: ${formatList(rest.map(argumentsFor), 'and', 20)}\n`,
       ),
     );
   if (ranScheduler)
     console.log(
-      ["What an export can't show", ...limits.map((limit) => `  - ${wrapped(limit).join('\n    ')}`)].join(
+      ["What an export can't show", ...limits.map((limit) => `  - ${wrapText(limit).join('\n    ')}`)].join(
         '\n',
       ),
     );

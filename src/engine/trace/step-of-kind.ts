@@ -1,17 +1,17 @@
 /** The default textbook step (1 to 23) for trace events. For example, `request.sent` belongs to step 4. */
 
-import type { Step } from '../sim/step.ts';
+import { STEP, type Step } from '../sim/step.ts';
 import type { EventKind } from './events.ts';
 
 const kindsOfStep: Partial<Record<Step, readonly EventKind[]>> = {
-  1: ['command.started', 'object.built'],
-  2: ['kubeconfig.loaded', 'context.missing', 'credentials.missing'],
-  3: ['connection.opened', 'handshake.failed'],
-  4: ['request.sent'],
-  10: ['etcd.put', 'etcd.deleted', 'etcd.compacted', 'lease.granted', 'lease.expired'],
-  11: ['response.received', 'command.finished'],
-  12: ['watch.opened', 'watch.sent', 'watch.closed'],
-  13: [
+  [STEP.commandLine]: ['command.started', 'object.built'],
+  [STEP.kubeconfig]: ['kubeconfig.loaded', 'context.missing', 'credentials.missing'],
+  [STEP.tcpAndTls]: ['connection.opened', 'handshake.failed'],
+  [STEP.post]: ['request.sent'],
+  [STEP.etcd]: ['etcd.put', 'etcd.deleted', 'etcd.compacted', 'lease.granted', 'lease.expired'],
+  [STEP.created]: ['response.received', 'command.finished'],
+  [STEP.watch]: ['watch.opened', 'watch.sent', 'watch.closed'],
+  [STEP.filter]: [
     'queue.moved',
     'queue.left',
     'pod.nominated',
@@ -21,8 +21,8 @@ const kindsOfStep: Partial<Record<Step, readonly EventKind[]>> = {
     'nodes.postfiltered',
     'cycle.failed',
   ],
-  14: ['nodes.scored', 'node.selected'],
-  15: ['pod.assumed', 'extension.called', 'pod.bound'],
+  [STEP.score]: ['nodes.scored', 'node.selected'],
+  [STEP.bind]: ['pod.assumed', 'extension.called', 'pod.bound'],
 };
 
 export const stepOfKind = new Map(

@@ -3,7 +3,7 @@
  * messages mark code with backticks.
  */
 import type { EventData, TraceEvent } from '#engine';
-import { type Admission, admissionsOf } from '../questions/admission.ts';
+import { type Admission, readAdmissions } from '../questions/admission.ts';
 import { isRefusal } from '../questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../questions/run.ts';
 
@@ -15,7 +15,7 @@ export const adviceFor = (admission: Admission): string[] =>
 /** Returns the first piece of advice that applies to a run, for display on the program's card. */
 export const adviceForRun = (run: Run): string | undefined =>
   clusterUseWarning(run.events) ??
-  admissionsOf(run)
+  readAdmissions(run)
     .flatMap((each) => [each, ...each.dependents])
     .flatMap(adviceFor)[0];
 

@@ -4,14 +4,17 @@ import type { Admission } from '../questions/admission.ts';
 
 type TrialStarted = EventData['trial.started'];
 
-export interface Coverage {
+export interface TrialCoverage {
   readonly tried: readonly string[];
   readonly untried: readonly string[];
   /** The rules that also match the cluster's constant background requests, which a trial never sends. */
   readonly busy: readonly Pick<TrialStarted['rules'][number], 'name' | 'busyWith'>[];
 }
 
-export function coverageOf(admissions: readonly Admission[], { request, rules }: TrialStarted): Coverage {
+export function coverageOf(
+  admissions: readonly Admission[],
+  { request, rules }: TrialStarted,
+): TrialCoverage {
   const tested = admissions
     .flatMap((each) => [each, ...each.dependents])
     .filter(({ result }) => result !== 'not tested');

@@ -1,10 +1,10 @@
 /** Groups the requests of an admission trial by result, for the workbench's headline and table. */
 import type { EventData } from '#engine';
-import { type Admission, deciding } from '../questions/admission.ts';
-import { isObjection, type Result } from '../questions/rule-verdicts.ts';
+import { type Admission, decidingAdmission } from '../questions/admission.ts';
+import { type AdmissionResult, isObjection } from '../questions/rule-verdicts.ts';
 
 /** The display order of the results, most serious first. */
-const ORDER: readonly Result[] = [
+const ORDER: readonly AdmissionResult[] = [
   'denied',
   'failed',
   'ignored',
@@ -17,8 +17,8 @@ const ORDER: readonly Result[] = [
   'not matched',
 ];
 
-export interface Group {
-  readonly result: Result;
+export interface ResultGroup {
+  readonly result: AdmissionResult;
   /** The titles of the requests with this result, in the order in which they were sent. */
   readonly titles: readonly string[];
   /**
@@ -28,11 +28,11 @@ export interface Group {
   readonly cases: readonly (readonly string[])[];
 }
 
-export interface Tally {
+export interface TrialTally {
   /**
    * The requests, grouped by result. An accepted request that a rule changed is also in the group `changed`.
    */
-  readonly groups: readonly Group[];
+  readonly groups: readonly ResultGroup[];
   /** The titles of all requests, without duplicates, in the order of the groups. */
   readonly titles: readonly string[];
   /** Whether the reader has exactly one rule, and nothing else objected to a request or changed it. */
@@ -58,7 +58,7 @@ function unlessClausesOf({ result, verdicts }: Admission): string[] {
  * about gets two, so that the warning doesn't hide the change.
  */
 function resultsOf(admission: Admission): Admission[] {
-  const decided = deciding(admission);
+  const decided = decidingAdmission(admission);
   const changed =
     isObjection(decided) &&
     decided.isAccepted &&
@@ -69,14 +69,14 @@ function resultsOf(admission: Admission): Admission[] {
 }
 
 /** Groups requests by result. The keys of `requests` are their titles. */
-export function outcomeOf(
+export function tallyResults(
   requests: ReadonlyMap<string, Admission>,
   rules: EventData['trial.started']['rules'],
-): Tally {
+): TrialTally {
   const rows = [...requests].flatMap(([title, admission]) =>
     resultsOf(admission).map((decided) => ({ title, decided })),
   );
-  const groups = ORDER.flatMap((result): Group[] => {
+  const groups = ORDER.flatMap((result): ResultGroup[] => {
     const groupRows = rows.filter(({ decided }) => decided.result === result);
     const cases = new Map(
       groupRows.map(({ decided }) => unlessClausesOf(decided)).map((unless) => [`${unless}`, unless]),
@@ -85,7 +85,7 @@ export function outcomeOf(
       ? [{ result, titles: groupRows.map(({ title }) => title), cases: [...cases.values()] }]
       : [];
   });
-  const hasActed = ({ result }: { result: Result }): boolean =>
+  const hasActed = ({ result }: { result: AdmissionResult }): boolean =>
     result === 'changed' || isObjection({ result });
   const actors = rows.flatMap(({ decided }) =>
     hasActed(decided) ? decided.verdicts.filter(({ result }) => result === decided.result) : [],

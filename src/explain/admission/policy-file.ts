@@ -3,8 +3,8 @@ import type { KubeObject } from '#engine';
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import { labelSelector } from '../../engine/api/selectors.ts';
 import type { PolicyBinding, PolicySpec } from '../../engine/apiserver/admission/policies/policy.ts';
-import { admissionOf, writeRequestsOf } from '../questions/admission.ts';
-import { isOwn } from '../questions/requests.ts';
+import { readAdmission, writeRequestsOf } from '../questions/admission.ts';
+import { isFromReader } from '../questions/requests.ts';
 import { ofKind, type Run } from '../questions/run.ts';
 
 type Rule = PolicyBinding & { readonly spec: PolicySpec };
@@ -24,21 +24,21 @@ const policyKeyOf = ({ kind, metadata, spec }: Rule): string =>
   `${kind.replace('Binding', '')} ${spec.policyName ?? metadata.name}`;
 
 /** Returns the rules from a run that the reader can download, or `{}` if one of their files was unusable. */
-export function rulesThatRan(run: Run): { policy?: PolicyFile | undefined; hasWebhook?: boolean } {
+export function readDownloadableRules(run: Run): { policy?: PolicyFile | undefined; hasWebhook?: boolean } {
   if (ofKind(run.events, 'trial.failed').length > 0) return {};
   // A registered hook counts even if no request matched it.
   const hasWebhook = ofKind(run.events, 'hook.called', 'trial.started').some(
     ({ kind, data }) => kind === 'hook.called' || data.rules.some(({ isHook }) => isHook),
   );
-  return { policy: policyFileOf(run), hasWebhook };
+  return { policy: buildPolicyFile(run), hasWebhook };
 }
 
 /** Builds the YAML file of a run's policies. Returns undefined if the run created none. */
-export function policyFileOf(run: Run): PolicyFile | undefined {
+export function buildPolicyFile(run: Run): PolicyFile | undefined {
   const stored = writeRequestsOf(run)
-    .filter(isOwn)
+    .filter(isFromReader)
     .flatMap((write) => {
-      const { sent, isAccepted, namespace } = admissionOf(write);
+      const { sent, isAccepted, namespace } = readAdmission(write);
       if (!sent || !isAccepted) return [];
       const object = {
         ...sent,

@@ -24,7 +24,7 @@ export type Check = (events: readonly TraceEvent[], outputs?: readonly Output[])
 const files = import.meta.glob<{ readonly check: Check }>('/content/cells/*/*/check.ts');
 
 /** Loads an exercise's check. `file` is relative to content/cells. */
-export async function checksOf(file: string): Promise<Check> {
+export async function loadCheck(file: string): Promise<Check> {
   const load = files[`/content/cells/${file}`];
   if (!load) throw new Error(`There is no check ${file} below content/cells.`);
   return (await load()).check;

@@ -9,19 +9,19 @@ import { parseAddress } from '../../engine/api/ip-address.ts';
 import { deepCopy, type KubeObject } from '../../engine/api/object.ts';
 import { exists, isMistypedHost, isPlausible } from '../../engine/containerd/images/image-names.ts';
 import { PRIVATE } from '../../engine/containerd/images/registry-errors.ts';
-import { code, named } from '../words.ts';
-import { type Assume, type Assumption, assuming } from './assumption.ts';
+import { code, formatNamed } from '../words.ts';
+import { type Assume, type Assumption, createAssumptionList } from './assumption.ts';
 import { valueAt } from './lines.ts';
-import { type Guess, guessesIn, withoutPlaceholders } from './placeholders.ts';
-import { type Manifest, unseparated } from './read.ts';
-import { isLocalImage, isMistyped } from './stand-in-programs.ts';
-import { templatesOf, wellFormed } from './templates.ts';
+import { fillPlaceholders, guessesIn, type PlaceholderGuess } from './placeholders.ts';
+import { findUnseparatedParts, type Manifest } from './read.ts';
+import { isLocalImage, isMistypedImage } from './stand-in-programs.ts';
+import { findWellFormed, templatesOf } from './templates.ts';
 
 /** A manifest with adapted `objects`. `text` and the line numbers still refer to the original. */
 export interface AdaptedManifest extends Manifest {
   /** The YAML to pass to `kubectl apply`. */
   readonly applied: string;
-  readonly guesses: readonly Guess[];
+  readonly guesses: readonly PlaceholderGuess[];
   readonly assumptions: readonly Assumption[];
 }
 
@@ -33,9 +33,9 @@ interface AdaptOptions {
   readonly keepsTypos?: boolean;
 }
 
-export function adapted(manifest: Manifest, options: AdaptOptions = {}): AdaptedManifest {
-  const [assumptions, assume] = assuming(options.without);
-  const filled = withoutPlaceholders(manifest.objects, options.namespace);
+export function adaptManifest(manifest: Manifest, options: AdaptOptions = {}): AdaptedManifest {
+  const [assumptions, assume] = createAssumptionList(options.without);
+  const filled = fillPlaceholders(manifest.objects, options.namespace);
   const hasPlaceholders = filled.guesses.length > 0 || manifest.parts.some(({ isRespelled }) => isRespelled);
   const isFilled =
     hasPlaceholders && assume('placeholders', describeGuesses(filled.guesses), filled.guesses[0]?.place);
@@ -45,16 +45,16 @@ export function adapted(manifest: Manifest, options: AdaptOptions = {}): Adapted
     isFilled,
     replaceImages(objects, guesses, options, assume),
     dropAddresses(objects, assume),
-    unseparated(manifest).length > 0,
+    findUnseparatedParts(manifest).length > 0,
   ];
   const applied = changes.includes(true) ? objects.map((each) => toYaml(each)).join('---\n') : manifest.text;
   return { ...manifest, objects, applied, guesses, assumptions };
 }
 
-function describeGuesses(guesses: readonly Guess[]): string {
+function describeGuesses(guesses: readonly PlaceholderGuess[]): string {
   const variables = [...new Set(guesses.flatMap((each) => each.variables))];
   const replicas = guesses.find(({ place }) => place.path.at(-1) === 'replicas');
-  const which = variables.length > 0 ? named('placeholder', variables) : 'the placeholders';
+  const which = variables.length > 0 ? formatNamed('placeholder', variables) : 'the placeholders';
   const example = replicas ? `, such as ${code(`replicas: ${replicas.value}`)}` : '';
   return `Your pipeline fills in ${which}. We made up ${variables.length === 1 ? 'a value' : 'values'}${example}.`;
 }
@@ -77,7 +77,7 @@ function isInOurRegistry(image: string): boolean {
 const isPublicTypo = (image: string): boolean =>
   imageReference.test(image) &&
   !/[A-Z]/.test(image) &&
-  isMistyped(image) &&
+  isMistypedImage(image) &&
   /^docker\.io\/library\/|samples\/|bootcamp/.test(fullImageName(image));
 
 /**
@@ -86,7 +86,7 @@ const isPublicTypo = (image: string): boolean =>
  */
 function replaceImages(
   objects: KubeObject[],
-  guesses: readonly Guess[],
+  guesses: readonly PlaceholderGuess[],
   { keepsTypos }: AdaptOptions,
   assume: Assume,
 ): boolean {
@@ -102,7 +102,7 @@ function replaceImages(
     });
   const written = unknown.filter(({ isGuess }) => !isGuess);
   const names = [...new Set(written.map(({ image }) => image))];
-  const text = `Your nodes can pull ${named('image', names)}, or your pipeline puts in another name.`;
+  const text = `Your nodes can pull ${formatNamed('image', names)}, or your pipeline puts in another name.`;
   const isAssumed = written.length > 0 && assume('registry', text, written[0]?.place);
   for (const { container, image, isGuess } of unknown) {
     const name = /[a-z\d]+(?:-[a-z\d]+)*/.exec(image.toLowerCase().split('/').at(-1) ?? '')?.[0];
@@ -154,10 +154,10 @@ function hasValidAddresses(spec: ServiceSpec): boolean {
  * single IPv4 range. Returns whether anything changed.
  */
 function dropAddresses(objects: KubeObject[], assume: Assume): boolean {
-  const services = wellFormed<Service>(objects, 'Service').filter(
+  const services = findWellFormed<Service>(objects, 'Service').filter(
     ([{ spec = {} }]) => (needsIpv6(spec) || addressesOf(spec).length > 0) && hasValidAddresses(spec),
   );
-  const names = named(
+  const names = formatNamed(
     'Service',
     services.map(([{ metadata }]) => String(metadata.name)),
   );

@@ -2,15 +2,15 @@
 import type { Cluster } from '#engine';
 import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import { withBestFix } from '../why/causes/cause.ts';
+import { describeWithBestFix } from '../why/causes/cause.ts';
 import { clue } from '../why/causes/clue.ts';
 import { clueOfRejection, errorsIn, unknownKindIn } from '../why/messages/clues.ts';
-import { code, named } from '../words.ts';
+import { code, formatNamed } from '../words.ts';
 import type { AdaptedManifest } from './adapt.ts';
 import { BadInput } from './bad-input.ts';
 import { causeOfRejection } from './diagnosis.ts';
-import { clueOfUnknownKind, isCustom } from './kinds.ts';
-import { lineOf, pathOf } from './lines.ts';
+import { clueOfUnknownKind, isCustomResource } from './kinds.ts';
+import { lineOf, parseFieldPath } from './lines.ts';
 import { guessesIn } from './placeholders.ts';
 
 /** The manifest's name in kubectl's errors. */
@@ -18,12 +18,12 @@ export const APPLIED_FILE = 'your.yaml';
 
 function isAboutCustomKind(error: string): boolean {
   const type = unknownKindIn(error);
-  return type !== undefined && isCustom(type);
+  return type !== undefined && isCustomResource(type);
 }
 
 const isAboutSize = (error: string): boolean => clueOfRejection(error).kind === 'too large to apply';
 
-export interface Applied {
+export interface ApplyResult {
   /** The custom resources that our cluster doesn't know. */
   readonly skipped: readonly KubeObject[];
   /** The documents that are too large for client-side apply, which copies each object into an annotation. */
@@ -34,11 +34,11 @@ export interface Applied {
  * Applies a manifest. Throws BadInput if kubectl rejects an object, except in the cases that `ApplyResult`
  * lists.
  */
-export async function applyValid(
+export async function applyOrThrow(
   cluster: Cluster,
   manifest: AdaptedManifest,
   namespace?: string,
-): Promise<Applied> {
+): Promise<ApplyResult> {
   const apply = async (text: string, flags = ''): Promise<string[]> => {
     const command = `apply -f ${APPLIED_FILE}${flags}${namespace ? ` --namespace ${namespace}` : ''}`;
     const { stderr, exitCode } = await cluster.kubectl(command, { files: { [APPLIED_FILE]: text } });
@@ -82,15 +82,15 @@ function buildRejectionError(
         ? clueOfRejection(message)
         : clue('invalid document'),
   );
-  const place = { document, path: pathOf(cause.fields[0] ?? 'kind') };
+  const place = { document, path: parseFieldPath(cause.fields[0] ?? 'kind') };
   const [guess] = guessesIn(manifest.guesses, [place]);
   const sentences = [
     `kubectl can't apply the ${kind} ${metadata.name ? code(metadata.name) : 'without a name'}.`,
     guess
-      ? `That may be due to our value for ${named('placeholder', guess.variables)}. Fill in your own.`
+      ? `That may be due to our value for ${formatNamed('placeholder', guess.variables)}. Fill in your own.`
       : cause.kind === 'rejected'
         ? 'Fix that first.'
-        : withBestFix(cause),
+        : describeWithBestFix(cause),
   ];
   return new BadInput(sentences.join(' '), message.slice(0, 2_000), lineOf(manifest, place));
 }

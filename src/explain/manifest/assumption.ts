@@ -1,4 +1,4 @@
-import type { Place } from './lines.ts';
+import type { FieldPlace } from './lines.ts';
 
 /** The ids of all assumptions. Don't rename them: shared links list the ones that a reader turned off. */
 export const assumptionIds = [
@@ -38,17 +38,17 @@ export interface Assumption {
   /** A sentence, with `code` in backticks. */
   readonly text: string;
   /** The first field in the manifest that depends on the assumption. */
-  readonly place?: Place | undefined;
+  readonly place?: FieldPlace | undefined;
 }
 
 /** Records an assumption. Returns false if the reader has turned it off. */
-export type Assume = (id: AssumptionId, text: string, place?: Place) => boolean;
+export type Assume = (id: AssumptionId, text: string, place?: FieldPlace) => boolean;
 
 /**
  * Returns an empty list of assumptions, and a function that adds to it. `without` has the ids that are turned
  * off.
  */
-export function assuming(without: readonly string[] = []): [Assumption[], Assume] {
+export function createAssumptionList(without: readonly string[] = []): [Assumption[], Assume] {
   const assumptions: Assumption[] = [];
   const assume: Assume = (id, text, place) => {
     assumptions.push({ id, text, place });

@@ -4,14 +4,14 @@ const DOCUMENTS_MAX = 1_000;
 export const REPLICAS_MAX = 200;
 
 /** Why input can't be used. */
-export interface Problem {
+export interface InputProblem {
   /** The explanation for the reader, with `code` in backticks. */
   readonly message: string;
   /** The original error message from kubectl or the parser. */
   readonly quote?: string | undefined;
 }
 
-export class BadInput extends Error implements Problem {
+export class BadInput extends Error implements InputProblem {
   readonly quote: string | undefined;
   /** The manifest's line with the mistake, counted from 1. */
   readonly line: number | undefined;

@@ -3,13 +3,13 @@
  * simulation runs no operators.
  */
 import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
-import { isCustom } from './kinds.ts';
-import { namespaceOf, type Template } from './templates.ts';
+import { isCustomResource } from './kinds.ts';
+import { namespaceOf, type WorkloadTemplate } from './templates.ts';
 
 type Labels = Readonly<Record<string, string>>;
 
 export const customResourcesIn = (objects: readonly KubeObject[], namespace: string): KubeObject[] =>
-  objects.filter((object) => isCustom(object) && namespaceOf(object) === namespace);
+  objects.filter((object) => isCustomResource(object) && namespaceOf(object) === namespace);
 
 /** Whether `value` contains an object, at any depth, that passes `test`. `field` is that object's key. */
 function hasMap(value: unknown, test: (field: string, map: Record<string, unknown>) => boolean): boolean {
@@ -23,7 +23,7 @@ function hasMap(value: unknown, test: (field: string, map: Record<string, unknow
  * Finds a custom resource, such as an Argo Rollout, whose `spec` has Pod labels that match `selector`.
  * `owner` is the Service or PodDisruptionBudget with that selector.
  */
-export const customPodOwner = (
+export const findCustomPodOwner = (
   owner: KubeObject,
   selector: Labels,
   objects: readonly KubeObject[],
@@ -38,8 +38,8 @@ export const customPodOwner = (
   );
 
 /** Finds a custom resource that names a workload and mentions scaling, such as KEDA's ScaledObject. */
-export const customScaler = (
-  { workload, namespace }: Template,
+export const findCustomScaler = (
+  { workload, namespace }: WorkloadTemplate,
   objects: readonly KubeObject[],
 ): KubeObject | undefined =>
   customResourcesIn(objects, namespace).find((object) => {

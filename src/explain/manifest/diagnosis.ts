@@ -7,23 +7,23 @@ import type { Pod } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { readKinds } from '../../engine/workbench/export/fields.ts';
 import { Analysis } from '../why/analysis.ts';
-import { type Cause, cause, withClue } from '../why/causes/cause.ts';
+import { type Cause, createCause, withClue } from '../why/causes/cause.ts';
 import { clue } from '../why/causes/clue.ts';
 import { ClusterExport } from '../why/cluster-export.ts';
 import { clueOfRejection, isFromAdmission } from '../why/messages/clues.ts';
-import { type Place, pathOf, valueAt } from './lines.ts';
+import { type FieldPlace, parseFieldPath, valueAt } from './lines.ts';
 import type { Mismatch } from './mismatch.ts';
 import { referencesOf } from './references.ts';
-import { templatesOf, wellFormed } from './templates.ts';
+import { findWellFormed, templatesOf } from './templates.ts';
 
-export function exportOf(stored: readonly KubeObject[]): ClusterExport {
+export function buildClusterExport(stored: readonly KubeObject[]): ClusterExport {
   const cluster = new ClusterExport();
   cluster.add(stored);
   for (const { resource } of readKinds.values()) cluster.complete.add(resource);
   return cluster;
 }
 
-export async function causeOfPod(cluster: ClusterExport, { metadata, spec }: Pod): Promise<Cause> {
+export async function diagnosePod(cluster: ClusterExport, { metadata, spec }: Pod): Promise<Cause> {
   const { name = '', namespace = '' } = metadata;
   const { suggestions, rows, ...diagnosis } = await new Analysis(cluster).explain({ name, namespace });
   return spec.resourceClaims?.length ? withClue({ ...diagnosis, text: '' }, clue('no device')) : diagnosis;
@@ -32,14 +32,14 @@ export async function causeOfPod(cluster: ClusterExport, { metadata, spec }: Pod
 export function causeOfRejection(quote: string, rejectionClue = clueOfRejection(quote)): Cause {
   const title =
     rejectionClue.kind === 'quota' ? 'The quota has no room for another Pod' : 'Rejected by the API server';
-  return cause({ step: isFromAdmission(quote) ? 9 : 8, title, quote, clues: [rejectionClue] });
+  return createCause({ step: isFromAdmission(quote) ? 9 : 8, title, quote, clues: [rejectionClue] });
 }
 
 /**
  * Adds the manifest's relevant fields (`places`) to the cause of a stuck Pod. If one of `mismatches` explains
  * the cause, also uses that mismatch's text and fixes.
  */
-export function inManifest<T extends Cause>(
+export function locateInManifest<T extends Cause>(
   podCause: T,
   objects: readonly KubeObject[],
   document: number,
@@ -70,11 +70,11 @@ function placesOf(
   { kind, fields, clues, container }: Cause,
   objects: readonly KubeObject[],
   document: number,
-): Place[] {
+): FieldPlace[] {
   const template = templatesOf(objects).find((each) => each.document === document);
   if (!template) return [];
   if (kind === 'quota')
-    return wellFormed(objects, 'ResourceQuota').map(([, quota]) => ({
+    return findWellFormed(objects, 'ResourceQuota').map(([, quota]) => ({
       document: quota,
       path: ['spec', 'hard'],
     }));
@@ -82,7 +82,7 @@ function placesOf(
   if (reference) return [reference.place];
   const containers = template.containers.filter(({ container: { name } }) => name === (container ?? name));
   const places = fields
-    .map(pathOf)
+    .map(parseFieldPath)
     .flatMap((path) =>
       path[0] === 'spec'
         ? template.at(...path.slice(1))

@@ -7,7 +7,7 @@ import type { Pod } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { InputError } from '../../engine/workbench/export/shape.ts';
 import { Analysis } from '../why/analysis.ts';
-import type { Answer } from '../why/answer.ts';
+import type { PodAnswer } from '../why/answer.ts';
 import { ClusterExport } from '../why/cluster-export.ts';
 import type { AdaptedManifest } from './adapt.ts';
 import { namespaceOf } from './templates.ts';
@@ -16,8 +16,8 @@ const isExported = (object: KubeObject): object is Pod =>
   object.kind === 'Pod' && Boolean((object as Partial<Pod>).status?.phase) && 'spec' in object;
 
 /** Diagnoses each exported Pod as `one-pod why` would. The map's keys are document indexes. */
-export async function exportedAnswers(objects: readonly KubeObject[]): Promise<Map<number, Answer>> {
-  const answers = new Map<number, Answer>();
+export async function diagnoseExportedPods(objects: readonly KubeObject[]): Promise<Map<number, PodAnswer>> {
+  const answers = new Map<number, PodAnswer>();
   if (!objects.some(isExported)) return answers;
   const cluster = new ClusterExport();
   try {
@@ -46,7 +46,7 @@ export async function exportedAnswers(objects: readonly KubeObject[]): Promise<M
  * Returns the manifest's YAML with exported Pods reset, so that they can be created again. Removes their
  * status, node and owner, and the fields that admission added.
  */
-export function withNewPods({ applied, objects }: AdaptedManifest): string {
+export function resetExportedPods({ applied, objects }: AdaptedManifest): string {
   if (!objects.some(isExported)) return applied;
   const renewed = objects.map((object) => {
     if (!isExported(object)) return object;

@@ -5,7 +5,7 @@ import { BadInput, checkSize } from './bad-input.ts';
  * Reads the files that the user dropped or picked, and joins them into one manifest. Rejects with BadInput if
  * they're too large, or aren't text.
  */
-export async function textOfFiles(files: readonly Blob[]): Promise<string> {
+export async function readManifestFiles(files: readonly Blob[]): Promise<string> {
   // Halve the size for this early check, because a character takes two bytes in UTF-16.
   checkSize(files.reduce((sum, { size }) => sum + size, 0) / 2);
   const texts = await Promise.all(

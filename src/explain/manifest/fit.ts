@@ -13,13 +13,19 @@ import type { Cluster, ClusterOptions } from '#engine';
 import type { PersistentVolume } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import { nodeOptions } from '../../engine/cluster/initial-objects.ts';
-import { type Assumption, assuming } from './assumption.ts';
-import { inZones, labeled, termsOf } from './node-labels.ts';
-import { bigEnough } from './node-size.ts';
-import { meantBy, referencesOf, refersTo } from './references.ts';
-import { classesFor, namespaceIn, namespacesFor, objectsFor, type StandIn } from './stand-in-objects.ts';
-import { localImages, standInsFor } from './stand-in-programs.ts';
-import { templatesOf, wellFormed } from './templates.ts';
+import { type Assumption, createAssumptionList } from './assumption.ts';
+import { addRequiredLabels, assignZones, nodeSelectorTermsOf } from './node-labels.ts';
+import { enlargeNodes } from './node-size.ts';
+import { findIntendedObject, referencesOf, refersTo } from './references.ts';
+import {
+  buildMissingNamespaces,
+  buildMissingObjects,
+  buildMissingStorageClasses,
+  namespaceIn,
+  type StandInObject,
+} from './stand-in-objects.ts';
+import { assumeLocalImages, buildStandInOptions } from './stand-in-programs.ts';
+import { findWellFormed, templatesOf } from './templates.ts';
 
 export interface FitOptions {
   /** The number of identical worker nodes. Defaults to the three different workers of the book's cluster. */
@@ -38,45 +44,45 @@ export interface FitOptions {
 }
 
 /** The cluster setup that a manifest needs. It's serializable as JSON. */
-export interface Fit {
+export interface ClusterFit {
   /** The options to pass to `new Cluster`. */
   readonly options: Pick<ClusterOptions, 'nodes' | 'standIns'>;
   /** The objects to create before the manifest is applied. */
-  readonly objects: readonly StandIn[];
+  readonly objects: readonly StandInObject[];
   /** All assumptions, including those that the reader has turned off. */
   readonly assumptions: readonly Assumption[];
 }
 
-export function fitCluster(objects: readonly KubeObject[], options: FitOptions = {}): Fit {
+export function fitCluster(objects: readonly KubeObject[], options: FitOptions = {}): ClusterFit {
   const { workers, zones, provisioner = 'rancher.io/local-path', without = [] } = options;
-  const [assumptions, assume] = assuming(without);
+  const [assumptions, assume] = createAssumptionList(without);
   const templates = templatesOf(objects);
   const demands = [
     ...templates.map((each) => ({
-      terms: termsOf(each),
+      terms: nodeSelectorTermsOf(each),
       place: each.at(each.spec.nodeSelector ? 'nodeSelector' : 'affinity'),
     })),
-    ...wellFormed<PersistentVolume>(objects, 'PersistentVolume').flatMap(([{ spec }, document]) => {
+    ...findWellFormed<PersistentVolume>(objects, 'PersistentVolume').flatMap(([{ spec }, document]) => {
       const terms = spec?.nodeAffinity?.required?.nodeSelectorTerms?.map(
         (term) => term.matchExpressions ?? [],
       );
       return terms ? [{ terms, place: { document, path: ['spec', 'nodeAffinity'] } }] : [];
     }),
   ];
-  const zoned = inZones(nodeOptions(workers), templates, demands, zones, assume);
-  const nodes = bigEnough(labeled(zoned, templates, demands, assume), templates, assume);
+  const zoned = assignZones(nodeOptions(workers), templates, demands, zones, assume);
+  const nodes = enlargeNodes(addRequiredLabels(zoned, templates, demands, assume), templates, assume);
 
   const references = templates.flatMap(referencesOf);
   const missing = references.filter(
     (each) =>
       !each.isOptional &&
       !objects.some((object) => refersTo(each, object)) &&
-      !meantBy(each, objects, references),
+      !findIntendedObject(each, objects, references),
   );
-  const namespaces = namespacesFor(objects, assume);
+  const namespaces = buildMissingNamespaces(objects, assume);
   const standInObjects = [
-    ...classesFor(objects, templates, provisioner, assume),
-    ...objectsFor(missing, assume),
+    ...buildMissingStorageClasses(objects, templates, provisioner, assume),
+    ...buildMissingObjects(missing, assume),
   ];
   // Stand-in objects are created before the manifest is applied, so any of its Namespaces that they're in
   // must be created early too.
@@ -84,8 +90,8 @@ export function fitCluster(objects: readonly KubeObject[], options: FitOptions =
     ({ metadata }) => namespaceIn(objects, metadata.namespace) ?? [],
   );
   const assumed = missing.filter(({ kind }) => !without.includes(kind));
-  const standIns = standInsFor(objects, templates, assumed, assume);
-  const images = localImages(templates, assume);
+  const standIns = buildStandInOptions(objects, templates, assumed, assume);
+  const images = assumeLocalImages(templates, assume);
   return {
     options: { nodes: nodes.map((node) => ({ ...node, images })), standIns },
     objects: [...new Set([...namespaces, ...earlyNamespaces, ...standInObjects])],
@@ -97,7 +103,7 @@ export function fitCluster(objects: readonly KubeObject[], options: FitOptions =
  * Creates the objects that a manifest needs. Ignores errors such as an invalid name, because kubectl reports
  * those later for the manifest itself.
  */
-export async function prepare(cluster: Cluster, { objects }: Fit): Promise<void> {
+export async function createAssumedObjects(cluster: Cluster, { objects }: ClusterFit): Promise<void> {
   if (objects.length === 0) return;
   const list = JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects });
   await cluster.kubectl('apply -f assumed.json', { files: { 'assumed.json': list } });

@@ -5,7 +5,7 @@
 import type { KubeObject } from '../../engine/api/object.ts';
 import { resourceTypes } from '../../engine/kubectl/resource/resources.ts';
 import { type Clue, clue } from '../why/causes/clue.ts';
-import { code, series } from '../words.ts';
+import { code, formatList } from '../words.ts';
 
 type TypeMeta = Pick<KubeObject, 'apiVersion' | 'kind'>;
 
@@ -23,7 +23,7 @@ export function builtInType(kind: string): (TypeMeta & { readonly namespaced: bo
  * Whether a type is a custom resource. Knative's Service is one, but an Ingress in `network.k8s.io` is a
  * typo.
  */
-export function isCustom({ apiVersion, kind }: TypeMeta): boolean {
+export function isCustomResource({ apiVersion, kind }: TypeMeta): boolean {
   const [group] = groupVersionOf(apiVersion);
   const isTypo = group.endsWith('.k8s.io') && builtInType(String(kind));
   return group.includes('.') && !isTypo && !resourceTypes.some((each) => each.group === group);
@@ -32,12 +32,12 @@ export function isCustom({ apiVersion, kind }: TypeMeta): boolean {
 export function clueOfUnknownKind(type: TypeMeta): Clue {
   const { kind: name, apiVersion: value } = type;
   const { kind: object, apiVersion: to } = builtInType(String(name)) ?? {};
-  return isCustom(type)
+  return isCustomResource(type)
     ? clue('custom kind', { name })
     : clue('wrong version', { object, name, field: 'apiVersion', value, to });
 }
 
-export function skippedWords(objects: readonly KubeObject[]): string {
+export function describeSkipped(objects: readonly KubeObject[]): string {
   const names = objects.map(({ kind, metadata }) => `the ${kind} ${code(metadata.name)}`);
-  return `We skipped ${series(names, 'and', 12)}, because our cluster doesn't know ${names.length === 1 ? 'that custom resource' : 'those custom resources'}.`;
+  return `We skipped ${formatList(names, 'and', 12)}, because our cluster doesn't know ${names.length === 1 ? 'that custom resource' : 'those custom resources'}.`;
 }

@@ -1,17 +1,17 @@
 /** Detects labels that an app may add to its own Pods at run time, as when a database marks its primary. */
 import type { KubeObject } from '../../engine/api/object.ts';
 import type { Role, RoleBinding } from '../../engine/api/types/rbac-v1.ts';
-import { isNear } from './near-names.ts';
-import { namespaceOf, type Template, wellFormed } from './templates.ts';
+import { isLikelyTypo } from './near-names.ts';
+import { findWellFormed, namespaceOf, type WorkloadTemplate } from './templates.ts';
 
 /**
  * Returns the labels in `owner`'s selector that a workload's Pods lack, but could add at run time. Empty
  * unless the rest of the selector matches, and the manifest's RBAC rules let those Pods update Pods.
  */
-export function lateLabels(
+export function findLateLabels(
   owner: KubeObject,
   selector: Readonly<Record<string, string>>,
-  template: Template,
+  template: WorkloadTemplate,
   objects: readonly KubeObject[],
 ): [string, string][] {
   const keys = Object.keys(template.labels);
@@ -19,16 +19,16 @@ export function lateLabels(
   const isPlausible =
     template.namespace === namespaceOf(owner) &&
     late.length < Object.keys(selector).length &&
-    late.every(([key]) => !keys.some((podKey) => podKey === key || isNear(podKey, key)));
+    late.every(([key]) => !keys.some((podKey) => podKey === key || isLikelyTypo(podKey, key)));
   return isPlausible && mayChangePods(template, objects) ? late : [];
 }
 
 const hasAny = (list: unknown, ...words: string[]): boolean =>
   Array.isArray(list) && [...words, '*'].some((word) => list.includes(word));
 
-function mayChangePods({ spec, namespace }: Template, objects: readonly KubeObject[]): boolean {
+function mayChangePods({ spec, namespace }: WorkloadTemplate, objects: readonly KubeObject[]): boolean {
   const account = spec.serviceAccountName || spec.serviceAccount || 'default';
-  const bindings = wellFormed<RoleBinding>(objects, ({ kind }) => /^(?:Cluster)?RoleBinding$/.test(kind));
+  const bindings = findWellFormed<RoleBinding>(objects, ({ kind }) => /^(?:Cluster)?RoleBinding$/.test(kind));
   return bindings.some(([binding]) => {
     const { subjects = [], roleRef } = binding;
     const bindsAccount = subjects.some(
@@ -36,8 +36,9 @@ function mayChangePods({ spec, namespace }: Template, objects: readonly KubeObje
     );
     if (!bindsAccount || !roleRef) return false;
     const [role] =
-      wellFormed<Role>(objects, String(roleRef.kind)).find(([each]) => each.metadata.name === roleRef.name) ??
-      [];
+      findWellFormed<Role>(objects, String(roleRef.kind)).find(
+        ([each]) => each.metadata.name === roleRef.name,
+      ) ?? [];
     if (!role) return ['edit', 'admin', 'cluster-admin'].includes(roleRef.name);
     return role.rules?.some(
       ({ resources, verbs }) => hasAny(resources, 'pods') && hasAny(verbs, 'patch', 'update'),

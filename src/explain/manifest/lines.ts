@@ -1,19 +1,19 @@
 /** Locates fields in a pasted manifest. */
 import { isMap, isNode, isScalar, isSeq, parseDocument } from 'yaml';
-import type { Manifest, Part, Path } from './read.ts';
+import type { FieldPath, Manifest, ManifestPart } from './read.ts';
 
 /** The location of a field in a manifest. `document` is an index into `Manifest.objects`. */
-export interface Place {
+export interface FieldPlace {
   readonly document: number;
-  readonly path: Path;
+  readonly path: FieldPath;
 }
 
-const parseCache = new WeakMap<Part, unknown>();
+const parseCache = new WeakMap<ManifestPart, unknown>();
 
 /**
  * Returns a field's line number, counted from 1. For a missing field, returns that of its nearest ancestor.
  */
-export function lineOf({ origins }: Manifest, { document, path }: Place): number | undefined {
+export function lineOf({ origins }: Manifest, { document, path }: FieldPlace): number | undefined {
   const origin = origins[document];
   if (!origin) return undefined;
   const { part } = origin;
@@ -32,9 +32,9 @@ export function lineOf({ origins }: Manifest, { document, path }: Place): number
   return part.firstLine + part.text.slice(0, offset).split('\n').length - 1;
 }
 
-export const valueAt = (objects: readonly unknown[], { document, path }: Place): unknown =>
+export const valueAt = (objects: readonly unknown[], { document, path }: FieldPlace): unknown =>
   path.reduce((inner: unknown, key) => Object(inner)[key], objects[document]);
 
 /** Parses a field such as `spec.ports[0].name` into `['spec', 'ports', 0, 'name']`. */
-export const pathOf = (field: string): Path =>
+export const parseFieldPath = (field: string): FieldPath =>
   (field.match(/[^.[\]]+/g) ?? []).map((step) => (/^\d+$/.test(step) ? Number(step) : step));

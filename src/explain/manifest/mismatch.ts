@@ -1,7 +1,7 @@
 import type { KubeObject } from '../../engine/api/object.ts';
-import { type Cause, cause } from '../why/causes/cause.ts';
+import { type Cause, createCause } from '../why/causes/cause.ts';
 import { code } from '../words.ts';
-import type { Place } from './lines.ts';
+import type { FieldPlace } from './lines.ts';
 
 interface Effect {
   /** The document index of the affected workload. */
@@ -17,7 +17,7 @@ interface Effect {
 /**
  * A broken reference in a manifest, such as a misspelled Secret name. `places[0]` is the reference itself.
  */
-export type Mismatch = Cause & Effect & { readonly places: readonly [Place, ...Place[]] };
+export type Mismatch = Cause & Effect & { readonly places: readonly [FieldPlace, ...FieldPlace[]] };
 
 /** For each kind of mismatch, the step of the book that explains it, and its title. */
 const kinds = {
@@ -32,15 +32,15 @@ const kinds = {
   'wrong port': [24, "An Ingress doesn't match its Service"],
 } as const;
 
-export function mismatch(
+export function createMismatch(
   kind: keyof typeof kinds,
   text: string,
   fix: string,
-  place: Place,
+  place: FieldPlace,
   rest: Partial<Mismatch> = {},
 ): Mismatch {
   const [step, title] = kinds[kind];
-  return cause({ kind, step, title, text, fixes: [fix], places: [place] as const, ...rest });
+  return createCause({ kind, step, title, text, fixes: [fix], places: [place] as const, ...rest });
 }
 
 /**

@@ -2,7 +2,7 @@
  * Returns the case-insensitive edit distance between two names, where swapping adjacent letters is one edit.
  * Returns Infinity if their lengths differ by more than 4, or `first` is too long for a Kubernetes name.
  */
-export function distance(first: string, second: string): number {
+export function nameDistance(first: string, second: string): number {
   const [a, b] = [first.toLowerCase(), second.toLowerCase()];
   if (Math.abs(a.length - b.length) > 4 || a.length > 253) return Number.POSITIVE_INFINITY;
   const rows = [Array.from({ length: b.length + 1 }, (_, index) => index)];
@@ -22,5 +22,5 @@ export function distance(first: string, second: string): number {
 }
 
 /** Whether one name looks like a typo of the other. */
-export const isNear = (a: string, b: string): boolean =>
-  a !== b && distance(a, b) <= (Math.min(a.length, b.length) < 8 ? 1 : 2);
+export const isLikelyTypo = (a: string, b: string): boolean =>
+  a !== b && nameDistance(a, b) <= (Math.min(a.length, b.length) < 8 ? 1 : 2);

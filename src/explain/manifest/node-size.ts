@@ -1,10 +1,10 @@
 /** Enlarges nodes to fit a manifest's Pods, and adds the devices that the Pods request, such as GPUs. */
 import type { NodeOptions } from '#engine';
 import { isQuantity, quantityMillis } from '../../engine/api/quantities.ts';
-import { code, count, series } from '../words.ts';
+import { code, count, formatList } from '../words.ts';
 import type { Assume } from './assumption.ts';
-import { isWorker, suits, termsOf } from './node-labels.ts';
-import type { Template } from './templates.ts';
+import { isWorker, matchesNodeTerms, nodeSelectorTermsOf } from './node-labels.ts';
+import type { WorkloadTemplate } from './templates.ts';
 
 const GI = 2 ** 30;
 
@@ -20,8 +20,8 @@ const amountOf = (quantity: unknown): number =>
  * Returns a Pod's effective request for a resource. A request defaults to its limit, and init containers run
  * one at a time unless they're sidecars.
  */
-function requestOf({ spec, containers }: Template, resource: string): number {
-  const of = ({ resources }: Pick<Template['spec'], 'resources'>): number =>
+function requestOf({ spec, containers }: WorkloadTemplate, resource: string): number {
+  const of = ({ resources }: Pick<WorkloadTemplate['spec'], 'resources'>): number =>
     amountOf(resources?.requests?.[resource] ?? resources?.limits?.[resource]);
   let [sum, peak] = [0, of(spec)];
   for (const { container, isInit } of containers)
@@ -35,9 +35,9 @@ function capacityOf({ cpu = '4', memory = '16Gi', resources }: NodeOptions, reso
   return amountOf(all[resource]);
 }
 
-export function bigEnough(
+export function enlargeNodes(
   nodes: readonly NodeOptions[],
-  templates: readonly Template[],
+  templates: readonly WorkloadTemplate[],
   assume: Assume,
 ): readonly NodeOptions[] {
   const asking = templates.flatMap(({ spec, containers, at }) =>
@@ -64,7 +64,7 @@ export function bigEnough(
   let fitted = nodes;
   for (const id of ['size', 'devices'] as const) {
     const groupNeeds = needs.filter(({ resource }) => resource.includes('/') === (id === 'devices'));
-    const text = `Each worker has ${id === 'size' ? 'at least ' : ''}${series(groupNeeds.map(({ words }) => words))}.`;
+    const text = `Each worker has ${id === 'size' ? 'at least ' : ''}${formatList(groupNeeds.map(({ words }) => words))}.`;
     if (groupNeeds.length === 0 || !assume(id, text, groupNeeds[0]?.place)) continue;
     for (const { resource, quantity } of groupNeeds)
       fitted = fitted.map((node) => raiseCapacity(node, resource, quantity));
@@ -84,7 +84,7 @@ function raiseCapacity(node: NodeOptions, resource: string, quantity: string): N
  */
 function computeRequiredCapacity(
   nodes: readonly NodeOptions[],
-  templates: readonly Template[],
+  templates: readonly WorkloadTemplate[],
   resource: string,
 ): number {
   const loads = nodes.filter(isWorker).map((node) => ({ node, used: 0 }));
@@ -95,7 +95,7 @@ function computeRequiredCapacity(
   const free = ({ node, used }: (typeof loads)[number]): number => capacityOf(node, resource) - used;
   for (const { template, request } of pods) {
     const suited = loads
-      .filter(({ node }) => suits(node, termsOf(template)))
+      .filter(({ node }) => matchesNodeTerms(node, nodeSelectorTermsOf(template)))
       .sort((a, b) => free(b) - free(a));
     const replicas = template.workload.kind === 'DaemonSet' ? suited.length : template.replicas;
     for (const [index, load] of suited.entries())

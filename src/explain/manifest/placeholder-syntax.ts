@@ -36,7 +36,7 @@ const toYamlSafe = (placeholder: string): string => `__${variableOf(placeholder)
  * Rewrites placeholders to `__TAG__` if YAML misreads them. At the start of a value, `#{TAG}#` would be a
  * comment, and `{TAG}` a map.
  */
-export const withoutMisreadPlaceholders = (text: string): string =>
+export const rewriteMisreadPlaceholders = (text: string): string =>
   text.replace(
     /^( *(?:(?:- )?[\w./-]+:|-) +)(#\{[\w.-]+\}#?|##?[A-Z_]+##?|\{[A-Z][A-Z\d_]+\})/gm,
     (_, key: string, placeholder: string) => key + toYamlSafe(placeholder),
@@ -46,7 +46,7 @@ export const withoutMisreadPlaceholders = (text: string): string =>
  * Rewrites placeholders that may be invalid YAML, such as `%TAG%`, as `__TAG__`. Leaves `{{ … }}` alone,
  * because it can hold template logic.
  */
-export const withoutInvalidPlaceholders = (text: string): string =>
+export const rewriteInvalidPlaceholders = (text: string): string =>
   text.replace(PLACEHOLDER, (each, offset: number) => {
     const isList = each.startsWith('[') && !/[\w/:-]/.test(text[offset + each.length] ?? '');
     return each.startsWith('{{') || isList ? each : toYamlSafe(each);

@@ -4,13 +4,13 @@ import { type GoType, goType, kindType } from '../../engine/api/go-types/go-type
 import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
 import { isQuantity } from '../../engine/api/quantities.ts';
 import { builtInType, groupVersionOf } from './kinds.ts';
-import { type Place, valueAt } from './lines.ts';
+import { type FieldPlace, valueAt } from './lines.ts';
 import { BARE_PLACEHOLDER, defaultOf, PLACEHOLDER, variableOf } from './placeholder-syntax.ts';
 
 /** A field that had placeholders, and the value that we guessed for it. */
-export interface Guess {
+export interface PlaceholderGuess {
   readonly variables: readonly string[];
-  readonly place: Place;
+  readonly place: FieldPlace;
   /** The guessed value, or undefined if the field was removed. */
   readonly value: unknown;
 }
@@ -70,11 +70,11 @@ const generateName = (placeholder: string): string =>
  * Returns the objects with their placeholders filled in, and the guesses made. `namespace` is the value of
  * `--namespace`.
  */
-export function withoutPlaceholders(
+export function fillPlaceholders(
   written: readonly KubeObject[],
   namespace?: string,
-): { objects: KubeObject[]; guesses: Guess[] } {
-  const guesses: Guess[] = [];
+): { objects: KubeObject[]; guesses: PlaceholderGuess[] } {
+  const guesses: PlaceholderGuess[] = [];
   const ports: string[] = [];
   const targetNamespace = namespace ?? likelyNamespace(written);
   // A placeholder that stands for the namespace has the same value in names and labels.
@@ -85,7 +85,7 @@ export function withoutPlaceholders(
       ? (defaultOf(placeholder) ?? targetNamespace)
       : generateName(placeholder);
 
-  function valueFor(text: string, type: GoType, place: Place, isRequired: boolean): unknown {
+  function valueFor(text: string, type: GoType, place: FieldPlace, isRequired: boolean): unknown {
     const [path, key] = [
       place.path.join('.'),
       String(place.path.findLast((each) => typeof each === 'string')),
@@ -118,8 +118,8 @@ export function withoutPlaceholders(
     return NAME.test(path) ? filled.replace(BARE_PLACEHOLDER, nameFor) : filled;
   }
 
-  function fill(value: unknown, type: GoType | undefined, place: Place, isRequired = false): unknown {
-    const at = (step: string | number): Place => ({ ...place, path: [...place.path, step] });
+  function fill(value: unknown, type: GoType | undefined, place: FieldPlace, isRequired = false): unknown {
+    const at = (step: string | number): FieldPlace => ({ ...place, path: [...place.path, step] });
     if (Array.isArray(value) && type?.kind === 'list')
       return value
         .map((item, index) => fill(item, type.item, at(index)))
@@ -140,7 +140,7 @@ export function withoutPlaceholders(
     return guess.value;
   }
 
-  const fillKey = (key: string, place: Place): string =>
+  const fillKey = (key: string, place: FieldPlace): string =>
     key.replace(PLACEHOLDER, (each) => {
       guesses.push({ variables: [variableOf(each)], place, value: nameFor(each) });
       return nameFor(each);
@@ -192,7 +192,7 @@ function likelyNamespace(objects: readonly KubeObject[]): string | undefined {
  * Guesses a resource quantity. A request copies its limit, or vice versa, so that it can't exceed the limit.
  * Returns undefined in a ResourceQuota or LimitRange, which removes the entry.
  */
-function quantityFor(objects: readonly KubeObject[], { document, path }: Place): unknown {
+function quantityFor(objects: readonly KubeObject[], { document, path }: FieldPlace): unknown {
   const [side, resource = ''] = path.slice(-2);
   if (/^(?:ResourceQuota|LimitRange)$/.test(String(objects[document]?.kind))) return undefined;
   if (side === 'capacity') return '100Ti';
@@ -205,7 +205,10 @@ function quantityFor(objects: readonly KubeObject[], { document, path }: Place):
 }
 
 /** Returns the guesses for the fields at `places`, including nested fields. */
-export const guessesIn = (guesses: readonly Guess[], places: readonly Place[]): Guess[] =>
+export const guessesIn = (
+  guesses: readonly PlaceholderGuess[],
+  places: readonly FieldPlace[],
+): PlaceholderGuess[] =>
   guesses.filter(({ place }) =>
     places.some(
       ({ document, path }) =>

@@ -9,12 +9,12 @@ import {
   readPasted,
 } from '../../engine/workbench/export/pasted-yaml.ts';
 import { BadInput, checkCount, checkSize } from './bad-input.ts';
-import { withoutInvalidPlaceholders, withoutMisreadPlaceholders } from './placeholder-syntax.ts';
+import { rewriteInvalidPlaceholders, rewriteMisreadPlaceholders } from './placeholder-syntax.ts';
 
 /** The path to a field, as keys and indexes, such as `['spec', 'ports', 0]`. */
-export type Path = readonly (string | number)[];
+export type FieldPath = readonly (string | number)[];
 
-export interface Part extends PastedDocument {
+export interface ManifestPart extends PastedDocument {
   /** Whether placeholders had to be rewritten before the document parsed. If so, kubectl can't use `text`. */
   readonly isRespelled: boolean;
 }
@@ -24,16 +24,16 @@ export interface Manifest {
    * The pasted text, with anything outside a Markdown code fence blanked, so that line numbers still match.
    */
   readonly text: string;
-  readonly parts: readonly Part[];
+  readonly parts: readonly ManifestPart[];
   /** The parsed objects, not yet validated. Lists are unpacked, and empty documents are dropped. */
   readonly objects: readonly KubeObject[];
   /** For each object, the document that it came from, and its path there if it's in a List. */
-  readonly origins: readonly { readonly part: Part; readonly path: Path }[];
+  readonly origins: readonly { readonly part: ManifestPart; readonly path: FieldPath }[];
 }
 
 /** Parses pasted text as a manifest. Throws BadInput if the text is too large, or isn't a manifest. */
 export function readManifest(pasted: string): Manifest {
-  const { text, parts } = partsOf(pasted);
+  const { text, parts } = parseParts(pasted);
   const items = parts.flatMap((part) => itemsOf(part.value).map((item) => ({ ...item, part })));
   const objects = items.map(({ value }) => objectOf(value));
   if (objects.length === 0)
@@ -62,16 +62,16 @@ export const hasKind = (value: unknown): boolean => [value].flat().some((item) =
  * Returns a quick lower bound on the number of objects. It avoids parsing YAML, which takes seconds for
  * thousands of objects.
  */
-export function leastObjectsIn(text: string): number {
+export function estimateObjectCount(text: string): number {
   const json = jsonIfValid(text);
   if (json !== undefined) return itemsOf(json).length;
   const count = (pattern: RegExp): number => text.match(pattern)?.length ?? 0;
   return /^kind: List\s*$/m.test(text) ? count(/^- apiVersion:/gm) : count(/^kind:/gm);
 }
 
-export function partsOf(pasted: string): Pick<Manifest, 'text' | 'parts'> {
+export function parseParts(pasted: string): Pick<Manifest, 'text' | 'parts'> {
   checkSize(pasted.length);
-  checkCount(leastObjectsIn(pasted));
+  checkCount(estimateObjectCount(pasted));
   const respelled = new Set<string>();
   const parse = (text: string): unknown => {
     const { value, isRespelled } = readWithPlaceholders(unescapeSurrogatePairs(text));
@@ -91,7 +91,7 @@ export function partsOf(pasted: string): Pick<Manifest, 'text' | 'parts'> {
 }
 
 /** Returns the documents that follow another one without a `---`. */
-export const unseparated = ({ parts }: Manifest): Part[] =>
+export const findUnseparatedParts = ({ parts }: Manifest): ManifestPart[] =>
   parts.slice(1).filter(({ separator }) => !separator);
 
 /**
@@ -113,11 +113,11 @@ function objectOf(value: unknown): KubeObject {
   } as unknown as KubeObject;
 }
 
-function readWithPlaceholders(part: string): Pick<Part, 'value' | 'isRespelled'> {
-  const text = withoutMisreadPlaceholders(part);
+function readWithPlaceholders(part: string): Pick<ManifestPart, 'value' | 'isRespelled'> {
+  const text = rewriteMisreadPlaceholders(part);
   try {
     return { value: readYaml(text).value, isRespelled: text !== part };
   } catch {
-    return { value: readYaml(withoutInvalidPlaceholders(text)).value, isRespelled: true };
+    return { value: readYaml(rewriteInvalidPlaceholders(text)).value, isRespelled: true };
   }
 }

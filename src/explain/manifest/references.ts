@@ -2,12 +2,12 @@
  * Finds the objects that a manifest's Pods refer to by name, and the likely target of a mistaken reference.
  */
 import type { KubeObject } from '../../engine/api/object.ts';
-import type { Place } from './lines.ts';
-import { distance, isNear } from './near-names.ts';
-import type { Path } from './read.ts';
-import { namespaceOf, type Template } from './templates.ts';
+import type { FieldPlace } from './lines.ts';
+import { isLikelyTypo, nameDistance } from './near-names.ts';
+import type { FieldPath } from './read.ts';
+import { namespaceOf, type WorkloadTemplate } from './templates.ts';
 
-export interface Reference {
+export interface PodReference {
   readonly kind: string;
   readonly name: string;
   /** The object's namespace. Unset for a cluster-scoped kind. */
@@ -20,7 +20,7 @@ export interface Reference {
   readonly isOptional: boolean;
   /** The containers that read the whole object, as mounted files or as environment variables. */
   readonly readers: readonly { readonly name: string; readonly as: 'files' | 'variables' }[];
-  readonly place: Place;
+  readonly place: FieldPlace;
 }
 
 interface Source {
@@ -33,10 +33,10 @@ interface Source {
 
 const sourceKinds = { secret: 'Secret', configMap: 'ConfigMap' } as const;
 
-export function referencesOf(template: Template): Reference[] {
+export function referencesOf(template: WorkloadTemplate): PodReference[] {
   const { spec, namespace, containers, at } = template;
-  const references: Reference[] = [];
-  const add = (kind: string, name: unknown, place: Place, rest: Partial<Reference> = {}): void => {
+  const references: PodReference[] = [];
+  const add = (kind: string, name: unknown, place: FieldPlace, rest: Partial<PodReference> = {}): void => {
     const scope = kind.endsWith('Class') ? {} : { namespace };
     if (name && typeof name === 'string')
       references.push({ kind, name, ...scope, keys: [], isOptional: false, readers: [], place, ...rest });
@@ -60,8 +60,8 @@ export function referencesOf(template: Template): Reference[] {
   for (const field of ['secret', 'configMap'] as const) {
     const read = (
       source: Source | undefined,
-      path: Path,
-      readers: Reference['readers'],
+      path: FieldPath,
+      readers: PodReference['readers'],
       files: string[] = [],
     ) => {
       const { secretName, name = secretName, key, items, optional } = source ?? {};
@@ -98,7 +98,7 @@ export function referencesOf(template: Template): Reference[] {
 }
 
 /** The containers that mount a volume, and the files in it that a `subPath` or a command names. */
-function usesOf({ containers }: Template, volume: string): { names: string[]; files: string[] } {
+function usesOf({ containers }: WorkloadTemplate, volume: string): { names: string[]; files: string[] } {
   const uses = containers.flatMap(({ container }) =>
     (container.volumeMounts ?? [])
       .filter(({ name }) => name === volume)
@@ -120,7 +120,7 @@ function usesOf({ containers }: Template, volume: string): { names: string[]; fi
 }
 
 export const refersTo = (
-  { kind, name, namespace }: Pick<Reference, 'kind' | 'name' | 'namespace'>,
+  { kind, name, namespace }: Pick<PodReference, 'kind' | 'name' | 'namespace'>,
   object: KubeObject,
 ): boolean =>
   object.kind === kind && object.metadata.name === name && (!namespace || namespaceOf(object) === namespace);
@@ -130,10 +130,10 @@ export const refersTo = (
  * name but another namespace or kind (Secret or ConfigMap). An object that's already referenced needs a
  * closer match.
  */
-export function meantBy(
-  reference: Reference,
+export function findIntendedObject(
+  reference: PodReference,
   objects: readonly KubeObject[],
-  all: readonly Reference[],
+  all: readonly PodReference[],
 ): KubeObject | undefined {
   const { kind, name, namespace, place } = reference;
   const holdsData = (each: string): boolean => each === 'Secret' || each === 'ConfigMap';
@@ -145,13 +145,13 @@ export function meantBy(
     if (other === name) return users.length === 0 && (isHere || object.kind === kind);
     if (!isHere) return false;
     if (users.length === 0)
-      return isNear(name, other) || (distance(name, other) <= 3 && sharesStart(name, other));
+      return isLikelyTypo(name, other) || (nameDistance(name, other) <= 3 && sharesStart(name, other));
     // Names such as `db-1` and `db-2`, or `tls-a` and `tls-b`, are distinct objects and not typos.
     const stem = (each: string): string => each.replace(/\d+|-\w$/g, '');
     const isSibling =
       stem(name) === stem(other) ||
       users.some((each) => each.place.document === place.document && name.length === other.length);
-    return distance(name, other) <= 1 && !isSibling;
+    return nameDistance(name, other) <= 1 && !isSibling;
   });
 }
 

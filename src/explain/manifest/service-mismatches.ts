@@ -6,13 +6,13 @@ import type { Container, Service } from '../../engine/api/generated/core-v1.ts';
 import type { Ingress } from '../../engine/api/generated/networking-v1.ts';
 import { parseReference } from '../../engine/api/image-reference.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import { code, series } from '../words.ts';
-import { customPodOwner, customResourcesIn } from './custom-resources.ts';
-import { lateLabels } from './late-labels.ts';
-import type { Place } from './lines.ts';
-import { commonNamespace, type Mismatch, mismatch, namespaceAdvice } from './mismatch.ts';
-import { isNear } from './near-names.ts';
-import { namespaceOf, type Template, wellFormed } from './templates.ts';
+import { code, formatList } from '../words.ts';
+import { customResourcesIn, findCustomPodOwner } from './custom-resources.ts';
+import { findLateLabels } from './late-labels.ts';
+import type { FieldPlace } from './lines.ts';
+import { commonNamespace, createMismatch, type Mismatch, namespaceAdvice } from './mismatch.ts';
+import { isLikelyTypo } from './near-names.ts';
+import { findWellFormed, namespaceOf, type WorkloadTemplate } from './templates.ts';
 import { templatePath } from './workloads.ts';
 
 type Labels = Readonly<Record<string, string>>;
@@ -21,33 +21,37 @@ type Labels = Readonly<Record<string, string>>;
 export const ADDED_LABELS =
   /^(?:statefulset\.kubernetes\.io\/pod-name|apps\.kubernetes\.io\/pod-index|(?:batch\.kubernetes\.io\/)?job-name|(?:rollouts-)?pod-template-hash|controller-revision-hash)$/;
 
-const unmetLabels = (selector: Labels, { labels }: Template): [string, string][] =>
+const unmetLabels = (selector: Labels, { labels }: WorkloadTemplate): [string, string][] =>
   Object.entries(selector).filter(([key, value]) => labels[key] !== value && !ADDED_LABELS.test(key));
 
-export const selectedBy = (owner: KubeObject, selector: Labels, templates: readonly Template[]): Template[] =>
+export const selectedBy = (
+  owner: KubeObject,
+  selector: Labels,
+  templates: readonly WorkloadTemplate[],
+): WorkloadTemplate[] =>
   templates.filter(
     (each) => each.namespace === namespaceOf(owner) && unmetLabels(selector, each).length === 0,
   );
 
-export const labelText = (labels: readonly (readonly [string, unknown])[]): string =>
+export const formatLabels = (labels: readonly (readonly [string, unknown])[]): string =>
   code(labels.map((label) => label.join('=')).join());
 
-const isClose = (wrong: readonly [string, string][], { labels }: Template): boolean =>
+const isClose = (wrong: readonly [string, string][], { labels }: WorkloadTemplate): boolean =>
   wrong.every(([key, value]) =>
-    Object.entries(labels).some((label) => isNear(label.join('='), `${key}=${value}`)),
+    Object.entries(labels).some((label) => isLikelyTypo(label.join('='), `${key}=${value}`)),
   );
 
 /**
  * Finds the workload that a selector is probably meant for: one with similar labels, one with the same name
  * as `owner`, or the only one.
  */
-export function meantWorkload(
+export function findIntendedWorkload(
   owner: KubeObject,
   selector: Labels,
-  templates: readonly Template[],
+  templates: readonly WorkloadTemplate[],
   objects: readonly KubeObject[],
-): Template | undefined {
-  if (customPodOwner(owner, selector, objects)) return undefined;
+): WorkloadTemplate | undefined {
+  if (findCustomPodOwner(owner, selector, objects)) return undefined;
   return (
     templates.find((each) => isClose(unmetLabels(selector, each), each)) ??
     templates.find(({ workload }) => workload.metadata.name === owner.metadata.name) ??
@@ -62,13 +66,13 @@ export function meantWorkload(
 function mustBeMeantFor(
   service: KubeObject,
   wrong: readonly [string, string][],
-  meant: Template,
+  meant: WorkloadTemplate,
   objects: readonly KubeObject[],
 ): boolean {
   if (service.metadata.name === meant.workload.metadata.name || wrong.length === 0) return true;
   // An operator may create the Pods, with labels of its own.
   if (!isClose(wrong, meant) && customResourcesIn(objects, namespaceOf(service)).length > 0) return false;
-  const hasOwnService = wellFormed<Service>(objects, 'Service').some(
+  const hasOwnService = findWellFormed<Service>(objects, 'Service').some(
     ([other]) =>
       other.spec?.selector &&
       other.spec.clusterIP !== 'None' &&
@@ -85,24 +89,25 @@ function mustBeMeantFor(
 function createSelectorMismatch(
   owner: KubeObject,
   selector: Labels,
-  place: Place,
-  templates: readonly Template[],
+  place: FieldPlace,
+  templates: readonly WorkloadTemplate[],
   objects: readonly KubeObject[],
 ): Mismatch {
-  const meant = meantWorkload(owner, selector, templates, objects);
-  const text = `The ${owner.kind} ${code(owner.metadata.name)} selects ${labelText(Object.entries(selector))}, which matches no Pod in ${meant && meant.namespace !== namespaceOf(owner) ? 'its namespace' : 'this manifest'}.`;
+  const meant = findIntendedWorkload(owner, selector, templates, objects);
+  const text = `The ${owner.kind} ${code(owner.metadata.name)} selects ${formatLabels(Object.entries(selector))}, which matches no Pod in ${meant && meant.namespace !== namespaceOf(owner) ? 'its namespace' : 'this manifest'}.`;
   const late = templates
-    .map((each) => lateLabels(owner, selector, each, objects))
+    .map((each) => findLateLabels(owner, selector, each, objects))
     .find(({ length }) => length > 0);
   const excuse = late
-    ? `your app adds ${labelText(late)} while it runs, which its ServiceAccount allows`
+    ? `your app adds ${formatLabels(late)} while it runs, which its ServiceAccount allows`
     : 'those Pods come from somewhere else';
   if (late || !meant)
-    return mismatch('not selected', text, `That's fine if ${excuse}.`, place, { blame: 'missing' });
+    return createMismatch('not selected', text, `That's fine if ${excuse}.`, place, { blame: 'missing' });
   const wrong = unmetLabels(selector, meant);
   const has = Object.entries(meant.labels).filter(([key]) => wrong.some(([other]) => key === other));
   const labels = has.length === wrong.length ? has : Object.entries(meant.labels);
-  const action = labels.length > 0 ? `select ${labelText(labels)}` : `give its Pods ${labelText(wrong)}`;
+  const action =
+    labels.length > 0 ? `select ${formatLabels(labels)}` : `give its Pods ${formatLabels(wrong)}`;
   const matchesIn = wrong.length === 0 ? commonNamespace(objects) : undefined;
   const fix = `If it's meant for the ${meant.workload.kind} ${code(meant.workload.metadata.name)}, ${wrong.length > 0 ? action : `move it to the namespace ${code(meant.namespace)}`}${namespaceAdvice(matchesIn)}.`;
   const { document } = meant;
@@ -114,7 +119,12 @@ function createSelectorMismatch(
     owner.kind === 'Service'
       ? { isDeadEnd: mustBeMeantFor(owner, wrong, meant, objects) }
       : ({ step: 28 } as const);
-  return mismatch('not selected', text, fix, place, { workload: document, places, matchesIn, ...effect });
+  return createMismatch('not selected', text, fix, place, {
+    workload: document,
+    places,
+    matchesIn,
+    ...effect,
+  });
 }
 
 /** Where Docker's official images listen by default. */
@@ -139,9 +149,12 @@ const onlyHasDefaultPort = (container: Container): boolean => {
   return defaultPortOf(container) !== undefined && !(command ?? args ?? env ?? envFrom ?? volumeMounts);
 };
 
-export function ofServices(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
+export function findServiceMismatches(
+  objects: readonly KubeObject[],
+  templates: readonly WorkloadTemplate[],
+): Mismatch[] {
   if (templates.length === 0) return [];
-  return wellFormed<Service>(objects, 'Service').flatMap(([service, document]) => {
+  return findWellFormed<Service>(objects, 'Service').flatMap(([service, document]) => {
     const { selector = {}, ports = [], type, clusterIP } = service.spec ?? {};
     if (Object.keys(selector).length === 0 || type === 'ExternalName') return [];
     const selected = selectedBy(service, selector, templates);
@@ -175,7 +188,7 @@ export function ofServices(objects: readonly KubeObject[], templates: readonly T
         ...new Set(containerPorts.map(({ name, containerPort }) => code((isName && name) || containerPort))),
       ];
       const text = `The Service ${code(service.metadata.name)} sends requests to the port ${code(target)}, which no container of its Pods declares.`;
-      const change = `Set \`targetPort\` to ${series(choices, 'or') || "the port's number"}`;
+      const change = `Set \`targetPort\` to ${formatList(choices, 'or') || "the port's number"}`;
       const [onlyPort] =
         ports.length === 1 && containers.every(onlyHasDefaultPort) ? containers.map(defaultPortOf) : [];
       const isDeadEnd = isName || onlyPort !== undefined;
@@ -190,15 +203,18 @@ export function ofServices(objects: readonly KubeObject[], templates: readonly T
         isDeadEnd,
         places: [place, ...declarations] as const,
       };
-      return [mismatch(isName ? 'no port name' : 'undeclared port', text, fix, place, effect)];
+      return [createMismatch(isName ? 'no port name' : 'undeclared port', text, fix, place, effect)];
     });
   });
 }
 
 export type Budget = KubeObject & { spec?: { selector?: { matchLabels?: Labels } } };
 
-export function ofSelectors(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
-  return wellFormed<Budget>(objects, 'PodDisruptionBudget').flatMap(([budget, document]) => {
+export function findBudgetMismatches(
+  objects: readonly KubeObject[],
+  templates: readonly WorkloadTemplate[],
+): Mismatch[] {
+  return findWellFormed<Budget>(objects, 'PodDisruptionBudget').flatMap(([budget, document]) => {
     const selector = budget.spec?.selector?.matchLabels;
     if (!selector || templates.length === 0 || selectedBy(budget, selector, templates).length > 0) return [];
     return createSelectorMismatch(
@@ -211,10 +227,13 @@ export function ofSelectors(objects: readonly KubeObject[], templates: readonly 
   });
 }
 
-export function ofIngresses(objects: readonly KubeObject[], templates: readonly Template[]): Mismatch[] {
-  const documents = new Map(wellFormed<Service>(objects, 'Service'));
+export function findIngressMismatches(
+  objects: readonly KubeObject[],
+  templates: readonly WorkloadTemplate[],
+): Mismatch[] {
+  const documents = new Map(findWellFormed<Service>(objects, 'Service'));
   const all = [...documents.keys()];
-  return wellFormed<Ingress>(objects, 'Ingress').flatMap(([ingress, document]) => {
+  return findWellFormed<Ingress>(objects, 'Ingress').flatMap(([ingress, document]) => {
     const services = all.filter((service) => namespaceOf(service) === namespaceOf(ingress));
     const backends = (ingress.spec?.rules ?? []).flatMap(({ http }, rule) =>
       (http?.paths ?? []).map(({ backend }, index) => ({
@@ -232,12 +251,12 @@ export function ofIngresses(objects: readonly KubeObject[], templates: readonly 
         const place = { document, path };
         if (!service) {
           const names = services.map(({ metadata }) => String(metadata.name));
-          const meant = names.find((each) => isNear(each, name));
+          const meant = names.find((each) => isLikelyTypo(each, name));
           const fix = meant
             ? `Change ${code(name)} to ${code(meant)}.`
             : "That's fine if the Service comes from somewhere else.";
           const text = `${sends} the Service ${code(name)}, which isn't in its namespace in this manifest.`;
-          return mismatch('wrong port', text, fix, place, { blame: meant ? 'mistake' : 'missing' });
+          return createMismatch('wrong port', text, fix, place, { blame: meant ? 'mistake' : 'missing' });
         }
         const ports = service.spec?.ports ?? [];
         if (
@@ -248,13 +267,13 @@ export function ofIngresses(objects: readonly KubeObject[], templates: readonly 
           return [];
         const text = `${sends} the port ${code(port.name ?? port.number)} of the Service ${code(name)}, which has no such port.`;
         const numbers = ports.map((each) => code(each.port));
-        const fix = `Use the Service's own \`port\`, ${series(numbers, 'or')}.`;
+        const fix = `Use the Service's own \`port\`, ${formatList(numbers, 'or')}.`;
         const [target] = service.spec?.selector ? selectedBy(service, service.spec.selector, templates) : [];
         const places = [
           place,
           { document: documents.get(service) ?? document, path: ['spec', 'ports'] },
         ] as const;
-        return mismatch('wrong port', text, fix, place, {
+        return createMismatch('wrong port', text, fix, place, {
           places,
           workload: target?.document,
           isDeadEnd: !!target,

@@ -6,13 +6,13 @@ import { isDefaultClass } from '../../engine/api/default-class.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
 import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
-import { code, series } from '../words.ts';
+import { code, formatList } from '../words.ts';
 import type { Assume, AssumptionId } from './assumption.ts';
-import { isNear } from './near-names.ts';
-import type { Reference } from './references.ts';
-import { type Template, wellFormed } from './templates.ts';
+import { isLikelyTypo } from './near-names.ts';
+import type { PodReference } from './references.ts';
+import { findWellFormed, type WorkloadTemplate } from './templates.ts';
 
-export type StandIn = KubeObject & Record<string, unknown>;
+export type StandInObject = KubeObject & Record<string, unknown>;
 
 const BUILT_IN_NAMESPACES = ['default', 'kube-system', 'kube-public', 'kube-node-lease'];
 const DEFAULT_CLASS = 'standard';
@@ -24,13 +24,13 @@ const SHARED_PROVISIONER = 'nfs.csi.k8s.io';
 const describeExistence = (kind: string, names: readonly string[]): string =>
   names.length === 1
     ? `The ${kind} ${code(names[0])} exists`
-    : `The ${kind}${kind.endsWith('s') ? 'es' : 's'} ${series(names.map(code))} exist`;
+    : `The ${kind}${kind.endsWith('s') ? 'es' : 's'} ${formatList(names.map(code))} exist`;
 
 /**
  * Builds the Namespaces that the manifest uses without creating them first. Skips a name that looks like a
  * typo of a Namespace in the manifest.
  */
-export function namespacesFor(objects: readonly KubeObject[], assume: Assume): StandIn[] {
+export function buildMissingNamespaces(objects: readonly KubeObject[], assume: Assume): StandInObject[] {
   const defined = [...BUILT_IN_NAMESPACES];
   const missing = new Map<string, number>();
   for (const [document, { kind, metadata }] of objects.entries())
@@ -40,7 +40,7 @@ export function namespacesFor(objects: readonly KubeObject[], assume: Assume): S
       metadata.namespace &&
       !defined.includes(metadata.namespace)
     )
-      if (!missing.has(metadata.namespace) && !meantNamespace(metadata.namespace, objects))
+      if (!missing.has(metadata.namespace) && !findIntendedNamespace(metadata.namespace, objects))
         missing.set(metadata.namespace, document);
   const [document] = missing.values();
   const names = [...missing.keys()];
@@ -57,15 +57,20 @@ export function namespacesFor(objects: readonly KubeObject[], assume: Assume): S
   );
 }
 
-export const namespaceIn = (objects: readonly KubeObject[], name: string | undefined): StandIn | undefined =>
-  objects.find(({ kind, metadata }) => kind === 'Namespace' && metadata.name === name) as StandIn | undefined;
+export const namespaceIn = (
+  objects: readonly KubeObject[],
+  name: string | undefined,
+): StandInObject | undefined =>
+  objects.find(({ kind, metadata }) => kind === 'Namespace' && metadata.name === name) as
+    | StandInObject
+    | undefined;
 
-export function meantNamespace(name: string, objects: readonly KubeObject[]): string | undefined {
+export function findIntendedNamespace(name: string, objects: readonly KubeObject[]): string | undefined {
   if (namespaceIn(objects, name) || BUILT_IN_NAMESPACES.includes(name)) return undefined;
   const stem = (each: string): string => each.replace(/\d+|-\w$/g, '');
   return objects
     .flatMap(({ kind, metadata }) => (kind === 'Namespace' ? String(metadata.name) : []))
-    .find((each) => isNear(name, each) && stem(name) !== stem(each));
+    .find((each) => isLikelyTypo(name, each) && stem(name) !== stem(each));
 }
 
 /** Returns a claim's spec, with `storageClassName` overridden by the legacy annotation if that's set. */
@@ -78,16 +83,16 @@ function specWithClass({ metadata, spec }: Partial<PersistentVolumeClaim>): Pers
  * Builds the missing StorageClasses that claims need, including a default class. Skips claims that match a
  * PersistentVolume in the manifest.
  */
-export function classesFor(
+export function buildMissingStorageClasses(
   objects: readonly KubeObject[],
-  templates: readonly Template[],
+  templates: readonly WorkloadTemplate[],
   provisioner: string,
   assume: Assume,
-): StandIn[] {
-  const classes = wellFormed<StorageClass>(objects, 'StorageClass').map(([each]) => each);
-  const volumes = wellFormed<PersistentVolume>(objects, 'PersistentVolume');
+): StandInObject[] {
+  const classes = findWellFormed<StorageClass>(objects, 'StorageClass').map(([each]) => each);
+  const volumes = findWellFormed<PersistentVolume>(objects, 'PersistentVolume');
   const claims = [
-    ...wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').map(([claim, document]) => ({
+    ...findWellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim').map(([claim, document]) => ({
       spec: specWithClass(claim),
       document,
     })),
@@ -109,7 +114,7 @@ export function classesFor(
       (each) =>
         (!name && isDefaultClass(each)) ||
         each.metadata.name === meant ||
-        isNear(meant, String(each.metadata.name)),
+        isLikelyTypo(meant, String(each.metadata.name)),
     );
   });
   const nameOfClass = ({ spec }: (typeof claims)[number]): string => spec?.storageClassName ?? DEFAULT_CLASS;
@@ -145,7 +150,7 @@ function provisionerNamedIn(name: string): string | undefined {
   return /local|host-?path|lvm|manual/.test(name) ? 'rancher.io/local-path' : undefined;
 }
 
-const storageClass = (name: string, provisioner: string, isDefault = false): StandIn => ({
+const storageClass = (name: string, provisioner: string, isDefault = false): StandInObject => ({
   apiVersion: 'storage.k8s.io/v1',
   kind: 'StorageClass',
   metadata: {
@@ -176,7 +181,7 @@ const bodies: Readonly<Partial<Record<AssumptionId, (keys: readonly string[]) =>
 };
 
 /** Builds a stand-in for each missing object, with all the keys that Pods read from it. */
-export function objectsFor(missing: readonly Reference[], assume: Assume): StandIn[] {
+export function buildMissingObjects(missing: readonly PodReference[], assume: Assume): StandInObject[] {
   return Object.entries(bodies).flatMap(([kind, body]) => {
     const references = missing.filter((each) => each.kind === kind);
     const names = [...new Set(references.map(({ name }) => name))];
@@ -186,7 +191,7 @@ export function objectsFor(missing: readonly Reference[], assume: Assume): Stand
       !assume(kind as AssumptionId, `${describeExistence(kind, names)}${keys}.`, references[0].place)
     )
       return [];
-    const objects = new Map<string, StandIn>();
+    const objects = new Map<string, StandInObject>();
     for (const { name, namespace } of references) {
       const keys = references.flatMap((each) =>
         each.name === name && each.namespace === namespace ? [...each.keys, ...(each.files ?? [])] : [],

@@ -11,15 +11,15 @@ import { isStandIn } from '../../engine/containerd/images/image-programs.ts';
 import { isInCatalog } from '../../engine/containerd/images/registry.ts';
 import { typosOf } from '../../engine/containerd/images/typos.ts';
 import { needsDriver } from '../../engine/kubelet/volumes/missing-drivers.ts';
-import { code, named, series } from '../words.ts';
+import { code, formatList, formatNamed } from '../words.ts';
 import type { Assume, AssumptionId } from './assumption.ts';
-import type { Place } from './lines.ts';
-import { distance, isNear } from './near-names.ts';
-import type { Reference } from './references.ts';
-import { type Template, wellFormed } from './templates.ts';
-import { portsByContainer, undeclaredPorts } from './undeclared-ports.ts';
+import type { FieldPlace } from './lines.ts';
+import { isLikelyTypo, nameDistance } from './near-names.ts';
+import type { PodReference } from './references.ts';
+import { findWellFormed, type WorkloadTemplate } from './templates.ts';
+import { findUndeclaredPorts, portsByContainer } from './undeclared-ports.ts';
 
-type Need = { readonly value: string; readonly place: Place };
+type Need = { readonly value: string; readonly place: FieldPlace };
 
 /**
  * Records one assumption for all `needs`, and returns their distinct values. Returns `[]` if there are none,
@@ -35,14 +35,14 @@ function assumeNeeds(
   return values.length > 0 && assume(id, text(values), needs[0]?.place) ? values : [];
 }
 
-const containersOf = (templates: readonly Template[]) =>
+const containersOf = (templates: readonly WorkloadTemplate[]) =>
   templates.flatMap((template) =>
     template.containers.map((each) => ({ ...each, template, value: each.container.image ?? '' })),
   );
 
 /** Formats a list of image names without their registry, path, tag and digest. */
 const formatImageNames = (images: readonly string[]): string =>
-  series([
+  formatList([
     ...new Set(
       images.map((image) =>
         code(
@@ -56,10 +56,10 @@ const formatImageNames = (images: readonly string[]): string =>
   ]);
 
 /** Builds the cluster's `standIns` option. `assumed` has the references to objects that we generate. */
-export function standInsFor(
+export function buildStandInOptions(
   objects: readonly KubeObject[],
-  templates: readonly Template[],
-  assumed: readonly Reference[],
+  templates: readonly WorkloadTemplate[],
+  assumed: readonly PodReference[],
   assume: Assume,
 ): NonNullable<ClusterOptions['standIns']> {
   const containers = containersOf(templates);
@@ -82,7 +82,7 @@ export function standInsFor(
     (images) =>
       `The user in ${formatImageNames(images)} has a number other than 0, as \`runAsNonRoot\` requires.`,
   );
-  const services = wellFormed(objects, 'Service').map(([{ metadata }]) => String(metadata.name));
+  const services = findWellFormed(objects, 'Service').map(([{ metadata }]) => String(metadata.name));
   const cannotRun = containers
     .filter(
       ({ container, isInit, template }) =>
@@ -95,7 +95,7 @@ export function standInsFor(
     'replaced',
     cannotRun,
     (values) =>
-      `The command of ${named('container', [...new Set(values.map((value) => value.replace(/=.*/, '')))])} succeeds. We skip it, because it needs a server, a setting or a file that we don't have.`,
+      `The command of ${formatNamed('container', [...new Set(values.map((value) => value.replace(/=.*/, '')))])} succeeds. We skip it, because it needs a server, a setting or a file that we don't have.`,
   );
   const volumes = volumesOf(objects, templates);
   const foreign = volumes.filter(({ source }) => needsDriver(source));
@@ -103,16 +103,16 @@ export function standInsFor(
     assume,
     'volumes',
     foreign,
-    (names) => `The nodes can mount ${named('volume', names)}. An empty folder stands in.`,
+    (names) => `The nodes can mount ${formatNamed('volume', names)}. An empty folder stands in.`,
   );
   const hostPaths = hostPathsOf(volumes);
   const paths = assumeNeeds(
     assume,
     'paths',
     hostPaths,
-    (values) => `The nodes have ${series(values.map(code))}.`,
+    (values) => `The nodes have ${formatList(values.map(code))}.`,
   );
-  const hooks = wellFormed<
+  const hooks = findWellFormed<
     KubeObject & { webhooks?: { name: string; clientConfig?: { service?: object } }[] }
   >(objects, ({ kind }) => /^(?:Mutating|Validating)WebhookConfiguration$/.test(kind)).flatMap(
     ([{ webhooks = [] }, document]) =>
@@ -122,16 +122,16 @@ export function standInsFor(
     assume,
     'webhooks',
     hooks,
-    (names) => `Every request passes ${named('webhook', names)} unchanged.`,
+    (names) => `Every request passes ${formatNamed('webhook', names)} unchanged.`,
   );
-  const undeclared = undeclaredPorts(objects, templates).filter(({ container }) =>
+  const undeclared = findUndeclaredPorts(objects, templates).filter(({ container }) =>
     isStandIn(container.image ?? ''),
   );
   const ports = assumeNeeds(
     assume,
     'ports',
     undeclared.map(({ port, place }) => ({ value: String(port), place })),
-    (values) => `Your app listens on ${named('port', values)}, which it doesn't declare.`,
+    (values) => `Your app listens on ${formatNamed('port', values)}, which it doesn't declare.`,
   );
   return {
     ...(ports.length > 0 && { ports: portsByContainer(undeclared) }),
@@ -161,7 +161,7 @@ function hasExternalDependency(
   const words: string[] =
     `${script} ${env.map(({ value }) => value).join(' ')}`.match(/[a-z][a-z\d-]*/g) ?? [];
   const isMistyped = services.some(
-    (name) => name.length > 4 && !words.includes(name) && words.some((word) => isNear(word, name)),
+    (name) => name.length > 4 && !words.includes(name) && words.some((word) => isLikelyTypo(word, name)),
   );
   // Even if the server is in the manifest, a stand-in can't give the answer that a script looks for.
   return (
@@ -173,22 +173,22 @@ function hasExternalDependency(
 /** Whether the engine would run the real program, but with a made-up configuration or without a password. */
 function lacksConfiguration(
   { name, image = '' }: Container,
-  { document }: Template,
-  assumed: readonly Reference[],
+  { document }: WorkloadTemplate,
+  assumed: readonly PodReference[],
 ): boolean {
   const isDatabase = /(?:^|\/)(?:postgres|mysql|mariadb)\b/.test(image);
-  const reads = ({ place, readers }: Reference): boolean =>
+  const reads = ({ place, readers }: PodReference): boolean =>
     place.document === document &&
     readers.some((reader) => reader.name === name && (reader.as === 'files' || isDatabase));
   return (isDatabase || !isStandIn(image)) && assumed.some(reads);
 }
 
-function volumesOf(objects: readonly KubeObject[], templates: readonly Template[]) {
+function volumesOf(objects: readonly KubeObject[], templates: readonly WorkloadTemplate[]) {
   return [
     ...templates.flatMap(({ spec: { volumes = [] }, at }) =>
       volumes.map((source, index) => ({ source, value: source.name, place: at('volumes', index) })),
     ),
-    ...wellFormed<PersistentVolume>(objects, 'PersistentVolume').map(
+    ...findWellFormed<PersistentVolume>(objects, 'PersistentVolume').map(
       ([{ metadata, spec = {} }, document]) => ({
         source: spec,
         value: String(metadata.name),
@@ -219,7 +219,7 @@ function hostPathsOf(volumes: ReturnType<typeof volumesOf>): (Need & { readonly 
     const type = asked || (/^\/etc\/(?:localtime|machine-id|os-release)$/.test(path) ? 'File' : '');
     const isNeeded =
       /^(?:Directory|File|Socket|\w+Device)$/.test(type) && /^\/(?!(?:proc|sys|dev)?\/?$)/.test(path);
-    return isNeeded && !usualPaths.some((usual) => distance(path.replace(/\/$/, ''), usual) === 1)
+    return isNeeded && !usualPaths.some((usual) => nameDistance(path.replace(/\/$/, ''), usual) === 1)
       ? [{ value: path, type, place }]
       : [];
   });
@@ -229,7 +229,7 @@ function hostPathsOf(volumes: ReturnType<typeof volumesOf>): (Need & { readonly 
  * Whether a missing image looks like a typo: it exists with the tag `latest`, or its name resembles a known
  * image's.
  */
-export function isMistyped(image: string): boolean {
+export function isMistypedImage(image: string): boolean {
   const reference = { ...parseReference(image), tag: 'latest' };
   const [, folder = '', name = ''] = /^(.*\/)?(.*)$/.exec(reference.repository) ?? [];
   return (
@@ -246,15 +246,15 @@ export function isLocalImage({ image = '', imagePullPolicy }: Container): boolea
   if (!imageReference.test(image) || image.includes('@')) return false;
   const reference = parseReference(image);
   const policy = imagePullPolicy ?? (reference.tag === 'latest' ? 'Always' : 'IfNotPresent');
-  return exists(reference) ? policy === 'Never' : policy !== 'Always' && !isMistyped(image);
+  return exists(reference) ? policy === 'Never' : policy !== 'Always' && !isMistypedImage(image);
 }
 
-export function localImages(templates: readonly Template[], assume: Assume): string[] {
+export function assumeLocalImages(templates: readonly WorkloadTemplate[], assume: Assume): string[] {
   const local = containersOf(templates).filter(({ container }) => isLocalImage(container));
   return assumeNeeds(
     assume,
     'images',
     local,
-    (images) => `The nodes already have ${named('image', images)}.`,
+    (images) => `The nodes already have ${formatNamed('image', images)}.`,
   );
 }

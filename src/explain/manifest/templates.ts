@@ -1,11 +1,11 @@
 /** Extracts the Pod templates from a manifest's objects, which haven't been validated yet. */
 import type { Container, PodSpec } from '../../engine/api/generated/core-v1.ts';
 import { isJsonObject, type KubeObject } from '../../engine/api/object.ts';
-import type { Place } from './lines.ts';
-import type { Path } from './read.ts';
-import { makesPods, templateOf, templatePath, type Workload, wantedBy } from './workloads.ts';
+import type { FieldPlace } from './lines.ts';
+import type { FieldPath } from './read.ts';
+import { desiredPodCount, makesPods, templateOf, templatePath, type Workload } from './workloads.ts';
 
-export interface Template {
+export interface WorkloadTemplate {
   readonly document: number;
   readonly workload: Workload;
   readonly namespace: string;
@@ -17,19 +17,22 @@ export interface Template {
   readonly containers: readonly {
     readonly container: Container;
     readonly isInit: boolean;
-    readonly place: Place;
+    readonly place: FieldPlace;
   }[];
   /** Returns the location in the manifest of a field in the Pod's `spec`. */
-  at(...path: Path): Place;
+  at(...path: FieldPath): FieldPlace;
 }
 
 export const namespaceOf = ({ metadata }: KubeObject): string => String(metadata.namespace || 'default');
 
-export function templatesOf(objects: readonly KubeObject[]): Template[] {
-  return wellFormed<Workload>(objects, makesPods).flatMap(([workload, document]) => {
+export function templatesOf(objects: readonly KubeObject[]): WorkloadTemplate[] {
+  return findWellFormed<Workload>(objects, makesPods).flatMap(([workload, document]) => {
     const { metadata, spec } = templateOf(workload) ?? {};
     if (!spec?.containers) return [];
-    const at = (...path: Path): Place => ({ document, path: [...templatePath(workload), 'spec', ...path] });
+    const at = (...path: FieldPath): FieldPlace => ({
+      document,
+      path: [...templatePath(workload), 'spec', ...path],
+    });
     const containers = (['initContainers', 'containers'] as const).flatMap((list) =>
       (spec[list] ?? []).map((container, index) => ({
         container,
@@ -37,7 +40,7 @@ export function templatesOf(objects: readonly KubeObject[]): Template[] {
         place: at(list, index),
       })),
     );
-    const replicas = Number(wantedBy(workload) ?? 1) || 0;
+    const replicas = Number(desiredPodCount(workload) ?? 1) || 0;
     const labels = metadata?.labels ?? {};
     return [{ document, workload, namespace: namespaceOf(workload), labels, spec, replicas, containers, at }];
   });
@@ -47,7 +50,7 @@ export function templatesOf(objects: readonly KubeObject[]): Template[] {
  * Returns the objects that match `wanted`, without null fields, each with its index. Skips objects in which a
  * field that we read has the wrong type, because the API server will reject those.
  */
-export function wellFormed<T = KubeObject>(
+export function findWellFormed<T = KubeObject>(
   objects: readonly KubeObject[],
   wanted: string | ((object: KubeObject) => boolean),
 ): [object: T, document: number][] {

@@ -5,21 +5,21 @@
 import { declaredPorts } from '../../engine/api/declared-ports.ts';
 import type { Container, Service } from '../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../engine/api/object.ts';
-import type { Place } from './lines.ts';
+import type { FieldPlace } from './lines.ts';
 import { selectedBy } from './service-mismatches.ts';
-import { type Template, wellFormed } from './templates.ts';
+import { findWellFormed, type WorkloadTemplate } from './templates.ts';
 
 interface UndeclaredPort {
   readonly container: Container;
   readonly port: number;
-  readonly place: Place;
+  readonly place: FieldPlace;
 }
 
-export const undeclaredPorts = (
+export const findUndeclaredPorts = (
   objects: readonly KubeObject[],
-  templates: readonly Template[],
+  templates: readonly WorkloadTemplate[],
 ): UndeclaredPort[] =>
-  wellFormed<Service>(objects, 'Service').flatMap(([service, document]) => {
+  findWellFormed<Service>(objects, 'Service').flatMap(([service, document]) => {
     const { selector, ports = [], clusterIP } = service.spec ?? {};
     const selected = selector && clusterIP !== 'None' ? selectedBy(service, selector, templates) : [];
     const declared = selected.flatMap(({ containers }) =>

@@ -51,7 +51,7 @@ export function templateOf(object: Workload): PodTemplate | undefined {
 }
 
 /** How many Pods a stored workload asks for at a time. */
-export function wantedBy({ kind, spec, status }: Workload): number | undefined {
+export function desiredPodCount({ kind, spec, status }: Workload): number | undefined {
   if (kind === 'DaemonSet') return status?.desiredNumberScheduled;
   if (kind === 'Job') return Math.min(spec?.parallelism ?? 1, spec?.completions ?? Infinity);
   return spec?.replicas;

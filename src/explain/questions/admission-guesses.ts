@@ -2,7 +2,14 @@
  * Adjusts admission verdicts that depend on a guess: a value that a rule read, but the reader didn't supply.
  */
 import type { EventData } from '#engine';
-import { byWeight, isAside, isNotable, isObjection, isRefusal, type RuleVerdict } from './rule-verdicts.ts';
+import {
+  isNotable,
+  isObjection,
+  isRefusal,
+  isServerWarning,
+  type RuleVerdict,
+  sortBySeverity,
+} from './rule-verdicts.ts';
 
 type Guess = EventData['admission.guessed'];
 
@@ -10,7 +17,7 @@ type Guess = EventData['admission.guessed'];
  * Applies guesses to a request's verdicts. A pass or an error that relies on a guess becomes `depends`. A
  * denial, a warning or a change keeps its result, and lists its guesses.
  */
-export function withGuesses(verdicts: readonly RuleVerdict[], guesses: readonly Guess[]): RuleVerdict[] {
+export function applyGuesses(verdicts: readonly RuleVerdict[], guesses: readonly Guess[]): RuleVerdict[] {
   if (verdicts[0]?.result === 'not tested') return [...verdicts];
   const annotated = verdicts.map((verdict) => ({ ...verdict, guesses: guessesBehind(verdict, guesses) }));
   const isReplaced = ({ by, result }: RuleVerdict): boolean =>
@@ -34,7 +41,7 @@ export function withGuesses(verdicts: readonly RuleVerdict[], guesses: readonly 
       const { reads = [] } = verdicts.find((each) => each.by === rule && isReplaced(each)) ?? {};
       return { result: 'depends', by: rule, about, message: advice, reads };
     });
-  return open.length > 0 ? byWeight([...remaining, ...open]) : annotated;
+  return open.length > 0 ? sortBySeverity([...remaining, ...open]) : annotated;
 }
 
 /**
@@ -42,7 +49,7 @@ export function withGuesses(verdicts: readonly RuleVerdict[], guesses: readonly 
  * mutating rules.
  */
 function guessesBehind(verdict: RuleVerdict, guesses: readonly Guess[]): Guess[] {
-  if (!isNotable(verdict) || isAside(verdict)) return [];
+  if (!isNotable(verdict) || isServerWarning(verdict)) return [];
   return guesses
     .flatMap((guess): Guess[] => {
       const { rule, isValidating, outcome, unless } = guess;

@@ -4,20 +4,20 @@
  */
 import type { EventData, KubeObject, TraceEvent } from '#engine';
 import { namesFile } from '../../runtime/card-text.ts';
-import { withGuesses } from './admission-guesses.ts';
+import { applyGuesses } from './admission-guesses.ts';
 import { OTHER_WEBHOOK } from './calls.ts';
-import { isOwn, type Request, requestsOf } from './requests.ts';
+import { isFromReader, readRequests, type TracedRequest } from './requests.ts';
 import {
+  type AdmissionResult,
   API_SERVER,
   authorOf,
+  finalizeVerdicts,
   isObjection,
   isRefusal,
-  ordered,
-  type Result,
   type RuleVerdict,
   resultOf,
+  severityOf,
   verdictsIn,
-  weightOf,
 } from './rule-verdicts.ts';
 import { causesOf, ofKind, type Run } from './run.ts';
 
@@ -34,7 +34,7 @@ export interface Admission {
   readonly object: Partial<KubeObject> | undefined;
   readonly isAccepted: boolean;
   /** The result of the first verdict, which is the most severe. */
-  readonly result: Result;
+  readonly result: AdmissionResult;
   /** Each rule's verdict, most severe first. A built-in plugin only appears if it objects. */
   readonly verdicts: readonly RuleVerdict[];
   readonly events: readonly TraceEvent[];
@@ -56,8 +56,8 @@ export interface Admission {
 /**
  * Returns the request that decides the overall result: this one, or its `dependent` if that's more severe.
  */
-export const deciding = (admission: Admission): Admission =>
-  admission.dependent && weightOf(admission.dependent) > weightOf(admission)
+export const decidingAdmission = (admission: Admission): Admission =>
+  admission.dependent && severityOf(admission.dependent) > severityOf(admission)
     ? admission.dependent
     : admission;
 
@@ -74,13 +74,13 @@ export const hasSentObjects = ({ events }: Run): boolean =>
       kind === 'manifest.tried' || (kind === 'command.started' && namesFile(data.line, 'busy-day.yaml')),
   );
 
-export interface Write extends Request {
+export interface WriteRequest extends TracedRequest {
   /** The event that `applyPolicies` or `sendEach` emitted for this request, if one of them sent it. */
   readonly mark: TraceEvent<'manifest.sent'> | undefined;
 }
 
-export const writeRequestsOf = (run: Run): Write[] =>
-  requestsOf(run)
+export const writeRequestsOf = (run: Run): WriteRequest[] =>
+  readRequests(run)
     .filter(({ received }) => received.data.method !== 'GET')
     .map((request) => {
       const sent = run.events[(request.received.cause ?? 0) - 1];
@@ -93,7 +93,7 @@ export const writeRequestsOf = (run: Run): Write[] =>
  * @param isForSimulatedCluster whether an object was written for the simulated cluster, so that its result
  * never depends on a guess
  */
-export function admissionsOf(
+export function readAdmissions(
   run: Run,
   isForSimulatedCluster: (sent: unknown) => boolean = () => false,
 ): Admission[] {
@@ -103,7 +103,7 @@ export function admissionsOf(
   const hasValidating = ofKind(run.events, 'trial.started').some(({ data }) =>
     data.rules.some(({ isValidating }) => isValidating),
   );
-  const isForRules = ({ received }: Write): boolean =>
+  const isForRules = ({ received }: WriteRequest): boolean =>
     received.data.path.startsWith('/apis/admissionregistration');
   const firstRule = writes.findIndex(isForRules);
   /** The reader's requests, by the id of the event that ends or starts each. */
@@ -113,20 +113,20 @@ export function admissionsOf(
     ),
   );
   const origins = new Origins(run);
-  const judge = (write: Write, trial: Tried | undefined, origin?: Admission): Admission => {
-    const admission = admissionOf(write, trial, hasValidating);
+  const judge = (write: WriteRequest, trial: Tried | undefined, origin?: Admission): Admission => {
+    const admission = readAdmission(write, trial, hasValidating);
     const guesses = ofKind(write.events, 'admission.guessed').map(({ data }) => data);
     const filled = ofKind(write.events, 'admission.filled').map(({ data }) => data);
     if (guesses.length + filled.length === 0) return admission;
     if (isForSimulatedCluster((origin ?? admission).sent)) return { ...admission, filled };
-    return withVerdicts({ ...admission, filled }, withGuesses(admission.verdicts, guesses));
+    return withVerdicts({ ...admission, filled }, applyGuesses(admission.verdicts, guesses));
   };
   /**
    * Controller requests whose origin isn't known yet, retried below. This happens when the trial stores an
    * object ahead of its turn, because other objects need it.
    */
-  const early: Write[] = [];
-  const follow = (write: Write, origin: Admission): void => {
+  const early: WriteRequest[] = [];
+  const follow = (write: WriteRequest, origin: Admission): void => {
     const isCreation = write.received.data.method === 'POST';
     if (!isCreation && !write.events.some(hasObjection)) return void origins.add(write, origin);
     const admission = judge(write, undefined, origin);
@@ -141,7 +141,7 @@ export function admissionsOf(
     const { mark, received, client } = write;
     // The run may end in the middle of a controller's request.
     if (statusOf(write) === undefined || /^kube(?:let|-scheduler)/.test(client)) continue;
-    if (!isOwn(write)) {
+    if (!isFromReader(write)) {
       const origin = origins.of(write);
       if (origin) follow(write, origin);
       else if (received.data.method === 'POST') early.push(write);
@@ -183,7 +183,7 @@ class Origins {
     this.#run = run;
   }
 
-  add({ received }: Write, origin: Admission, admission?: Admission): void {
+  add({ received }: WriteRequest, origin: Admission, admission?: Admission): void {
     this.#byRequest.set(received.data.request, origin);
     if (!admission?.isAccepted) return;
     const { kind, namespace, name, operation } = admission;
@@ -197,7 +197,7 @@ class Origins {
     this.#byObject.set(key, origin);
   }
 
-  of({ received, events }: Write): Admission | undefined {
+  of({ received, events }: WriteRequest): Admission | undefined {
     const owner = decodedIn(events)?.metadata?.ownerReferences?.[0];
     const owned =
       owner && this.#byObject.get(`${owner.kind} ${namespaceIn(received.data.path)}/${owner.name}`);
@@ -215,7 +215,8 @@ class Origins {
   }
 }
 
-const statusOf = ({ events }: Write): number | undefined => ofKind(events, 'response.sent')[0]?.data.status;
+const statusOf = ({ events }: WriteRequest): number | undefined =>
+  ofKind(events, 'response.sent')[0]?.data.status;
 
 const namespaceIn = (path: string): string => /\/namespaces\/([^/?]+)\//.exec(path)?.[1] ?? '';
 
@@ -231,13 +232,15 @@ function addDependent(origin: Admission, admission: Admission): void {
   const isSameKind = ({ kind, operation }: Admission): boolean =>
     kind === admission.kind && (origin.operation !== 'update' || operation === admission.operation);
   const earlier = origin.dependents.find(isSameKind);
-  if (earlier && weightOf(earlier) >= weightOf(admission)) return;
+  if (earlier && severityOf(earlier) >= severityOf(admission)) return;
   const [first, ...rest] = [...origin.dependents.filter((each) => each !== earlier), admission]
     .filter(
       (each) =>
-        each.kind === 'Pod' || isObjection(each) || (rankOf(each) === 0 && weightOf(each) > weightOf(origin)),
+        each.kind === 'Pod' ||
+        isObjection(each) ||
+        (rankOf(each) === 0 && severityOf(each) > severityOf(origin)),
     )
-    .sort((a, b) => weightOf(b) - weightOf(a) || rankOf(b) - rankOf(a));
+    .sort((a, b) => severityOf(b) - severityOf(a) || rankOf(b) - rankOf(a));
   origin.dependent = first;
   origin.dependents = first
     ? [first, ...rest.filter((each) => each.kind === 'Pod' || isObjection(each))]
@@ -283,7 +286,7 @@ const createUnsentAdmission = ({ object, namespace, operation, refusal }: Tried)
  * Reads the admission of one write request.
  * @param hasValidating whether the reader has a validating rule, which never sees an invalid object
  */
-export function admissionOf(write: Write, tried?: Tried, hasValidating = false): Admission {
+export function readAdmission(write: WriteRequest, tried?: Tried, hasValidating = false): Admission {
   const { received, events, mark } = write;
   const { method, path, resource, name } = received.data;
   const sent = tried?.object ?? mark?.data.object ?? decodedIn(events);
@@ -295,7 +298,7 @@ export function admissionOf(write: Write, tried?: Tried, hasValidating = false):
   const { status = 500, reason, message, warnings = [] } = ofKind(events, 'response.sent')[0]?.data ?? {};
   // An exported Pod may already have the name that its StatefulSet wants. Count the controller's request as
   // accepted, because the conflict comes after admission.
-  const isTaken = reason === 'AlreadyExists' && !isOwn(write);
+  const isTaken = reason === 'AlreadyExists' && !isFromReader(write);
   const isAccepted = tried ? tried.refusal === undefined : status < 400 || isTaken;
   const all = events.flatMap(verdictsIn).filter(({ by }) => by !== OTHER_WEBHOOK);
   const claimed = [
@@ -311,7 +314,7 @@ export function admissionOf(write: Write, tried?: Tried, hasValidating = false):
       message,
       reason: validationErrorsIn(events),
     });
-  const verdicts = ordered(all, events, hasValidating);
+  const verdicts = finalizeVerdicts(all, events, hasValidating);
   return {
     operation:
       tried?.operation ??

@@ -6,7 +6,7 @@ import type { KubeObject, TraceEvent } from '#engine';
 import { toYaml } from '../object-text.ts';
 import { nameOf, ofKind, type Run } from './run.ts';
 
-export interface Call {
+export interface ReaderCall {
   /** The call's index among the run's calls. */
   readonly id: number;
   readonly kind: 'score' | 'filter' | 'webhook' | 'policy' | 'reconcile';
@@ -25,8 +25,8 @@ export interface Call {
   readonly event: number;
 }
 
-type UnnumberedCall = Omit<Call, 'id'>;
-type CallResult = Pick<Call, 'result' | 'isRefusal' | 'detail'>;
+type UnnumberedCall = Omit<ReaderCall, 'id'>;
+type CallResult = Pick<ReaderCall, 'result' | 'isRefusal' | 'detail'>;
 
 /**
  * The maximum number of calls to list. A plugin is called for every node and Pod, so there can be very many.
@@ -39,7 +39,7 @@ export const CALLS_MAX = 200;
  */
 export const OTHER_WEBHOOK = 'other.example.com';
 
-export function callsOf(run: Run): Call[] {
+export function readCalls(run: Run): ReaderCall[] {
   return [...pluginCalls(run), ...admissionCalls(run), ...reconcileCalls(run)]
     .sort((a, b) => a.event - b.event)
     .slice(0, CALLS_MAX)

@@ -6,7 +6,7 @@ import type { Comparison, DayFigures } from '#engine';
 import { ofKind, type Run } from './run.ts';
 
 /** Returns the comparison with the days completed so far, or undefined if the run has none. */
-export function comparisonOf({ events }: Pick<Run, 'events'>): Comparison | undefined {
+export function readComparison({ events }: Pick<Run, 'events'>): Comparison | undefined {
   const [started] = events;
   if (started?.kind !== 'comparison.started') return undefined;
   const days = ofKind(events, 'comparison.day').map(({ data: { attempts: _, ...day } }) => day);

@@ -72,7 +72,7 @@ interface CniResult {
   readonly ips?: readonly { readonly address: string }[];
 }
 
-export interface Cable {
+export interface PodVeth {
   readonly podEnd: string;
   /** The interfaces on the node's side: the other end of the veth pair, and a bridge if there is one. */
   readonly nodeEnds: readonly string[];
@@ -80,7 +80,7 @@ export interface Cable {
 }
 
 /** Returns the veth pair that the CNI plugins created during a RunPodSandbox call. */
-export function cableOf({ events }: CriCall): Cable | undefined {
+export function readPodVeth({ events }: CriCall): PodVeth | undefined {
   for (const { data } of ofKind(events, 'cni.answered')) {
     const { interfaces = [], ips = [] } = (data.stdout ?? {}) as CniResult;
     const nodeEnds = interfaces.filter(({ sandbox }) => !sandbox).map(({ name }) => name);

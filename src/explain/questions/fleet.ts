@@ -7,11 +7,11 @@ import type { Event, Node } from '../../engine/api/generated/core-v1.ts';
 import { deepEqual, objectKey } from '../../engine/api/object.ts';
 import type { ServiceRule } from '../../engine/kube-proxy/rules.ts';
 import { ANY_PORT } from '../../engine/linux/network.ts';
-import { isPod, isReady, type PodState, stateOf, troubleOf } from './pod-state.ts';
+import { failureReasonOf, isPod, isReady, type PodState, stateOf } from './pod-state.ts';
 import type { Run } from './run.ts';
 
 /** Why the scheduler ruled out a node. */
-export interface Refusal {
+export interface FleetRefusal {
   readonly plugin: string;
   readonly reason: string;
 }
@@ -29,7 +29,7 @@ export interface FleetPod {
   /** Why its containers don't run, such as `CrashLoopBackOff` or `FailedAttachVolume`. */
   readonly trouble: string | undefined;
   /** Why the scheduler ruled out each node, by node name. Only set while the Pod is unschedulable. */
-  readonly refusals: Readonly<Record<string, Refusal>> | undefined;
+  readonly refusals: Readonly<Record<string, FleetRefusal>> | undefined;
   /** Whether the Pod is still on a cordoned node because its eviction was refused. */
   readonly isHeld: boolean;
   /** What happens to the requests that a Service sends it, if there are any. */
@@ -48,7 +48,15 @@ export interface FleetNode {
    * How the node fared in the latest scheduling attempt, or `changed` if it was refused and has been edited
    * since. Undefined in the fleet of a single workload.
    */
-  readonly lastTime: Refusal | 'unseen' | 'fitted' | 'outscored' | 'tied' | 'picked' | 'changed' | undefined;
+  readonly lastTime:
+    | FleetRefusal
+    | 'unseen'
+    | 'fitted'
+    | 'outscored'
+    | 'tied'
+    | 'picked'
+    | 'changed'
+    | undefined;
 }
 
 /** A snapshot of the nodes and Pods. It's serializable as JSON. */
@@ -87,7 +95,7 @@ export class FleetWatch {
   readonly #namedNodes: readonly string[];
   /** The ports that each Pod listens on, by Pod key. */
   readonly #ports = new Map<string, Set<number>>();
-  readonly #refusals = new Map<string, Record<string, Refusal>>();
+  readonly #refusals = new Map<string, Record<string, FleetRefusal>>();
   /** How each node fared in the latest scheduling attempt, by node name. */
   #lastSchedulingResults = new Map<string, FleetNode['lastTime']>();
   readonly #held = new Set<string>();
@@ -123,7 +131,7 @@ export class FleetWatch {
   }
 
   /** Processes the next event. Returns whether the fleet may have changed. */
-  take({ kind, data }: TraceEvent): boolean {
+  handleEvent({ kind, data }: TraceEvent): boolean {
     if (kind === 'etcd.put') return this.store(data.key, data.value);
     if (kind === 'etcd.deleted') return [...this.#stored.values()].some((keys) => keys.delete(data.key));
     if (kind === 'fault.began') this.#faults.add(Object.values(data)[0]);
@@ -210,7 +218,7 @@ export class FleetWatch {
           state,
           trouble:
             state === 'failing'
-              ? troubleOf(pod)
+              ? failureReasonOf(pod)
               : state === 'starting'
                 ? this.#warnings.get(pod.metadata.uid)
                 : undefined,
@@ -290,7 +298,7 @@ export function fleetsAt({ events, untraced }: Run, positions: readonly number[]
         watch.store(write.kv.key, write.kv.value);
       const event = done < position && events[done];
       if (!event) return watch.fleet();
-      watch.take(event);
+      watch.handleEvent(event);
     }
   });
 }

@@ -35,7 +35,7 @@ export type PodFailure =
 const IGNORED_US = 2_000_000;
 
 /** Returns the first failure among a run's Pods. A deleted Pod is judged by its state before the deletion. */
-export function podFailureOf(run: Pick<Run, 'events'>): PodFailure | undefined {
+export function findPodFailure(run: Pick<Run, 'events'>): PodFailure | undefined {
   const lastWrites = new Map<string, TraceEvent<'etcd.put'>>();
   const deletedAt = new Map<string, number>();
   for (const event of ofKind(run.events, 'etcd.put', 'etcd.deleted')) {

@@ -52,7 +52,7 @@ export function stuckReason(pod: Partial<Pod> | undefined): string | undefined {
 /**
  * Returns why a Pod is failing. Unlike `stuckReason`, this includes a container that exited with an error.
  */
-export function troubleOf(pod: Pod): string | undefined {
+export function failureReasonOf(pod: Pod): string | undefined {
   if (pod.status?.phase === 'Failed') return pod.status.reason ?? 'Failed';
   return firstErrorReason(
     containerStatusesOf(pod).map(
@@ -65,7 +65,7 @@ export function troubleOf(pod: Pod): string | undefined {
 export function stateOf(pod: Pod): PodState {
   if (pod.metadata.deletionTimestamp) return 'stopping';
   if (pod.status?.phase === 'Succeeded') return 'finished';
-  if (troubleOf(pod)) return 'failing';
+  if (failureReasonOf(pod)) return 'failing';
   if (!pod.spec?.nodeName)
     return conditionOf(pod, 'PodScheduled')?.status === 'False' ? 'unschedulable' : 'pending';
   if (isReady(pod)) return 'ready';

@@ -5,7 +5,7 @@
 import type { KubeObject, TraceEvent } from '#engine';
 import { causesOf, ofKind, ofRequest, PODS, type Run } from './run.ts';
 
-export interface Request {
+export interface TracedRequest {
   readonly received: TraceEvent<'request.received'>;
   /** The API server's events for this request. */
   readonly events: TraceEvent[];
@@ -13,8 +13,8 @@ export interface Request {
   readonly client: string;
 }
 
-export function requestsOf(run: Run): Request[] {
-  const requests = new Map<unknown, Request>();
+export function readRequests(run: Run): TracedRequest[] {
+  const requests = new Map<unknown, TracedRequest>();
   for (const event of run.events) {
     if (event.kind === 'request.received') {
       const client = run.events[(event.cause ?? 0) - 1]?.actor ?? '';
@@ -27,7 +27,8 @@ export function requestsOf(run: Run): Request[] {
 }
 
 /** Whether the reader sent a request, as opposed to one of the cluster's components. */
-export const isOwn = ({ client }: Request): boolean => client === 'kubectl' || client === 'program';
+export const isFromReader = ({ client }: TracedRequest): boolean =>
+  client === 'kubectl' || client === 'program';
 
 export const gateNames = ['authentication', 'authorization', 'mutation', 'validation', 'policy'] as const;
 
@@ -101,7 +102,7 @@ export function podCreates(run: Run): PodCreate[] {
 export const podsOf = (run: Run): string[] => [...new Set(podCreates(run).map(({ pod }) => pod))];
 
 /** The events of the last request that tried to create this Pod. */
-export function createRequestOf(run: Run, pod: string): TraceEvent[] {
+export function podCreationEventsOf(run: Run, pod: string): TraceEvent[] {
   const create = podCreates(run).findLast((each) => each.pod === pod);
   return create ? ofRequest(run, create.request) : [];
 }

@@ -20,10 +20,10 @@ export const RESULTS = [
   'allowed',
   'not matched',
 ] as const;
-export type Result = (typeof RESULTS)[number];
+export type AdmissionResult = (typeof RESULTS)[number];
 
 export interface RuleVerdict extends Pick<Evaluation, 'expression' | 'reads' | 'missingKey'> {
-  readonly result: Result;
+  readonly result: AdmissionResult;
   readonly by: string;
   /** The denial, warning or error. For `depends`, it says what to paste or type to settle the guess. */
   readonly message?: string | undefined;
@@ -40,37 +40,38 @@ export const API_SERVER = 'the API server';
 export const isRefusal = ({ result }: Pick<RuleVerdict, 'result'>): boolean =>
   result === 'denied' || result === 'failed';
 
-export const weightOf = ({ result }: Pick<RuleVerdict, 'result'>): number => -RESULTS.indexOf(result);
+export const severityOf = ({ result }: Pick<RuleVerdict, 'result'>): number => -RESULTS.indexOf(result);
 
 export const isObjection = (verdict: Pick<RuleVerdict, 'result'>): boolean =>
-  weightOf(verdict) >= weightOf({ result: 'audited' });
+  severityOf(verdict) >= severityOf({ result: 'audited' });
 
-export const resultOf = ([first]: readonly RuleVerdict[]): Result =>
-  first && !isAside(first) ? first.result : 'not matched';
+export const resultOf = ([first]: readonly RuleVerdict[]): AdmissionResult =>
+  first && !isServerWarning(first) ? first.result : 'not matched';
 
 /**
  * Whether a verdict is a warning from the API server itself, as for a deprecated API. These are shown, but
  * don't affect the result.
  */
-export const isAside = ({ by, result }: RuleVerdict): boolean => by === API_SERVER && result === 'warned';
+export const isServerWarning = ({ by, result }: RuleVerdict): boolean =>
+  by === API_SERVER && result === 'warned';
 
 /** Sorts verdicts with the most severe first. In a tie, the reader's rules come before built-in plugins. */
-export const byWeight = (verdicts: readonly RuleVerdict[]): RuleVerdict[] =>
+export const sortBySeverity = (verdicts: readonly RuleVerdict[]): RuleVerdict[] =>
   verdicts.toSorted(
     (a, b) =>
-      Number(isAside(a)) - Number(isAside(b)) ||
-      weightOf(b) - weightOf(a) ||
-      Number(isRules(b)) - Number(isRules(a)),
+      Number(isServerWarning(a)) - Number(isServerWarning(b)) ||
+      severityOf(b) - severityOf(a) ||
+      Number(isFromReaderRule(b)) - Number(isFromReaderRule(a)),
   );
 
 /** Whether a verdict comes from one of the reader's rules, as opposed to Kubernetes itself. */
-export const isRules = ({ by }: Pick<RuleVerdict, 'by'>): boolean =>
+export const isFromReaderRule = ({ by }: Pick<RuleVerdict, 'by'>): boolean =>
   by !== API_SERVER && !isBuiltInPlugin(by);
 
 function reachedValidatingRules(events: readonly TraceEvent[]): boolean {
   const validated = events.findIndex(({ kind }) => kind === 'object.validated');
   const rest = validated < 0 ? events.filter(({ step }) => step === 9) : events.slice(validated);
-  return rest.flatMap(verdictsIn).some(isRules);
+  return rest.flatMap(verdictsIn).some(isFromReaderRule);
 }
 
 /**
@@ -78,19 +79,19 @@ function reachedValidatingRules(events: readonly TraceEvent[]): boolean {
  * the reader's policies and webhooks, the only verdict is `not tested`.
  * @param hasValidating the reader has a validating policy or webhook, which only sees a valid object
  */
-export function ordered(
+export function finalizeVerdicts(
   all: readonly RuleVerdict[],
   events: readonly TraceEvent[],
   hasValidating: boolean,
 ): RuleVerdict[] {
   const verdicts = withoutRepeats(all);
   const refusal = verdicts.find(isRefusal);
-  if (refusal?.by !== API_SERVER) return byWeight(verdicts);
-  const readerVerdicts = verdicts.filter(isRules);
+  if (refusal?.by !== API_SERVER) return sortBySeverity(verdicts);
+  const readerVerdicts = verdicts.filter(isFromReaderRule);
   const calledAll = readerVerdicts.length > 0 && (!hasValidating || reachedValidatingRules(events));
   // The reader's own mutation may have made the object invalid.
   const isTested = calledAll || readerVerdicts.some(({ result }) => result === 'changed');
-  return isTested ? byWeight(verdicts) : [{ ...refusal, result: 'not tested' }];
+  return isTested ? sortBySeverity(verdicts) : [{ ...refusal, result: 'not tested' }];
 }
 
 export function verdictsIn({ kind, data }: TraceEvent): RuleVerdict[] {
@@ -144,7 +145,7 @@ export const isNotable = ({ result }: Pick<RuleVerdict, 'result'>): boolean =>
 
 /** Removes duplicate verdicts, such as those from a reinvoked webhook or a policy with two bindings. */
 function withoutRepeats(verdicts: readonly RuleVerdict[]): RuleVerdict[] {
-  const sorted = verdicts.toSorted((a, b) => weightOf(b) - weightOf(a));
+  const sorted = verdicts.toSorted((a, b) => severityOf(b) - severityOf(a));
   return sorted.filter(
     (verdict) =>
       verdict ===

@@ -2,7 +2,7 @@
 import type { TraceEvent } from '#engine';
 import { ofKind, type Run } from './run.ts';
 
-export interface Cycle {
+export interface SchedulingCycle {
   readonly pod: string;
   readonly started: TraceEvent<'cycle.started'>;
   /** The Pod's events up to its next attempt, including those of the binding. */
@@ -16,8 +16,8 @@ export interface Cycle {
 }
 
 /** Returns a run's scheduling attempts in starting order, except any that the end of the run cut short. */
-export function cyclesOf(run: Pick<Run, 'events'>): Cycle[] {
-  const cycles: Pick<Cycle, 'pod' | 'started' | 'events'>[] = [];
+export function readCycles(run: Pick<Run, 'events'>): SchedulingCycle[] {
+  const cycles: Pick<SchedulingCycle, 'pod' | 'started' | 'events'>[] = [];
   const current = new Map<unknown, TraceEvent[]>();
   for (const event of run.events) {
     if (event.kind === 'cycle.started') {
@@ -38,9 +38,9 @@ export function cyclesOf(run: Pick<Run, 'events'>): Cycle[] {
 }
 
 /** The attempt that decided each Pod's fate: the last one that selected a node, or else the first failure after it. */
-export function decisionsOf(run: Pick<Run, 'events'>): Map<string, Cycle> {
-  const decisions = new Map<string, Cycle>();
-  for (const cycle of cyclesOf(run))
+export function decisionsOf(run: Pick<Run, 'events'>): Map<string, SchedulingCycle> {
+  const decisions = new Map<string, SchedulingCycle>();
+  for (const cycle of readCycles(run))
     if (cycle.selected || !decisions.get(cycle.pod)?.failed) decisions.set(cycle.pod, cycle);
   return decisions;
 }
@@ -49,15 +49,18 @@ export function decisionsOf(run: Pick<Run, 'events'>): Map<string, Cycle> {
  * The attempt that explains where a Pod is, or why it's Pending. That's its last attempt, not counting a retry that
  * only found the nodes in a worse state, as when later Pods have filled them.
  */
-export function decidingCycleOf(run: Pick<Run, 'events'>, pod: string | undefined): Cycle | undefined {
-  let deciding: Cycle | undefined;
-  for (const cycle of cyclesOf(run))
+export function decidingCycleOf(
+  run: Pick<Run, 'events'>,
+  pod: string | undefined,
+): SchedulingCycle | undefined {
+  let deciding: SchedulingCycle | undefined;
+  for (const cycle of readCycles(run))
     if (cycle.pod === pod && !(deciding?.failed && isWorse(cycle, deciding))) deciding = cycle;
   return deciding;
 }
 
 /** Whether a retry found no node, some node got past fewer filters than before, and none got past more. */
-function isWorse(retry: Cycle, before: Cycle): boolean {
+function isWorse(retry: SchedulingCycle, before: SchedulingCycle): boolean {
   if (retry.filtered?.data.feasible.length !== 0) return false;
   const passedBefore = filtersPassed(before);
   const changes = [...filtersPassed(retry)].map(([node, passed]) => passed - (passedBefore.get(node) ?? -1));
@@ -65,7 +68,7 @@ function isWorse(retry: Cycle, before: Cycle): boolean {
 }
 
 /** How many of the Filter plugins each node got past. An extender only sees nodes that got past all of them. */
-export function filtersPassed({ filtered }: Cycle): Map<string, number> {
+export function filtersPassed({ filtered }: SchedulingCycle): Map<string, number> {
   const { plugins = [], feasible = [], refused = [] } = filtered?.data ?? {};
   const passed = new Map(feasible.map((node) => [node, plugins.length]));
   for (const { node, plugin } of refused)

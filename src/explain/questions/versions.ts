@@ -3,17 +3,24 @@
 import type { KubeObject, TraceEvent } from '#engine';
 import { isBuiltInPlugin } from '../../engine/apiserver/admission/order.ts';
 import { etcdAt } from '../../engine/history/history.ts';
-import { createRequestOf, requestBehind } from './requests.ts';
+import { podCreationEventsOf, requestBehind } from './requests.ts';
 import { ofKind, ofRequest, PODS, type Run } from './run.ts';
 
 /**
  * The kind of author that changed an object. `reader` is a webhook, a policy or a plugin that isn't built in.
  */
-export type Role = 'kubectl' | 'defaults' | 'server' | 'reader' | 'controller' | 'scheduler' | 'kubelet';
+export type AuthorRole =
+  | 'kubectl'
+  | 'defaults'
+  | 'server'
+  | 'reader'
+  | 'controller'
+  | 'scheduler'
+  | 'kubelet';
 
 export interface Author {
   readonly name: string;
-  readonly role: Role;
+  readonly role: AuthorRole;
 }
 
 export interface PodVersion {
@@ -39,7 +46,7 @@ export function objectsOf<Kind = KubeObject>(
 
 /** Each version of a Pod, from the request that created it to its last write. */
 export const podVersions = (run: Run, pod: string): PodVersion[] => {
-  const create = createRequestOf(run, pod);
+  const create = podCreationEventsOf(run, pod);
   const writes = writesOf(run, pod).filter(({ id }) => id > (create[0]?.id ?? 0));
   return [...admittedVersions(create), ...writes.map((write) => storedVersion(run, write))];
 };

@@ -3,7 +3,7 @@
  * program or a comment.
  */
 import { isYaml } from '../../runtime/card-text.ts';
-import { type Line, outlineOf } from './outline.ts';
+import { buildOutline, type OutlineLine } from './outline.ts';
 
 export interface Additions {
   readonly objects: number;
@@ -16,7 +16,7 @@ export interface Additions {
  * Counts what the reader added to a file. `known` has the texts of the book's own files, of which the most
  * similar is taken as the starting point.
  */
-export function additionsTo(name: string, text: string, known: readonly string[]): Additions {
+export function countAdditions(name: string, text: string, known: readonly string[]): Additions {
   const [fileRows, books] = [rowsOf(text), ['', ...known].map((book) => ({ book, rows: rowsOf(book) }))];
   const { book, added } = books
     .map((each) => ({ book: each.book, added: subtract(fileRows, each.rows) }))
@@ -25,9 +25,9 @@ export function additionsTo(name: string, text: string, known: readonly string[]
   const bookRows = new Set(books.flatMap(({ rows }) => rows));
   if (added.every((row) => bookRows.has(row))) return { objects: 0, lines: 0, yamlLines: 0 };
 
-  const [lines, bookLines] = [outlineOf(text), outlineOf(book)];
+  const [lines, bookLines] = [buildOutline(text), buildOutline(book)];
   const bookCode = new Set(bookLines.map(({ code }) => code));
-  const isNew = ({ code }: Line): boolean => !bookCode.has(code);
+  const isNew = ({ code }: OutlineLine): boolean => !bookCode.has(code);
   const [objects, bookObjects] = [objectsIn(lines), objectsIn(bookLines)];
   const [ids, bookIds] = [objects.map(({ id }) => id), bookObjects.map(({ id }) => id)];
   const isOnlyRenamed =
@@ -61,7 +61,7 @@ function subtract(items: readonly string[], others: readonly string[]): string[]
 }
 
 /** Whether a line in a program looks like YAML. A TypeScript property would end in a comma or a bracket. */
-const looksLikeYaml = ({ key, isItem, code, parent }: Line): boolean =>
+const looksLikeYaml = ({ key, isItem, code, parent }: OutlineLine): boolean =>
   ((key !== undefined || isItem) && !/[,;{([]$/.test(code)) || /^[|>][+-]?$/.test(parent?.value ?? '');
 
 const KIND = /\bkind["']? *: *["']?([A-Z]\w*)/g;
@@ -72,15 +72,15 @@ interface DetectedObject {
   /** The object's `Kind/name`. */
   readonly id: string;
   /** The line with the object's `kind`. */
-  readonly line: Line;
+  readonly line: OutlineLine;
 }
 
 /**
  * Finds Kubernetes objects by looking for a `kind` next to `apiVersion` or `metadata`. Skips Lists,
  * references and copies in annotations.
  */
-function objectsIn(lines: readonly Line[]): DetectedObject[] {
-  const names = new Map<Line['fields'], string | undefined>();
+function objectsIn(lines: readonly OutlineLine[]): DetectedObject[] {
+  const names = new Map<OutlineLine['fields'], string | undefined>();
   for (const { key, code, fields, parent } of lines) {
     if (key === 'metadata') names.set(fields, NAME.exec(code)?.[1]);
     else if (parent?.key === 'metadata' && /^(?:name|generateName)$/.test(key ?? ''))
@@ -101,7 +101,7 @@ function objectsIn(lines: readonly Line[]): DetectedObject[] {
  * Whether a `kind` line is part of another object: its last-applied annotation, or a reference such as an
  * owner.
  */
-function isPartOfObject({ code, fields, parent }: Line): boolean {
+function isPartOfObject({ code, fields, parent }: OutlineLine): boolean {
   const key = parent?.key ?? '';
   if (key.endsWith('last-applied-configuration')) return true;
   return /(?:Refs?|References)$/.test(key) && !fields.has('metadata') && !code.includes('metadata');

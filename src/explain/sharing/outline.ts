@@ -15,7 +15,7 @@ interface Position {
   readonly end: number;
 }
 
-export interface Line extends Position {
+export interface OutlineLine extends Position {
   /** The line's text, without its indentation and any leading comment, diff or list marker. */
   readonly code: string;
   /** The key that the line starts with, if any. `value` is the rest of the line. */
@@ -23,13 +23,13 @@ export interface Line extends Position {
   readonly value: string;
   /** Whether it starts an item of a list. */
   readonly isItem: boolean;
-  readonly parent: Line | undefined;
+  readonly parent: OutlineLine | undefined;
   /** The keys and values of the object that the line is in. */
   readonly fields: Map<string, string>;
 }
 
 interface OpenBlock {
-  readonly line: Line;
+  readonly line: OutlineLine;
   readonly column: number;
   /**
    * Whether this line is also the parent of later lines in the same column, as in text that lost its
@@ -48,8 +48,8 @@ const STATEMENT = /^\s*\{[{%]/;
 const IN_STRING = /(?=\\n)|(?<=["'`])(?=\w+:(?: \w+)?\\n)/;
 const KEY = /^["']?([\w./-]+)["']? *:(?:\s+|$|(?=["[{]))/;
 
-export function outlineOf(text: string): Line[] {
-  const lines: Line[] = [];
+export function buildOutline(text: string): OutlineLine[] {
+  const lines: OutlineLine[] = [];
   const open: OpenBlock[] = [];
   /**
    * A temporary copy of `open` for lines in strings and comments, so that they don't close the outer blocks.
@@ -78,7 +78,7 @@ export function outlineOf(text: string): Line[] {
   return lines;
 }
 
-function nestLine(text: string, position: Position, open: OpenBlock[]): Line {
+function nestLine(text: string, position: Position, open: OpenBlock[]): OutlineLine {
   const [start = '', dashes] = /^\s*((?:-(?:\s+|$))+)?/.exec(text) ?? [];
   const code = text.slice(start.length).trimEnd();
   const [head = '', key] = KEY.exec(code) ?? [];
@@ -89,7 +89,7 @@ function nestLine(text: string, position: Position, open: OpenBlock[]): Line {
   if (last?.column === column && /^[[{]?$/.test(last.line.value)) last.holdsItsColumn = true;
   const ends = ({ column: blockColumn, holdsItsColumn }: OpenBlock): boolean =>
     blockColumn > column || (blockColumn === column && (!holdsItsColumn || /^(?:[\]}]|---)/.test(code)));
-  let before: Line | undefined;
+  let before: OutlineLine | undefined;
   for (let top = last; top && ends(top); top = open.at(-1)) before = open.pop()?.line;
   const fields = before && !dashes && code !== '---' ? before.fields : new Map<string, string>();
   const [value, parent] = [code.slice(head.length), open.at(-1)?.line];

@@ -2,7 +2,7 @@
  * Finds lines that appear to hold a password: a Secret's values, a name such as `token`, or a URL with a
  * login.
  */
-import { type Line, outlineOf } from './outline.ts';
+import { buildOutline, type OutlineLine } from './outline.ts';
 
 export interface PasswordLine {
   /** The line number, counted from 1. */
@@ -50,9 +50,9 @@ const ASSIGNMENT = /(?<![\w.-])([\w.-]+)["'`\]]*(?:: string)? *(:|=+(?!>))\s*/g;
  * The lines of a text in any format that may hold a password.
  * @param known lines that aren't the reader's, as `linesIn` returns them
  */
-export function passwordLines(text: string, known: ReadonlySet<string> = new Set()): PasswordLine[] {
+export function findPasswordLines(text: string, known: ReadonlySet<string> = new Set()): PasswordLine[] {
   const flagged = new Map<number, { whole: string; positions: number[] }>();
-  const lines = outlineOf(text);
+  const lines = buildOutline(text);
   for (const [index, line] of lines.entries()) {
     const { number, whole, end, code } = line;
     if (known.has(code)) continue;
@@ -70,7 +70,7 @@ export function passwordLines(text: string, known: ReadonlySet<string> = new Set
 
 /** Each line of these texts, without its indentation. */
 export const linesIn = (texts: readonly string[]): Set<string> =>
-  new Set(texts.flatMap(outlineOf).map(({ code }) => code));
+  new Set(texts.flatMap(buildOutline).map(({ code }) => code));
 
 function shortenLine(line: string, positions: readonly number[]): string {
   if (line.trim().length <= WHOLE_MAX) return line.trim();
@@ -119,12 +119,13 @@ function isValueOfSecretName(fields: Fields): boolean {
 }
 
 /** Whether a line is in an item of a SecretList. Those items have no `kind` of their own. */
-const isInSecretList = ({ parent }: Line): boolean => !!parent?.fields.get('kind')?.includes('SecretList');
+const isInSecretList = ({ parent }: OutlineLine): boolean =>
+  !!parent?.fields.get('kind')?.includes('SecretList');
 
 /**
  * Whether a line is the value of a flag such as `--password` on the previous line, in a list of arguments.
  */
-function followsSecretFlag({ code, parent }: Line, above: Line | undefined): boolean {
+function followsSecretFlag({ code, parent }: OutlineLine, above: OutlineLine | undefined): boolean {
   const [, flag = ''] = /^["']?--?([\w-]+)["']?,?$/.exec(above?.code ?? '') ?? [];
   return above?.parent === parent && isSecretName(flag) && !/^["']?-/.test(code) && !NO_VALUE.test(code);
 }
@@ -132,7 +133,7 @@ function followsSecretFlag({ code, parent }: Line, above: Line | undefined): boo
 const isReference = (key: string, fields: Fields): boolean =>
   REFERENCE_FIELD.test(key) || (key === 'key' && (fields.has('name') || fields.has('path')));
 
-function isInSecretBlock(line: Line): boolean {
+function isInSecretBlock(line: OutlineLine): boolean {
   if (NO_VALUE.test(line.value)) return false;
   for (let { parent } = line; parent; { parent } = parent) {
     const { key = '', value, fields } = parent;
@@ -164,7 +165,7 @@ function hasValues(text: string): boolean {
 const REACH = 500;
 
 /** The fields next to a key in the middle of a line, without those of the objects inside it. */
-function fieldsAround({ code, fields }: Line, at: number): Fields {
+function fieldsAround({ code, fields }: OutlineLine, at: number): Fields {
   const flat = (text: string): string => text.replace(/\{[^{}]*\}/g, '');
   const [before, after] = [flat(code.slice(Math.max(0, at - REACH), at)), flat(code.slice(at, at + REACH))];
   const start = before.lastIndexOf('{');
@@ -173,7 +174,7 @@ function fieldsAround({ code, fields }: Line, at: number): Fields {
 }
 
 /** Yields the offsets of likely passwords within a line. */
-function* suspectsIn(line: Line): Generator<number> {
+function* suspectsIn(line: OutlineLine): Generator<number> {
   const { code } = line;
   // Search the whole line for the `kind`, because it may be more than `REACH` characters away.
   const isInSecrets = isInSecretList(line) || /\bkind["']? *: *["']?Secret/.test(code);

@@ -12,7 +12,7 @@ const PIPED = /\s*\|\s*(?:kubectl|k)\s+((?:[^\s|]+\s+)*?(?:-f|--filename)[= ]?\s
  * Normalizes a typed command to one line that starts with `kubectl`. Throws BadInput if it isn't `run` or
  * `create`, or if it reads a file.
  */
-export function checkedCommand(typed: string): string {
+export function normalizeCommand(typed: string): string {
   const whole = typed
     .replace(/\\\r?\n/g, ' ')
     .trim()
@@ -32,7 +32,7 @@ export function checkedCommand(typed: string): string {
  * Returns a stub object with the command's `--namespace`, or `[]` if it has none. That's all that's known
  * about the command's objects before it runs.
  */
-export function namespaceNamedIn(command: string): KubeObject[] {
+export function stubObjectsFor(command: string): KubeObject[] {
   const flags = command.replace(/ -- .*?(?=\| kubectl |$)/, ' ');
   const namespace = /\s(?:-n|--namespace)[= ]+([\w-]+)/.exec(flags)?.[1];
   return namespace ? [{ apiVersion: '', kind: '', metadata: { namespace } }] : [];

@@ -1,15 +1,15 @@
 /** Builds the notes that accompany a story: what didn't work, and what the simulation only imitates. */
 import { idleKinds, idleNote, kindNameOf } from '../../engine/cluster/idle-reasons.ts';
-import { wantedBy } from '../manifest/workloads.ts';
-import { clueWords } from '../why/causes/words.ts';
-import { code, series } from '../words.ts';
-import { ofUnknownKind } from './judge/before-the-pod.ts';
-import type { Outcome } from './outcome.ts';
+import { desiredPodCount } from '../manifest/workloads.ts';
+import { describeClue } from '../why/causes/clue-text.ts';
+import { code, formatList } from '../words.ts';
+import { findUnknownKindClue } from './judge/before-the-pod.ts';
+import type { DocumentOutcome } from './outcome.ts';
 
-export function notesOn(outcome: Outcome): string[] {
+export function buildNotes(outcome: DocumentOutcome): string[] {
   const { run, attempts, family } = outcome;
   const owner = family.owners.at(-1)?.last;
-  const wanted = (owner && wantedBy(owner)) ?? 0;
+  const wanted = (owner && desiredPodCount(owner)) ?? 0;
   const refusal = run
     .all<{ reason?: string; message?: string; involvedObject: { uid?: string } }>('Event')
     .find(({ last }) => last.reason === 'FailedCreate' && last.involvedObject?.uid === owner?.metadata.uid);
@@ -31,7 +31,7 @@ export function notesOn(outcome: Outcome): string[] {
  * Describes the documents that were skipped for an unknown kind. A mistake, such as a removed API, gets its
  * own note. Custom resources share one, because the reader's cluster may define them.
  */
-function describeSkippedKinds(outcome: Outcome): string[] {
+function describeSkippedKinds(outcome: DocumentOutcome): string[] {
   const skipped = new Map(
     outcome.attempts
       .filter((each) => each !== outcome.followed && each.outcome === 'unknown')
@@ -40,13 +40,13 @@ function describeSkippedKinds(outcome: Outcome): string[] {
   const notes: string[] = [];
   const missing: string[] = [];
   for (const [name, document] of skipped) {
-    const clue = ofUnknownKind(outcome, document);
+    const clue = findUnknownKindClue(outcome, document);
     if (clue.blame === 'missing') missing.push(name);
-    else notes.push(clueWords(clue).join(' '));
+    else notes.push(describeClue(clue).join(' '));
   }
   if (missing.length > 0)
     notes.push(
-      `This cluster has no definition of ${series(missing)}, so kubectl skipped ${missing.length > 1 ? 'those kinds' : 'that kind'}.`,
+      `This cluster has no definition of ${formatList(missing)}, so kubectl skipped ${missing.length > 1 ? 'those kinds' : 'that kind'}.`,
     );
   return notes;
 }

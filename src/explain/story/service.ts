@@ -7,7 +7,7 @@ import { labelSelector } from '../../engine/api/selectors.ts';
 import { isPort } from '../../engine/cni/network-policies.ts';
 import type { Mismatch } from '../manifest/mismatch.ts';
 import { type PodTemplate, templateOf } from '../manifest/workloads.ts';
-import type { Attempt } from './read/documents.ts';
+import type { CreateAttempt } from './read/documents.ts';
 import { definedOnly } from './read/pods.ts';
 import type { RunIndex } from './read/run.ts';
 import type { ServiceRequest } from './story.ts';
@@ -19,9 +19,9 @@ const tcpPort = ({ spec }: Service): number | undefined =>
   spec?.ports?.find(({ protocol }) => protocol === 'TCP')?.port;
 
 /** Finds a Service that selects the Pod, or else one that seems to be meant for its workload. */
-export function serviceFor(
-  attempts: readonly Attempt[],
-  followed: Attempt,
+export function findService(
+  attempts: readonly CreateAttempt[],
+  followed: CreateAttempt,
   pod: Pod | undefined,
   mismatches: readonly Mismatch[],
 ): Service | undefined {

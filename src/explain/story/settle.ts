@@ -5,12 +5,12 @@
 
 import type { Cluster } from '#engine';
 import type { Pod, Probe } from '../../engine/api/generated/core-v1.ts';
-import { type Workload, wantedBy } from '../manifest/workloads.ts';
+import { desiredPodCount, type Workload } from '../manifest/workloads.ts';
 import { containerStatusesOf } from '../questions/pod-state.ts';
 import { containerOf } from '../why/pods.ts';
-import { type Family, familyOf, hasArrived, isComplete } from './read/family.ts';
+import { isComplete, isReadyOrSucceeded, readFamily, type WorkloadFamily } from './read/family.ts';
 import { statusesOf } from './read/pods.ts';
-import type { RunIndex, Stored } from './read/run.ts';
+import type { RunIndex, StoredObject } from './read/run.ts';
 
 /** How long Pods must stay ready to count as settled. */
 const STABLE_SECONDS = 3;
@@ -25,11 +25,15 @@ const CRON_WAIT_SECONDS = 62;
 /**
  * Waits for a workload to settle. Returns a note for the reader if a CronJob had to be triggered manually.
  */
-export async function settle(cluster: Cluster, run: RunIndex, root: Stored<Workload>): Promise<string[]> {
+export async function settle(
+  cluster: Cluster,
+  run: RunIndex,
+  root: StoredObject<Workload>,
+): Promise<string[]> {
   const notes = root.last.kind === 'CronJob' ? await startCronJob(cluster, run, root) : [];
   for (let waited = 0; waited < MAX_WAIT_SECONDS; waited++) {
     await cluster.sleep('1s');
-    const family = familyOf(run, root);
+    const family = readFamily(run, root);
     if (isSettled(family, run.since(cluster.now))) break;
   }
   return notes;
@@ -38,7 +42,7 @@ export async function settle(cluster: Cluster, run: RunIndex, root: Stored<Workl
 async function startCronJob(
   cluster: Cluster,
   run: RunIndex,
-  { first, last }: Stored<Workload>,
+  { first, last }: StoredObject<Workload>,
 ): Promise<string[]> {
   if (last.spec?.suspend) return [];
   const hasJob = (): boolean => run.childrenOf(last, 'Job').length > 0;
@@ -53,7 +57,7 @@ async function startCronJob(
 }
 
 /** Returns the last time that an owner was created, or a Pod reached a status that it hadn't had before. */
-function lastProgressTime({ owners, pods }: Family): number {
+function lastProgressTime({ owners, pods }: WorkloadFamily): number {
   const newStatuses = pods.flatMap((pod) =>
     statusesOf(pod).filter(
       ({ status, ready }, index, all) =>
@@ -67,14 +71,14 @@ const restartsOf = ({ status }: Pod): number =>
   (status?.containerStatuses ?? []).reduce((sum, { restartCount }) => sum + restartCount, 0);
 
 /** Whether a Pod restarted too recently to count as healthy. It may be ready between restarts. */
-export function keepsRestarting({ last, versions }: Stored<Pod>, now: number): boolean {
+export function keepsRestarting({ last, versions }: StoredObject<Pod>, now: number): boolean {
   const restarts = restartsOf(last);
   if (restarts === 0 || last.status?.phase !== 'Running') return false;
   const { at = 0 } = versions.find(({ object }) => restartsOf(object) === restarts) ?? {};
   return (now - at) / 1e6 < SLOW_SECONDS + probeTime(last, 'livenessProbe');
 }
 
-function isSettled(family: Family, now: number): boolean {
+function isSettled(family: WorkloadFamily, now: number): boolean {
   const { owners, pods: all } = family;
   const quiet = (now - lastProgressTime(family)) / 1e6;
   const owner = owners.at(-1)?.last;
@@ -86,7 +90,8 @@ function isSettled(family: Family, now: number): boolean {
   const statuses = containerStatusesOf(pod);
   if (statuses.some(({ state }) => state?.waiting?.reason === 'CrashLoopBackOff'))
     return quiet >= STUCK_SECONDS / 2;
-  const areAllReady = pods.every(hasArrived) && pods.length >= ((owner && wantedBy(owner)) ?? 1);
+  const areAllReady =
+    pods.every(isReadyOrSucceeded) && pods.length >= ((owner && desiredPodCount(owner)) ?? 1);
   const hasRestarted = statuses.some(({ restartCount }) => restartCount > 0);
   if (hasRestarted)
     return areAllReady && quiet >= SLOW_SECONDS && !all.some((each) => keepsRestarting(each, now));
@@ -99,7 +104,8 @@ function isSettled(family: Family, now: number): boolean {
       containerOf(pod, name)?.lifecycle?.postStart,
   );
   const isWorking =
-    !hasArrived(pod) && (mayBeInHook || statuses.some(({ state, ready }) => state?.running && !ready));
+    !isReadyOrSucceeded(pod) &&
+    (mayBeInHook || statuses.some(({ state, ready }) => state?.running && !ready));
   return (
     quiet >=
     (isWorking

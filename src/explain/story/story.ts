@@ -4,11 +4,11 @@
  * missing time means that the event never happened.
  */
 
-import type { Call } from '../questions/calls.ts';
+import type { ReaderCall } from '../questions/calls.ts';
 import type { GateName } from '../questions/requests.ts';
-import type { Role } from '../questions/versions.ts';
+import type { AuthorRole } from '../questions/versions.ts';
 import type { Aftermath, Intervention, OlderPod } from './interventions/intervention.ts';
-import type { Summary } from './summary.ts';
+import type { ManifestSummary } from './summary.ts';
 import type { StoryVerdict } from './verdict.ts';
 
 /** The scenes, in their order. `owners` comes once for each controller on the way to the Pod. */
@@ -48,25 +48,25 @@ export interface Story {
   /** When each etcd member had the followed document on its disk. */
   readonly etcd: readonly { readonly name: string; readonly savedAt?: number }[];
   /** The Pod's owners, the outermost first: a Deployment, then its ReplicaSet. Empty for a bare Pod. */
-  readonly owners: readonly Owner[];
+  readonly owners: readonly StoryOwner[];
   readonly nodes: readonly StoryNode[];
-  readonly watchers: readonly Watcher[];
+  readonly watchers: readonly StoryWatcher[];
   /** Up to 60 Pods of the followed document. The story follows the first one. */
   readonly pods: readonly StoryPod[];
   /** Every write of the followed document, the other owners and the first 12 Pods, in order. */
-  readonly writes: readonly Write[];
+  readonly writes: readonly StoryWrite[];
   /** Every line that the followed Pod's YAML has had. If there's no Pod, those of the followed document. */
-  readonly lines: readonly Line[];
+  readonly lines: readonly StoryLine[];
   /**
    * Every line that the followed document had until it was stored. Only set if that document is the Pod's
    * owner.
    */
-  readonly ownerLines?: readonly Line[];
+  readonly ownerLines?: readonly StoryLine[];
   readonly request?: ServiceRequest;
   /** The title of the web page that the running Pod serves, if it serves one. */
   readonly page?: string;
   /** The calls of the reader's webhook and plugin. */
-  readonly calls?: readonly Call[];
+  readonly calls?: readonly ReaderCall[];
   /** What the reader did to the cluster, such as stopping a component. */
   readonly interventions?: readonly Intervention[];
   /** The source of a program that reproduces the run. Only set if there are interventions. */
@@ -77,7 +77,7 @@ export interface Story {
   /** Why the story stops early. Missing if the Pod got all the way. */
   readonly verdict?: StoryVerdict;
   /** The results for the whole manifest. Unset if the story started with a command. */
-  readonly summary?: Summary;
+  readonly summary?: ManifestSummary;
   /** What `kubectl get pods` printed at the end. */
   readonly table: string;
   /** What we did for the reader or can't simulate, such as a namespace that we created. `code` is in backticks. */
@@ -135,7 +135,7 @@ export interface Passage {
   readonly status: number;
 }
 
-export interface Owner {
+export interface StoryOwner {
   readonly kind: string;
   readonly name: string;
   /** The name of the owner's controller, such as `deployment-controller`. */
@@ -171,7 +171,7 @@ export interface StoryNode {
   readonly total?: number;
 }
 
-export interface Watcher {
+export interface StoryWatcher {
   /** The component's name, such as `scheduler`, `deployment-controller` or `kubelet/node-1`. */
   readonly name: string;
   readonly role: 'scheduler' | 'controller' | 'kubelet';
@@ -182,10 +182,10 @@ export interface Watcher {
 }
 
 /** Who wrote a line, or sent a write. `reader` is the reader's webhook. */
-export type Author = Exclude<Role, 'defaults'>;
+export type StoryAuthor = Exclude<AuthorRole, 'defaults'>;
 
-export interface Write {
-  readonly author: Author;
+export interface StoryWrite {
+  readonly author: StoryAuthor;
   /** The sender: `kubectl`, or the name of a watcher. */
   readonly by: string;
   readonly kind: string;
@@ -198,9 +198,9 @@ export interface Write {
   readonly storedAt: number;
 }
 
-export interface Line {
+export interface StoryLine {
   readonly text: string;
-  readonly author: Author;
+  readonly author: StoryAuthor;
   /** When the line got this text. */
   readonly at: number;
   /** When it was changed or removed. */
@@ -292,7 +292,7 @@ export interface ServiceRequest {
 }
 
 /** The document that the story is about at a moment: the Pod, or its owner until the Pod is sent. */
-export function documentAt(story: Story, at: number): { kind: string; name: string; lines: Line[] } {
+export function documentAt(story: Story, at: number): { kind: string; name: string; lines: StoryLine[] } {
   const isOwner = story.ownerLines !== undefined && at < (story.lines[0]?.at ?? 0);
   const { kind = '', name = '' } = (!isOwner && story.podPassage) || story.documents[story.followed] || {};
   const lines = (isOwner && story.ownerLines) || story.lines;

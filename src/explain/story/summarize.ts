@@ -1,26 +1,26 @@
 /** Runs every workload of a manifest until it settles, and summarizes the results. */
 import { isStandIn } from '../../engine/containerd/images/image-programs.ts';
-import { timeWords } from '../../runtime/time-words.ts';
+import { formatClusterTime } from '../../runtime/format-time.ts';
 import type { AdaptedManifest } from '../manifest/adapt.ts';
-import { exportedAnswers } from '../manifest/exported-pods.ts';
-import type { Fit } from '../manifest/fit.ts';
-import { isCustom, skippedWords } from '../manifest/kinds.ts';
-import { lineOf, type Place, pathOf } from '../manifest/lines.ts';
-import { templatePath, wantedBy } from '../manifest/workloads.ts';
-import type { Answer } from '../why/answer.ts';
+import { diagnoseExportedPods } from '../manifest/exported-pods.ts';
+import type { ClusterFit } from '../manifest/fit.ts';
+import { describeSkipped, isCustomResource } from '../manifest/kinds.ts';
+import { type FieldPlace, lineOf, parseFieldPath } from '../manifest/lines.ts';
+import { desiredPodCount, templatePath } from '../manifest/workloads.ts';
+import type { PodAnswer } from '../why/answer.ts';
 import { rowSentence } from '../why/rows.ts';
 import { code, count } from '../words.ts';
-import type { Outcome } from './outcome.ts';
-import type { Attempt } from './read/documents.ts';
-import { hasArrived } from './read/family.ts';
+import type { DocumentOutcome } from './outcome.ts';
+import type { CreateAttempt } from './read/documents.ts';
+import { isReadyOrSucceeded } from './read/family.ts';
 import { answerTo } from './read/passage.ts';
 import { definedOnly } from './read/pods.ts';
 import { sceneOfObstacle } from './read/scenes.ts';
-import type { Summary, SummaryLine } from './summary.ts';
+import type { ManifestSummary, SummaryLine } from './summary.ts';
 import type { StoryVerdict } from './verdict.ts';
 
 export interface Ending {
-  readonly outcome: Outcome;
+  readonly outcome: DocumentOutcome;
   readonly verdict: StoryVerdict | undefined;
 }
 
@@ -28,28 +28,28 @@ type Result = {
   readonly text: string;
   readonly isWell: boolean;
   readonly scene: string;
-  readonly place?: Place | undefined;
+  readonly place?: FieldPlace | undefined;
 };
 
 /** Builds a manifest's summary. `runToEnd` runs the cluster until one document's Pods have settled. */
-export async function summarize(
+export async function summarizeManifest(
   manifest: AdaptedManifest,
-  { options, objects, assumptions }: Fit,
-  { run, attempts, followed, mismatches }: Outcome,
+  { options, objects, assumptions }: ClusterFit,
+  { run, attempts, followed, mismatches }: DocumentOutcome,
   stderr: string,
-  runToEnd: (attempt: Attempt) => Promise<Ending>,
-): Promise<Summary> {
-  const lineAt = (text: string, place: Place | undefined, follow?: number, id = 'store'): SummaryLine =>
+  runToEnd: (attempt: CreateAttempt) => Promise<Ending>,
+): Promise<ManifestSummary> {
+  const lineAt = (text: string, place: FieldPlace | undefined, follow?: number, id = 'store'): SummaryLine =>
     definedOnly({
       text,
       line: place && lineOf(manifest, place),
       scene: follow === undefined ? undefined : { follow, id },
     });
-  const answers = await exportedAnswers(manifest.objects);
-  const results: Summary['results'][number][] = [];
+  const answers = await diagnoseExportedPods(manifest.objects);
+  const results: ManifestSummary['results'][number][] = [];
   // Unknown custom resources only get a warning, because the reader's cluster probably defines them.
   const skipped = attempts.filter(
-    (each) => each.outcome === 'unknown' && isCustom(each) && each !== followed,
+    (each) => each.outcome === 'unknown' && isCustomResource(each) && each !== followed,
   );
   const requests = new Set<number>();
   for (const [document, attempt] of attempts.entries()) {
@@ -80,7 +80,7 @@ export async function summarize(
     ((sent && answerTo(run, sent)?.data.warnings) || []).map((text) => {
       const field = /^(?:spec|metadata)\.[\w.[\]]+/.exec(text)?.[0];
       const path = field
-        ? pathOf(field)
+        ? parseFieldPath(field)
         : text.includes('PodSecurity')
           ? [...templatePath(object), 'spec']
           : ['kind'];
@@ -100,7 +100,7 @@ export async function summarize(
   );
   if (skipped[0])
     others.push(
-      lineAt(skippedWords(skipped.map(({ object }) => object)), {
+      lineAt(describeSkipped(skipped.map(({ object }) => object)), {
         document: attempts.indexOf(skipped[0]),
         path: ['kind'],
       }),
@@ -129,7 +129,7 @@ export async function summarize(
 /** Replaces the backticks in a Kubernetes message with quotes, so that they aren't rendered as code. */
 const replaceBackticks = (message: string): string => message.replaceAll('`', '"');
 
-const describeExportedPod = ({ headline, notes = [], rows = [] }: Answer): string =>
+const describeExportedPod = ({ headline, notes = [], rows = [] }: PodAnswer): string =>
   [`Its exported status says: ${headline}`, ...rows.map(rowSentence), ...notes.map(({ text }) => text)].join(
     ' ',
   );
@@ -138,8 +138,8 @@ function resultOf({ outcome, verdict }: Ending): Result {
   const { run, family, request, followed } = outcome;
   const owner = family.owners.at(-1)?.last;
   const pods = family.pods.map(({ last }) => last);
-  const arrived = pods.filter(hasArrived).length;
-  const wanted = Math.max((owner && wantedBy(owner)) ?? 1, arrived);
+  const arrived = pods.filter(isReadyOrSucceeded).length;
+  const wanted = Math.max((owner && desiredPodCount(owner)) ?? 1, arrived);
   const isDone = pods[0]?.status?.phase === 'Succeeded';
   const progress = isDone ? 'Completed' : owner ? `${arrived} of ${count(wanted, 'Pod')} ready` : 'Ready';
   const state = `${progress}.`;
@@ -188,7 +188,7 @@ function resultOf({ outcome, verdict }: Ending): Result {
     };
   if (request?.refusedFor)
     return {
-      text: `${state} Its Service refused requests at first, and answered ${timeWords(request.refusedFor)} later. Add a \`readinessProbe\` for port ${request.targetPort}, so that the Pod only gets requests once it listens.`,
+      text: `${state} Its Service refused requests at first, and answered ${formatClusterTime(request.refusedFor)} later. Add a \`readinessProbe\` for port ${request.targetPort}, so that the Pod only gets requests once it listens.`,
       isWell: false,
       scene: 'request',
     };

@@ -1,8 +1,8 @@
 import type { AssumptionId } from '../manifest/assumption.ts';
-import type { Fit } from '../manifest/fit.ts';
+import type { ClusterFit } from '../manifest/fit.ts';
 
 /** The results for a whole manifest, which the page shows before the story's first scene. */
-export interface Summary {
+export interface ManifestSummary {
   /** One line for each workload, and for each other document that was rejected. */
   readonly results: readonly (SummaryLine & { readonly subject: string; readonly isWell: boolean })[];
   readonly warnings: readonly SummaryLine[];
@@ -12,7 +12,7 @@ export interface Summary {
    * What the Playground needs to build the same cluster. `text` is the applied YAML, if it differs from the
    * pasted text.
    */
-  readonly cluster: Pick<Fit, 'options' | 'objects'> & { readonly text?: string };
+  readonly cluster: Pick<ClusterFit, 'options' | 'objects'> & { readonly text?: string };
 }
 
 export interface SummaryLine {

@@ -12,37 +12,37 @@
 
 import { Cluster, host, type MutatingHook, type PluginOrFactory } from '#engine';
 import { objectKey } from '../../engine/api/object.ts';
-import { adapted } from '../manifest/adapt.ts';
+import { adaptManifest } from '../manifest/adapt.ts';
 import { BadInput, REPLICAS_MAX } from '../manifest/bad-input.ts';
-import { withNewPods } from '../manifest/exported-pods.ts';
-import { fitCluster, prepare } from '../manifest/fit.ts';
-import { mismatchesOf } from '../manifest/mismatches.ts';
+import { resetExportedPods } from '../manifest/exported-pods.ts';
+import { createAssumedObjects, fitCluster } from '../manifest/fit.ts';
+import { findMismatches } from '../manifest/mismatches.ts';
 import { readManifest } from '../manifest/read.ts';
-import { isHelmHook, makesPods, type Workload, wantedBy } from '../manifest/workloads.ts';
-import { callsOf } from '../questions/calls.ts';
+import { desiredPodCount, isHelmHook, makesPods, type Workload } from '../manifest/workloads.ts';
+import { readCalls } from '../questions/calls.ts';
 import { decisionsOf } from '../questions/scheduling.ts';
-import { checkedCommand, namespaceNamedIn } from './command.ts';
+import { normalizeCommand, stubObjectsFor } from './command.ts';
 import type { StoryInput } from './input.ts';
-import { afterwards } from './interventions/afterwards.ts';
+import { runAftermath } from './interventions/aftermath.ts';
 import { type Intervention, isLasting } from './interventions/intervention.ts';
-import { FILE, Meddler, objectsOfCommand } from './interventions/meddler.ts';
+import { dryRunCommand, FILE, InterventionRunner } from './interventions/intervention-runner.ts';
 import { callOlderPod, startOlderPod } from './interventions/older-pod.ts';
-import { programOf } from './interventions/program.ts';
-import { verdictAfter } from './interventions/verdict.ts';
-import { judge } from './judge/judge.ts';
-import { notesOn } from './notes.ts';
-import { type Outcome, outcomeOf } from './outcome.ts';
-import { type Attempt, attemptsOf, builtObjects } from './read/documents.ts';
+import { generateProgram } from './interventions/program.ts';
+import { judgeWithInterventions } from './interventions/verdict.ts';
+import { judgeOutcome } from './judge/judge.ts';
+import { buildNotes } from './notes.ts';
+import { type DocumentOutcome, runToOutcome } from './outcome.ts';
+import { builtObjects, type CreateAttempt, readAttempts } from './read/documents.ts';
 import { ownersOf } from './read/family.ts';
-import { cardLines } from './read/lines.ts';
-import { nodesOf } from './read/nodes.ts';
-import { passageOf, savedByMembers } from './read/passage.ts';
-import { definedOnly, podOf, statusesOf, tableOf } from './read/pods.ts';
-import { RunIndex, type Stored } from './read/run.ts';
-import { scenesOf } from './read/scenes.ts';
-import { watchersOf, writesOf } from './read/writes.ts';
+import { buildYamlLines } from './read/lines.ts';
+import { readStoryNodes } from './read/nodes.ts';
+import { readEtcdSaveTimes, readPassage } from './read/passage.ts';
+import { definedOnly, formatPodTable, readStoryPod, statusesOf } from './read/pods.ts';
+import { RunIndex, type StoredObject } from './read/run.ts';
+import { buildScenes } from './read/scenes.ts';
+import { readStoryWrites, readWatchers } from './read/writes.ts';
 import { PLUGIN_WEIGHT, type Story } from './story.ts';
-import { type Ending, summarize } from './summarize.ts';
+import { type Ending, summarizeManifest } from './summarize.ts';
 
 /**
  * The reader's additions to a run: a webhook, a scheduler plugin, and interventions such as stopping a
@@ -84,13 +84,13 @@ async function runStory(input: StoryInput, code: ReaderCode, gaps: readonly stri
   const manifest =
     input.manifest === undefined
       ? undefined
-      : adapted(readManifest(input.manifest), { without: input.without, keepsTypos: true });
+      : adaptManifest(readManifest(input.manifest), { without: input.without, keepsTypos: true });
   const pasted = manifest?.objects;
   // Use `create` if an object only has a `generateName`, because `apply` needs a name.
   const verb = pasted?.some(({ metadata }) => !metadata.name && metadata.generateName) ? 'create' : 'apply';
-  const command = pasted ? `kubectl ${verb} -f ${FILE}` : checkedCommand(input.command);
+  const command = pasted ? `kubectl ${verb} -f ${FILE}` : normalizeCommand(input.command);
   checkReplicas(pasted ?? [], command);
-  const fit = fitCluster(pasted ?? namespaceNamedIn(command), { without: input.without });
+  const fit = fitCluster(pasted ?? stubObjectsFor(command), { without: input.without });
   const options = { ...fit.options, etcd: { members: ETCD_MEMBERS.length } };
   const { plugin, weight = PLUGIN_WEIGHT } = code;
   const cluster = new Cluster({
@@ -99,18 +99,18 @@ async function runStory(input: StoryInput, code: ReaderCode, gaps: readonly stri
     ...(plugin && { scheduler: { plugins: [{ plugin, weight }] } }),
   });
   const run = new RunIndex(cluster.trace);
-  await prepare(cluster, fit);
-  const runner = new Meddler(cluster, code.interventions);
-  const text = manifest ? withNewPods(manifest) : '';
-  const invocation = await runner.changed({ command, file: text }, manifest !== undefined);
+  await createAssumedObjects(cluster, fit);
+  const runner = new InterventionRunner(cluster, code.interventions);
+  const text = manifest ? resetExportedPods(manifest) : '';
+  const invocation = await runner.rewriteInvocation({ command, file: text }, manifest !== undefined);
   const olderIp = await startOlderPod(runner, run);
-  await runner.beforeEnter();
-  run.enter(cluster.now);
-  const { stdout, stderr, exitCode } = await runner.enter(invocation, pullsAt);
+  await runner.beforeCommand();
+  run.markCommandStart(cluster.now);
+  const { stdout, stderr, exitCode } = await runner.runCommand(invocation, pullsAt);
   const printed = { text: (stdout + stderr).trimEnd(), exitCode, at: run.since(cluster.now) };
   const gapsInFields = gaps.length;
-  const built = runner.isApiDown && !pasted ? await objectsOfCommand(command) : builtObjects(run);
-  const attempts = attemptsOf(run, pasted ?? built, stderr);
+  const built = runner.isApiDown && !pasted ? await dryRunCommand(command) : builtObjects(run);
+  const attempts = readAttempts(run, pasted ?? built, stderr);
   const followed = attempts[input.follow ?? -1] ?? pickDocumentToFollow(attempts);
   if (!followed) throw new BadInput("kubectl didn't send anything to the cluster.", printed.text);
 
@@ -121,29 +121,34 @@ async function runStory(input: StoryInput, code: ReaderCode, gaps: readonly stri
 
   const olderPod = olderIp ? await callOlderPod(runner, run, olderIp) : undefined;
   await runner.resume(olderPod !== undefined);
-  const applied = { cluster, run, attempts, mismatches: mismatchesOf(pasted ?? [], manifest?.guesses) };
-  const runToEnd = async (attempt: Attempt): Promise<Ending & { table: string }> => {
-    const outcome = await outcomeOf(applied, attempt);
+  const applied = { cluster, run, attempts, mismatches: findMismatches(pasted ?? [], manifest?.guesses) };
+  const runToEnd = async (attempt: CreateAttempt): Promise<Ending & { table: string }> => {
+    const outcome = await runToOutcome(applied, attempt);
     // Format the table first, because judging advances the clock, and the Pods could change.
-    const table = tableOf(outcome.family.pods, cluster.now);
-    const usual = () => judge(outcome, code.webhook?.name, gaps.slice(gapsInFields));
+    const table = formatPodTable(outcome.family.pods, cluster.now);
+    const usual = () => judgeOutcome(outcome, code.webhook?.name, gaps.slice(gapsInFields));
     return {
       outcome,
       table,
-      verdict: await verdictAfter(runner, outcome, { printed, ...(olderPod && { olderPod }) }, usual),
+      verdict: await judgeWithInterventions(
+        runner,
+        outcome,
+        { printed, ...(olderPod && { olderPod }) },
+        usual,
+      ),
     };
   };
   const ending = await runToEnd(followed);
   const { outcome, table, verdict } = ending;
   const assumed = manifest ? [] : fit.assumptions.map(({ text }) => text);
-  const notes = [...assumed, ...outcome.waited, ...notesOn(outcome), ...gaps.slice(0, GAPS_MAX)];
+  const notes = [...assumed, ...outcome.waited, ...buildNotes(outcome), ...gaps.slice(0, GAPS_MAX)];
   const facts = readStory(
     outcome,
     { command: invocation.command, printed, notes, ...(verdict && { verdict }), table },
     code,
   );
   const { interventions } = runner;
-  const ended = { ...facts, ...(olderPod && { olderPod }), ...(await afterwards(runner, outcome, facts)) };
+  const ended = { ...facts, ...(olderPod && { olderPod }), ...(await runAftermath(runner, outcome, facts)) };
   const setup = {
     options,
     objects: fit.objects,
@@ -153,11 +158,11 @@ async function runStory(input: StoryInput, code: ReaderCode, gaps: readonly stri
   };
   const story =
     interventions.length > 0
-      ? { ...ended, interventions, program: programOf(runner, setup, invocation, ended) }
+      ? { ...ended, interventions, program: generateProgram(runner, setup, invocation, ended) }
       : ended;
   // Skip the summary if the reader has broken the cluster, because the results wouldn't reflect the manifest.
   if (!manifest || !interventions.every(isLasting)) return story;
-  const summary = await summarize(manifest, fit, outcome, stderr, async (attempt) =>
+  const summary = await summarizeManifest(manifest, fit, outcome, stderr, async (attempt) =>
     attempt === followed ? ending : runToEnd(attempt),
   );
   return {
@@ -177,21 +182,21 @@ async function findPullTime(input: StoryInput, code: ReaderCode): Promise<number
 
 function checkReplicas(objects: readonly Workload[], command: string): void {
   const typed = Number(/\s(?:--replicas|-r)[= ]+(\d+)/.exec(command)?.[1] ?? 0);
-  const counts = objects.filter(makesPods).map((object) => Number(wantedBy(object)) || 0);
+  const counts = objects.filter(makesPods).map((object) => Number(desiredPodCount(object)) || 0);
   if (counts.reduce((sum, each) => sum + each, typed) > REPLICAS_MAX)
     throw new BadInput(
       `That asks for more than ${REPLICAS_MAX} Pods, which is the limit. Try fewer replicas.`,
     );
 }
 
-const pickDocumentToFollow = (attempts: readonly Attempt[]): Attempt | undefined =>
+const pickDocumentToFollow = (attempts: readonly CreateAttempt[]): CreateAttempt | undefined =>
   attempts.find(({ makesPods, object }) => makesPods && !isHelmHook(object)) ??
   attempts.find(({ makesPods }) => makesPods) ??
   attempts.find(({ outcome }) => outcome !== 'created') ??
   attempts[0];
 
 function readStory(
-  { run, attempts, followed, family, podSent, service, request }: Outcome,
+  { run, attempts, followed, family, podSent, service, request }: DocumentOutcome,
   baseFields: Pick<Story, 'command' | 'printed' | 'notes' | 'verdict' | 'table'>,
   code: ReaderCode,
 ): Story {
@@ -199,18 +204,20 @@ function readStory(
   const webhook = code.webhook?.name;
   const arrivals = family.pods.map((each) => statusesOf(each).at(-1)?.at ?? 0);
   const endsAt = baseFields.verdict?.at ?? request?.endedAt ?? Math.max(baseFields.printed.at, ...arrivals);
-  const passage = followed.sent && passageOf(run, followed.sent, followed.stored?.first, webhook);
-  const podPassage = podSent && passageOf(run, podSent, pod?.first, webhook);
-  const nodes = nodesOf(run, pod && objectKey(pod.last), code.plugin?.name);
+  const passage = followed.sent && readPassage(run, followed.sent, followed.stored?.first, webhook);
+  const podPassage = podSent && readPassage(run, podSent, pod?.first, webhook);
+  const nodes = readStoryNodes(run, pod && objectKey(pod.last), code.plugin?.name);
   const objects = [...family.owners, ...family.pods.slice(0, PODS_WITH_WRITES)];
-  const writes = writesOf(
+  const writes = readStoryWrites(
     run,
     objects.length > 0 ? objects : followed.stored ? [followed.stored] : [],
     endsAt,
   );
-  const versions = (stored: Stored | undefined) => stored?.versions.filter(({ at }) => at <= endsAt) ?? [];
+  const versions = (stored: StoredObject | undefined) =>
+    stored?.versions.filter(({ at }) => at <= endsAt) ?? [];
   const documentLines =
-    followed.sent && cardLines(run, followed.sent, versions(followed.stored).slice(0, podSent && 1), webhook);
+    followed.sent &&
+    buildYamlLines(run, followed.sent, versions(followed.stored).slice(0, podSent && 1), webhook);
   const owners = ownersOf(family);
   const decisions = decisionsOf(run.trace);
   const facts = definedOnly({
@@ -219,10 +226,10 @@ function readStory(
     followed: attempts.indexOf(followed),
     passage,
     podPassage,
-    etcd: savedByMembers(run, ETCD_MEMBERS, followed.stored?.first),
+    etcd: readEtcdSaveTimes(run, ETCD_MEMBERS, followed.stored?.first),
     owners,
     nodes,
-    watchers: watchersOf(
+    watchers: readWatchers(
       run,
       owners.map(({ kind }) => kind),
       nodes,
@@ -231,14 +238,19 @@ function readStory(
     pods: family.pods
       .slice(0, PODS_MAX)
       .map((each) =>
-        podOf(run, each, decisions.get(objectKey(each.last)), (podPassage ?? passage)?.webhook?.added ?? []),
+        readStoryPod(
+          run,
+          each,
+          decisions.get(objectKey(each.last)),
+          (podPassage ?? passage)?.webhook?.added ?? [],
+        ),
       ),
     writes: writes.map(({ version, ...write }) => write),
-    lines: podSent ? cardLines(run, podSent, versions(pod), webhook) : (documentLines ?? []),
+    lines: podSent ? buildYamlLines(run, podSent, versions(pod), webhook) : (documentLines ?? []),
     ownerLines: podSent && documentLines,
     request,
-    calls: (code.webhook ?? code.plugin) && callsOf(run.trace),
+    calls: (code.webhook ?? code.plugin) && readCalls(run.trace),
     endsAt,
   });
-  return { ...facts, scenes: scenesOf(facts, service !== undefined) };
+  return { ...facts, scenes: buildScenes(facts, service !== undefined) };
 }

@@ -3,7 +3,7 @@ import { toYaml } from '../../engine/api/encoding/yaml.ts';
 import { isJsonObject } from '../../engine/api/object.ts';
 import { shellWords } from '../../engine/kubectl/command-line/shell-words.ts';
 import { BadInput } from '../manifest/bad-input.ts';
-import { partsOf } from '../manifest/read.ts';
+import { parseParts } from '../manifest/read.ts';
 import type { StoryInput } from './input.ts';
 
 /**
@@ -12,7 +12,7 @@ import type { StoryInput } from './input.ts';
 const PLACEHOLDER = '{}';
 const PLACEHOLDER_BASE64 = 'e30=';
 
-export interface Cleaned {
+export interface RedactedInput {
   readonly input: StoryInput;
   readonly hadSecrets: boolean;
 }
@@ -21,12 +21,12 @@ export interface Cleaned {
  * Redacts Secrets in a command or a manifest. A manifest is parsed and serialized again, so that comments and
  * anchors can't leak a value.
  */
-export function withoutSecrets(input: StoryInput): Cleaned {
+export function withoutSecrets(input: StoryInput): RedactedInput {
   if (input.manifest === undefined) {
     const command = redactCommand(input.command);
     return { input: { ...input, command }, hadSecrets: command !== input.command };
   }
-  const values = partsOf(input.manifest).parts.flatMap(({ value }) => (value === null ? [] : [value]));
+  const values = parseParts(input.manifest).parts.flatMap(({ value }) => (value === null ? [] : [value]));
   const secrets: unknown[] = [];
   const manifest = values.map((value) => toYaml(redact(value, false, secrets))).join('---\n');
   return { input: { ...input, command: '', manifest }, hadSecrets: secrets.length > 0 };

@@ -2,15 +2,15 @@
 import { objectKey } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../questions/pod-state.ts';
-import type { Answer } from './answer.ts';
-import { beingDeleted } from './being-deleted.ts';
+import type { PodAnswer } from './answer.ts';
+import { explainDeletingPod } from './being-deleted.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import { DryRun } from './dry-run.ts';
-import { fromEvents, showsNode } from './from-events.ts';
+import { explainFromEvents, showsNode } from './from-events.ts';
 import { groupBy } from './group-by.ts';
-import { onNode } from './on-node.ts';
+import { explainScheduledPod } from './on-node.ts';
 import { controllerOf, hasFinished } from './pods.ts';
-import { withoutNode } from './without-node.ts';
+import { explainUnscheduledPod } from './without-node.ts';
 
 export interface ListedPod {
   readonly name: string;
@@ -39,7 +39,7 @@ export class Analysis {
    * Lists the Pods that are pending or not ready, unscheduled ones first. If the user pasted only a few Pods,
    * also lists those that have failed, restarted or are being deleted.
    */
-  waiting(): ListedPod[] {
+  listWaitingPods(): ListedPod[] {
     const all = this.#pods();
     const isPicked = (pod: ReadonlyPod): boolean =>
       this.cluster.sources.has(objectKey(pod)) ||
@@ -59,21 +59,21 @@ export class Analysis {
   }
 
   /** Diagnoses one Pod. Calls are queued, because each tries out changes on the same cluster. */
-  explain({ namespace, name }: Omit<ListedPod, 'alike'>): Promise<Answer> {
+  explain({ namespace, name }: Omit<ListedPod, 'alike'>): Promise<PodAnswer> {
     const answer = this.#queue.then(() => this.#explain(`${namespace}/${name}`));
     this.#queue = answer.catch(() => {});
     return answer;
   }
 
-  async #explain(key: string): Promise<Answer> {
+  async #explain(key: string): Promise<PodAnswer> {
     const pod = this.cluster.get('pods', key);
     if (!pod) throw new Error(`there is no Pod ${key}`);
-    if (pod.metadata.deletionTimestamp) return beingDeleted(this.cluster, pod);
-    const placed = this.cluster.sources.get(key) === 'message' && fromEvents(this.cluster, pod);
+    if (pod.metadata.deletionTimestamp) return explainDeletingPod(this.cluster, pod);
+    const placed = this.cluster.sources.get(key) === 'message' && explainFromEvents(this.cluster, pod);
     if (placed) return placed;
-    if (pod.spec.nodeName) return onNode(this.cluster, pod);
+    if (pod.spec.nodeName) return explainScheduledPod(this.cluster, pod);
     this.#run ??= new DryRun(this.cluster);
-    return withoutNode(this.#run, pod);
+    return explainUnscheduledPod(this.#run, pod);
   }
 
   #pods(): ReadonlyPod[] {

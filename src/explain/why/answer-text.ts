@@ -1,7 +1,7 @@
 /** Formats an answer of `one-pod why` as plain text, for the terminal and the clipboard. */
 
-import { count, series } from '../words.ts';
-import type { Answer, Note, Row, Suggestion } from './answer.ts';
+import { count, formatList } from '../words.ts';
+import type { AnswerNote, NodeReasonRow, PodAnswer, Suggestion } from './answer.ts';
 import { stepPaths, stepRange, stepTopics } from './steps.ts';
 
 const WIDTH = 100;
@@ -12,22 +12,22 @@ export const NODES_SHOWN = 3;
  * Replaces control characters with spaces, because text from a cluster could contain terminal escape
  * sequences.
  */
-export const printable = (text: string): string => text.replace(/(?!\n)[\p{Cc}\p{Cf}]/gu, ' ');
+export const toPrintable = (text: string): string => text.replace(/(?!\n)[\p{Cc}\p{Cf}]/gu, ' ');
 
-export const plain = (text: string): string => printable(text.replaceAll('`', ''));
+export const toPlainText = (text: string): string => toPrintable(text.replaceAll('`', ''));
 
 /** Formats a whole answer. `book` is the URL of the book's title page, if it's known. */
-export function answerText(answer: Answer, book: string | undefined): string {
+export function formatAnswer(answer: PodAnswer, book: string | undefined): string {
   const { headline, step, rows = [], notes = [], suggestions = [], timings = [], doubts = [] } = answer;
   const section = (title: string, lines: string[]): string[] =>
     lines.length > 0 ? [title, ...lines.map((line) => `  ${line}`)] : [];
 
   const blocks = [
-    [plain(headline)],
+    [toPlainText(headline)],
     alignColumns(rows.flatMap(rowCells)),
     ...notes.map(noteLines),
     section('What would help', suggestionLines(suggestions)),
-    wrapped(plain(answer.whereToEdit ?? '')),
+    wrapText(toPlainText(answer.whereToEdit ?? '')),
     section(
       'How long each step took',
       alignColumns(timings.map(({ from, to, text, duration }) => [stepRange(from, to), text, duration])),
@@ -37,7 +37,7 @@ export function answerText(answer: Answer, book: string | undefined): string {
       `Step ${step} ${book ? '' : 'of the book '}explains ${stepTopics[step]}${book ? `: ${book}${stepPaths[step]}` : '.'}`,
     ],
   ];
-  return printable(
+  return toPrintable(
     blocks
       .filter((lines) => lines.length > 0)
       .map((lines) => lines.join('\n'))
@@ -46,11 +46,11 @@ export function answerText(answer: Answer, book: string | undefined): string {
 }
 
 /** The lines that name a row's first nodes. */
-export function nodeLines({ nodes }: Row, most = NODES_SHOWN): string[] {
+export function nodeLines({ nodes }: NodeReasonRow, most = NODES_SHOWN): string[] {
   if (nodes.length === 0) return [];
   if (nodes.every(({ detail }) => !detail))
     return [
-      series(
+      formatList(
         nodes.map(({ name }) => name),
         'and',
         most,
@@ -62,28 +62,32 @@ export function nodeLines({ nodes }: Row, most = NODES_SHOWN): string[] {
     : lines;
 }
 
-const rowCells = (row: Row): string[][] => [
-  [count(row.count, 'node'), plain(row.text)],
-  ...[...nodeLines(row), ...wrapped(row.also ?? '')].map((line) => ['', `  ${plain(line)}`]),
+const rowCells = (row: NodeReasonRow): string[][] => [
+  [count(row.count, 'node'), toPlainText(row.text)],
+  ...[...nodeLines(row), ...wrapText(row.also ?? '')].map((line) => ['', `  ${toPlainText(line)}`]),
 ];
 
 /** Formats the suggestions, with their outcomes in a second column if there's room. */
 function suggestionLines(suggestions: readonly Suggestion[]): string[] {
-  const table = alignColumns(suggestions.map(({ text, outcome }) => [plain(text), `→ ${plain(outcome)}`]));
+  const table = alignColumns(
+    suggestions.map(({ text, outcome }) => [toPlainText(text), `→ ${toPlainText(outcome)}`]),
+  );
   const fits = table.every((line) => line.length < WIDTH);
   return suggestions.flatMap(({ text, outcome, caveat }, index) => [
-    ...(fits ? table.slice(index, index + 1) : [...wrapped(plain(text)), `  → ${plain(outcome)}`]),
-    ...wrapped(plain(caveat)).map((line) => `  ${line}`),
+    ...(fits
+      ? table.slice(index, index + 1)
+      : [...wrapText(toPlainText(text)), `  → ${toPlainText(outcome)}`]),
+    ...wrapText(toPlainText(caveat)).map((line) => `  ${line}`),
   ]);
 }
 
-const noteLines = ({ text, quote, command }: Note): string[] => [
-  ...wrapped(plain(text)),
-  ...wrapped(quote ?? '').map((line) => `  > ${line}`),
+const noteLines = ({ text, quote, command }: AnswerNote): string[] => [
+  ...wrapText(toPlainText(text)),
+  ...wrapText(quote ?? '').map((line) => `  > ${line}`),
   ...(command ? [`  ${command}`] : []),
 ];
 
-export const wrapped = (text: string): string[] =>
+export const wrapText = (text: string): string[] =>
   text.match(new RegExp(`\\S.{0,${WIDTH - 5}}(?=\\s|$)|\\S+`, 'g')) ?? [];
 
 function alignColumns(rows: readonly string[][]): string[] {

@@ -4,14 +4,14 @@ import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-po
 import type { Cause } from './causes/cause.ts';
 import type { AnswerStep } from './steps.ts';
 
-export interface Answer extends Cause {
+export interface PodAnswer extends Cause {
   readonly headline: string;
   /** The step of the book that the Pod has reached. */
   readonly step: AnswerStep;
   /** Whether the Pod is ready without a restart, or has succeeded. */
   readonly isWell?: boolean;
-  readonly notes?: readonly Note[];
-  readonly rows?: readonly Row[];
+  readonly notes?: readonly AnswerNote[];
+  readonly rows?: readonly NodeReasonRow[];
   /** The first sentence of the FailedScheduling event that our scheduler would write. */
   readonly message?: string;
   /** The changes that would let the Pod be scheduled, smallest first. */
@@ -20,10 +20,10 @@ export interface Answer extends Cause {
   readonly whereToEdit?: string | undefined;
   readonly timings?: readonly Timing[];
   /** Why the answer could be wrong, and the commands that would settle it. */
-  readonly doubts?: readonly Note[];
+  readonly doubts?: readonly AnswerNote[];
 }
 
-export interface Note {
+export interface AnswerNote {
   readonly text: string;
   /** A message from the reader's cluster. */
   readonly quote?: string | undefined;
@@ -31,7 +31,7 @@ export interface Note {
 }
 
 /** Nodes that can't run the Pod for the same reason. */
-export interface Row {
+export interface NodeReasonRow {
   readonly count: number;
   /** The reason, as a phrase that can follow "3 nodes". */
   readonly text: string;
@@ -43,7 +43,7 @@ export interface Row {
   readonly nodes: readonly { readonly name: string; readonly detail?: string | undefined }[];
 }
 
-export interface Change {
+export interface ClusterChange {
   /** The pending Pod after the change. */
   readonly pod: ReadonlyPod;
   /** Objects to create or replace. */
@@ -60,7 +60,7 @@ export interface Suggestion {
   readonly caveat: string;
   /** The nodes that the scheduler found with this change. */
   readonly nodes: readonly string[];
-  readonly change: Change;
+  readonly change: ClusterChange;
 }
 
 export interface Timing {

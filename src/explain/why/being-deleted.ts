@@ -2,16 +2,16 @@
 import { objectKey } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';
-import type { Answer, Note } from './answer.ts';
-import { cause } from './causes/cause.ts';
+import type { AnswerNote, PodAnswer } from './answer.ts';
+import { createCause } from './causes/cause.ts';
 import { type Clue, clue } from './causes/clue.ts';
-import { clueWords } from './causes/words.ts';
+import { describeClue } from './causes/clue-text.ts';
 import type { ClusterExport } from './cluster-export.ts';
+import { kubectl } from './format.ts';
 import { hasFinished, readinessOf } from './pods.ts';
 import { exportTime } from './timings.ts';
-import { kubectl } from './words.ts';
 
-export function beingDeleted(cluster: ClusterExport, pod: ReadonlyPod): Answer {
+export function explainDeletingPod(cluster: ClusterExport, pod: ReadonlyPod): PodAnswer {
   const { name, finalizers = [] } = pod.metadata;
   const clues = [
     ...findKubeletClues(cluster, pod),
@@ -19,8 +19,8 @@ export function beingDeleted(cluster: ClusterExport, pod: ReadonlyPod): Answer {
   ];
   const failure = cluster.eventsOf(pod).findLast(({ reason = '' }) => /^Failed(?:Kill|PreStop)/.test(reason));
   const notes = clues.map(
-    (each, index): Note => ({
-      text: clueWords(each).join(' ').trim(),
+    (each, index): AnswerNote => ({
+      text: describeClue(each).join(' ').trim(),
       quote: index === 0 ? failure?.message : undefined,
     }),
   );
@@ -31,7 +31,13 @@ export function beingDeleted(cluster: ClusterExport, pod: ReadonlyPod): Answer {
       command: `${kubectl('get pod', pod)} -o jsonpath={.metadata.finalizers}`,
     });
   const step = pod.spec.nodeName ? 16 : 13;
-  return cause({ headline: `${code(name)} is being deleted.`, title: 'Being deleted', step, clues, notes });
+  return createCause({
+    headline: `${code(name)} is being deleted.`,
+    title: 'Being deleted',
+    step,
+    clues,
+    notes,
+  });
 }
 
 /** Finds why the kubelet hasn't finished stopping a Pod. A grace period of 0 means that it has. */

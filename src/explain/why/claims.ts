@@ -2,16 +2,16 @@
 import { isFullyBound } from '../../engine/plugin-api/scheduling/persistent-volumes.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { claimNameOf, classOfClaim } from '../../engine/plugin-api/scheduling/volume-claims.ts';
-import { clue, type Evidence } from './causes/clue.ts';
+import { type ClueEvidence, clue } from './causes/clue.ts';
 import type { ClaimProblem, Remark } from './causes/unscheduled.ts';
-import type { ClusterExport, Stored } from './cluster-export.ts';
+import type { ClusterExport, ExportedObject } from './cluster-export.ts';
 import type { Requirement } from './pods.ts';
 
 export interface PodClaim {
   readonly name: string;
-  readonly claim: Stored<'persistentvolumeclaims'> | undefined;
-  readonly volume: Stored<'persistentvolumes'> | undefined;
-  readonly storageClass: Stored<'storageclasses'> | undefined;
+  readonly claim: ExportedObject<'persistentvolumeclaims'> | undefined;
+  readonly volume: ExportedObject<'persistentvolumes'> | undefined;
+  readonly storageClass: ExportedObject<'storageclasses'> | undefined;
 }
 
 export const claimNames = (pod: ReadonlyPod): string[] =>
@@ -31,7 +31,7 @@ export const waitsForPod = ({ claim, storageClass }: PodClaim): boolean =>
  * Returns the label requirements that a node must meet to reach a claim's volume, or the one that would be
  * created for it.
  */
-export function placeOf({ volume, storageClass }: PodClaim): Requirement[] {
+export function nodeRequirementsOf({ volume, storageClass }: PodClaim): Requirement[] {
   if (!volume)
     return (storageClass?.allowedTopologies?.[0]?.matchLabelExpressions ?? []).map((label) => ({
       ...label,
@@ -50,10 +50,10 @@ export function placeOf({ volume, storageClass }: PodClaim): Requirement[] {
 }
 
 /** Returns a remark if the Pod has two volumes that no single node can reach, as in different zones. */
-export function distantVolumes(pod: ReadonlyPod, cluster: ClusterExport): Remark | undefined {
+export function findDistantVolumes(pod: ReadonlyPod, cluster: ClusterExport): Remark | undefined {
   const places = claimsOf(pod, cluster)
     .flatMap((claim) =>
-      claim.volume ? placeOf(claim).map((place) => ({ ...place, claim: claim.name })) : [],
+      claim.volume ? nodeRequirementsOf(claim).map((place) => ({ ...place, claim: claim.name })) : [],
     )
     .filter(({ operator }) => operator === 'In');
   for (const a of places) {
@@ -82,7 +82,7 @@ export const claimRemarks = (pod: ReadonlyPod, cluster: ClusterExport): Remark[]
     };
   });
 
-function lackingPart({ name, claim, storageClass }: PodClaim): Evidence {
+function lackingPart({ name, claim, storageClass }: PodClaim): ClueEvidence {
   if (!claim) return { object: 'PersistentVolumeClaim', name };
   const className = !storageClass && !claim.spec?.volumeName && classOfClaim(claim);
   return className ? { object: 'StorageClass', name: className } : { value: name };

@@ -14,7 +14,7 @@ import type { StorageClass } from '../../engine/api/types/storage-v1.ts';
 import { setDefaults } from '../../engine/workbench/export/defaults.ts';
 import { type Kinds, type Resource, readKinds } from '../../engine/workbench/export/fields.ts';
 import { FieldError, InputError, pick } from '../../engine/workbench/export/shape.ts';
-import { type ReadConfiguration, readConfiguration } from './configuration.ts';
+import { type ParsedSchedulerConfiguration, readConfiguration } from './configuration.ts';
 
 interface Types {
   pods: Pod;
@@ -26,11 +26,11 @@ interface Types {
   priorityclasses: PriorityClass;
   poddisruptionbudgets: PodDisruptionBudget;
 }
-export type Stored<R extends Resource> = DeepReadonly<R extends keyof Types ? Types[R] : KubeObject>;
+export type ExportedObject<R extends Resource> = DeepReadonly<R extends keyof Types ? Types[R] : KubeObject>;
 
 export class ClusterExport {
   readonly kinds: Kinds = readKinds;
-  configuration: ReadConfiguration | undefined;
+  configuration: ParsedSchedulerConfiguration | undefined;
   /** Whether the input looks truncated, such as a List without its last lines. */
   isCutOff = false;
   /** Resources that kubectl listed in full. In a file, an empty list looks the same as one that was left out. */
@@ -120,12 +120,12 @@ export class ClusterExport {
     return store;
   }
 
-  list<R extends Resource>(resource: R): Stored<R>[] {
-    return [...this.store(resource).values()] as Stored<R>[];
+  list<R extends Resource>(resource: R): ExportedObject<R>[] {
+    return [...this.store(resource).values()] as ExportedObject<R>[];
   }
 
-  get<R extends Resource>(resource: R, key: string): Stored<R> | undefined {
-    return this.#stores.get(resource)?.get(key) as Stored<R> | undefined;
+  get<R extends Resource>(resource: R, key: string): ExportedObject<R> | undefined {
+    return this.#stores.get(resource)?.get(key) as ExportedObject<R> | undefined;
   }
 
   /** Whether the export has no objects of a resource, and may simply have omitted them. */
@@ -134,7 +134,7 @@ export class ClusterExport {
   }
 
   /** An object's events, with the latest one last. Those of an earlier object with the same name don't count. */
-  eventsOf(object: DeepReadonly<KubeObject>): Stored<'events'>[] {
+  eventsOf(object: DeepReadonly<KubeObject>): ExportedObject<'events'>[] {
     const { name, namespace, uid } = object.metadata;
     const hasUid = uid !== undefined && uid !== objectKey(object);
     return this.list('events')

@@ -8,7 +8,7 @@ import type {
 import { Extenders } from '../../engine/scheduler/extenders/extenders.ts';
 import { InputError } from '../../engine/workbench/export/shape.ts';
 
-export interface ReadConfiguration {
+export interface ParsedSchedulerConfiguration {
   readonly profiles: readonly CompleteProfile[];
   /** Plugins that aren't part of Kubernetes. They're left out of the profiles. */
   readonly unknownPlugins: readonly string[];
@@ -21,7 +21,7 @@ export interface ReadConfiguration {
 
 export const defaultProfile = (): CompleteProfile => loadConfiguration().profiles[0] as CompleteProfile;
 
-export function readConfiguration(value: object): ReadConfiguration {
+export function readConfiguration(value: object): ParsedSchedulerConfiguration {
   const { profiles, extenders = [] } = load(value);
   const builtIn = new Set(defaultProfile().plugins.multiPoint.enabled?.map(({ name }) => name));
   const unknown = new Set<string>();

@@ -22,14 +22,14 @@ import { ClaimBinder } from '../../engine/scheduler/volumes/volume-binder.ts';
 import { Simulation } from '../../engine/sim/simulation.ts';
 import { Trace } from '../../engine/trace/trace.ts';
 import { readKinds } from '../../engine/workbench/export/fields.ts';
-import type { Change } from './answer.ts';
-import type { ClusterExport, Stored } from './cluster-export.ts';
+import type { ClusterChange } from './answer.ts';
+import type { ClusterExport, ExportedObject } from './cluster-export.ts';
 import { defaultProfile } from './configuration.ts';
 import { groupBy } from './group-by.ts';
 import { hasFinished, priorityOf, schedulerNameOf } from './pods.ts';
 
 /** The result of PreFilter and Filter. */
-export interface Attempt {
+export interface SchedulingAttempt {
   readonly feasible: readonly string[];
   readonly statuses: NodeToStatus;
   /** The first sentence of the FailedScheduling event, if no node is feasible. */
@@ -90,7 +90,7 @@ export class DryRun {
     );
   }
 
-  async attempt(pod: ReadonlyPod, state = new CycleState()): Promise<Attempt> {
+  async attempt(pod: ReadonlyPod, state = new CycleState()): Promise<SchedulingAttempt> {
     const { nodes } = this;
     const context = {
       sim: this.#sim,
@@ -124,7 +124,7 @@ export class DryRun {
   /**
    * Returns every Filter plugin's reasons to refuse each node. The real scheduler stops at the first refusal.
    */
-  async obstacles(pod: ReadonlyPod, names: readonly string[]): Promise<Map<string, readonly string[]>> {
+  async findObstacles(pod: ReadonlyPod, names: readonly string[]): Promise<Map<string, readonly string[]>> {
     const framework = this.#frameworkOf(pod);
     const state = new CycleState();
     const { status } = await framework.runPreFilter(pod, this.nodes, state);
@@ -138,7 +138,7 @@ export class DryRun {
    * Returns a function that quickly tests whether a problem goes away if some Pods leave the node, as
    * preemption does.
    */
-  async withoutPods(
+  async createRemovalTest(
     pod: ReadonlyPod,
     name: string,
     isProblem: (reason: string) => boolean,
@@ -154,7 +154,7 @@ export class DryRun {
   }
 
   /** The Pods that the scheduler would evict to make room. */
-  async preemption(pod: ReadonlyPod): Promise<Eviction | undefined> {
+  async simulatePreemption(pod: ReadonlyPod): Promise<Eviction | undefined> {
     const state = new CycleState();
     const { statuses } = await this.attempt(pod, state);
     const framework = this.#frameworkOf(pod);
@@ -176,7 +176,10 @@ export class DryRun {
   }
 
   /** Applies a change to the cluster, calls `inspect`, and then undoes the change. */
-  async with<T>({ put = [], remove = [] }: Omit<Change, 'pod'>, inspect: () => Promise<T>): Promise<T> {
+  async withChange<T>(
+    { put = [], remove = [] }: Omit<ClusterChange, 'pod'>,
+    inspect: () => Promise<T>,
+  ): Promise<T> {
     const undo = put.map((object) => this.#put(object));
     for (const pod of remove) this.#cache.removePod(pod);
     try {
@@ -206,7 +209,7 @@ export class DryRun {
       if (value) store.set(key, value);
       else store.delete(key);
       if (resource !== 'nodes') return;
-      if (value) this.#cache.updateNode(value as Stored<'nodes'>);
+      if (value) this.#cache.updateNode(value as ExportedObject<'nodes'>);
       else this.#cache.removeNode(key);
     };
     const before = store.get(key);

@@ -5,15 +5,15 @@
 import { objectKey } from '../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { classOfClaim } from '../../engine/plugin-api/scheduling/volume-claims.ts';
-import { code, named } from '../words.ts';
-import type { Note } from './answer.ts';
+import { code, formatNamed } from '../words.ts';
+import type { AnswerNote } from './answer.ts';
 import { claimsOf, waitsForPod } from './claims.ts';
 import type { ClusterExport } from './cluster-export.ts';
 import type { DryRun } from './dry-run.ts';
+import { exportCommand, kubectl, toSafeArgument } from './format.ts';
 import { DEFAULT_SCHEDULER, podAffinityTerms, schedulerNameOf } from './pods.ts';
-import { argument, exportCommand, kubectl } from './words.ts';
 
-export function gapsOf(run: DryRun, pod: ReadonlyPod): Note[] {
+export function findExportGaps(run: DryRun, pod: ReadonlyPod): AnswerNote[] {
   const { cluster } = run;
   if (cluster.sources.get(objectKey(pod)) === 'message')
     return [
@@ -32,7 +32,7 @@ export function gapsOf(run: DryRun, pod: ReadonlyPod): Note[] {
   return [...objectGaps(cluster, pod), ...volumeGaps(cluster, pod), ...schedulerGaps(run, pod)];
 }
 
-function* objectGaps(cluster: ClusterExport, pod: ReadonlyPod): Iterable<Note> {
+function* objectGaps(cluster: ClusterExport, pod: ReadonlyPod): Iterable<AnswerNote> {
   if (cluster.isCutOff)
     yield {
       text: 'The file seems to be cut off, so objects may be missing. Export it again:',
@@ -96,7 +96,7 @@ export const lacksVolumes = (cluster: ClusterExport, pod: ReadonlyPod): boolean 
     return classOfClaim(claim) !== '' && cluster.lacks('storageclasses');
   });
 
-function* volumeGaps(cluster: ClusterExport, pod: ReadonlyPod): Iterable<Note> {
+function* volumeGaps(cluster: ClusterExport, pod: ReadonlyPod): Iterable<AnswerNote> {
   const claims = claimsOf(pod, cluster);
   if (lacksVolumes(cluster, pod))
     yield {
@@ -118,7 +118,7 @@ function* volumeGaps(cluster: ClusterExport, pod: ReadonlyPod): Iterable<Note> {
 export const hasUnknownScheduler = (run: DryRun, pod: ReadonlyPod): boolean =>
   schedulerNameOf(pod) !== DEFAULT_SCHEDULER && !run.profileOf(pod);
 
-function* schedulerGaps(run: DryRun, pod: ReadonlyPod): Iterable<Note> {
+function* schedulerGaps(run: DryRun, pod: ReadonlyPod): Iterable<AnswerNote> {
   const { configuration } = run.cluster;
   const profile = run.profileOf(pod);
   const scheduler = code(schedulerNameOf(pod));
@@ -134,7 +134,7 @@ function* schedulerGaps(run: DryRun, pod: ReadonlyPod): Iterable<Note> {
     yield { text: 'Your scheduler also asks an extender, which may rule out more nodes.' };
   if (profile && configuration?.unknownPlugins.length)
     yield {
-      text: `This answer leaves out ${named('plugin', configuration.unknownPlugins)}, which could rule out more nodes.`,
+      text: `This answer leaves out ${formatNamed('plugin', configuration.unknownPlugins)}, which could rule out more nodes.`,
     };
   const spread = profile?.pluginConfig.find(({ name }) => name === 'PodTopologySpread')?.args;
   if (spread?.['defaultingType'] === 'List' && run.cluster.lacks('services'))
@@ -145,6 +145,6 @@ function* schedulerGaps(run: DryRun, pod: ReadonlyPod): Iterable<Note> {
   if (pod.spec.resourceClaims?.length)
     yield {
       text: "The Pod also claims devices, which this answer leaves out. See whether they're allocated:",
-      command: `kubectl get resourceclaims -n ${argument(pod.metadata.namespace)}`,
+      command: `kubectl get resourceclaims -n ${toSafeArgument(pod.metadata.namespace)}`,
     };
 }

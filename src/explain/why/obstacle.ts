@@ -25,7 +25,7 @@ export const untoleratedTaints = ({ pod, node }: Obstacle) =>
 export const selectorRequirements = ({ spec }: ReadonlyPod): Requirement[] =>
   Object.entries(spec.nodeSelector ?? {}).map(([key, value]) => ({ key, operator: 'In', values: [value] }));
 
-export const unmet = (
+export const unmetRequirements = (
   requirements: readonly Requirement[],
   node: Pick<NodeInfo, 'name' | 'labels'>,
 ): Requirement[] =>
@@ -37,7 +37,7 @@ export function unmetAffinity({ pod, node }: Obstacle): Requirement[] {
     .filter(
       ({ matchFields = [] }) => matchFields.length === 0 || matchesNodeSelectorTerm({ matchFields }, node),
     )
-    .map(({ matchExpressions = [] }) => unmet(matchExpressions, node));
+    .map(({ matchExpressions = [] }) => unmetRequirements(matchExpressions, node));
   return terms.sort((a, b) => a.length - b.length)[0] ?? [];
 }
 

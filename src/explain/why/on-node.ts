@@ -1,22 +1,22 @@
 /** The answer for a Pod that has a node. */
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { code } from '../words.ts';
-import type { Answer } from './answer.ts';
-import { causeOnNode, withBestFix } from './causes/cause.ts';
+import type { PodAnswer } from './answer.ts';
+import { causeOnNode, describeWithBestFix } from './causes/cause.ts';
+import { describeStage } from './causes/clue-text.ts';
 import { diagnose } from './causes/diagnose.ts';
 import { type Diagnosis, stages } from './causes/stages.ts';
-import { stageWords } from './causes/words.ts';
 import type { ClusterExport } from './cluster-export.ts';
+import { kubectl, toSafeArgument } from './format.ts';
 import { hasFinished } from './pods.ts';
-import { timingsOf } from './timings.ts';
-import { argument, kubectl } from './words.ts';
+import { computeTimings } from './timings.ts';
 
-export function onNode(cluster: ClusterExport, pod: ReadonlyPod): Answer {
+export function explainScheduledPod(cluster: ClusterExport, pod: ReadonlyPod): PodAnswer {
   const diagnosis = diagnose(cluster, pod);
   const { stage, quote } = diagnosis;
   const cause = causeOnNode(diagnosis, pod);
   const { step } = cause;
-  const [state] = stageWords(diagnosis, pod);
+  const [state] = describeStage(diagnosis, pod);
   const isGuess = stage === 'before sandbox' || stage === 'before image';
   const isUp =
     ['ready', 'restarted', 'silent node', 'unready node'].includes(stage) && pod.status?.phase === 'Running';
@@ -30,8 +30,8 @@ export function onNode(cluster: ClusterExport, pod: ReadonlyPod): Answer {
     headline: `${code(pod.metadata.name)} is ${state}.`,
     ...cause,
     ...((stage === 'ready' || stage === 'succeeded') && { isWell: true }),
-    notes: [{ text: `${where} ${withBestFix(cause)}`, quote, command: commandFor(diagnosis, pod) }],
-    timings: timingsOf(cluster, pod, cluster.eventsOf(pod), isDone ? undefined : step),
+    notes: [{ text: `${where} ${describeWithBestFix(cause)}`, quote, command: commandFor(diagnosis, pod) }],
+    timings: computeTimings(cluster, pod, cluster.eventsOf(pod), isDone ? undefined : step),
     doubts: isGuess ? [{ text, command: kubectl('describe pod', pod) }] : [],
   };
 }
@@ -41,7 +41,7 @@ function commandFor({ stage, container }: Diagnosis, pod: ReadonlyPod): string |
   const logs = kubectl('logs', pod);
   if (hasFinished(pod)) return pod.status?.message ? undefined : logs;
   if (['no node', 'silent node', 'unready node', 'unreported'].includes(stage))
-    return `kubectl describe node ${argument(pod.spec.nodeName)}`;
+    return `kubectl describe node ${toSafeArgument(pod.spec.nodeName)}`;
   if (!container || stages[stage][0] < 22) return undefined;
-  return `${logs} -c ${argument(container)}${stage === 'backing off' || stage === 'restarted' ? ' --previous' : ''}`;
+  return `${logs} -c ${toSafeArgument(container)}${stage === 'backing off' || stage === 'restarted' ? ' --previous' : ''}`;
 }

@@ -1,13 +1,13 @@
 /** Reads a reader's file into a ClusterExport: YAML, JSON, the output of `kubectl describe`, or events. */
 import { readExport } from '../../engine/workbench/export/read-export.ts';
 import { InputError } from '../../engine/workbench/export/shape.ts';
-import { type Chunks, decodedChunks } from '../../runtime/bridge/decoded-text.ts';
+import { type Chunks, decodeChunks } from '../../runtime/bridge/decoded-text.ts';
 import { ClusterExport } from './cluster-export.ts';
-import { DescribedObjects } from './described/described-objects.ts';
+import { DescribeOutputParser } from './described/described-objects.ts';
 
 /** Parses text into `cluster`. Throws an InputError if the format isn't recognized. */
 export async function readCluster(chunks: Chunks, cluster = new ClusterExport()): Promise<ClusterExport> {
-  await readExport(decodedChunks(chunks), cluster, new DescribedObjects(cluster));
+  await readExport(decodeChunks(chunks), cluster, new DescribeOutputParser(cluster));
   return cluster;
 }
 
@@ -15,7 +15,7 @@ export async function readCluster(chunks: Chunks, cluster = new ClusterExport())
  * Reads a file with `readCluster`, and also throws if it has no usable objects. Errors mention the file's
  * name.
  */
-export async function readFile(name: string, chunks: Chunks): Promise<ClusterExport> {
+export async function readClusterFile(name: string, chunks: Chunks): Promise<ClusterExport> {
   try {
     const cluster = await readCluster(chunks);
     if (!cluster.isEmpty) return cluster;

@@ -39,7 +39,7 @@ export const roundedDown = (resource: string, amount: number): number =>
   isBytes(resource) && amount > MEBIBYTE ? amount - (amount % MEBIBYTE) : Math.max(0, amount);
 
 /** Formats an amount as an exact quantity, such as `1.2` or `1.5Gi`. */
-export function quantityText(resource: string, amount: number): string {
+export function formatResourceQuantity(resource: string, amount: number): string {
   if (resource === 'cpu') return String(amount / 1000);
   const units = isBytes(resource) ? Object.entries({ ...binaryMultiples, M: 1e6, G: 1e9 }) : [];
   const [suffix, size] = units
@@ -56,8 +56,8 @@ export function resourceName(resource: string): string {
 }
 
 /** Formats an amount with its resource, such as "2 CPUs" or "1Gi of memory". */
-export function amountText(resource: string, amount: number): string {
-  const quantity = quantityText(resource, amount);
+export function formatAmount(resource: string, amount: number): string {
+  const quantity = formatResourceQuantity(resource, amount);
   if (amount === 0) return `no ${resourceName(resource)}`;
   if (resource === 'cpu') return `${quantity} CPU${quantity === '1' ? '' : 's'}`;
   return `${quantity} ${isBytes(resource) ? 'of ' : ''}${resourceName(resource)}`;

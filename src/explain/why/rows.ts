@@ -4,11 +4,12 @@ import type { DeepReadonly } from '../../engine/api/object.ts';
 import { selectorText } from '../../engine/api/selector-text.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { count } from '../words.ts';
-import type { Row } from './answer.ts';
-import { alsoWords, detailWords, objectionWords } from './causes/node-words.ts';
-import type { NodeDetail, Objection, PodGroup } from './causes/unscheduled.ts';
-import { claimsOf, placeOf } from './claims.ts';
-import type { Attempt, DryRun } from './dry-run.ts';
+import type { NodeReasonRow } from './answer.ts';
+import { describeNextObjection, describeNodeDetail, describeObjection } from './causes/node-text.ts';
+import type { NodeDetail, NodeObjection, PodGroup } from './causes/unscheduled.ts';
+import { claimsOf, nodeRequirementsOf } from './claims.ts';
+import type { DryRun, SchedulingAttempt } from './dry-run.ts';
+import { conjugateForCount, formatRequirement, formatTaint } from './format.ts';
 import { groupBy } from './group-by.ts';
 import {
   CORDON_TAINT,
@@ -16,7 +17,7 @@ import {
   isControlPlaneTaint,
   isProblemTaint,
   progressOf,
-  type Refusal,
+  type RefusalKind,
   refusalOf,
   taintIn,
 } from './messages/refusals.ts';
@@ -27,44 +28,46 @@ import {
   repellingPods,
   selectorRequirements,
   takenPorts,
-  unmet,
   unmetAffinity,
+  unmetRequirements,
   untoleratedTaints,
 } from './obstacle.ts';
 import { hardSpreadConstraints, podAffinityTerms } from './pods.ts';
 import { missingShare, shortagesOf } from './resources.ts';
-import { agreeing, requirementText, taintText } from './words.ts';
 
 /** One reason gets at most this many rows, such as one for each taint. If there are more, they share a row. */
 const VARIANTS_MAX = 4;
 
-type ByRefusal<Found> = Partial<Record<Refusal, (obstacle: Obstacle) => Found | undefined>>;
+type ByRefusal<Found> = Partial<Record<RefusalKind, (obstacle: Obstacle) => Found | undefined>>;
 
 /** For each kind of refusal, a function that builds an objection with the specific label, taint or rule. */
-const specifics: ByRefusal<Objection> = {
+const specifics: ByRefusal<NodeObjection> = {
   taint(obstacle) {
     const taints = untoleratedTaints(obstacle);
     if (taints.some(isControlPlaneTaint)) return { kind: 'control plane' };
     const taint = taints.map(({ key }) => key).find(isProblemTaint);
-    return taint ? { kind: 'node problem', taint } : { kind: 'taints', taints: taints.map(taintText) };
+    return taint ? { kind: 'node problem', taint } : { kind: 'taints', taints: taints.map(formatTaint) };
   },
   labels(obstacle) {
-    const missing = [...unmet(selectorRequirements(obstacle.pod), obstacle.node), ...unmetAffinity(obstacle)];
+    const missing = [
+      ...unmetRequirements(selectorRequirements(obstacle.pod), obstacle.node),
+      ...unmetAffinity(obstacle),
+    ];
     if (missing.length === 0) return undefined;
     const areLabels = missing.every(
       ({ operator, values }) => operator === 'Exists' || (operator === 'In' && values?.length === 1),
     );
     return {
       kind: areLabels ? 'labels' : 'label rules',
-      selectors: [...new Set(missing.map(requirementText))],
+      selectors: [...new Set(missing.map(formatRequirement))],
     };
   },
   ports: (obstacle) => ({ kind: 'ports', ports: takenPorts(obstacle) }),
   volumePlace({ run, pod, node }) {
     const far = claimsOf(pod, run.cluster).find(
-      (claim) => claim.volume && unmet(placeOf(claim), node).length > 0,
+      (claim) => claim.volume && unmetRequirements(nodeRequirementsOf(claim), node).length > 0,
     );
-    return far && { kind: 'far volume', claim: far.name, needs: placeOf(far) };
+    return far && { kind: 'far volume', claim: far.name, needs: nodeRequirementsOf(far) };
   },
   noVolume: ({ run, pod }) => ({
     kind: 'no volume',
@@ -109,7 +112,7 @@ const details: ByRefusal<NodeDetail> = {
 };
 
 /** Builds a general objection from a plugin's reasons alone, without looking at the node. */
-function objectionIn(reasons: readonly string[]): Objection {
+function objectionIn(reasons: readonly string[]): NodeObjection {
   const [refusal, resources] = [refusalOf(reasons[0]), insufficientResources(reasons)];
   const taint = taintIn(reasons[0]);
   if (taint) return { kind: 'taints', taints: [taint] };
@@ -118,11 +121,11 @@ function objectionIn(reasons: readonly string[]): Objection {
   return refusal === 'resources' ? { kind: 'resources', resources } : { kind: 'general', refusal };
 }
 
-const objectionTo = (obstacle: Obstacle): Objection =>
+const objectionTo = (obstacle: Obstacle): NodeObjection =>
   specifics[refusalOf(obstacle.reasons[0])]?.(obstacle) ?? objectionIn(obstacle.reasons);
 
 /** The problem that the scheduler would report next. A cordoned node's taint isn't a second problem. */
-function nextProblem(obstacle: Obstacle, all: readonly string[]): Objection | undefined {
+function nextProblem(obstacle: Obstacle, all: readonly string[]): NodeObjection | undefined {
   if (refusalOf(obstacle.reasons[0]) === 'excluded') return undefined;
   const hasTaint = untoleratedTaints(obstacle).some(({ key }) => key !== CORDON_TAINT);
   const rest = all.filter(
@@ -135,12 +138,12 @@ function nextProblem(obstacle: Obstacle, all: readonly string[]): Objection | un
 const byName = new Intl.Collator('en', { numeric: true }).compare;
 
 /** Builds the rows, in the order of the scheduler's checks, so the nodes that got furthest come last. */
-export function rowsOf(
+export function buildReasonRows(
   run: DryRun,
   pod: ReadonlyPod,
-  { statuses }: Attempt,
+  { statuses }: SchedulingAttempt,
   obstacles: ReadonlyMap<string, readonly string[]>,
-): Row[] {
+): NodeReasonRow[] {
   const nodes = run.nodes
     .map(({ name }) => {
       const obstacle = { run, pod, node: run.nodeFor(pod, name), reasons: statuses.get(name).reasons };
@@ -169,28 +172,28 @@ export function rowsOf(
         b.group.length - a.group.length,
     );
   return groups.map(({ group, reasons, objection, isShared }, index) => {
-    const also = new Set(group.map(({ next }) => next && alsoWords(group.length, next)));
+    const also = new Set(group.map(({ next }) => next && describeNextObjection(group.length, next)));
     return {
       count: group.length,
-      text: agreeing(group.length, objectionWords(objection, groups[index - 1]?.objection)),
+      text: conjugateForCount(group.length, describeObjection(objection, groups[index - 1]?.objection)),
       reasons,
       also: also.size === 1 ? [...also][0] : undefined,
       nodes: group.map((node) => ({
         name: node.name,
         detail: isShared
-          ? agreeing(1, objectionWords(node.objection))
-          : node.detail && detailWords(node.detail, pod),
+          ? conjugateForCount(1, describeObjection(node.objection))
+          : node.detail && describeNodeDetail(node.detail, pod),
       })),
     };
   });
 }
 
-export const rowSentence = (row: Row): string => `${count(row.count, 'node')} ${row.text}.`;
+export const rowSentence = (row: NodeReasonRow): string => `${count(row.count, 'node')} ${row.text}.`;
 
 /** A row for a count in the scheduler's message, which names no nodes. */
-export const reportedRow = ({ count, reasons }: CountedReason): Row => ({
+export const reportedRow = ({ count, reasons }: CountedReason): NodeReasonRow => ({
   count,
-  text: agreeing(count, objectionWords(objectionIn(reasons))),
+  text: conjugateForCount(count, describeObjection(objectionIn(reasons))),
   reasons,
   nodes: [],
 });

@@ -2,9 +2,9 @@
 import { humanDuration } from '../../engine/api/tables.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../questions/pod-state.ts';
-import { capitalized, series } from '../words.ts';
+import { capitalized, formatList } from '../words.ts';
 import type { Timing } from './answer.ts';
-import type { ClusterExport, Stored } from './cluster-export.ts';
+import type { ClusterExport, ExportedObject } from './cluster-export.ts';
 import type { AnswerStep } from './steps.ts';
 
 const secondsOf = (time: string | null | undefined): number => Math.floor(Date.parse(time ?? '') / 1000);
@@ -16,10 +16,10 @@ const formatDuration = (seconds: number): string => (seconds < 1 ? 'under 1s' : 
  * steps that the export can't distinguish share a row.
  * @param current the step that the Pod is still at
  */
-export function timingsOf(
+export function computeTimings(
   cluster: ClusterExport,
   pod: ReadonlyPod,
-  events: readonly Stored<'events'>[],
+  events: readonly ExportedObject<'events'>[],
   current: AnswerStep | undefined,
 ): Timing[] {
   const { initContainers = [], containers } = pod.spec;
@@ -69,7 +69,7 @@ export function timingsOf(
       from: open[0]?.[0] ?? from,
       to,
       text: capitalized(
-        series(
+        formatList(
           open.flatMap(([, , what]) => what),
           'and',
           Infinity,

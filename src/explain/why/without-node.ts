@@ -3,31 +3,36 @@ import { objectKey } from '../../engine/api/object.ts';
 import { selectedNode } from '../../engine/plugin-api/scheduling/persistent-volumes.ts';
 import type { ReadonlyPod } from '../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../questions/pod-state.ts';
-import type { Answer } from './answer.ts';
-import { type Cause, cause } from './causes/cause.ts';
-import { gatesOf, noteOf, waitWords, whereToEdit } from './causes/scheduler-words.ts';
-import type { Remark, Scaling, Wait } from './causes/unscheduled.ts';
-import { type Fix, withSpec } from './changes/fix.ts';
-import { suggest } from './changes/suggest.ts';
-import { claimRemarks, claimsOf, distantVolumes } from './claims.ts';
-import type { ClusterExport } from './cluster-export.ts';
-import type { Attempt, DryRun } from './dry-run.ts';
-import { gapsOf, hasUnknownScheduler, lacksVolumes } from './gaps.ts';
-import { type Refusal, refusalOf } from './messages/refusals.ts';
+import type { PodAnswer } from './answer.ts';
+import { type Cause, createCause } from './causes/cause.ts';
 import {
-  agree,
+  describeSchedulingGates,
+  describeWait,
+  describeWhereToEdit,
+  noteOf,
+} from './causes/scheduler-text.ts';
+import type { Remark, Scaling, SchedulingWait } from './causes/unscheduled.ts';
+import { type SchedulingFix, withSpec } from './changes/fix.ts';
+import { suggest } from './changes/suggest.ts';
+import { claimRemarks, claimsOf, findDistantVolumes } from './claims.ts';
+import type { ClusterExport } from './cluster-export.ts';
+import type { DryRun, SchedulingAttempt } from './dry-run.ts';
+import { findExportGaps, hasUnknownScheduler, lacksVolumes } from './gaps.ts';
+import { type RefusalKind, refusalOf } from './messages/refusals.ts';
+import {
   hasTriedPreemption,
   isAboutPreference,
   isFromKarpenter,
+  messagesAgree,
   parseMessage,
   reportedMessage,
   withoutPreemption,
 } from './messages/scheduler.ts';
 import { DEFAULT_SCHEDULER, isTiedToNode, REQUIRED } from './pods.ts';
-import { reportedRow, rowSentence, rowsOf } from './rows.ts';
+import { buildReasonRows, reportedRow, rowSentence } from './rows.ts';
 
-interface SchedulingDiagnosis extends Pick<Answer, 'step' | 'message' | 'rows' | 'suggestions'> {
-  readonly wait: Wait;
+interface SchedulingDiagnosis extends Pick<PodAnswer, 'step' | 'message' | 'rows' | 'suggestions'> {
+  readonly wait: SchedulingWait;
   readonly remarks?: readonly Remark[];
   readonly doubts?: readonly Remark[];
   readonly needsPodEdit?: boolean;
@@ -41,9 +46,9 @@ const autoscalerEvents: ReadonlyMap<string, Scaling> = new Map([
   ['FailedScaleUp', 'scale-up failed'],
 ]);
 
-export async function withoutNode(run: DryRun, exported: ReadonlyPod): Promise<Answer> {
+export async function explainUnscheduledPod(run: DryRun, exported: ReadonlyPod): Promise<PodAnswer> {
   const pod = withPriority(run.cluster, exported);
-  const gaps = gapsOf(run, pod);
+  const gaps = findExportGaps(run, pod);
   const {
     wait,
     remarks = [],
@@ -61,14 +66,14 @@ export async function withoutNode(run: DryRun, exported: ReadonlyPod): Promise<A
     const kind = isRefusal ? 'karpenter failed' : autoscalerEvents.get(reason);
     return kind ? [{ kind, quote: message }] : [];
   });
-  const [headline, title] = waitWords(wait, pod, run.cluster.sources.get(objectKey(pod)) === 'message');
+  const [headline, title] = describeWait(wait, pod, run.cluster.sources.get(objectKey(pod)) === 'message');
   const kind = 'reasons' in wait ? refusalOf(wait.reasons[0]) : wait.kind;
   const explaining = remarks.filter((each) =>
     ['claim', 'provisioning', 'invalid preference'].includes(each.kind),
   );
   const text =
     explaining.map((each) => noteOf(each, pod).text).join(' ') || rest.rows?.map(rowSentence).join(' ');
-  return cause({
+  return createCause({
     ...rest,
     kind,
     headline,
@@ -80,7 +85,7 @@ export async function withoutNode(run: DryRun, exported: ReadonlyPod): Promise<A
     fields: fields[kind] ?? [],
     clues: remarks.flatMap((remark) => remark.clue ?? []),
     quote: withoutPreemption(reportedMessage(pod, run.cluster)),
-    ...(needsPodEdit && { whereToEdit: whereToEdit(pod) }),
+    ...(needsPodEdit && { whereToEdit: describeWhereToEdit(pod) }),
     notes: [...remarks, ...scaling.slice(-1)].map((remark) => noteOf(remark, pod)),
     doubts: [...doubts.map((doubt) => noteOf(doubt, pod)), ...gaps],
   });
@@ -124,7 +129,7 @@ async function diagnose(run: DryRun, pod: ReadonlyPod, hasGaps: boolean): Promis
   if (cluster.sources.get(objectKey(pod)) === 'message')
     return reported ? diagnoseFromMessage(reported) : withoutDetails;
   const attempt = await run.attempt(pod);
-  const differs = reported !== undefined && !agree(attempt.message, reported);
+  const differs = reported !== undefined && !messagesAgree(attempt.message, reported);
   const isDescribed = cluster.sources.has(objectKey(pod));
   if (isUnseen(cluster, pod) && (isDescribed || cluster.lacks('nodes')))
     return { ...unseen, ...(cluster.lacks('nodes') && { message: attempt.message }) };
@@ -140,7 +145,7 @@ async function diagnose(run: DryRun, pod: ReadonlyPod, hasGaps: boolean): Promis
     // result.
     const bare = withoutVolumes(pod);
     const second = await run.attempt(bare);
-    return second.feasible.length === 0 && agree(second.message, reported)
+    return second.feasible.length === 0 && messagesAgree(second.message, reported)
       ? diagnoseNoFit(run, bare, second)
       : diagnoseFromMessage(reported);
   }
@@ -173,7 +178,7 @@ const unseen: SchedulingDiagnosis = {
  * The refusals that depend on rules that `kubectl describe` omits. Advice that ignored those rules would name
  * nodes that can't run the Pod.
  */
-const hidden: readonly Refusal[] = [
+const hidden: readonly RefusalKind[] = [
   'excluded',
   'labels',
   'spread',
@@ -214,19 +219,23 @@ async function diagnoseWithoutMessage(run: DryRun, whole: ReadonlyPod): Promise<
 const withoutDetails: SchedulingDiagnosis = { wait: { kind: 'no message' }, step: 13 };
 
 const obstaclesOf = (run: DryRun, pod: ReadonlyPod) =>
-  run.obstacles(
+  run.findObstacles(
     pod,
     run.nodes.map(({ name }) => name),
   );
 
-async function diagnoseNoFit(run: DryRun, pod: ReadonlyPod, attempt: Attempt): Promise<SchedulingDiagnosis> {
+async function diagnoseNoFit(
+  run: DryRun,
+  pod: ReadonlyPod,
+  attempt: SchedulingAttempt,
+): Promise<SchedulingDiagnosis> {
   const obstacles = await obstaclesOf(run, pod);
-  const rows = rowsOf(run, pod, attempt, obstacles);
+  const rows = buildReasonRows(run, pod, attempt, obstacles);
   const suggestions = await suggest(run, pod, obstacles);
   const remarks = attempt.isRejected ? claimRemarks(pod, run.cluster) : await preemptionRemarks(run, pod);
   if (suggestions.length === 0)
     remarks.push(
-      distantVolumes(pod, run.cluster) ?? {
+      findDistantVolumes(pod, run.cluster) ?? {
         kind: 'no usual fix',
         quote: attempt.isRejected ? attempt.message : undefined,
       },
@@ -260,7 +269,7 @@ const isPreemptionCertain = (
   !hasTriedPreemption(reportedMessage(pod, cluster));
 
 async function preemptionRemarks(run: DryRun, pod: ReadonlyPod): Promise<Remark[]> {
-  const eviction = await run.preemption(pod);
+  const eviction = await run.simulatePreemption(pod);
   if (eviction && isPreemptionCertain(run.cluster, pod, eviction.victims))
     return [{ kind: 'can evict', node: eviction.node, pods: eviction.victims }];
   const nominated = run.nodes.find(({ name }) => name === pod.status?.nominatedNodeName);
@@ -275,7 +284,7 @@ function diagnoseFromMessage(message: string): SchedulingDiagnosis {
   const { rows = [], nodeCount } = parsed ?? {};
   const surplus = nodeCount === undefined ? 0 : rows.reduce((sum, row) => sum + row.count, 0) - nodeCount;
   const reasons = rows.at(-1)?.reasons ?? [message];
-  const wait: Wait = parsed ? { kind: 'no fit', nodeCount, reasons } : { kind: 'refused', reasons };
+  const wait: SchedulingWait = parsed ? { kind: 'no fit', nodeCount, reasons } : { kind: 'refused', reasons };
   const claim: Remark[] = !parsed && refusalOf(message) === 'claim' ? [{ kind: 'needs its volume' }] : [];
   return {
     wait: nodeCount === 0 ? { kind: 'no nodes' } : wait,
@@ -292,7 +301,7 @@ const invalidPreference = (quote: string): SchedulingDiagnosis => ({
   needsPodEdit: true,
 });
 
-const fits = ({ feasible: nodes }: Attempt, reported: string | undefined): SchedulingDiagnosis =>
+const fits = ({ feasible: nodes }: SchedulingAttempt, reported: string | undefined): SchedulingDiagnosis =>
   reported
     ? { wait: { kind: 'fits now', nodes }, step: 13, doubts: [{ kind: 'disagreement', quote: reported }] }
     : { wait: { kind: 'fits', nodes }, step: 12, remarks: [{ kind: 'scheduler down' }] };
@@ -312,7 +321,7 @@ function waitingForVolume(cluster: ClusterExport, pod: ReadonlyPod): SchedulingD
   };
 }
 
-const suggestAfter = async (run: DryRun, pod: ReadonlyPod, fix: Fix) =>
+const suggestAfter = async (run: DryRun, pod: ReadonlyPod, fix: SchedulingFix) =>
   run.cluster.lacks('nodes') ? [] : suggest(run, pod, await obstaclesOf(run, pod), fix);
 
 async function diagnoseGated(run: DryRun, pod: ReadonlyPod): Promise<SchedulingDiagnosis> {
@@ -323,7 +332,7 @@ async function diagnoseGated(run: DryRun, pod: ReadonlyPod): Promise<SchedulingD
     suggestions: await suggestAfter(
       run,
       withSpec(pod, (spec) => delete spec.schedulingGates),
-      { kind: 'gates', text: `remove ${gatesOf(pod)}` },
+      { kind: 'gates', text: `remove ${describeSchedulingGates(pod)}` },
     ),
   };
 }

@@ -25,16 +25,16 @@ export type LikelyCause = readonly [pattern: RegExp, message: string];
 export type Path = readonly PropertyKey[];
 
 /** A problem at a field. */
-export interface Mistake {
+export interface FieldMistake {
   readonly path: Path;
   readonly message: string;
 }
 
 /** A problem at an offset in the text. */
-export type Found = readonly [offset: number, message: string];
+export type OffsetProblem = readonly [offset: number, message: string];
 
 /** A problem with its position, as shown to the file's author. */
-export interface Problem {
+export interface YamlProblem {
   /** The line number. Lines and columns count from 1. */
   readonly line: number;
   readonly column: number;
@@ -42,4 +42,4 @@ export interface Problem {
 }
 
 /** Returns "A mystery" or "An agenda", to start a sentence. */
-export const anyFileOf = ({ name }: FileFormat): string => `${name === 'agenda' ? 'An' : 'A'} ${name}`;
+export const nameWithArticle = ({ name }: FileFormat): string => `${name === 'agenda' ? 'An' : 'A'} ${name}`;

@@ -1,5 +1,5 @@
 /** Mistakes in how YAML is written, which the parser either accepts or blames on something else. */
-import type { FileFormat, Found, LikelyCause } from './file-format.ts';
+import type { FileFormat, LikelyCause, OffsetProblem } from './file-format.ts';
 
 const causes: readonly LikelyCause[] = [
   [/^\{\\rtf/, 'This is an RTF file. Save it as plain text.'],
@@ -15,7 +15,7 @@ const causes: readonly LikelyCause[] = [
  * Looks for a common reason why a file that seems right is rejected, such as a tab in its indentation.
  * @param offset where the parser gave up. Later lines aren't searched.
  */
-export function likelyCause(format: FileFormat, text: string, offset: number): Found | undefined {
+export function findLikelyCause(format: FileFormat, text: string, offset: number): OffsetProblem | undefined {
   const read = text.slice(0, `${text}\n`.indexOf('\n', offset + 1) + 1);
   for (const [pattern, message] of [...causes, ...(format.likelyCauses ?? [])]) {
     const match = pattern.exec(read);

@@ -11,16 +11,16 @@ import {
   visit,
 } from 'yaml';
 import {
-  anyFileOf,
+  type FieldMistake,
   type FileFormat,
-  type Found,
-  type Mistake,
+  nameWithArticle,
+  type OffsetProblem,
   type Path,
-  type Problem,
+  type YamlProblem,
 } from './file-format.ts';
-import { textOfFile } from './file-text.ts';
-import { likelyCause } from './likely-cause.ts';
-import { mistakesIn } from './schema-mistakes.ts';
+import { decodeTextFile } from './file-text.ts';
+import { findLikelyCause } from './likely-cause.ts';
+import { describeIssues } from './schema-mistakes.ts';
 
 /** How many YAML values a file may have, and how deep they may be nested. */
 const VALUES_MAX = 5_000;
@@ -28,17 +28,17 @@ const DEPTH_MAX = 30;
 const ALIASES_MAX = 50;
 const PROBLEMS_MAX = 20;
 
-export interface Refused {
-  readonly problems: readonly Problem[];
+export interface RejectedFile {
+  readonly problems: readonly YamlProblem[];
 }
 
 /** A file that fits its schema. */
-export interface ReadFile<Value> {
+export interface ParsedFile<Value> {
   readonly value: Value;
   readonly text: string;
   readonly document: Document;
   /** Adds line and column numbers to problems that the caller finds in the file. */
-  problemsOf(problems: readonly (Found | Mistake)[]): Problem[];
+  problemsOf(problems: readonly (OffsetProblem | FieldMistake)[]): YamlProblem[];
 }
 
 /**
@@ -49,13 +49,13 @@ export function readYamlFile<Value>(
   input: Uint8Array | string,
   format: FileFormat<Value>,
   prepare?: (document: Document) => void,
-): ReadFile<Value> | Refused {
-  const text = textOfFile(input, format);
+): ParsedFile<Value> | RejectedFile {
+  const text = decodeTextFile(input, format);
   if (typeof text !== 'string') return { problems: [{ line: 1, column: 1, message: text.error }] };
   const lineCounter = new LineCounter();
   const document = parseSingleDocument(text, format, lineCounter);
   if (!('contents' in document)) return { problems: withLines([document], lineCounter) };
-  const problemsOf = (problems: readonly (Found | Mistake)[]): Problem[] =>
+  const problemsOf = (problems: readonly (OffsetProblem | FieldMistake)[]): YamlProblem[] =>
     withLines(
       problems.map((each) => ('path' in each ? [offsetOf(document, each.path), each.message] : each)),
       lineCounter,
@@ -70,15 +70,15 @@ export function readYamlFile<Value>(
   }
   const result = format.schema.safeParse(written, { reportInput: true });
   if (result.success) return { value: result.data, text, document, problemsOf };
-  const mistakes = mistakesIn(format, result.error.issues);
-  const cause = likelyCause(format, text, text.length);
+  const mistakes = describeIssues(format, result.error.issues);
+  const cause = findLikelyCause(format, text, text.length);
   // Still report the schema's errors, because the likely cause may be wrong: block scalars can contain tabs
   // and no-break spaces.
   const isNew = cause && !mistakes.some(({ message }) => message === cause[1]);
   return { problems: problemsOf(isNew ? [cause, ...mistakes] : mistakes) };
 }
 
-const withLines = (problems: readonly Found[], lineCounter: LineCounter): Problem[] =>
+const withLines = (problems: readonly OffsetProblem[], lineCounter: LineCounter): YamlProblem[] =>
   [...new Map(problems.map((each) => [each.join(), each])).values()]
     .sort(([a], [b]) => a - b)
     .slice(0, PROBLEMS_MAX)
@@ -87,8 +87,12 @@ const withLines = (problems: readonly Found[], lineCounter: LineCounter): Proble
       return { line: Math.max(line, 1), column: Math.max(col, 1), message };
     });
 
-function parseSingleDocument(text: string, format: FileFormat, lineCounter: LineCounter): Document | Found {
-  const anyFile = anyFileOf(format);
+function parseSingleDocument(
+  text: string,
+  format: FileFormat,
+  lineCounter: LineCounter,
+): Document | OffsetProblem {
+  const anyFile = nameWithArticle(format);
   const documents = parseAllDocuments(text, {
     lineCounter,
     prettyErrors: false,
@@ -98,7 +102,7 @@ function parseSingleDocument(text: string, format: FileFormat, lineCounter: Line
   const [error] = documents.flatMap(({ errors, warnings }) => [...errors, ...warnings]);
   if (error) {
     const message = `This isn’t valid YAML: ${error.message}.${adviceOn(error.code, anyFile)}`;
-    return likelyCause(format, text, error.pos[1]) ?? [error.pos[0], message];
+    return findLikelyCause(format, text, error.pos[1]) ?? [error.pos[0], message];
   }
   const [document, second] = documents.filter(
     ({ contents }) => contents && !(isScalar(contents) && contents.value === null),
@@ -118,9 +122,9 @@ function adviceOn(code: string, anyFile: string): string {
  * Checks the limits on values, depth and aliases. Also rejects nested aliases, with which a small file could
  * expand into a huge one.
  */
-function checkLimits(document: Document, anyFile: string): Found | undefined {
+function checkLimits(document: Document, anyFile: string): OffsetProblem | undefined {
   let [values, aliases] = [0, 0];
-  let problem: Found | undefined;
+  let problem: OffsetProblem | undefined;
   visit(document, {
     Node(_key, node, ancestors) {
       let message: string | undefined;

@@ -1,7 +1,7 @@
 /** Turns Zod's validation issues into messages for the file's author. */
 import type * as z from 'zod';
 import { nearest } from '../../engine/api/validation/spelling.ts';
-import { anyFileOf, type FileFormat, type Mistake, type Path } from './file-format.ts';
+import { type FieldMistake, type FileFormat, nameWithArticle, type Path } from './file-format.ts';
 
 const kinds: Readonly<Record<string, string>> = {
   string: 'text',
@@ -20,13 +20,16 @@ function formatPath(path: Path): string {
 }
 
 /** A mistake whose message starts with the name of its field. */
-export const at = (path: Path, text: string): Mistake => ({ path, message: `${formatPath(path)} ${text}` });
+export const mistakeAt = (path: Path, text: string): FieldMistake => ({
+  path,
+  message: `${formatPath(path)} ${text}`,
+});
 
-export const mistakesIn = (
+export const describeIssues = (
   format: FileFormat,
   issues: readonly z.core.$ZodIssue[],
   parent: Path = [],
-): Mistake[] =>
+): FieldMistake[] =>
   issues
     // Drop other issues for a value of the wrong type, such as "too long", which would only confuse.
     .filter((issue) => !issues.some((other) => other !== issue && isWrongTypeAt(other, issue.path)))
@@ -35,28 +38,34 @@ export const mistakesIn = (
 const isWrongTypeAt = (issue: z.core.$ZodIssue, path: Path): boolean =>
   issue.code === 'invalid_type' && issue.path.join() === path.join();
 
-function mistakesOf(format: FileFormat, issue: z.core.$ZodIssue, path: Path): Mistake[] {
+function mistakesOf(format: FileFormat, issue: z.core.$ZodIssue, path: Path): FieldMistake[] {
   if (issue.input === undefined && (issue.code === 'invalid_type' || issue.code === 'invalid_value'))
-    return [at(path, 'is missing.')];
+    return [mistakeAt(path, 'is missing.')];
   switch (issue.code) {
     case 'invalid_type':
       return [wrongType(format, path, [issue.expected], issue.input)];
     case 'invalid_value':
       if (issue.values.some((value) => String(value) === issue.input))
-        return [at(path, `should be ${issue.input}, without quotes.`)];
-      return [at(path, `should be ${issue.values.length > 1 ? 'one of ' : ''}${issue.values.join(', ')}.`)];
+        return [mistakeAt(path, `should be ${issue.input}, without quotes.`)];
+      return [
+        mistakeAt(path, `should be ${issue.values.length > 1 ? 'one of ' : ''}${issue.values.join(', ')}.`),
+      ];
     case 'unrecognized_keys':
       return issue.keys.map((key) => unknownField(format, path, key));
     case 'invalid_key':
-      return [at(path, 'can’t be a name. Start with a letter, and use up to 30 letters, digits and dashes.')];
+      return [
+        mistakeAt(path, 'can’t be a name. Start with a letter, and use up to 30 letters, digits and dashes.'),
+      ];
     case 'too_big':
-      return [at(path, `can ${amount(issue.origin, `at most ${issue.maximum}`)}.`)];
+      return [mistakeAt(path, `can ${amount(issue.origin, `at most ${issue.maximum}`)}.`)];
     case 'too_small':
-      return [at(path, issue.origin === 'number' ? `should be at least ${issue.minimum}.` : 'is empty.')];
+      return [
+        mistakeAt(path, issue.origin === 'number' ? `should be at least ${issue.minimum}.` : 'is empty.'),
+      ];
     case 'invalid_union':
       return mistakesInUnion(format, issue.errors, path, issue.input);
     default:
-      return [at(path, `${issue.message}.`)];
+      return [mistakeAt(path, `${issue.message}.`)];
   }
 }
 
@@ -67,16 +76,21 @@ const amount = (origin: string, limit: string): string =>
       ? `have ${limit} characters`
       : `be ${limit}`;
 
-function wrongType(format: FileFormat, path: Path, expected: readonly string[], input: unknown): Mistake {
-  if (input === null) return at(path, 'is empty.');
+function wrongType(
+  format: FileFormat,
+  path: Path,
+  expected: readonly string[],
+  input: unknown,
+): FieldMistake {
+  if (input === null) return mistakeAt(path, 'is empty.');
   const wanted = [...new Set(expected.map((kind) => kinds[kind] ?? kind))].join(' or ');
-  if (path.length === 0) return { path, message: `${anyFileOf(format)} should be ${wanted}.` };
+  if (path.length === 0) return { path, message: `${nameWithArticle(format)} should be ${wanted}.` };
   const advice = format.typeAdvice?.(path);
-  if (advice) return at(path, advice);
+  if (advice) return mistakeAt(path, advice);
   if (wanted === kinds['array'] && typeof input === 'string')
-    return at(path, 'should be a list. Put each item on a line of its own, after a dash.');
+    return mistakeAt(path, 'should be a list. Put each item on a line of its own, after a dash.');
   const quote = expected.includes('string') && !Array.isArray(input) ? ' Put it in quotes.' : '';
-  return at(path, `should be ${wanted}.${quote}`);
+  return mistakeAt(path, `should be ${wanted}.${quote}`);
 }
 
 /** Reports the alternative that the author came closest to. */
@@ -85,7 +99,7 @@ function mistakesInUnion(
   alternatives: readonly z.core.$ZodIssue[][],
   path: Path,
   input: unknown,
-): Mistake[] {
+): FieldMistake[] {
   const expectedBy = ([first]: readonly z.core.$ZodIssue[]): string[] => {
     if (!first || first.path.length > 0) return [];
     if (first.code === 'invalid_union') return first.errors.flatMap(expectedBy);
@@ -98,7 +112,7 @@ function mistakesInUnion(
     .filter((issues) => expectedBy(issues).length === 0)
     .sort((a, b) => a.length - b.length);
   return closest
-    ? mistakesIn(format, closest, path)
+    ? describeIssues(format, closest, path)
     : [wrongType(format, path, alternatives.flatMap(expectedBy), input)];
 }
 
@@ -117,7 +131,7 @@ function fieldsAt(part: SchemaPart | undefined, path: Path): string[] {
   return fieldsAt(typeof key === 'number' ? part.items : part.properties?.[String(key)], rest);
 }
 
-function unknownField(format: FileFormat, path: Path, key: string): Mistake {
+function unknownField(format: FileFormat, path: Path, key: string): FieldMistake {
   if (!schemas.has(format)) schemas.set(format, format.jsonSchema());
   const fields = fieldsAt(schemas.get(format), path);
   const shown = key.slice(0, 60);

@@ -4,7 +4,7 @@ import type { OutgoingHttpHeaders } from 'node:http';
 import type { Writable } from 'node:stream';
 import type { ApiRequest, ApiResponse, OutsideAnswer, OutsideClients } from '#engine';
 import type { IdentifyCaller } from './caller.ts';
-import { type Incoming, messageOf, readBody, requestOf } from './request.ts';
+import { type IncomingRequest, readBody, toApiRequest, toOutsideRequest } from './request.ts';
 
 export interface Backend {
   readonly clients: OutsideClients;
@@ -29,16 +29,20 @@ const REQUEST_TIMEOUT_MS = 60_000;
 export const UNREAD_BYTES_MAX = 64 * 1024 * 1024;
 const BATCH_EVENTS = 64;
 
-export async function answer(incoming: Incoming, outgoing: Outgoing, backend: Backend): Promise<void> {
-  const request: ApiRequest = { ...requestOf(incoming), cannotUpgrade: true };
+export async function handleApiRequest(
+  incoming: IncomingRequest,
+  outgoing: Outgoing,
+  backend: Backend,
+): Promise<void> {
+  const request: ApiRequest = { ...toApiRequest(incoming), cannotUpgrade: true };
   const reply = new Reply(request, outgoing, backend.stallMs ?? REQUEST_TIMEOUT_MS);
   const caller = backend.identify(incoming);
-  if (!caller.allowed) return reply.respond(failure(403, 'Forbidden', `forbidden: ${caller.why}`));
+  if (!caller.allowed) return reply.respond(failureResponse(403, 'Forbidden', `forbidden: ${caller.why}`));
   const body = await readBody(incoming);
   if (!body || reply.isOver) return;
   const { certificate } = caller;
   const sent = backend.clients.send(
-    { ...messageOf(request, body), ...(certificate && { certificate }) },
+    { ...toOutsideRequest(request, body), ...(certificate && { certificate }) },
     (part) => {
       clearTimeout(timeout);
       if (backend.saved && request.method !== 'GET')
@@ -50,7 +54,9 @@ export async function answer(incoming: Incoming, outgoing: Outgoing, backend: Ba
     },
   );
   const timeout = setTimeout(() => {
-    reply.respond(failure(504, 'Timeout', 'Timeout: request did not complete within the allotted timeout'));
+    reply.respond(
+      failureResponse(504, 'Timeout', 'Timeout: request did not complete within the allotted timeout'),
+    );
   }, REQUEST_TIMEOUT_MS);
   outgoing.on('close', () => {
     clearTimeout(timeout);
@@ -89,7 +95,7 @@ class Reply {
       case 'output':
         return this.#write(Buffer.from(part.text));
       case 'closed':
-        return this.respond(failure(503, 'ServiceUnavailable', 'the server is shutting down'));
+        return this.respond(failureResponse(503, 'ServiceUnavailable', 'the server is shutting down'));
     }
   }
 
@@ -98,7 +104,7 @@ class Reply {
     if (this.#outgoing.headersSent) {
       this.#outgoing.end(Buffer.concat(this.#unsent.splice(0)));
     } else {
-      const content = bodyOf(body, wantsPretty(this.#request));
+      const content = serializeBody(body, wantsPretty(this.#request));
       this.#writeHead(status, { ...headers, 'content-length': String(Buffer.byteLength(content)) });
       this.#outgoing.end(this.#request.method === 'HEAD' ? undefined : content);
     }
@@ -152,7 +158,7 @@ const wantsPretty = ({ query, headers }: ApiRequest): boolean =>
     ? /^(?:1|t|true)$/i.test(query['pretty'])
     : /^(?:curl|Wget|Mozilla\/5\.0)/.test(headers?.['user-agent'] ?? '');
 
-export function bodyOf(body: unknown, pretty = false): string | Uint8Array {
+export function serializeBody(body: unknown, pretty = false): string | Uint8Array {
   if (typeof body === 'string' || body instanceof Uint8Array) return body;
   return body === undefined ? '' : goJson(body, pretty);
 }
@@ -182,7 +188,7 @@ const withinInt64 = (json: string): string =>
     ? json.replace(/"[^"\\]*(?:\\.[^"\\]*)*"|-?[\d.]+/g, (token) => limits[token] ?? token)
     : json;
 
-export const failure = (code: number, reason: string, message: string): ApiResponse => ({
+export const failureResponse = (code: number, reason: string, message: string): ApiResponse => ({
   status: code,
   headers: { 'content-type': 'application/json' },
   body: { kind: 'Status', apiVersion: 'v1', metadata: {}, status: 'Failure', message, reason, code },

@@ -4,7 +4,7 @@
  * TLS server supplies the subject of the client's certificate instead.
  * Source: k8s.io/kubectl/pkg/proxy/proxy_server.go, `FilterServer`.
  */
-import type { Incoming } from './request.ts';
+import type { IncomingRequest } from './request.ts';
 
 export interface ClientCertificate {
   readonly commonName: string;
@@ -19,7 +19,7 @@ export type Caller =
   /** A rejected caller. `why` goes into the message of the 403 response. */
   | { readonly allowed: false; readonly why: string };
 
-export type IdentifyCaller = (request: Incoming) => Caller;
+export type IdentifyCaller = (request: IncomingRequest) => Caller;
 
 const administrator: ClientCertificate = {
   commonName: 'kubernetes-admin',

@@ -4,7 +4,7 @@ import { createServer, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import type { Duplex } from 'node:stream';
 import type { Cluster, Injection } from '#engine';
-import { answer } from './answer.ts';
+import { handleApiRequest } from './answer.ts';
 import { type IdentifyCaller, loopbackAdministrator } from './caller.ts';
 import { upgrade } from './streams/upgrade.ts';
 import { wallClock } from './wall-clock.ts';
@@ -48,7 +48,7 @@ export async function listen(
     open.add(response);
     response.on('close', () => open.delete(response));
     clients
-      .then((opened) => answer(request, response, { clients: opened, identify }))
+      .then((opened) => handleApiRequest(request, response, { clients: opened, identify }))
       .catch((error: unknown) => {
         console.error(error);
         response.destroy();

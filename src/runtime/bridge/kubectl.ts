@@ -24,7 +24,7 @@ import { micros } from '../../engine/sim/time.ts';
 import { Trace } from '../../engine/trace/trace.ts';
 import { runInShell } from '../../engine/workstation/shell.ts';
 import { HttpTransport } from './http-transport.ts';
-import { type Command, inputOf, writeOutput } from './local-files.ts';
+import { type ParsedKubectlCommand, readCommandInput, writeOutput } from './local-files.ts';
 import { openLocalPorts } from './local-servers.ts';
 import { toolNames } from './tool-names.ts';
 import { runTool } from './tools.ts';
@@ -36,7 +36,7 @@ const DEFAULT_SERVER = 'http://localhost:8080';
  * Parses the command and its flags. An invalid line yields no flags, and kubectl reports the error when it
  * runs.
  */
-async function parseCommand(words: readonly string[]): Promise<Command> {
+async function parseCommand(words: readonly string[]): Promise<ParsedKubectlCommand> {
   try {
     return await invocationOf(words, {}, { load: (importModule) => importModule() });
   } catch (error) {
@@ -93,7 +93,7 @@ async function main(words: readonly string[]): Promise<number> {
     namespace: 'default',
     certificate: administrator.certificate,
   };
-  const options = await inputOf(command);
+  const options = await readCommandInput(command);
   const isTyped = command.flags.on('stdin') && options.stdin === undefined;
   const shown = { stdout: 0, stderr: 0 };
   const show = (stdout: string, stderr: string, errorsLast = false): void => {

@@ -4,13 +4,13 @@ import { dirname, join } from 'node:path';
 import { buffer } from 'node:stream/consumers';
 import type { Invocation } from '../../engine/kubectl/command-line/verb.ts';
 import type { CommandOptions } from '../../engine/kubectl/terminal/terminal.ts';
-import { decodedText } from './decoded-text.ts';
+import { decodeLikeKubectl } from './decoded-text.ts';
 
-export type Command = Pick<Invocation, 'command' | 'flags'>;
+export type ParsedKubectlCommand = Pick<Invocation, 'command' | 'flags'>;
 
-const isCopyCommand = ({ command }: Command): boolean => command === 'kubectl cp';
+const isCopyCommand = ({ command }: ParsedKubectlCommand): boolean => command === 'kubectl cp';
 
-function filenames(command: Command): string[] {
+function filenames(command: ParsedKubectlCommand): string[] {
   const { flags } = command;
   if (isCopyCommand(command)) return flags.args.slice(0, 1);
   return [
@@ -22,18 +22,18 @@ function filenames(command: Command): string[] {
 }
 
 /** Reads the files and the stdin that a command needs. Missing files are left out, for kubectl to report. */
-export async function inputOf(command: Command): Promise<CommandOptions> {
+export async function readCommandInput(command: ParsedKubectlCommand): Promise<CommandOptions> {
   const names = filenames(command);
   const recursive = isCopyCommand(command) || command.flags.on('recursive');
   const readsPipe = names.includes('-') || (command.flags.on('stdin') && !process.stdin.isTTY);
   return {
-    ...(readsPipe && { stdin: decodedText(await buffer(process.stdin)) }),
-    files: filesNamed(names, recursive),
+    ...(readsPipe && { stdin: decodeLikeKubectl(await buffer(process.stdin)) }),
+    files: readLocalFiles(names, recursive),
   };
 }
 
 /** The texts of these files, and of the files in these folders. */
-export function filesNamed(names: readonly string[], recursive: boolean): Record<string, string> {
+export function readLocalFiles(names: readonly string[], recursive: boolean): Record<string, string> {
   const files = names.flatMap((name) => {
     const stats = name === '-' ? undefined : statSync(name, { throwIfNoEntry: false });
     if (!stats?.isDirectory()) return stats?.isFile() ? name : [];
@@ -41,11 +41,11 @@ export function filesNamed(names: readonly string[], recursive: boolean): Record
       .map((file) => join(name, file))
       .filter((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
   });
-  return Object.fromEntries(files.map((name) => [name, decodedText(readFileSync(name))]));
+  return Object.fromEntries(files.map((name) => [name, decodeLikeKubectl(readFileSync(name))]));
 }
 
 /** Writes what `kubectl cp` has downloaded, and what `kubectl edit` couldn't send. */
-export function writeOutput(command: Command, files: Readonly<Record<string, string>>): void {
+export function writeOutput(command: ParsedKubectlCommand, files: Readonly<Record<string, string>>): void {
   for (const [name, text] of Object.entries(files)) {
     if (!isCopyCommand(command) && !name.startsWith('/tmp/')) continue;
     mkdirSync(dirname(name), { recursive: true });

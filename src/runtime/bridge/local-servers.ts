@@ -7,7 +7,7 @@ import { piecesOf } from '../../engine/api/client/open-body.ts';
 import { type LocalServer, localPorts } from '../../engine/kubectl/terminal/local-ports.ts';
 import type { Simulation } from '../../engine/sim/simulation.ts';
 import { loopbackAdministrator } from './caller.ts';
-import { readBody, requestOf } from './request.ts';
+import { readBody, toApiRequest } from './request.ts';
 
 /**
  * Listens on each port that kubectl opened in the simulation, and rejects if one is taken. Calls `onLost`
@@ -38,7 +38,7 @@ export async function openLocalPorts(sim: Simulation, onLost: (why: string) => v
 const httpServer = (sim: Simulation, { http }: LocalServer) =>
   createHttpServer(async (incoming, outgoing) => {
     if (!loopbackAdministrator(incoming).allowed) return void outgoing.writeHead(403).end('Forbidden\n');
-    const { method, headers = {} } = requestOf(incoming);
+    const { method, headers = {} } = toApiRequest(incoming);
     const request = { method, path: incoming.url ?? '/', headers, body: String(await readBody(incoming)) };
     const response = await sim.call('kubectl', async () => http?.(request)).catch(() => undefined);
     outgoing.writeHead(response?.status ?? 500, response?.headers);

@@ -3,9 +3,9 @@ import type { IncomingMessage } from 'node:http';
 import type { Http2ServerRequest } from 'node:http2';
 import type { Readable } from 'node:stream';
 import type { ApiRequest, OutsideRequest } from '#engine';
-import { decodedText } from './decoded-text.ts';
+import { decodeLikeKubectl } from './decoded-text.ts';
 
-export type Incoming = IncomingMessage | Http2ServerRequest;
+export type IncomingRequest = IncomingMessage | Http2ServerRequest;
 
 /**
  * One byte over the API server's limit (decoding/decode.ts), so that the API server itself rejects a larger
@@ -13,7 +13,7 @@ export type Incoming = IncomingMessage | Http2ServerRequest;
  */
 const BODY_BYTES_READ_MAX = 3 * 1024 * 1024 + 1;
 
-export function messageOf(request: ApiRequest, body?: Buffer): OutsideRequest {
+export function toOutsideRequest(request: ApiRequest, body?: Buffer): OutsideRequest {
   const { 'user-agent': agent = '', 'content-type': type = '' } = request.headers ?? {};
   const client = agent.startsWith('kubectl/') ? 'kubectl' : 'program';
   if (!body?.length) return { request, client };
@@ -22,10 +22,13 @@ export function messageOf(request: ApiRequest, body?: Buffer): OutsideRequest {
   // Only YAML may be UTF-16. Don't convert a truncated body, because that could shrink it below the size
   // limit.
   const mayBeUtf16 = type.includes('yaml') && body.length < BODY_BYTES_READ_MAX;
-  return { request: { ...request, bodyText: mayBeUtf16 ? decodedText(body) : body.toString() }, client };
+  return {
+    request: { ...request, bodyText: mayBeUtf16 ? decodeLikeKubectl(body) : body.toString() },
+    client,
+  };
 }
 
-export function requestOf({ method, url = '/', rawHeaders }: Incoming): ApiRequest {
+export function toApiRequest({ method, url = '/', rawHeaders }: IncomingRequest): ApiRequest {
   const question = url.indexOf('?');
   const path = question < 0 ? url : url.slice(0, question);
   const query = [...new URLSearchParams(url.slice(path.length))];

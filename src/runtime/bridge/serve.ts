@@ -10,7 +10,7 @@ import { type Cluster, host } from '#engine';
 import { fileText } from '../../engine/api/encoding/file-text.ts';
 import { filesNextTo } from '../../engine/workstation/program-files.ts';
 import { cellErrorFrom } from '../errors/errors.ts';
-import { useProgramDate } from '../host/program-date.ts';
+import { simulateDateAndRandom } from '../host/program-date.ts';
 import type { EngineNames } from '../link/link.ts';
 import { originalPosition } from '../link/linked-module.ts';
 import type { CellError } from '../protocol.ts';
@@ -65,7 +65,7 @@ async function run(): Promise<Cluster | undefined> {
     last = created;
   };
   host.files = filesNextTo(resolve(entry));
-  useProgramDate(host);
+  simulateDateAndRandom(host);
   host.readerError = (name, error) => console.error(`${name} threw: ${describeError(error)}`);
   let linked: LinkedProgram | undefined;
   const describeError = (error: unknown): string =>

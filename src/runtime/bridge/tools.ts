@@ -10,7 +10,7 @@ import { micros } from '../../engine/sim/time.ts';
 import { execute } from '../../engine/userland/execute.ts';
 import { filesAtHome, HOME, machineWith, WORK } from '../../engine/workstation/home.ts';
 import { workstationNetwork } from '../../engine/workstation/network.ts';
-import { filesNamed } from './local-files.ts';
+import { readLocalFiles } from './local-files.ts';
 import { toolNames } from './tool-names.ts';
 import { wallClock } from './wall-clock.ts';
 
@@ -24,7 +24,7 @@ export async function runTool(name: string, args: readonly string[]): Promise<nu
   if (isRecursive && operands.length === 0) named.push('.');
   const root = machineWith(
     toolNames,
-    filesNamed(
+    readLocalFiles(
       named.map((word) => resolve(word)),
       isRecursive,
     ),

@@ -6,11 +6,11 @@ const POLLED_MICROS = 1_500;
 
 /** Creates a clock that reads `start` when `performance.now()` is `origin`. */
 export function wallClock(start: Micros, origin: number = performance.now()): RealClock {
-  return clockThatReads(() => Math.floor(start + (performance.now() - origin) * 1_000) as Micros);
+  return createRealClock(() => Math.floor(start + (performance.now() - origin) * 1_000) as Micros);
 }
 
 /** Creates a clock from the time source `now`, which must never go backward. */
-export function clockThatReads(now: () => Micros): RealClock {
+export function createRealClock(now: () => Micros): RealClock {
   let interrupt = (): void => {};
   return {
     now,

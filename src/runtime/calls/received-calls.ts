@@ -1,10 +1,10 @@
 /** Validates a worker's answer about recorded plugin and hook calls, because a program can post anything. */
 import { isJsonObject } from '../../engine/api/object.ts';
 import { type CallAnswer, CHECKPOINTS_MAX } from '../protocol.ts';
-import { has, isError, maybe } from '../run/received-message.ts';
+import { hasFields, hasOptionalFields, isError } from '../run/received-message.ts';
 
 /** Returns the valid parts of an answer, and drops the rest. */
-export function receivedCalls(value: unknown): CallAnswer {
+export function validateCallAnswer(value: unknown): CallAnswer {
   const { list, details } = Object(value);
   return { ...(isList(list) && { list }), ...(isDetails(details) && { details }) };
 }
@@ -14,19 +14,19 @@ const isArrayOf = (value: unknown, isItem: (item: unknown) => boolean): boolean 
 
 const isList = (value: unknown): boolean =>
   isJsonObject(value) &&
-  has(value, 'number', 'day', 'days', 'omitted') &&
-  maybe(value, 'number', 'loggedDay') &&
+  hasFields(value, 'number', 'day', 'days', 'omitted') &&
+  hasOptionalFields(value, 'number', 'loggedDay') &&
   Number(value['days']) <= CHECKPOINTS_MAX &&
   isArrayOf(value['calls'], isCall);
 
 const isCall = (value: unknown): boolean =>
   isJsonObject(value) &&
-  has(value, 'string', 'callee', 'method', 'object', 'input', 'result') &&
-  has(value, 'number', 'position');
+  hasFields(value, 'string', 'callee', 'method', 'object', 'input', 'result') &&
+  hasFields(value, 'number', 'position');
 
 const isDetails = (value: unknown): boolean =>
   isJsonObject(value) &&
-  has(value, 'number', 'omittedLogs') &&
+  hasFields(value, 'number', 'omittedLogs') &&
   isArrayOf(value['logs'], (text) => typeof text === 'string') &&
   isTable(value['given']) &&
   (value['returned'] === undefined || isTable(value['returned'])) &&
@@ -40,8 +40,8 @@ function isTable(table: unknown): boolean {
     Array.isArray(field) && typeof field[0] === 'string' && isValue(field[1]);
   const isObject = (object: unknown): boolean =>
     isJsonObject(object) &&
-    has(object, 'string', 'kind') &&
-    has(object, 'number', 'omitted') &&
+    hasFields(object, 'string', 'kind') &&
+    hasFields(object, 'number', 'omitted') &&
     isArrayOf(object['fields'], isField);
   return isArrayOf(objects, isObject) && isValue(root);
 }

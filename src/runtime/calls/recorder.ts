@@ -6,7 +6,7 @@ import type { AnyPlugin } from '../../engine/plugin-api/scheduling/framework.ts'
 import type { CallLabel, CallRecorder } from '../../engine/sim/call-recorder.ts';
 import type { CallAnswer, CallQuestion, CellError, LoggingCall } from '../protocol.ts';
 import { recordedPlugin } from './recorded-plugin.ts';
-import { type ValueTable, valueTableOf } from './value-table.ts';
+import { buildValueTable, type ValueTable } from './value-table.ts';
 
 export const callLimits = {
   perCluster: 2_000,
@@ -176,7 +176,7 @@ export class Recorder implements CallRecorder {
     const call = calls[index];
     if (!call) return {};
     const { returned, error, logs = [], omittedLogs } = call;
-    const given = valueTableOf(call.args, callLimits.argumentFields, { readsGetters: true });
+    const given = buildValueTable(call.args, callLimits.argumentFields, { readsGetters: true });
     return { details: { given, returned, error, logs, omittedLogs } };
   }
 }
@@ -195,7 +195,7 @@ function addCall(list: CallList, call: Call, copyArguments: () => object): void 
 /** Records a snapshot of the return value right away, because the program may change the value later. */
 function recordResult(call: Call, value: unknown): void {
   if (!call.args) return;
-  call.returned = valueTableOf(value, callLimits.returnedFields);
+  call.returned = buildValueTable(value, callLimits.returnedFields);
   call.result = resultOf(call.label.method, value);
 }
 

@@ -20,7 +20,11 @@ const TEXT_CHARS_MAX = 2_000;
 const NO_OBJECTS: readonly TableObject[] = Object.freeze([]);
 
 /** Converts a value to a table. It goes breadth-first, so `fieldsMax` only cuts off the deepest fields. */
-export function valueTableOf(value: unknown, fieldsMax: number, { readsGetters = false } = {}): ValueTable {
+export function buildValueTable(
+  value: unknown,
+  fieldsMax: number,
+  { readsGetters = false } = {},
+): ValueTable {
   if (!hasFields(value)) return { root: textOf(value), objects: NO_OBJECTS };
   const indexes = new Map<object, number>([[value, 0]]);
   const refer = (inner: unknown): TableValue => {

@@ -1,7 +1,7 @@
 /** Says where an error came from, which decides its label and its color. */
 import type { CellError, ErrorKind } from '../protocol.ts';
 
-export const errorWords: Readonly<Record<ErrorKind, string>> = {
+export const errorSourceLabels: Readonly<Record<ErrorKind, string>> = {
   cell: 'Your program',
   engine: 'The cluster',
   page: 'This page',

@@ -24,7 +24,7 @@ export interface StackFrame {
 }
 
 /** Finds the program's file for a script's URL. Returns undefined if the script isn't the reader's. */
-export type Locate = (url: string) => string | ShiftedFile | undefined;
+export type LocateFile = (url: string) => string | ShiftedFile | undefined;
 
 /** A file whose script has other code in front of it. */
 export interface ShiftedFile {
@@ -58,7 +58,7 @@ export function parseStack(stack: string): StackFrame[] {
 /** The position of the innermost stack frame that's in one of the reader's files. */
 export function positionOf(
   stack: string | undefined,
-  locate: Locate,
+  locate: LocateFile,
 ): Pick<CellError, 'file' | 'line' | 'column'> {
   for (const frame of parseStack(stack ?? '')) {
     const file = locate(frame.url);
@@ -72,7 +72,7 @@ export function positionOf(
 }
 
 /** Describes a thrown value for the reader. A program can throw anything, so every field is checked. */
-export function cellErrorFrom(thrown: unknown, locate: Locate): CellError {
+export function cellErrorFrom(thrown: unknown, locate: LocateFile): CellError {
   if (thrown instanceof CellException) return { ...positionOf(thrown.stack, locate), ...thrown.cellError };
   if (!isErrorLike(thrown)) {
     return {

@@ -6,18 +6,18 @@
 import type { Cluster, CommandProgress, Host } from '#engine';
 import type { host as engineHost } from '../../engine/sim/host.ts';
 import { Recorder } from '../calls/recorder.ts';
-import { CellException, cellErrorFrom, type Locate, positionOf } from '../errors/errors.ts';
+import { CellException, cellErrorFrom, type LocateFile, positionOf } from '../errors/errors.ts';
 import type { CommandRequest, PaceAnswer, RunMessage } from '../protocol.ts';
 import type { Activity } from '../run/run-state.ts';
 import { replaceConsole } from './console-methods.ts';
 import { LimitedOutput } from './limited-output.ts';
-import { useProgramDate } from './program-date.ts';
+import { simulateDateAndRandom } from './program-date.ts';
 import { TraceSender } from './trace-sender.ts';
 
 export interface CellHostOptions {
   /** The `host` of the engine that the program will import. */
   host: Host;
-  locate: Locate;
+  locate: LocateFile;
   post(message: RunMessage): void;
   /** The real time in milliseconds. It only affects when messages are posted. */
   now(): number;
@@ -94,7 +94,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
   const simulation = watchSimulation(host, options.now);
   host.clockMoved = progress.clockMoved;
   replaceConsole(options.now, (level, format) => output.log(level, format, calls.log(format)));
-  useProgramDate(host);
+  simulateDateAndRandom(host);
 
   let hasEnded = false;
   let released: (() => void) | undefined;
@@ -215,7 +215,7 @@ export function startCellHost(options: CellHostOptions): CellHost {
  * Shows each error from a hook or plugin once, although it's thrown for every node and attempt. The cluster handles
  * the error, so the program hasn't failed.
  */
-function createReaderErrorHandler(output: LimitedOutput, calls: Recorder, locate: Locate) {
+function createReaderErrorHandler(output: LimitedOutput, calls: Recorder, locate: LocateFile) {
   const shown = new Set<string>();
   return (name: string, thrown: unknown) => {
     const error = cellErrorFrom(thrown, locate);

@@ -1,7 +1,7 @@
 /** A program's `console`, which prints to the page and not to the browser's developer tools. */
 import type { LogLevel } from '../protocol.ts';
 import { formatArguments, formatValue } from './format-value.ts';
-import { shorten } from './limited-output.ts';
+import { truncateOutput } from './limited-output.ts';
 
 const LEVELS: readonly LogLevel[] = ['log', 'info', 'warn', 'error', 'debug'];
 /** Limits the indent of `console.group`, in case a plugin never calls `groupEnd`. */
@@ -24,7 +24,7 @@ export function replaceConsole(
   for (const level of LEVELS)
     console[level] = (...values: unknown[]) => {
       let text: string | undefined;
-      print(level, () => (text ??= shorten(indented(formatArguments(values)))));
+      print(level, () => (text ??= truncateOutput(indented(formatArguments(values)))));
     };
   console.dir = (value, options) =>
     console.log(formatValue(value, options?.depth === null ? Number.POSITIVE_INFINITY : options?.depth));

@@ -59,7 +59,7 @@ export class LimitedOutput {
     const { outputs, textChars } = outputLimits;
     if (this.#views > outputs || this.#viewChars > textChars) return;
     const json = jsonOf(view);
-    const short = shorten(text);
+    const short = truncateOutput(text);
     const isTooLong = json !== undefined && json.length > textChars / 2;
     if (!isTooLong) this.#viewChars += (json ?? short).length;
     if (++this.#views > outputs)
@@ -92,7 +92,7 @@ function jsonOf(view: View | undefined): string | undefined {
   }
 }
 
-export function shorten(text: string): string {
+export function truncateOutput(text: string): string {
   const limit = outputLimits.oneTextChars;
   return text.length <= limit ? text : `${text.slice(0, limit)}\n… ${text.length - limit} more characters`;
 }

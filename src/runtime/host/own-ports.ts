@@ -22,7 +22,7 @@ const optionsOf = (first: unknown): Options | undefined => {
 };
 
 /** Patches `node:net` so that all later servers and connections use virtual ports. */
-export function useOwnPorts(): void {
+export function virtualizePorts(): void {
   const { listen } = Server.prototype;
   const { connect } = Socket.prototype;
 

@@ -5,7 +5,7 @@ import { simulateDate } from '../../engine/sim/simulated-date.ts';
 import { simulateRandom } from '../../engine/sim/simulated-random.ts';
 
 /** Makes `Date` read the cluster's clock, and random numbers follow the seed, so that runs are repeatable. */
-export function useProgramDate(host: Host): void {
+export function simulateDateAndRandom(host: Host): void {
   host.simulation = undefined;
   const whole = host as typeof engineHost;
   whole.dateReadAt = undefined;

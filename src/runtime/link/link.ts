@@ -11,7 +11,7 @@ import { CellException, syntaxSentence } from '../errors/errors.ts';
 import type { CellError, Program } from '../protocol.ts';
 import { type LinkedModule, originalPosition, resolve } from './linked-module.ts';
 import { type ImportStatement, readModule, undeclaredNames } from './module-syntax.ts';
-import { causeOfSyntaxError, pastedManifest, withoutParametersAt } from './syntax-causes.ts';
+import { causeOfSyntaxError, findPastedManifest, withoutParametersAt } from './syntax-causes.ts';
 
 /** What '#engine' offers: names that exist when a program runs, and names that are types only. */
 export interface EngineNames {
@@ -110,7 +110,7 @@ export function readSource(source: string, file: string): LinkedModule {
   const isTypeScript = !file.endsWith('.js');
   const js = isTypeScript ? strip(source, file) : source;
   if (isTypeScript) refuseNamespaces(source, js, file);
-  const manifest = pastedManifest(js);
+  const manifest = findPastedManifest(js);
   if (manifest) throw new CellException({ name: 'SyntaxError', file, ...manifest });
   return { file, source, js, imports: importsOf({ file, source, js, imports: [] }) };
 }

@@ -17,7 +17,7 @@ export interface ModuleBody {
   reExported: string[];
 }
 
-export function moduleBody(js: string): ModuleBody {
+export function toModuleBody(js: string): ModuleBody {
   const { tokens } = parse(js, false, false, false);
   const result: ModuleBody = {
     body: js,
@@ -95,7 +95,7 @@ function namesIn(clause: readonly string[]): [name: string, alias: string][] {
  * Wraps a module in a function that's never called, to check its syntax without running it. Only the first
  * line's columns shift, by `prefixLength`.
  */
-export function neverCalled(js: string): { script: string; prefixLength: number } {
+export function wrapForSyntaxCheck(js: string): { script: string; prefixLength: number } {
   const prefix = '"use strict";(async()=>{{';
-  return { script: `${prefix}${moduleBody(js).body}\n}});`, prefixLength: prefix.length };
+  return { script: `${prefix}${toModuleBody(js).body}\n}});`, prefixLength: prefix.length };
 }

@@ -63,7 +63,7 @@ export function withoutParametersAt(
  * Detects YAML that was pasted into a program. Without lists, it parses as JavaScript labels, and would only
  * fail with "v1 is not defined".
  */
-export function pastedManifest(js: string): SyntaxMistake | undefined {
+export function findPastedManifest(js: string): SyntaxMistake | undefined {
   const starts = [...js.matchAll(/^[ \t]*apiVersion: *[\w./]*v\d\w*\s*\n\s*kind: *\w+\s*$/gm)];
   if (starts.length === 0) return undefined;
   const lines = starts.map(({ index }) => js.slice(0, index).split('\n').length);

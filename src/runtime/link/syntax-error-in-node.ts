@@ -2,7 +2,7 @@
 import { Script } from 'node:vm';
 import type { RunMessage } from '../protocol.ts';
 import { type LinkedModule, originalPosition } from './linked-module.ts';
-import { neverCalled } from './module-body.ts';
+import { wrapForSyntaxCheck } from './module-body.ts';
 
 /** Adds the position if the message is a syntax error without one. */
 export function withSyntaxErrorPlace(message: RunMessage, modules: readonly LinkedModule[]): RunMessage {
@@ -23,7 +23,7 @@ export function withSyntaxErrorPlace(message: RunMessage, modules: readonly Link
  * stack.
  */
 function syntaxErrorPlace(js: string): { line: number; column: number } | undefined {
-  const { script, prefixLength } = neverCalled(js);
+  const { script, prefixLength } = wrapForSyntaxCheck(js);
   try {
     new Script(script, { filename: 'cell' });
     return undefined;

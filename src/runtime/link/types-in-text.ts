@@ -11,7 +11,7 @@ import { withoutTypes } from './without-types.ts';
  * Returns the encoded ranges of a file's types, or undefined if it has a syntax error or needs more than
  * blanking them.
  */
-export function typesInText(source: string): string | undefined {
+export function findTypeRanges(source: string): string | undefined {
   const linked = readLinked(source);
   if (!linked) return undefined;
   const words = tokenize(linked.js, false);

@@ -5,7 +5,7 @@
  * Cluster`, and drives the run. Up to the switch, each event has to match the reference.
  */
 import type { Cluster, ClusterOptions, Host, TraceEvent } from '#engine';
-import { hold, mute, retype } from './rewind.ts';
+import { mute, replayCommand, suspendCluster } from './rewind.ts';
 import type { TypedCommand } from './typed-commands.ts';
 
 export interface ForkEngine {
@@ -48,7 +48,7 @@ export async function fork(
   let refuse: (why: string) => void = () => {};
   const refused = new Promise<never>((_, reject) => {
     refuse = (why) => {
-      hold(cluster);
+      suspendCluster(cluster);
       reject(new ForkRefused(why));
     };
   });
@@ -81,7 +81,7 @@ export async function fork(
     }),
   );
   await Promise.race([refused, program.finally(unmute)]);
-  for (const command of commands) await Promise.race([refused, retype(cluster, command)]);
+  for (const command of commands) await Promise.race([refused, replayCommand(cluster, command)]);
   if (cluster.trace.length < position) {
     throw new ForkRefused(
       edited
@@ -104,7 +104,7 @@ async function runReference(
   if (!cluster) throw new ForkRefused("The original program doesn't create a Cluster.");
   if (another)
     throw new ForkRefused("The program creates several Clusters, and this moment isn't in the last one.");
-  for (const command of commands) await retype(cluster, command);
+  for (const command of commands) await replayCommand(cluster, command);
   return cluster.trace.events;
 }
 
@@ -122,7 +122,7 @@ async function holdOriginal(engine: ForkEngine, programs: ForkPrograms): Promise
   const program = programs.original(
     withConstructor(engine, (options) => {
       const cluster = new engine.Cluster(options);
-      held = { cluster, options, release: hold(cluster) };
+      held = { cluster, options, release: suspendCluster(cluster) };
       return cluster;
     }),
   );

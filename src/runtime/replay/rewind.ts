@@ -4,7 +4,7 @@
  */
 
 import type { Cluster, Host } from '#engine';
-import type { Rewound, TypedCommand } from './typed-commands.ts';
+import type { RewindRequest, TypedCommand } from './typed-commands.ts';
 
 type CommandResult = Awaited<ReturnType<Cluster['kubectl']>>;
 
@@ -22,7 +22,7 @@ const calls = [
 ] as const satisfies (keyof Cluster)[];
 
 /** Keeps the cluster's methods from resolving. Returns a function that undoes this. */
-export function hold(cluster: Cluster): () => void {
+export function suspendCluster(cluster: Cluster): () => void {
   const never = (): Promise<never> => new Promise(() => {});
   for (const call of calls) Object.defineProperty(cluster, call, { value: never, configurable: true });
   return () => {
@@ -31,7 +31,10 @@ export function hold(cluster: Cluster): () => void {
 }
 
 /** Repeats a terminal command with its original timing. Returns its output, unless it was a `sleep`. */
-export async function retype(cluster: Cluster, command: TypedCommand): Promise<CommandResult | undefined> {
+export async function replayCommand(
+  cluster: Cluster,
+  command: TypedCommand,
+): Promise<CommandResult | undefined> {
   const { kind, line, endedAt, interruptedAfter, stdin, files, env } = command;
   if (kind === 'sleep') {
     if (endedAt > cluster.now) await cluster.until({ time: endedAt });
@@ -52,7 +55,7 @@ export async function retype(cluster: Cluster, command: TypedCommand): Promise<C
 export async function rewind(
   host: Host,
   program: () => Promise<unknown>,
-  { cluster: wanted, stretches }: Rewound,
+  { cluster: wanted, stretches }: RewindRequest,
 ): Promise<void> {
   const { clusterCreated } = host;
   const unmute = mute(host);
@@ -67,7 +70,7 @@ export async function rewind(
       emitted = () => {
         if (!cluster || cluster.trace.length < position) return;
         emitted = () => {};
-        const release = hold(cluster);
+        const release = suspendCluster(cluster);
         void cluster.letGo().then(() => {
           release();
           resolve(true);
@@ -86,7 +89,7 @@ export async function rewind(
   for (const { commands, position } of stretches) {
     const replay = async (): Promise<void> => {
       await before().catch(() => {}); // The program's errors were already shown in its first run.
-      if (cluster) for (const command of commands) await retype(cluster, command);
+      if (cluster) for (const command of commands) await replayCommand(cluster, command);
     };
     const hasArrived = await Promise.race([stopAt(position), replay()]);
     if (!hasArrived) throw new Error('The run doesn’t reach that event this time.');

@@ -18,15 +18,15 @@ export interface TypedCommand {
 }
 
 /** The commands between two forks. A fork rewinds the run to an earlier event, and continues from there. */
-export interface Stretch {
+export interface CommandSegment {
   readonly commands: readonly TypedCommand[];
   /** The event at which the segment ends. Anything later is discarded. */
   readonly position: number;
 }
 
-export interface Rewound {
+export interface RewindRequest {
   /** Which of the program's Clusters the events belong to, counted from 1. */
   readonly cluster: number;
   /** The segments to replay. Each continues from the end of the previous one. */
-  readonly stretches: readonly Stretch[];
+  readonly stretches: readonly CommandSegment[];
 }

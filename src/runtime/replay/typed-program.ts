@@ -3,13 +3,13 @@
 import type { Micros } from '#engine';
 import type { Program } from '../protocol.ts';
 import { scanCode } from '../scan-code.ts';
-import type { Stretch, TypedCommand } from './typed-commands.ts';
+import type { CommandSegment, TypedCommand } from './typed-commands.ts';
 
 /**
  * Appends the commands to the program, with their original timing. Returns undefined if no variable holds the
  * program's Cluster.
  */
-export function typedProgram(program: Program, commands: readonly TypedCommand[]): Program | undefined {
+export function appendCommands(program: Program, commands: readonly TypedCommand[]): Program | undefined {
   const source = program.files[program.entry] ?? '';
   const cluster = clusterVariable(source);
   if (cluster === undefined) return undefined;
@@ -23,8 +23,8 @@ export function typedProgram(program: Program, commands: readonly TypedCommand[]
  * Joins the commands from before and after each fork. Returns undefined if a fork cut the program or a command short,
  * because code can't express that.
  */
-export function typedAcross(
-  stretches: readonly Stretch[],
+export function joinCommandSegments(
+  stretches: readonly CommandSegment[],
   typed: readonly TypedCommand[],
 ): readonly TypedCommand[] | undefined {
   const across: TypedCommand[] = [];

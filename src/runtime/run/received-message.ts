@@ -9,7 +9,7 @@ import type { CellError, Output, RunMessage } from '../protocol.ts';
 /**
  * Returns the message if it's valid, or else undefined. A view's contents are only checked when it's drawn.
  */
-export function receivedMessage(value: unknown): RunMessage | undefined {
+export function validateRunMessage(value: unknown): RunMessage | undefined {
   if (!isJsonObject(value)) return undefined;
   switch (value['type']) {
     case 'output':
@@ -18,7 +18,7 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
         : undefined;
     case 'trace':
       return isEvents(value['events']) &&
-        maybe(value, 'number', 'kept', 'clusters') &&
+        hasOptionalFields(value, 'number', 'kept', 'clusters') &&
         maybeWrites(value['untraced'])
         ? (value as unknown as RunMessage)
         : undefined;
@@ -27,29 +27,29 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
     case 'answer': {
       const { answer } = value;
       const isValid =
-        has(value, 'number', 'id') &&
+        hasFields(value, 'number', 'id') &&
         isJsonObject(answer) &&
         isEvents(answer['events']) &&
         maybeWrites(answer['untraced']);
       return isValid ? (value as unknown as RunMessage) : undefined;
     }
     case 'entering':
-      return has(value, 'string', 'name') ? (value as unknown as RunMessage) : undefined;
+      return hasFields(value, 'string', 'name') ? (value as unknown as RunMessage) : undefined;
     case 'clock':
-      return has(value, 'number', 'now', 'events') ? (value as unknown as RunMessage) : undefined;
+      return hasFields(value, 'number', 'now', 'events') ? (value as unknown as RunMessage) : undefined;
     case 'ended':
-      return has(value, 'number', 'exitCode') ? (value as unknown as RunMessage) : undefined;
+      return hasFields(value, 'number', 'exitCode') ? (value as unknown as RunMessage) : undefined;
     case 'command-result': {
       const { result } = value;
       const isValid =
-        has(value, 'number', 'id') &&
+        hasFields(value, 'number', 'id') &&
         isJsonObject(result) &&
-        has(result, 'string', 'stdout', 'stderr') &&
-        has(result, 'number', 'exitCode') &&
-        maybe(result, 'number', 'startedAt', 'endedAt', 'interruptedAfter', 'step') &&
-        maybe(result, 'string', 'stdin') &&
+        hasFields(result, 'string', 'stdout', 'stderr') &&
+        hasFields(result, 'number', 'exitCode') &&
+        hasOptionalFields(result, 'number', 'startedAt', 'endedAt', 'interruptedAfter', 'step') &&
+        hasOptionalFields(result, 'string', 'stdin') &&
         (result['login'] === undefined ||
-          (isJsonObject(result['login']) && has(result['login'], 'string', 'host', 'sign'))) &&
+          (isJsonObject(result['login']) && hasFields(result['login'], 'string', 'host', 'sign'))) &&
         (result['earlier'] === undefined || isCommands(result['earlier'])) &&
         (result['saved'] === undefined ||
           (isJsonObject(result['saved']) &&
@@ -60,17 +60,17 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
     case 'command-progress': {
       const { progress } = value;
       const isValid =
-        has(value, 'number', 'id') &&
+        hasFields(value, 'number', 'id') &&
         isJsonObject(progress) &&
-        has(progress, 'number', 'now') &&
-        has(progress, 'string', 'stdout', 'stderr') &&
+        hasFields(progress, 'number', 'now') &&
+        hasFields(progress, 'string', 'stdout', 'stderr') &&
         typeof progress['streams'] === 'boolean' &&
         (progress['opens'] === undefined ||
-          (isJsonObject(progress['opens']) && has(progress['opens'], 'string', 'name', 'text')));
+          (isJsonObject(progress['opens']) && hasFields(progress['opens'], 'string', 'name', 'text')));
       return isValid ? (value as unknown as RunMessage) : undefined;
     }
     case 'completions':
-      return has(value, 'number', 'id') && isCompletions(value['completions'])
+      return hasFields(value, 'number', 'id') && isCompletions(value['completions'])
         ? (value as unknown as RunMessage)
         : undefined;
     case 'swapped': {
@@ -86,11 +86,13 @@ export function receivedMessage(value: unknown): RunMessage | undefined {
 function isCompletions(value: unknown): boolean {
   return (
     isJsonObject(value) &&
-    has(value, 'number', 'from') &&
+    hasFields(value, 'number', 'from') &&
     Array.isArray(value['candidates']) &&
     value['candidates'].every(
       (candidate) =>
-        isJsonObject(candidate) && has(candidate, 'string', 'text') && maybe(candidate, 'string', 'note'),
+        isJsonObject(candidate) &&
+        hasFields(candidate, 'string', 'text') &&
+        hasOptionalFields(candidate, 'string', 'note'),
     )
   );
 }
@@ -101,24 +103,24 @@ const isTexts = (value: unknown): boolean =>
 function isOutput(value: unknown): value is Output {
   if (!isJsonObject(value)) return false;
   if (value['kind'] === 'error') return isError(value['error']);
-  if (!has(value, 'string', 'text')) return false;
+  if (!hasFields(value, 'string', 'text')) return false;
   return value['kind'] === 'log'
-    ? has(value, 'string', 'level') && (value['call'] === undefined || isLoggingCall(value['call']))
+    ? hasFields(value, 'string', 'level') && (value['call'] === undefined || isLoggingCall(value['call']))
     : value['kind'] === 'view' && isJsonObject(value['view']);
 }
 
 const isLoggingCall = (value: unknown): boolean =>
   isJsonObject(value) &&
-  has(value, 'string', 'callee', 'method', 'object', 'input') &&
-  has(value, 'number', 'day') &&
-  maybe(value, 'number', 'index');
+  hasFields(value, 'string', 'callee', 'method', 'object', 'input') &&
+  hasFields(value, 'number', 'day') &&
+  hasOptionalFields(value, 'number', 'index');
 
 export function isError(value: unknown): value is CellError {
   return (
     isJsonObject(value) &&
-    has(value, 'string', 'name', 'message') &&
-    maybe(value, 'string', 'kind', 'file', 'hint', 'expected', 'readerCode') &&
-    maybe(value, 'number', 'line', 'column', 'longerMs') &&
+    hasFields(value, 'string', 'name', 'message') &&
+    hasOptionalFields(value, 'string', 'kind', 'file', 'hint', 'expected', 'readerCode') &&
+    hasOptionalFields(value, 'number', 'line', 'column', 'longerMs') &&
     (value['chain'] === undefined || isEvents(value['chain']))
   );
 }
@@ -129,12 +131,12 @@ const maybeWrites = (value: unknown): boolean =>
   value === undefined || (Array.isArray(value) && value.every(isWrite));
 
 function isWrite(value: unknown): value is UntracedWrite {
-  if (!isJsonObject(value) || !has(value, 'number', 'after')) return false;
+  if (!isJsonObject(value) || !hasFields(value, 'number', 'after')) return false;
   const { kv } = value;
   return (
     isJsonObject(kv) &&
-    has(kv, 'string', 'key') &&
-    has(kv, 'number', 'createRevision', 'modRevision', 'version') &&
+    hasFields(kv, 'string', 'key') &&
+    hasFields(kv, 'number', 'createRevision', 'modRevision', 'version') &&
     isJsonObject(kv['value'])
   );
 }
@@ -142,8 +144,8 @@ function isWrite(value: unknown): value is UntracedWrite {
 function isEvent(value: unknown): value is TraceEvent {
   return (
     isJsonObject(value) &&
-    has(value, 'number', 'id', 'at', 'step') &&
-    has(value, 'string', 'actor', 'kind', 'basis', 'source') &&
+    hasFields(value, 'number', 'id', 'at', 'step') &&
+    hasFields(value, 'string', 'actor', 'kind', 'basis', 'source') &&
     isJsonObject(value['data'])
   );
 }
@@ -151,13 +153,21 @@ function isEvent(value: unknown): value is TraceEvent {
 type JsonRecord = Record<string, unknown>;
 
 /** Whether each of these fields exists and has that type. */
-export function has(value: JsonRecord, type: 'string' | 'number', ...names: readonly string[]): boolean {
+export function hasFields(
+  value: JsonRecord,
+  type: 'string' | 'number',
+  ...names: readonly string[]
+): boolean {
   return names.every((name) => typeof value[name] === type);
 }
 
 /** Whether each of these fields is missing or has that type. */
-export function maybe(value: JsonRecord, type: 'string' | 'number', ...names: readonly string[]): boolean {
-  return names.every((name) => value[name] === undefined || has(value, type, name));
+export function hasOptionalFields(
+  value: JsonRecord,
+  type: 'string' | 'number',
+  ...names: readonly string[]
+): boolean {
+  return names.every((name) => value[name] === undefined || hasFields(value, type, name));
 }
 
 const isCommands = (value: unknown): boolean =>
@@ -166,7 +176,7 @@ const isCommands = (value: unknown): boolean =>
     (each: unknown) =>
       isJsonObject(each) &&
       (each['kind'] === 'kubectl' || each['kind'] === 'sleep') &&
-      has(each, 'string', 'line') &&
-      has(each, 'number', 'startedAt', 'endedAt', 'exitCode') &&
-      maybe(each, 'string', 'stdin'),
+      hasFields(each, 'string', 'line') &&
+      hasFields(each, 'number', 'startedAt', 'endedAt', 'exitCode') &&
+      hasOptionalFields(each, 'string', 'stdin'),
   );

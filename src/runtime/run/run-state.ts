@@ -4,6 +4,7 @@
  */
 import type { CommandProgress, Completions } from '#engine';
 import { placeReaderCode, withReaderCodePlace } from '../errors/reader-code-place.ts';
+import { formatClusterTime } from '../format-time.ts';
 import {
   type CellError,
   CHECKPOINTS_MAX,
@@ -16,9 +17,8 @@ import {
   type RunOptions,
   type TraceAnswer,
 } from '../protocol.ts';
-import { timeWords } from '../time-words.ts';
 import { createCountdown } from './countdown.ts';
-import { receivedMessage } from './received-message.ts';
+import { validateRunMessage } from './received-message.ts';
 
 /** The operations that a runtime provides for controlling one run. */
 export interface RunControls {
@@ -215,7 +215,7 @@ export function createRunState(program: Program, options: RunOptions, controls: 
     loading: countdown.pause,
     loaded: countdown.resume,
     message(received) {
-      const message = receivedMessage(received);
+      const message = validateRunMessage(received);
       if (phase === 'gone' || !message) return;
       if (message.type === 'entering') entered = message.name;
       if (message.type === 'trace') clusterTime = message.events.at(-1)?.at ?? clusterTime;
@@ -271,7 +271,7 @@ function timeoutError(
   }
   if (activity === 'simulating') {
     const moment = clusterTime
-      ? `, when the cluster was at ${timeWords(clusterTime, { isPrecise: true })}`
+      ? `, when the cluster was at ${formatClusterTime(clusterTime, { isPrecise: true })}`
       : '';
     return {
       name: 'StillRunning',

@@ -4,7 +4,7 @@
  */
 import { failureOf } from '../failure.ts';
 import { loadParser } from './frame/chunks.ts';
-import { connectToPage, tellPage } from './frame/page.ts';
+import { connectToPage, postToPage } from './frame/page.ts';
 import { endRun, sendCommand, startRun, stopRun } from './frame/runs.ts';
 import { warmSpare } from './frame/workers.ts';
 
@@ -18,6 +18,6 @@ connectToPage((message) => {
 })
   .then(warmSpare)
   .then(
-    () => tellPage({ type: 'ready' }),
-    (thrown: unknown) => tellPage({ type: 'broken', failure: failureOf(thrown) }),
+    () => postToPage({ type: 'ready' }),
+    (thrown: unknown) => postToPage({ type: 'broken', failure: failureOf(thrown) }),
   );

@@ -5,7 +5,7 @@ import type { SandboxFailure } from '../failure.ts';
 import type { TypesByFile } from '../link/without-types.ts';
 import type { CommandRequest, Fork, Program, RunMessage, RunOptions } from '../protocol.ts';
 import type { ForkRequest } from '../replay/fork.ts';
-import type { Rewound } from '../replay/typed-commands.ts';
+import type { RewindRequest } from '../replay/typed-commands.ts';
 import type { Activity } from '../run/run-state.ts';
 
 export type PageToFrame =
@@ -13,7 +13,7 @@ export type PageToFrame =
   | { type: 'no-asset'; name: string; failure: SandboxFailure; message: string }
   /** Preloads the parser, because the reader is about to edit a program. */
   | { type: 'load-parser' }
-  | { type: 'run'; run: number; program: SentProgram; past: Past; reusesWorker: boolean }
+  | { type: 'run'; run: number; program: SentProgram; past: RunHistory; reusesWorker: boolean }
   | { type: 'command'; run: number; id: number; request: CommandRequest }
   /** Ends the run and answers with `stopped`, so that the page can say what the run was doing. */
   | { type: 'stop'; run: number; isTimedOut: boolean }
@@ -26,7 +26,7 @@ export interface SentProgram extends Program {
 }
 
 /** The earlier run that this one repeats first. */
-export interface Past extends Pick<RunOptions, 'rewound'> {
+export interface RunHistory extends Pick<RunOptions, 'rewound'> {
   readonly fork?: Fork & { readonly original: SentProgram };
 }
 
@@ -83,7 +83,7 @@ export interface PastModules {
   /** The URL of past-run.ts. */
   script: string;
   fork?: ForkModules;
-  rewound?: Rewound;
+  rewound?: RewindRequest;
 }
 
 /** The URLs of a fork's modules. The original and the edited program get their `Cluster` from `FORK_CLUSTERS`. */

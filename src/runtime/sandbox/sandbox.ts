@@ -270,8 +270,10 @@ async function openFrame(options: SandboxOptions, receive: (message: FrameToPage
 
 /** Checks whether the server's Content-Security-Policy is the real cause. */
 async function policyFailure(symptom?: SandboxFailure): Promise<SandboxFailure | undefined> {
-  const probe = await import('./policy-in-the-way.ts').catch(() => undefined);
-  const directive = await probe?.policyInTheWay(symptom?.reason === 'worker-refused').catch(() => undefined);
+  const probe = await import('./blocking-directive.ts').catch(() => undefined);
+  const directive = await probe
+    ?.findBlockingDirective(symptom?.reason === 'worker-refused')
+    .catch(() => undefined);
   return directive ? { reason: 'policy', directive } : undefined;
 }
 

@@ -1,7 +1,7 @@
 /** Finds a syntax error that only the browser notices. A failed import doesn't say where it is, but a worker's error event does. */
 import { syntaxSentence } from '../errors/errors.ts';
 import { type LinkedModule, originalPosition } from '../link/linked-module.ts';
-import { neverCalled } from '../link/module-body.ts';
+import { wrapForSyntaxCheck } from '../link/module-body.ts';
 import type { CellError } from '../protocol.ts';
 import type { CodeFormat } from './frame/code-format.ts';
 
@@ -14,7 +14,7 @@ export async function placeSyntaxError(
   { startWorker }: CodeFormat,
 ): Promise<CellError> {
   for (const { file, js } of modules) {
-    const { script, prefixLength } = neverCalled(js);
+    const { script, prefixLength } = wrapForSyntaxCheck(js);
     const worker = startWorker(`${script}\npostMessage(0)`);
     const event = await new Promise<ErrorEvent | undefined>((resolve) => {
       worker.onerror = resolve;

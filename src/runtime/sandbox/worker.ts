@@ -7,7 +7,12 @@ import { type CellHost, startCellHost } from '../host/cell-host.ts';
 import { forbidGlobals } from '../host/forbidden-globals.ts';
 import type { Activity } from '../run/run-state.ts';
 import { CELL_SCHEME, CHUNK_LOADER, type FrameToWorker, type WorkerToFrame } from './messages.ts';
-import { type ImportModule, PROGRAM_PREFIX, type ScriptScope, scriptLoader } from './scripts/load-script.ts';
+import {
+  createScriptLoader,
+  type ImportModule,
+  PROGRAM_PREFIX,
+  type ScriptScope,
+} from './scripts/load-script.ts';
 import { type Snapshot, snapshot } from './snapshot.ts';
 
 /**
@@ -19,7 +24,7 @@ declare const ENGINE_EXPORTS: readonly string[];
 const post: (message: WorkerToFrame) => void = self.postMessage.bind(self);
 const loadsScripts = location.protocol === 'data:';
 const importModule: ImportModule = loadsScripts
-  ? scriptLoader(self as unknown as ScriptScope, scriptUrl)
+  ? createScriptLoader(self as unknown as ScriptScope, scriptUrl)
   : (url) => import(url);
 /** Caches the engine's lazily loaded parts by name, because some are imported for every API request. */
 const chunks = new Map<string, Promise<unknown>>();

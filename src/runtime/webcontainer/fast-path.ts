@@ -1,16 +1,16 @@
 /** The page's side of runner.ts: one Node.js process for all programs, which reads raw stdin and starts threads. */
 import type { WebContainer } from '@webcontainer/api';
 import { lineToNode } from './lines.ts';
-import { type AboutRun, type NodePath, readMessages } from './node-path.ts';
+import { type NodeRunMessage, type NodeRunner, readMessages } from './node-path.ts';
 
 /**
  * Starts the process. Calls `onStuck` if one of its threads can't be ended. The process should then get no
  * new runs, and is killed once its current ones are over.
  */
-export function startFastPath(container: WebContainer, onStuck: () => void): NodePath {
+export function startFastPath(container: WebContainer, onStuck: () => void): NodeRunner {
   const process = container.spawn('node', ['engine/runner.js']);
   const kill = (): void => void process.then((started) => started.kill(), console.warn);
-  const listeners = new Map<number, (message: AboutRun) => void>();
+  const listeners = new Map<number, (message: NodeRunMessage) => void>();
   let isStuck = false;
   let onReady = (): void => {};
   /**
@@ -28,8 +28,8 @@ export function startFastPath(container: WebContainer, onStuck: () => void): Nod
   });
   return {
     name: 'fast',
-    follow: (run, receive) => void listeners.set(run, receive),
-    forget(run) {
+    subscribe: (run, receive) => void listeners.set(run, receive),
+    unsubscribe(run) {
       listeners.delete(run);
       if (isStuck && listeners.size === 0) kill();
     },

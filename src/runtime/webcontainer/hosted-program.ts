@@ -10,7 +10,7 @@ import { yamlFilesOf } from '../card-text.ts';
 import { CellException } from '../errors/errors.ts';
 import { type CellHost, startCellHost } from '../host/cell-host.ts';
 import { forbidGlobals } from '../host/forbidden-globals.ts';
-import { useOwnPorts } from '../host/own-ports.ts';
+import { virtualizePorts } from '../host/own-ports.ts';
 import type { EngineNames } from '../link/link.ts';
 import { type LinkedModule, withOriginalPosition } from '../link/linked-module.ts';
 import { withSyntaxErrorPlace } from '../link/syntax-error-in-node.ts';
@@ -38,7 +38,7 @@ function start(
   { run, files, entry, isBeside, isLikeSandbox }: Extract<ToNode, { type: 'run' }>,
   send: Send,
 ): CellHost {
-  if (isBeside) useOwnPorts();
+  if (isBeside) virtualizePorts();
   const folder = resolve(folderOf(run));
   let modules: LinkedModule[] = [];
   const sendRunMessage = (message: RunMessage): void => send({ type: 'message', run, message });

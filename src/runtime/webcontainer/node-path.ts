@@ -6,24 +6,24 @@ import type { WebContainerProcess } from '@webcontainer/api';
 import { type FromNode, readFromNode, type ToNode } from './lines.ts';
 import { readUntilExit } from './process-output.ts';
 
-export type AboutRun = Exclude<FromNode, { type: 'ready' | 'stuck' }>;
+export type NodeRunMessage = Exclude<FromNode, { type: 'ready' | 'stuck' }>;
 
-export interface Exit {
+export interface ProcessExit {
   readonly exitCode: number;
   /** The end of what the process printed, without its messages. */
   readonly printed: string;
 }
 
-export interface NodePath {
+export interface NodeRunner {
   readonly name: 'fast' | 'plain';
   /** Subscribes to the messages about one run. */
-  follow(run: number, receive: (message: AboutRun) => void): void;
-  forget(run: number): void;
+  subscribe(run: number, receive: (message: NodeRunMessage) => void): void;
+  unsubscribe(run: number): void;
   send(message: ToNode): void;
   /** Ends all its runs. */
   kill(): void;
   /** Resolves if it can't run any more programs. */
-  readonly exit: Promise<Exit>;
+  readonly exit: Promise<ProcessExit>;
 }
 
 const PRINTED_MAX = 2_000;
@@ -32,7 +32,7 @@ const PRINTED_MAX = 2_000;
 export async function readMessages(
   process: Promise<WebContainerProcess>,
   receive: (message: FromNode) => void,
-): Promise<Exit> {
+): Promise<ProcessExit> {
   let printed = '';
   const read = readFromNode(receive, (line) => {
     printed = `${printed}${line}\n`.slice(-PRINTED_MAX);

@@ -6,11 +6,11 @@ import type { WebContainer } from '@webcontainer/api';
 import {
   type BootFacts,
   browserOf,
-  likelyCause,
-  offlineWords,
-  whyImpossible,
-  wordsOfError,
-} from './boot-words.ts';
+  describeContainerError,
+  describeLikelyCause,
+  findUnsupportedReason,
+  offlineMessage,
+} from './boot-messages.ts';
 import { webContainerKey } from './webcontainer-key.ts';
 
 export interface ContainerOptions {
@@ -98,20 +98,20 @@ export function followContainer(show: (state: ContainerState) => void, signal?: 
  * Waits for some work in the container. If the container breaks or restarts, that work never ends, so this rejects
  * with a message for the reader.
  */
-export async function unlessLost<T>(work: Promise<T>): Promise<T> {
+export async function rejectIfContainerLost<T>(work: Promise<T>): Promise<T> {
   const over = new AbortController();
   const lost = new Promise<never>((_resolve, reject) => {
     const before = state;
     followContainer((next) => {
       if (next === before) return;
       if (next.kind === 'broken') reject(new Error(next.words));
-      if (next.kind === 'off') reject(new Error(restartedWords));
+      if (next.kind === 'off') reject(new Error(restartedMessage));
     }, over.signal);
   });
   return Promise.race([work, lost]).finally(() => over.abort());
 }
 
-export const restartedWords = 'The WebContainer was restarted, so this program stopped.';
+export const restartedMessage = 'The WebContainer was restarted, so this program stopped.';
 
 function setState(next: ContainerState): void {
   state = next;
@@ -131,7 +131,7 @@ function start({ bootTimeoutMs = BOOT_TIMEOUT_MS, apiKey = webContainerKey }: Co
       booted.on('error', ({ message }) =>
         change({
           kind: 'broken',
-          words: `The WebContainer has a problem. ${wordsOfError(message, facts.now)}`,
+          words: `The WebContainer has a problem. ${describeContainerError(message, facts.now)}`,
         }),
       );
       running = booted;
@@ -162,9 +162,9 @@ function start({ bootTimeoutMs = BOOT_TIMEOUT_MS, apiKey = webContainerKey }: Co
 async function bootContainer(apiKey: string | undefined, facts: BootObserver): Promise<WebContainer> {
   // `start` has to return before any listener is called.
   await Promise.resolve();
-  const impossible = await whyImpossible();
+  const impossible = await findUnsupportedReason();
   if (impossible) throw new Error(impossible);
-  if (!navigator.onLine) throw new Error(offlineWords);
+  if (!navigator.onLine) throw new Error(offlineMessage);
   await facts.watch();
   try {
     const { WebContainer, configureAPIKey } = await import('@webcontainer/api');
@@ -173,7 +173,7 @@ async function bootContainer(apiKey: string | undefined, facts: BootObserver): P
     return await WebContainer.boot({ coep: 'require-corp', workdirName: 'one-pod' });
   } catch (error) {
     const message = error instanceof Error ? error.message : String(error);
-    throw new Error(`The WebContainer didn’t start. ${wordsOfError(message, facts.now)}`);
+    throw new Error(`The WebContainer didn’t start. ${describeContainerError(message, facts.now)}`);
   }
 }
 
@@ -224,7 +224,7 @@ class BootObserver {
   }
 
   get cause(): string {
-    return likelyCause(this.now);
+    return describeLikelyCause(this.now);
   }
 
   #loaded(target: EventTarget | null): void {

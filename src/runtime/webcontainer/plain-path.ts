@@ -4,7 +4,7 @@
  */
 import type { WebContainer, WebContainerProcess } from '@webcontainer/api';
 import { type FromNode, lineToNode, messageFile, type ToNode } from './lines.ts';
-import { type AboutRun, type Exit, type NodePath, readMessages } from './node-path.ts';
+import { type NodeRunMessage, type NodeRunner, type ProcessExit, readMessages } from './node-path.ts';
 
 /** How long a process gets to end. A WebContainer may never report that for one in an endless loop. */
 const END_MS = 1_000;
@@ -16,8 +16,8 @@ interface Spawned {
 }
 
 /** Creates a runner that spawns one process per program. Calls `onStuck` if a killed process doesn't end. */
-export function startPlainPath(container: WebContainer, onStuck?: () => void): NodePath {
-  const listeners = new Map<number, (message: AboutRun) => void>();
+export function startPlainPath(container: WebContainer, onStuck?: () => void): NodeRunner {
+  const listeners = new Map<number, (message: NodeRunMessage) => void>();
   const spawned = new Map<number, Spawned>();
   /** Resolves when the processes that were killed are gone, and with them the ports that they listened on. */
   let gone: Promise<unknown> = Promise.resolve();
@@ -27,7 +27,7 @@ export function startPlainPath(container: WebContainer, onStuck?: () => void): N
   const write = (message: ToNode, number: number): Promise<void> =>
     container.fs.writeFile(messageFile(message.run, number), lineToNode(message));
 
-  const exited = (run: number, exit: Exit): void => {
+  const exited = (run: number, exit: ProcessExit): void => {
     if (spawned.delete(run)) listeners.get(run)?.({ type: 'exited', run, ...exit });
   };
 
@@ -54,8 +54,8 @@ export function startPlainPath(container: WebContainer, onStuck?: () => void): N
 
   return {
     name: 'plain',
-    follow: (run, receive) => void listeners.set(run, receive),
-    forget: (run) => void listeners.delete(run),
+    subscribe: (run, receive) => void listeners.set(run, receive),
+    unsubscribe: (run) => void listeners.delete(run),
     send(message) {
       const running = spawned.get(message.run);
       if (message.type === 'run') start(message);

@@ -31,7 +31,7 @@ metadata: { name: nginx }
 spec: { containers: [{ name: nginx, image: nginx }] }`;
 
 /** Runs the test program in both runtimes, and rejects with the first difference. */
-export async function prove(container: CellRuntime, sandbox: CellRuntime): Promise<void> {
+export async function verifyContainer(container: CellRuntime, sandbox: CellRuntime): Promise<void> {
   await expectSameRun(container, sandbox, PROOF, /Running.*team=web/);
 }
 

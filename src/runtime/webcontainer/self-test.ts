@@ -2,7 +2,7 @@
 import type { WebContainer } from '@webcontainer/api';
 import { fileTree } from './file-tree.ts';
 import { folderOf } from './lines.ts';
-import type { Exit, NodePath } from './node-path.ts';
+import type { NodeRunner, ProcessExit } from './node-path.ts';
 
 const ENTRY = 'self-test.ts';
 /**
@@ -19,17 +19,17 @@ console.log('${SELF_TEST_PRINTS}');`;
 /** Runs the test program. Resolves to an error message, or to undefined on success. */
 export async function selfTest(
   container: WebContainer,
-  path: NodePath,
+  path: NodeRunner,
   { run, timeoutMs }: { readonly run: number; readonly timeoutMs: number },
 ): Promise<string | undefined> {
   let timer: ReturnType<typeof setTimeout> | undefined;
   const failure = await new Promise<string | undefined>((resolve) => {
     let problem: string | undefined = 'Node.js lost the output of a program.';
-    const exited = ({ exitCode, printed }: Exit): void =>
+    const exited = ({ exitCode, printed }: ProcessExit): void =>
       resolve(`Node.js exited with code ${exitCode}. ${printed}`.trim());
     timer = setTimeout(resolve, timeoutMs, `Node.js didn’t answer within ${timeoutMs / 1000} s.`);
     void path.exit.then(exited);
-    path.follow(run, (received) => {
+    path.subscribe(run, (received) => {
       if (received.type === 'exited') exited(received);
       if (received.type !== 'message') return;
       if (received.message.type === 'ended') resolve(problem);
@@ -47,6 +47,6 @@ export async function selfTest(
   });
   clearTimeout(timer);
   path.send({ type: 'kill', run });
-  path.forget(run);
+  path.unsubscribe(run);
   return failure;
 }

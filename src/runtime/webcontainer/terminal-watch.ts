@@ -4,7 +4,7 @@ import { createCountdown } from '../run/countdown.ts';
 
 export interface TerminalWatch {
   /** Restarts the timeout. Call it for every message or other sign of life from the container. */
-  heard(message?: RunMessage): void;
+  handleActivity(message?: RunMessage): void;
   /** Applies the timeout until `answer` settles. */
   until<Result>(answer: Promise<Result>): Promise<Result>;
   /** Wraps `pace` so that the timeout pauses while the page is responding, as during `kubectl edit`. */
@@ -21,7 +21,7 @@ export function watchTerminal(silentMs: number, onSilence: () => void): Terminal
   let hasCalledHook = false;
   const restart = (): void => (waiting > 0 && !hasCalledHook ? countdown.start(silentMs) : countdown.stop());
   return {
-    heard(message) {
+    handleActivity(message) {
       if (message?.type === 'entering') hasCalledHook = true;
       if (message?.type === 'ended' || message?.type === 'command-result') hasCalledHook = false;
       restart();

@@ -16,8 +16,8 @@ import { type Activity, abortable, createRunState, floodError, type RunState } f
 import { startFastPath } from './fast-path.ts';
 import { fileTree } from './file-tree.ts';
 import { folderOf } from './lines.ts';
-import type { AboutRun, NodePath } from './node-path.ts';
-import { followContainer, restartedWords, unlessLost } from './page-container.ts';
+import type { NodeRunMessage, NodeRunner } from './node-path.ts';
+import { followContainer, rejectIfContainerLost, restartedMessage } from './page-container.ts';
 import { startPlainPath } from './plain-path.ts';
 import { type ProjectOptions, projectContainer } from './project.ts';
 import { selfTest } from './self-test.ts';
@@ -47,12 +47,12 @@ export interface WebContainerRuntime extends CellRuntime {
 export function createWebContainer(options: ProjectOptions): WebContainerRuntime {
   /** The active runs, each with a callback that fails it if the container is lost. */
   const live = new Map<RunningProgram, (reason: string, evenIfStarted: boolean) => void>();
-  let node: { readonly container: WebContainer; readonly path: Promise<NodePath> } | undefined;
+  let node: { readonly container: WebContainer; readonly path: Promise<NodeRunner> } | undefined;
   let whyPlain: string | undefined;
   /** Resolves when Node.js has been told to kill the runs that were stopped. */
   let stopping: Promise<unknown> = Promise.resolve();
 
-  const workingPath = async (container: WebContainer, forget: () => void): Promise<NodePath> => {
+  const workingPath = async (container: WebContainer, forget: () => void): Promise<NodeRunner> => {
     if (whyPlain === undefined) {
       const fast = startFastPath(container, () => {
         forget();
@@ -68,7 +68,7 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
     return plain;
   };
 
-  const boot = async (): Promise<{ container: WebContainer; path: NodePath }> => {
+  const boot = async (): Promise<{ container: WebContainer; path: NodeRunner }> => {
     const container = await projectContainer(options, ['engine', 'runner']);
     if (node?.container !== container) {
       const started = { container, path: workingPath(container, () => forget()) };
@@ -80,12 +80,12 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
     }
     return { container, path: await node.path };
   };
-  const booted = () => unlessLost(boot());
+  const booted = () => rejectIfContainerLost(boot());
 
   const run = (program: Program, runOptions: RunOptions): RunningProgram => {
     const id = ++runs;
     const folder = folderOf(id);
-    let process: NodePath | undefined;
+    let process: NodeRunner | undefined;
     let started = false;
     let over = false;
     let late: ReturnType<typeof setTimeout> | undefined;
@@ -131,18 +131,18 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
         node = undefined;
       }, START_MS);
       const receive = createReceiver(state, kill, (activity) => pong(activity));
-      process.follow(id, (message) => {
+      process.subscribe(id, (message) => {
         started = true;
         clearTimeout(late);
         receive(message);
         if (message.type !== 'exited') return;
         live.delete(state.run);
-        process?.forget(id);
+        process?.unsubscribe(id);
         void container.fs.rm(folder, { recursive: true, force: true }).catch(() => {});
       });
       const files = Object.entries(program.files).map(([file, text]) => [`${folder}/${file}`, text] as const);
       await container.mount(fileTree(Object.fromEntries(files)));
-      if (over) return process.forget(id);
+      if (over) return process.unsubscribe(id);
       const { isBeside = false, isLikeSandbox = false } = runOptions;
       process.send({
         type: 'run',
@@ -165,7 +165,7 @@ export function createWebContainer(options: ProjectOptions): WebContainerRuntime
     };
     // After an internal error, only fail the runs that haven't started, since they'd wait forever.
     if (state.kind === 'broken') failRuns(state.words, false);
-    if (state.kind === 'off') failRuns(restartedWords, true);
+    if (state.kind === 'off') failRuns(restartedMessage, true);
   });
 
   const runtime: WebContainerRuntime = {
@@ -195,7 +195,7 @@ function createReceiver(
   state: RunState,
   kill: () => void,
   pong: (activity: Activity) => void,
-): (message: AboutRun) => void {
+): (message: NodeRunMessage) => void {
   let messages = 0;
   let checkpoints = 0;
   return (message) => {

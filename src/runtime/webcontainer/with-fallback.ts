@@ -51,7 +51,7 @@ export function withFallback(
     // sandbox.
     const terminal = watchTerminal(silentMs, () => answering === first && health.abort());
     const watch = (message?: RunMessage): void => {
-      terminal.heard(message);
+      terminal.handleActivity(message);
       clearTimeout(silence);
       if (!answering) silence = setTimeout(repeat, silentMs);
     };

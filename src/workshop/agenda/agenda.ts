@@ -6,11 +6,11 @@ export interface Agenda {
   /** A description that helps an instructor choose between agendas. */
   readonly about: string;
   /** The agenda's items. The first is always of the kind `join`, and the last of the kind `end`. */
-  readonly rows: readonly Row[];
+  readonly rows: readonly AgendaRow[];
 }
 
 /** What an agenda row covers. The scheduling contest has the kind `task`. */
-export type Subject =
+export type RowSubject =
   | { readonly kind: 'join' | 'finale' | 'end' }
   | { readonly kind: 'story'; readonly scenes: readonly string[] }
   | { readonly kind: 'step'; readonly step: CatalogStep }
@@ -18,7 +18,7 @@ export type Subject =
   | { readonly kind: 'task'; readonly task: CatalogTask }
   | { readonly kind: 'say'; readonly sentence: string };
 
-export type Row = Subject & {
+export type AgendaRow = RowSubject & {
   readonly title: string;
   /** The planned start time, in minutes since the workshop began. */
   readonly start: number;
@@ -28,8 +28,8 @@ export type Row = Subject & {
   readonly isOptional: boolean;
 };
 
-export const minutesOf = ({ rows }: Agenda): number => rows.reduce((sum, { minutes }) => sum + minutes, 0);
+export const totalMinutes = ({ rows }: Agenda): number => rows.reduce((sum, { minutes }) => sum + minutes, 0);
 
 /** Formats a number of minutes as hours and minutes: 65 becomes `1:05`. */
-export const clockOf = (minutes: number): string =>
+export const formatClock = (minutes: number): string =>
   `${Math.floor(minutes / 60)}:${String(Math.floor(minutes % 60)).padStart(2, '0')}`;

@@ -106,4 +106,4 @@ export interface AnswerFile {
 }
 
 /** The task ID of the contest, in which the participants' Score plugins are ranked. */
-export const CONTEST = 'contest';
+export const CONTEST_TASK_ID = 'contest';

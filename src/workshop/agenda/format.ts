@@ -30,7 +30,7 @@ const schema = z.strictObject({
   rows: z.array(row).min(1).max(ROWS_MAX),
 });
 
-export type WrittenRow = z.infer<typeof row>;
+export type RawAgendaRow = z.infer<typeof row>;
 
 export const agendaFormat: FileFormat<z.infer<typeof schema>> = {
   name: 'agenda',

@@ -1,23 +1,23 @@
 /** Parses an agenda's YAML file, and resolves its IDs against the book's catalog. */
 import { editDistance, nearest } from '../../engine/api/validation/spelling.ts';
-import type { Mistake } from '../../explain/yaml-file/file-format.ts';
-import { type Refused, readYamlFile } from '../../explain/yaml-file/read-file.ts';
-import type { Agenda, Row, Subject } from './agenda.ts';
+import type { FieldMistake } from '../../explain/yaml-file/file-format.ts';
+import { type RejectedFile, readYamlFile } from '../../explain/yaml-file/read-file.ts';
+import type { Agenda, AgendaRow, RowSubject } from './agenda.ts';
 import type { Catalog } from './catalog.ts';
-import { agendaFormat, type WrittenRow } from './format.ts';
-import { END, JOIN, type Named, namedIn, VERBS, type Verb } from './subjects.ts';
+import { agendaFormat, type RawAgendaRow } from './format.ts';
+import { END, JOIN, listSubjects, type SubjectEntry, VERBS, type Verb } from './subjects.ts';
 
-type ResolvedRow = Pick<Named, 'subject' | 'title' | 'notes'>;
+type ResolvedRow = Pick<SubjectEntry, 'subject' | 'title' | 'notes'>;
 
 export function parseAgenda(
   input: Uint8Array | string,
   catalog: Catalog,
-): { readonly agenda: Agenda } | Refused {
+): { readonly agenda: Agenda } | RejectedFile {
   const file = readYamlFile(input, agendaFormat);
   if ('problems' in file) return file;
   const { title, about = '', rows: rawRows } = file.value;
-  const entries = namedIn(catalog);
-  const mistakes: Mistake[] = [];
+  const entries = listSubjects(catalog);
+  const mistakes: FieldMistake[] = [];
   const rows = rawRows.flatMap((row, index) => {
     const resolved = resolveRow(row, entries);
     const message =
@@ -31,17 +31,17 @@ export function parseAgenda(
   return { agenda: { title, about, rows: withStartTimes(rows) } };
 }
 
-const verbsOf = (row: WrittenRow): (Verb | 'say')[] =>
+const verbsOf = (row: RawAgendaRow): (Verb | 'say')[] =>
   [...VERBS, 'say' as const].filter((verb) => row[verb] !== undefined);
 
 /** Finds the step, question or task that a row refers to. Returns an error message if the row is invalid. */
-function resolveRow(row: WrittenRow, entries: readonly Named[]): ResolvedRow | string {
+function resolveRow(row: RawAgendaRow, entries: readonly SubjectEntry[]): ResolvedRow | string {
   const [verb, second] = verbsOf(row);
   if (!verb) return 'This row needs one of the fields “show”, “ask”, “task” and “say”.';
   if (second) return `This row has both “${verb}” and “${second}”. Start a new row with a dash.`;
   const id = String(row[verb]);
   if (verb === 'say') return { subject: { kind: 'say', sentence: id }, title: id, notes: '' };
-  const hasNumber = ({ subject }: Named): boolean =>
+  const hasNumber = ({ subject }: SubjectEntry): boolean =>
     subject.kind === 'step' && `${subject.step.number}` === id;
   return (
     entries.find((each) => each.verb === verb && (each.id === id || hasNumber(each))) ??
@@ -49,7 +49,7 @@ function resolveRow(row: WrittenRow, entries: readonly Named[]): ResolvedRow | s
   );
 }
 
-function describeUnknownId(verb: Verb, id: string, entries: readonly Named[]): string {
+function describeUnknownId(verb: Verb, id: string, entries: readonly SubjectEntry[]): string {
   const start = /^(?:\w+:|\/)/.test(id)
     ? 'A row takes one of the book’s IDs, and never an address.'
     : `“${verb}” doesn’t know “${id}”.`;
@@ -62,13 +62,13 @@ function describeUnknownId(verb: Verb, id: string, entries: readonly Named[]): s
   return suggestion ? `${start} Did you mean “${suggestion}”?` : `${start} The closest ID is “${closest}”.`;
 }
 
-function checkPosition({ kind }: Subject, index: number, count: number): string | undefined {
+function checkPosition({ kind }: RowSubject, index: number, count: number): string | undefined {
   if (kind === 'join' && index > 0)
     return 'Only the first row can be “join”. To show that slide again, press J.';
   return kind === 'end' && index < count - 1 ? 'Only the last row can be “end”.' : undefined;
 }
 
-const buildRow = ({ subject, title, notes }: ResolvedRow, row: WrittenRow): Row => ({
+const buildRow = ({ subject, title, notes }: ResolvedRow, row: RawAgendaRow): AgendaRow => ({
   ...subject,
   title: row.title ?? title,
   notes: row.notes?.trim() ?? notes,
@@ -77,7 +77,7 @@ const buildRow = ({ subject, title, notes }: ResolvedRow, row: WrittenRow): Row 
   isOptional: row.optional ?? false,
 });
 
-function withStartTimes(rows: readonly Row[]): Row[] {
+function withStartTimes(rows: readonly AgendaRow[]): AgendaRow[] {
   let start = 0;
   return rows.map((row) => {
     start += row.minutes;

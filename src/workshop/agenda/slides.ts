@@ -1,9 +1,9 @@
 /** Expands an agenda's rows into slides, in presentation order. */
-import type { Agenda, Row } from './agenda.ts';
-import { type CatalogQuestion, type CatalogStep, type CatalogTask, CONTEST } from './catalog.ts';
+import type { Agenda, AgendaRow } from './agenda.ts';
+import { type CatalogQuestion, type CatalogStep, type CatalogTask, CONTEST_TASK_ID } from './catalog.ts';
 
 /** What a slide shows. `scene`, `stop` and `whatIf` count from 0. */
-export type Content =
+export type SlideContent =
   | { readonly kind: 'join' | 'end' }
   | { readonly kind: 'scene'; readonly scene: number }
   | { readonly kind: 'stop'; readonly step: CatalogStep; readonly stop: number }
@@ -19,17 +19,17 @@ export type Content =
   | { readonly kind: 'say'; readonly sentence: string };
 
 /** A slide's position: the index of its agenda row, and its index within that row (`part`). */
-export interface Position {
+export interface SlidePosition {
   readonly row: number;
   readonly part: number;
 }
 
-export type Slide = Content & Position;
+export type Slide = SlideContent & SlidePosition;
 
-export const slidesOf = ({ rows }: Agenda): Slide[] =>
+export const buildSlides = ({ rows }: Agenda): Slide[] =>
   rows.flatMap((each, row) => contentsOf(each).map((content, part) => ({ ...content, row, part })));
 
-function contentsOf(row: Row): Content[] {
+function contentsOf(row: AgendaRow): SlideContent[] {
   switch (row.kind) {
     case 'join':
     case 'end':
@@ -39,8 +39,8 @@ function contentsOf(row: Row): Content[] {
     case 'step': {
       const { step } = row;
       return [
-        ...step.stops.map((_, stop): Content => ({ kind: 'stop', step, stop })),
-        ...step.whatIfs.flatMap((_, whatIf): Content[] => [
+        ...step.stops.map((_, stop): SlideContent => ({ kind: 'stop', step, stop })),
+        ...step.whatIfs.flatMap((_, whatIf): SlideContent[] => [
           { kind: 'guess', step, whatIf },
           { kind: 'outcome', step, whatIf },
         ]),
@@ -49,8 +49,8 @@ function contentsOf(row: Row): Content[] {
     case 'question':
       return (['question', 'votes', 'answer'] as const).map((kind) => ({ kind, question: row.question }));
     case 'task': {
-      const task: Content = { kind: 'task', task: row.task };
-      return row.task.id === CONTEST ? [task, { kind: 'ranking', isFinale: false }] : [task];
+      const task: SlideContent = { kind: 'task', task: row.task };
+      return row.task.id === CONTEST_TASK_ID ? [task, { kind: 'ranking', isFinale: false }] : [task];
     }
     case 'finale':
       return [{ kind: 'last-call' }, { kind: 'ranking', isFinale: true }];

@@ -1,5 +1,5 @@
 /** Lists the IDs that an agenda's rows can use, and what each one refers to. */
-import type { Subject } from './agenda.ts';
+import type { RowSubject } from './agenda.ts';
 import type { Catalog } from './catalog.ts';
 
 /** The fields of a row that take an ID, as in `show: score`. */
@@ -7,16 +7,16 @@ export const VERBS = ['show', 'ask', 'task'] as const;
 
 export type Verb = (typeof VERBS)[number];
 
-export interface Named {
+export interface SubjectEntry {
   readonly verb: Verb;
   readonly id: string;
-  readonly subject: Subject;
+  readonly subject: RowSubject;
   /** The default title. A row can override both the title and the notes. */
   readonly title: string;
   readonly notes: string;
 }
 
-export const JOIN: Named = {
+export const JOIN: SubjectEntry = {
   verb: 'show',
   id: 'join',
   subject: { kind: 'join' },
@@ -24,7 +24,7 @@ export const JOIN: Named = {
   notes: 'People work in pairs. A laptop is best for writing code, and a phone is enough for the rest.',
 };
 
-export const END: Named = {
+export const END: SubjectEntry = {
   verb: 'show',
   id: 'end',
   subject: { kind: 'end' },
@@ -33,7 +33,7 @@ export const END: Named = {
     'Give people time to save their work as a file, on the device that has their code. A browser keeps work under the book’s address, and your laptop’s address stops working after the class.',
 };
 
-const FINALE: Named = {
+const FINALE: SubjectEntry = {
   verb: 'show',
   id: 'finale',
   subject: { kind: 'finale' },
@@ -47,11 +47,11 @@ const STORY_NOTES =
 const QUESTION_NOTES =
   'Read the question and the output aloud, and let people vote. Show the votes before the answer. If the room is split, have neighbors convince each other, and vote again.';
 
-export const namedIn = ({ scenes, steps, questions, tasks }: Catalog): Named[] => [
+export const listSubjects = ({ scenes, steps, questions, tasks }: Catalog): SubjectEntry[] => [
   JOIN,
   { verb: 'show', id: 'story', subject: { kind: 'story', scenes }, title: 'The story', notes: STORY_NOTES },
   ...steps.map(
-    (step): Named => ({
+    (step): SubjectEntry => ({
       verb: 'show',
       id: step.id,
       subject: { kind: 'step', step },
@@ -62,7 +62,7 @@ export const namedIn = ({ scenes, steps, questions, tasks }: Catalog): Named[] =
   FINALE,
   END,
   ...questions.map(
-    (question): Named => ({
+    (question): SubjectEntry => ({
       verb: 'ask',
       id: question.id,
       subject: { kind: 'question', question },
@@ -71,7 +71,7 @@ export const namedIn = ({ scenes, steps, questions, tasks }: Catalog): Named[] =
     }),
   ),
   ...tasks.map(
-    (task): Named => ({
+    (task): SubjectEntry => ({
       verb: 'task',
       id: task.id,
       subject: { kind: 'task', task },

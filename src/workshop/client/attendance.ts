@@ -4,8 +4,8 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { HEARTBEAT_MS, type Seat } from '../protocol/room.ts';
-import { askServer, errorIn, openStream } from './ask-server.ts';
-import { seatsIn } from './seats-in.ts';
+import { openStream, readErrorMessage, sendClassRequest } from './class-api.ts';
+import { readSeatStream } from './seat-stream.ts';
 
 const RETRY_MS = 1_000;
 /**
@@ -20,7 +20,7 @@ interface PendingVote {
   readonly question: string;
   readonly choice: number;
   /** Why the last attempt failed. */
-  readonly trouble?: string;
+  readonly error?: string;
 }
 
 const pause = (): Promise<void> => new Promise((resolve) => setTimeout(resolve, RETRY_MS));
@@ -35,8 +35,8 @@ export class Attendance {
 
   /** The latest state from the server. It keeps its value while the connection is lost. */
   readonly seat: ReadonlySignal<Seat | undefined> = this.#seat;
-  readonly isLost: ReadonlySignal<boolean> = this.#isDisconnected;
-  readonly ballot: ReadonlySignal<PendingVote | undefined> = this.#pendingVote;
+  readonly isDisconnected: ReadonlySignal<boolean> = this.#isDisconnected;
+  readonly pendingVote: ReadonlySignal<PendingVote | undefined> = this.#pendingVote;
 
   /** @param onRemoved called when the server no longer knows the token */
   constructor(token: string, onRemoved: () => void) {
@@ -69,14 +69,14 @@ export class Attendance {
 
   async #send(ballot: PendingVote): Promise<void> {
     const { question, choice } = ballot;
-    const response = await askServer('PUT', 'vote', this.#token, { question, choice });
-    const error = !response || response.status >= 429 ? await errorIn(response) : undefined;
+    const response = await sendClassRequest('PUT', 'vote', this.#token, { question, choice });
+    const error = !response || response.status >= 429 ? await readErrorMessage(response) : undefined;
     const seat = this.#seat.peek();
     // Show the vote right away. The stream also reports it, but may be reconnecting.
     if (response?.ok && seat?.moment.kind === 'question' && seat.moment.id === question)
       this.#seat.value = { ...seat, vote: choice };
     if (this.#pendingVote.peek() !== ballot) return;
-    this.#pendingVote.value = error ? { question, choice, trouble: error } : undefined;
+    this.#pendingVote.value = error ? { question, choice, error } : undefined;
     if (error) await pause();
   }
 
@@ -89,7 +89,7 @@ export class Attendance {
     try {
       const response = await openStream(this.#token, connection.signal);
       if (response?.status === 401) return 'removed';
-      for await (const seat of response?.ok ? seatsIn(response) : []) {
+      for await (const seat of response?.ok ? readSeatStream(response) : []) {
         clearTimeout(silenceTimer);
         silenceTimer = setTimeout(abort, SILENCE_MS_MAX);
         hasReceived = true;

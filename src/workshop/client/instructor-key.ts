@@ -3,19 +3,19 @@
  * code. Readers' programs run in another origin, so they can't read the key.
  */
 import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
-import { askServer } from './ask-server.ts';
+import { sendClassRequest } from './class-api.ts';
 
 const KEY = 'one-pod.class-key';
 
-export const savedKey = (): string => browserStorage()?.getItem(KEY) ?? '';
+export const loadInstructorKey = (): string => browserStorage()?.getItem(KEY) ?? '';
 
 /**
  * Returns the key from the URL, or else the saved key. Moves a key from the URL into storage, because the
  * address bar may be visible on a projector.
  */
-export function takeKey(): string {
+export function consumeKeyFromUrl(): string {
   const key = /^#key=([\w-]+)$/.exec(location.hash)?.[1];
-  if (!key) return savedKey();
+  if (!key) return loadInstructorKey();
   try {
     localStorage.setItem(KEY, key);
     history.replaceState(undefined, '', location.pathname);
@@ -27,4 +27,5 @@ export function takeKey(): string {
 
 /** Whether this browser has a key that the server doesn't reject. A key expires when its server stops. */
 export const isInstructor = async (): Promise<boolean> =>
-  savedKey() !== '' && (await askServer('GET', 'submissions', savedKey()))?.status !== 401;
+  loadInstructorKey() !== '' &&
+  (await sendClassRequest('GET', 'submissions', loadInstructorKey()))?.status !== 401;

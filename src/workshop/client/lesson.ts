@@ -3,13 +3,13 @@
  * Doesn't poll if the page isn't served by a class server.
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
-import { hasClass } from '../../browser/base/dom/has-class.ts';
+import { isServedByClassServer } from '../../browser/base/dom/has-class.ts';
 import type { Lesson } from '../protocol/lesson.ts';
-import { askServer } from './ask-server.ts';
-import { savedMember } from './saved-member.ts';
+import { sendClassRequest } from './class-api.ts';
+import { loadMember } from './saved-member.ts';
 
 export type { Lesson };
-export { hasClass };
+export { isServedByClassServer };
 
 const POLL_MS = 5_000;
 
@@ -26,7 +26,7 @@ export function pageLesson(): ReadonlySignal<Lesson | undefined> {
 }
 
 /** Calls `listener` with the lesson, and again whenever it changes. Without a class, it's never called. */
-export function followLesson(listener: (lesson: Lesson) => void): void {
+export function subscribeToLesson(listener: (lesson: Lesson) => void): void {
   pageLesson().subscribe((lesson) => lesson && listener(lesson));
 }
 
@@ -40,12 +40,12 @@ function pollLesson(): ReadonlySignal<Lesson | undefined> {
     lastText = text;
     lesson.value = JSON.parse(text) as Lesson;
   };
-  if (hasClass()) void poll();
+  if (isServedByClassServer()) void poll();
   return lesson;
 }
 
 /** Fetches the YAML of one of the instructor's mysteries. Resolves to undefined if the request fails. */
-export const folderMysteryText = (id: string): Promise<string | undefined> =>
+export const fetchInstructorMystery = (id: string): Promise<string | undefined> =>
   fetchText(`mysteries/${encodeURIComponent(id)}`);
 
 /**
@@ -53,6 +53,6 @@ export const folderMysteryText = (id: string): Promise<string | undefined> =>
  * their IP address, which the whole room may share.
  */
 const fetchText = (path: string): Promise<string | undefined> =>
-  askServer('GET', path, savedMember()?.token)
+  sendClassRequest('GET', path, loadMember()?.token)
     .then((response) => (response?.ok ? response.text() : undefined))
     .catch(() => undefined);

@@ -5,9 +5,9 @@
 import { computed, type Signal, signal } from '@preact/signals';
 import type { Progress } from '../../browser/state/saved-work/progress.ts';
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
-import { askServer, errorIn } from './ask-server.ts';
+import { readErrorMessage, sendClassRequest } from './class-api.ts';
 import { pageLesson } from './lesson.ts';
-import { MEMBER, type Member, savedMember } from './saved-member.ts';
+import { loadMember, MEMBER_STORAGE_KEY, type Member } from './saved-member.ts';
 
 const DECLINED_STORAGE_KEY = 'one-pod.class-declined';
 const RETRY_MS_FIRST = 1_000;
@@ -17,11 +17,11 @@ export class Membership {
   /**
    * The reader's identity in the class, once they've joined. Without storage, it's lost when the page closes.
    */
-  readonly member: Signal<Member | undefined> = signal(savedMember());
+  readonly member: Signal<Member | undefined> = signal(loadMember());
   /** Whether the reader has declined the invitation to join, in this tab. */
   readonly hasDeclined: Signal<boolean> = signal(hasDeclinedBefore());
   /** The error message of the last request, or `''`. */
-  readonly trouble: Signal<string> = signal('');
+  readonly error: Signal<string> = signal('');
   readonly #progress: Progress;
   #retryMs = RETRY_MS_FIRST;
   #retry: ReturnType<typeof setTimeout> | undefined;
@@ -39,11 +39,11 @@ export class Membership {
     );
     // Retry when the lesson changes. The server doesn't save a mystery's result while its file is missing,
     // and the file may be back now.
-    pageLesson().subscribe(() => this.trouble.peek() && this.#sendResults());
+    pageLesson().subscribe(() => this.error.peek() && this.#sendResults());
     addEventListener('online', () => this.#sendResults());
     // Another tab has joined or left.
     addEventListener('storage', ({ key }) => {
-      if (key === MEMBER) this.member.value = savedMember();
+      if (key === MEMBER_STORAGE_KEY) this.member.value = loadMember();
     });
   }
 
@@ -101,7 +101,7 @@ export class Membership {
       const response = await this.#request('PUT', 'solved', results);
       if (response?.ok) {
         this.#retryMs = RETRY_MS_FIRST;
-        this.trouble.value = response.status === 202 ? await describeMissingMysteries(response) : '';
+        this.error.value = response.status === 202 ? await describeMissingMysteries(response) : '';
       } else if (response?.status === 401) {
         this.#setMember(undefined); // The instructor has deleted the class.
       } else if (response?.status !== 404) {
@@ -114,21 +114,21 @@ export class Membership {
 
   #setMember(member: Member | undefined): void {
     this.member.value = member;
-    this.trouble.value = '';
+    this.error.value = '';
     try {
-      if (member) localStorage.setItem(MEMBER, JSON.stringify(member));
-      else localStorage.removeItem(MEMBER);
+      if (member) localStorage.setItem(MEMBER_STORAGE_KEY, JSON.stringify(member));
+      else localStorage.removeItem(MEMBER_STORAGE_KEY);
     } catch {
       // Without storage, the next page shows the invitation again.
     }
   }
 
   async #showError(response: Response | undefined, consequence: string): Promise<void> {
-    this.trouble.value = (await errorIn(response)) + consequence;
+    this.error.value = (await readErrorMessage(response)) + consequence;
   }
 
   #request(method: string, path: string, body: object): Promise<Response | undefined> {
-    return askServer(method, path, this.member.peek()?.token, body);
+    return sendClassRequest(method, path, this.member.peek()?.token, body);
   }
 }
 

@@ -12,9 +12,9 @@ export interface Member {
   readonly followsRoom?: true;
 }
 
-export const MEMBER = 'one-pod.class';
+export const MEMBER_STORAGE_KEY = 'one-pod.class';
 
-export const savedMember = (): Member | undefined =>
-  (JSON.parse(browserStorage()?.getItem(MEMBER) ?? 'null') as Member | null) ?? undefined;
+export const loadMember = (): Member | undefined =>
+  (JSON.parse(browserStorage()?.getItem(MEMBER_STORAGE_KEY) ?? 'null') as Member | null) ?? undefined;
 
 export const memberName = ({ name, number }: Member): string => name || `participant ${number}`;

@@ -1,9 +1,9 @@
 /** Draws the contest's leaderboard for the projector: up to ten plugins, and the default scheduler. */
 import type { VNode } from 'preact';
-import { inDollars } from '../participant/bill-words.ts';
+import { formatDollars } from '../participant/bill-text.ts';
 import { contestClusters } from '../participant/contest.ts';
 import { totalOf } from '../protocol/bill.ts';
-import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
+import { BillBar, BillLegend, fullBarAmount } from './bill-bar.tsx';
 import type { Board } from './board.ts';
 import './board.css';
 
@@ -17,7 +17,7 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
       </div>
     );
   const { isFinale, rows, rest, toBeat } = board;
-  const full = fullBarOf(
+  const full = fullBarAmount(
     rows.map(({ bill }) => bill),
     defaultRow.bill,
   );
@@ -30,7 +30,7 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
         <thead>
           <tr>
             <td />
-            <td class="name">{toBeat && `To beat: ${inDollars(toBeat)}, the book’s solution`}</td>
+            <td class="name">{toBeat && `To beat: ${formatDollars(toBeat)}, the book’s solution`}</td>
             <td />
             {[...contestClusters.map(({ title }) => title), 'Sum'].map((title) => (
               <th key={title} scope="col">
@@ -50,10 +50,10 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
               </td>
               {bills.map((share, cluster) => (
                 <td key={cluster} class="share">
-                  {inDollars(totalOf(share))}
+                  {formatDollars(totalOf(share))}
                 </td>
               ))}
-              <td>{inDollars(totalOf(bill))}</td>
+              <td>{formatDollars(totalOf(bill))}</td>
             </tr>
           ))}
         </tbody>

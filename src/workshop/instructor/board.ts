@@ -1,10 +1,10 @@
 /** Builds the contest's leaderboard, and sends it from the instructor's tab to the projector's window. */
 import { computed } from '@preact/signals';
-import { counted } from '../../browser/base/words/count-words.ts';
-import { BOOKS_SUM } from '../participant/contest.ts';
+import { formatCount } from '../../browser/base/words/format-count.ts';
+import { BOOK_SOLUTION_TOTALS } from '../participant/contest.ts';
 import type { Bill } from '../protocol/bill.ts';
-import type { Round } from '../protocol/saved-ranking.ts';
-import type { Row } from './ranking.ts';
+import type { ContestRound } from '../protocol/saved-ranking.ts';
+import type { RankingRow } from './ranking.ts';
 
 /** The leaderboard's data. It leaves out the plugins' errors, because the whole room sees it. */
 export interface Board {
@@ -31,23 +31,23 @@ const CHANNEL = 'one-pod.board';
 const ASK = 'ask';
 
 /** Returns the badge next to a plugin's name, such as "the book’s solution", or `''`. */
-export const markOf = ({ isBooksSolution, isUnrepeatable }: Row): string =>
+export const formatBadge = ({ isBooksSolution, isUnrepeatable }: RankingRow): string =>
   [isBooksSolution && 'the book’s solution', isUnrepeatable && 'day 1 doesn’t repeat']
     .filter(Boolean)
     .join(', ');
 
 /** Builds the leaderboard. Returns undefined until the default scheduler has run. */
-export function boardOf(rows: readonly Row[], round: Round | undefined): Board | undefined {
+export function buildBoard(rows: readonly RankingRow[], round: ContestRound | undefined): Board | undefined {
   if (!round) return undefined;
   const belowCutoff = rows.filter(({ place }) => place).slice(PLUGINS_MAX);
   const withoutBill = rows.filter(({ bill }) => !bill);
   const isOver = withoutBill.every(({ error }) => error !== undefined);
   return {
     isFinale: round.isFinale,
-    toBeat: round.isBooksCluster ? BOOKS_SUM[round.isFinale ? 'finale' : 'practice'] : undefined,
+    toBeat: round.isBooksCluster ? BOOK_SOLUTION_TOTALS[round.isFinale ? 'finale' : 'practice'] : undefined,
     rows: rows.flatMap((row) => {
       const { submission, place, bill, bills = [] } = row;
-      const mark = markOf(row);
+      const mark = formatBadge(row);
       if (!bill || belowCutoff.includes(row)) return [];
       return {
         name: submission?.name ?? DEFAULT_SCHEDULER,
@@ -58,9 +58,9 @@ export function boardOf(rows: readonly Row[], round: Round | undefined): Board |
       };
     }),
     rest: [
-      belowCutoff.length > 0 && counted(belowCutoff.length, 'more plugin'),
+      belowCutoff.length > 0 && formatCount(belowCutoff.length, 'more plugin'),
       withoutBill.length > 0 &&
-        `${counted(withoutBill.length, 'plugin')} without a bill${isOver ? '' : ' yet'}`,
+        `${formatCount(withoutBill.length, 'plugin')} without a bill${isOver ? '' : ' yet'}`,
     ]
       .filter(Boolean)
       .join(', and '),
@@ -71,7 +71,7 @@ export function boardOf(rows: readonly Row[], round: Round | undefined): Board |
  * Broadcasts the leaderboard whenever it changes or a window asks for it. A tab that has never had a ranking
  * sends nothing, so that opening a second tab doesn't clear the projector.
  */
-export function sendBoard(read: () => Board | undefined): void {
+export function broadcastBoard(read: () => Board | undefined): void {
   const channel = new BroadcastChannel(CHANNEL);
   const board = computed(() => JSON.stringify(read() ?? null));
   let hasRanked = false;

@@ -1,17 +1,17 @@
 /** The checkboxes with which the instructor chooses the steps and mysteries that the class sees. */
 import type { ComponentChildren, VNode } from 'preact';
-import type { ClassMystery, Plan } from '../protocol/contents.ts';
-import type { Choice } from '../protocol/lesson.ts';
+import type { ClassMystery, ClassPlan } from '../protocol/contents.ts';
+import type { ContentChoice } from '../protocol/lesson.ts';
 
 interface ChoiceFormProps {
-  readonly plan: Plan;
-  readonly choice: Choice;
-  readonly onChoose: (choice: Choice) => void;
+  readonly plan: ClassPlan;
+  readonly choice: ContentChoice;
+  readonly onChoose: (choice: ContentChoice) => void;
 }
 
 export function ChoiceForm({ plan, choice, onChoose }: ChoiceFormProps): VNode {
   const { hiddenSteps, hiddenMysteries } = choice;
-  const showSteps = (steps: Plan['steps']) => (isShown: boolean) => {
+  const showSteps = (steps: ClassPlan['steps']) => (isShown: boolean) => {
     const numbers = steps.map(({ number }) => number);
     onChoose({
       hiddenMysteries,

@@ -7,7 +7,7 @@ import { ButtonsWithDeleteAll } from '../../browser/base/dom/delete-all.tsx';
 import { pageLesson } from '../client/lesson.ts';
 import { ChoiceForm } from './choice-form.tsx';
 import type { ClassState, Instructor } from './instructor.ts';
-import { columnGroups } from './results.ts';
+import { buildColumnGroups } from './results.ts';
 import { ResultsTable } from './results-table.tsx';
 import { RoomCode } from './room-code.tsx';
 
@@ -70,7 +70,7 @@ function RunningClass({ instructor, ...state }: ClassState & { readonly instruct
       )}
       <section data-part="results" tabIndex={0} aria-label="Solved exercises and mysteries">
         <ResultsTable
-          groups={columnGroups(plan, participants, assigned)}
+          groups={buildColumnGroups(plan, participants, assigned)}
           rows={instructor.contestRows}
           round={instructor.ranking.round}
           {...state}

@@ -11,9 +11,9 @@ export const PROJECTOR_WINDOW = 'one-pod-projector';
  * Provides a function that shows a page of the book over the slides. Undefined unless the slides' window is
  * open.
  */
-export const OverSlides = createContext<((path: string) => void) | undefined>(undefined);
+export const SlideOverlayContext = createContext<((path: string) => void) | undefined>(undefined);
 
-export interface CardProps {
+export interface InstructorCardProps {
   readonly instructor: Instructor;
   readonly card: ClassCard;
 }
@@ -22,9 +22,9 @@ export function CodeLinks({
   instructor,
   card,
   submission,
-}: CardProps & { readonly submission: Submission }): VNode {
+}: InstructorCardProps & { readonly submission: Submission }): VNode {
   const { id, name } = submission;
-  const showOverSlides = useContext(OverSlides);
+  const showOverSlides = useContext(SlideOverlayContext);
   const link = (label: string, path: string): VNode => (
     <a
       href={`../${path}`}
@@ -41,7 +41,11 @@ export function CodeLinks({
   const unnamed = `${card.path}#submission/${id}`;
   return (
     <span class="code-links">
-      <button type="button" aria-label={`Read: ${name}`} onClick={() => instructor.read(submission)}>
+      <button
+        type="button"
+        aria-label={`Read: ${name}`}
+        onClick={() => instructor.openSubmission(submission)}
+      >
         Read
       </button>{' '}
       {link('Project', `${unnamed}/named`)} {link('Project unnamed', unnamed)}

@@ -1,17 +1,17 @@
 /** The contest's ranking in the class view, with the buttons that run it. */
 import type { VNode } from 'preact';
-import { counted } from '../../browser/base/words/count-words.ts';
-import { BILL_RULES, inDollars } from '../participant/bill-words.ts';
+import { formatCount } from '../../browser/base/words/format-count.ts';
+import { BILL_RULES, formatDollars } from '../participant/bill-text.ts';
 import { contestClusters } from '../participant/contest.ts';
 import { rankedVerdict, totalOf } from '../protocol/bill.ts';
-import type { Round } from '../protocol/saved-ranking.ts';
+import type { ContestRound } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
-import { BillBar, BillLegend, fullBarOf } from './bill-bar.tsx';
-import { BOARD_HASH, DEFAULT_SCHEDULER, markOf } from './board.ts';
-import { type CardProps, CodeLinks, PROJECTOR_WINDOW } from './code-links.tsx';
-import type { Ranking, Row } from './ranking.ts';
+import { BillBar, BillLegend, fullBarAmount } from './bill-bar.tsx';
+import { BOARD_HASH, DEFAULT_SCHEDULER, formatBadge } from './board.ts';
+import { CodeLinks, type InstructorCardProps, PROJECTOR_WINDOW } from './code-links.tsx';
+import type { Ranking, RankingRow } from './ranking.ts';
 
-type ContestProps = CardProps & { readonly submissions: readonly Submission[] };
+type ContestProps = InstructorCardProps & { readonly submissions: readonly Submission[] };
 
 export function ContestView({ instructor, card, submissions }: ContestProps): VNode {
   const { ranking } = instructor;
@@ -40,9 +40,9 @@ export function ContestView({ instructor, card, submissions }: ContestProps): VN
           Project the ranking
         </a>
         <span role="status">
-          {ranking.trouble.value ||
+          {ranking.error.value ||
             `Ran ${finished.length} of ${rows.length - 1}${describeRound(ranking.round)}.`}
-          {newer.length > 0 && ` The room has sent ${counted(newer.length, 'newer plugin')}.`}
+          {newer.length > 0 && ` The room has sent ${formatCount(newer.length, 'newer plugin')}.`}
         </span>
       </p>
       {ranking.hasFinale && <RoundChoice ranking={ranking} />}
@@ -68,17 +68,21 @@ const RoundChoice = ({ ranking: { shown, running } }: { readonly ranking: Rankin
   </fieldset>
 );
 
-function describeRound(round: Round | undefined): string {
+function describeRound(round: ContestRound | undefined): string {
   if (!round) return '';
   return ` in ${round.isFinale ? 'the finale' : 'practice'}${round.isBooksCluster ? '' : ', with your own cluster first'}`;
 }
 
-function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: readonly Row[] }): VNode {
+function RankingTable({
+  instructor,
+  card,
+  rows,
+}: InstructorCardProps & { readonly rows: readonly RankingRow[] }): VNode {
   const { running } = instructor.ranking;
   const parts = contestClusters.map(({ title }) => title);
   const defaultBill = rows.find(({ submission }) => !submission)?.bill;
   const bills = rows.flatMap(({ bill }) => bill ?? []);
-  const full = defaultBill ? fullBarOf(bills, defaultBill) : 1;
+  const full = defaultBill ? fullBarAmount(bills, defaultBill) : 1;
   return (
     <table aria-label="Ranking">
       <thead>
@@ -96,12 +100,12 @@ function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: r
             <td>{place}</td>
             <th scope="row">
               {submission?.name ?? DEFAULT_SCHEDULER}
-              {markOf(row) && <small class="helped">{markOf(row)}</small>}
+              {formatBadge(row) && <small class="helped">{formatBadge(row)}</small>}
             </th>
             {bill ? (
               <td class="bill">
                 <BillBar bill={bill} full={full} />
-                {inDollars(totalOf(bill))}
+                {formatDollars(totalOf(bill))}
               </td>
             ) : (
               <td class={error === undefined ? 'note' : 'failed'}>
@@ -110,7 +114,7 @@ function RankingTable({ instructor, card, rows }: CardProps & { readonly rows: r
             )}
             {parts.map((name, at) => (
               <td key={name} class="part">
-                {bills[at] && inDollars(totalOf(bills[at]))}
+                {bills[at] && formatDollars(totalOf(bills[at]))}
               </td>
             ))}
             <td>

@@ -3,7 +3,7 @@
  * ones in the browser.
  */
 import type { VNode } from 'preact';
-import { Words } from '../../browser/base/code/words.tsx';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import type { Agenda } from '../agenda/agenda.ts';
 
 export function HandoutTasks({ agenda }: { readonly agenda: Agenda }): VNode {
@@ -11,13 +11,13 @@ export function HandoutTasks({ agenda }: { readonly agenda: Agenda }): VNode {
   return (
     <>
       <h2>
-        <Words of={agenda.title} />
+        <TextWithCode of={agenda.title} />
       </h2>
       {rows.length === 0 && <p>This workshop has no tasks.</p>}
       {rows.map(({ title, task: { text, commands, path } }, index) => (
         <section key={index}>
           <h3>
-            {index + 1}. <Words of={title} />
+            {index + 1}. <TextWithCode of={title} />
           </h3>
           {commands && (
             <pre>
@@ -26,7 +26,7 @@ export function HandoutTasks({ agenda }: { readonly agenda: Agenda }): VNode {
           )}
           {text.split('\n\n').map((paragraph) => (
             <p key={paragraph}>
-              <Words of={paragraph} />
+              <TextWithCode of={paragraph} />
             </p>
           ))}
           <p class="label">

@@ -3,18 +3,18 @@ import { type Signal, signal } from '@preact/signals';
 import { download } from '../../browser/base/dom/download.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { programOfText } from '../../runtime/card-text.ts';
-import { askServer, getJson } from '../client/ask-server.ts';
-import type { Plan } from '../protocol/contents.ts';
-import { contestEntries } from '../protocol/contest-entries.ts';
-import type { Choice } from '../protocol/lesson.ts';
+import { getJson, sendClassRequest } from '../client/class-api.ts';
+import type { ClassPlan } from '../protocol/contents.ts';
+import { selectContestEntries } from '../protocol/contest-entries.ts';
+import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
 import type { Room, RoomMoment } from '../protocol/room.ts';
 import { NO_RANKINGS, type SavedRankings } from '../protocol/saved-ranking.ts';
 import type { Submission, WithText } from '../protocol/shared-code.ts';
 import { MomentSender } from './moment-sender.ts';
-import type { Ranking, Row } from './ranking.ts';
-import type { Reading } from './read-code.tsx';
-import { labelOf, stillInClass, summaryOf } from './results.ts';
+import type { Ranking, RankingRow } from './ranking.ts';
+import { describeResults, filterStillInClass, formatParticipantName } from './results.ts';
+import type { OpenedSubmission } from './submission-dialog.tsx';
 
 const ERROR_HEADER = 'one-pod-trouble';
 const ADDRESS_HEADER = 'one-pod-address';
@@ -24,7 +24,7 @@ const HOW_TO_RESTART =
 const KEY_EXPIRED = 'This key has expired. The server’s terminal shows the address with the new one.';
 
 export interface ClassState {
-  readonly plan: Plan;
+  readonly plan: ClassPlan;
   readonly participants: readonly Participant[];
   /** The code that participants have sent. Empty or duplicate names get the participant's number. */
   readonly submissions: readonly Submission[];
@@ -36,15 +36,15 @@ export class Instructor {
   /**
    * The latest choice of steps and mysteries to hide, until the server has confirmed it or failed to save it.
    */
-  readonly unsavedChoice: Signal<Choice | undefined> = signal(undefined);
+  readonly unsavedChoice: Signal<ContentChoice | undefined> = signal(undefined);
   /** The URL at which participants can join. */
   readonly address: Signal<string> = signal('');
   readonly status: Signal<string> = signal('');
   /** Why the server can't be reached or can't save, or `''`. */
-  readonly trouble: Signal<string> = signal('');
+  readonly error: Signal<string> = signal('');
   readonly savingStatus: Signal<string> = signal('');
   /** The submission that's open in the Read dialog. */
-  readonly reading: Signal<Reading | undefined> = signal(undefined);
+  readonly openedSubmission: Signal<OpenedSubmission | undefined> = signal(undefined);
   readonly ranking: Ranking;
   readonly #key: string;
   readonly #moments = new MomentSender((moment) => this.#request('PUT', 'moment', moment));
@@ -62,10 +62,12 @@ export class Instructor {
   }
 
   /** The rows of the ranking that's shown. */
-  get contestRows(): Row[] {
+  get contestRows(): RankingRow[] {
     const { participants = [], submissions = [] } = this.state.value ?? {};
     const { entries } = this.ranking;
-    return this.ranking.rows(entries ? stillInClass(entries, participants) : contestEntries(submissions));
+    return this.ranking.buildRows(
+      entries ? filterStillInClass(entries, participants) : selectContestEntries(submissions),
+    );
   }
 
   /**
@@ -90,7 +92,7 @@ export class Instructor {
     const saved = await getJson<SavedRankings>('ranking', this.#key);
     if ('error' in saved) return;
     ranking.refresh(saved);
-    const entries = contestEntries(this.state.peek()?.submissions ?? []);
+    const entries = selectContestEntries(this.state.peek()?.submissions ?? []);
     if (isFinale && ranking.hasFinale) await ranking.finishFinale();
     else if (entries.length > 0) await ranking.run(entries, isFinale);
   }
@@ -117,7 +119,7 @@ export class Instructor {
     if (response) this.address.value = response.headers.get(ADDRESS_HEADER) ?? '';
     if (allSucceeded) this.#moments.retry();
     const hasError = !allSucceeded || response?.headers.has(ERROR_HEADER);
-    this.trouble.value = !response
+    this.error.value = !response
       ? `${describeServerError(response)} ${HOW_TO_RESTART}`
       : hasError
         ? describeServerError(response)
@@ -129,7 +131,7 @@ export class Instructor {
     setTimeout(() => void this.poll(), POLL_MS);
   }
 
-  choose(choice: Choice): void {
+  choose(choice: ContentChoice): void {
     this.unsavedChoice.value = choice;
     this.savingStatus.value = 'Saving…';
     const saving = this.#saving.then(async () => {
@@ -142,22 +144,22 @@ export class Instructor {
     this.#saving = saving;
   }
 
-  async read({ id, cell, name, verdict }: Submission): Promise<void> {
+  async openSubmission({ id, cell, name, verdict }: Submission): Promise<void> {
     const sent = await getJson<WithText<Submission>>(`submissions/${id}`, this.#key);
     const firstFile = cell === YOUR_CLUSTER.key ? YOUR_CLUSTER.firstFile : cell;
-    this.reading.value =
+    this.openedSubmission.value =
       'error' in sent
         ? { title: name, note: sent.error, files: {} }
         : { title: name, note: verdict, files: programOfText(sent.text, firstFile.split('/').at(-1)).files };
   }
 
   /** Fetches a handout's text. Resolves to undefined if the request fails. */
-  async handoutText(id: number): Promise<string | undefined> {
+  async fetchHandoutText(id: number): Promise<string | undefined> {
     const handout = await getJson<{ text: string }>(`handouts/${id}`);
     return 'text' in handout ? handout.text : undefined;
   }
 
-  async takeBack(handout: number): Promise<void> {
+  async withdrawHandout(handout: number): Promise<void> {
     const response = await this.#request('DELETE', `handouts/${handout}`);
     if (!response?.ok) this.status.value = `${describeServerError(response)} The room still has the handout.`;
   }
@@ -187,23 +189,23 @@ export class Instructor {
     const stateJson = `[${texts.slice(0, 3).join()}]`;
     if (stateJson === this.#lastStateJson) return;
     this.#lastStateJson = stateJson;
-    const [participants, plan, sent] = JSON.parse(stateJson) as [Participant[], Plan, Submission[]];
+    const [participants, plan, sent] = JSON.parse(stateJson) as [Participant[], ClassPlan, Submission[]];
     const submissions = sent.map((each) => ({
       ...each,
-      name: labelOf({ name: each.name, number: each.participant }, participants),
+      name: formatParticipantName({ name: each.name, number: each.participant }, participants),
     }));
     this.state.value = { participants, plan, submissions };
-    this.status.value = summaryOf(plan, participants);
+    this.status.value = describeResults(plan, participants);
   }
 
   #stop(status: number): void {
-    this.status.value = this.trouble.value = status === 401 ? KEY_EXPIRED : '';
+    this.status.value = this.error.value = status === 401 ? KEY_EXPIRED : '';
     this.state.value = undefined;
     this.address.value = '';
   }
 
   #request(method: string, path: string, body?: object): Promise<Response | undefined> {
-    return askServer(method, path, this.#key, body);
+    return sendClassRequest(method, path, this.#key, body);
   }
 }
 

@@ -9,20 +9,20 @@ import { runLimitMs } from '../../browser/state/run/run-limit.ts';
 import { codeIn } from '../../runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../runtime/protocol.ts';
 import {
+  buildContestProgram,
   contestCluster,
   contestClusters,
-  contestEntry,
   FINALE_SEED,
   PRACTICE_SEED,
 } from '../participant/contest.ts';
-import { type EntryOptions, type Failure, failureIn } from '../participant/run-entry.ts';
-import { type Bill, meanBillOf, sumOfBills, totalOf } from '../protocol/bill.ts';
+import { type EntryFailure, type EntryOptions, findFailure } from '../participant/run-entry.ts';
+import { type Bill, computeMeanBill, sumOfBills, totalOf } from '../protocol/bill.ts';
 import {
+  type ContestRound,
   type EntryResult,
   ERROR_CHARS_MAX,
   NO_RANKINGS,
   placeOf,
-  type Round,
   type SavedRanking,
   type SavedRankings,
   withPlaces,
@@ -35,16 +35,16 @@ export interface RankingOptions {
   /** The book's text of the contest card. */
   readonly original: string;
   /** Loads the instructor's edited version of the contest card, if there is one. */
-  ownText(): Promise<string | undefined>;
+  loadEditedText(): Promise<string | undefined>;
   /** The YAML of the contest's second and third clusters. */
-  readonly others: readonly string[];
+  readonly otherClusters: readonly string[];
   /** The book's published solutions, for detecting copies. */
   readonly solutions: readonly string[];
-  fetchText(id: number): Promise<{ readonly text: string } | Failure>;
+  fetchText(id: number): Promise<{ readonly text: string } | EntryFailure>;
   /** Runs one plugin's programs (one per cluster) in order, and stops after the first failure. */
-  run(texts: readonly string[], options: EntryOptions): Promise<(Comparison | Failure)[]>;
+  run(texts: readonly string[], options: EntryOptions): Promise<(Comparison | EntryFailure)[]>;
   /** Has the server put everyone's newest plugin into the finale. */
-  startFinale(round: Round): Promise<SavedRanking | Failure>;
+  startFinale(round: ContestRound): Promise<SavedRanking | EntryFailure>;
   /** Saves a ranking on the server. Resolves to an error message on failure. */
   save(ranking: SavedRanking): Promise<string | undefined>;
   /** How many plugins run at the same time. */
@@ -66,7 +66,7 @@ type BeginRound = (stop: AbortSignal) => Promise<Baseline | undefined>;
 /**
  * A row of the ranking table. Only plugins with a bill have a `place`, and the default scheduler has none.
  */
-export interface Row extends EntryResult {
+export interface RankingRow extends EntryResult {
   /** The submitted plugin. Undefined in the default scheduler's row. */
   readonly submission?: Submission;
   /** The total bill for all clusters. */
@@ -78,7 +78,7 @@ export class Ranking {
   /** The controller of the ranking in progress, if any. Aborting it keeps the results so far. */
   readonly running: Signal<AbortController | undefined> = signal(undefined);
   /** Why nothing could be ranked or saved, or `''`. */
-  readonly trouble: Signal<string> = signal('');
+  readonly error: Signal<string> = signal('');
   /** Which ranking is on the screen. New results are also added to this one. */
   readonly shown: Signal<keyof SavedRankings> = signal('practice');
   readonly #saved = signal(NO_RANKINGS);
@@ -97,7 +97,7 @@ export class Ranking {
     return this.#saved.value[this.shown.value];
   }
 
-  get round(): Round | undefined {
+  get round(): ContestRound | undefined {
     return this.#shownRanking.round;
   }
 
@@ -135,20 +135,20 @@ export class Ranking {
   /**
    * Loads the instructor's version of the first cluster. Resolves to undefined if they haven't changed it.
    */
-  async ownCluster(): Promise<string | undefined> {
-    const { original, ownText } = this.#options;
-    const cluster = contestCluster(await ownText(), original);
+  async loadEditedCluster(): Promise<string | undefined> {
+    const { original, loadEditedText } = this.#options;
+    const cluster = contestCluster(await loadEditedText(), original);
     return cluster === contestCluster(undefined, original) ? undefined : cluster;
   }
 
   /** Builds the table's rows, with the lowest bill first. Rows without a bill come last. */
-  rows(submissions: readonly Submission[]): Row[] {
+  buildRows(submissions: readonly Submission[]): RankingRow[] {
     const { round, results } = this.#shownRanking;
-    const entries = submissions.map((submission): Row => {
+    const entries = submissions.map((submission): RankingRow => {
       const isRunning = this.#runningIds.value.includes(submission.id);
       return isRunning ? { submission, isRunning } : { submission, ...results[submission.id] };
     });
-    const all = [round ? { bills: round.bills } : {}, ...entries] as Row[];
+    const all = [round ? { bills: round.bills } : {}, ...entries] as RankingRow[];
     const billed = all.flatMap(({ bills, ...row }) =>
       bills
         ? {
@@ -175,7 +175,7 @@ export class Ranking {
     await this.#start(entries, async (stop) => {
       const prepared = await this.#prepareRound(true, stop);
       if (!prepared || prepared.round.digests === round?.digests) return prepared?.baseline;
-      this.trouble.value = 'Your cluster.yaml has changed since the finale began. Run the finale again.';
+      this.error.value = 'Your cluster.yaml has changed since the finale began. Run the finale again.';
       return undefined;
     });
   }
@@ -186,7 +186,7 @@ export class Ranking {
 
   async #run(submissions: readonly Submission[], begin: BeginRound): Promise<void> {
     const { signal: stop } = (this.running.value = new AbortController());
-    this.trouble.value = '';
+    this.error.value = '';
     try {
       const baseline = await begin(stop);
       if (!baseline) return;
@@ -232,28 +232,28 @@ export class Ranking {
   async #prepareRound(
     isFinale: boolean,
     stop: AbortSignal,
-  ): Promise<{ baseline: Baseline; round: Round } | undefined> {
-    const { original, others } = this.#options;
-    const changed = await this.ownCluster();
+  ): Promise<{ baseline: Baseline; round: ContestRound } | undefined> {
+    const { original, otherClusters } = this.#options;
+    const changed = await this.loadEditedCluster();
     const isBooksCluster = changed === undefined;
     const firstCluster = changed ?? contestCluster(undefined, original);
-    const clusters = [firstCluster, ...others].map((text, at) =>
+    const clusters = [firstCluster, ...otherClusters].map((text, at) =>
       isFinale && (at > 0 || isBooksCluster) ? withRenamedNodes(text) : text,
     );
     const baseline = await this.#runBaseline(clusters, isFinale ? FINALE_SEED : PRACTICE_SEED, stop);
     if (!baseline || stop.aborted) return undefined;
     const digests = baseline.comparisons.map(({ digest }) => digest).join();
-    const bills = baseline.comparisons.map((comparison) => meanBillOf(comparison, 'without'));
+    const bills = baseline.comparisons.map((comparison) => computeMeanBill(comparison, 'without'));
     return { baseline, round: { isFinale, isBooksCluster, digests, bills } };
   }
 
-  async #startFinale(round: Round): Promise<boolean> {
+  async #startFinale(round: ContestRound): Promise<boolean> {
     const starting = this.#options.startFinale(round).then((finale) => {
-      if ('error' in finale) this.trouble.value = `Couldn’t start the finale. ${finale.error}`;
+      if ('error' in finale) this.error.value = `Couldn’t start the finale. ${finale.error}`;
       else this.restore({ ...this.#saved.peek(), finale });
     });
     await (this.#saving = starting);
-    return this.trouble.peek() === '';
+    return this.error.peek() === '';
   }
 
   async #runBaseline(
@@ -265,12 +265,12 @@ export class Ranking {
     const cached = this.#baseline;
     if (cached?.seed === seed && cached.clusters[0] === clusters[0]) return cached;
     const startedAt = performance.now();
-    const texts = clusters.map((text) => contestEntry(original, text));
+    const texts = clusters.map((text) => buildContestProgram(original, text));
     const results = await run(texts, { seed, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop });
     if (stop.aborted) return undefined;
     const failure = results.find((result) => 'error' in result);
     if (failure) {
-      this.trouble.value = `Couldn’t run the default scheduler on your cluster. ${failure.error}`;
+      this.error.value = `Couldn’t run the default scheduler on your cluster. ${failure.error}`;
       return undefined;
     }
     const tookMs = (performance.now() - startedAt) / clusters.length;
@@ -284,7 +284,7 @@ export class Ranking {
   ): Promise<EntryResult> {
     const submission = await this.#options.fetchText(id);
     if ('error' in submission) return submission;
-    const texts = clusters.map((text) => contestEntry(submission.text, text));
+    const texts = clusters.map((text) => buildContestProgram(submission.text, text));
     const results = await this.#options.run(texts, {
       seed,
       timeoutMs: Math.max(runLimitMs(), tookMs),
@@ -292,7 +292,7 @@ export class Ranking {
     });
     const bills: Bill[] = [];
     for (const [at, comparison] of comparisons.entries()) {
-      const bill = computePluginBill(results[at] as Comparison | Failure, comparison);
+      const bill = computePluginBill(results[at] as Comparison | EntryFailure, comparison);
       if ('error' in bill)
         return {
           error: `${at > 0 ? `On ${contestClusters[at]?.file}: ` : ''}${bill.error}`.slice(
@@ -314,7 +314,7 @@ export class Ranking {
     this.#saving = this.#saving.then(async () => {
       if (!Object.values(this.#saved.peek()).includes(ranked)) return;
       const error = await this.#options.save({ round: ranked.round, results: ranked.results });
-      this.trouble.value = error ? `The ranking wasn’t saved. ${error} Run it again when that’s fixed.` : '';
+      this.error.value = error ? `The ranking wasn’t saved. ${error} Run it again when that’s fixed.` : '';
     });
   }
 }
@@ -323,11 +323,11 @@ export class Ranking {
  * Computes a plugin's bill on one cluster. Only the Pods' placements come from the plugin's run. The nodes
  * and prices come from the baseline, so that a plugin can't fake them.
  */
-function computePluginBill(result: Comparison | Failure, baseline: Comparison): Bill | Failure {
-  const failure = failureIn(result);
+function computePluginBill(result: Comparison | EntryFailure, baseline: Comparison): Bill | EntryFailure {
+  const failure = findFailure(result);
   if (failure) return failure;
   const { days, digest } = result as Comparison;
   if (digest !== baseline.digest || days.length !== baseline.days.length)
     return { error: 'It changes the cluster or the days, so it can’t be compared.' };
-  return meanBillOf({ ...baseline, days }, 'with');
+  return computeMeanBill({ ...baseline, days }, 'with');
 }

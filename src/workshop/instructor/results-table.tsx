@@ -1,22 +1,28 @@
 /** Draws who has solved what, who is still trying, who used the solution or gave a wrong answer, and each bill in the contest. */
 import type { VNode } from 'preact';
 import { countOfKind, kindOfKey } from '../../explain/progress-keys.ts';
-import { inDollars } from '../participant/bill-words.ts';
+import { formatDollars } from '../participant/bill-text.ts';
 import { totalOf } from '../protocol/bill.ts';
 import { isContestGoal, isForContest } from '../protocol/contest-entries.ts';
 import type { Participant } from '../protocol/participant.ts';
-import type { Round } from '../protocol/saved-ranking.ts';
+import type { ContestRound } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
-import type { Row } from './ranking.ts';
-import { BILLS, type Column, type ColumnGroup, hasSolved, labelOf } from './results.ts';
+import type { RankingRow } from './ranking.ts';
+import {
+  BILL_COLUMN,
+  type ColumnGroup,
+  formatParticipantName,
+  hasSolved,
+  type ResultColumn,
+} from './results.ts';
 
 interface ResultsProps {
   readonly groups: readonly ColumnGroup[];
   readonly participants: readonly Participant[];
   readonly submissions: readonly Submission[];
   /** The rows of the contest ranking that's currently shown (practice or finale). */
-  readonly rows: readonly Row[];
-  readonly round: Round | undefined;
+  readonly rows: readonly RankingRow[];
+  readonly round: ContestRound | undefined;
 }
 
 const fixedTitles = ['Name', 'Solved', 'Used the solution', 'First answer wrong'];
@@ -48,7 +54,7 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
                   <th key={cell} scope="col" class={group.isAssigned ? 'assigned' : 'task'} title={title}>
                     <span>
                       {title}
-                      {cell === BILLS.cell && when}
+                      {cell === BILL_COLUMN.cell && when}
                     </span>
                   </th>
                 )),
@@ -60,8 +66,8 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
               </th>
               {columns.map(({ cell }) => (
                 <td key={cell}>
-                  {cell === BILLS.cell
-                    ? lowest && `from ${inDollars(totalOf(lowest))}`
+                  {cell === BILL_COLUMN.cell
+                    ? lowest && `from ${formatDollars(totalOf(lowest))}`
                     : participants.filter((each) => hasSolved(each, cell)).length}
                 </td>
               ))}
@@ -71,7 +77,7 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
       </thead>
       <tbody>
         {participants.map((participant) => {
-          const name = labelOf(participant, participants);
+          const name = formatParticipantName(participant, participants);
           const sent = submissions.filter((each) => each.participant === participant.number);
           const wrong = countOfKind(participant.usedSolutions, 'question');
           return (
@@ -81,7 +87,7 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
               <td>{participant.usedSolutions.length - wrong}</td>
               <td>{wrong}</td>
               {columns.map((column) =>
-                column === BILLS
+                column === BILL_COLUMN
                   ? renderBillCell(participant, name, rows, sent)
                   : renderTaskCell(participant, name, column, sent),
               )}
@@ -97,21 +103,21 @@ export function ResultsTable({ groups, participants, submissions, rows, round }:
 function renderBillCell(
   { number, usedSolutions }: Participant,
   name: string,
-  rows: readonly Row[],
+  rows: readonly RankingRow[],
   sent: readonly Submission[],
 ): VNode {
   const { bill, error, isBooksSolution } = rows.find((row) => row.submission?.participant === number) ?? {};
   if (error !== undefined)
     return (
-      <td key={BILLS.cell} class="trying" title={`${name}: ${error}`}>
+      <td key={BILL_COLUMN.cell} class="trying" title={`${name}: ${error}`}>
         no bill
       </td>
     );
-  const label = bill ? inDollars(totalOf(bill)) : sent.some(isForContest) ? 'sent' : '';
-  if (!isBooksSolution && !usedSolutions.some(isContestGoal)) return <td key={BILLS.cell}>{label}</td>;
+  const label = bill ? formatDollars(totalOf(bill)) : sent.some(isForContest) ? 'sent' : '';
+  if (!isBooksSolution && !usedSolutions.some(isContestGoal)) return <td key={BILL_COLUMN.cell}>{label}</td>;
   const help = isBooksSolution ? 'sent the book’s solution' : 'opened the solution';
   return (
-    <td key={BILLS.cell} class="helped" title={`${name}: ${help}`}>
+    <td key={BILL_COLUMN.cell} class="helped" title={`${name}: ${help}`}>
       {`${label} S`.trim()}
     </td>
   );
@@ -120,7 +126,7 @@ function renderBillCell(
 function renderTaskCell(
   participant: Participant,
   name: string,
-  { cell, title }: Column,
+  { cell, title }: ResultColumn,
   sent: readonly Submission[],
 ): VNode {
   const isSolved = hasSolved(participant, cell);

@@ -2,15 +2,15 @@
  * Computes the data for the instructor's Results tab: table columns, a summary, and groups of submissions.
  */
 
-import { counted } from '../../browser/base/words/count-words.ts';
+import { formatCount } from '../../browser/base/words/format-count.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
-import type { ClassExercise, ClassMystery, Plan } from '../protocol/contents.ts';
+import type { ClassExercise, ClassMystery, ClassPlan } from '../protocol/contents.ts';
 import { CONTEST_CELL, isContestGoal } from '../protocol/contest-entries.ts';
 import type { Participant } from '../protocol/participant.ts';
 import type { Submission } from '../protocol/shared-code.ts';
-import { tasksOf } from '../protocol/tasks.ts';
+import { indexTasks } from '../protocol/tasks.ts';
 
-export interface Column {
+export interface ResultColumn {
   /** The key under which the task's results are saved. */
   readonly cell: string;
   readonly title: string;
@@ -18,7 +18,7 @@ export interface Column {
 
 export interface ColumnGroup {
   readonly title: string;
-  readonly columns: readonly Column[];
+  readonly columns: readonly ResultColumn[];
   /** Whether the class is working on these tasks, judging by the handouts and submissions. */
   readonly isAssigned?: boolean;
 }
@@ -29,17 +29,17 @@ export const hasSolved = ({ solved }: Participant, cell: string): boolean =>
 /**
  * The column with the contest's bills. It replaces the Score workbench's goals, which a class doesn't see.
  */
-export const BILLS: Column = { cell: CONTEST_CELL, title: 'Bill' };
+export const BILL_COLUMN: ResultColumn = { cell: CONTEST_CELL, title: 'Bill' };
 
-const columnOf = ({ id, title }: ClassMystery): Column => ({ cell: progressKey(id), title });
+const columnOf = ({ id, title }: ClassMystery): ResultColumn => ({ cell: progressKey(id), title });
 
 /**
  * Builds the table's columns. The book's tasks wouldn't all fit on a projector, so each only gets a column
  * once it's assigned or has a result.
  * @param assigned the tasks of the handouts and submissions, whose columns come first
  */
-export function columnGroups(
-  plan: Plan,
+export function buildColumnGroups(
+  plan: ClassPlan,
   participants: readonly Participant[],
   assigned: readonly (string | undefined)[],
 ): ColumnGroup[] {
@@ -51,12 +51,12 @@ export function columnGroups(
   );
   const hasContest = [...assigned, ...cells].some(isContestGoal);
   for (const cell of cells) if (isContestGoal(cell)) cells.delete(cell);
-  const hasResult = ({ cell }: Column): boolean => cells.has(cell);
-  const isAssigned = ({ cell }: Column): boolean => assigned.includes(cell) && !isContestGoal(cell);
+  const hasResult = ({ cell }: ResultColumn): boolean => cells.has(cell);
+  const isAssigned = ({ cell }: ResultColumn): boolean => assigned.includes(cell) && !isContestGoal(cell);
   const instructorMysteries = plan.own.filter(
     (mystery) => !plan.choice.hiddenMysteries.includes(mystery.id) || hasResult(columnOf(mystery)),
   );
-  const groupByStep = (isWanted: (column: Column) => boolean): ColumnGroup[] => [
+  const groupByStep = (isWanted: (column: ResultColumn) => boolean): ColumnGroup[] => [
     ...plan.steps.flatMap(({ number, chapter }) => {
       const isHere = (task: ClassExercise): boolean => task.step === number && isWanted(task);
       return [
@@ -71,7 +71,7 @@ export function columnGroups(
   ];
   const groups = [
     ...groupByStep(isAssigned).map((group) => ({ ...group, isAssigned: true })),
-    { title: 'The contest', columns: hasContest ? [BILLS] : [], isAssigned: true },
+    { title: 'The contest', columns: hasContest ? [BILL_COLUMN] : [], isAssigned: true },
     ...groupByStep((column) => hasResult(column) && !isAssigned(column)),
     { title: 'Mysteries', columns: plan.mysteries.map(columnOf).filter(hasResult) },
     { title: 'Your mysteries', columns: instructorMysteries.map(columnOf) },
@@ -89,7 +89,7 @@ export interface VerdictGroup {
 }
 
 /** Groups submissions by their verdict. Unsolved groups come first, and larger groups before smaller ones. */
-export function verdictGroups(
+export function groupByVerdict(
   submissions: readonly Submission[],
   participants: readonly Participant[],
 ): VerdictGroup[] {
@@ -103,9 +103,9 @@ export function verdictGroups(
     .sort((a, b) => Number(a.isSolved) - Number(b.isSolved) || b.submissions.length - a.submissions.length);
 }
 
-export function summaryOf(plan: Plan, participants: readonly Participant[]): string {
+export function describeResults(plan: ClassPlan, participants: readonly Participant[]): string {
   if (participants.length === 0) return 'No one has joined yet.';
-  const tasks = tasksOf(plan, plan.own);
+  const tasks = indexTasks(plan, plan.own);
   // An unknown task must be one of the instructor's mysteries, whose file has been removed.
   const kinds = participants.flatMap(({ solved }) =>
     solved.map(({ cell }) => tasks.get(cell)?.kind ?? 'mystery'),
@@ -113,14 +113,14 @@ export function summaryOf(plan: Plan, participants: readonly Participant[]): str
   const counts = ['goal', 'exercise', 'question', 'mystery'].flatMap((kind) => {
     const count = kinds.filter((each) => each === kind).length;
     if (count === 0) return [];
-    return kind === 'mystery' && count > 1 ? `${count} mysteries` : counted(count, kind);
+    return kind === 'mystery' && count > 1 ? `${count} mysteries` : formatCount(count, kind);
   });
   const solved =
     counts.length > 0 ? `${new Intl.ListFormat('en').format(counts)} solved` : 'nothing solved yet';
-  return `${counted(participants.length, 'participant')}, ${solved}`;
+  return `${formatCount(participants.length, 'participant')}, ${solved}`;
 }
 
-export function labelOf(
+export function formatParticipantName(
   { name, number }: Pick<Participant, 'name' | 'number'>,
   all: readonly Participant[],
 ): string {
@@ -132,8 +132,11 @@ export function labelOf(
  * Drops the submissions whose authors have left the class. Also compares times, because someone who joins
  * later can get the same number.
  */
-export const stillInClass = (entries: readonly Submission[], all: readonly Participant[]): Submission[] =>
+export const filterStillInClass = (
+  entries: readonly Submission[],
+  all: readonly Participant[],
+): Submission[] =>
   entries.flatMap((entry) => {
     const author = all.find(({ number, joined }) => number === entry.participant && joined <= entry.at);
-    return author ? { ...entry, name: labelOf(author, all) } : [];
+    return author ? { ...entry, name: formatParticipantName(author, all) } : [];
   });

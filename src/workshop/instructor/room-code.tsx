@@ -1,14 +1,14 @@
 /** Lists the participants' submissions, grouped by card and verdict, and the instructor's handouts. */
 import type { VNode } from 'preact';
-import { counted } from '../../browser/base/words/count-words.ts';
+import { formatCount } from '../../browser/base/words/format-count.ts';
 import { pageLesson } from '../client/lesson.ts';
-import { CONTEST_CELL, contestEntries } from '../participant/contest.ts';
+import { CONTEST_CELL, selectContestEntries } from '../participant/contest.ts';
 import { rankedVerdict } from '../protocol/bill.ts';
 import type { Submission } from '../protocol/shared-code.ts';
-import { type CardProps, CodeLinks } from './code-links.tsx';
+import { CodeLinks, type InstructorCardProps } from './code-links.tsx';
 import { ContestView } from './contest-view.tsx';
 import type { ClassState, Instructor } from './instructor.ts';
-import { type VerdictGroup, verdictGroups } from './results.ts';
+import { groupByVerdict, type VerdictGroup } from './results.ts';
 
 export function RoomCode({
   instructor,
@@ -16,7 +16,7 @@ export function RoomCode({
   participants,
   submissions,
 }: ClassState & { readonly instructor: Instructor }): VNode {
-  const entries = contestEntries(submissions);
+  const entries = selectContestEntries(submissions);
   const sentFor = (key: string): Submission[] =>
     key === CONTEST_CELL
       ? entries
@@ -46,7 +46,7 @@ export function RoomCode({
           {card.cell === CONTEST_CELL && (
             <ContestView instructor={instructor} card={card} submissions={sent} />
           )}
-          {verdictGroups(sent.map(withRankedVerdict), participants).map((group) => (
+          {groupByVerdict(sent.map(withRankedVerdict), participants).map((group) => (
             <Senders key={group.verdict} instructor={instructor} card={card} {...group} />
           ))}
         </section>
@@ -56,7 +56,7 @@ export function RoomCode({
           <span>
             At {formatTime(at)}, you handed out <b>{title}</b>.
           </span>
-          <button type="button" onClick={() => instructor.takeBack(id)}>
+          <button type="button" onClick={() => instructor.withdrawHandout(id)}>
             Take back
           </button>
         </p>
@@ -67,7 +67,13 @@ export function RoomCode({
 
 const formatTime = (at: number): string => new Date(at).toLocaleTimeString([], { timeStyle: 'short' });
 
-function Senders({ instructor, card, verdict, isSolved, submissions }: CardProps & VerdictGroup): VNode {
+function Senders({
+  instructor,
+  card,
+  verdict,
+  isSolved,
+  submissions,
+}: InstructorCardProps & VerdictGroup): VNode {
   return (
     <div
       class="verdict"
@@ -75,7 +81,7 @@ function Senders({ instructor, card, verdict, isSolved, submissions }: CardProps
       data-contest={card.cell === CONTEST_CELL || undefined}
     >
       <p>
-        <b>{counted(submissions.length, 'participant')}</b>
+        <b>{formatCount(submissions.length, 'participant')}</b>
         {verdict && `: ${verdict}`}
       </p>
       {card.cell === CONTEST_CELL ? (

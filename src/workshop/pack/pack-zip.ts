@@ -26,7 +26,7 @@ class DeflatedEntry extends ZipPassThrough {
   }
 }
 
-export async function zipOf(contents: Contents): Promise<Buffer> {
+export async function createZip(contents: Contents): Promise<Buffer> {
   const parts: Uint8Array[] = [];
   const zip = new Zip((error, part) => {
     if (error) throw error;
@@ -46,7 +46,7 @@ export async function zipOf(contents: Contents): Promise<Buffer> {
  * Reads the named files and folders in `root`, if they exist. Skips everything else, such as a class's
  * results.
  */
-export async function contentsOf(root: string, names: readonly string[]): Promise<Contents> {
+export async function readPackFiles(root: string, names: readonly string[]): Promise<Contents> {
   const contents: Record<string, Uint8Array> = {};
   for (const entry of await readdir(root, { withFileTypes: true })) {
     if (!names.includes(entry.name)) continue;
@@ -65,7 +65,7 @@ export async function contentsOf(root: string, names: readonly string[]): Promis
  * Adds `PACK_ATTRIBUTE` to an HTML file, and leaves other files unchanged. The pack is built with the public
  * site's key and default runtime, so its pages need this marker to tell that they aren't on that site.
  */
-export const asInPack = (name: string, content: Buffer): Buffer =>
+export const addPackAttribute = (name: string, content: Buffer): Buffer =>
   name.endsWith('.html')
     ? Buffer.from(content.toString().replace(/<html\b[^>]*/, `$& ${PACK_ATTRIBUTE}`))
     : content;

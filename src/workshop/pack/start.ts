@@ -9,7 +9,7 @@ import { filesIn } from '../../cli/site/book-files.ts';
 import { unpackParts } from '../../cli/site/unpack-parts.ts';
 import { UsageError, UserError } from '../../cli/user-error.ts';
 import { parseOptions } from './options.ts';
-import { contentsOf, zipOf } from './pack-zip.ts';
+import { createZip, readPackFiles } from './pack-zip.ts';
 import { runWorkshop } from './workshop.ts';
 
 const usage = `Serves the book to a room.
@@ -31,7 +31,7 @@ async function start(args: string[]): Promise<void> {
     );
   unpackParts(join(book, 'runtime'));
   const zip = async (): Promise<Buffer> =>
-    zipOf(await contentsOf(folder, ['README.txt', 'LICENSE', 'serve.mjs', 'serve.py', 'book']));
+    createZip(await readPackFiles(folder, ['README.txt', 'LICENSE', 'serve.mjs', 'serve.py', 'book']));
   await runWorkshop({ ...options, book: filesIn(book), zip, folder });
 }
 

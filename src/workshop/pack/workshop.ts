@@ -4,9 +4,9 @@
  */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { type BookFiles, withMadeFile } from '../../cli/site/book-files.ts';
-import { greeting, otherPortWarning } from '../../cli/site/greeting.ts';
-import { reachOf } from '../../cli/site/lan-addresses.ts';
+import { type BookFiles, withGeneratedFile } from '../../cli/site/book-files.ts';
+import { formatGreeting, otherPortWarning } from '../../cli/site/greeting.ts';
+import { serverAddressesOf } from '../../cli/site/lan-addresses.ts';
 import { type RunningServer, serve } from '../../cli/site/site-server.ts';
 import { UserError } from '../../cli/user-error.ts';
 import { asClassEdition } from '../server/class-edition.ts';
@@ -32,8 +32,8 @@ export async function runWorkshop(workshop: Workshop): Promise<void> {
       for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, resolve);
     });
     const { port, address } = server;
-    const reach = reachOf(address);
-    console.log(greeting(port, reach));
+    const reach = serverAddressesOf(address);
+    console.log(formatGreeting(port, reach));
     if (workshop.port !== 0 && port !== workshop.port)
       console.log(`\n${otherPortWarning(workshop.port, port)}`);
     if (opened) {
@@ -51,15 +51,14 @@ export async function runWorkshop(workshop: Workshop): Promise<void> {
 
 async function listen({ book, zip, port, host }: Workshop, opened?: OpenedClass): Promise<RunningServer> {
   try {
-    const beside = opened && { beside: opened.requests };
     return await serve({
-      folder: opened ? withMadeFile(asClassEdition(book), PACK_FILE, zip) : book,
+      folder: opened ? withGeneratedFile(asClassEdition(book), PACK_FILE, zip) : book,
       port,
       host,
       base: '/',
       isolation: true,
       strictPort: false,
-      ...beside,
+      ...(opened && { middleware: opened.requests }),
     });
   } catch (error) {
     const { code, syscall, message } = error as NodeJS.ErrnoException;
@@ -70,11 +69,11 @@ async function listen({ book, zip, port, host }: Workshop, opened?: OpenedClass)
 }
 
 async function openClass({ book, folder }: Workshop): Promise<OpenedClass | undefined> {
-  const { openClassOf } = await import('../server/open-class.ts');
-  const opened = await openClassOf(folder, book);
-  if (!('trouble' in opened)) return opened;
-  if (opened.hasServer) throw new UserError(opened.trouble);
-  console.log(`${opened.trouble} The book is served without it.\n`);
+  const { openClassInFolder } = await import('../server/open-class.ts');
+  const opened = await openClassInFolder(folder, book);
+  if (!('error' in opened)) return opened;
+  if (opened.hasServer) throw new UserError(opened.error);
+  console.log(`${opened.error} The book is served without it.\n`);
   return undefined;
 }
 

@@ -4,16 +4,16 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { PageRun } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
-import { sendCard } from '../../browser/widgets/cell/send-card.ts';
-import { askServer, errorIn } from '../client/ask-server.ts';
-import { savedKey } from '../client/instructor-key.ts';
+import { shareCard } from '../../browser/widgets/cell/share-card.ts';
+import { readErrorMessage, sendClassRequest } from '../client/class-api.ts';
+import { loadInstructorKey } from '../client/instructor-key.ts';
 import { pageLesson } from '../client/lesson.ts';
 import type { Membership } from '../client/membership.ts';
-import { whyTooLong } from '../protocol/shared-code.ts';
+import { checkTextSize } from '../protocol/shared-code.ts';
 import { openHandout } from './handouts.tsx';
 import type { Practice } from './practice.ts';
-import { filesToSend } from './sent-files.ts';
-import { sendWithVerdict, verdictOf } from './verdict.ts';
+import { selectFilesToSend } from './sent-files.ts';
+import { computeVerdict, sendWithVerdict } from './verdict.ts';
 
 interface ParticipantProps {
   readonly cell: Cell;
@@ -44,13 +44,13 @@ export function ParticipantButtons({ cell, ownRun, practice, membership }: Parti
       membership.hasDeclined.value = false;
       return 'Join the class first, and then press this again.';
     }
-    const { text, tooLarge } = filesToSend(key, fullText);
+    const { text, tooLarge } = selectFilesToSend(key, fullText);
     const except = tooLarge.map((name) => ` ${name} was too large, so they’ll use their own.`).join('');
     return (
-      whyTooLong('submissions', text) ??
-      sendCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
+      checkTextSize('submissions', text) ??
+      shareCard({ way: 'submission', source: cell.source, text }, async (cleared) => {
         onSending([]);
-        const pendingVerdict = verdictOf(cell, fullText, ownRun, practice);
+        const pendingVerdict = computeVerdict(cell, fullText, ownRun, practice);
         latestVerdicts.set(cell, pendingVerdict);
         const response = await sendWithVerdict(
           pendingVerdict,
@@ -80,14 +80,14 @@ export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
   const send: Send = async (text, onSending, asksAgain) => {
     if (cell.origin.peek().waitsForRun)
       return 'Someone else wrote this program. Read it, and press Run first.';
-    return sendCard({ way: 'handout', source: cell.source, text, asksAgain }, async (cleared, leftOut) => {
+    return shareCard({ way: 'handout', source: cell.source, text, asksAgain }, async (cleared, leftOut) => {
       onSending(leftOut);
       const except =
         leftOut.length > 0 ? ` They get the book’s ${leftOut.join(' and ')} instead of yours.` : '';
       return (
-        whyTooLong('handouts', cleared) ??
+        checkTextSize('handouts', cleared) ??
         describeOutcome(
-          await askServer('POST', 'handouts', savedKey(), { cell: key, text: cleared }),
+          await sendClassRequest('POST', 'handouts', loadInstructorKey(), { cell: key, text: cleared }),
           `The room can open this version now.${except}`,
         )
       );
@@ -97,7 +97,7 @@ export function InstructorButtons({ cell }: { readonly cell: Cell }): VNode {
 }
 
 const describeOutcome = async (response: Response | undefined, success: string): Promise<string> =>
-  response?.ok ? success : `Couldn’t send it. ${await errorIn(response)}`;
+  response?.ok ? success : `Couldn’t send it. ${await readErrorMessage(response)}`;
 
 interface SendProps {
   readonly cell: Cell;
@@ -115,7 +115,7 @@ interface SendStatus {
 function SendButton({ cell, label, send }: SendProps): VNode {
   const [last, setLast] = useState<SendStatus>({ text: '', message: '' });
   const press = async (asksAgain: boolean): Promise<void> => {
-    await cell.keep();
+    await cell.loadSavedDraft();
     const text = cell.text.peek();
     let hasLeftOut = false;
     const onSending = (leftOut: readonly string[]): void => {

@@ -3,17 +3,17 @@
  * Score workbench always shows them.
  */
 
-import { hasClass } from '../../browser/base/dom/has-class.ts';
+import { isServedByClassServer } from '../../browser/base/dom/has-class.ts';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 
 export function watchContestLink(cell: Cell): void {
-  if (hasClass() || !document.querySelector('one-pod-cell[data-contest]')) return;
+  if (isServedByClassServer() || !document.querySelector('one-pod-cell[data-contest]')) return;
   const open = (): void => {
     if (location.hash !== '#contest') return;
     removeEventListener('hashchange', open);
     void whileOpening(
-      cell.load('the bills', async () => (await import('./own-bills.tsx')).showOwnBills(cell)),
+      cell.load('the bills', async () => (await import('./own-bills.tsx')).showPracticeBills(cell)),
     );
   };
   addEventListener('hashchange', open);

@@ -1,9 +1,9 @@
 /** The workshop's contest: the lowest bill on three clusters wins. People write their plugins on the Score workbench. */
 
-import { onBusyDay } from '../../browser/state/saved-work/home.ts';
+import { switchToBusyDay } from '../../browser/state/saved-work/owning-card.ts';
 import { fileIn, joinFiles, splitFiles, withFile } from '../../runtime/card-text.ts';
 
-export { CONTEST_CELL, contestEntries, LESSON_CELL } from '../protocol/contest-entries.ts';
+export { CONTEST_CELL, LESSON_CELL, selectContestEntries } from '../protocol/contest-entries.ts';
 
 export const CONTEST_CLUSTER = 'cluster.yaml';
 
@@ -16,12 +16,12 @@ export const contestClusters: readonly { readonly file: string; readonly title: 
 /** The random seeds that generate a round's 30 days. Practice uses the same seed as the book. */
 export const PRACTICE_SEED = 1;
 export const FINALE_SEED = 2;
-export const DAYS = 30;
+export const CONTEST_DAYS = 30;
 
 /**
  * The total bill of the book's solution in each round, on the book's clusters. finale.test.ts verifies both.
  */
-export const BOOKS_SUM = { practice: 45.08, finale: 43.98 } as const;
+export const BOOK_SOLUTION_TOTALS = { practice: 45.08, finale: 43.98 } as const;
 
 /** Returns cluster.yaml from the edited card, or else from the book's original. */
 export const contestCluster = (edited: string | undefined, original: string): string =>
@@ -59,5 +59,5 @@ export function withClusterInView(text: string, index: number, cluster = ''): st
 }
 
 /** Rewrites a card for scoring: its program runs the busy day, with `cluster` as its cluster.yaml. */
-export const contestEntry = (text: string, cluster: string): string =>
-  withFile(onBusyDay(withClusterInView(text, 0)), CONTEST_CLUSTER, cluster);
+export const buildContestProgram = (text: string, cluster: string): string =>
+  withFile(switchToBusyDay(withClusterInView(text, 0)), CONTEST_CLUSTER, cluster);

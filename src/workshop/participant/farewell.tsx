@@ -3,9 +3,9 @@
  */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { bookAddress } from '../client/ask-server.ts';
+import { bookUrl } from '../client/class-api.ts';
 import type { Seat } from '../protocol/room.ts';
-import { inDollars } from './bill-words.ts';
+import { formatDollars } from './bill-text.ts';
 import { SheetTitle } from './room-sheet.tsx';
 
 const ordinalSuffixes: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
@@ -26,7 +26,8 @@ export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Se
       {place && (
         <>
           <p>
-            Your plugin pays {inDollars(place.sum)}. The default scheduler pays {inDollars(place.standard)}.
+            Your plugin pays {formatDollars(place.sum)}. The default scheduler pays{' '}
+            {formatDollars(place.standard)}.
           </p>
           <h3>Take your work home</h3>
         </>
@@ -43,7 +44,7 @@ export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Se
             visit <a href={publicAddress}>{publicAddress}</a> or{' '}
           </>
         )}
-        <a href={bookAddress('one-pod.zip')} download="one-pod.zip">
+        <a href={bookUrl('one-pod.zip')} download="one-pod.zip">
           download the book
         </a>
         . Then open your file under “Your work”.

@@ -3,14 +3,14 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
 import { reveal } from '../../browser/base/dom/reveal.ts';
-import { homeOf } from '../../browser/state/saved-work/home.ts';
 import { FROM_OUTSIDE } from '../../browser/state/saved-work/origin.ts';
+import { owningCardOf } from '../../browser/state/saved-work/owning-card.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
-import { leadToCell } from '../../browser/widgets/permalink/lead-to-cell.ts';
-import { bookAddress, getJson } from '../client/ask-server.ts';
+import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
+import { bookUrl, getJson } from '../client/class-api.ts';
 import { pageLesson } from '../client/lesson.ts';
-import { savedMember } from '../client/saved-member.ts';
+import { loadMember } from '../client/saved-member.ts';
 import type { Lesson } from '../protocol/lesson.ts';
 import type { Handout, WithText } from '../protocol/shared-code.ts';
 
@@ -19,8 +19,7 @@ const SEEN_STORAGE_KEY = 'one-pod.class-handout';
 
 type OfferedHandout = Lesson['handouts'][number];
 
-const addressOf = ({ path, id, cell }: OfferedHandout): string =>
-  bookAddress(`${path}#handout/${id}/${cell}`);
+const addressOf = ({ path, id, cell }: OfferedHandout): string => bookUrl(`${path}#handout/${id}/${cell}`);
 
 /** Offers the newest handout until it's opened or dismissed. Also lists earlier handouts, for latecomers. */
 export function HandoutOffer(): VNode | null {
@@ -112,12 +111,13 @@ function findTaskStart(card: Element): Element {
 
 export async function openHandout(id: number, cell: Cell): Promise<void> {
   const [handout, saved] = await Promise.all([
-    getJson<WithText<Handout>>(`handouts/${id}`, savedMember()?.token),
-    cell.keep(),
+    getJson<WithText<Handout>>(`handouts/${id}`, loadMember()?.token),
+    cell.loadSavedDraft(),
   ]);
-  if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', words: handout.error });
-  const targetKey = homeOf(handout.cell, handout.text);
-  if (targetKey !== cell.source.key) return void (await leadToCell(targetKey, `#handout/${id}/${targetKey}`));
+  if ('error' in handout) return cell.notices.show('handout', { tone: 'warning', message: handout.error });
+  const targetKey = owningCardOf(handout.cell, handout.text);
+  if (targetKey !== cell.source.key)
+    return void (await redirectToCell(targetKey, `#handout/${id}/${targetKey}`));
   if (!saved || handout.text === cell.text.peek()) return;
   const previousText = cell.draft.savedText;
   await cell.change(handout.text, 'restored', FROM_OUTSIDE);
@@ -125,7 +125,7 @@ export async function openHandout(id: number, cell: Cell): Promise<void> {
   cell.notices.show('waits', undefined);
   cell.notices.show('handout', {
     tone: 'plain',
-    words: `These are your instructor’s files.${runHint}${previousText ? ' Your own version is in Tools, under History.' : ''}`,
+    message: `These are your instructor’s files.${runHint}${previousText ? ' Your own version is in Tools, under History.' : ''}`,
     actions: previousText
       ? [{ label: 'Show my own program', press: () => void cell.write(previousText, 'restored') }]
       : [],

@@ -9,9 +9,9 @@ import { Attendance } from '../client/attendance.ts';
 import type { Membership } from '../client/membership.ts';
 import { type Member, memberName } from '../client/saved-member.ts';
 import { Farewell } from './farewell.tsx';
-import { reportActivity } from './own-activity.ts';
+import { reportActivity } from './report-activity.ts';
 import { RoomBar } from './room-bar.tsx';
-import { RoomSheet, type Sheet, sheetFor } from './room-sheet.tsx';
+import { createSheetState, RoomSheet, type RoomSheetState } from './room-sheet.tsx';
 import { Vote } from './vote.tsx';
 
 export function followRoom(membership: Membership): void {
@@ -27,7 +27,7 @@ export function followRoom(membership: Membership): void {
 
 function enterRoom(member: Member, onRemoved: () => void, stop: AbortSignal): void {
   const attendance = new Attendance(member.token, onRemoved);
-  const sheet = sheetFor(attendance.seat, stop);
+  const sheet = createSheetState(attendance.seat, stop);
   const cleanups = [
     mount(<RoomBar name={memberName(member)} attendance={attendance} onShow={sheet.open} />, (host) =>
       document.querySelector('body > .bar')?.prepend(host),
@@ -61,7 +61,7 @@ function RowSheet({
   sheet,
 }: {
   readonly attendance: Attendance;
-  readonly sheet: Sheet;
+  readonly sheet: RoomSheetState;
 }): VNode | null {
   const seat = attendance.seat.value;
   if (!seat || !sheet.isOpen.value) return null;

@@ -1,5 +1,5 @@
 /** The form for joining a class, which explains what data is sent, and the footer's Leave button. */
-import '../../browser/base/dom/way-out-dialog.css';
+import '../../browser/base/dom/share-dialog.css';
 import type { VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { announce } from '../../browser/base/dom/announce.ts';
@@ -57,7 +57,7 @@ export function Invitation({ membership }: { readonly membership: Membership }):
       <button type="button" onClick={decline}>
         Not now
       </button>
-      <p role="status">{membership.trouble.value || null}</p>
+      <p role="status">{membership.error.value || null}</p>
     </form>
   );
 }
@@ -75,7 +75,7 @@ export function MemberLine({ membership }: { readonly membership: Membership }):
   const confirmDialog = useRef<HTMLDialogElement>(null);
   const member = membership.member.value;
   if (!member) return <JoinLater membership={membership} />;
-  const error = membership.trouble.value;
+  const error = membership.error.value;
   const leave = async (): Promise<void> => {
     confirmDialog.current?.close();
     await membership.leave();

@@ -10,46 +10,46 @@ import { classTask } from '../../browser/pages/workbench/class-task.ts';
 import { firstError, type PageRun } from '../../browser/state/run/run.ts';
 import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
-import { comparisonOf } from '../../explain/questions/comparison.ts';
-import { fetchAssets } from '../../runtime/assets.ts';
+import { readComparison } from '../../explain/questions/comparison.ts';
+import { createAssetLoader } from '../../runtime/assets.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../runtime/protocol.ts';
 import { createSandbox } from '../../runtime/sandbox/sandbox.ts';
 import { sumOfBills, totalOf } from '../protocol/bill.ts';
-import { BILL_RULES, inDollars, partsInWords } from './bill-words.ts';
+import { BILL_RULES, describeBill, formatDollars } from './bill-text.ts';
+import { trackCardRun } from './card-run.ts';
 import {
-  BOOKS_SUM,
+  BOOK_SOLUTION_TOTALS,
   clusterInView,
   contestCluster,
   contestClusters,
   PRACTICE_SEED,
   withClusterInView,
 } from './contest.ts';
-import { followOwnRun } from './own-run.ts';
 import { Practice, type PracticeBill } from './practice.ts';
-import { NO_BUSY_DAY, runText } from './run-entry.ts';
+import { NO_BUSY_DAY, runContestProgram } from './run-entry.ts';
 
-export function showOwnBills(
+export function showPracticeBills(
   cell: Cell,
-  ownRun: ReadonlySignal<PageRun | undefined> = followOwnRun(cell),
+  ownRun: ReadonlySignal<PageRun | undefined> = trackCardRun(cell),
 ): Practice {
   const { original, key } = cell.source;
   const others: string[] = JSON.parse(document.getElementById(key)?.dataset['contest'] ?? '[]');
-  const sandbox = createSandbox({ load: fetchAssets(runtimeFolder) });
+  const sandbox = createSandbox({ load: createAssetLoader(runtimeFolder) });
   const practice = new Practice({
     original,
-    others,
+    otherClusters: others,
     // Use a generous timeout for slow laptops. The card's own run has already caught most endless loops.
     run: (text, stop) =>
-      runText(sandbox, text, { seed: PRACTICE_SEED, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop }),
+      runContestProgram(sandbox, text, { seed: PRACTICE_SEED, timeoutMs: BOOK_RUN_TIMEOUT_MS, stop }),
   });
   ownRun.subscribe((run) => {
     if (!run?.cell) return;
     const error = firstError(run)?.message;
-    void practice.update(run.cell.code, error ? { error } : (comparisonOf(run) ?? NO_BUSY_DAY));
+    void practice.update(run.cell.code, error ? { error } : (readComparison(run) ?? NO_BUSY_DAY));
   });
   // The unedited program shows a prebuilt result and doesn't run, so compute its bills here.
   void cell
-    .keep()
+    .loadSavedDraft()
     .then(() => (cell.text.peek() === original && !ownRun.peek() ? practice.update(original) : undefined));
   classTask.value = <OwnBills cell={cell} practice={practice} others={others} />;
   return practice;
@@ -69,7 +69,8 @@ function OwnBills({ cell, practice, others }: Props): VNode {
   const isOld = (each: PracticeBill | undefined): '' | undefined => (each?.text === text ? undefined : '');
   // Bills update one at a time after an edit. Hide the total while it would mix two versions of the plugin.
   const isOnePlugin = practiceBills.every((each) => each?.text === practiceBills[0]?.text);
-  const sum = isOnePlugin && bills.length === contestClusters.length && inDollars(totalOf(sumOfBills(bills)));
+  const sum =
+    isOnePlugin && bills.length === contestClusters.length && formatDollars(totalOf(sumOfBills(bills)));
   const isFinal = cell.runs.result.value !== undefined && practiceBills.every((each) => each?.text === text);
   useAnnouncement(isFinal && sum !== false && (() => `Your three bills add up to ${sum}.`));
   const { original } = cell.source;
@@ -84,7 +85,8 @@ function OwnBills({ cell, practice, others }: Props): VNode {
       </h2>
       <p>
         The lowest sum wins.
-        {hasBooksCluster && ` Can you beat the book’s solution, which pays ${inDollars(BOOKS_SUM.practice)}?`}
+        {hasBooksCluster &&
+          ` Can you beat the book’s solution, which pays ${formatDollars(BOOK_SOLUTION_TOTALS.practice)}?`}
       </p>
       <div>
         {contestClusters.map(({ title }, index) => (
@@ -111,11 +113,11 @@ const formatAmount = (practiceBill: PracticeBill | undefined): string =>
     ? '…'
     : 'error' in practiceBill.result
       ? 'No bill'
-      : inDollars(totalOf(practiceBill.result.bill));
+      : formatDollars(totalOf(practiceBill.result.bill));
 
 function describePracticeBill(practiceBill: PracticeBill | undefined): string {
   if (!practiceBill) return 'What’s on a bill';
   if ('error' in practiceBill.result) return practiceBill.result.error;
   const { bill, standard } = practiceBill.result;
-  return `You pay ${partsInWords(bill)}. The default scheduler pays ${inDollars(totalOf(standard))}.`;
+  return `You pay ${describeBill(bill)}. The default scheduler pays ${formatDollars(totalOf(standard))}.`;
 }

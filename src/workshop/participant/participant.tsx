@@ -8,22 +8,22 @@ import { mount } from '../../browser/base/dom/mount.ts';
 import { pageProgress } from '../../browser/state/saved-work/progress.ts';
 import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
 import { isInstructor } from '../client/instructor-key.ts';
-import { followLesson } from '../client/lesson.ts';
+import { subscribeToLesson } from '../client/lesson.ts';
 import { Membership } from '../client/membership.ts';
 import { InstructorButtons, ParticipantButtons } from './card-buttons.tsx';
+import { trackCardRun } from './card-run.ts';
 import { CONTEST_CELL } from './contest.ts';
-import { choiceFollower } from './follow-choice.tsx';
 import { AllHandouts, HandoutOffer, openLinkedHandout } from './handouts.tsx';
+import { createChoiceApplier } from './hidden-steps.tsx';
 import { followRoom } from './in-room.tsx';
 import { Invitation, MemberLine } from './joining.tsx';
-import { showOwnBills } from './own-bills.tsx';
-import { followOwnRun } from './own-run.ts';
+import { showPracticeBills } from './own-bills.tsx';
 
-export async function takePart(): Promise<void> {
-  followLesson(choiceFollower());
+export async function mountClassWidgets(): Promise<void> {
+  subscribeToLesson(createChoiceApplier());
   if (await isInstructor()) {
     for (const { cell } of await findClassCards()) {
-      if (cell.source.key === CONTEST_CELL) showOwnBills(cell);
+      if (cell.source.key === CONTEST_CELL) showPracticeBills(cell);
       cell.extensions.add({ classButtons: <InstructorButtons cell={cell} /> });
     }
     return;
@@ -45,8 +45,8 @@ export async function takePart(): Promise<void> {
   followRoom(membership);
   const cards = await findClassCards();
   for (const { cell } of cards) {
-    const ownRun = followOwnRun(cell);
-    const practice = cell.source.key === CONTEST_CELL ? showOwnBills(cell, ownRun) : undefined;
+    const ownRun = trackCardRun(cell);
+    const practice = cell.source.key === CONTEST_CELL ? showPracticeBills(cell, ownRun) : undefined;
     cell.extensions.add({ classButtons: <ParticipantButtons {...{ cell, ownRun, practice, membership }} /> });
   }
   addEventListener('hashchange', () => whileOpening(openLinkedHandout(cards)));

@@ -5,30 +5,30 @@
 import { type Signal, signal } from '@preact/signals';
 import type { Comparison } from '#engine';
 import { fileIn } from '../../runtime/card-text.ts';
-import { type Bill, meanBillOf, verdictOnBills } from '../protocol/bill.ts';
+import { type Bill, computeMeanBill, describeFines } from '../protocol/bill.ts';
 import {
+  buildContestProgram,
+  CONTEST_DAYS,
   clusterInView,
   contestCluster,
   contestClusters,
-  contestEntry,
-  DAYS,
   PRACTICE_SEED,
   withClusterInView,
 } from './contest.ts';
-import { type Failure, failureIn } from './run-entry.ts';
+import { type EntryFailure, findFailure } from './run-entry.ts';
 
 export interface PracticeBill {
   /** The card's text that produced this bill, normalized to read the first cluster. */
   readonly text: string;
   /** The plugin's bill, and the default scheduler's. */
-  readonly result: { readonly bill: Bill; readonly standard: Bill } | Failure;
+  readonly result: { readonly bill: Bill; readonly standard: Bill } | EntryFailure;
 }
 
 export interface PracticeOptions {
   readonly original: string;
   /** The YAML of the contest's second and third clusters. */
-  readonly others: readonly string[];
-  run(text: string, stop: AbortSignal): Promise<Comparison | Failure>;
+  readonly otherClusters: readonly string[];
+  run(text: string, stop: AbortSignal): Promise<Comparison | EntryFailure>;
 }
 
 export class Practice {
@@ -46,10 +46,10 @@ export class Practice {
    * Recomputes the bills for a card's text, and cancels any earlier update.
    * @param cardResult the result of the card's run of this text, if it has run
    */
-  update(cardText: string, cardResult?: Comparison | Failure): Promise<void> {
-    const { original, others, run } = this.#options;
+  update(cardText: string, cardResult?: Comparison | EntryFailure): Promise<void> {
+    const { original, otherClusters, run } = this.#options;
     const [text, viewed] = [withClusterInView(cardText, 0), clusterInView(cardText)];
-    const clusters = [contestCluster(text, original), ...others];
+    const clusters = [contestCluster(text, original), ...otherClusters];
     this.#stop.abort();
     const { signal: stop } = (this.#stop = new AbortController());
     // Only reuse the card's result if it ran on the contest's cluster and seed. The reader can change both.
@@ -58,11 +58,11 @@ export class Practice {
       this.#set(viewed, text, cardResult);
     // After a failure, skip the other clusters. They'd probably fail too, and an endless loop takes seconds
     // on each.
-    if (cardResult && failureIn(cardResult)) return this.#updating;
+    if (cardResult && findFailure(cardResult)) return this.#updating;
     const runOthers = async (): Promise<void> => {
       for (const [index, cluster] of clusters.entries()) {
         if (stop.aborted || this.bills.peek()[index]?.text === text) continue;
-        const result = await run(contestEntry(text, cluster), stop);
+        const result = await run(buildContestProgram(text, cluster), stop);
         if (stop.aborted) return;
         this.#set(index, text, result);
       }
@@ -75,7 +75,7 @@ export class Practice {
    * Describes the plugin's main weakness, in a sentence by which the instructor's page can group plugins.
    * Resolves to undefined if a cluster has no result for this text.
    */
-  async verdictOn(cardText: string): Promise<string | undefined> {
+  async describeVerdict(cardText: string): Promise<string | undefined> {
     for (let seen: unknown; seen !== this.#updating; ) await (seen = this.#updating);
     const text = withClusterInView(cardText, 0);
     const bills: Bill[] = [];
@@ -85,21 +85,21 @@ export class Practice {
       if ('error' in latest.result) return `It gets no bill on ${file}.`;
       bills.push(latest.result.bill);
     }
-    return verdictOnBills(bills);
+    return describeFines(bills);
   }
 
-  #set(index: number, text: string, outcome: Comparison | Failure): void {
+  #set(index: number, text: string, outcome: Comparison | EntryFailure): void {
     const bills = [...this.bills.peek()];
     bills[index] = { text, result: computeBills(outcome) };
     this.bills.value = bills;
   }
 }
 
-function computeBills(outcome: Comparison | Failure): PracticeBill['result'] {
-  const failure = failureIn(outcome);
+function computeBills(outcome: Comparison | EntryFailure): PracticeBill['result'] {
+  const failure = findFailure(outcome);
   if (failure) return failure;
   const comparison = outcome as Comparison;
-  if (comparison.seed !== PRACTICE_SEED || comparison.days.length !== DAYS)
+  if (comparison.seed !== PRACTICE_SEED || comparison.days.length !== CONTEST_DAYS)
     return { error: 'It changes the days, so it can’t be ranked.' };
-  return { bill: meanBillOf(comparison, 'with'), standard: meanBillOf(comparison, 'without') };
+  return { bill: computeMeanBill(comparison, 'with'), standard: computeMeanBill(comparison, 'without') };
 }

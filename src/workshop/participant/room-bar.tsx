@@ -3,9 +3,9 @@
  * navigates automatically.
  */
 import type { ComponentChildren, VNode } from 'preact';
-import { Words } from '../../browser/base/code/words.tsx';
-import { bookAddress } from '../client/ask-server.ts';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import type { Attendance } from '../client/attendance.ts';
+import { bookUrl } from '../client/class-api.ts';
 import type { RowLink, Seat } from '../protocol/room.ts';
 
 interface Props {
@@ -16,7 +16,7 @@ interface Props {
 }
 
 export function RoomBar({ name, attendance, onShow }: Props): VNode {
-  const [seat, isLost] = [attendance.seat.value, attendance.isLost.value];
+  const [seat, isLost] = [attendance.seat.value, attendance.isDisconnected.value];
   const { moment, link, question } = seat ?? {};
   return (
     <section class="class-bar" aria-label="Your class" data-lost={isLost || undefined}>
@@ -24,7 +24,7 @@ export function RoomBar({ name, attendance, onShow }: Props): VNode {
         {isLost ? 'Can’t reach the instructor’s computer. Trying again…' : seat && renderStatus(seat)}
       </p>
       <span>{name}</span>
-      {link && !isCurrentPage(link) && <a href={bookAddress(link.path)}>Open</a>}
+      {link && !isCurrentPage(link) && <a href={bookUrl(link.path)}>Open</a>}
       {(question || moment?.kind === 'end') && (
         <button type="button" onClick={onShow}>
           {question && !question.answer ? 'Vote' : 'Show'}
@@ -35,8 +35,7 @@ export function RoomBar({ name, attendance, onShow }: Props): VNode {
 }
 
 /** Whether a link points to the current page. False if it has a fragment, because it's then still useful. */
-const isCurrentPage = ({ path }: RowLink): boolean =>
-  bookAddress(path) === location.origin + location.pathname;
+const isCurrentPage = ({ path }: RowLink): boolean => bookUrl(path) === location.origin + location.pathname;
 
 function renderStatus({ moment, link, question, vote }: Seat): ComponentChildren {
   if (moment.kind === 'finale')
@@ -53,7 +52,7 @@ function renderStatus({ moment, link, question, vote }: Seat): ComponentChildren
     <>
       Now:{' '}
       <b>
-        <Words of={title} />
+        <TextWithCode of={title} />
       </b>
     </>
   );

@@ -14,13 +14,13 @@ import { watchTyping } from './is-typing.ts';
  */
 const CLOSED_STORAGE_KEY = 'one-pod.class-closed';
 
-export interface Sheet {
+export interface RoomSheetState {
   readonly isOpen: ReadonlySignal<boolean>;
   open(): void;
   close(): void;
 }
 
-export function sheetFor(seat: ReadonlySignal<Seat | undefined>, stop: AbortSignal): Sheet {
+export function createSheetState(seat: ReadonlySignal<Seat | undefined>, stop: AbortSignal): RoomSheetState {
   const isOpen = signal(false);
   const isTyping = watchTyping(stop);
   const row = computed(() => JSON.stringify(seat.value?.moment ?? null));

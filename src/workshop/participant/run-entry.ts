@@ -1,12 +1,12 @@
 /** Runs one entry of the contest in a sandbox of its own, and reads the comparisons from its traces. */
 import type { Comparison, TraceEvent } from '#engine';
-import { comparisonOf } from '../../explain/questions/comparison.ts';
+import { readComparison } from '../../explain/questions/comparison.ts';
 import { programOfText } from '../../runtime/card-text.ts';
 import { FROZEN_HINT, isFrozenWrite } from '../../runtime/errors/frozen-write.ts';
 import { type CellError, type CellRuntime, exitCodes } from '../../runtime/protocol.ts';
 import { withSeed } from '../../runtime/replay/seed.ts';
 
-export interface Failure {
+export interface EntryFailure {
   readonly error: string;
 }
 
@@ -16,7 +16,7 @@ export interface Failure {
  */
 const WHOLE_RUN_FACTOR = 6;
 
-export const NO_BUSY_DAY: Failure = { error: 'It doesn’t run the busy day.' };
+export const NO_BUSY_DAY: EntryFailure = { error: 'It doesn’t run the busy day.' };
 
 export interface EntryOptions {
   /** The random seed that generates the 30 days. */
@@ -29,7 +29,7 @@ export interface EntryOptions {
  * Returns the program's or the plugin's error, if any. A plugin's error doesn't fail the program, and is
  * recorded in the comparison's last day.
  */
-export function failureIn(result: Comparison | Failure): Failure | undefined {
+export function findFailure(result: Comparison | EntryFailure): EntryFailure | undefined {
   if ('error' in result) return result;
   const error = result.days.at(-1)?.with.error;
   return error ? { error: `Day ${result.days.length}: ${error}` } : undefined;
@@ -40,12 +40,12 @@ export async function runEntry(
   sandbox: CellRuntime,
   texts: readonly string[],
   options: EntryOptions,
-): Promise<(Comparison | Failure)[]> {
-  const results: (Comparison | Failure)[] = [];
+): Promise<(Comparison | EntryFailure)[]> {
+  const results: (Comparison | EntryFailure)[] = [];
   try {
     for (const text of texts) {
       if (options.stop.aborted || results.some((result) => 'error' in result)) break;
-      results.push(await runText(sandbox, text, options));
+      results.push(await runContestProgram(sandbox, text, options));
     }
     return results;
   } finally {
@@ -53,11 +53,11 @@ export async function runEntry(
   }
 }
 
-export async function runText(
+export async function runContestProgram(
   sandbox: CellRuntime,
   text: string,
   { seed, timeoutMs, stop }: EntryOptions,
-): Promise<Comparison | Failure> {
+): Promise<Comparison | EntryFailure> {
   let events: TraceEvent[] = [];
   let error: CellError | undefined;
   const run = sandbox.run(withSeed(programOfText(text, 'score.ts'), seed), {
@@ -84,5 +84,5 @@ export async function runText(
     // too.
     return { error: place + (isFrozenWrite(error) ? FROZEN_HINT.replaceAll('`', '') : error.message) };
   }
-  return comparisonOf({ events }) ?? NO_BUSY_DAY;
+  return readComparison({ events }) ?? NO_BUSY_DAY;
 }

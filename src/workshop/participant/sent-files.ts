@@ -1,7 +1,7 @@
 /** Picks which of a card's files a participant submits. The instructor uses their own copies of the rest. */
 
 import { isYaml, joinFiles, splitFiles } from '../../runtime/card-text.ts';
-import { whyTooLong } from '../protocol/shared-code.ts';
+import { checkTextSize } from '../protocol/shared-code.ts';
 import { CONTEST_CELL, CONTEST_CLUSTER, withClusterInView } from './contest.ts';
 
 export interface SentFiles {
@@ -10,7 +10,7 @@ export interface SentFiles {
   readonly tooLarge: readonly string[];
 }
 
-export function filesToSend(cell: string, text: string): SentFiles {
+export function selectFilesToSend(cell: string, text: string): SentFiles {
   const { first, others } = splitFiles(cell === CONTEST_CELL ? withClusterInView(text, 0) : text);
   // Leave out cluster.yaml for the contest, which always uses the instructor's clusters.
   let files = Object.entries(others).filter(([name]) => cell !== CONTEST_CELL || name !== CONTEST_CLUSTER);
@@ -19,7 +19,7 @@ export function filesToSend(cell: string, text: string): SentFiles {
   for (const [largest] of files
     .filter(([name]) => isYaml(name))
     .sort(([, a], [, b]) => b.length - a.length)) {
-    if (!whyTooLong('submissions', joined())) break;
+    if (!checkTextSize('submissions', joined())) break;
     files = files.filter(([name]) => name !== largest);
     tooLarge.push(largest);
   }
@@ -27,7 +27,7 @@ export function filesToSend(cell: string, text: string): SentFiles {
 }
 
 /** Completes a submission with the instructor's copy of each YAML file that it lacks. */
-export function withOwnFiles(submittedText: string, instructorText: string): string {
+export function addMissingYamlFiles(submittedText: string, instructorText: string): string {
   const { first, others } = splitFiles(submittedText);
   const code = Object.entries(others).filter(([name]) => !isYaml(name));
   const yaml = Object.entries(splitFiles(instructorText).others).filter(([name]) => isYaml(name));

@@ -5,7 +5,7 @@
 import { effect, type ReadonlySignal } from '@preact/signals';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUpOf } from '../../browser/pictures/close-ups/load-close-up.ts';
-import { meetsGoal, sceneOf } from '../../browser/pictures/close-ups/scene.ts';
+import { buildScene, meetsGoal } from '../../browser/pictures/close-ups/scene.ts';
 import { firstError, type PageRun } from '../../browser/state/run/run.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { isStepProgram } from '../../browser/widgets/cell/source.ts';
@@ -57,7 +57,7 @@ async function waitUntilIdle({ runs }: Cell): Promise<void> {
  * Computes the verdict for a card's `text`, and runs the card first if needed. If the result's `task` is
  * empty, the server fills in the card's default task.
  */
-export async function verdictOf(
+export async function computeVerdict(
   cell: Cell,
   text: string,
   ownRun: ReadonlySignal<PageRun | undefined>,
@@ -76,12 +76,12 @@ export async function verdictOf(
   if (practice)
     return {
       task: '',
-      verdict: describeError(run) ?? (await practice.verdictOn(text)) ?? 'It has no bill yet.',
+      verdict: describeError(run) ?? (await practice.describeVerdict(text)) ?? 'It has no bill yet.',
     };
   if (isStepProgram(cell.source)) {
     const step = document.getElementById('picture')?.dataset['closeUp'] ?? '';
     const closeUp = await loadCloseUpOf(cell.source.key);
-    if (closeUp) return goalVerdict(step, closeUp, run);
+    if (closeUp) return computeGoalVerdict(step, closeUp, run);
   }
   const checks = run.status === 'done' ? cell.runs.checks.peek() : [];
   const failed = checks.find(({ passed }) => !passed);
@@ -90,8 +90,8 @@ export async function verdictOf(
 }
 
 /** Returns the verdict for the last of a step's goals that the run meets or nearly meets. */
-export function goalVerdict(step: string, closeUp: CloseUp, run: PageRun): TaskVerdict {
-  const scene = sceneOf(closeUp, run, undefined, undefined, true);
+export function computeGoalVerdict(step: string, closeUp: CloseUp, run: PageRun): TaskVerdict {
+  const scene = buildScene(closeUp, run, undefined, undefined, true);
   for (const [index, goal] of [...closeUp.goals.entries()].reverse()) {
     const task = goalKey(step, goal.number ?? index + 1);
     if (meetsGoal(goal, scene))

@@ -3,7 +3,7 @@
  * answer.
  */
 import type { VNode } from 'preact';
-import { Words } from '../../browser/base/code/words.tsx';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import type { PrintedCommand } from '../agenda/catalog.ts';
 import type { Attendance } from '../client/attendance.ts';
 import type { AskedQuestion } from '../protocol/room.ts';
@@ -20,13 +20,14 @@ const letterOf = (index: number): string => String.fromCharCode(65 + index);
 export function Vote({ id, question, attendance }: Props): VNode {
   const { title, commands, choices, answer } = question;
   const vote = attendance.seat.value?.vote;
-  const ballot = !answer && attendance.ballot.value?.question === id ? attendance.ballot.value : undefined;
+  const ballot =
+    !answer && attendance.pendingVote.value?.question === id ? attendance.pendingVote.value : undefined;
   const chosen = ballot?.choice ?? vote;
   const status = (): string => {
     if (answer) return describeVoteResult(vote, answer.right);
     if (ballot)
-      return ballot.trouble
-        ? `Your vote hasn’t arrived yet. ${ballot.trouble} This page keeps trying.`
+      return ballot.error
+        ? `Your vote hasn’t arrived yet. ${ballot.error} This page keeps trying.`
         : 'Sending…';
     if (vote === undefined) return 'Pick an answer. The projector only shows how many picked each one.';
     return `Your vote for ${letterOf(vote)} has arrived. You can change it until the answer is shown.`;
@@ -34,7 +35,7 @@ export function Vote({ id, question, attendance }: Props): VNode {
   return (
     <>
       <SheetTitle>
-        <Words of={title} />
+        <TextWithCode of={title} />
       </SheetTitle>
       <Transcript commands={commands} />
       <div class="class-choices">
@@ -49,7 +50,7 @@ export function Vote({ id, question, attendance }: Props): VNode {
           >
             <b>{letterOf(index)}</b>{' '}
             <span>
-              <Words of={label} />
+              <TextWithCode of={label} />
             </span>
           </button>
         ))}
@@ -62,7 +63,7 @@ export function Vote({ id, question, attendance }: Props): VNode {
           {[...new Set([answer.right, vote ?? answer.right])].map((index) => (
             <p key={index}>
               <b>{index === answer.right ? `Why ${letterOf(index)}?` : `Why not ${letterOf(index)}?`}</b>{' '}
-              <Words of={answer.reasons[index] ?? ''} />
+              <TextWithCode of={answer.reasons[index] ?? ''} />
             </p>
           ))}
           <Transcript commands={answer.proof} />

@@ -1,12 +1,12 @@
 /** The presenter's left column, which lists the agenda's rows. Clicking a row jumps to its first slide. */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { Words } from '../../browser/base/code/words.tsx';
-import { counted } from '../../browser/base/words/count-words.ts';
-import { clockOf, minutesOf } from '../agenda/agenda.ts';
-import type { Show } from './show.ts';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
+import { formatCount } from '../../browser/base/words/format-count.ts';
+import { formatClock, totalMinutes } from '../agenda/agenda.ts';
+import type { Slideshow } from './show.ts';
 
-export function AgendaColumn({ show, onEdit }: { readonly show: Show; onEdit(): void }): VNode {
+export function AgendaColumn({ show, onEdit }: { readonly show: Slideshow; onEdit(): void }): VNode {
   const { agenda, slide, file, state } = show;
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(() => {
@@ -24,16 +24,16 @@ export function AgendaColumn({ show, onEdit }: { readonly show: Show; onEdit(): 
               aria-current={row === slide.row ? 'step' : undefined}
               onClick={() => show.goTo({ row, part: 0 })}
             >
-              <time>{clockOf(start)}</time>{' '}
+              <time>{formatClock(start)}</time>{' '}
               <span>
-                <Words of={title} /> {isOptional && <small>optional</small>}
+                <TextWithCode of={title} /> {isOptional && <small>optional</small>}
               </span>
             </button>
           </li>
         ))}
       </ol>
       <p>
-        <span>{counted(minutesOf(agenda), 'minute')}</span>
+        <span>{formatCount(totalMinutes(agenda), 'minute')}</span>
         <button type="button" class="link-button" onClick={onEdit}>
           Edit this agenda
         </button>

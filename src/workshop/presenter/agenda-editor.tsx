@@ -1,29 +1,29 @@
 /** The "Edit this agenda" view: a YAML editor with error messages, and a list of the available IDs. */
 import type { VNode } from 'preact';
-import { Words } from '../../browser/base/code/words.tsx';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { downloadAs } from '../../browser/base/dom/download.ts';
-import { counted } from '../../browser/base/words/count-words.ts';
+import { formatCount } from '../../browser/base/words/format-count.ts';
 import { OpenFileButton, YamlField } from '../../browser/widgets/editor/yaml-field.tsx';
-import { minutesOf } from '../agenda/agenda.ts';
+import { totalMinutes } from '../agenda/agenda.ts';
 import type { Catalog } from '../agenda/catalog.ts';
-import { namedIn, type Verb } from '../agenda/subjects.ts';
-import type { OwnAgenda } from './own-agenda.ts';
-import type { Show } from './show.ts';
+import { listSubjects, type Verb } from '../agenda/subjects.ts';
+import type { EditableAgenda } from './editable-agenda.ts';
+import type { Slideshow } from './show.ts';
 
-export interface EditorProps {
-  readonly show: Show;
-  readonly own: OwnAgenda;
+export interface AgendaEditorProps {
+  readonly show: Slideshow;
+  readonly own: EditableAgenda;
   onClose(): void;
 }
 
-export function AgendaEditor({ show, own, onClose }: EditorProps): VNode {
+export function AgendaEditor({ show, own, onClose }: AgendaEditorProps): VNode {
   const { draft, file } = own;
   const problems = own.problems.value;
   const save = (): void => downloadAs(new Blob([draft.text.value], { type: 'text/yaml' }), `${file.id}.yaml`);
   const verdict =
     problems.length > 0
-      ? `This file has ${counted(problems.length, 'mistake')}, so the last agenda that worked is still in use.`
-      : `✓ This agenda takes ${counted(minutesOf(show.agenda), 'minute')}.`;
+      ? `This file has ${formatCount(problems.length, 'mistake')}, so the last agenda that worked is still in use.`
+      : `✓ This agenda takes ${formatCount(totalMinutes(show.agenda), 'minute')}.`;
   return (
     <section class="agenda-editor" aria-label="Edit this agenda">
       <p class="presenter-buttons">
@@ -52,7 +52,7 @@ export function AgendaEditor({ show, own, onClose }: EditorProps): VNode {
       <YamlField
         draft={draft}
         label="The agenda’s YAML"
-        status={own.refusal.value || verdict}
+        status={own.openError.value || verdict}
         problems={problems}
       />
       <IdReference catalog={show.catalog.value} />
@@ -67,7 +67,7 @@ const headings: Readonly<Record<Verb, string>> = {
 };
 
 function IdReference({ catalog }: { readonly catalog: Catalog }): VNode {
-  const entries = namedIn(catalog);
+  const entries = listSubjects(catalog);
   return (
     <div>
       {Object.entries(headings).map(([verb, heading]) => (
@@ -82,7 +82,7 @@ function IdReference({ catalog }: { readonly catalog: Catalog }): VNode {
                     <code>{`${verb}: ${id}`}</code>
                   </dt>
                   <dd>
-                    <Words
+                    <TextWithCode
                       of={subject.kind === 'task' && id.startsWith('goals/') ? subject.task.text : title}
                     />
                   </dd>

@@ -2,12 +2,12 @@
 
 import { render } from 'preact';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
-import { BOARD_HASH, type Board, boardOf, receiveBoard, sendBoard } from '../instructor/board.ts';
+import { BOARD_HASH, type Board, broadcastBoard, buildBoard, receiveBoard } from '../instructor/board.ts';
 import { BoardView } from '../instructor/board-view.tsx';
-import { followKey } from '../instructor/follow-key.ts';
-import { fetchCatalog, NO_CATALOG } from './fetch-catalog.ts';
+import { connectInstructor } from '../instructor/connect-instructor.ts';
+import { CATALOG_LOAD_ERROR, fetchCatalog } from './fetch-catalog.ts';
 import { showPresenter } from './presenter.tsx';
-import { Teaching } from './teaching.tsx';
+import { TeachingSession } from './teaching.tsx';
 
 export class ClassElement extends HTMLElement {
   connectedCallback(): void {
@@ -17,14 +17,14 @@ export class ClassElement extends HTMLElement {
 
   async #showClass(): Promise<void> {
     addEventListener('hashchange', () => location.hash === BOARD_HASH && location.reload());
-    const instructor = followKey(this.dataset);
-    sendBoard(() => {
+    const instructor = connectInstructor(this.dataset);
+    broadcastBoard(() => {
       const current = instructor.value;
-      return current?.state.value && boardOf(current.contestRows, current.ranking.round);
+      return current?.state.value && buildBoard(current.contestRows, current.ranking.round);
     });
     const catalog = await fetchCatalog(this);
-    if (catalog) await showPresenter(this, new Teaching(catalog, instructor));
-    else this.append(NO_CATALOG);
+    if (catalog) await showPresenter(this, new TeachingSession(catalog, instructor));
+    else this.append(CATALOG_LOAD_ERROR);
   }
 
   #showBoard(): void {

@@ -2,13 +2,13 @@
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
-import { counted } from '../../browser/base/words/count-words.ts';
+import { formatCount } from '../../browser/base/words/format-count.ts';
 import { pageLesson } from '../client/lesson.ts';
 import { CodeLinks } from '../instructor/code-links.tsx';
 import type { ClassState, Instructor } from '../instructor/instructor.ts';
-import { labelOf } from '../instructor/results.ts';
-import { inDollars } from '../participant/bill-words.ts';
-import { CONTEST_CELL, contestCluster, contestEntries } from '../participant/contest.ts';
+import { formatParticipantName } from '../instructor/results.ts';
+import { formatDollars } from '../participant/bill-text.ts';
+import { CONTEST_CELL, contestCluster, selectContestEntries } from '../participant/contest.ts';
 import { totalOf } from '../protocol/bill.ts';
 
 interface ContestProps {
@@ -22,7 +22,7 @@ interface ContestProps {
 export function ContestPanel(props: ContestProps): VNode {
   const { instructor, state, isFinale, isRanking } = props;
   const { participants } = state;
-  const entries = contestEntries(state.submissions);
+  const entries = selectContestEntries(state.submissions);
   const missing = participants.filter(
     ({ number }) => !entries.some(({ participant }) => participant === number),
   );
@@ -34,7 +34,7 @@ export function ContestPanel(props: ContestProps): VNode {
       <EditedClusterWarning instructor={instructor} />
       {isRanking && entries.length > 0 && <RankingStatus {...props} />}
       {isFinale && !isRanking && missing.length > 0 && (
-        <p>Still missing: {missing.map((each) => labelOf(each, participants)).join(', ')}</p>
+        <p>Still missing: {missing.map((each) => formatParticipantName(each, participants)).join(', ')}</p>
       )}
     </>
   );
@@ -49,9 +49,9 @@ function EditedClusterWarning({ instructor }: { readonly instructor: Instructor 
   const handout = pageLesson().value?.handouts.find(({ cell }) => cell === CONTEST_CELL)?.id;
   useEffect(() => {
     const check = async (): Promise<void> => {
-      const editedCluster = await instructor.ranking.ownCluster();
+      const editedCluster = await instructor.ranking.loadEditedCluster();
       const handedOut =
-        editedCluster && handout !== undefined ? await instructor.handoutText(handout) : undefined;
+        editedCluster && handout !== undefined ? await instructor.fetchHandoutText(handout) : undefined;
       isUnshared.value = editedCluster !== undefined && editedCluster !== contestCluster(handedOut, '');
     };
     void check();
@@ -74,7 +74,7 @@ function EditedClusterWarning({ instructor }: { readonly instructor: Instructor 
 
 function RankingStatus({ instructor, state, isFinale }: ContestProps): VNode {
   const { ranking } = instructor;
-  const entries = contestEntries(state.submissions);
+  const entries = selectContestEntries(state.submissions);
   const rows = instructor.contestRows.filter(({ submission }) => submission);
   const finished = rows.filter(({ bill, error }) => bill || error !== undefined);
   const newer = entries.filter(({ id }) => !rows.some(({ submission }) => submission?.id === id));
@@ -92,8 +92,10 @@ function RankingStatus({ instructor, state, isFinale }: ContestProps): VNode {
   return (
     <>
       <p role="status">
-        {ranking.trouble.value || `Ran ${finished.length} of ${total}.`}
-        {!isUnfinished && newer.length > 0 && ` The room has sent ${counted(newer.length, 'newer plugin')}.`}
+        {ranking.error.value || `Ran ${finished.length} of ${total}.`}
+        {!isUnfinished &&
+          newer.length > 0 &&
+          ` The room has sent ${formatCount(newer.length, 'newer plugin')}.`}
       </p>
       {isUnfinished &&
         !ranking.running.value &&
@@ -107,7 +109,7 @@ function RankingStatus({ instructor, state, isFinale }: ContestProps): VNode {
                 <p>
                   {place && `${place}. `}
                   <b>{submission.name}</b>{' '}
-                  {bill ? inDollars(totalOf(bill)) : <span class="failed">{error}</span>}
+                  {bill ? formatDollars(totalOf(bill)) : <span class="failed">{error}</span>}
                 </p>
                 {card && <CodeLinks instructor={instructor} card={card} submission={submission} />}
               </li>

@@ -3,10 +3,10 @@ import { render } from 'preact';
 import { parseAgenda } from '../agenda/parse.ts';
 import { HandoutTasks } from '../instructor/handout-tasks.tsx';
 import { fetchCatalog } from './fetch-catalog.ts';
-import { savedState } from './saved-state.ts';
+import { loadShowState } from './saved-state.ts';
 
 export async function showEditedAgendas(host: HTMLElement): Promise<void> {
-  const edited = Object.entries(savedState()?.edited ?? {});
+  const edited = Object.entries(loadShowState()?.edited ?? {});
   const catalog = edited.length > 0 && (await fetchCatalog(host));
   if (!catalog) return;
   for (const [id, text] of edited) {

@@ -2,7 +2,7 @@
  * Keyboard shortcuts for the presenter and the projector. A clicker sends Page Down and Page Up, or arrow
  * keys.
  */
-import type { Teaching } from './teaching.tsx';
+import type { TeachingSession } from './teaching.tsx';
 
 type Actions = Readonly<Record<string, () => void>>;
 
@@ -12,7 +12,7 @@ type Actions = Readonly<Record<string, () => void>>;
  * @param isListening returns false to suspend the shortcuts, such as while the agenda editor is open
  */
 export function listenToKeys(
-  teaching: Teaching,
+  teaching: TeachingSession,
   extraActions: Actions,
   isListening = (): boolean => true,
 ): void {
@@ -23,10 +23,10 @@ export function listenToKeys(
     ...clicker,
     ArrowRight: next,
     ArrowLeft: back,
-    Escape: () => show.cover(undefined),
-    j: () => show.toggle('join'),
-    c: () => show.toggle('code'),
-    a: () => show.toggle('answer'),
+    Escape: () => show.setOverlay(undefined),
+    j: () => show.toggleOverlay('join'),
+    c: () => show.toggleOverlay('code'),
+    a: () => show.toggleOverlay('answer'),
     h: () => show.revealHint(),
     m: () => show.addMinutes(),
     p: () => show.toggleClock(),

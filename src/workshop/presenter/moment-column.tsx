@@ -1,17 +1,17 @@
 /** The presenter's middle column: the slide's preview, the overlay buttons, the notes, and Back and Next. */
 import type { ComponentChildren, VNode } from 'preact';
-import { Words } from '../../browser/base/code/words.tsx';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import type { CatalogQuestion, CatalogTask } from '../agenda/catalog.ts';
-import type { Overlay } from '../slides/slide-props.ts';
+import type { SlideOverlay } from '../slides/slide-props.ts';
 import { SlideView } from '../slides/slide-view.tsx';
-import { EXTRA_MINUTES, type Show } from './show.ts';
+import { EXTRA_MINUTES, type Slideshow } from './show.ts';
 import { noteOf } from './slide-note.ts';
-import type { Teaching } from './teaching.tsx';
+import type { TeachingSession } from './teaching.tsx';
 
 const JOIN_LINE_CHARS_MAX = 80;
 
 interface Props {
-  readonly teaching: Teaching;
+  readonly teaching: TeachingSession;
 }
 
 export function MomentColumn({ teaching }: Props): VNode {
@@ -21,7 +21,7 @@ export function MomentColumn({ teaching }: Props): VNode {
   return (
     <section class="moment-column" aria-label="This moment">
       <h1 class="visually-hidden" aria-live="polite">
-        <Words of={row.title} />
+        <TextWithCode of={row.title} />
       </h1>
       <Preview teaching={teaching} />
       <section class="notes" tabIndex={0} aria-label="Notes" key={show.slide.row}>
@@ -31,12 +31,12 @@ export function MomentColumn({ teaching }: Props): VNode {
         {row.kind === 'question' && <RightChoice question={row.question} />}
         {note && (
           <p>
-            <Words of={note} />
+            <TextWithCode of={note} />
           </p>
         )}
         {row.notes.split(/\n\s*\n/).map((paragraph, index) => (
           <p key={index}>
-            <Words of={paragraph} />
+            <TextWithCode of={paragraph} />
           </p>
         ))}
         {row.kind === 'task' && <Hints show={show} task={row.task} />}
@@ -57,7 +57,7 @@ export function MomentColumn({ teaching }: Props): VNode {
           onClick={() => teaching.next()}
         >
           <span>
-            {nextLabel === undefined ? 'That was the last slide' : <Words of={`Next: ${nextLabel}`} />}
+            {nextLabel === undefined ? 'That was the last slide' : <TextWithCode of={`Next: ${nextLabel}`} />}
           </span>
           {nextLabel !== undefined && '→'}
         </button>
@@ -72,13 +72,13 @@ const Preview = ({ teaching }: Props): VNode => (
   </div>
 );
 
-const overlayNames: Readonly<Record<Overlay['kind'], string>> = {
+const overlayNames: Readonly<Record<SlideOverlay['kind'], string>> = {
   code: 'the code',
   answer: 'the book’s answer',
   join: 'how to join',
 };
 
-function Actions({ show }: { readonly show: Show }): VNode {
+function Actions({ show }: { readonly show: Slideshow }): VNode {
   const { row, state } = show;
   const kinds = (['code', 'answer', 'join'] as const).filter(
     (kind) => show.overlayOf(kind) && kind !== row.kind,
@@ -86,7 +86,7 @@ function Actions({ show }: { readonly show: Show }): VNode {
   return (
     <p class="presenter-buttons">
       {kinds.map((kind) => (
-        <Action key={kind} shortcut={kind} onClick={() => show.toggle(kind)}>
+        <Action key={kind} shortcut={kind} onClick={() => show.toggleOverlay(kind)}>
           {state.overlay?.kind === kind ? 'Hide' : 'Show'} {overlayNames[kind]}
         </Action>
       ))}
@@ -149,14 +149,20 @@ const RightChoice = ({ question: { choices } }: { readonly question: CatalogQues
       ({ isRight, because }, index) =>
         isRight && (
           <span key={index}>
-            <b>The answer is {String.fromCharCode(65 + index)}.</b> <Words of={because} />
+            <b>The answer is {String.fromCharCode(65 + index)}.</b> <TextWithCode of={because} />
           </span>
         ),
     )}
   </p>
 );
 
-function Hints({ show, task: { hints } }: { readonly show: Show; readonly task: CatalogTask }): VNode | null {
+function Hints({
+  show,
+  task: { hints },
+}: {
+  readonly show: Slideshow;
+  readonly task: CatalogTask;
+}): VNode | null {
   const { hintsShown } = show;
   if (hints.length === 0) return null;
   return (
@@ -177,7 +183,7 @@ function Hints({ show, task: { hints } }: { readonly show: Show; readonly task: 
       <ol>
         {hints.map((hint, index) => (
           <li key={index} data-shown={index < hintsShown || undefined}>
-            <Words of={hint} />
+            <TextWithCode of={hint} />
           </li>
         ))}
       </ol>

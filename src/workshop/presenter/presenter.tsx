@@ -4,45 +4,45 @@
  */
 import { type Signal, signal } from '@preact/signals';
 import { render, type VNode } from 'preact';
-import { forgetHash } from '../../browser/base/dom/page-address.ts';
+import { clearHash } from '../../browser/base/dom/page-address.ts';
 import { pageWork } from '../../browser/state/saved-work/page-work.ts';
 import { site } from '../../explain/site.ts';
 import { ClassView } from '../instructor/class-view.tsx';
-import { OverSlides } from '../instructor/code-links.tsx';
-import { ReadCode } from '../instructor/read-code.tsx';
+import { SlideOverlayContext } from '../instructor/code-links.tsx';
+import { SubmissionDialog } from '../instructor/submission-dialog.tsx';
 import { AgendaColumn } from './agenda-column.tsx';
-import type { EditorProps } from './agenda-editor.tsx';
+import type { AgendaEditorProps } from './agenda-editor.tsx';
 import { ClockView } from './clock-view.tsx';
+import { EditableAgenda } from './editable-agenda.ts';
 import { listenToKeys } from './keys.ts';
 import { MomentColumn } from './moment-column.tsx';
-import { OwnAgenda } from './own-agenda.ts';
 import { RoomColumn } from './room-column.tsx';
-import type { Show } from './show.ts';
-import type { Teaching } from './teaching.tsx';
+import type { Slideshow } from './show.ts';
+import type { TeachingSession } from './teaching.tsx';
 
 const RESULTS_HASH = '#results';
 
 type View = 'present' | 'edit' | 'results';
 
 interface PresenterProps {
-  readonly teaching: Teaching;
+  readonly teaching: TeachingSession;
   readonly view: Signal<View>;
   /** The editable copy of each built-in agenda, by ID. */
-  readonly editableAgendas: ReadonlyMap<string, OwnAgenda>;
+  readonly editableAgendas: ReadonlyMap<string, EditableAgenda>;
 }
 
 /** The agenda editor's component, which is loaded when it's first opened. */
-const Editor = signal<((props: EditorProps) => VNode) | undefined>(undefined);
+const Editor = signal<((props: AgendaEditorProps) => VNode) | undefined>(undefined);
 
-export async function showPresenter(host: HTMLElement, teaching: Teaching): Promise<void> {
+export async function showPresenter(host: HTMLElement, teaching: TeachingSession): Promise<void> {
   const { show, shared } = teaching;
   const view = signal<View>('present');
   const editableAgendas = new Map(
-    show.catalog.peek().agendas.map((file) => [file.id, new OwnAgenda(show, file)]),
+    show.catalog.peek().agendas.map((file) => [file.id, new EditableAgenda(show, file)]),
   );
   const work = await pageWork();
   await Promise.all(
-    [...editableAgendas.values()].map((agenda) => agenda.draft.open(work).then(() => agenda.follow())),
+    [...editableAgendas.values()].map((agenda) => agenda.draft.open(work).then(() => agenda.syncToSlides())),
   );
   syncWithHash(show, view);
   view.subscribe(async (shown) => {
@@ -62,7 +62,7 @@ export async function showPresenter(host: HTMLElement, teaching: Teaching): Prom
  * Syncs the view with the URL's fragment: `#present/ID` starts an agenda, `#edit/ID` opens its editor, and
  * `#results` opens the Results tab.
  */
-function syncWithHash(show: Show, view: Signal<View>): void {
+function syncWithHash(show: Slideshow, view: Signal<View>): void {
   const read = (): void => {
     if (location.hash === RESULTS_HASH) view.value = 'results';
     const [, verb, id] = /^#(present|edit)\/(.+)$/.exec(location.hash) ?? [];
@@ -70,14 +70,14 @@ function syncWithHash(show: Show, view: Signal<View>): void {
     const isKnown = show.catalog.peek().agendas.some((each) => each.id === id);
     if (isKnown && (verb === 'present' || id !== show.file.id)) show.start(id);
     view.value = verb as View;
-    forgetHash();
+    clearHash();
   };
   read();
   addEventListener('hashchange', read);
   view.subscribe((shown) => {
     // Don't overwrite an existing fragment. If storage is unavailable, it holds the instructor's key.
     if (shown === 'results' && !location.hash) history.replaceState(undefined, '', RESULTS_HASH);
-    if (shown !== 'results' && location.hash === RESULTS_HASH) forgetHash();
+    if (shown !== 'results' && location.hash === RESULTS_HASH) clearHash();
   });
 }
 
@@ -100,10 +100,10 @@ function acceptDrops(open: (file: File) => void): void {
 function Presenter({ teaching, view, editableAgendas }: PresenterProps): VNode {
   const { show, shared } = teaching;
   const instructor = teaching.instructor.value;
-  const showOverSlides = (path: string): void => show.cover({ kind: 'code', path });
+  const showOverSlides = (path: string): void => show.setOverlay({ kind: 'code', path });
   const LoadedEditor = view.value === 'edit' && Editor.value;
   return (
-    <OverSlides.Provider value={shared.hasProjector.value ? showOverSlides : undefined}>
+    <SlideOverlayContext.Provider value={shared.hasProjector.value ? showOverSlides : undefined}>
       <div class="presenter">
         <Header teaching={teaching} view={view} />
         {view.value === 'results' ? (
@@ -116,7 +116,7 @@ function Presenter({ teaching, view, editableAgendas }: PresenterProps): VNode {
             {LoadedEditor ? (
               <LoadedEditor
                 show={show}
-                own={editableAgendas.get(show.file.id) as OwnAgenda}
+                own={editableAgendas.get(show.file.id) as EditableAgenda}
                 onClose={() => (view.value = 'present')}
               />
             ) : (
@@ -128,8 +128,8 @@ function Presenter({ teaching, view, editableAgendas }: PresenterProps): VNode {
           </div>
         )}
       </div>
-      {instructor && <ReadCode reading={instructor.reading} />}
-    </OverSlides.Provider>
+      {instructor && <SubmissionDialog reading={instructor.openedSubmission} />}
+    </SlideOverlayContext.Provider>
   );
 }
 

@@ -1,12 +1,12 @@
 /** `<one-pod-projector>` shows the slides. It never navigates, because that would end full screen. */
 import { render, type VNode } from 'preact';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
-import { forgetHash } from '../../browser/base/dom/page-address.ts';
-import { followKey } from '../instructor/follow-key.ts';
+import { clearHash } from '../../browser/base/dom/page-address.ts';
+import { connectInstructor } from '../instructor/connect-instructor.ts';
 import { SlideView } from '../slides/slide-view.tsx';
-import { fetchCatalog, NO_CATALOG } from './fetch-catalog.ts';
+import { CATALOG_LOAD_ERROR, fetchCatalog } from './fetch-catalog.ts';
 import { listenToKeys } from './keys.ts';
-import { Teaching } from './teaching.tsx';
+import { TeachingSession } from './teaching.tsx';
 
 export class ProjectorElement extends HTMLElement {
   connectedCallback(): void {
@@ -15,17 +15,17 @@ export class ProjectorElement extends HTMLElement {
 
   async #open(): Promise<void> {
     const catalog = await fetchCatalog(this);
-    if (!catalog) return this.replaceChildren(NO_CATALOG);
-    const teaching = new Teaching(catalog, followKey(this.dataset));
+    if (!catalog) return this.replaceChildren(CATALOG_LOAD_ERROR);
+    const teaching = new TeachingSession(catalog, connectInstructor(this.dataset));
     const { show, shared } = teaching;
     const startNamedAgenda = (): void => {
       const id = location.hash.slice(1);
       if (catalog.agendas.some((each) => each.id === id) && id !== show.file.id) show.start(id);
-      forgetHash();
+      clearHash();
     };
     startNamedAgenda();
     addEventListener('hashchange', startNamedAgenda);
-    shared.beProjector();
+    shared.announceProjector();
     listenToKeys(teaching, {
       ArrowDown: () => teaching.next(),
       ArrowUp: () => void show.move(-1),
@@ -37,7 +37,7 @@ export class ProjectorElement extends HTMLElement {
   }
 }
 
-const Projector = ({ teaching }: { readonly teaching: Teaching }): VNode => (
+const Projector = ({ teaching }: { readonly teaching: TeachingSession }): VNode => (
   <>
     <SlideView {...teaching.slideProps(false)} />
     <p class="projector-buttons">

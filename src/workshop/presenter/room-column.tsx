@@ -1,30 +1,30 @@
 /** The presenter's view of the room: who has joined, how they've voted, and who needs help. */
 import { useSignal } from '@preact/signals';
 import type { VNode } from 'preact';
-import { Words } from '../../browser/base/code/words.tsx';
-import { hasClass } from '../../browser/base/dom/has-class.ts';
-import { type CatalogQuestion, type CatalogTask, CONTEST } from '../agenda/catalog.ts';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
+import { isServedByClassServer } from '../../browser/base/dom/has-class.ts';
+import { type CatalogQuestion, type CatalogTask, CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { CodeLinks } from '../instructor/code-links.tsx';
 import type { ClassState, Instructor } from '../instructor/instructor.ts';
-import { contestEntries } from '../protocol/contest-entries.ts';
-import type { Activity } from '../protocol/room.ts';
+import { selectContestEntries } from '../protocol/contest-entries.ts';
+import type { ParticipantActivity } from '../protocol/room.ts';
 import { ContestPanel } from './contest-panel.tsx';
-import { type Person, roomGroups } from './room-groups.ts';
-import type { Teaching } from './teaching.tsx';
+import { groupParticipants, type RoomPerson } from './room-groups.ts';
+import type { TeachingSession } from './teaching.tsx';
 
 interface ClassProps {
   readonly instructor: Instructor;
   readonly state: ClassState;
 }
 
-export function RoomColumn({ teaching }: { readonly teaching: Teaching }): VNode {
+export function RoomColumn({ teaching }: { readonly teaching: TeachingSession }): VNode {
   const instructor = teaching.instructor.value;
-  const [state, error] = [instructor?.state.value, instructor?.trouble.value];
+  const [state, error] = [instructor?.state.value, instructor?.error.value];
   return (
     <section class="room-column" aria-label="The room" tabIndex={0}>
       {error && (
         <p role="alert">
-          <Words of={`${error} The slides keep working.`} />
+          <TextWithCode of={`${error} The slides keep working.`} />
         </p>
       )}
       {instructor && state ? (
@@ -37,7 +37,7 @@ export function RoomColumn({ teaching }: { readonly teaching: Teaching }): VNode
 }
 
 const NoClass = (): VNode =>
-  hasClass() ? (
+  isServedByClassServer() ? (
     <>
       <h2>This browser doesn’t have the key</h2>
       <p>
@@ -59,9 +59,12 @@ const NoClass = (): VNode =>
     </>
   );
 
-function ClassPanel({ teaching: { show }, ...props }: ClassProps & { readonly teaching: Teaching }): VNode {
+function ClassPanel({
+  teaching: { show },
+  ...props
+}: ClassProps & { readonly teaching: TeachingSession }): VNode {
   const { row, slide } = show;
-  const isContest = row.kind === 'finale' || (row.kind === 'task' && row.task.id === CONTEST);
+  const isContest = row.kind === 'finale' || (row.kind === 'task' && row.task.id === CONTEST_TASK_ID);
   if (isContest && slide.kind !== 'task')
     return <ContestPanel {...props} isFinale={row.kind === 'finale'} isRanking={slide.kind === 'ranking'} />;
   if (row.kind === 'question') return <Votes {...props} question={row.question} />;
@@ -81,8 +84,8 @@ function ClassPanel({ teaching: { show }, ...props }: ClassProps & { readonly te
 
 function Attendance({ instructor, state }: ClassProps): VNode {
   const { participants } = state;
-  const { others } = roomGroups(instructor.room?.people ?? [], participants, []);
-  const peopleWho = (isOffline: boolean): Person[] =>
+  const { others } = groupParticipants(instructor.room?.people ?? [], participants, []);
+  const peopleWho = (isOffline: boolean): RoomPerson[] =>
     others.filter(({ activity }) => (activity === 'offline') === isOffline).flatMap(({ people }) => people);
   const offline = peopleWho(true);
   return (
@@ -116,7 +119,7 @@ function Votes({ instructor, state, question }: ClassProps & { readonly question
       <ol class="votes" type="A">
         {question.choices.map(({ says, isRight }, index) => (
           <li key={index} data-right={isRight || undefined}>
-            <Words of={says} /> {isRight && '✓'}
+            <TextWithCode of={says} /> {isRight && '✓'}
             <span>
               <meter aria-hidden="true" max={Math.max(1, total)} value={votes[index] ?? 0} />{' '}
               <b>{votes[index] ?? 0}</b>
@@ -129,7 +132,7 @@ function Votes({ instructor, state, question }: ClassProps & { readonly question
 }
 
 /** The singular and plural label for each activity. */
-const activityLabels: Readonly<Record<Activity, readonly [string, string]>> = {
+const activityLabels: Readonly<Record<ParticipantActivity, readonly [string, string]>> = {
   error: ['has an error', 'have an error'],
   trying: ['is trying', 'are trying'],
   'not-started': ['hasn’t started', 'haven’t started'],
@@ -137,14 +140,16 @@ const activityLabels: Readonly<Record<Activity, readonly [string, string]>> = {
   done: ['is done', 'are done'],
 };
 
-const describeActivity = (activity: Activity, count: number): string =>
+const describeActivity = (activity: ParticipantActivity, count: number): string =>
   activityLabels[activity][count === 1 ? 0 : 1];
 
 function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask }): VNode {
   const { participants, submissions } = props.state;
-  const isContest = task.id === CONTEST;
-  const sent = isContest ? contestEntries(submissions) : submissions.filter(({ cell }) => cell === task.cell);
-  const { askedForHelp, others } = roomGroups(props.instructor.room?.people ?? [], participants, sent);
+  const isContest = task.id === CONTEST_TASK_ID;
+  const sent = isContest
+    ? selectContestEntries(submissions)
+    : submissions.filter(({ cell }) => cell === task.cell);
+  const { askedForHelp, others } = groupParticipants(props.instructor.room?.people ?? [], participants, sent);
   const done = others.find(({ activity }) => activity === 'done')?.people.length ?? 0;
   const asking = askedForHelp.flatMap(({ people }) => people).length;
   return (
@@ -182,13 +187,13 @@ function Progress({ task, ...props }: ClassProps & { readonly task: CatalogTask 
   );
 }
 
-type NamesProps = ClassProps & { readonly people: readonly Person[] };
+type NamesProps = ClassProps & { readonly people: readonly RoomPerson[] };
 
 const Group = ({
   activity,
   label,
   ...props
-}: NamesProps & { readonly activity: Activity; readonly label?: string | undefined }): VNode => (
+}: NamesProps & { readonly activity: ParticipantActivity; readonly label?: string | undefined }): VNode => (
   <div data-activity={activity}>
     <h3>
       {props.people.length} {label ?? describeActivity(activity, props.people.length)}

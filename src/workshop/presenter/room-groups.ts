@@ -1,11 +1,11 @@
 /** Groups the participants by their progress on a task, so that the instructor sees who needs help. */
 
 import type { ClassState } from '../instructor/instructor.ts';
-import { labelOf } from '../instructor/results.ts';
-import type { Activity, Room } from '../protocol/room.ts';
+import { formatParticipantName } from '../instructor/results.ts';
+import type { ParticipantActivity, Room } from '../protocol/room.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 
-export interface Person {
+export interface RoomPerson {
   readonly number: number;
   readonly name: string;
   /** The code that they've sent for this task. */
@@ -16,22 +16,25 @@ export interface RoomGroups {
   /**
    * The participants who have sent code and aren't done, grouped by verdict. The largest group comes first.
    */
-  readonly askedForHelp: readonly { readonly verdict: string; readonly people: readonly Person[] }[];
-  readonly others: readonly { readonly activity: Activity; readonly people: readonly Person[] }[];
+  readonly askedForHelp: readonly { readonly verdict: string; readonly people: readonly RoomPerson[] }[];
+  readonly others: readonly {
+    readonly activity: ParticipantActivity;
+    readonly people: readonly RoomPerson[];
+  }[];
 }
 
 /** The order of the groups, starting with the people who need the instructor most. */
-const ORDER: readonly Activity[] = ['error', 'trying', 'not-started', 'offline', 'done'];
+const ORDER: readonly ParticipantActivity[] = ['error', 'trying', 'not-started', 'offline', 'done'];
 
 /** @param submissions only the submissions for the current task's card */
-export function roomGroups(
+export function groupParticipants(
   people: Room['people'],
   participants: ClassState['participants'],
   submissions: readonly Submission[],
 ): RoomGroups {
   const all = participants.map((participant) => ({
     number: participant.number,
-    name: labelOf(participant, participants),
+    name: formatParticipantName(participant, participants),
     submission: submissions.find((each) => each.participant === participant.number),
     activity: people.find(({ number }) => number === participant.number)?.activity ?? 'not-started',
   }));

@@ -3,8 +3,8 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
-import { savedState, saveState } from './saved-state.ts';
-import { atStart, type ShowState } from './show-state.ts';
+import { loadShowState, saveShowState } from './saved-state.ts';
+import { createInitialState, type ShowState } from './show-state.ts';
 
 const PING_INTERVAL_MS = 3_000;
 
@@ -18,7 +18,7 @@ export class SharedState {
   readonly hasProjector: ReadonlySignal<boolean> = this.#hasProjector;
 
   constructor(defaultAgenda: string) {
-    this.#state = signal(savedState() ?? atStart(defaultAgenda));
+    this.#state = signal(loadShowState() ?? createInitialState(defaultAgenda));
     this.#channel.addEventListener('message', ({ data }: MessageEvent<Message>) => {
       if ('state' in data) this.#setAndSave(data.state);
       else if (data.projector !== 'asked')
@@ -36,7 +36,7 @@ export class SharedState {
   }
 
   /** Tells the presenter that this window is the projector. */
-  beProjector(): void {
+  announceProjector(): void {
     this.#send({ projector: 'open' });
     addEventListener('pagehide', () => this.#send({ projector: 'closed' }));
     this.#channel.addEventListener('message', ({ data }: MessageEvent<Message>) => {
@@ -57,7 +57,7 @@ export class SharedState {
 
   #setAndSave(state: ShowState): void {
     this.#state.value = state;
-    saveState(state);
+    saveShowState(state);
   }
 
   #send(message: Message): void {

@@ -3,20 +3,20 @@
  * projector's windows share this state, and either can change it.
  */
 import type { Agenda } from '../agenda/agenda.ts';
-import type { Position, Slide } from '../agenda/slides.ts';
-import type { Overlay } from '../slides/slide-props.ts';
+import type { Slide, SlidePosition } from '../agenda/slides.ts';
+import type { SlideOverlay } from '../slides/slide-props.ts';
 
 const MINUTE_MS = 60_000;
 
 type ByRow = Readonly<Record<number, number>>;
 
-export interface ShowState extends Position {
+export interface ShowState extends SlidePosition {
   readonly version: 1;
   /** The ID of one of the book's agendas. */
   readonly agenda: string;
   /** The last valid YAML of each agenda that the instructor has edited, by ID. */
   readonly edited: Readonly<Record<string, string>>;
-  readonly overlay?: Overlay | undefined;
+  readonly overlay?: SlideOverlay | undefined;
   readonly joinLine: string;
   /**
    * The workshop's clock. Undefined until it's started or the row changes, so the presenter can be opened
@@ -38,7 +38,7 @@ interface Clock {
 }
 
 /** Returns the state at an agenda's first slide. Preserves `edited` and `joinLine` from an earlier state. */
-export const atStart = (
+export const createInitialState = (
   agenda: string,
   { edited = {}, joinLine = '' }: Partial<ShowState> = {},
 ): ShowState => ({
@@ -55,7 +55,7 @@ export const atStart = (
 });
 
 /** Returns the index of the slide at a position, or of the previous slide if an edit has removed that one. */
-export const indexIn = (slides: readonly Slide[], { row, part }: Position): number =>
+export const findSlideIndex = (slides: readonly Slide[], { row, part }: SlidePosition): number =>
   Math.max(
     0,
     slides.findLastIndex((slide) => slide.row < row || (slide.row === row && slide.part <= part)),
@@ -68,7 +68,12 @@ export const elapsedMs = ({ clock }: ShowState, now: number): number =>
  * Returns the state after moving to a slide. The first change of row starts the clock at that row's planned
  * time.
  */
-export function movedTo(state: ShowState, { row, part }: Position, agenda: Agenda, now: number): ShowState {
+export function moveToSlide(
+  state: ShowState,
+  { row, part }: SlidePosition,
+  agenda: Agenda,
+  now: number,
+): ShowState {
   const moved = { ...state, row, part, overlay: undefined };
   if (row === state.row) return moved;
   const clock = state.clock ?? { elapsedMs: (agenda.rows[row]?.start ?? 0) * MINUTE_MS, since: now };
@@ -88,7 +93,7 @@ export const withClockToggled = (state: ShowState, now: number): ShowState => ({
 });
 
 /** Adds to the current row's hints or minutes. */
-export const withMore = (
+export const addToCurrentRow = (
   state: ShowState,
   what: 'hintsShown' | 'extraMinutes',
   amount: number,

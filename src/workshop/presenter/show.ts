@@ -1,19 +1,26 @@
 /** A presentation: the agenda, its slides, and what the instructor can do with them. It needs no class server. */
 import { computed, type ReadonlySignal } from '@preact/signals';
-import type { Agenda, Row } from '../agenda/agenda.ts';
+import type { Agenda, AgendaRow } from '../agenda/agenda.ts';
 import type { BookAgenda, Catalog } from '../agenda/catalog.ts';
 import { parseAgenda } from '../agenda/parse.ts';
-import { type Position, type Slide, slidesOf } from '../agenda/slides.ts';
-import { answerPages } from '../slides/answer-pages.ts';
-import type { Overlay } from '../slides/slide-props.ts';
+import { buildSlides, type Slide, type SlidePosition } from '../agenda/slides.ts';
+import { paginateAnswer } from '../slides/answer-pages.ts';
+import type { SlideOverlay } from '../slides/slide-props.ts';
 import type { SharedState } from './shared-state.ts';
-import { atStart, indexIn, movedTo, type ShowState, withClockToggled, withMore } from './show-state.ts';
+import {
+  addToCurrentRow,
+  createInitialState,
+  findSlideIndex,
+  moveToSlide,
+  type ShowState,
+  withClockToggled,
+} from './show-state.ts';
 
 export const EXTRA_MINUTES = 2;
 
 type Store = Pick<SharedState, 'value' | 'change'>;
 
-export class Show {
+export class Slideshow {
   readonly catalog: ReadonlySignal<Catalog>;
   readonly #store: Store;
   readonly #file = computed(() => {
@@ -30,8 +37,8 @@ export class Show {
     const parsed = 'agenda' in edited ? edited : parseAgenda(this.file.text, this.catalog.value);
     return (parsed as { agenda: Agenda }).agenda;
   });
-  readonly #slides = computed(() => slidesOf(this.agenda));
-  readonly #index = computed(() => indexIn(this.#slides.value, this.state));
+  readonly #slides = computed(() => buildSlides(this.agenda));
+  readonly #index = computed(() => findSlideIndex(this.#slides.value, this.state));
 
   constructor(catalog: ReadonlySignal<Catalog>, store: Store) {
     this.catalog = catalog;
@@ -55,8 +62,8 @@ export class Show {
     return this.neighbor(0) as Slide;
   }
 
-  get row(): Row {
-    return this.agenda.rows[this.slide.row] as Row;
+  get row(): AgendaRow {
+    return this.agenda.rows[this.slide.row] as AgendaRow;
   }
 
   get hintsShown(): number {
@@ -70,11 +77,11 @@ export class Show {
   /**
    * Returns the overlay for the answer's next or previous page, if the answer is shown and has such a page.
    */
-  answerPage(by: -1 | 1): Overlay | undefined {
+  answerPage(by: -1 | 1): SlideOverlay | undefined {
     const [{ overlay }, { row }] = [this.state, this];
     if (overlay?.kind !== 'answer' || row.kind !== 'task') return undefined;
     const page = (overlay.page ?? 0) + by;
-    return answerPages(row.task.answer)[page] && { ...overlay, page };
+    return paginateAnswer(row.task.answer)[page] && { ...overlay, page };
   }
 
   /**
@@ -84,43 +91,43 @@ export class Show {
   move(by: -1 | 1): Slide | undefined {
     const slide = this.state.overlay ? undefined : this.neighbor(by);
     if (slide) this.goTo(slide);
-    else this.cover(this.answerPage(by));
+    else this.setOverlay(this.answerPage(by));
     return slide;
   }
 
-  goTo(position: Position): void {
-    this.#store.change((state) => movedTo(state, position, this.agenda, Date.now()));
+  goTo(position: SlidePosition): void {
+    this.#store.change((state) => moveToSlide(state, position, this.agenda, Date.now()));
   }
 
   /** Goes to the first slide of one of the book's agendas, and resets the clock. */
   start(id: string): void {
-    this.#store.change((state) => atStart(id, state));
+    this.#store.change((state) => createInitialState(id, state));
   }
 
   /** Replaces a built-in agenda's text with an edited version, which must be valid. */
-  useText({ id, text: original }: BookAgenda, text: string): void {
+  setAgendaText({ id, text: original }: BookAgenda, text: string): void {
     const { [id]: before = original, ...others } = this.state.edited;
     const edited = text === original ? others : { ...others, [id]: text };
     if (text === before) return;
     const { title, kind } = this.row;
     this.#store.change((state) => ({ ...state, edited }));
     // Stay on the same row, even if the edit added or removed rows above it.
-    const isSame = (each: Row): boolean => each.title === title && each.kind === kind;
+    const isSame = (each: AgendaRow): boolean => each.title === title && each.kind === kind;
     const row = this.agenda.rows.findIndex(isSame);
     if (row >= 0 && !isSame(this.row)) this.#store.change((state) => ({ ...state, row }));
   }
 
-  cover(overlay: Overlay | undefined): void {
+  setOverlay(overlay: SlideOverlay | undefined): void {
     this.#store.change((state) => ({ ...state, overlay }));
   }
 
   /** Shows or hides an overlay, if the row has one of that kind. */
-  toggle(kind: Overlay['kind']): void {
+  toggleOverlay(kind: SlideOverlay['kind']): void {
     const overlay = this.overlayOf(kind);
-    if (overlay) this.cover(this.state.overlay?.kind === kind ? undefined : overlay);
+    if (overlay) this.setOverlay(this.state.overlay?.kind === kind ? undefined : overlay);
   }
 
-  overlayOf(kind: Overlay['kind']): Overlay | undefined {
+  overlayOf(kind: SlideOverlay['kind']): SlideOverlay | undefined {
     const { row } = this;
     if (kind === 'join') return { kind };
     if (kind === 'answer') return row.kind === 'task' && row.task.answer.length > 0 ? { kind } : undefined;
@@ -133,11 +140,11 @@ export class Show {
   revealHint(by: -1 | 1 = 1): void {
     const [{ row }, count] = [this, this.hintsShown + by];
     if (row.kind === 'task' && count >= 0 && count <= row.task.hints.length)
-      this.#store.change((state) => withMore(state, 'hintsShown', by));
+      this.#store.change((state) => addToCurrentRow(state, 'hintsShown', by));
   }
 
   addMinutes(): void {
-    this.#store.change((state) => withMore(state, 'extraMinutes', EXTRA_MINUTES));
+    this.#store.change((state) => addToCurrentRow(state, 'extraMinutes', EXTRA_MINUTES));
   }
 
   toggleClock(): void {

@@ -1,8 +1,8 @@
 /** The note of a single slide, which the presenter shows above the notes of its row. */
 import type { Catalog } from '../agenda/catalog.ts';
-import type { Content } from '../agenda/slides.ts';
+import type { SlideContent } from '../agenda/slides.ts';
 
-export function noteOf(slide: Content, { sceneNotes }: Pick<Catalog, 'sceneNotes'>): string | undefined {
+export function noteOf(slide: SlideContent, { sceneNotes }: Pick<Catalog, 'sceneNotes'>): string | undefined {
   switch (slide.kind) {
     case 'scene':
       return sceneNotes?.[slide.scene];

@@ -6,21 +6,21 @@ import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import { progressKey } from '../../explain/mystery-keys.ts';
 import type { Catalog } from '../agenda/catalog.ts';
 import type { Slide } from '../agenda/slides.ts';
-import { bookAddress } from '../client/ask-server.ts';
-import { boardOf } from '../instructor/board.ts';
+import { bookUrl } from '../client/class-api.ts';
+import { buildBoard } from '../instructor/board.ts';
 import { BoardView } from '../instructor/board-view.tsx';
 import type { Instructor } from '../instructor/instructor.ts';
 import type { ClassMystery } from '../protocol/contents.ts';
-import { contestEntries } from '../protocol/contest-entries.ts';
+import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { RoomCounts, SlideProps } from '../slides/slide-props.ts';
 import { SharedState } from './shared-state.ts';
-import { Show } from './show.ts';
+import { Slideshow } from './show.ts';
 import { secondsLeft } from './show-state.ts';
-import { destinationOf, momentOf } from './slide-words.ts';
+import { describeNextSlide, momentOf } from './slide-info.ts';
 
-export class Teaching {
+export class TeachingSession {
   readonly shared: SharedState;
-  readonly show: Show;
+  readonly show: Slideshow;
   /**
    * The client for the class server. Undefined without the instructor's key, and replaced when the key
    * changes.
@@ -34,7 +34,7 @@ export class Teaching {
     this.shared = new SharedState(catalog.agendas[0]?.id ?? '');
     // Compare the instructor's mysteries as JSON, so that the agenda is only parsed again when they change.
     const mysteriesJson = computed(() => JSON.stringify(instructor.value?.state.value?.plan.own ?? []));
-    this.show = new Show(
+    this.show = new Slideshow(
       computed(() => withInstructorMysteries(catalog, JSON.parse(mysteriesJson.value))),
       this.shared,
     );
@@ -45,7 +45,7 @@ export class Teaching {
   }
 
   /** The client for the class server, but only if the server has accepted the key. */
-  get class(): Instructor | undefined {
+  get connectedInstructor(): Instructor | undefined {
     const instructor = this.instructor.value;
     return instructor?.state.value && instructor;
   }
@@ -56,7 +56,7 @@ export class Teaching {
    */
   next(): void {
     const slide = this.show.move(1);
-    if (slide?.kind === 'ranking') void this.class?.rank(slide.isFinale);
+    if (slide?.kind === 'ranking') void this.connectedInstructor?.rank(slide.isFinale);
   }
 
   /** The label of the Next button. Undefined on the last slide. */
@@ -64,7 +64,7 @@ export class Teaching {
     const { show } = this;
     if (show.state.overlay) return show.answerPage(1) ? 'The answer’s next page' : 'Back to the slide';
     const slide = show.neighbor(1);
-    return slide && (this.#describeRankingAction(slide) ?? destinationOf(show.agenda, slide));
+    return slide && (this.#describeRankingAction(slide) ?? describeNextSlide(show.agenda, slide));
   }
 
   slideProps(isPreview: boolean): SlideProps {
@@ -80,9 +80,9 @@ export class Teaching {
       secondsLeft: slide.kind === 'task' ? secondsLeft(state, agenda, this.now.value) : 0,
       hintsShown,
       room:
-        this.class &&
+        this.connectedInstructor &&
         buildRoomCounts(
-          this.class,
+          this.connectedInstructor,
           agenda.rows.some(({ kind }) => kind === 'finale'),
         ),
       isPreview,
@@ -90,14 +90,14 @@ export class Teaching {
   }
 
   #describeRankingAction(slide: Slide): string | undefined {
-    if (slide.kind !== 'ranking' || !this.class) return undefined;
+    if (slide.kind !== 'ranking' || !this.connectedInstructor) return undefined;
     if (!slide.isFinale) return 'Run a practice ranking';
-    return this.class.ranking.hasFinale ? undefined : 'Run the finale';
+    return this.connectedInstructor.ranking.hasFinale ? undefined : 'Run the finale';
   }
 
   /** Selects the practice or the finale ranking to match the slide, unless a ranking is running. */
   #showRound(): void {
-    const [{ slide }, ranking] = [this.show, this.class?.ranking];
+    const [{ slide }, ranking] = [this.show, this.connectedInstructor?.ranking];
     if (!ranking || ranking.running.value) return;
     if (slide.kind === 'ranking') ranking.shown.value = slide.isFinale ? 'finale' : 'practice';
     else if (slide.kind === 'end' && ranking.hasFinale) ranking.shown.value = 'finale';
@@ -115,12 +115,12 @@ function buildRoomCounts(instructor: Instructor, hasFinale: boolean): RoomCounts
   const best = hasFinale && round?.isFinale && !running.value ? rows.filter(({ place }) => place === 1) : [];
   return {
     // Fall back to the book's own URL, because with `--host 127.0.0.1` the server reports no network address.
-    address: instructor.address.value || bookAddress(''),
+    address: instructor.address.value || bookUrl(''),
     joined: participants.length,
     done: people.filter(({ activity }) => activity === 'done').length,
     votes,
-    plugins: contestEntries(submissions).length,
-    board: <BoardView board={boardOf(rows, round)} />,
+    plugins: selectContestEntries(submissions).length,
+    board: <BoardView board={buildBoard(rows, round)} />,
     winners: best.flatMap(({ submission }) => submission?.name ?? []),
   };
 }

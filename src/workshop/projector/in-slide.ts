@@ -4,7 +4,7 @@
  */
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
-import { type PassedKey, SLIDE_FRAME } from './slide-frame-name.ts';
+import { type ForwardedKeyMessage, SLIDE_FRAME } from './slide-frame-name.ts';
 
 export const isInSlide = (): boolean => window.name === SLIDE_FRAME && parent !== window;
 
@@ -12,17 +12,20 @@ export const isInSlide = (): boolean => window.name === SLIDE_FRAME && parent !=
 const KEYS_OF_SLIDES = /^(?:Page(?:Up|Down)|Arrow(?:Left|Right)|Escape|[acj])$/i;
 
 /** Forwards a key to the parent window if the slides handle it. Returns whether it was forwarded. */
-export function passToSlides(key: string): boolean {
+export function forwardKeyToSlides(key: string): boolean {
   if (!KEYS_OF_SLIDES.test(key)) return false;
   // A `file:` page has an opaque origin, so the target has to be `*`.
-  parent.postMessage({ key } satisfies PassedKey, location.protocol === 'file:' ? '*' : location.origin);
+  parent.postMessage(
+    { key } satisfies ForwardedKeyMessage,
+    location.protocol === 'file:' ? '*' : location.origin,
+  );
   return true;
 }
 
 /**
  * Makes a clicked link open in a new tab, because even a link within the page would end the projector view.
  */
-export function keepLinksOut({ target }: MouseEvent): void {
+export function openLinkInNewTab({ target }: MouseEvent): void {
   const link = (target as Element).closest('a');
   if (link && !link.download) link.target = '_blank';
 }

@@ -7,8 +7,8 @@ import { reveal } from '../../browser/base/dom/reveal.ts';
 import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { type CellElement, cellsIn } from '../../browser/widgets/cell/cell-element.tsx';
 import { fileNameOf, shownTabs } from '../../browser/widgets/cell/source.ts';
-import { leadToCell } from '../../browser/widgets/permalink/lead-to-cell.ts';
-import { isInSlide, keepLinksOut, passToSlides, showBooksProgram } from './in-slide.ts';
+import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
+import { forwardKeyToSlides, isInSlide, openLinkInNewTab, showBooksProgram } from './in-slide.ts';
 import styles from './projector.css?inline';
 import { scrollToRule } from './scroll-to-rule.ts';
 
@@ -20,13 +20,13 @@ const root = document.documentElement;
  * page without programs, such as a chapter's opening, is shown whole. Returns a function that closes the
  * view.
  */
-export function project(hash: string): (() => void) | undefined {
+export function openProjectorFromHash(hash: string): (() => void) | undefined {
   const isNamed = ({ cell }: CellElement): boolean => hash === `${prefix}/${cell.source.key}`;
   const cells = cellsIn(document).filter(
     (cell) => isNamed(cell) || !cell.closest('[data-unlisted]:not([open])'),
   );
   const named = cells.findIndex(isNamed);
-  if (named < 0 && hash !== prefix) return void leadToCell(hash.slice(prefix.length + 1));
+  if (named < 0 && hash !== prefix) return void redirectToCell(hash.slice(prefix.length + 1));
   const first = Math.max(0, named);
   if (!isInSlide()) return openProjector(cells, first);
   const card = cells.slice(first, first + 1);
@@ -123,7 +123,7 @@ export function openProjector(
   };
 
   const handleKey = (key: string): boolean => {
-    if (isInSlide() && passToSlides(key)) return true;
+    if (isInSlide() && forwardKeyToSlides(key)) return true;
     const cell = cells[at]?.cell;
     const actions: Readonly<Record<string, () => void>> = {
       ArrowRight: () => show(at + 1),
@@ -164,7 +164,7 @@ export function openProjector(
     { signal: disconnect.signal },
   );
 
-  if (isInSlide()) addEventListener('click', keepLinksOut, { capture: true, signal: disconnect.signal });
+  if (isInSlide()) addEventListener('click', openLinkInNewTab, { capture: true, signal: disconnect.signal });
 
   root.dataset['projector'] = '';
   show(first);

@@ -4,6 +4,6 @@
 export const SLIDE_FRAME = 'one-pod-slide';
 
 /** The `postMessage` data with which the page forwards a key press to the slides. */
-export interface PassedKey {
+export interface ForwardedKeyMessage {
   readonly key: string;
 }

@@ -3,15 +3,15 @@
  * until the instructor presses Run, and their own program is restored when they leave the projector view.
  */
 
-import { homeOf } from '../../browser/state/saved-work/home.ts';
 import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
+import { owningCardOf } from '../../browser/state/saved-work/owning-card.ts';
 import { cellsIn } from '../../browser/widgets/cell/cell-element.tsx';
 import { isStepProgram, tabsOf } from '../../browser/widgets/cell/source.ts';
-import { leadToCell } from '../../browser/widgets/permalink/lead-to-cell.ts';
-import { getJson } from '../client/ask-server.ts';
-import { savedKey } from '../client/instructor-key.ts';
-import { CONTEST_CELL, contestCluster, contestEntry } from '../participant/contest.ts';
-import { withOwnFiles } from '../participant/sent-files.ts';
+import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
+import { getJson } from '../client/class-api.ts';
+import { loadInstructorKey } from '../client/instructor-key.ts';
+import { buildContestProgram, CONTEST_CELL, contestCluster } from '../participant/contest.ts';
+import { addMissingYamlFiles } from '../participant/sent-files.ts';
 import type { Submission, WithText } from '../protocol/shared-code.ts';
 import { openProjector } from './projector.ts';
 
@@ -21,26 +21,28 @@ import { openProjector } from './projector.ts';
  */
 export async function projectSubmission(hash: string): Promise<(() => void) | string | undefined> {
   const [, id, named] = hash.split('/');
-  const submission = await getJson<WithText<Submission>>(`submissions/${Number(id)}`, savedKey());
+  const submission = await getJson<WithText<Submission>>(`submissions/${Number(id)}`, loadInstructorKey());
   if ('error' in submission) return submission.error;
-  const targetKey = homeOf(submission.cell, submission.text);
+  const targetKey = owningCardOf(submission.cell, submission.text);
   const card = cellsIn(document).find(({ cell }) => cell.source.key === targetKey);
-  if (!card && (await leadToCell(targetKey))) return undefined;
+  if (!card && (await redirectToCell(targetKey))) return undefined;
   if (!card) return `This page doesn’t have the program ${submission.cell}.`;
   const { cell } = card;
-  await cell.keep();
+  await cell.loadSavedDraft();
   // The instructor may have opened another submission in the meantime.
   if (location.hash !== hash) return undefined;
   const { key, original, tab } = cell.source;
-  const fullText = withOwnFiles(submission.text, cell.draft.savedText ?? original);
+  const fullText = addMissingYamlFiles(submission.text, cell.draft.savedText ?? original);
   const text =
-    key === CONTEST_CELL ? contestEntry(fullText, contestCluster(cell.draft.savedText, original)) : fullText;
+    key === CONTEST_CELL
+      ? buildContestProgram(fullText, contestCluster(cell.draft.savedText, original))
+      : fullText;
   cell.swapText(() => cell.draft.show(text, SUBMITTED));
   const [sent, book] = [tabsOf(cell.source, submission.text), tabsOf(cell.source, original)];
   cell.tabs.pick(
     [tab, ...Object.keys(sent)].find((name) => name && name in sent && sent[name] !== book[name]) ?? tab,
   );
-  cell.say('Not run yet', 'done');
+  cell.showStatusText('Not run yet', 'done');
   // Dim the picture until this code has run, because it still shows an earlier program's run.
   const picture = document.querySelector('one-pod-close-up');
   const unsubscribe = cell.store.run.subscribe((run) =>

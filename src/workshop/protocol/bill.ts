@@ -28,7 +28,7 @@ const ZONE_FINE = 0.5;
 
 type Cluster = Pick<Comparison, 'nodes' | 'pods'>;
 
-export function billOf(cluster: Cluster, reported: DayOutcome['places']): Bill {
+export function computeBill(cluster: Cluster, reported: DayOutcome['places']): Bill {
   const { nodes, pods } = cluster;
   // A participant's program can report anything, so treat an invalid node index as pending.
   const places = pods.map((_, pod) => {
@@ -55,8 +55,8 @@ const combineBills = (bills: readonly Bill[], combine: (amounts: number[]) => nu
 });
 
 /** Computes the mean bill over all days, which is a scheduler's contest score on one cluster. */
-export function meanBillOf(comparison: Cluster & Pick<Comparison, 'days'>, side: Side): Bill {
-  const bills = comparison.days.map((day) => billOf(comparison, day[side].places));
+export function computeMeanBill(comparison: Cluster & Pick<Comparison, 'days'>, side: Side): Bill {
+  const bills = comparison.days.map((day) => computeBill(comparison, day[side].places));
   return combineBills(bills, meanOf);
 }
 
@@ -67,7 +67,7 @@ export const sumOfBills = (bills: readonly Bill[]): Bill =>
 export const totalOf = ({ nodes, pods, zones }: Bill): number => Number((nodes + pods + zones).toFixed(2));
 
 /** Describes the largest kind of fine in a plugin's bills, or says that it pays none. */
-export function verdictOnBills(bills: readonly Bill[]): string {
+export function describeFines(bills: readonly Bill[]): string {
   const { pods, zones } = sumOfBills(bills);
   if (pods + zones === 0) return 'It pays no fines.';
   return `Its largest fine is for ${pods >= zones ? 'Pods without a node' : 'apps in one zone'}.`;
@@ -78,4 +78,4 @@ export function verdictOnBills(bills: readonly Bill[]): string {
  * author's computer, describes the bills from the instructor's run instead.
  */
 export const rankedVerdict = (submittedVerdict: string, bills: readonly Bill[]): string =>
-  /^Error:|no bill|hasn’t run/.test(submittedVerdict) ? verdictOnBills(bills) : submittedVerdict;
+  /^Error:|no bill|hasn’t run/.test(submittedVerdict) ? describeFines(bills) : submittedVerdict;

@@ -2,10 +2,10 @@
  * Types for the steps and tasks that a class can work on. The build writes the book's into
  * `class/contents.json`.
  */
-import type { Choice } from './lesson.ts';
+import type { ContentChoice } from './lesson.ts';
 import type { ClassCard } from './shared-code.ts';
 
-export interface Contents {
+export interface ClassContents {
   readonly steps: readonly ClassStep[];
   readonly exercises: readonly ClassExercise[];
   readonly goals: readonly ClassExercise[];
@@ -37,8 +37,8 @@ export interface ClassMystery {
 }
 
 /** Everything that the class view shows besides the results. */
-export interface Plan extends Contents {
-  readonly choice: Choice;
+export interface ClassPlan extends ClassContents {
+  readonly choice: ContentChoice;
   /** The instructor's own mysteries, including hidden ones. */
   readonly own: readonly ClassMystery[];
   /**

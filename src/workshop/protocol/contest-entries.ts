@@ -17,7 +17,7 @@ export const isForContest = ({ cell, task }: Submission): boolean =>
   cell === CONTEST_CELL || (cell === LESSON_CELL && task !== LESSON_GOAL);
 
 /** Returns each participant's contest entry. If they've sent both cards, the workbench's takes priority. */
-export function contestEntries(submissions: readonly Submission[]): Submission[] {
+export function selectContestEntries(submissions: readonly Submission[]): Submission[] {
   const entries = submissions.filter(isForContest);
   const priority = ({ cell }: Submission): number => Number(cell === CONTEST_CELL);
   return entries.filter(

@@ -2,13 +2,13 @@
 import type { ClassCard, Handout } from './shared-code.ts';
 
 /** The steps and mysteries that the instructor has hidden. Anything else is shown, including new content. */
-export interface Choice {
+export interface ContentChoice {
   readonly hiddenSteps: readonly number[];
   /** The IDs of hidden mysteries, whether the book's or the instructor's. */
   readonly hiddenMysteries: readonly string[];
 }
 
-export interface Lesson extends Choice {
+export interface Lesson extends ContentChoice {
   /** The files in the instructor's folder that are valid and aren't hidden. */
   readonly mysteries: readonly FolderMystery[];
   /** The code that the instructor has handed out, oldest first. */

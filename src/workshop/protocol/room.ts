@@ -10,13 +10,13 @@ export type RoomMoment =
   | { readonly kind: 'question'; readonly id: string; readonly isOpen: boolean };
 
 /** How someone is doing on the current task. A vote counts as done, and so does sending a plugin to the contest. */
-export type Activity = 'not-started' | 'trying' | 'error' | 'done' | 'offline';
+export type ParticipantActivity = 'not-started' | 'trying' | 'error' | 'done' | 'offline';
 
 /** The live overview of the class, which only the instructor can fetch. */
 export interface Room {
   readonly moment: RoomMoment;
   /** The number and current activity of each participant. */
-  readonly people: readonly { readonly number: number; readonly activity: Activity }[];
+  readonly people: readonly { readonly number: number; readonly activity: ParticipantActivity }[];
   /** How many votes each choice of the current question has. Empty in any other row. */
   readonly votes: readonly number[];
 }
@@ -32,7 +32,7 @@ export interface Seat {
   /** The index of the choice that the participant voted for. */
   readonly vote?: number | undefined;
   /** The participant's contest result. This and `publicAddress` are only set in the agenda's last row. */
-  readonly place?: Place | undefined;
+  readonly place?: ContestPlace | undefined;
   readonly publicAddress?: string | undefined;
 }
 
@@ -52,7 +52,7 @@ export interface AskedQuestion extends Pick<CatalogQuestion, 'key' | 'title' | '
 }
 
 /** How a participant's plugin did in the finale, or else in practice. */
-export interface Place {
+export interface ContestPlace {
   readonly place: number;
   /** The number of ranked plugins, as in "3rd of 12". */
   readonly of: number;

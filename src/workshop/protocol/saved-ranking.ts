@@ -6,7 +6,7 @@ import { type Bill, sumOfBills, totalOf } from './bill.ts';
 import type { Submission } from './shared-code.ts';
 
 /** The conditions under which all plugins in a ranking ran. */
-export interface Round {
+export interface ContestRound {
   readonly isFinale: boolean;
   /** Whether the first cluster is the book's, rather than one that the instructor has edited. */
   readonly isBooksCluster: boolean;
@@ -35,7 +35,7 @@ export interface EntryResult {
 
 export interface SavedRanking {
   /** The conditions of the ranking. Undefined if nothing has been ranked yet. */
-  readonly round?: Round | undefined;
+  readonly round?: ContestRound | undefined;
   /** Each plugin's result, by submission ID. */
   readonly results: Readonly<Record<number, EntryResult>>;
   /**
@@ -70,7 +70,10 @@ export function withPlaces(ranking: SavedRanking): SavedRanking {
 }
 
 /** Parses a request body as a ranking. Returns undefined if it's invalid. */
-export function rankingIn({ round, results }: Readonly<Record<string, unknown>>): SavedRanking | undefined {
+export function parseRanking({
+  round,
+  results,
+}: Readonly<Record<string, unknown>>): SavedRanking | undefined {
   const { isFinale, isBooksCluster, digests, bills: rawBills } = Object(round);
   const bills = parseBills(rawBills);
   if (!bills || typeof digests !== 'string' || typeof results !== 'object' || !results) return undefined;

@@ -28,7 +28,7 @@ export const SUBMISSIONS_MAX = 20;
 export const TEXT_BYTES_MAX = { submissions: 64_000, handouts: 1_000_000 } as const;
 
 /** Returns an error message if the text exceeds the size limit, or else undefined. */
-export function whyTooLong(kind: keyof typeof TEXT_BYTES_MAX, text: string): string | undefined {
+export function checkTextSize(kind: keyof typeof TEXT_BYTES_MAX, text: string): string | undefined {
   const bytes = new TextEncoder().encode(text).length;
   if (bytes <= TEXT_BYTES_MAX[kind]) return undefined;
   return `These files have ${Math.ceil(bytes / 1_000)} kB, and you can send up to ${TEXT_BYTES_MAX[kind] / 1_000} kB. Shorten the longest one.`;

@@ -1,15 +1,18 @@
 /** Lists everything that a participant can solve, for the CSV export and the instructor's Results tab. */
 import { progressKey } from '../../explain/mystery-keys.ts';
-import type { ClassMystery, Contents } from './contents.ts';
+import type { ClassContents, ClassMystery } from './contents.ts';
 
-export interface Task {
+export interface ClassTask {
   readonly kind: 'goal' | 'exercise' | 'question' | 'mystery';
   readonly title: string;
 }
 
 /** Returns all tasks, indexed by the key under which their results are saved. */
-export function tasksOf(book: Contents, instructorMysteries: readonly ClassMystery[]): Map<string, Task> {
-  const tasks = new Map<string, Task>();
+export function indexTasks(
+  book: ClassContents,
+  instructorMysteries: readonly ClassMystery[],
+): Map<string, ClassTask> {
+  const tasks = new Map<string, ClassTask>();
   for (const kind of ['goal', 'exercise', 'question'] as const)
     for (const { cell, title } of book[`${kind}s`]) tasks.set(cell, { kind, title });
   for (const { id, title } of [...book.mysteries, ...instructorMysteries])

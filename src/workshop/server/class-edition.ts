@@ -9,8 +9,8 @@ const WORKER = 'service-worker.js';
 const LINE = Buffer.from('self.hasClass = true;\n');
 
 export const asClassEdition = (book: BookFiles): BookFiles => ({
-  async about(path) {
-    const about = await book.about(path);
+  async stat(path) {
+    const about = await book.stat(path);
     if (!about || path !== WORKER) return about;
     return { bytes: LINE.length + about.bytes, version: `${about.version}-class` };
   },

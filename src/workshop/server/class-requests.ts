@@ -29,20 +29,28 @@
  *     DELETE participants                      the instructor
  */
 import type { IncomingMessage, ServerResponse } from 'node:http';
-import type { Beside } from '../../cli/site/site-server.ts';
-import type { Contents } from '../protocol/contents.ts';
-import { contestEntries, isContestGoal } from '../protocol/contest-entries.ts';
-import { rankingIn } from '../protocol/saved-ranking.ts';
-import { SUBMISSIONS_MAX, TEXT_BYTES_MAX, whyTooLong } from '../protocol/shared-code.ts';
+import type { Middleware } from '../../cli/site/site-server.ts';
+import type { ClassContents } from '../protocol/contents.ts';
+import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
+import { parseRanking } from '../protocol/saved-ranking.ts';
+import { checkTextSize, SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../protocol/shared-code.ts';
 import type { ClassStore } from './class-store.ts';
-import { Course, type Folder } from './course.ts';
-import { csvOf } from './csv.ts';
+import { Course, type MysterySource } from './course.ts';
+import { buildResultsCsv } from './csv.ts';
+import {
+  type ClassResponse,
+  errorResponse,
+  isSameSecret,
+  okOrNotFound,
+  type ParsedBody,
+  readJsonBody,
+  tokenOf,
+} from './http-helpers.ts';
 import { LiveRoom } from './live-room.ts';
-import { type Body, type ClassResponse, found, isSame, jsonOf, refused, tokenOf } from './messages.ts';
-import { NAME_LETTERS_MAX, shownName } from './participant-name.ts';
-import { RequestLimit } from './request-limit.ts';
-import { type RowCatalog, Rows } from './rows.ts';
-import { troubleWithFile, whenUnlocked } from './store-errors.ts';
+import { NAME_LETTERS_MAX, sanitizeName } from './participant-name.ts';
+import { RateLimiter } from './rate-limiter.ts';
+import { type RowCatalog, RowLookup } from './row-lookup.ts';
+import { describeStoreError, retryWhileLocked } from './store-errors.ts';
 
 const PATH = 'class/api/';
 const BODY_BYTES_MAX = 16_000;
@@ -65,8 +73,8 @@ export interface ClassOptions {
   /** The instructor's secret key. */
   readonly key: string;
   /** The book's steps and tasks. Results are only saved for these and for the instructor's mysteries. */
-  readonly contents: Contents;
-  readonly mysteries: Folder;
+  readonly contents: ClassContents;
+  readonly mysteries: MysterySource;
   /** The book's steps, questions and tasks that `PUT moment` accepts. The default is none. */
   readonly catalog?: RowCatalog | undefined;
   /** Returns this computer's address on the local network, if it has one. */
@@ -79,7 +87,7 @@ export interface ClassOptions {
   readonly lockWaitMs?: number;
 }
 
-export class ClassRequests implements Beside {
+export class ClassRequests implements Middleware {
   /**
    * This cookie tells a page that there's a class. It expires soon, because the next server at this address may not
    * have one.
@@ -88,7 +96,7 @@ export class ClassRequests implements Beside {
   readonly #options: ClassOptions;
   readonly #course: Course;
   readonly #room: LiveRoom;
-  readonly #limit = new RequestLimit();
+  readonly #limit = new RateLimiter();
   readonly #joinsByAddress = new Map<string, number>();
   /** The most recent database error, and when it happened. */
   #lastStoreError: { readonly message: string; readonly at: number } | undefined;
@@ -96,7 +104,7 @@ export class ClassRequests implements Beside {
   constructor(options: ClassOptions) {
     this.#options = options;
     this.#course = new Course(options.contents, options.mysteries);
-    this.#room = new LiveRoom(options.store, new Rows(options.catalog, options.mysteries), () =>
+    this.#room = new LiveRoom(options.store, new RowLookup(options.catalog, options.mysteries), () =>
       this.#elapsed(),
     );
   }
@@ -112,7 +120,7 @@ export class ClassRequests implements Beside {
       stream,
     } = this.#checkRateLimit(tokenOf(request), address)
       ? await this.#handleRequest(request, path.slice(PATH.length), address)
-      : refused(429, 'Too many requests. Try again in a few seconds.');
+      : errorResponse(429, 'Too many requests. Try again in a few seconds.');
     const storeError = this.#recentStoreError();
     const text =
       typeof body === 'string' || body instanceof Uint8Array
@@ -147,7 +155,7 @@ export class ClassRequests implements Beside {
    * The instructor has no limit.
    */
   #checkRateLimit(token: string, address: string): boolean {
-    if (isSame(token, this.#options.key)) return true;
+    if (isSameSecret(token, this.#options.key)) return true;
     let isMember = false;
     try {
       isMember = token !== '' && this.#options.store.numberOf(token) !== undefined;
@@ -159,22 +167,25 @@ export class ClassRequests implements Beside {
 
   async #handleRequest(request: IncomingMessage, path: string, address: string): Promise<ClassResponse> {
     const body = /^(?:POST|PUT)$/.test(request.method ?? '')
-      ? await jsonOf(request, this.#bytesMax(request, path))
+      ? await readJsonBody(request, this.#bytesMax(request, path))
       : { value: {} };
     try {
-      return await whenUnlocked(() => this.#route(request, path, address, body), this.#options.lockWaitMs);
+      return await retryWhileLocked(
+        () => this.#route(request, path, address, body),
+        this.#options.lockWaitMs,
+      );
     } catch (error) {
-      const message = troubleWithFile(error);
+      const message = describeStoreError(error);
       if (message === undefined) throw error;
       if (message !== this.#recentStoreError())
         console.error(`${message} Results wait in the participants’ browsers until you fix that.`);
       this.#lastStoreError = { message, at: performance.now() };
-      return refused(503, message);
+      return errorResponse(503, message);
     }
   }
 
   #bytesMax(request: IncomingMessage, path: string): number {
-    const isInstructor = isSame(tokenOf(request), this.#options.key);
+    const isInstructor = isSameSecret(tokenOf(request), this.#options.key);
     if (path === 'ranking' && isInstructor) return RANKING_BYTES_MAX;
     const hasCode = path === 'submissions' || (path === 'handouts' && isInstructor);
     return BODY_BYTES_MAX + (hasCode ? JSON_GROWTH_MAX * TEXT_BYTES_MAX[path] : 0);
@@ -190,15 +201,15 @@ export class ClassRequests implements Beside {
   /**
    * Dispatches a request to its handler. Must be safe to retry, which happens while the database is locked.
    */
-  #route(request: IncomingMessage, path: string, address: string, body: Body): ClassResponse {
+  #route(request: IncomingMessage, path: string, address: string, body: ParsedBody): ClassResponse {
     const { store, now = Date.now } = this.#options;
     const course = this.#course;
     const token = tokenOf(request);
     const id = Number(path.split('/')[1]);
     const route = `${request.method} ${path.replace(/\/\d{1,15}$/, '/ID')}`;
     if (request.method === 'GET' && path.startsWith('mysteries/')) {
-      const text = course.textOf(path.slice('mysteries/'.length), store.choice);
-      if (text === undefined) return refused(404, 'The class has no such mystery.');
+      const text = course.mysteryText(path.slice('mysteries/'.length), store.choice);
+      if (text === undefined) return errorResponse(404, 'The class has no such mystery.');
       return { status: 200, body: text, type: 'text/plain; charset=utf-8' };
     }
     switch (route) {
@@ -212,17 +223,21 @@ export class ClassRequests implements Beside {
       case 'GET moment':
         return { status: 200, body: this.#room.moment };
       case 'GET handouts/ID':
-        return found(store.code.handout(id), 'Your instructor has replaced these files, or taken them back.');
+        return okOrNotFound(
+          store.code.handout(id),
+          'Your instructor has replaced these files, or taken them back.',
+        );
       case 'POST join': {
         if ('status' in body) return body;
-        const name = shownName(body.value['name']);
-        if (name === undefined) return refused(400, `A name can have up to ${NAME_LETTERS_MAX} characters.`);
+        const name = sanitizeName(body.value['name']);
+        if (name === undefined)
+          return errorResponse(400, `A name can have up to ${NAME_LETTERS_MAX} characters.`);
         const joinCount = this.#joinsByAddress.get(address) ?? 0;
         if (store.size >= PARTICIPANTS_MAX || joinCount >= PARTICIPANTS_PER_ADDRESS_MAX)
-          return refused(503, 'The class is full.');
+          return errorResponse(503, 'The class is full.');
         const joined = store.join(name, now());
         this.#joinsByAddress.set(address, joinCount + 1);
-        this.#room.hear(joined.number);
+        this.#room.markOnline(joined.number);
         return { status: 201, body: { ...joined, name } };
       }
     }
@@ -230,19 +245,19 @@ export class ClassRequests implements Beside {
     if (memberHandler) {
       const number = store.numberOf(token);
       return number === undefined
-        ? refused(401, 'You’re no longer in the class. Join it again.')
+        ? errorResponse(401, 'You’re no longer in the class. Join it again.')
         : memberHandler(number);
     }
     const instructorHandler = this.#instructorsRoutes(request, id, body)[route];
-    if (!instructorHandler) return refused(404, 'The class view has no such request.');
-    if (isSame(token, this.#options.key)) return instructorHandler();
-    return refused(
+    if (!instructorHandler) return errorResponse(404, 'The class view has no such request.');
+    if (isSameSecret(token, this.#options.key)) return instructorHandler();
+    return errorResponse(
       401,
       'This page is for the instructor. Open the address with the key, which the server’s terminal shows.',
     );
   }
 
-  #membersRoutes(body: Body): Record<string, (number: number) => ClassResponse> {
+  #membersRoutes(body: ParsedBody): Record<string, (number: number) => ClassResponse> {
     const { store, now = Date.now } = this.#options;
     const [course, room] = [this.#course, this.#room];
     return {
@@ -250,9 +265,9 @@ export class ClassRequests implements Beside {
         if ('status' in body) return body;
         const { cells, usedSolutions = [] } = body.value;
         if (!Array.isArray(cells) || !Array.isArray(usedSolutions))
-          return refused(400, 'Send { "cells": [ … ] }, the files of the exercises.');
-        const solved = course.known(cells).filter((cell) => !isContestGoal(cell));
-        store.solve(number, solved, now(), course.known(usedSolutions));
+          return errorResponse(400, 'Send { "cells": [ … ] }, the files of the exercises.');
+        const solved = course.filterKnownTasks(cells).filter((cell) => !isContestGoal(cell));
+        store.saveResults(number, solved, now(), course.filterKnownTasks(usedSolutions));
         const missing = course.missingMysteries([...cells, ...usedSolutions]);
         return missing.length > 0 ? { status: 202, body: { missing } } : { status: 204 };
       },
@@ -260,18 +275,18 @@ export class ClassRequests implements Beside {
         if ('status' in body) return body;
         const card = this.#parseCard(body.value, 'submissions');
         if ('status' in card) return card;
-        if (store.code.submit(number, card.cell, card.text, now(), course.verdictIn(body.value)))
+        if (store.code.submit(number, card.cell, card.text, now(), course.parseVerdict(body.value)))
           return { status: 204 };
-        return refused(
+        return errorResponse(
           409,
           `You’ve sent ${SUBMISSIONS_MAX} programs, which is the limit. You can still send new versions of those.`,
         );
       },
       // This is a POST to bypass the service worker, which only handles GET, and could otherwise hold the
       // connection open after the page has closed.
-      'POST stream': (number) => ('status' in body ? body : room.follow(number)),
+      'POST stream': (number) => ('status' in body ? body : room.openStream(number)),
       'PUT vote': (number) => ('status' in body ? body : room.vote(number, body.value, now())),
-      'PUT activity': (number) => ('status' in body ? body : room.report(number, body.value)),
+      'PUT activity': (number) => ('status' in body ? body : room.recordActivity(number, body.value)),
       'DELETE me': (number) => {
         store.leave(number);
         room.forget(number);
@@ -280,7 +295,11 @@ export class ClassRequests implements Beside {
     };
   }
 
-  #instructorsRoutes(request: IncomingMessage, id: number, body: Body): Record<string, () => ClassResponse> {
+  #instructorsRoutes(
+    request: IncomingMessage,
+    id: number,
+    body: ParsedBody,
+  ): Record<string, () => ClassResponse> {
     const { store, lanAddress, now = Date.now } = this.#options;
     const [course, room] = [this.#course, this.#room];
     return {
@@ -289,9 +308,9 @@ export class ClassRequests implements Beside {
       'GET plan': () => ({ status: 200, body: course.plan(store.choice) }),
       'PUT choice': () => {
         if ('status' in body) return body;
-        const choice = course.choiceIn(body.value);
-        if (!choice) return refused(400, 'Send { "hiddenSteps": [ … ], "hiddenMysteries": [ … ] }.');
-        store.choose(choice);
+        const choice = course.parseChoice(body.value);
+        if (!choice) return errorResponse(400, 'Send { "hiddenSteps": [ … ], "hiddenMysteries": [ … ] }.');
+        store.saveChoice(choice);
         return { status: 204 };
       },
       'GET participants': () => {
@@ -301,23 +320,29 @@ export class ClassRequests implements Beside {
       },
       'GET participants.csv': () => ({
         status: 200,
-        body: csvOf(store.participants(), course.tasks(), store.code.submissions(), store.ranking.read()),
+        body: buildResultsCsv(
+          store.participants(),
+          course.tasks(),
+          store.code.submissions(),
+          store.ranking.read(),
+        ),
         type: 'text/csv; charset=utf-8',
       }),
       'GET ranking': () => ({ status: 200, body: store.ranking.read() }),
       'PUT ranking': () => {
         if ('status' in body) return body;
-        const ranking = rankingIn(body.value);
-        if (!ranking) return refused(400, 'Send { "round": …, "results": … }, with a bill for each cluster.');
+        const ranking = parseRanking(body.value);
+        if (!ranking)
+          return errorResponse(400, 'Send { "round": …, "results": … }, with a bill for each cluster.');
         store.ranking.write(ranking);
-        room.tellEveryone();
+        room.broadcast();
         return { status: 204 };
       },
       'POST finale': () => {
         if ('status' in body) return body;
-        const round = rankingIn({ round: body.value['round'], results: {} })?.round;
-        if (!round?.isFinale) return refused(400, 'Send { "round": … }, with a bill for each cluster.');
-        store.ranking.startFinale(round, contestEntries(store.code.submissions()));
+        const round = parseRanking({ round: body.value['round'], results: {} })?.round;
+        if (!round?.isFinale) return errorResponse(400, 'Send { "round": … }, with a bill for each cluster.');
+        store.ranking.startFinale(round, selectContestEntries(store.code.submissions()));
         return { status: 200, body: store.ranking.read().finale };
       },
       'GET backup': () => ({ status: 200, body: store.backup(), type: 'application/vnd.sqlite3' }),
@@ -329,16 +354,19 @@ export class ClassRequests implements Beside {
       },
       'GET submissions': () => ({ status: 200, body: store.code.submissions() }),
       'GET submissions/ID': () =>
-        found(store.code.submission(id), 'This code has been deleted, or replaced by a newer version.'),
+        okOrNotFound(
+          store.code.submission(id),
+          'This code has been deleted, or replaced by a newer version.',
+        ),
       'POST handouts': () => {
         if ('status' in body) return body;
         const card = this.#parseCard(body.value, 'handouts');
         if ('status' in card) return card;
-        store.code.handOut(card.cell, card.text, now());
+        store.code.saveHandout(card.cell, card.text, now());
         return { status: 204 };
       },
       'DELETE handouts/ID': () => {
-        store.code.takeBack(id);
+        store.code.deleteHandout(id);
         return { status: 204 };
       },
     };
@@ -350,9 +378,9 @@ export class ClassRequests implements Beside {
   ): { cell: string; text: string } | ClassResponse {
     const [card, text] = [this.#course.card(fields['cell']), fields['text']];
     if (!card || typeof text !== 'string')
-      return refused(400, 'Send { "cell": …, "text": … } for one of the book’s programs.');
-    if (text.trim() === '') return refused(400, 'The program is empty.');
-    const tooLong = whyTooLong(kind, text);
-    return tooLong ? refused(413, tooLong) : { cell: card.cell, text };
+      return errorResponse(400, 'Send { "cell": …, "text": … } for one of the book’s programs.');
+    if (text.trim() === '') return errorResponse(400, 'The program is empty.');
+    const tooLong = checkTextSize(kind, text);
+    return tooLong ? errorResponse(413, tooLong) : { cell: card.cell, text };
   }
 }

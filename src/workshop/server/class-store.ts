@@ -5,7 +5,7 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
-import type { Choice } from '../protocol/lesson.ts';
+import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
 import { CodeStore } from './code-store.ts';
 import { RankingStore } from './ranking-store.ts';
@@ -56,7 +56,12 @@ export class ClassStore {
    * Records solved tasks and opened solutions. Existing records keep their timestamps. A question in
    * `usedSolutions` means a wrong first answer, and is ignored if the participant has already voted on it.
    */
-  solve(number: number, cells: readonly string[], now: number, usedSolutions: readonly string[] = []): void {
+  saveResults(
+    number: number,
+    cells: readonly string[],
+    now: number,
+    usedSolutions: readonly string[] = [],
+  ): void {
     // Insert the opened solutions first, so that an interrupted write can't make a task look solved without
     // help.
     this.#database
@@ -71,12 +76,14 @@ export class ClassStore {
     insert.run(number, now, JSON.stringify(cells));
   }
 
-  get choice(): Choice {
+  get choice(): ContentChoice {
     const row = this.#database.prepare("SELECT value FROM settings WHERE name = 'choice'").get();
-    return row ? (JSON.parse(String(row['value'])) as Choice) : { hiddenSteps: [], hiddenMysteries: [] };
+    return row
+      ? (JSON.parse(String(row['value'])) as ContentChoice)
+      : { hiddenSteps: [], hiddenMysteries: [] };
   }
 
-  choose(choice: Choice): void {
+  saveChoice(choice: ContentChoice): void {
     this.#database.prepare("REPLACE INTO settings VALUES ('choice', ?)").run(JSON.stringify(choice));
   }
 

@@ -53,13 +53,13 @@ export class CodeStore {
     return from('submissions') ?? from('finalists');
   }
 
-  handOut(cell: string, text: string, now: number): void {
+  saveHandout(cell: string, text: string, now: number): void {
     this.#database
       .prepare('REPLACE INTO handouts (cell, at, text) VALUES (?, ?, ?)')
       .run(cell, now, Buffer.from(text));
   }
 
-  takeBack(id: number): void {
+  deleteHandout(id: number): void {
     this.#database.prepare('DELETE FROM handouts WHERE id = ?').run(id);
   }
 

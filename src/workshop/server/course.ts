@@ -4,26 +4,27 @@
 
 import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
-import type { Contents, Plan } from '../protocol/contents.ts';
-import type { Choice, Lesson } from '../protocol/lesson.ts';
+import type { ClassContents, ClassPlan } from '../protocol/contents.ts';
+import type { ContentChoice, Lesson } from '../protocol/lesson.ts';
 import type { ClassCard, Handout } from '../protocol/shared-code.ts';
-import { type Task, tasksOf } from '../protocol/tasks.ts';
-import { isMysteryId, type MysteryFolder, type OwnMystery } from './mystery-folder.ts';
+import { type ClassTask, indexTasks } from '../protocol/tasks.ts';
+import { type InstructorMystery, isMysteryId, type MysteryFolder } from './mystery-folder.ts';
 
-export type Folder = Pick<MysteryFolder, 'all' | 'problems'> & Partial<Pick<MysteryFolder, 'brokenIds'>>;
+export type MysterySource = Pick<MysteryFolder, 'all' | 'problems'> &
+  Partial<Pick<MysteryFolder, 'brokenIds'>>;
 
 const VERDICT_CHARS_MAX = 300;
 
 export class Course {
-  readonly #book: Contents;
-  readonly #folder: Folder;
+  readonly #book: ClassContents;
+  readonly #folder: MysterySource;
 
-  constructor(book: Contents, folder: Folder) {
+  constructor(book: ClassContents, folder: MysterySource) {
     this.#book = book;
     this.#folder = folder;
   }
 
-  lesson(choice: Choice, handouts: readonly Handout[]): Lesson {
+  lesson(choice: ContentChoice, handouts: readonly Handout[]): Lesson {
     return {
       ...choice,
       mysteries: this.#visibleMysteries(choice).map(({ id, title, version }) => ({ id, title, version })),
@@ -35,17 +36,17 @@ export class Course {
   }
 
   /** Returns the YAML of one of the instructor's mysteries, or undefined if it's missing or hidden. */
-  textOf(id: string, choice: Choice): string | undefined {
+  mysteryText(id: string, choice: ContentChoice): string | undefined {
     return this.#visibleMysteries(choice).find((mystery) => mystery.id === id)?.text;
   }
 
-  plan(choice: Choice): Plan {
+  plan(choice: ContentChoice): ClassPlan {
     const own = this.#folder.all.map(({ id, title, difficulty }) => ({ id, title, difficulty }));
     return { ...this.#book, choice, own, problems: this.#folder.problems };
   }
 
-  tasks(): Map<string, Task> {
-    return tasksOf(this.#book, this.#folder.all);
+  tasks(): Map<string, ClassTask> {
+    return indexTasks(this.#book, this.#folder.all);
   }
 
   card(cell: unknown): ClassCard | undefined {
@@ -56,10 +57,10 @@ export class Course {
    * Reads the task and verdict from a submission's body. The task defaults to the card's, and the verdict is
    * cut to one short line.
    */
-  verdictIn({ cell, task, verdict }: Readonly<Record<string, unknown>>): TaskVerdict {
+  parseVerdict({ cell, task, verdict }: Readonly<Record<string, unknown>>): TaskVerdict {
     const line = typeof verdict === 'string' ? verdict.replace(/[\s\p{Cc}]+/gu, ' ').trim() : '';
     return {
-      task: this.known([task])[0] ?? this.card(cell)?.task ?? '',
+      task: this.filterKnownTasks([task])[0] ?? this.card(cell)?.task ?? '',
       verdict: [...line].slice(0, VERDICT_CHARS_MAX).join(''),
     };
   }
@@ -68,14 +69,14 @@ export class Course {
    * Filters `cells` to the keys of known tasks. Mysteries with invalid files count too, so that the
    * instructor's typo doesn't lose anyone's result.
    */
-  known(cells: readonly unknown[]): string[] {
+  filterKnownTasks(cells: readonly unknown[]): string[] {
     const broken = (this.#folder.brokenIds ?? []).map(progressKey);
     return [...new Set([...this.tasks().keys(), ...broken])].filter((cell) => cells.includes(cell));
   }
 
   /** The IDs of the mysteries among these cells that the class has no file for. */
   missingMysteries(cells: readonly unknown[]): string[] {
-    const known = this.known(cells);
+    const known = this.filterKnownTasks(cells);
     const ids = [...new Set(cells)].flatMap((cell) =>
       typeof cell === 'string' && !known.includes(cell) ? (/^mysteries\/(.*)$/.exec(cell)?.[1] ?? []) : [],
     );
@@ -86,7 +87,10 @@ export class Course {
    * Parses a request body as a choice of hidden content, or returns undefined. Accepts unknown mystery IDs,
    * so that a mystery stays hidden while its file is invalid or missing.
    */
-  choiceIn({ hiddenSteps, hiddenMysteries }: Readonly<Record<string, unknown>>): Choice | undefined {
+  parseChoice({
+    hiddenSteps,
+    hiddenMysteries,
+  }: Readonly<Record<string, unknown>>): ContentChoice | undefined {
     if (!Array.isArray(hiddenSteps) || !Array.isArray(hiddenMysteries)) return undefined;
     if (!hiddenMysteries.every((id) => typeof id === 'string')) return undefined;
     return {
@@ -95,7 +99,7 @@ export class Course {
     };
   }
 
-  #visibleMysteries({ hiddenMysteries }: Choice): OwnMystery[] {
+  #visibleMysteries({ hiddenMysteries }: ContentChoice): InstructorMystery[] {
     return this.#folder.all.filter(({ id }) => !hiddenMysteries.includes(id));
   }
 }

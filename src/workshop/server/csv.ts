@@ -3,11 +3,11 @@
  * or whose solution they used, or one line if there's none. Each of their lines repeats their contest result.
  */
 import { rankedVerdict, sumOfBills, totalOf } from '../protocol/bill.ts';
-import { contestEntries, isForContest } from '../protocol/contest-entries.ts';
+import { isForContest, selectContestEntries } from '../protocol/contest-entries.ts';
 import type { Participant } from '../protocol/participant.ts';
 import { placeOf, type SavedRanking, type SavedRankings } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
-import type { Task } from '../protocol/tasks.ts';
+import type { ClassTask } from '../protocol/tasks.ts';
 
 const COLUMNS = [
   ...(['number', 'name', 'joined', 'exercise', 'solved', 'used_solution', 'title', 'kind'] as const),
@@ -29,14 +29,14 @@ type Line = Partial<Record<(typeof COLUMNS)[number], string | undefined>>;
  * Builds the CSV text. The contest's columns come from the finale if there is one, and otherwise from
  * practice.
  */
-export function csvOf(
+export function buildResultsCsv(
   participants: readonly Participant[],
-  tasks: ReadonlyMap<string, Task>,
+  tasks: ReadonlyMap<string, ClassTask>,
   submissions: readonly Submission[],
   { practice, finale }: SavedRankings,
 ): string {
   const ranking = finale.round ? finale : practice;
-  const entries = ranking.entries ?? contestEntries(submissions);
+  const entries = ranking.entries ?? selectContestEntries(submissions);
   const lines = participants.flatMap((participant): Line[] => {
     const { number, name, joined } = participant;
     const isTheirs = (submission: Submission): boolean => submission.participant === number;
@@ -60,7 +60,7 @@ export function csvOf(
  */
 function buildTaskLines(
   { solved, usedSolutions }: Participant,
-  tasks: ReadonlyMap<string, Task>,
+  tasks: ReadonlyMap<string, ClassTask>,
   sent: readonly Submission[],
 ): Line[] {
   const solvedAt = new Map(solved.map(({ cell, at }) => [cell, formatTime(at)]));

@@ -3,15 +3,15 @@
  * are saved. After a restart, the instructor's page resends the row, and the participants' pages their
  * activities.
  */
-import { CONTEST } from '../agenda/catalog.ts';
-import { contestEntries, isContestGoal } from '../protocol/contest-entries.ts';
+import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
+import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
 import type { Participant } from '../protocol/participant.ts';
-import type { Activity, Room, RoomMoment, Seat } from '../protocol/room.ts';
+import type { ParticipantActivity, Room, RoomMoment, Seat } from '../protocol/room.ts';
 import type { ClassStore } from './class-store.ts';
-import { type ClassResponse, refused } from './messages.ts';
-import { placesIn } from './places.ts';
-import type { Rows } from './rows.ts';
-import { Streams } from './streams.ts';
+import { type ClassResponse, errorResponse } from './http-helpers.ts';
+import { computePlaces } from './places.ts';
+import type { RowLookup } from './row-lookup.ts';
+import { SeatStreams } from './streams.ts';
 
 /**
  * How long a participant can be silent before counting as offline. Allows for a page load or a briefly locked
@@ -22,23 +22,23 @@ const OFFLINE_MS = 30_000;
 interface Presence {
   lastSeenAt: number;
   /** The activity on each task, by task ID. Earlier tasks are kept, because the instructor may go back. */
-  readonly activities: Map<string, Activity>;
+  readonly activities: Map<string, ParticipantActivity>;
 }
 
 type RequestFields = Readonly<Record<string, unknown>>;
 
 export class LiveRoom {
   readonly #store: ClassStore;
-  readonly #rows: Rows;
+  readonly #rows: RowLookup;
   readonly #elapsed: () => number;
   readonly #startedAt: number;
-  readonly #streams = new Streams();
+  readonly #streams = new SeatStreams();
   /** Each participant's presence, by their number. */
   readonly #presences = new Map<number, Presence>();
   #moment: RoomMoment = { kind: 'pause' };
 
   /** @param elapsed a monotonic clock, in milliseconds */
-  constructor(store: ClassStore, rows: Rows, elapsed: () => number) {
+  constructor(store: ClassStore, rows: RowLookup, elapsed: () => number) {
     this.#store = store;
     this.#rows = rows;
     this.#elapsed = elapsed;
@@ -50,30 +50,30 @@ export class LiveRoom {
   }
 
   move(fields: RequestFields): ClassResponse {
-    const moment = this.#rows.momentIn(fields);
-    if (!moment) return refused(400, 'The class has no such row. Send { "kind": …, "id": … }.');
+    const moment = this.#rows.parseMoment(fields);
+    if (!moment) return errorResponse(400, 'The class has no such row. Send { "kind": …, "id": … }.');
     this.#moment = moment;
-    this.tellEveryone();
+    this.broadcast();
     return { status: 204 };
   }
 
-  tellEveryone(): void {
-    this.#streams.tell(this.#createSeatLookup());
+  broadcast(): void {
+    this.#streams.sendUpdates(this.#createSeatLookup());
   }
 
   /**
    * Records that a participant is online. An open stream doesn't prove that, as it stays open if the network
    * drops.
    */
-  hear(number: number): Presence {
+  markOnline(number: number): Presence {
     const presence = this.#presences.get(number) ?? { lastSeenAt: 0, activities: new Map() };
     presence.lastSeenAt = this.#elapsed();
     this.#presences.set(number, presence);
     return presence;
   }
 
-  follow(number: number): ClassResponse {
-    this.hear(number);
+  openStream(number: number): ClassResponse {
+    this.markOnline(number);
     const seat = this.#createSeatLookup()(number);
     return {
       status: 200,
@@ -83,19 +83,19 @@ export class LiveRoom {
   }
 
   vote(participant: number, { question: id, choice }: RequestFields, now: number): ClassResponse {
-    this.hear(participant);
+    this.markOnline(participant);
     const moment = this.#moment;
     const question = this.#rows.questionOf(moment);
     if (!question || question.id !== id || !('isOpen' in moment && moment.isOpen))
-      return refused(409, 'This vote is closed.');
+      return errorResponse(409, 'This vote is closed.');
     const chosen = typeof choice === 'number' ? question.choices[choice] : undefined;
-    if (!chosen) return refused(400, 'Send { "question": …, "choice": … }. The first choice is 0.');
+    if (!chosen) return errorResponse(400, 'Send { "question": …, "choice": … }. The first choice is 0.');
     this.#store.votes.cast(
       { participant, question: question.key, choice: Number(choice) },
       chosen.isRight,
       now,
     );
-    this.#streams.tell(this.#createSeatLookup(), participant);
+    this.#streams.sendUpdates(this.#createSeatLookup(), participant);
     return { status: 204 };
   }
 
@@ -103,10 +103,10 @@ export class LiveRoom {
    * Records a participant's activity on the current task. A stale report about another task only marks them
    * online.
    */
-  report(number: number, { task, activity }: RequestFields): ClassResponse {
+  recordActivity(number: number, { task, activity }: RequestFields): ClassResponse {
     if (activity !== undefined && activity !== 'trying' && activity !== 'error')
-      return refused(400, 'An activity is "trying" or "error".');
-    const { activities } = this.hear(number);
+      return errorResponse(400, 'An activity is "trying" or "error".');
+    const { activities } = this.markOnline(number);
     const current = this.#task;
     if (activity && current && task === current) activities.set(current, activity);
     return { status: 204 };
@@ -128,11 +128,11 @@ export class LiveRoom {
 
   overview(): Room {
     const question = this.#rows.questionOf(this.#moment);
-    const votes = question ? this.#store.votes.on(question.key) : new Map<number, number>();
+    const votes = question ? this.#store.votes.votesOn(question.key) : new Map<number, number>();
     const participants = this.#store.participants();
     const done = new Set(question ? votes.keys() : this.#finishers(participants));
     const now = this.#elapsed();
-    const activityOf = (number: number): Activity => {
+    const activityOf = (number: number): ParticipantActivity => {
       const { lastSeenAt = this.#startedAt, activities } = this.#presences.get(number) ?? {};
       if (done.has(number)) return 'done';
       if (now - lastSeenAt >= OFFLINE_MS) return 'offline';
@@ -148,15 +148,15 @@ export class LiveRoom {
   /** The ID of the task that the room is working on. */
   get #task(): string | undefined {
     const moment = this.#moment;
-    if (moment.kind === 'finale') return CONTEST;
+    if (moment.kind === 'finale') return CONTEST_TASK_ID;
     return moment.kind === 'task' ? moment.id : undefined;
   }
 
   /** Returns the numbers of the participants who have finished the current task. */
   #finishers(participants: readonly Participant[]): number[] {
     const key = this.#rows.linkOf(this.#moment)?.key;
-    if (this.#task === CONTEST || isContestGoal(key))
-      return contestEntries(this.#store.code.submissions()).map(({ participant }) => participant);
+    if (this.#task === CONTEST_TASK_ID || isContestGoal(key))
+      return selectContestEntries(this.#store.code.submissions()).map(({ participant }) => participant);
     return participants
       .filter(({ solved }) => solved.some(({ cell }) => cell === key))
       .map(({ number }) => number);
@@ -167,10 +167,12 @@ export class LiveRoom {
    */
   #createSeatLookup(): (number: number) => Seat {
     const { votes, ranking, code } = this.#store;
-    const row = this.#rows.describe(this.#moment);
-    const choices = row.question && votes.on(row.question.key);
+    const row = this.#rows.buildSharedSeat(this.#moment);
+    const choices = row.question && votes.votesOn(row.question.key);
     const places =
-      row.moment.kind === 'end' ? placesIn(ranking.read(), contestEntries(code.submissions())) : undefined;
+      row.moment.kind === 'end'
+        ? computePlaces(ranking.read(), selectContestEntries(code.submissions()))
+        : undefined;
     return (number) => ({ ...row, vote: choices?.get(number), place: places?.get(number) });
   }
 }

@@ -20,7 +20,7 @@ const PROBLEMS_PER_FILE_MAX = 5;
 const BYTES_READ_MAX = 5 * MYSTERY_BYTES_MAX;
 const POLL_MS = 1_000;
 
-export interface OwnMystery extends ClassMystery, FolderMystery {
+export interface InstructorMystery extends ClassMystery, FolderMystery {
   readonly text: string;
 }
 
@@ -35,7 +35,7 @@ interface FileState {
   /** A value for detecting changes: the file's size and timestamps, or the reason why it couldn't be read. */
   readonly stamp: string;
   /** The last valid version, so that a typo doesn't take a mystery away from people who are solving it. */
-  readonly mystery: OwnMystery | undefined;
+  readonly mystery: InstructorMystery | undefined;
   readonly problems: readonly string[];
 }
 
@@ -52,7 +52,7 @@ export class MysteryFolder {
     this.#bookIds = bookIds;
   }
 
-  get all(): OwnMystery[] {
+  get all(): InstructorMystery[] {
     return [...this.#files.values()].flatMap(({ mystery }) => mystery ?? []);
   }
 
@@ -143,7 +143,11 @@ export class MysteryFolder {
 
   async #loadFile(name: string, names: readonly string[]): Promise<FileState> {
     const previous = this.#files.get(name);
-    const withErrors = (stamp: string, problems: readonly string[], mystery?: OwnMystery): FileState => {
+    const withErrors = (
+      stamp: string,
+      problems: readonly string[],
+      mystery?: InstructorMystery,
+    ): FileState => {
       const fallbackNote = mystery ? [': The class still has the last version that worked.'] : [];
       return {
         stamp,

@@ -5,16 +5,16 @@
 import { randomBytes } from 'node:crypto';
 import { join } from 'node:path';
 import type { BookFiles } from '../../cli/site/book-files.ts';
-import { reachOf } from '../../cli/site/lan-addresses.ts';
+import { serverAddressesOf } from '../../cli/site/lan-addresses.ts';
 import type { RunningServer } from '../../cli/site/site-server.ts';
 import type { Catalog } from '../agenda/catalog.ts';
-import type { Contents } from '../protocol/contents.ts';
+import type { ClassContents } from '../protocol/contents.ts';
 import { ClassRequests } from './class-requests.ts';
 import { ClassStore } from './class-store.ts';
 import { loadSqlite } from './load-sqlite.ts';
 import { MysteryFolder } from './mystery-folder.ts';
 import { ServerLock } from './server-lock.ts';
-import { troubleWithFile, whenUnlocked } from './store-errors.ts';
+import { describeStoreError, retryWhileLocked } from './store-errors.ts';
 
 export interface OpenedClass {
   readonly requests: ClassRequests;
@@ -30,37 +30,37 @@ export interface OpenedClass {
 
 interface NotOpened {
   /** The error message to print for the instructor. */
-  readonly trouble: string;
+  readonly error: string;
   readonly hasServer?: true;
 }
 
 /** Opens the class whose class.sqlite and `mysteries/` are in `folder`. */
-export async function openClassOf(folder: string, book: BookFiles): Promise<OpenedClass | NotOpened> {
+export async function openClassInFolder(folder: string, book: BookFiles): Promise<OpenedClass | NotOpened> {
   const sqlite = await loadSqlite();
   if (!sqlite)
-    return { trouble: `The class view needs Node 22.18 or later, and this is ${process.versions.node}.` };
+    return { error: `The class view needs Node 22.18 or later, and this is ${process.versions.node}.` };
   const file = join(folder, 'class.sqlite');
   try {
-    const contents = JSON.parse(String(await book.read('class/contents.json'))) as Contents;
+    const contents = JSON.parse(String(await book.read('class/contents.json'))) as ClassContents;
     const catalog = JSON.parse(String(await book.read('class/catalog.json'))) as Catalog;
     const lock = new ServerLock(new sqlite.DatabaseSync(join(folder, 'class.lock')));
     if (!lock.acquire()) {
       const where = lock.url ? `at ${lock.url}` : 'in another terminal';
       lock.release();
       return {
-        trouble: `A server for this class is already running ${where}\nUse that one, or press Ctrl+C in its terminal first.`,
+        error: `A server for this class is already running ${where}\nUse that one, or press Ctrl+C in its terminal first.`,
         hasServer: true,
       };
     }
     const database = new sqlite.DatabaseSync(file);
-    const store = await whenUnlocked(() => new ClassStore(database));
+    const store = await retryWhileLocked(() => new ClassStore(database));
     const key = randomBytes(12).toString('base64url');
     const bookIds = contents.mysteries.map(({ id }) => id);
     const mysteries = new MysteryFolder(join(folder, 'mysteries'), bookIds);
     // Load the mysteries now, because a participant's page may send results as soon as the server listens.
     await mysteries.refresh();
     let listensOn = '127.0.0.1';
-    const lanAddress = (): string | undefined => reachOf(listensOn).others[0];
+    const lanAddress = (): string | undefined => serverAddressesOf(listensOn).others[0];
     return {
       requests: new ClassRequests({ store, key, contents, catalog, mysteries, lanAddress }),
       key,
@@ -68,7 +68,7 @@ export async function openClassOf(folder: string, book: BookFiles): Promise<Open
       mysteries,
       async begin({ address, port }) {
         listensOn = address;
-        lock.announce(reachOf(address).own, port);
+        lock.announce(serverAddressesOf(address).own, port);
         await mysteries.watch(console.log);
       },
       close() {
@@ -78,7 +78,7 @@ export async function openClassOf(folder: string, book: BookFiles): Promise<Open
       },
     };
   } catch (error) {
-    const why = troubleWithFile(error) ?? `${error instanceof Error ? error.message : error}.`;
-    return { trouble: `Couldn’t open the class view. ${why}` };
+    const why = describeStoreError(error) ?? `${error instanceof Error ? error.message : error}.`;
+    return { error: `Couldn’t open the class view. ${why}` };
   }
 }

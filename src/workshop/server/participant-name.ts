@@ -16,7 +16,7 @@ const invisible = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Noncharacter_Code_Point}\p{Zl}\p{
  * Removes the characters that hide or reverse text from a name. The result can be empty. Returns undefined if
  * the name isn't a string, or is too long.
  */
-export function shownName(name: unknown = ''): string | undefined {
+export function sanitizeName(name: unknown = ''): string | undefined {
   if (typeof name !== 'string') return undefined;
   const sanitized = name
     .normalize('NFC')

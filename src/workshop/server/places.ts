@@ -1,16 +1,16 @@
 /** Computes each participant's rank in the contest. */
 import { type Bill, sumOfBills, totalOf } from '../protocol/bill.ts';
-import type { Place } from '../protocol/room.ts';
+import type { ContestPlace } from '../protocol/room.ts';
 import { placeOf, type SavedRankings } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 
 const sumOf = (bills: readonly Bill[]): number => totalOf(sumOfBills(bills));
 
 /** Returns the ranks by participant number, from the finale if there is one, and otherwise from practice. */
-export function placesIn(
+export function computePlaces(
   { practice, finale }: SavedRankings,
   newest: readonly Submission[],
-): Map<number, Place> {
+): Map<number, ContestPlace> {
   const { round, results, entries = newest } = finale.round ? finale : practice;
   if (!round) return new Map();
   const all = Object.values(results).filter(({ bills }) => bills);

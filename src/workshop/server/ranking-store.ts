@@ -4,7 +4,12 @@
  * until its author leaves.
  */
 import type { DatabaseSync } from 'node:sqlite';
-import { type Round, type SavedRanking, type SavedRankings, withPlaces } from '../protocol/saved-ranking.ts';
+import {
+  type ContestRound,
+  type SavedRanking,
+  type SavedRankings,
+  withPlaces,
+} from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 import { inTransaction } from './transaction.ts';
 
@@ -39,7 +44,7 @@ export class RankingStore {
    * Replaces the finale's plugins with `entries`. A plugin that was already in it keeps its result, if the
    * clusters and days are the same.
    */
-  startFinale(round: Round, entries: readonly Submission[]): void {
+  startFinale(round: ContestRound, entries: readonly Submission[]): void {
     const database = this.#database;
     const ids = JSON.stringify(entries.map(({ id }) => id));
     inTransaction(database, () => {

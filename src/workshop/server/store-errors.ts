@@ -22,13 +22,13 @@ const codeOf = (error: unknown): number => Number((error as { errcode?: number }
 export const isLocked = (error: unknown): boolean => codeOf(error) === SQLITE_BUSY;
 
 /** Returns a message for an SQLite error about the database file, or undefined for any other error. */
-export const troubleWithFile = (error: unknown): string | undefined => errorMessages[codeOf(error)];
+export const describeStoreError = (error: unknown): string | undefined => errorMessages[codeOf(error)];
 
 /**
  * Calls `operation`, and retries for up to `waitMs` while the database is locked. SQLite's own busy timeout
  * would block the process, which couldn't serve pages in the meantime.
  */
-export async function whenUnlocked<T>(operation: () => T, waitMs = 5_000): Promise<T> {
+export async function retryWhileLocked<T>(operation: () => T, waitMs = 5_000): Promise<T> {
   const deadline = performance.now() + waitMs;
   for (;;) {
     try {

@@ -15,7 +15,7 @@ interface Stream {
   lastEvent: string;
 }
 
-export class Streams {
+export class SeatStreams {
   readonly #open = new Set<Stream>();
 
   add(number: number, response: ServerResponse, seat: Seat): void {
@@ -32,7 +32,7 @@ export class Streams {
   }
 
   /** Sends participant `number` (by default, everyone) their `Seat`, if it has changed. */
-  tell(seatOf: (number: number) => Seat, number?: number): void {
+  sendUpdates(seatOf: (number: number) => Seat, number?: number): void {
     for (const stream of this.#streamsOf(number)) send(stream, seatOf(stream.number));
   }
 

@@ -34,7 +34,7 @@ export class VoteStore {
   }
 
   /** Returns the votes on a question, as a map from participant number to choice index. */
-  on(question: string): Map<number, number> {
+  votesOn(question: string): Map<number, number> {
     const rows = this.#database
       .prepare('SELECT participant, choice FROM votes WHERE question = ?')
       .all(question);

@@ -10,7 +10,7 @@ const LOCAL_HOSTNAME = /^(?:|(?:.*\.)?localhost|127(?:\.\d+){3}|\[::1\]|0\.0\.0\
  * Returns the class server's URL, or else this copy's. If this copy only works on this computer, returns the
  * published book's URL, which may be undefined.
  */
-export const addressOf = (
+export const audienceUrlOf = (
   { room, catalog }: Pick<SlideProps, 'room' | 'catalog'>,
   folder = bookFolder,
 ): string | undefined =>
@@ -18,4 +18,4 @@ export const addressOf = (
   (folder.protocol === 'file:' || LOCAL_HOSTNAME.test(folder.hostname) ? catalog.publicAddress : folder.href);
 
 /** Shortens a URL for typing, by removing `http(s)://` and the trailing slash. */
-export const shortAddress = (address: string): string => address.replace(/^https?:\/\/|\/$/g, '');
+export const formatShortUrl = (address: string): string => address.replace(/^https?:\/\/|\/$/g, '');

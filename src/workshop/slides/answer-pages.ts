@@ -7,7 +7,7 @@ const COLUMNS = 80;
 
 const rowsOf = (line: string): number => Math.max(1, Math.ceil(line.length / COLUMNS));
 
-export const answerPages = (files: readonly AnswerFile[]): AnswerFile[] =>
+export const paginateAnswer = (files: readonly AnswerFile[]): AnswerFile[] =>
   files.flatMap(({ file, code }) => paginate(code.split('\n')).map((page) => ({ file, code: page })));
 
 /**

@@ -63,7 +63,7 @@ export async function loadAllPictures({ steps }: Catalog): Promise<void> {
 }
 
 /** Calls `start` once, on mount. Returns `{}` while loading, and then the value or an error message. */
-export function useLoaded<Value>(start: () => Promise<Value>): { value?: Value; error?: string } {
+export function useLoadOnMount<Value>(start: () => Promise<Value>): { value?: Value; error?: string } {
   const [loaded, setLoaded] = useState<{ value?: Value; error?: string }>({});
   useEffect(() => {
     start().then(

@@ -4,8 +4,8 @@
  */
 import type { VNode } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { leadToPage } from '../../browser/base/dom/page-address.ts';
-import { type PassedKey, SLIDE_FRAME } from '../projector/slide-frame-name.ts';
+import { addIndexHtml } from '../../browser/base/dom/page-address.ts';
+import { type ForwardedKeyMessage, SLIDE_FRAME } from '../projector/slide-frame-name.ts';
 import { bookFolder } from './address.ts';
 import { SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
@@ -14,7 +14,7 @@ export function CodeFrame(props: SlideProps & { readonly path: string }): VNode 
   const frame = useRef<HTMLIFrameElement>(null);
   useEffect(() => {
     if (!frame.current) return;
-    const redispatchKey = ({ source, data }: MessageEvent<PassedKey>): void => {
+    const redispatchKey = ({ source, data }: MessageEvent<ForwardedKeyMessage>): void => {
       if (source === frame.current?.contentWindow && typeof data?.key === 'string')
         document.body.dispatchEvent(
           new KeyboardEvent('keydown', { key: data.key, bubbles: true, cancelable: true }),
@@ -34,6 +34,6 @@ export function CodeFrame(props: SlideProps & { readonly path: string }): VNode 
         <p>Edit and run it in that window. Your changes there aren’t saved.</p>
       </SlideFrame>
     );
-  const { href } = leadToPage(new URL(props.path, bookFolder));
+  const { href } = addIndexHtml(new URL(props.path, bookFolder));
   return <iframe ref={frame} class="slide-code" name={SLIDE_FRAME} title="The code" src={href} />;
 }

@@ -3,10 +3,10 @@
  * aloud.
  */
 import type { VNode } from 'preact';
-import { CONTEST } from '../agenda/catalog.ts';
+import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
-import { Progress, WayThere } from './task-slide.tsx';
+import { SlideProgress, TaskDirections } from './task-slide.tsx';
 
 export function LastCallSlide(props: SlideProps): VNode {
   const { title, room } = props;
@@ -22,7 +22,7 @@ export function LastCallSlide(props: SlideProps): VNode {
               that you haven’t seen.
             </p>
           </div>
-          <Progress count={room.plugins} of={room.joined} label="have sent a plugin" />
+          <SlideProgress count={room.plugins} of={room.joined} label="have sent a plugin" />
         </>
       ) : (
         <ContestDirections {...props} />
@@ -52,6 +52,6 @@ export function RankingSlide(props: SlideProps & { readonly isFinale: boolean })
 }
 
 function ContestDirections(props: SlideProps): VNode {
-  const task = props.catalog.tasks.find(({ id }) => id === CONTEST);
-  return <p>{task && <WayThere {...props} task={task} />}</p>;
+  const task = props.catalog.tasks.find(({ id }) => id === CONTEST_TASK_ID);
+  return <p>{task && <TaskDirections {...props} task={task} />}</p>;
 }

@@ -1,6 +1,6 @@
 /** The last slide: who won, and how to take your work home. */
 import type { VNode } from 'preact';
-import { shortAddress } from './address.ts';
+import { formatShortUrl } from './address.ts';
 import { QrCode } from './qr-code.tsx';
 import { SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
@@ -33,7 +33,8 @@ export function EndSlide(props: SlideProps): VNode {
         <div class="slide-home">
           <QrCode address={catalog.publicAddress} />
           <p>
-            Open your file and keep reading at <b translate={false}>{shortAddress(catalog.publicAddress)}</b>
+            Open your file and keep reading at{' '}
+            <b translate={false}>{formatShortUrl(catalog.publicAddress)}</b>
           </p>
         </div>
       )}

@@ -1,10 +1,10 @@
 /** The first slide: the book's URL, its QR code, and the head count. It can be shown again for latecomers. */
 import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
-import { scriptOf } from '../../browser/pictures/world/story/frame.ts';
+import { buildScript } from '../../browser/pictures/world/story/frame.ts';
 import { site } from '../../explain/site.ts';
-import { addressOf, shortAddress } from './address.ts';
-import { loadStory, useLoaded } from './built-pictures.ts';
+import { audienceUrlOf, formatShortUrl } from './address.ts';
+import { loadStory, useLoadOnMount } from './built-pictures.ts';
 import { QrCode } from './qr-code.tsx';
 import { SceneWorld } from './scene-slide.tsx';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
@@ -12,9 +12,9 @@ import type { SlideProps } from './slide-props.ts';
 
 export function JoinSlide(props: SlideProps): VNode {
   const { agendaTitle, joinLine, room } = props;
-  const address = addressOf(props);
-  const { value: story } = useLoaded(loadStory);
-  const script = useMemo(() => story && scriptOf(story), [story]);
+  const address = audienceUrlOf(props);
+  const { value: story } = useLoadOnMount(loadStory);
+  const script = useMemo(() => story && buildScript(story), [story]);
   const status = room && (
     <p>
       <b>{room.joined}</b> {room.joined === 1 ? 'has' : 'have'} joined
@@ -31,8 +31,8 @@ export function JoinSlide(props: SlideProps): VNode {
       <div class="slide-way-in">
         {joinLine && <Paragraphs text={joinLine} />}
         {address ? (
-          <p class="slide-address" translate={false} style={{ '--letters': shortAddress(address).length }}>
-            {shortAddress(address)}
+          <p class="slide-address" translate={false} style={{ '--letters': formatShortUrl(address).length }}>
+            {formatShortUrl(address)}
           </p>
         ) : (
           <p class="slide-lead">Open your copy of the book.</p>

@@ -3,7 +3,7 @@
  * hands.
  */
 import type { VNode } from 'preact';
-import { Words } from '../../browser/base/code/words.tsx';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import type { CatalogQuestion, PrintedCommand } from '../agenda/catalog.ts';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
@@ -29,9 +29,9 @@ export function QuestionSlide(props: SlideProps & { readonly question: CatalogQu
               </b>
             )}
             <span>
-              <Words of={says} />
+              <TextWithCode of={says} />
             </span>
-            {votes && <Bar share={(votes[index] ?? 0) / most} />}
+            {votes && <SlideBar share={(votes[index] ?? 0) / most} />}
             {votes && <b>{votes[index] ?? 0}</b>}
           </li>
         ))}
@@ -60,7 +60,7 @@ function Status({ room, slide, question }: SlideProps & { readonly question: Cat
   );
 }
 
-export const Bar = ({ share }: { readonly share: number }): VNode => (
+export const SlideBar = ({ share }: { readonly share: number }): VNode => (
   <span class="slide-bar">
     <span style={{ inlineSize: `${100 * Math.min(1, share)}%` }} />
   </span>

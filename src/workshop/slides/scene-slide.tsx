@@ -4,19 +4,19 @@
  */
 import type { VNode } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
-import { Words } from '../../browser/base/code/words.tsx';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { plainPod } from '../../browser/pages/story/examples.ts';
-import { resultIn } from '../../browser/pages/story/words/interventions.ts';
+import { describeInterventionResult } from '../../browser/pages/story/words/interventions.ts';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
-import { scriptOf } from '../../browser/pictures/world/story/frame.ts';
+import { buildScript } from '../../browser/pictures/world/story/frame.ts';
 import type { Handle } from '../../browser/pictures/world/story/handles.ts';
 import { StoryWorld, type StoryWorldProps } from '../../browser/pictures/world/story/story-world.tsx';
 import type { Story } from '../../explain/story/story.ts';
-import { loadPictures, loadStory, useLoaded } from './built-pictures.ts';
+import { loadPictures, loadStory, useLoadOnMount } from './built-pictures.ts';
 import { Scaled } from './scaled.tsx';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
-import { returnKeys, useMovingPointer } from './use-pointer.ts';
+import { blurAfterClick, useMovingPointer } from './use-pointer.ts';
 
 /**
  * A rerun of the story with the instructor's change. `message` is set while it's running, or if it failed.
@@ -25,14 +25,14 @@ type Rerun = { readonly scene: number; readonly story?: Story; readonly message?
 
 export function SceneSlide(props: SlideProps & { readonly scene: number }): VNode {
   const { catalog, scene, isPreview } = props;
-  const { value: [defaultStory, built] = [], error } = useLoaded(() =>
+  const { value: [defaultStory, built] = [], error } = useLoadOnMount(() =>
     Promise.all([loadStory(), loadPictures()]),
   );
   const [lastRerun, setRerun] = useState<Rerun>();
   if (lastRerun && lastRerun.scene !== scene) setRerun(undefined);
   const rerun = lastRerun?.scene === scene ? lastRerun : undefined;
   const story = rerun?.story ?? defaultStory;
-  const script = useMemo(() => story && scriptOf(story), [story]);
+  const script = useMemo(() => story && buildScript(story), [story]);
   const text = built?.scenes[scene];
   const box = useRef<HTMLDivElement>(null);
   const isPointing = useMovingPointer(!isPreview);
@@ -44,7 +44,12 @@ export function SceneSlide(props: SlideProps & { readonly scene: number }): VNod
     setRerun(changedStory ? { scene, story: changedStory } : { scene, message: 'Couldn’t run this story.' });
   };
   const picture = (
-    <div class="slide-picture" ref={box} data-pointing={isPointing || undefined} onClickCapture={returnKeys}>
+    <div
+      class="slide-picture"
+      ref={box}
+      data-pointing={isPointing || undefined}
+      onClickCapture={blurAfterClick}
+    >
       {script && text && (
         <SceneWorld script={script} scene={text.id} onTouch={isPreview ? undefined : handleTouch} />
       )}
@@ -63,10 +68,10 @@ export function SceneSlide(props: SlideProps & { readonly scene: number }): VNod
             {paragraph.split('**').map((part, index) =>
               index % 2 ? (
                 <b key={part}>
-                  <Words of={part} />
+                  <TextWithCode of={part} />
                 </b>
               ) : (
-                <Words key={part} of={part} />
+                <TextWithCode key={part} of={part} />
               ),
             )}
           </p>
@@ -78,13 +83,13 @@ export function SceneSlide(props: SlideProps & { readonly scene: number }): VNod
 
 async function runStory(element: Element, interventions: Handle['leadsTo']): Promise<Story | undefined> {
   const { runInSandbox } = await import('../../browser/pages/story/run-in-sandbox.ts');
-  const { told } = await runInSandbox(element, { input: plainPod.input, programs: {}, interventions });
-  return told && 'story' in told ? told.story : undefined;
+  const { output } = await runInSandbox(element, { input: plainPod.input, programs: {}, interventions });
+  return output && 'story' in output ? output.story : undefined;
 }
 
 function describeSceneResult(story: Story, id: string | undefined): string | undefined {
   const scene = story.scenes.find((each) => each.id === id);
-  return scene && Object.values(resultIn(story, scene)).join(' ').trim();
+  return scene && Object.values(describeInterventionResult(story, scene)).join(' ').trim();
 }
 
 export function SceneWorld(props: Omit<StoryWorldProps, 'clock'>): VNode {

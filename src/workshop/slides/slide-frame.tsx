@@ -1,9 +1,9 @@
 /** The layout that all slides share: text that shrinks until it fits, and a footer with the book's URL. */
 import type { ComponentChildren, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { Words } from '../../browser/base/code/words.tsx';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { useSize } from '../../browser/base/dom/use-size.ts';
-import { addressOf, shortAddress } from './address.ts';
+import { audienceUrlOf, formatShortUrl } from './address.ts';
 import type { SlideProps } from './slide-props.ts';
 
 interface Props {
@@ -18,7 +18,7 @@ interface Props {
 
 export function SlideFrame({ of, look, status, picture, children }: Props): VNode {
   const textBox = useRef<HTMLDivElement>(null);
-  const address = look === 'join' ? undefined : addressOf(of);
+  const address = look === 'join' ? undefined : audienceUrlOf(of);
   useSize(textBox);
   useLayoutEffect(() => {
     const refit = (): void => void (textBox.current && shrinkToFit(textBox.current));
@@ -35,7 +35,7 @@ export function SlideFrame({ of, look, status, picture, children }: Props): VNod
         <div>{status}</div>
         {address && (
           <p class="slide-address" translate={false}>
-            {shortAddress(address)}
+            {formatShortUrl(address)}
           </p>
         )}
       </footer>
@@ -62,7 +62,7 @@ export const Paragraphs = ({ text, ...rest }: { readonly text: string; readonly 
   <>
     {text.split(/\n\s*\n/).map((paragraph, index) => (
       <p key={index} {...rest}>
-        <Words of={paragraph} />
+        <TextWithCode of={paragraph} />
       </p>
     ))}
   </>
@@ -70,6 +70,6 @@ export const Paragraphs = ({ text, ...rest }: { readonly text: string; readonly 
 
 export const Title = ({ text }: { readonly text: string }): VNode => (
   <h1>
-    <Words of={text} />
+    <TextWithCode of={text} />
   </h1>
 );

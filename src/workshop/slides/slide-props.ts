@@ -13,7 +13,7 @@ export interface SlideProps {
   /** The title of the slide's agenda row. */
   readonly title: string;
   readonly slide: Slide;
-  readonly overlay: Overlay | undefined;
+  readonly overlay: SlideOverlay | undefined;
   /** The instructor's line for the join slide, such as the Wi-Fi's name. */
   readonly joinLine: string;
   /** The time left for the agenda row. It's never negative. */
@@ -27,7 +27,7 @@ export interface SlideProps {
 }
 
 /** Content that covers the slide until the instructor presses Next, Back or Escape. */
-export type Overlay =
+export type SlideOverlay =
   | { readonly kind: 'join' }
   /** The book's answer to a task. Next goes through its pages (counted from 0) before closing it. */
   | { readonly kind: 'answer'; readonly page?: number }

@@ -5,30 +5,33 @@
 import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo } from 'preact/hooks';
 import { Controls, WithSettings } from '../../browser/pictures/close-ups/frame.tsx';
-import { actionsOf } from '../../browser/pictures/close-ups/live-close-up.tsx';
+import { createFrameActions } from '../../browser/pictures/close-ups/live-close-up.tsx';
 import { ToolButton } from '../../browser/pictures/close-ups/menu.tsx';
 import { Caption, Stage } from '../../browser/pictures/close-ups/stage.tsx';
 import { PageStore } from '../../browser/state/run/page-store.ts';
 import { runtimeFolder } from '../../browser/state/run/runtime-folder.ts';
 import { Runtimes } from '../../browser/state/run/runtimes.ts';
-import { fetchAssets } from '../../runtime/assets.ts';
-import { loadStep, useLoaded } from './built-pictures.ts';
+import { createAssetLoader } from '../../runtime/assets.ts';
+import { loadStep, useLoadOnMount } from './built-pictures.ts';
 import { Scaled } from './scaled.tsx';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
-import { type StepMoment, StepShow } from './step-show.ts';
-import { returnKeys, useMovingPointer } from './use-pointer.ts';
+import { StepPictureController, type StepSlideContent } from './step-picture-controller.ts';
+import { blurAfterClick, useMovingPointer } from './use-pointer.ts';
 
-type Props = SlideProps & { readonly slide: StepMoment };
+type Props = SlideProps & { readonly slide: StepSlideContent };
 
 /** The runtimes, created on first use, so that all slides share one sandbox. */
 let runtimes: Runtimes | undefined;
 
 export function StepSlide(props: Props): VNode {
   const { title, slide, isPreview } = props;
-  const { value: built, error } = useLoaded(() => loadStep(slide.step.id));
-  const store = useMemo(() => new PageStore((runtimes ??= new Runtimes(fetchAssets(runtimeFolder)))), []);
-  const show = useMemo(() => built && new StepShow(built, store), [built]);
+  const { value: built, error } = useLoadOnMount(() => loadStep(slide.step.id));
+  const store = useMemo(
+    () => new PageStore((runtimes ??= new Runtimes(createAssetLoader(runtimeFolder)))),
+    [],
+  );
+  const show = useMemo(() => built && new StepPictureController(built, store), [built]);
   useLayoutEffect(() => show?.show(slide), [show, slide.row, slide.part]);
   useEffect(() => () => store.end(), []);
   const isPointing = useMovingPointer(!isPreview);
@@ -67,17 +70,21 @@ export function StepSlide(props: Props): VNode {
   );
 }
 
-function Picture({ show, slide, isPreview }: Props & { readonly show: StepShow }): VNode {
+function Picture({ show, slide, isPreview }: Props & { readonly show: StepPictureController }): VNode {
   const { closeUp, playback } = show;
   const state = show.state.value;
-  const actions = actionsOf({ state: show.state, set: (settings) => state.set(settings) }, playback);
+  const actions = createFrameActions({ state: show.state, set: (settings) => state.set(settings) }, playback);
   const stage = { closeUp, scene: playback.scene.value, clock: playback.clock };
-  const settings = { closeUp, program: state.controlled.value, set: isPreview ? undefined : actions.set };
+  const settings = { closeUp, program: state.controlsText.value, set: isPreview ? undefined : actions.set };
   const isChanged = settings.program !== state.original;
   return (
     <>
       <Scaled>
-        <figure class="close-up" aria-busy={state.isPending.value || undefined} onClickCapture={returnKeys}>
+        <figure
+          class="close-up"
+          aria-busy={state.isPending.value || undefined}
+          onClickCapture={blurAfterClick}
+        >
           <div class="close-up-picture" data-waiting={state.isPending.value || undefined}>
             <WithSettings {...settings}>
               <Stage {...stage} pick={isPreview ? undefined : actions.pick} />
@@ -93,7 +100,7 @@ function Picture({ show, slide, isPreview }: Props & { readonly show: StepShow }
       </Scaled>
       <p class="slide-caption" aria-live={isPreview ? 'off' : 'polite'}>
         {slide.kind === 'guess' && !isChanged && <i>Before: </i>}
-        {state.label.value?.words ?? <Caption {...stage} />}
+        {state.label.value?.text ?? <Caption {...stage} />}
       </p>
     </>
   );

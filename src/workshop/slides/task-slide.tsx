@@ -1,10 +1,10 @@
 /** The slide for a task: what to do, where to find it, how to get help, and how many people are done. */
 import type { VNode } from 'preact';
-import { Words } from '../../browser/base/code/words.tsx';
-import { type CatalogTask, CONTEST } from '../agenda/catalog.ts';
-import { BILL_RULES } from '../participant/bill-words.ts';
-import { addressOf, shortAddress } from './address.ts';
-import { Bar } from './question-slide.tsx';
+import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
+import { type CatalogTask, CONTEST_TASK_ID } from '../agenda/catalog.ts';
+import { BILL_RULES } from '../participant/bill-text.ts';
+import { audienceUrlOf, formatShortUrl } from './address.ts';
+import { SlideBar } from './question-slide.tsx';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
 
@@ -13,7 +13,7 @@ type Props = SlideProps & { readonly task: CatalogTask };
 export function TaskSlide(props: Props): VNode {
   const { title, task, room, hintsShown, secondsLeft } = props;
   const hints = task.hints.slice(0, hintsShown);
-  const isContest = task.id === CONTEST;
+  const isContest = task.id === CONTEST_TASK_ID;
   return (
     <SlideFrame of={props} look="task" status={<TimeLeft seconds={secondsLeft} />}>
       <Paragraphs class="slide-topic" text={title} />
@@ -23,14 +23,14 @@ export function TaskSlide(props: Props): VNode {
         <ol class="slide-hints" aria-label="Hints">
           {hints.map((hint) => (
             <li key={hint}>
-              <Words of={hint} />
+              <TextWithCode of={hint} />
             </li>
           ))}
         </ol>
       )}
       <div class="slide-directions">
         <p>
-          <WayThere {...props} />
+          <TaskDirections {...props} />
         </p>
         <p>
           <b>{room && isContest ? 'Ready to enter, or stuck?' : 'Stuck?'}</b>{' '}
@@ -44,12 +44,14 @@ export function TaskSlide(props: Props): VNode {
         </p>
         {task.next && (
           <p>
-            <b>Done early?</b> <Words of={task.next} />
+            <b>Done early?</b> <TextWithCode of={task.next} />
           </p>
         )}
       </div>
-      {room && isContest && <Progress count={room.plugins} of={room.joined} label="have sent a plugin" />}
-      {room && task.key && <Progress count={room.done} of={room.joined} label="are done" />}
+      {room && isContest && (
+        <SlideProgress count={room.plugins} of={room.joined} label="have sent a plugin" />
+      )}
+      {room && task.key && <SlideProgress count={room.done} of={room.joined} label="are done" />}
     </SlideFrame>
   );
 }
@@ -66,7 +68,7 @@ function Assignment({ text }: { readonly text: string }): VNode {
   return <Paragraphs text={isCut ? `${first} The details are on the task’s page.` : text} />;
 }
 
-export function WayThere(props: Props): VNode {
+export function TaskDirections(props: Props): VNode {
   const { task, room, catalog } = props;
   if (room)
     return (
@@ -74,7 +76,7 @@ export function WayThere(props: Props): VNode {
         Press <b>Open</b> at the top of your page.
       </>
     );
-  const address = addressOf(props);
+  const address = audienceUrlOf(props);
   const step = catalog.steps.find(({ path }) => task.path === `${path}#try-it`);
   if (step)
     return (
@@ -85,7 +87,7 @@ export function WayThere(props: Props): VNode {
   return (
     <>
       {address ? 'Open ' : 'In your copy of the book, open '}
-      <b translate={false}>{address ? `${shortAddress(address)}/${task.path}` : task.path}</b>.
+      <b translate={false}>{address ? `${formatShortUrl(address)}/${task.path}` : task.path}</b>.
     </>
   );
 }
@@ -96,12 +98,12 @@ interface ProgressProps {
   readonly label: string;
 }
 
-export const Progress = ({ count, of, label }: ProgressProps): VNode => (
+export const SlideProgress = ({ count, of, label }: ProgressProps): VNode => (
   <p class="slide-progress">
     <span>
       <b>{count}</b> of {Math.max(count, of)} {label}
     </span>
-    <Bar share={count / Math.max(1, of)} />
+    <SlideBar share={count / Math.max(1, of)} />
   </p>
 );
 

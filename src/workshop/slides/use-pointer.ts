@@ -28,6 +28,6 @@ export function useMovingPointer(isEnabled: boolean): boolean {
  * Removes the focus from a control after a mouse click, so that it doesn't capture the clicker's keys. For
  * example, Page Down would move a focused slider.
  */
-export function returnKeys({ detail }: MouseEvent): void {
+export function blurAfterClick({ detail }: MouseEvent): void {
   if (detail > 0 && document.activeElement instanceof HTMLElement) document.activeElement.blur();
 }

@@ -1,6 +1,6 @@
 /** The sentence that sums up why the API server rejected a request. */
 import { expect, test } from 'vitest';
-import { answerWords } from '../../../src/browser/base/words/answer-words.ts';
+import { describeApiError } from '../../../src/browser/base/words/describe-api-error.ts';
 
 test.each([
   [
@@ -16,5 +16,5 @@ test.each([
   [404, 'pods "web" not found', "There's no Pod named web"],
   [409, 'pods "web" already exists', "There's already a Pod named web"],
 ])('%i: %s', (status, message, words) => {
-  expect(answerWords(status, message, { verb: 'create', resource: 'pods' })).toBe(words);
+  expect(describeApiError(status, message, { verb: 'create', resource: 'pods' })).toBe(words);
 });

@@ -1,25 +1,25 @@
 /** The Playground's buttons, on a real cluster: what each one does, and what the map plays for it. */
 import { afterEach, expect, test } from 'vitest';
-import { Bench } from '../../../src/browser/pages/playground/bench.ts';
 import type { Experiment } from '../../../src/browser/pages/playground/experiments.ts';
 import { emptyRun, playgroundRun } from '../../../src/browser/pages/playground/first-run.ts';
 import { firstManifest } from '../../../src/browser/pages/playground/manifest.ts';
-import { filmOf } from '../../../src/browser/pictures/world/run/film.ts';
+import { PlaygroundController } from '../../../src/browser/pages/playground/playground-controller.ts';
+import { buildFilm } from '../../../src/browser/pictures/world/run/film.ts';
 import type { PageRun } from '../../../src/browser/state/run/run.ts';
 import { Terminal } from '../../../src/browser/state/terminal/terminal.ts';
-import { Playback } from '../../../src/browser/widgets/player/playback.ts';
+import { PlayerPlayback } from '../../../src/browser/widgets/player/playback.ts';
 import { fleetsAt } from '../../../src/explain/questions/fleet.ts';
-import { typedProgram } from '../../../src/runtime/replay/typed-program.ts';
+import { appendCommands } from '../../../src/runtime/replay/typed-program.ts';
 import { runText } from '../../content/run-cell.ts';
 import { nodeStore } from '../state/run/node-sandbox.ts';
 
 let terminal: Terminal;
 afterEach(() => terminal.close());
 
-function newBench(): Bench {
+function newBench(): PlaygroundController {
   terminal = new Terminal(nodeStore().store);
-  terminal.store.startWith({ firstRun: playgroundRun });
-  return new Bench(terminal);
+  terminal.store.setClusterSource({ firstRun: playgroundRun });
+  return new PlaygroundController(terminal);
 }
 
 async function answerTo(line: string): Promise<string | undefined> {
@@ -28,11 +28,11 @@ async function answerTo(line: string): Promise<string | undefined> {
 }
 
 /** The captions of the film of an experiment. */
-async function filmed(bench: Bench, experiment: Experiment): Promise<string> {
+async function filmed(bench: PlaygroundController, experiment: Experiment): Promise<string> {
   const from = terminal.store.run.value?.events.length;
-  await bench.try(experiment);
+  await bench.queueExperiment(experiment);
   await terminal.submit('sleep 10s');
-  const { stops } = filmOf(terminal.store.run.value ?? { events: [], untraced: [] }, from);
+  const { stops } = buildFilm(terminal.store.run.value ?? { events: [], untraced: [] }, from);
   return stops.map(({ caption }) => caption).join('\n');
 }
 
@@ -59,19 +59,19 @@ test('a drain plays as one film of all nodes, a lost node is dead, and both beco
 }, async () => {
   const bench = newBench();
   const { store } = terminal;
-  const playback = new Playback(store, undefined, {
+  const playback = new PlayerPlayback(store, undefined, {
     nextFrame: () => () => {},
     prefersReducedMotion: () => false,
   });
-  await bench.try('drain');
+  await bench.queueExperiment('drain');
   const cordoned = playback.film.value.stops.flatMap(({ changes }) =>
     changes.flatMap(({ name, node }) => (name === 'Cordoned' ? node : [])),
   );
   expect(cordoned).toEqual(['node-1', 'node-2', 'node-3']);
 
-  await bench.try('dead');
+  await bench.queueExperiment('dead');
   playback.clock.seek(1);
-  expect(playback.words.value).toMatch(/^node-\d stops$/);
+  expect(playback.caption.value).toMatch(/^node-\d stops$/);
   playback.close();
   const run = store.run.value as PageRun;
   const [fleet] = fleetsAt(run, [run.events.length]);
@@ -79,7 +79,7 @@ test('a drain plays as one film of all nodes, a lost node is dead, and both beco
   expect(dead).toHaveLength(1);
   expect(fleet?.pods.filter(({ node }) => node === dead[0]).length).toBeGreaterThanOrEqual(1);
 
-  const program = typedProgram(run.program, run.typed);
+  const program = appendCommands(run.program, run.typed);
   const { cluster, error } = await runText(program?.files[program.entry] ?? '');
   expect(error).toBeUndefined();
   expect((await cluster?.ssh(dead[0] ?? '', 'true'))?.stderr).toContain('No route to host');
@@ -89,7 +89,7 @@ test('an experiment uses the reader’s own Deployment, in its namespace', async
   const bench = newBench();
   const namespace = 'apiVersion: v1\nkind: Namespace\nmetadata: { name: shop }\n---\n';
   bench.write(namespace + firstManifest.replace('name: sample', 'name: cart\n  namespace: shop'));
-  await bench.try('scale');
+  await bench.queueExperiment('scale');
   expect(await answerTo('get deployment cart -n shop')).toMatch(/cart +6\/6/);
 });
 
@@ -97,10 +97,10 @@ test('a manifest that fails, or has no Deployment, says so', async () => {
   const bench = newBench();
   await bench.startOver(emptyRun());
   bench.write(firstManifest.replace('replicas', 'replica'));
-  await bench.try('scale');
+  await bench.queueExperiment('scale');
   expect(bench.problem.value).toContain('unknown field "spec.replica"');
   bench.write('apiVersion: v1\nkind: ConfigMap\nmetadata: { name: a }\n');
-  await bench.try('drain');
+  await bench.queueExperiment('drain');
   expect(bench.problem.value).toBe('Add a Deployment to your YAML to try that.');
 });
 
@@ -117,7 +117,7 @@ test('kube-system has its Pods, but the map only has the reader’s', async () =
   await terminal.submit('rollout restart -n kube-system deployment coredns');
   await terminal.submit('sleep 10s');
   expect(await answerTo('get pods -n kube-system')).toMatch(/coredns.*kube-apiserver-control-plane +1\/1/s);
-  const { stops } = filmOf(terminal.store.run.value ?? { events: [], untraced: [] });
+  const { stops } = buildFilm(terminal.store.run.value ?? { events: [], untraced: [] });
   expect(new Set(stops.at(-1)?.census.pods.map(({ id }) => id.slice(0, 14)))).toEqual(
     new Set(['default/sample']),
   );

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { reportOf, runChecks } from '../../../src/browser/pages/service-check/results.ts';
+import { formatCheckReport, runChecks } from '../../../src/browser/pages/service-check/results.ts';
 
 test('a failure says what to do, and only skips the later checks if they need it', async () => {
   const fail = (): Promise<void> => Promise.reject(new Error('404\n  Not Found.'));
@@ -12,7 +12,7 @@ test('a failure says what to do, and only skips the later checks if they need it
       { name: 'exec', run: async () => {}, advice: '' },
     ],
     new AbortController().signal,
-    (results) => (report = reportOf(results, 'Checked today.')),
+    (results) => (report = formatCheckReport(results, 'Checked today.')),
   );
   expect(report.replaceAll(/, [\d.]+ s/g, '')).toBe(`Checked today.
 

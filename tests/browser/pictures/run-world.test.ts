@@ -5,8 +5,8 @@ import { Cluster } from '#engine';
 import type { Point } from '../../../src/browser/pictures/shapes/projection.ts';
 import { WATCHER_SIZE } from '../../../src/browser/pictures/shapes/watcher.tsx';
 import { imageAt, inPlot } from '../../../src/browser/pictures/world/floor-plan.ts';
-import { DISK, layoutOf, TOWER, TOWER_RADIUS } from '../../../src/browser/pictures/world/layout.ts';
-import { type Film, filmOf, positionAt, timeAt } from '../../../src/browser/pictures/world/run/film.ts';
+import { buildWorldLayout, DISK, TOWER, TOWER_RADIUS } from '../../../src/browser/pictures/world/layout.ts';
+import { buildFilm, type Film, positionAt, timeAt } from '../../../src/browser/pictures/world/run/film.ts';
 import { frameAt } from '../../../src/browser/pictures/world/run/frame.ts';
 import { WorldAt } from '../../../src/browser/pictures/world/run/world-at.tsx';
 
@@ -21,7 +21,7 @@ async function filmAfter(
   const from = cluster.trace.events.length;
   await act(cluster);
   await cluster.sleep(wait);
-  return filmOf(cluster.trace, from);
+  return buildFilm(cluster.trace, from);
 }
 
 const captionsOf = ({ stops }: Film): string[] => stops.slice(1).map(({ caption }) => caption);
@@ -89,7 +89,7 @@ describe('the film of a run', () => {
     });
     await cluster.kubectl('create deployment web --image nginx --replicas 200');
     await cluster.sleep('15s');
-    const film = filmOf(cluster.trace);
+    const film = buildFilm(cluster.trace);
     const html = renderToString(h(WorldAt, { film, width: 800, height: 600 }));
     expect(film.layout.plots).toHaveLength(4);
     expect(film.stops.length).toBeLessThanOrEqual(33);
@@ -97,7 +97,7 @@ describe('the film of a run', () => {
   });
 
   test('of an empty run is one picture', () => {
-    const film = filmOf({ events: [], untraced: [] });
+    const film = buildFilm({ events: [], untraced: [] });
     expect(film.stops).toHaveLength(1);
     expect(renderToString(h(WorldAt, { film, width: 390, height: 300 }))).not.toMatch(
       /NaN|undefined|Infinity/,
@@ -106,7 +106,7 @@ describe('the film of a run', () => {
 });
 
 describe.each([1, 4, 5, 50])('with %i nodes', (count) => {
-  const layout = layoutOf(Array.from({ length: count }, (_, index) => ({ name: `node-${index}` })));
+  const layout = buildWorldLayout(Array.from({ length: count }, (_, index) => ({ name: `node-${index}` })));
   const stations = [layout.scheduler, ...layout.controllers, ...layout.plots.map(({ kubelet }) => kubelet)];
   const isOn = ([u, v]: Point, [left, back]: Point, width: number, depth: number): boolean =>
     u >= left && u <= left + width && v >= back && v <= back + depth;

@@ -6,15 +6,15 @@ import { project } from '../../../src/browser/pictures/shapes/projection.ts';
 import { overlap } from '../../../src/browser/pictures/world/labels.ts';
 import { ETCD, scoreAt } from '../../../src/browser/pictures/world/layout.ts';
 import {
-  type Frame,
-  frameOf,
-  type Script,
-  scriptOf,
+  buildFrame,
+  buildScript,
+  type StoryFrame,
+  type StoryScript,
 } from '../../../src/browser/pictures/world/story/frame.ts';
 import { posterSvg } from '../../../src/browser/pictures/world/story/poster-file.tsx';
-import { stillsOf } from '../../../src/browser/pictures/world/story/stills.tsx';
+import { drawStoryStills } from '../../../src/browser/pictures/world/story/stills.tsx';
 import { stopsOf } from '../../../src/browser/pictures/world/story/timeline.ts';
-import { framingOf, labelsIn, World } from '../../../src/browser/pictures/world/story/world.tsx';
+import { framingOf, placeFrameLabels, World } from '../../../src/browser/pictures/world/story/world.tsx';
 import type { Story } from '../../../src/explain/story/story.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
 import { fewThenSlow } from '../../soak.ts';
@@ -70,21 +70,23 @@ const inputs = {
 };
 type Name = keyof typeof inputs;
 
-const scripts = {} as Record<Name, Script>;
-for (const [name, input] of Object.entries(inputs)) scripts[name as Name] = scriptOf(await tellStory(input));
+const scripts = {} as Record<Name, StoryScript>;
+for (const [name, input] of Object.entries(inputs))
+  scripts[name as Name] = buildScript(await tellStory(input));
 
-const scenesOf = ({ story }: Script): string[] => [
+const scenesOf = ({ story }: StoryScript): string[] => [
   'title',
   ...story.scenes.filter(({ state }) => state !== 'unreached').map(({ id }) => id),
   'poster',
 ];
-const textsOf = ({ labels }: Frame): string[] => labels.map(({ text }) => text);
-const sandboxOf = (script: Script, { state }: Frame) => state.nodes[script.pod?.node ?? '']?.sandbox;
+const textsOf = ({ labels }: StoryFrame): string[] => labels.map(({ text }) => text);
+const sandboxOf = (script: StoryScript, { state }: StoryFrame) =>
+  state.nodes[script.pod?.node ?? '']?.sandbox;
 
 /** The frames of a scene, ten for each stop. */
-const framesOf = (script: Script, scene: string): Frame[] =>
+const framesOf = (script: StoryScript, scene: string): StoryFrame[] =>
   Array.from({ length: stopsOf(script.timeline, scene).length * 10 - 9 }, (_, step) =>
-    frameOf(script, scene, step / 10),
+    buildFrame(script, scene, step / 10),
   );
 
 for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
@@ -102,7 +104,7 @@ for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
 
     test('ends each scene with labels that fit, and with nothing halfway', () => {
       for (const scene of scenesOf(script)) {
-        const frame = frameOf(script, scene);
+        const frame = buildFrame(script, scene);
         expect(frame.labels.length, scene).toBeLessThanOrEqual(scene === 'poster' ? 15 : 12);
         expect(
           frame.state.movers.filter(({ key }) => /^(?:write|layer) /.test(key)),
@@ -113,7 +115,7 @@ for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
           [820, 620],
           [390, 340],
         ] as const) {
-          const boxes = labelsIn(frame, framingOf(frame, { width, height })).map(({ box }) => box);
+          const boxes = placeFrameLabels(frame, framingOf(frame, { width, height })).map(({ box }) => box);
           expect(
             boxes.filter((box, index) => boxes.slice(index + 1).some((other) => overlap(box, other))),
             `${scene} at ${width}`,
@@ -125,7 +127,7 @@ for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
     test('says why it stops, in the scene where it does', () => {
       const { verdict, scenes } = script.story;
       const stuck = scenes.find(({ state }) => state === 'stuck');
-      const alarms = frameOf(script, stuck?.id ?? 'title').labels.filter(
+      const alarms = buildFrame(script, stuck?.id ?? 'title').labels.filter(
         ({ tone, look }) => tone === 'bad' && look === 'loud',
       );
       expect(alarms.length > 0).toBe(verdict !== undefined);
@@ -137,7 +139,7 @@ for (const [some, options] of fewThenSlow(Object.keys(inputs) as Name[], 2))
       // An attribute without a value isn't XML.
       expect(svg.replace(/="[^"]*"/g, '=').match(/<\w+(?: [\w-]+=)* [\w-]+[ >]/g)).toBeNull();
       expect(svg).not.toMatch(/var\(|calc\(|light-dark|=""/);
-      const numbers = frameOf(script, 'poster').labels.filter(({ look }) => look === 'number');
+      const numbers = buildFrame(script, 'poster').labels.filter(({ look }) => look === 'number');
       expect(numbers.map(({ text }) => Number(text))).toEqual(
         scenesOf(script)
           .slice(2)
@@ -163,7 +165,7 @@ test('the title starts empty, and names each thing when the Pod gets there', () 
 });
 
 test('runc starts a bare process, puts up each wall, and is gone at the end', () => {
-  const frames = Array.from({ length: 41 }, (_, step) => frameOf(scripts.pod, 'process', step / 20));
+  const frames = Array.from({ length: 41 }, (_, step) => buildFrame(scripts.pod, 'process', step / 20));
   const order = ['runc', 'a bare process', 'cgroup', 'Linux namespaces', 'the image’s layers', 'nginx'];
   expect([...new Set(frames.flatMap(textsOf))]).toEqual(order);
   expect(frames.at(-1)?.state.movers.map(({ key }) => key)).not.toContain('runc');
@@ -173,7 +175,7 @@ test('a phone’s picture has at most three labels', () => {
   for (const scene of scenesOf(scripts.deployment).slice(0, -1))
     for (const frame of framesOf(scripts.deployment, scene))
       expect(
-        labelsIn(frame, framingOf(frame, { width: 390, height: 290 })).length,
+        placeFrameLabels(frame, framingOf(frame, { width: 390, height: 290 })).length,
         scene,
       ).toBeLessThanOrEqual(3);
 });
@@ -197,10 +199,12 @@ test('the kubelet gets its copy only after the scheduler’s write is stored', (
 });
 
 test('an invalid Pod stops at the fourth gate, and etcd stays empty', () => {
-  const { state } = frameOf(scripts.invalid, 'check');
+  const { state } = buildFrame(scripts.invalid, 'check');
   expect(state.rejectingGate).toBe(3);
   expect(state.movers.map(({ key }) => key)).toEqual(['original']);
-  expect(frameOf(scripts.pod, 'store').state.movers.find(({ key }) => key === 'stored 0')?.at[0]).toBe(ETCD);
+  expect(buildFrame(scripts.pod, 'store').state.movers.find(({ key }) => key === 'stored 0')?.at[0]).toBe(
+    ETCD,
+  );
 });
 
 test('the scheduler’s stacks stand level', () => {
@@ -208,10 +212,10 @@ test('the scheduler’s stacks stand level', () => {
 });
 
 test('a StatefulSet’s Pods start one after another, and a Deployment’s together', () => {
-  const running = ({ state }: Frame): number =>
+  const running = ({ state }: StoryFrame): number =>
     Object.values(state.nodes).flatMap(({ pods }) => pods.filter(({ size }) => size > 0)).length;
-  expect(running(frameOf(scripts.deployment, 'process'))).toBe(2);
-  expect(running(frameOf(scripts.statefulSet, 'process'))).toBe(0);
+  expect(running(buildFrame(scripts.deployment, 'process'))).toBe(2);
+  expect(running(buildFrame(scripts.statefulSet, 'process'))).toBe(0);
   expect([...new Set(framesOf(scripts.statefulSet, 'report').map(running))]).toEqual([0, 1, 2]);
 });
 
@@ -227,11 +231,14 @@ test('an init container has exited before the main one starts', () => {
 test('a sandbox without a network has no cable and no address', () => {
   const { story, pod } = scripts.pod;
   const { ip, ...rest } = pod as NonNullable<typeof pod>;
-  const failed = scriptOf({ ...story, pods: [{ ...rest, sandbox: { askedAt: rest.sandbox.askedAt ?? 0 } }] });
-  const notesOf = (script: Script) => frameOf(script, 'sandbox').labels.map(({ note }) => note);
+  const failed = buildScript({
+    ...story,
+    pods: [{ ...rest, sandbox: { askedAt: rest.sandbox.askedAt ?? 0 } }],
+  });
+  const notesOf = (script: StoryScript) => buildFrame(script, 'sandbox').labels.map(({ note }) => note);
   expect(notesOf(scripts.pod)).toContain(ip);
   expect(notesOf(failed)).not.toContain(ip);
-  expect(sandboxOf(failed, frameOf(failed, 'sandbox'))).toMatchObject({ tray: 1, cable: 0, pause: 0 });
+  expect(sandboxOf(failed, buildFrame(failed, 'sandbox'))).toMatchObject({ tray: 1, cable: 0, pause: 0 });
 });
 
 test('with 50 nodes, the Pod’s node keeps a plot of its own, and the scheduler lists the best four', () => {
@@ -245,9 +252,9 @@ test('with 50 nodes, the Pod’s node keeps a plot of its own, and the scheduler
     total: 1,
   }));
   const large: Story = { ...story, nodes: [...story.nodes, ...more] };
-  const script = scriptOf(large);
+  const script = buildScript(large);
   expect(script.layout.plots.map(({ nodes }) => nodes.length)).toEqual([1, 17, 16, 16]);
-  expect(textsOf(frameOf(script, 'schedule')).filter((text) => text.startsWith('node-'))).toEqual([
+  expect(textsOf(buildFrame(script, 'schedule')).filter((text) => text.startsWith('node-'))).toEqual([
     'node-1',
     'node-2',
     'node-3',
@@ -256,7 +263,7 @@ test('with 50 nodes, the Pod’s node keeps a plot of its own, and the scheduler
 });
 
 test('the stills of all scenes stay small, and every reference has its definition', () => {
-  const { shared, byScene } = stillsOf(scripts.pod.story);
+  const { shared, byScene } = drawStoryStills(scripts.pod.story);
   const html = shared + Object.values(byScene).join('');
   expect(html.length).toBeLessThan(230_000);
   expect(brotliCompressSync(html).length).toBeLessThan(22_000);

@@ -1,12 +1,14 @@
 // @module-tag slow
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { AGENDA_IDS, bookAgenda, bookCatalog } from '../../../src/build/book/catalog.ts';
-import { minutesOf } from '../../../src/workshop/agenda/agenda.ts';
-import { namedIn } from '../../../src/workshop/agenda/subjects.ts';
+import { AGENDA_IDS, bookCatalog, loadBookAgenda } from '../../../src/build/book/catalog.ts';
+import { totalMinutes } from '../../../src/workshop/agenda/agenda.ts';
+import { listSubjects } from '../../../src/workshop/agenda/subjects.ts';
 
 test('the book’s agendas are valid, and have their totals', async () => {
-  const totals = await Promise.all(AGENDA_IDS.map(async (id) => [id, minutesOf(await bookAgenda(id))]));
+  const totals = await Promise.all(
+    AGENDA_IDS.map(async (id) => [id, totalMinutes(await loadBookAgenda(id))]),
+  );
   expect(Object.fromEntries(totals)).toEqual({
     'hands-on': 90,
     'your-rules': 90,
@@ -19,7 +21,7 @@ test('the book’s agendas are valid, and have their totals', async () => {
 });
 
 const namedIds = async (): Promise<string[]> =>
-  namedIn(await bookCatalog()).map(({ verb, id }) => `${verb}: ${id}`);
+  listSubjects(await bookCatalog()).map(({ verb, id }) => `${verb}: ${id}`);
 
 test('no two things have the same ID', async () => {
   const ids = await namedIds();

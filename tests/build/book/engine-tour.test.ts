@@ -2,9 +2,9 @@ import { execFileSync } from 'node:child_process';
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { steps } from '#engine';
-import { componentSizes, engineTour } from '../../../src/build/book/engine-tour.ts';
+import { componentSizes, readEngineTour } from '../../../src/build/book/engine-tour.ts';
 
-const tour = engineTour();
+const tour = readEngineTour();
 const sources = tour.map(({ file }) => readFileSync(`src/engine/${file}`, 'utf8'));
 
 test('the table has each step once, and each step has a file of its own', () => {
@@ -23,7 +23,7 @@ test('the files have at most 4,000 lines in all', () => {
 
 test('a row with a function that its file lacks is an error', () => {
   const row = '| 14 Score | [scheduler/score.ts](scheduler/score.ts) | `syncPod` | Picks a node. |';
-  expect(() => engineTour(row)).toThrow('step 14: scheduler/score.ts has no function syncPod');
+  expect(() => readEngineTour(row)).toThrow('step 14: scheduler/score.ts has no function syncPod');
 });
 
 test('the headline run loads at most 33,000 lines, and the table of sizes is right within 500', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { CODE_BEGINS, CODE_ENDS } from '../../../src/browser/widgets/search/excerpt.ts';
-import { entriesIn } from '../../../src/build/book/search-entries.ts';
+import { extractSearchEntries } from '../../../src/build/book/search-entries.ts';
 
 test('a step is found by its number, name and question, and what it has under More by its own title', () => {
   const html = `<header><h1>One Pod</h1></header>
@@ -8,7 +8,7 @@ test('a step is found by its number, name and question, and what it has under Mo
       <p class="where">14 Score</p><h1>Why <code>node-1</code>?</h1><p>Filter left three nodes.</p>
       <details class="more" id="more-programs"><summary><h3>More programs</h3></summary><p>A tie.</p></details>
     </main>`;
-  const found = entriesIn(html);
+  const found = extractSearchEntries(html);
   expect(found.map(({ anchor, title, page, searches }) => [anchor, title, page, searches])).toEqual([
     ['', 'Step 14, Score: Why node-1?', '', ['Score', 'Step 14', 'which node wins']],
     ['#more-programs', 'More programs', 'Step 14, Score', []],
@@ -20,17 +20,19 @@ test('a step is found by its number, name and question, and what it has under Mo
 test('any other page has the names that readers see', () => {
   const html =
     '<main><h1>Glossary</h1><section id="taint"><h2>Taint</h2><p>A mark on a node.</p></section></main>';
-  expect(entriesIn(html).map(({ anchor, title, page }) => [anchor, title, page])).toEqual([
+  expect(extractSearchEntries(html).map(({ anchor, title, page }) => [anchor, title, page])).toEqual([
     ['', 'Glossary', ''],
     ['#taint', 'Taint', 'Glossary'],
   ]);
 });
 
 test('a page without a heading has nothing to be found', () => {
-  expect(entriesIn('<main><p>Moved.</p></main>')).toEqual([]);
+  expect(extractSearchEntries('<main><p>Moved.</p></main>')).toEqual([]);
 });
 
 test('code is marked as code', () => {
-  const [entry] = entriesIn('<main><h1>Bind</h1><p>Look:</p><pre tabindex="0">get pods</pre></main>');
+  const [entry] = extractSearchEntries(
+    '<main><h1>Bind</h1><p>Look:</p><pre tabindex="0">get pods</pre></main>',
+  );
   expect(entry?.html).toContain(`<p>${CODE_BEGINS}</p><pre tabindex="0">get pods</pre><p>${CODE_ENDS}</p>`);
 });

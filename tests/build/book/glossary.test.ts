@@ -1,7 +1,12 @@
 import { expect, test } from 'vitest';
-import { glossary, type Word, withGlossary, wordsIn } from '../../../src/build/book/glossary.ts';
+import {
+  type GlossaryTerm,
+  glossary,
+  parseGlossary,
+  withGlossary,
+} from '../../../src/build/book/glossary.ts';
 
-const word = (id: string, ...forms: string[]): Word => ({
+const word = (id: string, ...forms: string[]): GlossaryTerm => ({
   id,
   word: id,
   step: 1,
@@ -41,5 +46,5 @@ test.each([
   ['- id: etcd\n  word: etcd\n  text: A store: for keys\n', /^content\/glossary\.yaml: .* at line 3/],
   ['- id: etcd\n  word: etcd\n  step: 10\n', /^content\/glossary\.yaml: .*\[0\]\.text/s],
 ])('a mistake in the glossary is an error that says where it is', (yaml, message) => {
-  expect(() => wordsIn(yaml)).toThrow(message);
+  expect(() => parseGlossary(yaml)).toThrow(message);
 });

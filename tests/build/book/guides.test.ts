@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { inSections, withSiteLinks } from '../../../src/build/book/guide-html.ts';
+import { withSiteLinks, wrapInSections } from '../../../src/build/book/guide-html.ts';
 import { guideGroups } from '../../../src/build/book/guides.ts';
 import { readText } from '../../../src/build/book/read-text.ts';
 
@@ -38,7 +38,7 @@ test('a page’s path becomes a link, unless it’s in one', () => {
 });
 
 test('each h2 starts a section, which can keep an old anchor', () => {
-  expect(inSections('<h1 id="t">T</h1>0<h2 id="a">A</h2>1\n<h2 id="b">B</h2>2', { b: 'old' })).toBe(
+  expect(wrapInSections('<h1 id="t">T</h1>0<h2 id="a">A</h2>1\n<h2 id="b">B</h2>2', { b: 'old' })).toBe(
     '0<section id="a"><h2>A</h2>1\n</section><section id="b"><h2 id="old">B</h2>2</section>',
   );
 });

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { flightsOf, type WireRecording } from '../../../src/build/book/handshake.ts';
+import { readFlights, type WireRecording } from '../../../src/build/book/handshake.ts';
 
 const recording = JSON.parse(
   readFileSync('tests/golden/recordings/wire/run-warm.json', 'utf8'),
 ) as WireRecording;
 
 test('a warm run: five flights, and the request is in the last one', () => {
-  const flights = flightsOf(recording).map(
+  const flights = readFlights(recording).map(
     ({ from, messages }) =>
       `${from}: ${messages.map(({ name, of }) => name + (of ? ` ${of}` : '')).join(', ')}`,
   );
@@ -21,7 +21,7 @@ test('a warm run: five flights, and the request is in the last one', () => {
 });
 
 test('only the two greetings can be read by others', () => {
-  const tls = flightsOf(recording)
+  const tls = readFlights(recording)
     .flatMap(({ messages }) => messages)
     .filter(({ bytes }) => bytes !== undefined);
   expect(tls.filter(({ encrypted }) => !encrypted)).toEqual([
@@ -31,5 +31,5 @@ test('only the two greetings can be read by others', () => {
 });
 
 test('a connection without a request is refused in words', () => {
-  expect(() => flightsOf({ tcp: [], connections: [] })).toThrow('no request follows the handshake');
+  expect(() => readFlights({ tcp: [], connections: [] })).toThrow('no request follows the handshake');
 });

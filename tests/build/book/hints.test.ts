@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
-import { codeInBackquotes, hintsIn } from '../../../src/build/book/hints.ts';
+import { backticksToHtml, parseHints } from '../../../src/build/book/hints.ts';
 
 test('hints are numbered lines, with code in backquotes', () => {
-  expect(hintsIn('a/hints.md', '1. Look at `a < b`.\n2. Then <run>.\n').map(codeInBackquotes)).toEqual([
+  expect(parseHints('a/hints.md', '1. Look at `a < b`.\n2. Then <run>.\n').map(backticksToHtml)).toEqual([
     'Look at <code>a &lt; b</code>.',
     'Then &lt;run&gt;.',
   ]);
@@ -13,5 +13,5 @@ test.each([
   ['a number left out', '1. One.\n3. Three.\n', 'a/hints.md:2: write "2. "'],
   ['nothing', '', 'a/hints.md:1:'],
 ])('an author who writes %s is told the line', (_what, text, words) => {
-  expect(() => hintsIn('a/hints.md', text)).toThrow(words);
+  expect(() => parseHints('a/hints.md', text)).toThrow(words);
 });

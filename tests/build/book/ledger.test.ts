@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { claimOf, placeOf, sourceOf } from '../../../src/build/book/ledger.ts';
+import { claimOf, formatRecordingLocation, resolveUpstreamSource } from '../../../src/build/book/ledger.ts';
 
 test('a claim is found by its id, with verdict and evidence', () => {
   expect(claimOf('c21')).toMatchObject({ claim: 'Score always runs', verdict: 'false' });
@@ -20,14 +20,14 @@ test.each([
     'https://github.com/etcd-io/etcd/tree/v3.5.30/server/etcdserver/v3_server.go',
   ],
 ])('the source of evidence is a link to the release: %s', (source, href) => {
-  expect(sourceOf(source).href).toBe(href);
+  expect(resolveUpstreamSource(source).href).toBe(href);
 });
 
 test('every source in the ledger belongs to a repository that is known', () => {
   for (let number = 1; number <= 45; number++) {
     const { evidence } = claimOf(`c${String(number).padStart(2, '0')}`);
     for (const each of evidence)
-      if ('source' in each) expect(sourceOf(each.source).path).toMatch(/\.(?:go|c)$/);
+      if ('source' in each) expect(resolveUpstreamSource(each.source).path).toMatch(/\.(?:go|c)$/);
   }
 });
 
@@ -36,5 +36,5 @@ test.each([
   [{ file: 'nginx.json', id: ['e0060', 'e0152'] }, 'nginx.json, e0060, e0152'],
   [{ file: 'experiments.json', at: 'tie' }, 'experiments.json, tie'],
 ])('a place in a recording in words: %j', (evidence, words) => {
-  expect(placeOf(evidence)).toBe(words);
+  expect(formatRecordingLocation(evidence)).toBe(words);
 });

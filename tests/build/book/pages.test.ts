@@ -1,17 +1,17 @@
 import { expect, test } from 'vitest';
-import { fileOf, inOrder } from '../../../src/build/book/pages.ts';
+import { outputFileOf, sortByRenderOrder } from '../../../src/build/book/pages.ts';
 
 test('a page is a folder with an index, but for data and the page that says there is none', () => {
-  expect(fileOf('/', { type: 'page' })).toBe('index.html');
-  expect(fileOf('/3-handoff/score/', { type: 'page' })).toBe('3-handoff/score/index.html');
-  expect(fileOf('/source/tsconfig.json', { type: 'page' })).toBe('source/tsconfig.json/index.html');
-  expect(fileOf('/cells.json', { type: 'endpoint' })).toBe('cells.json');
-  expect(fileOf('/404', { type: 'page' })).toBe('404.html');
+  expect(outputFileOf('/', { type: 'page' })).toBe('index.html');
+  expect(outputFileOf('/3-handoff/score/', { type: 'page' })).toBe('3-handoff/score/index.html');
+  expect(outputFileOf('/source/tsconfig.json', { type: 'page' })).toBe('source/tsconfig.json/index.html');
+  expect(outputFileOf('/cells.json', { type: 'endpoint' })).toBe('cells.json');
+  expect(outputFileOf('/404', { type: 'page' })).toBe('404.html');
 });
 
 test('the title page is built first, then the text, and the source of the engine last', () => {
   const files = ['book/', 'cards/one-pod.png', 'source/sim/', '3-handoff/score/', 'lab/', 'cells.json', ''];
-  expect(inOrder(files, (file) => (file.includes('.') ? file : `${file}index.html`))).toEqual([
+  expect(sortByRenderOrder(files, (file) => (file.includes('.') ? file : `${file}index.html`))).toEqual([
     ...['', 'cells.json', '3-handoff/score/', 'lab/', 'book/', 'cards/one-pod.png', 'source/sim/'],
   ]);
 });

@@ -4,11 +4,7 @@ import { expect, test } from 'vitest';
 import { ledgerFiles } from '../../../src/build/book/claims.ts';
 import { recordedLedger } from '../../../src/build/book/ledger.ts';
 import { claimsIn, sentencesIn } from '../../../src/build/book/prose.ts';
-import {
-  claimsWithoutEvidence,
-  mistakesInWording,
-  proseFiles,
-} from '../../../src/build/book/prose-mistakes.ts';
+import { checkWording, claimsWithoutEvidence, proseFiles } from '../../../src/build/book/prose-mistakes.ts';
 
 const text = `
 A letter has two parts. <Claim id="one">It goes out on stream 1.</Claim> \`kubectl\` waits.
@@ -50,7 +46,7 @@ test('claims are found with their words', () => {
 test.each(proseFiles())(
   '%s: every fact is a claim, no sentence is too long, every word is known',
   async (file) => {
-    expect(await mistakesInWording(file)).toEqual([]);
+    expect(await checkWording(file)).toEqual([]);
   },
 );
 

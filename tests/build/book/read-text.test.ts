@@ -5,12 +5,12 @@ import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync }
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
-import { placedThings } from '../../../src/build/book/placed-things.ts';
-import { plainText } from '../../../src/build/book/read-text.ts';
+import { contentIndex } from '../../../src/build/book/content-index.ts';
+import { normalizeText } from '../../../src/build/book/read-text.ts';
 import { bookSteps } from '../../../src/build/book/steps.ts';
 
 test('a byte order mark and Windows line endings are dropped', () => {
-  expect(plainText('\uFEFFone\r\n\r\ntwo\r\n')).toBe('one\n\ntwo\n');
+  expect(normalizeText('\uFEFFone\r\n\r\ntwo\r\n')).toBe('one\n\ntwo\n');
 });
 
 test('the steps and their programs are the same with Windows line endings', { tags: ['slow'] }, () => {
@@ -30,13 +30,13 @@ test('the steps and their programs are the same with Windows line endings', { ta
   }
   const from = (name: string) => JSON.stringify(new URL(`../../../src/build/book/${name}`, import.meta.url));
   const script = `
-    import { placedThings } from ${from('placed-things.ts')};
+    import { contentIndex } from ${from('content-index.ts')};
     import { bookSteps } from ${from('steps.ts')};
-    console.log(JSON.stringify([bookSteps(), [...placedThings().cells]]));`;
+    console.log(JSON.stringify([bookSteps(), [...contentIndex().cells]]));`;
   const { stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '-e', script], {
     cwd: folder,
     encoding: 'utf8',
     maxBuffer: 20_000_000,
   });
-  expect(stdout.trim(), stderr).toBe(JSON.stringify([bookSteps(), [...placedThings().cells]]));
+  expect(stdout.trim(), stderr).toBe(JSON.stringify([bookSteps(), [...contentIndex().cells]]));
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { exercisesOf } from '../../../src/build/book/exercises.ts';
-import { cellsIn, withEdits } from '../../../src/build/book/placed-cells.ts';
+import { cellsIn, withEdits } from '../../../src/build/book/mdx-cells.ts';
 import { sectionsOf } from '../../../src/build/book/sections.ts';
 import { bookSteps } from '../../../src/build/book/steps.ts';
 

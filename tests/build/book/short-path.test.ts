@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { minutesOf, shortPath } from '../../../src/build/book/short-path.ts';
+import { estimateMinutes, shortPath } from '../../../src/build/book/short-path.ts';
 
 test('the times count each step and its “Your turn”, but no exercise under More', () => {
   const text = [
@@ -8,9 +8,12 @@ test('the times count each step and its “Your turn”, but no exercise under M
     '<Exercise file="b.ts" minutes={12} />',
     '<More title="Exercise: Second">\n<Exercise file="c.ts" minutes={30} />\n</More>',
   ].join('\n\n');
-  expect(minutesOf([{ text }, { text }, { text: 'No exercise.' }])).toEqual({ reading: 20, exercises: 25 });
+  expect(estimateMinutes([{ text }, { text }, { text: 'No exercise.' }])).toEqual({
+    reading: 20,
+    exercises: 25,
+  });
 });
 
 test('each step of the path says how long its exercise takes', () => {
-  expect(shortPath().map((step) => minutesOf([step]).exercises > 0)).toEqual(Array(6).fill(true));
+  expect(shortPath().map((step) => estimateMinutes([step]).exercises > 0)).toEqual(Array(6).fill(true));
 });

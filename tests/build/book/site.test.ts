@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
 import { editAddress, reportAddress } from '../../../src/build/book/site.ts';
-import { surroundingsIn } from '../../../src/cli/surroundings.ts';
+import { readProjectUrls } from '../../../src/cli/project-urls.ts';
 
 test('a build that is told nothing has no address', () => {
-  expect(surroundingsIn({ ONE_POD_SITE: '' })).toEqual({ site: undefined, repository: undefined });
+  expect(readProjectUrls({ ONE_POD_SITE: '' })).toEqual({ site: undefined, repository: undefined });
 });
 
 test('addresses end with one slash, and lead to where a text is edited and a mistake reported', () => {
-  const { site, repository = '' } = surroundingsIn({
+  const { site, repository = '' } = readProjectUrls({
     ONE_POD_SITE: 'https://example.org/book',
     ONE_POD_REPOSITORY: 'https://github.com/someone/one-pod/',
   });
@@ -21,7 +21,7 @@ test('addresses end with one slash, and lead to where a text is edited and a mis
 });
 
 test('what is no address is refused in words', () => {
-  expect(() => surroundingsIn({ ONE_POD_SITE: 'example.org' })).toThrow(
+  expect(() => readProjectUrls({ ONE_POD_SITE: 'example.org' })).toThrow(
     "ONE_POD_SITE is 'example.org'; write a whole address, such as https://example.org/one-pod/",
   );
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { sourcesIn } from '../../../src/build/book/sources-by-step.ts';
+import { findCitedSources } from '../../../src/build/book/sources-by-step.ts';
 
 test('a file is listed once, with all functions that text, claims and beliefs cite of it', () => {
   const text = [
@@ -11,7 +11,7 @@ test('a file is listed once, with all functions that text, claims and beliefs ci
     one: [{ source, function: 'Request.Do' }],
     other: [{ source, function: 'Request.request' }, { ledger: 'm01' }],
   };
-  expect(sourcesIn(text, { claims })).toEqual([
+  expect(findCitedSources(text, { claims })).toEqual([
     {
       href: 'https://github.com/kubernetes/kubernetes/tree/v1.36.4/staging/src/k8s.io/client-go/rest/request.go',
       path: 'client-go/rest/request.go',

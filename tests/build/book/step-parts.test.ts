@@ -1,14 +1,14 @@
 import { expect, test } from 'vitest';
-import { partsOfStep } from '../../../src/build/book/step-parts.ts';
+import { splitStepHtml } from '../../../src/build/book/step-parts.ts';
 
 const lesson = '<h2 id="try-it">Try it</h2><div class="step-ending">Answer</div>';
 const rest = '<h2 id="your-turn">Your turn</h2><h2 id="more">More</h2>';
 
 test.each(['', '<h2 id="true-or-false">True or false?</h2><p>False.</p>'])(
   'the lesson stops after its ending, and the rest begins at the exercise: %s',
-  (between) => expect(partsOfStep(lesson + between + rest)).toEqual({ lesson, between, rest }),
+  (between) => expect(splitStepHtml(lesson + between + rest)).toEqual({ lesson, between, rest }),
 );
 
 test('a draft without an ending is all lesson', () => {
-  expect(partsOfStep(rest)).toEqual({ lesson: rest, between: '', rest: '' });
+  expect(splitStepHtml(rest)).toEqual({ lesson: rest, between: '', rest: '' });
 });

@@ -5,14 +5,14 @@ import { expect, onTestFinished, test } from 'vitest';
 import { chapterFile, frontmatterOf } from '../../../src/build/book/chapters.ts';
 import { readText } from '../../../src/build/book/read-text.ts';
 import { bookSteps } from '../../../src/build/book/steps.ts';
-import { unproven } from '../../../src/build/book/unproven.ts';
+import { findUnprovenFacts } from '../../../src/build/book/unproven.ts';
 
 function unprovenWith(frontmatter: string): string[] {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-chapter-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const file = join(folder, '99-our-clusters.mdx');
   writeFileSync(file, `---\n${frontmatter}\n---\n\nAt Acme, we run 3 clusters.\n`);
-  return unproven(file);
+  return findUnprovenFacts(file);
 }
 
 test('a fact only needs evidence in a chapter that asks for it', () => {

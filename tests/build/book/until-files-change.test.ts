@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { untilFilesChange } from '../../../src/build/book/until-files-change.ts';
+import { cacheUntilFilesChange } from '../../../src/build/book/until-files-change.ts';
 import { countFileChange } from '../../../src/build/prerender/file-changes.ts';
 
 test('an answer is kept for its argument until a file changes', () => {
   const asked: string[] = [];
-  const read = untilFilesChange((name: string) => {
+  const read = cacheUntilFilesChange((name: string) => {
     asked.push(name);
     return `${name} ${asked.length}`;
   });

@@ -1,15 +1,15 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { placedThings } from '../../../src/build/book/placed-things.ts';
-import { mistakesInWorkshop } from '../../../src/build/book/workshop-text.ts';
+import { contentIndex } from '../../../src/build/book/content-index.ts';
+import { checkWorkshopReferences } from '../../../src/build/book/workshop-text.ts';
 import { stepTitles } from '../../../src/explain/step-titles.ts';
 
-const things = placedThings();
+const things = contentIndex();
 
 test('all that the instructor’s pages name is in the book', () => {
   const read = (name: string) => readFileSync(`content/workshop/${name}.mdx`, 'utf8');
   for (const name of ['agenda', 'steps', 'questions', 'network'])
-    expect(mistakesInWorkshop(`${name}.mdx`, read(name), things)).toEqual([]);
+    expect(checkWorkshopReferences(`${name}.mdx`, read(name), things)).toEqual([]);
 });
 
 test('what isn’t in the book is told with its line', () => {
@@ -17,7 +17,7 @@ test('what isn’t in the book is told with its line', () => {
     '<Show cell="handoff/nowhere.ts" /> <See belief="c99">',
     '<See claim="score/nothing"> <Points step={999}>',
   ].join('\n');
-  expect(mistakesInWorkshop('a.mdx', text, things)).toEqual([
+  expect(checkWorkshopReferences('a.mdx', text, things)).toEqual([
     'a.mdx:1: no chapter has the cell handoff/nowhere.ts',
     'a.mdx:1: no chapter has the belief c99',
     'a.mdx:2: no chapter has the claim score/nothing',

@@ -1,10 +1,10 @@
 import type { RenderedModule } from 'rolldown';
 import { expect, test } from 'vitest';
-import { checkOneCopy } from '../../../src/build/bundles/one-copy.ts';
+import { assertNoDuplicateModules } from '../../../src/build/bundles/one-copy.ts';
 
 function checkTwice(code: string): void {
   const bundle = { modules: { 'status.ts': { code } as RenderedModule } };
-  checkOneCopy(Object.entries({ engine: bundle, story: bundle }));
+  assertNoDuplicateModules(Object.entries({ engine: bundle, story: bundle }));
 }
 
 test.for(['var Status = class {};', 'let next = 0;', 'const seen = /* @__PURE__ */ new WeakMap();'])(

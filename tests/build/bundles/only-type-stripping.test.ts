@@ -6,7 +6,7 @@ import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { expect, test } from 'vitest';
-import { bundled } from '../../../src/build/bundles/build-engine.ts';
+import { bundleScript } from '../../../src/build/bundles/build-engine.ts';
 import * as whole from '../../../src/runtime/link/link.ts';
 import { relink } from '../../../src/runtime/link/linked-module.ts';
 import { isSoak } from '../../soak.ts';
@@ -22,7 +22,7 @@ test('the bundled stripper gives what the package gives', { tags: ['slow'] }, as
     const file = join(folder, 'link.mjs');
     await writeFile(
       file,
-      await bundled(join(root, 'src/runtime/link/link.ts'), { format: 'esm', minify: true }),
+      await bundleScript(join(root, 'src/runtime/link/link.ts'), { format: 'esm', minify: true }),
     );
     const small = (await import(pathToFileURL(file).href)) as typeof whole;
     const linked = ({ link, exportsOf }: typeof whole, source: string) => {

@@ -30,7 +30,7 @@ test('a page’s style sheets become one, in their order, and the fonts stay apa
   const folder = bookWith({ 'fonts.css': 'fonts', 'a.css': 'a{}', 'b.css': 'b{}' });
   const styles = new PageStyles(folder, '/book/', () => {});
   const sheetsOf = (html: string): string[] =>
-    [...styles.joinIn(html).matchAll(/href="\/book\/(.*?)"/g)].map(([, path = '']) =>
+    [...styles.mergeStyleLinks(html).matchAll(/href="\/book\/(.*?)"/g)].map(([, path = '']) =>
       readFileSync(join(folder, path), 'utf8'),
     );
   expect(sheetsOf(`${FONTS}${link('b')}\n${link('a')}`)).toEqual(['fonts', 'b{}a{}']);
@@ -45,9 +45,9 @@ test('a page’s style sheets become one, in their order, and the fonts stay apa
 test('a joined sheet is reported at once, so that npm start can serve it during the build', () => {
   const folder = bookWith({ 'a.css': 'a{}' });
   const reported: string[] = [];
-  new PageStyles(folder, '/book/', (path) => reported.push(readFileSync(join(folder, path), 'utf8'))).joinIn(
-    link('a'),
-  );
+  new PageStyles(folder, '/book/', (path) =>
+    reported.push(readFileSync(join(folder, path), 'utf8')),
+  ).mergeStyleLinks(link('a'));
   expect(reported).toEqual(['a{}']);
 });
 

@@ -1,8 +1,8 @@
 /** How the engine's modules become files. */
 import { expect, test } from 'vitest';
-import { type Module, sharedGroups } from '../../../src/build/bundles/shared-groups.ts';
+import { type EngineModule, groupModules } from '../../../src/build/bundles/shared-groups.ts';
 
-const module = (id: string, kB: number, programs: string[], imports: string[] = []): Module => ({
+const module = (id: string, kB: number, programs: string[], imports: string[] = []): EngineModule => ({
   id,
   bytes: kB * 1000,
   programs,
@@ -16,13 +16,13 @@ test('modules that the same programs need share a file, and the others stay by t
     module('curl', 9, ['a']),
     module('cel', 9, []),
   ];
-  expect(sharedGroups(modules)).toEqual([['get'], ['shell', 'curl']]);
+  expect(groupModules(modules)).toEqual([['get'], ['shell', 'curl']]);
 });
 
 test('a small group joins a wider one, unless that’s a lot for one of its programs', () => {
   const small = module('label', 5, ['a']);
-  expect(sharedGroups([module('get', 50, ['a', 'b']), small])).toEqual([['get', 'label']]);
-  expect(sharedGroups([module('get', 10, ['a', 'b']), small])).toEqual([['get'], ['label']]);
+  expect(groupModules([module('get', 50, ['a', 'b']), small])).toEqual([['get', 'label']]);
+  expect(groupModules([module('get', 10, ['a', 'b']), small])).toEqual([['get'], ['label']]);
 });
 
 test('a small group doesn’t bring its imports to programs that don’t need them', () => {
@@ -31,5 +31,5 @@ test('a small group doesn’t bring its imports to programs that don’t need th
     module('get', 50, ['a', 'b']),
     module('exec', 5, ['a'], ['shell']),
   ];
-  expect(sharedGroups(modules)).toEqual([['shell', 'exec'], ['get']]);
+  expect(groupModules(modules)).toEqual([['shell', 'exec'], ['get']]);
 });

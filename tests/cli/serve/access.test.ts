@@ -9,10 +9,10 @@ import { expect, onTestFinished, test } from 'vitest';
 import { writeKubeconfig } from '../../../src/cli/serve/kubeconfig.ts';
 import { parseOptions } from '../../../src/cli/serve/options.ts';
 import {
-  clientCertificate,
   createAuthority,
+  issueClientCertificate,
+  issueServerCertificate,
   LOOPBACK_NAMES,
-  serverCertificate,
 } from '../../../src/cli/server/certificates.ts';
 import { listen } from '../../../src/cli/server/listen.ts';
 import type { CertificateSigningRequest } from '../../../src/engine/api/generated/certificates-v1.ts';
@@ -50,7 +50,9 @@ test('only its own certificates and tokens count', async () => {
   expect(await refusalOf(anonymous, 'secret')).toContain('User "joe" cannot list');
   expect(await refusalOf(anonymous, 'wrong')).toBe('Unauthorized');
   expect(await refusalOf(await Client.of(server, 'jane'))).toContain('User "jane" cannot list');
-  const foreign = await clientCertificate(await createAuthority('kubernetes'), 'admin', ['system:masters']);
+  const foreign = await issueClientCertificate(await createAuthority('kubernetes'), 'admin', [
+    'system:masters',
+  ]);
   expect(await refusalOf(new Client(server.url, { ...anonymous.tls, ...foreign }))).toBe('Unauthorized');
 });
 
@@ -118,7 +120,7 @@ test('calls a webhook on this machine, if its caBundle is right', async () => {
   const { admin } = await served([BARE]);
   const authority = await createAuthority();
   const webhook = await listen(
-    { port: 0, tls: await serverCertificate(authority, LOOPBACK_NAMES) },
+    { port: 0, tls: await issueServerCertificate(authority, LOOPBACK_NAMES) },
     async (incoming, outgoing) => {
       const { request, ...review } = (await json(incoming)) as { request: { uid: string } };
       outgoing.end(

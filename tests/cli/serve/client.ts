@@ -9,7 +9,7 @@ import {
   type OutgoingHttpHeaders,
 } from 'node:http2';
 import { type ConnectionOptions, connect as connectTls, type TLSSocket } from 'node:tls';
-import { authorityIn, clientCertificate } from '../../../src/cli/server/certificates.ts';
+import { issueClientCertificate, loadOrCreateAuthority } from '../../../src/cli/server/certificates.ts';
 import type { KubeObject } from '../../../src/engine/api/object.ts';
 import { readObject } from '../../../src/engine/api/protobuf/envelope.ts';
 
@@ -49,11 +49,11 @@ export class Client {
 
   /** An empty name means no certificate. */
   static async of({ url, folder }: Address, user = ADMINISTRATOR): Promise<Client> {
-    const authority = await authorityIn(folder);
+    const authority = await loadOrCreateAuthority(folder);
     const groups = user === ADMINISTRATOR ? ['system:masters'] : [];
     return new Client(url, {
       ca: authority.cert,
-      ...(user && (await clientCertificate(authority, user, groups))),
+      ...(user && (await issueClientCertificate(authority, user, groups))),
     });
   }
 

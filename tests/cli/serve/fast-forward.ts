@@ -4,7 +4,7 @@ import { nodeOptions } from '../../../src/engine/cluster/initial-objects.ts';
 import { firstState } from '../../../src/engine/cluster/standalone/saved-state.ts';
 import { startStandalone } from '../../../src/engine/cluster/standalone/standalone.ts';
 import { micros } from '../../../src/engine/sim/time.ts';
-import { clockThatReads } from '../../../src/runtime/bridge/wall-clock.ts';
+import { createRealClock } from '../../../src/runtime/bridge/wall-clock.ts';
 
 const certificate = { commonName: 'admin', organizations: ['system:masters'] };
 
@@ -15,7 +15,7 @@ export async function fastForwardCluster() {
   const clients = await startStandalone({
     seed: 1,
     now: time(),
-    wallClock: () => clockThatReads(time),
+    wallClock: () => createRealClock(time),
     state: await firstState(nodeOptions([{ name: 'node-1' }]), 2, time()),
     tokenKey: [1],
     kubelets: ['node-1'],

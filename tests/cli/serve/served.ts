@@ -6,7 +6,7 @@ import { expect, onTestFinished } from 'vitest';
 import type { Pod } from '#engine';
 import { parseOptions } from '../../../src/cli/serve/options.ts';
 import { startServer } from '../../../src/cli/serve/server.ts';
-import type { Limits } from '../../../src/cli/server/listen.ts';
+import type { ServerLimits } from '../../../src/cli/server/listen.ts';
 import { Client } from './client.ts';
 
 export const PODS = '/api/v1/namespaces/default/pods';
@@ -23,7 +23,7 @@ export function temporaryFolder(): string {
 /** The server stops when the test ends. The test fails if the server has reported an error. */
 export async function served(
   flags: readonly string[] = [],
-  limits: Partial<Limits> = {},
+  limits: Partial<ServerLimits> = {},
   folder = temporaryFolder(),
 ) {
   const errors: unknown[] = [];

@@ -20,7 +20,7 @@ beforeEach(async () => {
     base: '/',
     isolation: true,
     strictPort: true,
-    beside: book,
+    middleware: book,
   });
 });
 afterEach(async () => {
@@ -48,10 +48,10 @@ test('a page that is not ready says so and asks again, until it is ready', async
 
   rmSync(join(folder, '0-prologue'), { recursive: true });
   write('_astro/page.js');
-  book.hear({ type: 'rendering' });
+  book.handleBuildMessage({ type: 'rendering' });
   write('index.html');
   expect((await open('')).status).toBe(503); // It may be half written.
-  book.hear({ type: 'ready', file: 'index.html' });
+  book.handleBuildMessage({ type: 'ready', file: 'index.html' });
   expect(await (await open('')).text()).toBe('index.html');
   expect((await open('0-prologue/')).status).toBe(503);
 });
@@ -61,10 +61,10 @@ test('a script or data that a page asks for is answered when it is there', async
   const data = fetch(`${server.url}cells.json`);
   const editor = fetch(`${server.url}editor/monaco.js`);
   write('_astro/page.js');
-  book.hear({ type: 'rendering' });
+  book.handleBuildMessage({ type: 'rendering' });
   expect(await (await script).text()).toBe('_astro/page.js');
   write('cells.json');
-  book.hear({ type: 'ready', file: 'cells.json' });
+  book.handleBuildMessage({ type: 'ready', file: 'cells.json' });
   expect(await (await data).text()).toBe('cells.json');
   write('editor/monaco.js');
   book.finish();

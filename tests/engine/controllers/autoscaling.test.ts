@@ -4,7 +4,7 @@ import { Cluster } from '#engine';
 import type { HorizontalPodAutoscaler } from '../../../src/engine/api/generated/autoscaling-v2.ts';
 import { needsMetricsServer } from '../../../src/engine/cluster/metrics-on-demand.ts';
 import type { PromptAnswer } from '../../../src/engine/cluster/prompt.ts';
-import { retype } from '../../../src/runtime/replay/rewind.ts';
+import { replayCommand } from '../../../src/runtime/replay/rewind.ts';
 import { apply, eventsAbout, get } from './deployed.ts';
 
 /** Each Pod keeps so many cores busy. */
@@ -144,7 +144,7 @@ test('the prompt installs metrics-server for the first kubectl top, in a way tha
   expect(stdout).toMatch(/^NAME +CPU\(cores\) +MEMORY\(bytes\) *\nnginx +\d+m +\d+Mi/);
   expect(stderr).toMatch(/^kubectl top needs metrics-server, so the prompt installed it/);
 
-  for (const command of earlier) await retype(again, command);
+  for (const command of earlier) await replayCommand(again, command);
   expect((await again.kubectl('top pods')).stdout).toBe(stdout);
   expect(again.now).toBe(cluster.now);
 

@@ -1,7 +1,7 @@
 /** `kubectl edit`, with an editor that's a command and with one that a terminal has. */
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer, type Terminal } from '#engine';
-import { retype } from '../../../src/runtime/replay/rewind.ts';
+import { replayCommand } from '../../../src/runtime/replay/rewind.ts';
 
 const created = async (): Promise<Cluster> => {
   const cluster = new Cluster({ nodes: 1 });
@@ -99,7 +99,7 @@ apiVersion: apps/v1
 
   const again = await created();
   expect(again.trace.length).toBe(before);
-  await retype(again, { kind: 'kubectl', line, ...answer, ...answer.saved });
+  await replayCommand(again, { kind: 'kubectl', line, ...answer, ...answer.saved });
   expect(await fieldOf(again, '{.spec.replicas}')).toBe('3');
   expect(again.trace.length).toBe(cluster.trace.length);
 });

@@ -1,7 +1,7 @@
 /** `kubectl exec -it`, `attach -it` and `run -it`, with a terminal that someone types into. */
 import { expect, test } from 'vitest';
 import { Cluster, type PromptAnswer, type Terminal } from '#engine';
-import { retype } from '../../../src/runtime/replay/rewind.ts';
+import { replayCommand } from '../../../src/runtime/replay/rewind.ts';
 import type { TypedCommand } from '../../../src/runtime/replay/typed-commands.ts';
 
 async function running(...lines: readonly string[]): Promise<Cluster> {
@@ -125,7 +125,7 @@ test.each(['exec -it box -- sh', 'POD=box; kubectl exec -it $POD -- sh'])(
       exitCode,
       ...(stdin !== undefined && { stdin }),
     };
-    await retype(second, command);
+    await replayCommand(second, command);
     expect(second.now).toBe(first.now);
     expect((await second.kubectl('exec box -- cat /tmp/a')).stdout).toBe('a\n');
   },

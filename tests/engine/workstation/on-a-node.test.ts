@@ -1,12 +1,12 @@
 /** What someone who studies for the CKA exam types on a node, sent as the page's terminal sends it. */
 import { expect, test } from 'vitest';
 import type { Cluster, PromptAnswer } from '#engine';
-import { readTyped } from '../../../src/browser/state/terminal/command-lines.ts';
+import { parseTerminalCommand } from '../../../src/browser/state/terminal/command-lines.ts';
 import { Pods } from '../containerd/pods.ts';
 
 /** Returns what the terminal or its editor shows. */
 async function type(cluster: Cluster, line: string): Promise<string> {
-  const typed = readTyped(line);
+  const typed = parseTerminalCommand(line);
   if (typed.kind === 'refused') return typed.words;
   if (typed.kind !== 'kubectl') throw new Error(`The page doesn't send ${line} to the cluster.`);
   let opened = '';

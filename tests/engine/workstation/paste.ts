@@ -27,7 +27,8 @@ export class TestPrompt {
         },
       );
       if (!('stdout' in answer)) continue;
-      for (const [name, written] of Object.entries(answer.files ?? {})) this.files.received(name, written);
+      for (const [name, written] of Object.entries(answer.files ?? {}))
+        this.files.addFromCommand(name, written);
       for (const name of answer.removed ?? []) this.files.remove(name);
       printed += answer.stdout + answer.stderr;
     }

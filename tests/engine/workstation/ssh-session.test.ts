@@ -1,13 +1,13 @@
 /** What the terminal needs from the engine: sessions on a node, `vi` there, `watch`, and Tab. */
 import { expect, test } from 'vitest';
 import { Cluster, type Completions, type PromptAnswer, type Terminal } from '#engine';
-import { readTyped } from '../../../src/browser/state/terminal/command-lines.ts';
+import { parseTerminalCommand } from '../../../src/browser/state/terminal/command-lines.ts';
 
 const goOn: Terminal['pace'] = async () => 'go on';
 
 /** Types a line as the page does, on a node if `host` names one. */
 async function type(cluster: Cluster, line: string, host?: string, pace = goOn): Promise<PromptAnswer> {
-  const typed = readTyped(line, host);
+  const typed = parseTerminalCommand(line, host);
   if (typed.kind !== 'kubectl') throw new Error(`The page doesn't send ${line} to the cluster.`);
   return (await cluster.prompt({ kind: 'kubectl', line: typed.line }, pace)) as PromptAnswer;
 }

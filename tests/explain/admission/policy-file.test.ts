@@ -1,7 +1,7 @@
 /** The file that a reader downloads has the policies that ran, as they were pasted. */
 import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
-import { policyFileOf } from '../../../src/explain/admission/policy-file.ts';
+import { buildPolicyFile } from '../../../src/explain/admission/policy-file.ts';
 import { binding, labeling, pod, policy, trial } from '../../engine/workbench/trial/trial.ts';
 
 const inVersion = (version: string, object: object): object => ({
@@ -12,7 +12,7 @@ const inVersion = (version: string, object: object): object => ({
 test('each policy keeps its version, which an added binding gets too, and a binding without a policy is left out', async () => {
   const stray = { ...binding({ policyName: 'gone' }), metadata: { name: 'stray' } };
   const policies = [inVersion('v1beta1', labeling()), policy('true'), inVersion('v1beta1', binding()), stray];
-  const { text = '' } = policyFileOf((await trial(policies, [pod('a')])).cluster.trace) ?? {};
+  const { text = '' } = buildPolicyFile((await trial(policies, [pod('a')])).cluster.trace) ?? {};
   const objects = parseAllDocuments(text).map((each) => each.toJS());
   expect(objects.map(({ apiVersion, kind }) => `${kind} ${apiVersion.split('/')[1]}`)).toEqual([
     'MutatingAdmissionPolicy v1beta1',

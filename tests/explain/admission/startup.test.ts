@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { parseAllDocuments } from 'yaml';
 import { type MutatingHook, type Pod, patched } from '#engine';
 import { webhook as sidecar } from '../../../content/cells/workbench/mutate/starter-1-sidecar.ts';
-import { changedPodOf, providedIn } from '../../../src/explain/admission/startup/changed-pods.ts';
-import { checkStartup, type Startup } from '../../../src/explain/admission/startup/check.ts';
+import { readChangedPod, readProvidedObjects } from '../../../src/explain/admission/startup/changed-pods.ts';
+import { checkStartup, type StartupResult } from '../../../src/explain/admission/startup/check.ts';
 import {
   cronJob,
   labeling,
@@ -16,14 +16,14 @@ import {
   workload,
 } from '../../engine/workbench/trial/trial.ts';
 
-async function startupsOf({ cluster, admissions }: Outcome): Promise<Startup[]> {
-  const startups: Startup[] = [];
-  for (const change of admissions.flatMap((each) => changedPodOf(each) ?? []))
-    startups.push(await checkStartup(change, providedIn(cluster.trace)));
+async function startupsOf({ cluster, admissions }: Outcome): Promise<StartupResult[]> {
+  const startups: StartupResult[] = [];
+  for (const change of admissions.flatMap((each) => readChangedPod(each) ?? []))
+    startups.push(await checkStartup(change, readProvidedObjects(cluster.trace)));
   return startups;
 }
 
-const check = async (hook: MutatingHook, ...objects: object[]): Promise<Startup[]> =>
+const check = async (hook: MutatingHook, ...objects: object[]): Promise<StartupResult[]> =>
   startupsOf(await trial([], objects, { cluster: { admission: { mutating: [hook] } } }));
 
 const editing = (edit: (spec: Pod['spec']) => unknown, resource = 'pods'): MutatingHook => ({

@@ -1,8 +1,8 @@
 /** Reading pasted text, fitting a cluster to it, and finding its mismatches. None of this runs a cluster. */
 import { expect, test } from 'vitest';
 import { fitCluster } from '../../../src/explain/manifest/fit.ts';
-import { lineOf, pathOf } from '../../../src/explain/manifest/lines.ts';
-import { mismatchesOf } from '../../../src/explain/manifest/mismatches.ts';
+import { lineOf, parseFieldPath } from '../../../src/explain/manifest/lines.ts';
+import { findMismatches } from '../../../src/explain/manifest/mismatches.ts';
 import { readManifest } from '../../../src/explain/manifest/read.ts';
 import { NGINX, pasted, pod, rightsOnPods, service } from '../story/manifests.ts';
 
@@ -16,7 +16,7 @@ const object = (kind: string, metadata: string, rest = ''): string =>
 
 test('a field has its line in the pasted text', () => {
   const manifest = readManifest(`Try this:\n\n\`\`\`yaml\n${POD}\n\`\`\``);
-  expect(lineOf(manifest, { document: 0, path: pathOf('spec.containers[0].image') })).toBe(11);
+  expect(lineOf(manifest, { document: 0, path: parseFieldPath('spec.containers[0].image') })).toBe(11);
 });
 
 test.for<[string, string[], string]>([
@@ -58,7 +58,7 @@ test.for<[string, string[], string]>([
   ],
 ])('a mistake in %s is named, and nothing is assumed', ([, documents, fix]) => {
   const objects = objectsIn(...documents);
-  expect(mismatchesOf(objects)).toMatchObject([{ fixes: [expect.stringContaining(fix)] }]);
+  expect(findMismatches(objects)).toMatchObject([{ fixes: [expect.stringContaining(fix)] }]);
   expect(fitCluster(objects).assumptions).toEqual([]);
 });
 
@@ -69,7 +69,7 @@ test.for<[string, string, string, RegExp]>([
   ['has nearly that label', 'app: web, apps: web', 'patch', /select `app=web`/],
 ])('a Service that selects nothing, for an app that %s', ([, selector, verb, fix]) => {
   const objects = objectsIn(nginxWith(''), service(selector, 'port: 80'), ...rightsOnPods(verb));
-  expect(mismatchesOf(objects)).toMatchObject([{ fixes: [expect.stringMatching(fix)] }]);
+  expect(findMismatches(objects)).toMatchObject([{ fixes: [expect.stringMatching(fix)] }]);
 });
 
 test('a headless Service can list a port that no container declares', () => {
@@ -78,7 +78,7 @@ test('a headless Service can list a port that no container declares', () => {
     'name: web',
     'spec: {clusterIP: None, selector: {app: web}, ports: [{port: 7000}]}',
   );
-  expect(mismatchesOf(objectsIn(nginxWith('ports: [{containerPort: 80}]'), headless))).toEqual([]);
+  expect(findMismatches(objectsIn(nginxWith('ports: [{containerPort: 80}]'), headless))).toEqual([]);
 });
 
 test('a stand-in has the keys that are used, even next to a sibling', () => {
@@ -87,7 +87,7 @@ test('a stand-in has the keys that are used, even next to a sibling', () => {
     nginxWith(`env: [${reading('db-1')}, ${reading('db-2')}]`),
     object('Secret', 'name: db-1', 'data: {a: ""}'),
   );
-  expect(mismatchesOf(objects)).toEqual([]);
+  expect(findMismatches(objects)).toEqual([]);
   expect(fitCluster(objects).objects).toMatchObject([
     { metadata: { name: 'db-2' }, stringData: { a: 'stand-in' } },
   ]);
@@ -110,5 +110,5 @@ test('a field of the wrong type is left to the API server', () => {
     'containers: [{name: a, image: 3, env: [x]}]',
   ];
   for (const objects of fields.map((each) => objectsIn(pod(each), service('app: web', 'port: 80'))))
-    expect([mismatchesOf(objects), fitCluster(objects).assumptions]).toEqual([[], []]);
+    expect([findMismatches(objects), fitCluster(objects).assumptions]).toEqual([[], []]);
 });

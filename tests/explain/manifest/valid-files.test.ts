@@ -2,17 +2,17 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: these are a shell's variables
 /** A file that works in a team's pipeline never fails here, and one that kubectl rejects always does. */
 import { expect, test } from 'vitest';
-import { adapted } from '../../../src/explain/manifest/adapt.ts';
+import { adaptManifest } from '../../../src/explain/manifest/adapt.ts';
 import { readManifest } from '../../../src/explain/manifest/read.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
-import { start } from '../../../src/extras/rehearsal/core/events.ts';
-import { planOf } from '../../../src/extras/rehearsal/core/plan.ts';
+import { playStart } from '../../../src/extras/rehearsal/core/events.ts';
+import { buildPlan } from '../../../src/extras/rehearsal/core/plan.ts';
 import { rehearse } from '../../../src/extras/rehearsal/core/rehearse.ts';
-import { isFatal, usualSetup } from '../../../src/extras/rehearsal/core/report.ts';
-import { Stage } from '../../../src/extras/rehearsal/core/stage.ts';
+import { defaultSetup, isFatal } from '../../../src/extras/rehearsal/core/report.ts';
+import { RehearsalStage } from '../../../src/extras/rehearsal/core/stage.ts';
 import { app, budget, object } from '../../extras/rehearsal/core/manifests.ts';
 
-const quick = (text: string) => rehearse(text, usualSetup, { isQuick: true });
+const quick = (text: string) => rehearse(text, defaultSetup, { isQuick: true });
 const single: typeof app = (changes) => app({ spec: { replicas: 1 }, ...changes });
 const ingress = (number: unknown, apiVersion = 'networking.k8s.io/v1', host = 'example.com'): string => {
   const paths = [{ path: '/', pathType: 'Prefix', backend: { service: { name: 'web', port: { number } } } }];
@@ -20,9 +20,9 @@ const ingress = (number: unknown, apiVersion = 'networking.k8s.io/v1', host = 'e
 };
 
 async function firstStart(text: string): Promise<string> {
-  const stage = new Stage(planOf(text, usualSetup));
+  const stage = new RehearsalStage(buildPlan(text, defaultSetup));
   const endings: unknown[] = [];
-  await start(stage, stage.plan.subjects, (_, ending) => void endings.push(ending));
+  await playStart(stage, stage.plan.subjects, (_, ending) => void endings.push(ending));
   return endings.join();
 }
 
@@ -66,8 +66,8 @@ test('a default is used, a script keeps its variables, and other files are appli
     env: [{ name: 'HOST_NAME', value: '$(A)' }],
   };
   const plain = app({ container: script });
-  expect(adapted(readManifest(plain))).toMatchObject({ applied: plain, assumptions: [] });
-  const { objects } = adapted(readManifest(app({ container: script, spec: { replicas: '${N:-5}' } })));
+  expect(adaptManifest(readManifest(plain))).toMatchObject({ applied: plain, assumptions: [] });
+  const { objects } = adaptManifest(readManifest(app({ container: script, spec: { replicas: '${N:-5}' } })));
   expect(objects[0]).toMatchObject({ spec: { replicas: 5, template: { spec: { containers: [script] } } } });
 });
 
@@ -136,7 +136,7 @@ test.for(
 test('we know where nginx listens, and which ports a Service has', async () => {
   const nginx = (port: number): string =>
     single({ container: { image: 'nginx' }, service: { ports: [{ port }] } });
-  expect(planOf(nginx(80), usualSetup).mismatches).toEqual([]);
+  expect(buildPlan(nginx(80), defaultSetup).mismatches).toEqual([]);
   expect(await firstStart(nginx(81))).toBe('unreachable');
   expect(await firstStart(single() + ingress(8080))).toBe('unreachable');
 });
@@ -183,7 +183,7 @@ test('a fix never has a made-up name', async () => {
   const readinessProbe = { httpGet: { port: 8080 }, initialDelaySeconds: 30 };
   const { workloads } = await rehearse(
     app({ name: '$APP', spec: { replicas: 2 }, container: { readinessProbe } }),
-    usualSetup,
+    defaultSetup,
   );
   expect(workloads[0]?.findings.map(({ id, fix }) => [id, fix])).toContainEqual(['unprotected', undefined]);
 });

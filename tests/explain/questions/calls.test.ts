@@ -1,12 +1,12 @@
 /** What a card lists next to a reader's function. */
 import { expect, test } from 'vitest';
-import { callsOf } from '../../../src/explain/questions/calls.ts';
+import { readCalls } from '../../../src/explain/questions/calls.ts';
 import { ofKind } from '../../../src/explain/questions/run.ts';
 import { runWith } from '../../browser/pictures/close-ups/play.ts';
 import { runCell } from '../../content/run-cell.ts';
 
-const linesOf = (run: Parameters<typeof callsOf>[0]): string[] =>
-  callsOf(run).map(({ kind, input, result }) => `${kind} ${input} → ${result}`);
+const linesOf = (run: Parameters<typeof readCalls>[0]): string[] =>
+  readCalls(run).map(({ kind, input, result }) => `${kind} ${input} → ${result}`);
 
 const hook = (review: string): string =>
   `{ admission: { mutating: [{ name: 'a.example.com', rules: [{ operations: ['CREATE'], resources: ['pods'] }], review: ${review} }] } }`;
@@ -19,7 +19,7 @@ test('a filter isn’t called for a node that an earlier plugin has refused', as
   const filter = "(pod, node) => node.name === 'node-2' ? Status.unschedulable('too small') : undefined";
   const run = await runWith(`{ scheduler: { plugins: [{ plugin: { name: 'Mine', filter: ${filter} } }] } }`);
   expect(linesOf(run)).toEqual(['filter node-1 → passes', 'filter node-2 → no', 'filter node-3 → passes']);
-  expect(callsOf(run)[1]?.detail).toBe('too small');
+  expect(readCalls(run)[1]?.detail).toBe('too small');
 });
 
 test.each([
@@ -32,7 +32,7 @@ test.each([
     /^add \/spec\/hostname\n {2}x$/,
   ],
 ])('a webhook %s answers %s', async (review, result, detail) => {
-  const [call, ...others] = callsOf(await runWith(hook(review)));
+  const [call, ...others] = readCalls(await runWith(hook(review)));
   expect([call?.input, call?.result, others]).toEqual(['nginx', result, []]);
   expect(call?.detail).toEqual(detail && expect.stringMatching(detail));
 });
@@ -41,7 +41,7 @@ test('a webhook’s patch is listed as it was returned, without the defaults tha
   const value = "{ name: 'log', image: 'busybox', args: undefined }";
   const patch = `[{ op: 'add', path: '/spec/containers/-', value: ${value} }, { op: 'copy', from: '/metadata/name', path: '/spec/hostname' }]`;
   const run = await runWith(hook(`() => ({ allowed: true, patch: ${patch} })`));
-  expect(callsOf(run)[0]?.detail).toBe(
+  expect(readCalls(run)[0]?.detail).toBe(
     'add /spec/containers/-\n  name: log\n  image: busybox\ncopy /spec/hostname from /metadata/name',
   );
   const changes = ofKind(run.events, 'admission.mutated').find(({ data }) => data.hook)?.data.patch;

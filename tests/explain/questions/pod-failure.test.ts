@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { podFailureOf } from '../../../src/explain/questions/pod-failure.ts';
+import { findPodFailure } from '../../../src/explain/questions/pod-failure.ts';
 
 test.each([
   ['Always', 0, true],
@@ -15,7 +15,7 @@ test.each([
     const cluster = new Cluster();
     await cluster.kubectl(`run job --image busybox --restart ${policy} -- sh -c "exit ${exitCode}"`);
     await cluster.sleep('8s');
-    expect(podFailureOf(cluster.trace)).toEqual(
+    expect(findPodFailure(cluster.trace)).toEqual(
       restarts === undefined ? undefined : expect.objectContaining({ kind: 'exited', exitCode, restarts }),
     );
   },

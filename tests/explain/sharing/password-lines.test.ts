@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 import { clusterYamlOf } from '../../../src/engine/workbench/comparison/from-export.ts';
-import { linesIn, passwordLines } from '../../../src/explain/sharing/password-lines.ts';
+import { findPasswordLines, linesIn } from '../../../src/explain/sharing/password-lines.ts';
 import { cloudExport } from '../../engine/workbench/comparison/clusters.ts';
 
 /** Short and in lowercase, so that only its place can give it away. */
 const MARK = 'hunter2';
 
-const flagged = (text: string): number[] => passwordLines(text).map(({ number }) => number);
+const flagged = (text: string): number[] => findPasswordLines(text).map(({ number }) => number);
 const marked = (text: string): number[] =>
   text.split('\n').flatMap((line, index) => (line.includes(MARK) ? index + 1 : []));
 
@@ -153,7 +153,7 @@ test.each([
   'token: {}, a: b',
   '- - key: a\n    value: b',
 ])('has none: %j', (text) => {
-  expect(passwordLines(text)).toEqual([]);
+  expect(findPasswordLines(text)).toEqual([]);
 });
 
 test.each([
@@ -165,20 +165,20 @@ test.each([
   ],
 ])('%s gives the same lines', (_, save) => {
   const text = readFileSync('tests/explain/sharing/deployment-with-env.yaml', 'utf8');
-  expect(passwordLines(text).map((line) => line.text)).toContain('value: CANARY_ENV');
-  expect(passwordLines(save(text))).toEqual(passwordLines(text));
+  expect(findPasswordLines(text).map((line) => line.text)).toContain('value: CANARY_ENV');
+  expect(findPasswordLines(save(text))).toEqual(findPasswordLines(text));
 });
 
 test('only the lines that the reader added count, wherever they moved the others', () => {
   const known = linesIn(['env:\n- name: TOKEN\n  value: fast']);
-  expect(passwordLines(`  env:\n  - value: fast\n  - name: TOKEN\n    value: ${MARK}  `, known)).toEqual([
+  expect(findPasswordLines(`  env:\n  - value: fast\n  - name: TOKEN\n    value: ${MARK}  `, known)).toEqual([
     { number: 4, text: `value: ${MARK}` },
   ]);
 });
 
 test('a long line is shown in pieces, one around each suspect place', () => {
   const filler = '"a":"b",'.repeat(200);
-  const shown = (text: string): string | undefined => passwordLines(text)[0]?.text;
+  const shown = (text: string): string | undefined => findPasswordLines(text)[0]?.text;
   expect(shown(`{${filler}"url":"db://a:b@c",${filler}"token":"${MARK}",${filler}}`)).toMatch(
     /^….{30}:\/\/a:b@c.{52}….{30}token":"hunter2.{45}…$/,
   );
@@ -190,7 +190,7 @@ test('a long line is shown in pieces, one around each suspect place', () => {
 
 test('a line of up to 200 characters is shown whole', () => {
   const line = `token: ${'a'.repeat(193)}`;
-  expect(passwordLines(`      ${line}`)).toEqual([{ number: 1, text: line }]);
+  expect(findPasswordLines(`      ${line}`)).toEqual([{ number: 1, text: line }]);
 });
 
 test('a string’s lines don’t end the block that it’s in', () => {

@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { StoryInput } from '../../../src/explain/story/input.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
-import * as words from '../../../src/explain/why/causes/words.ts';
+import * as words from '../../../src/explain/why/causes/clue-text.ts';
 import { NGINX, pasted, pod } from './manifests.ts';
 
 const box = (script: string): string => `{name: box, image: busybox, command: [sh, -c, "${script}"]}`;
@@ -21,8 +21,8 @@ test.for([
 ])('other sentences leave verdict %# as it is', async (input) => {
   const sentence = 'It is still running, exited with code 1, and secret "tls" not found.';
   const verdict = await verdictOf(input);
-  vi.spyOn(words, 'stageWords').mockReturnValue([sentence, sentence, sentence]);
-  vi.spyOn(words, 'clueWords').mockReturnValue([sentence, sentence]);
+  vi.spyOn(words, 'describeStage').mockReturnValue([sentence, sentence, sentence]);
+  vi.spyOn(words, 'describeClue').mockReturnValue([sentence, sentence]);
   onTestFinished(() => void vi.restoreAllMocks());
   const reworded = await verdictOf(input);
   expect(reworded?.text).toContain(sentence);

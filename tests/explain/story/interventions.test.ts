@@ -4,12 +4,12 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { lengthOf, readingOf } from '../../../src/browser/pages/story/second-bar.tsx';
-import { resultIn } from '../../../src/browser/pages/story/words/interventions.ts';
+import { readTimeAndStatus, timelineLengthOf } from '../../../src/browser/pages/story/run-timeline.tsx';
+import { describeInterventionResult } from '../../../src/browser/pages/story/words/interventions.ts';
 import { onScreen } from '../../../src/browser/pictures/world/camera.ts';
-import { frameOf, scriptOf } from '../../../src/browser/pictures/world/story/frame.ts';
+import { buildFrame, buildScript } from '../../../src/browser/pictures/world/story/frame.ts';
 import { handlesOf } from '../../../src/browser/pictures/world/story/handles.ts';
-import { framingOf, labelsIn, World } from '../../../src/browser/pictures/world/story/world.tsx';
+import { framingOf, placeFrameLabels, World } from '../../../src/browser/pictures/world/story/world.tsx';
 import type { StoryInput } from '../../../src/explain/story/input.ts';
 import type { Intervention } from '../../../src/explain/story/interventions/intervention.ts';
 import type { Story, StoryScene } from '../../../src/explain/story/story.ts';
@@ -33,7 +33,7 @@ const inputs: Readonly<Record<string, StoryInput>> = {
 const sceneOf = ({ scenes }: Story, id: string): StoryScene =>
   scenes.find((each) => each.id === id) as StoryScene;
 const wordsIn = (story: Story, id: string): string =>
-  Object.values(resultIn(story, sceneOf(story, id)))
+  Object.values(describeInterventionResult(story, sceneOf(story, id)))
     .filter(Boolean)
     .join(' ');
 const stuckIn = ({ scenes }: Story): string | undefined => scenes.find(({ state }) => state === 'stuck')?.id;
@@ -89,22 +89,22 @@ test.for<[string, Intervention[], string | undefined, string, RegExp]>([
   expect(await printedBy(story)).toMatch(printed);
   expect(story.program).toContain('new Cluster({\n  etcd: { members: 3 },\n});');
 
-  const frame = frameOf(scriptOf(story), scene);
-  const { at, status } = readingOf(story, frame.moment);
-  expect(at, 'the clock is within its bar').toBeLessThanOrEqual(lengthOf(story));
+  const frame = buildFrame(buildScript(story), scene);
+  const { at, status } = readTimeAndStatus(story, frame.moment);
+  expect(at, 'the clock is within its bar').toBeLessThanOrEqual(timelineLengthOf(story));
   const named = wordsIn(story, scene).match(/Pending|ContainerCreating|Running|Terminating/g);
   if (named) expect(status, 'the words end where the picture does').toBe(named.at(-1));
 });
 
 describe.each(Object.entries(inputs))('for %s', (_, input) => {
   test('each scene’s first handle leads to a run that can be drawn, told and run as code', async () => {
-    const script = scriptOf(await tellStory(input));
+    const script = buildScript(await tellStory(input));
     const touchable = script.story.scenes.filter((scene) => handlesOf(script, scene).length > 0);
     expect(touchable).toHaveLength(10);
     for (const scene of touchable) {
       const interventions = handlesOf(script, scene)[0]?.leadsTo;
       const story = await tellStory(input, { interventions });
-      const changed = scriptOf(story);
+      const changed = buildScript(story);
       expect(sceneOf(story, scene.id).state, scene.id).not.toBe('unreached');
       expect(story.verdict?.isIntended ?? !story.verdict, scene.id).toBe(true);
       expect(
@@ -123,7 +123,7 @@ test.for(Object.entries(inputs))(
   'without the scheduler, an older Pod serves while %s waits',
   async ([, input]) => {
     const story = await tellStory(input, { interventions: ['stop kube-scheduler'] });
-    const { state, labels } = frameOf(scriptOf(story), 'watch');
+    const { state, labels } = buildFrame(buildScript(story), 'watch');
     expect(state.movers.filter(({ on }) => on === 'scheduler')).toEqual([]);
     expect(labels.map(({ text, note }) => [text, note])).toEqual([
       ['API server', undefined],
@@ -147,7 +147,7 @@ test.for<[string, Intervention[]]>([
 ])(
   'on a phone, %s with %j shows the stored Pod, the kubelets and the Pods',
   async ([scene, interventions]) => {
-    const frame = frameOf(scriptOf(await tellStory(nginx, { interventions })), scene);
+    const frame = buildFrame(buildScript(await tellStory(nginx, { interventions })), scene);
     const framing = framingOf(frame, { width: 390, height: 354 });
     const stored = frame.state.movers.filter(({ on }) => on === 'etcd');
     expect(stored).toHaveLength(1);
@@ -157,7 +157,7 @@ test.for<[string, Intervention[]]>([
       const [x, y] = onScreen(framing.camera, [u, v, z + 30]);
       expect(Math.min(x, y, 390 - x, 354 - y)).toBeGreaterThan(24);
       expect(
-        labelsIn(frame, framing).filter(
+        placeFrameLabels(frame, framing).filter(
           ({ box }) => box.left < x && x < box.right && box.top < y && y < box.bottom,
         ),
       ).toEqual([]);
@@ -176,5 +176,7 @@ test.for([
 ] as const)('a Pod that names %s is said to bypass the cordon on node-1: %s', async ([node, bypasses]) => {
   const story = await tellStory(nginx, { interventions: ['cordon node-1', `assign ${node}`] });
   expect(wordsIn(story, 'bind').includes('bypasses your cordon')).toBe(bypasses);
-  expect(frameOf(scriptOf(story), 'image').labels.some(({ text }) => text === 'your cordon')).toBe(bypasses);
+  expect(buildFrame(buildScript(story), 'image').labels.some(({ text }) => text === 'your cordon')).toBe(
+    bypasses,
+  );
 });

@@ -1,7 +1,7 @@
 /** What the story says about a whole manifest: its results, its warnings and its assumptions. */
 // @module-tag slow
 import { expect, test } from 'vitest';
-import { moral, runWords } from '../../../src/browser/pages/story/words/run-words.ts';
+import { describeScene, takeaway } from '../../../src/browser/pages/story/words/describe-run.ts';
 import type { Story } from '../../../src/explain/story/story.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
 import { NGINX, pasted, pod, rightsOnPods, service, workload } from './manifests.ts';
@@ -13,7 +13,8 @@ const job = (container: string): string =>
   `{apiVersion: batch/v1, kind: Job, metadata: {name: web}, spec: {backoffLimit: 0, template: {spec: {restartPolicy: Never, containers: [${container}]}}}}`;
 const policy = (spec: string): string =>
   `{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: guard}, spec: {podSelector: {}, ${spec}}}`;
-const lastWords = (story: Story): string => story.scenes.map((scene) => runWords(story, scene)).at(-1) ?? '';
+const lastWords = (story: Story): string =>
+  story.scenes.map((scene) => describeScene(story, scene)).at(-1) ?? '';
 
 test.for<[string, string]>([
   ['size', deployment(`containers: [${app('resources: {limits: {cpu: 6, memory: 40Gi}}')}]`, 'replicas: 4')],
@@ -171,6 +172,6 @@ test('a Pod’s own memory limit counts, and so does an owner that adopts it', a
   const limited = pod(`resources: {limits: {memory: 64Mi}}, containers: [${NGINX}]`);
   const story = await tellStory(pasted(limited, workload('ReplicaSet', 'replicas: 1')));
   expect(story.pods[0]?.containers[0]?.hasMemoryLimit).toBe(true);
-  expect(moral(story)).not.toContain('no owner');
+  expect(takeaway(story)).not.toContain('no owner');
   expect(story.summary?.results.map(({ isWell }) => isWell)).toEqual([true, true]);
 });

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { type PluginFactory, Status } from '#engine';
 import { plugin } from '../../../content/story/plugin.ts';
 import { webhook } from '../../../content/story/webhook.ts';
-import { runWords } from '../../../src/browser/pages/story/words/run-words.ts';
+import { describeScene } from '../../../src/browser/pages/story/words/describe-run.ts';
 import { MANIFEST_CHARS_MAX } from '../../../src/explain/manifest/bad-input.ts';
 import { documentAt, type Story } from '../../../src/explain/story/story.ts';
 import { tellStory } from '../../../src/explain/story/tell.ts';
@@ -11,7 +11,7 @@ import { NGINX, pasted, pod, service, workload } from './manifests.ts';
 
 const run = { command: 'kubectl run nginx --image nginx' };
 const ids = ({ scenes }: Story): string[] => scenes.map(({ id }) => id);
-const wordsOf = (story: Story): string => story.scenes.map((scene) => runWords(story, scene)).join('\n');
+const wordsOf = (story: Story): string => story.scenes.map((scene) => describeScene(story, scene)).join('\n');
 
 test('the plain Pod: ten scenes, five writes, three etcd members, and each line’s author', async () => {
   const story = await tellStory(run);

@@ -2,16 +2,16 @@ import { describe, expect, test } from 'vitest';
 import { AnswerView } from '../../../src/browser/pages/why/answer-view.tsx';
 import { exampleCluster } from '../../../src/browser/pages/why/example.ts';
 import { Session } from '../../../src/browser/pages/why/session.ts';
-import { drawn } from '../../../src/build/book/drawn.ts';
+import { renderHtml } from '../../../src/build/book/render-html.ts';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
-import { answerText, plain } from '../../../src/explain/why/answer-text.ts';
+import { formatAnswer, toPlainText } from '../../../src/explain/why/answer-text.ts';
 import { preferring } from '../../engine/scheduler/preferring.ts';
 import { explain, node, pod, read, reported, yamlOf } from './objects.ts';
 import { configurationOf } from './recorded-cases.ts';
 
 const helps = async (...objects: object[]) =>
-  (await explain(objects)).suggestions?.map(({ text }) => plain(text));
-const textOf = async (...objects: object[]) => answerText(await explain(objects), '/').replace(/\s+/g, ' ');
+  (await explain(objects)).suggestions?.map(({ text }) => toPlainText(text));
+const textOf = async (...objects: object[]) => formatAnswer(await explain(objects), '/').replace(/\s+/g, ' ');
 const ownedBy = (kind: string) => ({
   ownerReferences: [{ apiVersion: 'apps/v1', kind, name: 'web-7d9c', uid: '1', controller: true }],
 });
@@ -24,7 +24,7 @@ test('the example gets the same answer each time, even if two are asked for at o
   const ask = () => analysis.explain({ namespace: 'shop', name: 'checkout-7d9c' });
   const [first, second] = await Promise.all([ask(), ask()]);
   expect(second).toEqual(first);
-  expect(answerText(first, '/')).toBe(`None of your 12 nodes can run checkout-7d9c.
+  expect(formatAnswer(first, '/')).toBe(`None of your 12 nodes can run checkout-7d9c.
 
 9 nodes  lack the label tier=premium
            node-a1, node-a2, node-a3 and 6 more
@@ -111,7 +111,7 @@ test('many different taints share a row, and replicas share an entry', async () 
   const names = [...'abcdefgh'];
   const objects = names.flatMap((name) => [tainted(name, name), pod(name, {}, '1', ownedBy('ReplicaSet'))]);
   expect((await explain(objects)).rows).toMatchObject([{ count: 8 }]);
-  expect(new Analysis(await read(yamlOf(objects))).waiting()).toEqual([
+  expect(new Analysis(await read(yamlOf(objects))).listWaitingPods()).toEqual([
     { name: 'a', namespace: 'default', alike: 7 },
   ]);
 });
@@ -183,8 +183,8 @@ describe('limits', () => {
 test('text from the file stays text', async () => {
   const name = '<img src=x>$(reboot)\u001b[2J';
   const answer = await explain([tainted(name, name), reported(pod(name), name)]);
-  expect(drawn(AnswerView, { answer, book: '/' })).not.toContain('<img');
-  expect(answerText(answer, '/')).not.toContain('\u001b');
+  expect(renderHtml(AnswerView, { answer, book: '/' })).not.toContain('<img');
+  expect(formatAnswer(answer, '/')).not.toContain('\u001b');
   expect(answer.doubts?.[0]?.command).toBe('kubectl describe pod NAME -n default');
 });
 

@@ -1,9 +1,9 @@
 /** Pasted descriptions that show a cause, or that hide the rule behind it. */
 import { expect, test } from 'vitest';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
-import { answerText } from '../../../src/explain/why/answer-text.ts';
+import { formatAnswer } from '../../../src/explain/why/answer-text.ts';
 import { ClusterExport } from '../../../src/explain/why/cluster-export.ts';
-import { DescribedObjects } from '../../../src/explain/why/described/described-objects.ts';
+import { DescribeOutputParser } from '../../../src/explain/why/described/described-objects.ts';
 
 interface Parts {
   readonly head: string;
@@ -38,13 +38,13 @@ Non-terminated Pods:  (0 in total)
 /** The answer for the one Pod that's listed without being asked for by name. */
 async function answerFor(...texts: string[]): Promise<string> {
   const cluster = new ClusterExport();
-  const reader = new DescribedObjects(cluster);
-  for (const line of texts.join('\n').split('\n')) reader.line(line);
+  const reader = new DescribeOutputParser(cluster);
+  for (const line of texts.join('\n').split('\n')) reader.addLine(line);
   reader.end();
   const analysis = new Analysis(cluster);
-  const [pod, ...others] = analysis.waiting();
+  const [pod, ...others] = analysis.listWaitingPods();
   expect(others).toEqual([]);
-  return pod ? answerText(await analysis.explain(pod), undefined).replace(/\s+/g, ' ') : 'no answer';
+  return pod ? formatAnswer(await analysis.explain(pod), undefined).replace(/\s+/g, ' ') : 'no answer';
 }
 
 const state = (lines: string, ready: string, restarts: number): string =>

@@ -3,8 +3,8 @@
 import { toYaml } from '../../../src/engine/api/encoding/yaml.ts';
 import type { Node, NodeSpec, Pod, PodSpec } from '../../../src/engine/api/generated/core-v1.ts';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
-import type { Answer } from '../../../src/explain/why/answer.ts';
-import { readFile } from '../../../src/explain/why/read-file.ts';
+import type { PodAnswer } from '../../../src/explain/why/answer.ts';
+import { readClusterFile } from '../../../src/explain/why/read-file.ts';
 
 export const node = (name: string, labels: Record<string, string> = {}, spec: NodeSpec = {}): Node => ({
   apiVersion: 'v1',
@@ -40,13 +40,13 @@ export const listOf = (items: readonly object[]) => ({ apiVersion: 'v1', items, 
 
 export const yamlOf = (items: readonly object[]): string => toYaml(listOf(items));
 
-export const read = (text: string | Uint8Array) => readFile('cluster.yaml', [Buffer.from(text)]);
+export const read = (text: string | Uint8Array) => readClusterFile('cluster.yaml', [Buffer.from(text)]);
 
 /** The answer for this Pod, or for the first one that's waiting. */
-export async function explain(input: string | readonly object[], which?: Pod): Promise<Answer> {
+export async function explain(input: string | readonly object[], which?: Pod): Promise<PodAnswer> {
   const analysis = new Analysis(
     await read(typeof input === 'string' ? input : JSON.stringify(listOf(input))),
   );
-  const { name = '', namespace = '' } = which?.metadata ?? analysis.waiting()[0] ?? {};
+  const { name = '', namespace = '' } = which?.metadata ?? analysis.listWaitingPods()[0] ?? {};
   return analysis.explain({ name, namespace });
 }

@@ -3,12 +3,12 @@
 import { expect, test } from 'vitest';
 import { tellStory } from '../../../src/explain/story/tell.ts';
 import type { Cause } from '../../../src/explain/why/causes/cause.ts';
-import { EXPORTED } from '../../../src/explain/why/words.ts';
-import { start } from '../../../src/extras/rehearsal/core/events.ts';
-import { faultOf } from '../../../src/extras/rehearsal/core/faults.ts';
-import { planOf } from '../../../src/extras/rehearsal/core/plan.ts';
-import { usualSetup } from '../../../src/extras/rehearsal/core/report.ts';
-import { Stage } from '../../../src/extras/rehearsal/core/stage.ts';
+import { EXPORTED_RESOURCES } from '../../../src/explain/why/format.ts';
+import { playStart } from '../../../src/extras/rehearsal/core/events.ts';
+import { findFault } from '../../../src/extras/rehearsal/core/faults.ts';
+import { buildPlan } from '../../../src/extras/rehearsal/core/plan.ts';
+import { defaultSetup } from '../../../src/extras/rehearsal/core/report.ts';
+import { RehearsalStage } from '../../../src/extras/rehearsal/core/stage.ts';
 import { rehearsalExamples } from '../../../src/extras/rehearsal/page/examples.ts';
 import { app, labels, object } from '../../extras/rehearsal/core/manifests.ts';
 import { cases } from '../story/stuck-manifests.ts';
@@ -58,17 +58,17 @@ const manifests: (readonly [name: string, text: string])[] = [
 test.for(manifests)('%s', async ([name, manifest]) => {
   const { verdict } = await tellStory({ command: '', manifest });
   if (name in byKind) expect(verdict?.kind).toBe(name);
-  const stage = new Stage(planOf(manifest, usualSetup));
-  await start(stage, stage.plan.subjects.slice(0, 1), async (subject, ending) => {
+  const stage = new RehearsalStage(buildPlan(manifest, defaultSetup));
+  await playStart(stage, stage.plan.subjects.slice(0, 1), async (subject, ending) => {
     const cause = await stage.causeOf(subject);
     // A rehearsal replaces images and programs, so it can get further than the story from step 19 on.
     if (!cause && !(name in byKind)) return expect(verdict?.step ?? 23).toBeGreaterThanOrEqual(19);
     const { kind, step, title, places } = verdict ?? {};
     expect(cause).toMatchObject({ kind, step, title, places });
-    const fault = faultOf({ stage, subject, ending, cause, event: 'start', takes: [] });
+    const fault = findFault({ stage, subject, ending, cause, event: 'start', snapshots: [] });
     expect(fault).toMatchObject({ id: kind, step, title: `${title}.` });
     if (stage.podsOf(subject).length === 0) return;
-    const { stdout } = await stage.cluster.kubectl(`get ${EXPORTED} -A -o json`);
+    const { stdout } = await stage.cluster.kubectl(`get ${EXPORTED_RESOURCES} -A -o json`);
     expect(await explain(JSON.parse(stdout).items)).toMatchObject({ kind, step, title });
   });
 });

@@ -1,12 +1,12 @@
 /** Text as people paste it. The messages are worded as the scheduler, the kubelet and Karpenter word them. */
 import { describe, expect, test } from 'vitest';
 import { Analysis } from '../../../src/explain/why/analysis.ts';
-import { answerText } from '../../../src/explain/why/answer-text.ts';
+import { formatAnswer } from '../../../src/explain/why/answer-text.ts';
 import { read, yamlOf } from './objects.ts';
 
 async function answerFor(text: string) {
   const analysis = new Analysis(await read(text));
-  return analysis.explain(analysis.waiting()[0] ?? { name: '', namespace: '' });
+  return analysis.explain(analysis.listWaitingPods()[0] ?? { name: '', namespace: '' });
 }
 const rowsFor = async (text: string) =>
   (await answerFor(text)).rows?.map(({ count, text }) => `${count} ${text}`);
@@ -165,10 +165,10 @@ test("a node's description promises no eviction, wrapped or not", async () => {
 
 test('the link to the book is a full address, or left out', async () => {
   const answer = await answerFor(MESSAGE);
-  expect(answerText(answer, undefined)).toMatch(
+  expect(formatAnswer(answer, undefined)).toMatch(
     /Step 13 of the book explains how the scheduler rules out nodes\.$/,
   );
-  expect(answerText(answer, 'https://example.org/')).toMatch(
+  expect(formatAnswer(answer, 'https://example.org/')).toMatch(
     /: https:\/\/example\.org\/3-handoff\/filter\/$/,
   );
 });

@@ -6,8 +6,8 @@ import { readKinds } from '../../../src/engine/workbench/export/fields.ts';
 import { isDash, readKubectlYaml } from '../../../src/engine/workbench/export/kubectl-yaml.ts';
 import { pick } from '../../../src/engine/workbench/export/shape.ts';
 import type { ClusterExport } from '../../../src/explain/why/cluster-export.ts';
+import { EXPORTED_RESOURCES } from '../../../src/explain/why/format.ts';
 import { readCluster } from '../../../src/explain/why/read-file.ts';
-import { EXPORTED } from '../../../src/explain/why/words.ts';
 import { cases } from '../../soak.ts';
 import { largeExport, SECRET } from './large-export.ts';
 import { explain, listOf, node, pod, read, reported, yamlOf } from './objects.ts';
@@ -143,7 +143,7 @@ test('kubectl describe gives the same rows as the export', async () => {
   await cluster.create(pod('web', { nodeSelector: { 'kubernetes.io/hostname': 'node-1' } }, '1500m'));
   await cluster.sleep('5s');
   const output = async (command: string) => (await cluster.kubectl(command)).stdout;
-  const whole = await explain(await output(`get ${EXPORTED} -A -o yaml`));
+  const whole = await explain(await output(`get ${EXPORTED_RESOURCES} -A -o yaml`));
   const described = await output('describe pod web');
   expect(whole.rows?.at(-1)?.nodes).toEqual([{ name: 'node-1', detail: '1 free, 1.5 needed' }]);
   expect((await explain(described + (await output('describe nodes')))).rows).toEqual(whole.rows);

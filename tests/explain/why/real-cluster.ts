@@ -4,7 +4,7 @@ import { Agent, request } from 'node:https';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { authorityIn, clientCertificate } from '../../../src/cli/server/certificates.ts';
+import { issueClientCertificate, loadOrCreateAuthority } from '../../../src/cli/server/certificates.ts';
 import type {
   PersistentVolume,
   PersistentVolumeClaim,
@@ -34,7 +34,9 @@ export class RealCluster {
   readonly #present = new Map<string, KubeObject>();
 
   static async connect({ url, folder }: RunningApiServer): Promise<RealCluster> {
-    const { cert, key } = await clientCertificate(await authorityIn(folder), 'test', ['system:masters']);
+    const { cert, key } = await issueClientCertificate(await loadOrCreateAuthority(folder), 'test', [
+      'system:masters',
+    ]);
     return new RealCluster(
       url,
       new Agent({ keepAlive: true, ca: readFileSync(join(folder, 'ca.crt')), cert, key }),

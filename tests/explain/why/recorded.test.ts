@@ -1,6 +1,6 @@
 /** The answers, compared with recordings of the real scheduler and the real kubelet. */
 import { expect, test } from 'vitest';
-import { answerText } from '../../../src/explain/why/answer-text.ts';
+import { formatAnswer } from '../../../src/explain/why/answer-text.ts';
 import { explain, reported } from './objects.ts';
 import { exportOf, unfitCases } from './recorded-cases.ts';
 import { recordedPod } from './recorded-pod.ts';
@@ -40,5 +40,5 @@ test.each([
   const objects = recordedPod(scenario, status);
   const answer = await explain(objects, objects[0]);
   expect(answer.step).toBe(step);
-  expect(answerText(answer, '/').replace(/\n(?: +> )?/g, ' ')).toContain(text);
+  expect(formatAnswer(answer, '/').replace(/\n(?: +> )?/g, ' ')).toContain(text);
 });

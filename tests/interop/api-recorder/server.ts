@@ -6,7 +6,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { json } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { authorityIn, clientCertificate, serverCertificate } from '../../../src/cli/server/certificates.ts';
+import {
+  issueClientCertificate,
+  issueServerCertificate,
+  loadOrCreateAuthority,
+} from '../../../src/cli/server/certificates.ts';
 import type { AdmissionReview } from '../../../src/engine/apiserver/admission/webhook-server.ts';
 import { seconds } from '../../../src/engine/sim/time.ts';
 import type { Answer, Json } from '../../golden/adapters/api-exchange.ts';
@@ -32,10 +36,10 @@ const PORTS = { server: 6443, etcd: 2379, peers: 2380, webhooks: 9443 };
 export async function startServer(calls: readonly RecordedCall[]): Promise<Server> {
   const folder = mkdtempSync(join(tmpdir(), 'one-pod-audit-'));
   const real = await startRealApiServer(flagsWithFilesIn(folder), [PORTS.server, PORTS.etcd, PORTS.peers]);
-  const authority = await authorityIn(real.folder);
+  const authority = await loadOrCreateAuthority(real.folder);
   const agents = new Map<string, Agent>();
   for (const [user, { certificate: names }] of Object.entries(connections)) {
-    const keys = names && (await clientCertificate(authority, names.commonName, names.organizations));
+    const keys = names && (await issueClientCertificate(authority, names.commonName, names.organizations));
     agents.set(user, new Agent({ ca: authority.cert, keepAlive: true, ...keys }));
   }
   const webhooks = new RecordedWebhooks(
@@ -43,7 +47,7 @@ export async function startServer(calls: readonly RecordedCall[]): Promise<Serve
     calls,
   );
   const listener = createServer(
-    await serverCertificate(authority, ['127.0.0.1']),
+    await issueServerCertificate(authority, ['127.0.0.1']),
     async (request, response) => {
       // The API server hangs up on a call that it no longer needs.
       const review = await json(request).catch(() => undefined);

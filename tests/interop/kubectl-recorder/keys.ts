@@ -1,11 +1,11 @@
 /** The certificates that the format's README describes. */
 import { mock } from 'node:test';
 import {
-  authorityIn,
-  clientCertificate,
   createAuthority,
+  issueClientCertificate,
+  issueServerCertificate,
   type KeyPair,
-  serverCertificate,
+  loadOrCreateAuthority,
 } from '../../../src/cli/server/certificates.ts';
 
 export interface Keys {
@@ -23,15 +23,16 @@ async function expired(issue: () => Promise<KeyPair>): Promise<KeyPair> {
 
 /** `folder` has the API server's CA. */
 export async function createKeys(folder: string): Promise<Keys> {
-  const [ca, other] = [await authorityIn(folder), await createAuthority('other-ca')];
-  const admin = (authority: KeyPair) => clientCertificate(authority, 'kubernetes-admin', ['system:masters']);
-  const server = () => serverCertificate(ca, ['127.0.0.1']);
+  const [ca, other] = [await loadOrCreateAuthority(folder), await createAuthority('other-ca')];
+  const admin = (authority: KeyPair) =>
+    issueClientCertificate(authority, 'kubernetes-admin', ['system:masters']);
+  const server = () => issueServerCertificate(ca, ['127.0.0.1']);
   return {
     clients: {
       ca,
       'other-ca': other,
       admin: await admin(ca),
-      jane: await clientCertificate(ca, 'jane', ['dev']),
+      jane: await issueClientCertificate(ca, 'jane', ['dev']),
       'old-admin': await expired(() => admin(ca)),
       stranger: await admin(other),
     },
@@ -39,7 +40,7 @@ export async function createKeys(folder: string): Promise<Keys> {
       6443: await server(),
       8443: await server(),
       8444: await expired(server),
-      8445: await serverCertificate(ca, ['10.96.0.1', '172.18.0.2', 'kubernetes']),
+      8445: await issueServerCertificate(ca, ['10.96.0.1', '172.18.0.2', 'kubernetes']),
     },
   };
 }

@@ -2,7 +2,7 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { authorityIn, clientCertificate } from '../../../src/cli/server/certificates.ts';
+import { issueClientCertificate, loadOrCreateAuthority } from '../../../src/cli/server/certificates.ts';
 import { apiServerCertificate } from '../../../src/engine/kubectl/rest/local-machine.ts';
 
 const users = { admin: ['kubernetes-admin', 'system:masters'], jane: ['jane', 'dev'] } as const;
@@ -30,7 +30,7 @@ export async function createKeys(folder: string): Promise<string> {
   issue('stranger', '/O=system:masters/CN=kubernetes-admin', 'extendedKeyUsage=clientAuth', 'other-ca');
   for (const [name, [user, group]] of Object.entries(users)) {
     issue(name, `/O=${group}/CN=${user}`, 'extendedKeyUsage=clientAuth');
-    const { cert, key } = await clientCertificate(await authorityIn(folder), user, [group]);
+    const { cert, key } = await issueClientCertificate(await loadOrCreateAuthority(folder), user, [group]);
     writeFileSync(join(cwd, `upstream-${name}.crt`), cert);
     writeFileSync(join(cwd, `upstream-${name}.key`), key);
   }

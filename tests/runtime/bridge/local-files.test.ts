@@ -2,7 +2,7 @@
 import { Readable } from 'node:stream';
 import { afterEach, expect, test, vi } from 'vitest';
 import { Flags } from '../../../src/engine/kubectl/command-line/flags.ts';
-import { inputOf } from '../../../src/runtime/bridge/local-files.ts';
+import { readCommandInput } from '../../../src/runtime/bridge/local-files.ts';
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -13,5 +13,5 @@ test.each([
   vi.spyOn(process, 'stdin', 'get').mockReturnValue(Readable.from(['kind: Pod']) as typeof process.stdin);
   const flags = new Flags({});
   flags.set('filename', { kind: 'strings' }, name);
-  expect(await inputOf({ command: 'kubectl apply', flags })).toEqual({ stdin, files: {} });
+  expect(await readCommandInput({ command: 'kubectl apply', flags })).toEqual({ stdin, files: {} });
 });

@@ -1,7 +1,7 @@
 /** A member's connection to the room, with a real server behind a network that can fail. */
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { Attendance } from '../../../src/workshop/client/attendance.ts';
-import { seatsIn } from '../../../src/workshop/client/seats-in.ts';
+import { readSeatStream } from '../../../src/workshop/client/seat-stream.ts';
 import { newFolder, startClass } from '../server/started-class.ts';
 
 const network = vi.hoisted(() => ({
@@ -10,7 +10,7 @@ const network = vi.hoisted(() => ({
     | undefined,
 }));
 
-vi.mock('../../../src/workshop/client/ask-server.ts', async (original) => {
+vi.mock('../../../src/workshop/client/class-api.ts', async (original) => {
   const askServer = async (method: string, path: string, token: string, body: object) =>
     network.ask?.(method, path, token, body).catch(() => undefined);
   return {
@@ -40,7 +40,7 @@ test('after quick changes, the last choice is the vote', async () => {
   const { attendance, get } = await attend();
   await Promise.all([0, 1, 2].map((choice) => attendance.vote('typo', choice)));
   expect((await get('room')).votes).toEqual([0, 0, 1]);
-  expect(attendance.ballot.value).toBeUndefined();
+  expect(attendance.pendingVote.value).toBeUndefined();
   await until(() => attendance.seat.value?.vote === 2);
 });
 
@@ -49,14 +49,14 @@ test('a vote waits while the server is away, and arrives when it’s back', asyn
   const { attendance, stop } = await attend(folder);
   await stop();
   const voting = attendance.vote('typo', 1);
-  await until(() => attendance.isLost.value && attendance.ballot.value?.trouble);
+  await until(() => attendance.isDisconnected.value && attendance.pendingVote.value?.error);
   expect(attendance.seat.value).toMatchObject({ moment: open });
   expect(attendance.seat.value?.vote).toBeUndefined();
   const { ask, get, key } = await startClass(folder);
   await ask('PUT', 'moment', key, open);
   network.ask = ask;
   await voting;
-  await until(() => !attendance.isLost.value && attendance.seat.value?.vote === 1);
+  await until(() => !attendance.isDisconnected.value && attendance.seat.value?.vote === 1);
   expect((await get('room')).votes).toEqual([0, 1, 0]);
 });
 
@@ -64,7 +64,7 @@ test('a late vote is dropped, and “Delete all” removes the member', async ()
   const { attendance, ask, key, onRemoved } = await attend();
   await ask('PUT', 'moment', key, { ...open, isOpen: false });
   await attendance.vote('typo', 1);
-  expect([attendance.ballot.value, attendance.seat.value?.vote]).toEqual([undefined, undefined]);
+  expect([attendance.pendingVote.value, attendance.seat.value?.vote]).toEqual([undefined, undefined]);
   await ask('DELETE', 'participants');
   await until(() => onRemoved.mock.calls.length === 1);
 });
@@ -79,6 +79,6 @@ test('a stream can be cut anywhere, even inside a letter', async () => {
     },
   });
   const events = [];
-  for await (const event of seatsIn(new Response(body))) events.push(event);
+  for await (const event of readSeatStream(new Response(body))) events.push(event);
   expect(events).toEqual([seat, undefined]);
 });

@@ -1,7 +1,7 @@
 /** The board's way from the class view to the projector's window. */
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { type Board, receiveBoard, sendBoard } from '../../../src/workshop/instructor/board.ts';
+import { type Board, broadcastBoard, receiveBoard } from '../../../src/workshop/instructor/board.ts';
 
 beforeEach(() => {
   const open: { onmessage?: (event: { data: unknown }) => void }[] = [];
@@ -30,15 +30,15 @@ function openProjector(): (Board | undefined)[] {
 test('the projector follows the ranking, and is cleared when that starts over', () => {
   const board = signal<Board | undefined>(undefined);
   const shown = openProjector();
-  sendBoard(() => board.value);
+  broadcastBoard(() => board.value);
   for (const next of [boardWith(1), undefined, boardWith(3)]) board.value = next;
   expect(shown).toEqual([boardWith(1), undefined, boardWith(3)]);
 });
 
 test('a window that opens later gets the board, and a class view that has ranked nothing leaves it alone', () => {
-  sendBoard(() => boardWith(1));
+  broadcastBoard(() => boardWith(1));
   const first = openProjector();
-  sendBoard(() => undefined);
+  broadcastBoard(() => undefined);
   expect(first).toEqual([boardWith(1)]);
   expect(openProjector()).toEqual([boardWith(1)]);
   expect(first).toEqual([boardWith(1), boardWith(1)]);
@@ -46,7 +46,7 @@ test('a window that opens later gets the board, and a class view that has ranked
 
 test('two class views don’t answer each other', () => {
   const shown = openProjector();
-  sendBoard(() => boardWith(1));
-  sendBoard(() => boardWith(3));
+  broadcastBoard(() => boardWith(1));
+  broadcastBoard(() => boardWith(3));
   expect(shown).toEqual([boardWith(1), boardWith(3)]);
 });

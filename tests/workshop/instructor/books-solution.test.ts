@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { finaleAnswer, scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
+import { contestAnswer, scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
 import { isBooksSolution } from '../../../src/workshop/instructor/books-solution.ts';
 import { classCode } from '../../released/recordings.ts';
 import { booksAnswer, followHints, listsNames, original, readsPrices } from './plugins.ts';
 
-const isMarked = (program: string): boolean => isBooksSolution(program, [finaleAnswer, ...scoreAnswers]);
+const isMarked = (program: string): boolean => isBooksSolution(program, [contestAnswer, ...scoreAnswers]);
 
 test.each([
   ['as it is', readsPrices],
@@ -23,6 +23,6 @@ test.each([
 });
 
 test('a participant’s own plugin isn’t, even if it follows every hint, or has the solution in a comment', () => {
-  const own = [original, listsNames, ...followHints, `${original}\n/*\n${finaleAnswer}\n*/`];
+  const own = [original, listsNames, ...followHints, `${original}\n/*\n${contestAnswer}\n*/`];
   expect(own.filter(isMarked)).toEqual([]);
 });

@@ -6,9 +6,9 @@ import { host } from '#engine';
 import { withStarter } from '../../../src/browser/pages/workbench/files/with-rule.ts';
 import { otherClusters } from '../../../src/build/book/contest-clusters.ts';
 import { startersOf } from '../../../src/build/book/starters.ts';
-import { comparisonOf } from '../../../src/explain/questions/comparison.ts';
-import { Ranking, type Row } from '../../../src/workshop/instructor/ranking.ts';
-import { BOOKS_SUM, CONTEST_CELL } from '../../../src/workshop/participant/contest.ts';
+import { readComparison } from '../../../src/explain/questions/comparison.ts';
+import { Ranking, type RankingRow } from '../../../src/workshop/instructor/ranking.ts';
+import { BOOK_SOLUTION_TOTALS, CONTEST_CELL } from '../../../src/workshop/participant/contest.ts';
 import { totalOf } from '../../../src/workshop/protocol/bill.ts';
 import { runText } from '../../content/run-cell.ts';
 import { isSoak } from '../../soak.ts';
@@ -16,31 +16,31 @@ import { booksAnswer, followHints, listsNames, namesNodes, original, readsPrices
 
 afterEach(() => void (host.seed = 1));
 
-async function rowsOf(texts: Readonly<Record<string, string>>, isFinale: boolean): Promise<Row[]> {
+async function rowsOf(texts: Readonly<Record<string, string>>, isFinale: boolean): Promise<RankingRow[]> {
   const submissions = Object.keys(texts).map((name, id) => {
     return { id, name, participant: id, cell: '', at: 0, task: '', verdict: '' };
   });
   const ranking = new Ranking({
     original,
-    others: otherClusters(),
+    otherClusters: otherClusters(),
     solutions: [],
     startFinale: async (round) => ({ round, results: {}, entries: submissions }),
     save: async () => undefined,
-    ownText: async () => undefined,
+    loadEditedText: async () => undefined,
     fetchText: async (id) => ({ text: Object.values(texts)[id] ?? '' }),
     async run(entries, { seed }) {
       host.seed = seed;
       const runs = [];
       for (const entry of entries) runs.push(await runText(entry));
-      return runs.map((run) => comparisonOf(run) ?? { error: String(run.error?.message) });
+      return runs.map((run) => readComparison(run) ?? { error: String(run.error?.message) });
     },
     parallelism: 1,
   });
   await ranking.run(submissions, isFinale);
-  return ranking.rows(submissions);
+  return ranking.buildRows(submissions);
 }
 
-const inShort = ({ submission, bills, error }: Row) => [
+const inShort = ({ submission, bills, error }: RankingRow) => [
   submission?.name ?? 'default',
   ...(bills?.map(totalOf) ?? [error]),
 ];
@@ -69,7 +69,7 @@ async function expectRanking(round: 'practice' | 'finale', all: [string, ...numb
   const rows = await rowsOf(tried, round === 'finale');
   expect(rows.map(inShort)).toEqual(all.filter(isTried));
   const solution = rows.find(({ submission }) => submission?.name === 'readsPrices')?.bill;
-  expect(solution && totalOf(solution)).toBe(BOOKS_SUM[round]);
+  expect(solution && totalOf(solution)).toBe(BOOK_SOLUTION_TOTALS[round]);
 }
 
 test('practice ranks the plugins by their bills on all three clusters', async () => {

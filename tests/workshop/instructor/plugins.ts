@@ -1,14 +1,14 @@
 /** The contest's card, as participants might send it. */
 
 import { readCardText } from '../../../src/build/book/card-files.ts';
-import { finaleAnswer, scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
+import { contestAnswer, scoreAnswers } from '../../../src/build/book/scheduler-answers.ts';
 import { withFile } from '../../../src/runtime/card-text.ts';
 import { CONTEST_CELL } from '../../../src/workshop/participant/contest.ts';
 
 export const original = readCardText(CONTEST_CELL);
 
 /** The first two meet step 14's goal on every day, with the same nodes. */
-export const [booksAnswer = '', namesNodes = '', readsPrices = ''] = [...scoreAnswers, finaleAnswer].map(
+export const [booksAnswer = '', namesNodes = '', readsPrices = ''] = [...scoreAnswers, contestAnswer].map(
   (answer) => withFile(original, 'plugin.ts', answer),
 );
 

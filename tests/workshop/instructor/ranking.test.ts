@@ -4,9 +4,9 @@ import { expect, test, vi } from 'vitest';
 import type { Comparison } from '#engine';
 import { fileIn, withFile } from '../../../src/runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS, RUN_TIMEOUT_MS } from '../../../src/runtime/protocol.ts';
-import { boardOf } from '../../../src/workshop/instructor/board.ts';
+import { buildBoard } from '../../../src/workshop/instructor/board.ts';
 import { Ranking, type RankingOptions } from '../../../src/workshop/instructor/ranking.ts';
-import { BOOKS_SUM } from '../../../src/workshop/participant/contest.ts';
+import { BOOK_SOLUTION_TOTALS } from '../../../src/workshop/participant/contest.ts';
 import { totalOf } from '../../../src/workshop/protocol/bill.ts';
 import { NO_RANKINGS } from '../../../src/workshop/protocol/saved-ranking.ts';
 
@@ -40,7 +40,7 @@ function contest(
   const submissions = Object.keys(plugins).map((name, id) => {
     return { id, name, participant: id, cell: '', at: 0, task: '', verdict: '' };
   });
-  const ownText = vi.fn(async (): Promise<string | undefined> => undefined);
+  const loadEditedText = vi.fn(async (): Promise<string | undefined> => undefined);
   const run = vi.fn<RankingOptions['run']>(async (texts, { seed }) =>
     texts.map((text, at) => runOf(text, at, seed)),
   );
@@ -58,9 +58,9 @@ function contest(
   });
   const options = {
     original,
-    others,
+    otherClusters: others,
     solutions: [],
-    ownText,
+    loadEditedText,
     fetchText,
     run,
     startFinale,
@@ -69,7 +69,7 @@ function contest(
   };
   const ranking = new Ranking({ ...options, ...given });
   const rows = () =>
-    ranking.rows(submissions).map(({ submission, place = '', bill, error = '', isRunning }) => {
+    ranking.buildRows(submissions).map(({ submission, place = '', bill, error = '', isRunning }) => {
       const result = bill ? totalOf(bill) : isRunning ? 'running' : error;
       return `${place} ${submission?.name ?? 'default'} ${result}`.trim();
     });
@@ -77,19 +77,19 @@ function contest(
   return {
     ranking,
     submissions,
-    ownText,
+    loadEditedText,
     run,
     save,
     rows,
     start,
-    board: () => boardOf(ranking.rows(submissions), ranking.round),
+    board: () => buildBoard(ranking.buildRows(submissions), ranking.round),
   };
 }
 
 test('the lowest bill wins, and equal bills share a place', async () => {
   const { ranking, start, rows, run } = contest({ drops: ['pending'], big: [2], same: [1], a: [0], b: [0] });
   expect(rows()).toEqual(['default', 'drops', 'big', 'same', 'a', 'b']);
-  expect([run.mock.calls, ranking.trouble.value]).toEqual([[], '']);
+  expect([run.mock.calls, ranking.error.value]).toEqual([[], '']);
   await start();
   expect(rows()).toEqual(['1 a 2', '1 b 2', 'default 5', '3 same 5', '4 big 9', '5 drops 18']);
   expect(ranking.round).toMatchObject({ isFinale: false, isBooksCluster: true });
@@ -101,14 +101,14 @@ test('the lowest bill wins, and equal bills share a place', async () => {
 
 test.each([false, true])('the sum of three clusters counts, with isFinale = %s', async (isFinale) => {
   const plugins = { names: [0, 0, 0], reads: [1, 2, 2], late: [0, { error: 'No.' }, 0] };
-  const { ranking, start, rows } = contest(plugins, { others: priced });
+  const { ranking, start, rows } = contest(plugins, { otherClusters: priced });
   await start(isFinale);
   expect(rows()).toEqual(['1 reads 7', 'default 12', '2 names 17', 'late On memory-runs-out.yaml: No.']);
-  expect(ranking.rows([])[0]?.bills?.map(totalOf)).toEqual([5, 3, 4]);
+  expect(ranking.buildRows([])[0]?.bills?.map(totalOf)).toEqual([5, 3, 4]);
 });
 
 test('the finale has other days and other names, but the instructor’s own cluster keeps its names', async () => {
-  const { start, run, ownText } = contest({ a: [0] });
+  const { start, run, loadEditedText } = contest({ a: [0] });
   const lastRun = (): unknown[] => {
     const [texts = [], options] = run.mock.lastCall ?? [];
     return [options?.seed, ...texts.map((text) => fileIn(text, 'cluster.yaml')?.split('name: ')[1])];
@@ -117,27 +117,27 @@ test('the finale has other days and other names, but the instructor’s own clus
   expect(lastRun()).toEqual([1, 'node-1', 'node-2', 'node-3']);
   await start(true);
   expect(lastRun()).toEqual([2, 'maple', 'birch', 'willow']);
-  ownText.mockResolvedValue(withFile('', 'cluster.yaml', '1 1 1\nname: node-1'));
+  loadEditedText.mockResolvedValue(withFile('', 'cluster.yaml', '1 1 1\nname: node-1'));
   await start(true);
   expect(lastRun()).toEqual([2, 'node-1', 'birch', 'willow']);
   expect(run).toHaveBeenCalledTimes(6);
 });
 
 test('the instructor’s own cluster replaces the first, and a broken one leaves the ranking as it was', async () => {
-  const { ranking, start, rows, ownText } = contest({ first: [0], last: [2] });
+  const { ranking, start, rows, loadEditedText } = contest({ first: [0], last: [2] });
   await start();
-  ownText.mockResolvedValue(withFile('', 'cluster.yaml', '2.004 2.02 2.001'));
+  loadEditedText.mockResolvedValue(withFile('', 'cluster.yaml', '2.004 2.02 2.001'));
   await start();
   expect(rows()).toEqual(['1 first 2', '1 last 2', 'default 2.02']);
   expect(ranking.round?.isBooksCluster).toBe(false);
 
-  ownText.mockResolvedValue(withFile('', 'cluster.yaml', 'broken'));
+  loadEditedText.mockResolvedValue(withFile('', 'cluster.yaml', 'broken'));
   await start();
-  expect(ranking.trouble.value).toBe('Couldn’t run the default scheduler on your cluster. Bad YAML.');
+  expect(ranking.error.value).toBe('Couldn’t run the default scheduler on your cluster. Bad YAML.');
   expect(rows()).toEqual(['1 first 2', '1 last 2', 'default 2.02']);
-  ownText.mockResolvedValue(undefined);
+  loadEditedText.mockResolvedValue(undefined);
   await start();
-  expect(ranking.trouble.value).toBe('');
+  expect(ranking.error.value).toBe('');
 });
 
 test('a plugin runs with the scheduler.yaml that it was sent with', async () => {
@@ -158,15 +158,15 @@ test('a saved ranking comes back in a new page, which only runs what has no bill
   await start();
   expect(rows()).toEqual(['1 a 2', 'default 5', '2 b 9']);
   expect(run).toHaveBeenCalledTimes(2);
-  expect(ranking.trouble.value).toContain('The ranking wasn’t saved. The disk is full.');
+  expect(ranking.error.value).toContain('The ranking wasn’t saved. The disk is full.');
 });
 
 test('a practice run leaves the finale as it was, and a new page opens on the finale', async () => {
-  const { ranking, start, rows, save, ownText } = contest({ a: [0], b: [2] });
+  const { ranking, start, rows, save, loadEditedText } = contest({ a: [0], b: [2] });
   await start(true);
   const finale = save.mock.lastCall?.[0] ?? NO_RANKINGS.finale;
   save.mockClear();
-  ownText.mockResolvedValue(withFile('', 'cluster.yaml', '8 4 1'));
+  loadEditedText.mockResolvedValue(withFile('', 'cluster.yaml', '8 4 1'));
   await start();
   expect(rows()).toEqual(['1 b 1', 'default 4', '2 a 8']);
   expect(new Set(save.mock.calls.map(([{ round }]) => round?.isFinale))).toEqual(new Set([false]));
@@ -177,7 +177,7 @@ test('a practice run leaves the finale as it was, and a new page opens on the fi
   reloaded.ranking.restore({ finale, practice: save.mock.lastCall?.[0] ?? finale });
   expect(reloaded.rows()).toEqual(rows());
   // The winner has left.
-  expect(reloaded.ranking.rows(reloaded.submissions.slice(1)).map(({ place }) => place)).toEqual([
+  expect(reloaded.ranking.buildRows(reloaded.submissions.slice(1)).map(({ place }) => place)).toEqual([
     undefined,
     2,
   ]);
@@ -206,7 +206,7 @@ test('the finale runs the plugins that the server has, and only those without a 
   const startFinale = vi.fn<RankingOptions['startFinale']>(async () => ({ error: 'The disk is full.' }));
   const { ranking, submissions, rows, run } = contest({ known: [2], late: [0] }, { startFinale });
   await ranking.run([], true);
-  expect([ranking.trouble.value, ranking.hasFinale]).toEqual([
+  expect([ranking.error.value, ranking.hasFinale]).toEqual([
     'Couldn’t start the finale. The disk is full.',
     false,
   ]);
@@ -283,7 +283,7 @@ test('Stop during the default scheduler’s run is no error', async () => {
   const { ranking, start, run } = contest({ a: [0] });
   run.mockImplementation(async () => ranking.running.peek()?.abort() ?? [{ error: 'Stopped.' }]);
   await start();
-  expect([ranking.trouble.value, ranking.round]).toEqual(['', undefined]);
+  expect([ranking.error.value, ranking.round]).toEqual(['', undefined]);
 });
 
 test('several plugins run at once', async () => {
@@ -302,13 +302,13 @@ test('the board has the ten best and the default scheduler, and names no one who
   const good = Object.fromEntries(Array.from({ length: 11 }, (_, at) => [`pair ${at}`, [0, 2, 2]]));
   const { start, board } = contest(
     { Sam: [{ error: 'Oops.' }], big: [2, 0, 0], ...good },
-    { others: priced },
+    { otherClusters: priced },
   );
   expect(board()).toBeUndefined();
   await start(true);
   expect(board()).toEqual({
     isFinale: true,
-    toBeat: BOOKS_SUM.finale,
+    toBeat: BOOK_SOLUTION_TOTALS.finale,
     rows: [
       ...Object.keys(good)
         .slice(0, 10)

@@ -1,15 +1,15 @@
 /** The columns and the summary of the class view. */
 import { expect, test } from 'vitest';
 import {
-  columnGroups,
-  stillInClass,
-  summaryOf,
-  verdictGroups,
+  buildColumnGroups,
+  describeResults,
+  filterStillInClass,
+  groupByVerdict,
 } from '../../../src/workshop/instructor/results.ts';
-import type { Plan } from '../../../src/workshop/protocol/contents.ts';
+import type { ClassPlan } from '../../../src/workshop/protocol/contents.ts';
 import { contents } from '../server/small-book.ts';
 
-const plan: Plan = {
+const plan: ClassPlan = {
   ...contents,
   own: ['shop', 'later'].map((id) => ({ id, title: id, difficulty: 'easy' })),
   choice: { hiddenSteps: [2], hiddenMysteries: ['later'] },
@@ -23,7 +23,7 @@ const ada = {
   usedSolutions: ['mysteries/no-answer'],
 };
 const titles = (participants: (typeof ada)[], assigned: string[] = []) =>
-  columnGroups(plan, participants, assigned).map(({ title, columns }) => [
+  buildColumnGroups(plan, participants, assigned).map(({ title, columns }) => [
     title,
     ...columns.map((each) => each.title),
   ]);
@@ -39,7 +39,7 @@ test('every result has a column, also if its step is hidden or its file is gone'
     ['Your mysteries', 'shop'],
     ['Removed', 'deleted'],
   ]);
-  expect(summaryOf(plan, [ada])).toBe('1 participant, 1 exercise and 2 mysteries solved');
+  expect(describeResults(plan, [ada])).toBe('1 participant, 1 exercise and 2 mysteries solved');
 });
 
 test('the tasks that the room works on come first, even without a result', () => {
@@ -58,7 +58,7 @@ test('equal verdicts are one group, and the largest one that’s stuck comes fir
   });
   const people = [0, 1, 2, 4].map((number) => ({ ...ada, number }));
   expect(
-    verdictGroups(sent, people).map(({ verdict, isSolved, submissions }) => [
+    groupByVerdict(sent, people).map(({ verdict, isSolved, submissions }) => [
       verdict,
       isSolved,
       submissions.length,
@@ -78,7 +78,7 @@ test('goals and questions have columns, and are counted', () => {
     ['The client', 'Who noticed?'],
     ['Your mysteries', 'shop'],
   ]);
-  expect(summaryOf(plan, people)).toBe('1 participant, 1 goal and 1 question solved');
+  expect(describeResults(plan, people)).toBe('1 participant, 1 goal and 1 question solved');
 });
 
 test('the contest has one column for the bills, and none for the workbench’s goals', () => {
@@ -106,5 +106,5 @@ test('the finale doesn’t show someone who has left, even if a newcomer has the
     { ...ada, name: '' },
     { ...ada, number: 3, joined: 9 },
   ];
-  expect(stillInClass(entries, people)).toMatchObject([{ id: 1, name: 'Participant 1' }]);
+  expect(filterStillInClass(entries, people)).toMatchObject([{ id: 1, name: 'Participant 1' }]);
 });

@@ -2,15 +2,18 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, onTestFinished, test } from 'vitest';
-import { asInPack, contentsOf, zipOf } from '../../../src/workshop/pack/pack-zip.ts';
+import { addPackAttribute, createZip, readPackFiles } from '../../../src/workshop/pack/pack-zip.ts';
 import { folderWith, removeFolder } from '../../cli/running-service.ts';
 
 test('the zip to take home has the book and its server, but not the class’s results', async () => {
   const folder = folderWith({ 'serve.mjs': 'server', 'class.sqlite': 'names' });
   onTestFinished(() => removeFolder(folder));
   mkdirSync(join(folder, 'book/a'), { recursive: true });
-  writeFileSync(join(folder, 'book/a/index.html'), asInPack('index.html', Buffer.from('<html lang="en">é')));
-  const files = unzipSync(await zipOf(await contentsOf(folder, ['serve.mjs', 'serve.py', 'book'])));
+  writeFileSync(
+    join(folder, 'book/a/index.html'),
+    addPackAttribute('index.html', Buffer.from('<html lang="en">é')),
+  );
+  const files = unzipSync(await createZip(await readPackFiles(folder, ['serve.mjs', 'serve.py', 'book'])));
   expect(
     Object.entries(files)
       .map(([name, content]) => [name, strFromU8(content)])

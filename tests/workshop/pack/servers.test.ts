@@ -9,9 +9,9 @@ import { gunzipSync } from 'node:zlib';
 import { encode, renderUnicodeCompact } from 'uqr';
 import { afterAll, beforeAll, describe, expect, test } from 'vitest';
 import { contentTypes } from '../../../src/cli/site/content-types.ts';
-import { greeting } from '../../../src/cli/site/greeting.ts';
+import { formatGreeting } from '../../../src/cli/site/greeting.ts';
 import { isolationHeaders } from '../../../src/cli/site/isolation-headers.ts';
-import { lanAddresses, reachOf } from '../../../src/cli/site/lan-addresses.ts';
+import { lanAddresses, serverAddressesOf } from '../../../src/cli/site/lan-addresses.ts';
 import { serve } from '../../../src/cli/site/site-server.ts';
 
 interface TestedServer {
@@ -175,16 +175,20 @@ describe('what the terminal shows', () => {
   });
 
   test('who is in no network is told so', () => {
-    expect(greeting(4321, everywhere([]))).toContain('connected to a network');
+    expect(formatGreeting(4321, everywhere([]))).toContain('connected to a network');
   });
 
   test('where the server listens, and only addresses that work', () => {
-    expect(greeting(4321, everywhere([]))).toContain(
+    expect(formatGreeting(4321, everywhere([]))).toContain(
       'It listens on every address of this computer, port 4321',
     );
-    expect(greeting(4321, reachOf('127.0.0.1'))).toMatch(/on 127.0.0.1 only.*localhost:4321.*can’t open it/s);
-    expect(greeting(4321, reachOf('192.168.1.17'))).not.toContain('localhost');
-    expect(greeting(4321, reachOf('fd00::7'))).toContain('in this network   http://[fd00::7]:4321/');
+    expect(formatGreeting(4321, serverAddressesOf('127.0.0.1'))).toMatch(
+      /on 127.0.0.1 only.*localhost:4321.*can’t open it/s,
+    );
+    expect(formatGreeting(4321, serverAddressesOf('192.168.1.17'))).not.toContain('localhost');
+    expect(formatGreeting(4321, serverAddressesOf('fd00::7'))).toContain(
+      'in this network   http://[fd00::7]:4321/',
+    );
   });
 
   const codeIn = (said: string): string =>
@@ -195,12 +199,12 @@ describe('what the terminal shows', () => {
       .join('\n');
 
   test('the QR code has the first address in the network, which a phone can open', () => {
-    for (const reach of [everywhere(['192.168.1.17', '10.0.0.2']), reachOf('192.168.1.17')])
-      expect(codeIn(greeting(5000, reach))).toBe(
+    for (const reach of [everywhere(['192.168.1.17', '10.0.0.2']), serverAddressesOf('192.168.1.17')])
+      expect(codeIn(formatGreeting(5000, reach))).toBe(
         renderUnicodeCompact('http://192.168.1.17:5000/', { border: 2 }),
       );
-    for (const reach of [everywhere([]), reachOf('127.0.0.1')])
-      expect(codeIn(greeting(5000, reach))).toBe('');
+    for (const reach of [everywhere([]), serverAddressesOf('127.0.0.1')])
+      expect(codeIn(formatGreeting(5000, reach))).toBe('');
   });
 
   test.skipIf(!python)('so does the QR code of the server in Python', () => {
@@ -218,7 +222,9 @@ print(json.dumps([said, serve.drawn(serve.qr_code("http://192.168.1.17:5000/"))]
 print(json.dumps([serve.greeting(4321, *serve.reach_of(host)) for host in ${JSON.stringify(hosts)}]))`;
     const { stdout } = spawnSync(python ?? '', ['-B', '-c', program], { cwd: folder, encoding: 'utf8' });
     const words = (said: string) => said.split('\n').filter((line) => !line.startsWith('\u001b'));
-    expect(JSON.parse(stdout).map(words)).toEqual(hosts.map((host) => words(greeting(4321, reachOf(host)))));
+    expect(JSON.parse(stdout).map(words)).toEqual(
+      hosts.map((host) => words(formatGreeting(4321, serverAddressesOf(host)))),
+    );
   });
 
   test.skipIf(!python)(
@@ -240,7 +246,7 @@ print(json.dumps([serve.greeting(4321, *serve.reach_of(host)) for host in ${JSON
       expect(stderr).toBe('');
       const [said, codes] = JSON.parse(stdout) as [string, boolean[][][]];
       const isCode = (line: string) => line.startsWith('\u001b');
-      const ours = greeting(4321, everywhere(addresses)).split('\n');
+      const ours = formatGreeting(4321, everywhere(addresses)).split('\n');
       expect(said.split('\n').filter((line) => !isCode(line))).toEqual(ours.filter((line) => !isCode(line)));
       expect(ours).toContain('                    http://10.0.0.2:4321/');
       expect(said.split('\n').filter(isCode)).toHaveLength(ours.filter(isCode).length);

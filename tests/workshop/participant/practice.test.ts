@@ -5,12 +5,12 @@ import { fileIn, withFile } from '../../../src/runtime/card-text.ts';
 import {
   CONTEST_CELL,
   clusterInView,
-  contestEntries,
   LESSON_CELL,
+  selectContestEntries,
   withClusterInView,
 } from '../../../src/workshop/participant/contest.ts';
 import { Practice } from '../../../src/workshop/participant/practice.ts';
-import { filesToSend } from '../../../src/workshop/participant/sent-files.ts';
+import { selectFilesToSend } from '../../../src/workshop/participant/sent-files.ts';
 import { totalOf } from '../../../src/workshop/protocol/bill.ts';
 
 /** A cluster is its nodes' prices, and a plugin is the place of the only Pod. */
@@ -35,7 +35,7 @@ function runOf(text: string, claims = {}): Comparison {
 
 function practicing() {
   const run = vi.fn(async (text: string): Promise<Comparison | { error: string }> => runOf(text));
-  const practice = new Practice({ original: cardOf(1), others, run });
+  const practice = new Practice({ original: cardOf(1), otherClusters: others, run });
   const amounts = () =>
     practice.bills.value.map(
       (each) => each && ('error' in each.result ? each.result.error : totalOf(each.result.bill)),
@@ -51,8 +51,8 @@ test('the card’s own run gives its bill at once, and the others follow', async
   expect(amounts()).toEqual([1, 20, 200]);
   await updating;
   expect([amounts(), run.mock.calls.length]).toEqual([[1, 10, 100], 5]);
-  expect(await practice.verdictOn(cardOf(0))).toBe('It pays no fines.');
-  expect(await practice.verdictOn(cardOf(1))).toBeUndefined();
+  expect(await practice.describeVerdict(cardOf(0))).toBe('It pays no fines.');
+  expect(await practice.describeVerdict(cardOf(1))).toBeUndefined();
 });
 
 test('looking at another cluster keeps cluster.yaml and the bills, and isn’t sent', async () => {
@@ -63,7 +63,7 @@ test('looking at another cluster keeps cluster.yaml and the bills, and isn’t s
   await practice.update(third, runOf(third));
   expect([clusterInView(third), amounts(), run.mock.calls.length]).toEqual([2, [3, 10, 100], 2]);
   expect(withClusterInView(third, 0)).toBe(own);
-  expect(filesToSend(CONTEST_CELL, third).text).toBe(fileIn(own));
+  expect(selectFilesToSend(CONTEST_CELL, third).text).toBe(fileIn(own));
 });
 
 test('an edited copy of a cluster, or a run with another seed, doesn’t change a bill', async () => {
@@ -79,7 +79,7 @@ test('a run for an older text is dropped', async () => {
   const { practice, amounts } = practicing();
   await Promise.all([practice.update(cardOf(1)), practice.update(cardOf('p'))]);
   expect(amounts()).toEqual([4, 40, 400]);
-  expect(await practice.verdictOn(cardOf('p'))).toBe('Its largest fine is for Pods without a node.');
+  expect(await practice.describeVerdict(cardOf('p'))).toBe('Its largest fine is for Pods without a node.');
 });
 
 test('a failure has no bill, and after the card’s own, nothing else runs', async () => {
@@ -89,7 +89,7 @@ test('a failure has no bill, and after the card’s own, nothing else runs', asy
   run.mockResolvedValueOnce({ error: 'No.' }).mockResolvedValueOnce(runOf(cardOf(1), { days: [] }));
   await practice.update(cardOf(1), runOf(cardOf(1)));
   expect(amounts()).toEqual([2, 'No.', 'It changes the days, so it can’t be ranked.']);
-  expect(await practice.verdictOn(cardOf(1))).toBe('It gets no bill on memory-runs-out.yaml.');
+  expect(await practice.describeVerdict(cardOf(1))).toBe('It gets no bill on memory-runs-out.yaml.');
 });
 
 test('a plugin that an earlier release sent from step 14 is ranked, until its author sends one from the workbench', () => {
@@ -109,5 +109,5 @@ test('a plugin that an earlier release sent from step 14 is ranked, until its au
     name: '',
     verdict: '',
   }));
-  expect(contestEntries(all).map(({ id }) => id)).toEqual([1, 3]);
+  expect(selectContestEntries(all).map(({ id }) => id)).toEqual([1, 3]);
 });

@@ -2,23 +2,23 @@
 import { expect, test } from 'vitest';
 import { type Files, joinFiles } from '../../../src/runtime/card-text.ts';
 import { CONTEST_CELL } from '../../../src/workshop/participant/contest.ts';
-import { filesToSend, withOwnFiles } from '../../../src/workshop/participant/sent-files.ts';
+import { addMissingYamlFiles, selectFilesToSend } from '../../../src/workshop/participant/sent-files.ts';
 
 const card = (others: Files, first = 'code'): string => joinFiles({ first, others });
 const kB = (count: number): string => 'x'.repeat(1_000 * count);
 
 test('the contest’s cluster never leaves a participant’s computer', () => {
   const text = card({ 'cluster.yaml': 'mine', 'scheduler.yaml': 'weights' });
-  expect(filesToSend(CONTEST_CELL, text)).toEqual({
+  expect(selectFilesToSend(CONTEST_CELL, text)).toEqual({
     text: card({ 'scheduler.yaml': 'weights' }),
     tooLarge: [],
   });
-  expect(filesToSend('steps/filter.ts', text)).toEqual({ text, tooLarge: [] });
+  expect(selectFilesToSend('steps/filter.ts', text)).toEqual({ text, tooLarge: [] });
 });
 
 test('the largest YAML files stay behind until the rest fits', () => {
   const others = { 'a.yaml': kB(30), 'cluster.yaml': kB(900), 'b.yaml': kB(40), 'policy.yaml': 'rule' };
-  expect(filesToSend('steps/filter.ts', card(others))).toEqual({
+  expect(selectFilesToSend('steps/filter.ts', card(others))).toEqual({
     text: card({ 'a.yaml': kB(30), 'policy.yaml': 'rule' }),
     tooLarge: ['cluster.yaml', 'b.yaml'],
   });
@@ -26,7 +26,7 @@ test('the largest YAML files stay behind until the rest fits', () => {
 
 test('the instructor’s files only fill the gaps', () => {
   const own = card({ 'cluster.yaml': 'handed out', 'scheduler.yaml': 'theirs' }, 'their code');
-  expect(withOwnFiles(card({ 'scheduler.yaml': 'sent' }), own)).toBe(
+  expect(addMissingYamlFiles(card({ 'scheduler.yaml': 'sent' }), own)).toBe(
     card({ 'cluster.yaml': 'handed out', 'scheduler.yaml': 'sent' }),
   );
 });

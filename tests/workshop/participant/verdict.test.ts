@@ -9,7 +9,11 @@ import type { Cell } from '../../../src/browser/widgets/cell/cell.ts';
 import { Extensions } from '../../../src/browser/widgets/cell/extensions.ts';
 import { readCardText } from '../../../src/build/book/card-files.ts';
 import { workbenchSolutions } from '../../../src/build/book/goal-solutions.ts';
-import { goalVerdict, sendWithVerdict, verdictOf } from '../../../src/workshop/participant/verdict.ts';
+import {
+  computeGoalVerdict,
+  computeVerdict,
+  sendWithVerdict,
+} from '../../../src/workshop/participant/verdict.ts';
 import { runText } from '../../content/run-cell.ts';
 import { scoring } from '../instructor/plugins.ts';
 
@@ -20,7 +24,11 @@ const solved = typeof solve === 'function' ? solve(original, closeUp.settings) :
 const task = `goals/${step}/2`;
 
 async function verdictOn(text: string, outputs: PageRun['outputs'] = []) {
-  return goalVerdict(step, closeUp as CloseUp, { ...(await runText(text)), outputs } as unknown as PageRun);
+  return computeGoalVerdict(
+    step,
+    closeUp as CloseUp,
+    { ...(await runText(text)), outputs } as unknown as PageRun,
+  );
 }
 
 test('a webhook that misses init containers differs from one that never started', {
@@ -45,7 +53,7 @@ test('plugins with the same problem get the same verdict', { tags: ['slow'] }, a
   for (const rule of ["node.name <= 'node-4'", 'node.allocatable.milliCpu >= 6000']) {
     const text = scoring(`return ${rule} ? 100 : 0;`);
     const run = { ...(await runText(text)), outputs: [] } as unknown as PageRun;
-    verdicts.push(goalVerdict('score', score as CloseUp, run));
+    verdicts.push(computeGoalVerdict('score', score as CloseUp, run));
   }
   const same = { task: 'goals/score/2', verdict: 'On a busy day, there’s no node for 1 Pod.' };
   expect(verdicts).toEqual([same, same]);
@@ -68,7 +76,7 @@ test.for([
     } as unknown as Cell;
     const sent: string[] = [];
     void sendWithVerdict(
-      verdictOf(cell, 'code', ownRun),
+      computeVerdict(cell, 'code', ownRun),
       async ({ verdict }) => sent.push(verdict),
       () => isNewest,
     );

@@ -1,17 +1,25 @@
 import { expect, test } from 'vitest';
-import { roomGroups } from '../../../src/workshop/presenter/room-groups.ts';
+import { groupParticipants } from '../../../src/workshop/presenter/room-groups.ts';
 import type { Participant } from '../../../src/workshop/protocol/participant.ts';
-import type { Activity } from '../../../src/workshop/protocol/room.ts';
+import type { ParticipantActivity } from '../../../src/workshop/protocol/room.ts';
 import type { Submission } from '../../../src/workshop/protocol/shared-code.ts';
 
 test('those who asked for help come first, by their mistake, and everyone is in one group', () => {
-  const activities: Activity[] = ['done', 'trying', 'error', 'trying', 'offline', 'not-started', 'error'];
+  const activities: ParticipantActivity[] = [
+    'done',
+    'trying',
+    'error',
+    'trying',
+    'offline',
+    'not-started',
+    'error',
+  ];
   const people = activities.map((activity, number) => ({ number, activity }));
   const participants = people.map(({ number }) => ({ number, name: `P${number}` }) as Participant);
   const sent = ['Right.', 'Rare.', 'Common.', 'Common.'].map(
     (verdict, participant) => ({ participant, verdict }) as Submission,
   );
-  const { askedForHelp, others } = roomGroups(people, participants, sent);
+  const { askedForHelp, others } = groupParticipants(people, participants, sent);
   const groups = [...askedForHelp, ...others].map((group) => [
     'verdict' in group ? group.verdict : group.activity,
     ...group.people.map(({ name }) => name),

@@ -1,18 +1,23 @@
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { Show } from '../../../src/workshop/presenter/show.ts';
-import { atStart, elapsedMs, minutesLate, secondsLeft } from '../../../src/workshop/presenter/show-state.ts';
-import { destinationOf, momentOf } from '../../../src/workshop/presenter/slide-words.ts';
+import { Slideshow } from '../../../src/workshop/presenter/show.ts';
+import {
+  createInitialState,
+  elapsedMs,
+  minutesLate,
+  secondsLeft,
+} from '../../../src/workshop/presenter/show-state.ts';
+import { describeNextSlide, momentOf } from '../../../src/workshop/presenter/slide-info.ts';
 import { SMALL_AGENDA, smallCatalog } from '../agenda/small-catalog.ts';
 
-let show: Show;
+let show: Slideshow;
 const wait = (minutes: number): void => void vi.setSystemTime(Date.now() + minutes * 60_000);
 const minutesLeft = (): number => secondsLeft(show.state, show.agenda, Date.now()) / 60;
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['Date'] });
-  const state = signal(atStart('short'));
-  show = new Show(signal(smallCatalog), {
+  const state = signal(createInitialState('short'));
+  show = new Slideshow(signal(smallCatalog), {
     get value() {
       return state.value;
     },
@@ -24,7 +29,7 @@ afterEach(() => void vi.useRealTimers());
 test('Next goes through every slide and says where it leads, and Back undoes each one', () => {
   const seen = [];
   for (let slide = show.move(1); slide; slide = show.move(1))
-    seen.push([destinationOf(show.agenda, slide), Object.values(momentOf(show.agenda, slide)).join(' ')]);
+    seen.push([describeNextSlide(show.agenda, slide), Object.values(momentOf(show.agenda, slide)).join(' ')]);
   expect(seen).toEqual([
     ['Why node-1?', 'step score'],
     ['Winner', 'step score'],
@@ -46,9 +51,9 @@ test('Next goes through every slide and says where it leads, and Back undoes eac
 
 test('Next closes an overlay before it moves', () => {
   show.move(1);
-  show.toggle('answer');
+  show.toggleOverlay('answer');
   expect(show.state.overlay).toBeUndefined();
-  show.toggle('code');
+  show.toggleOverlay('code');
   expect(show.state.overlay).toEqual({ kind: 'code', path: '3-handoff/score/#projector/steps/score.ts' });
   expect(show.move(1)).toBeUndefined();
   expect(show.state).toMatchObject({ row: 1, part: 0, overlay: undefined });
@@ -56,7 +61,7 @@ test('Next closes an overlay before it moves', () => {
 
 test('Next turns the pages of a long answer, and then closes it', () => {
   show.goTo({ row: 3, part: 0 });
-  show.toggle('answer');
+  show.toggleOverlay('answer');
   show.move(1);
   expect(show.state.overlay).toEqual({ kind: 'answer', page: 1 });
   show.move(1);
@@ -95,16 +100,16 @@ test('a task keeps its time and its hints when you leave it and come back', () =
 
 test('an edit that removes an earlier row keeps the slide', () => {
   show.goTo({ row: 2, part: 1 });
-  show.useText(show.file, SMALL_AGENDA.replace(/.*show: score.*\n/, ''));
+  show.setAgendaText(show.file, SMALL_AGENDA.replace(/.*show: score.*\n/, ''));
   expect(show.slide).toMatchObject({ kind: 'votes', row: 1 });
 });
 
 test('an edit that removes the current row goes to the last slide, and survives starting over', () => {
   show.goTo({ row: 5, part: 1 });
-  show.useText(show.file, SMALL_AGENDA.split('\n').slice(0, 5).join('\n'));
+  show.setAgendaText(show.file, SMALL_AGENDA.split('\n').slice(0, 5).join('\n'));
   expect(show.slide.kind).toBe('end');
   show.start('short');
   expect(show.agenda.rows).toHaveLength(3);
-  show.useText(show.file, SMALL_AGENDA);
+  show.setAgendaText(show.file, SMALL_AGENDA);
   expect(show.state.edited).toEqual({});
 });

@@ -1,7 +1,7 @@
 /** The bill of a busy day, which ranks the workshop's plugins. */
 import { expect, test } from 'vitest';
 import type { Comparison, DayOutcome } from '#engine';
-import { billOf, meanBillOf, sumOfBills, totalOf } from '../../../src/workshop/protocol/bill.ts';
+import { computeBill, computeMeanBill, sumOfBills, totalOf } from '../../../src/workshop/protocol/bill.ts';
 
 type Places = DayOutcome['places'];
 
@@ -28,7 +28,7 @@ test.for<[string, Places, number, number, number]>([
   ['one placed Pod isn’t', [0, 'pending', 'pending', 0], 2, 40, 0],
   ['a Pod on a node that doesn’t exist has no node', [0, 2, 7], 12, 40, 0],
 ])('%s', ([, places, nodes, pods, zones]) => {
-  expect(billOf(cluster, places)).toEqual({ nodes, pods, zones });
+  expect(computeBill(cluster, places)).toEqual({ nodes, pods, zones });
 });
 
 test.for<[string, string[], number, number, number]>([
@@ -39,12 +39,12 @@ test.for<[string, string[], number, number, number]>([
   ['a node without a zone isn’t a second zone', ['a 2', 'a 3', ' 4'], 5, 8, 0],
 ])('%s', ([, labels, nodes, pods, zones]) => {
   const apps = ['web', 'web', 'db', 'db', 'ml'];
-  expect(billOf(clusterOf(labels, apps), [0, 1, 1, 1, 'pending'])).toEqual({ nodes, pods, zones });
+  expect(computeBill(clusterOf(labels, apps), [0, 1, 1, 1, 'pending'])).toEqual({ nodes, pods, zones });
 });
 
 test('a DaemonSet’s Pods cost nothing', () => {
   const withDaemon = clusterOf(['a 2', 'a 3', 'b 10'], ['daemon', 'daemon', 'web']);
-  expect(billOf(withDaemon, [0, 1, 0])).toEqual({ nodes: 2, pods: 0, zones: 0 });
+  expect(computeBill(withDaemon, [0, 1, 0])).toEqual({ nodes: 2, pods: 0, zones: 0 });
 });
 
 test('refusing a Pod raises the bill, wherever the Pods are', () => {
@@ -57,7 +57,7 @@ test('refusing a Pod raises the bill, wherever the Pods are', () => {
     places.flatMap((place, pod) =>
       place === 'pending'
         ? []
-        : totalOf(billOf(cluster, places.with(pod, 'pending'))) - totalOf(billOf(cluster, places)),
+        : totalOf(computeBill(cluster, places.with(pod, 'pending'))) - totalOf(computeBill(cluster, places)),
     ),
   );
   // At best, it empties the most expensive node, or ends its app's fine.
@@ -68,8 +68,8 @@ test('a score is the mean of the days, and the scores of several clusters add up
   const day = (places: Places) => ({ with: { places }, without: { places: [0, 1, 2, 0] } });
   const days = [day([0, 0, 2, 0]), day([0, 0, 'pending', 0])] as unknown as Comparison['days'];
   const [own, standard] = [
-    meanBillOf({ ...cluster, days }, 'with'),
-    meanBillOf({ ...cluster, days }, 'without'),
+    computeMeanBill({ ...cluster, days }, 'with'),
+    computeMeanBill({ ...cluster, days }, 'without'),
   ];
   expect([own, standard]).toEqual([
     { nodes: 7, pods: 10, zones: 2.5 },

@@ -9,7 +9,7 @@ import { serve } from '../../../src/cli/site/site-server.ts';
 import { ClassRequests } from '../../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../../src/workshop/server/class-store.ts';
 import { loadSqlite } from '../../../src/workshop/server/load-sqlite.ts';
-import { openClassOf } from '../../../src/workshop/server/open-class.ts';
+import { openClassInFolder } from '../../../src/workshop/server/open-class.ts';
 import { smallBook, withExercises } from './small-book.ts';
 
 const cells = Array.from({ length: 400 }, (_, at) => `gate/exercise-${at}.ts`);
@@ -57,7 +57,7 @@ test('a request waits for a lock, and pages are served in the meantime', async (
   const { url, file, store, solve } = await classWithAda();
   const other = open(file);
   other.exec('BEGIN IMMEDIATE');
-  const tries = vi.spyOn(store, 'solve');
+  const tries = vi.spyOn(store, 'saveResults');
   const answer = solve();
   await vi.waitFor(() => expect(tries).toHaveBeenCalled(), 30_000);
   expect(await (await fetch(url)).text()).toBe('first page');
@@ -111,12 +111,12 @@ test('a second server says where the first one is, and can start after it has st
     ['127.0.0.1', 4321, 'http://localhost:4321/'],
     ['192.0.2.7', 5000, 'http://192.0.2.7:5000/'],
   ] as const) {
-    const first = await openClassOf(folder, book);
-    if ('trouble' in first) throw new Error(first.trouble);
+    const first = await openClassInFolder(folder, book);
+    if ('error' in first) throw new Error(first.error);
     await first.begin({ address, port });
-    expect(await openClassOf(folder, book)).toEqual({
+    expect(await openClassInFolder(folder, book)).toEqual({
       hasServer: true,
-      trouble: expect.stringContaining(`already running at ${url}`),
+      error: expect.stringContaining(`already running at ${url}`),
     });
     first.close();
   }
@@ -125,7 +125,7 @@ test('a second server says where the first one is, and can start after it has st
 test('a backup is intact if it’s restored after a crash as the docs say', async () => {
   const { file, database, store } = await classWithAda();
   const backup = store.backup();
-  for (let count = 0; count < 20; count++) store.solve(store.join('Later', 2).number, cells, 2);
+  for (let count = 0; count < 20; count++) store.saveResults(store.join('Later', 2).number, cells, 2);
   // With a tiny cache, SQLite writes in the middle of the transaction, so copying the journal now is like a crash.
   database.exec('PRAGMA cache_size = 1; BEGIN; DELETE FROM participants');
   const restored = (deleted: string | undefined): string => {

@@ -9,7 +9,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { type RunningServer, serve } from '../../../src/cli/site/site-server.ts';
 import { ClassRequests } from '../../../src/workshop/server/class-requests.ts';
 import { ClassStore } from '../../../src/workshop/server/class-store.ts';
-import { RequestLimit } from '../../../src/workshop/server/request-limit.ts';
+import { RateLimiter } from '../../../src/workshop/server/rate-limiter.ts';
 import { type Attacker, attacks, type Sent } from './class-attacks.ts';
 import { withExercises } from './small-book.ts';
 
@@ -31,7 +31,7 @@ async function start(elapsed = () => 1_000 * requests++): Promise<void> {
     base: '/',
     isolation: true,
     strictPort: true,
-    beside: new ClassRequests({
+    middleware: new ClassRequests({
       store,
       key: KEY,
       ...exercises,
@@ -204,7 +204,7 @@ describe('a flood', () => {
   });
 
   test('an address is held back, another is not, and soon the first may go on', () => {
-    const limit = new RequestLimit();
+    const limit = new RateLimiter();
     const allowed = Array.from({ length: 1_000 }, () => limit.allows('10.0.0.1', 0)).filter(Boolean).length;
     expect(allowed).toBe(200);
     expect(limit.allows('10.0.0.2', 0)).toBe(true);

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, test, vi } from 'vitest';
 import { parseMystery } from '../../../src/extras/mysteries/core/parse.ts';
-import { rehearse } from '../../../src/extras/mysteries/core/rehearse.ts';
-import { variantOf } from '../../../src/extras/mysteries/core/variant.ts';
+import { playtestMystery } from '../../../src/extras/mysteries/core/playtest.ts';
+import { buildVariant } from '../../../src/extras/mysteries/core/variant.ts';
 import { FILES_MAX, MysteryFolder } from '../../../src/workshop/server/mystery-folder.ts';
 import type { Files } from '../../cli/running-service.ts';
 import { exampleIn } from './small-book.ts';
@@ -18,7 +18,7 @@ const broken = shop.replace('ready: 1', 'ready: soon');
 test('the guide’s example starts unsolved and is solved by its fix', async () => {
   const parsed = parseMystery(shop);
   if ('problems' in parsed) throw new Error(JSON.stringify(parsed.problems));
-  expect((await rehearse(variantOf(parsed.mystery, 1))).flaws).toEqual([]);
+  expect((await playtestMystery(buildVariant(parsed.mystery, 1))).flaws).toEqual([]);
 });
 
 describe('the folder of mysteries', () => {

@@ -3,7 +3,7 @@ import { copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { DatabaseSync } from 'node:sqlite';
 import { describe, expect, onTestFinished, test, vi } from 'vitest';
-import { seatsIn } from '../../../src/workshop/client/seats-in.ts';
+import { readSeatStream } from '../../../src/workshop/client/seat-stream.ts';
 import type { Participant } from '../../../src/workshop/protocol/participant.ts';
 import type { Room, RoomMoment, Seat } from '../../../src/workshop/protocol/room.ts';
 import { exampleIn, smallBook } from './small-book.ts';
@@ -29,7 +29,7 @@ async function startRoom(folder = newFolder()) {
     activities: async () => (await room()).people.map(({ activity }) => activity),
     /** Returns a function that waits for the stream's next seat. That gives undefined once the stream has ended. */
     async follow(token: string): Promise<() => Promise<Seat | undefined>> {
-      const seats = seatsIn(await ask('POST', 'stream', token, {}));
+      const seats = readSeatStream(await ask('POST', 'stream', token, {}));
       return async () => {
         for (;;) {
           const { done, value } = await seats.next();

@@ -1,9 +1,9 @@
 /** The files of a book with two steps, an exercise and two mysteries, and a mystery for an instructor's folder. */
 import { readFileSync } from 'node:fs';
-import type { Contents } from '../../../src/workshop/protocol/contents.ts';
-import type { RowCatalog } from '../../../src/workshop/server/rows.ts';
+import type { ClassContents } from '../../../src/workshop/protocol/contents.ts';
+import type { RowCatalog } from '../../../src/workshop/server/row-lookup.ts';
 
-export const contents: Contents = {
+export const contents: ClassContents = {
   steps: [
     { number: 1, title: 'kubectl', chapter: 'The client' },
     { number: 2, title: 'kubeconfig', chapter: 'The client' },

@@ -4,7 +4,7 @@ import { once } from 'node:events';
 import { onTestFinished, vi } from 'vitest';
 import { filesIn } from '../../../src/cli/site/book-files.ts';
 import { serve } from '../../../src/cli/site/site-server.ts';
-import { openClassOf } from '../../../src/workshop/server/open-class.ts';
+import { openClassInFolder } from '../../../src/workshop/server/open-class.ts';
 import { type Files, folderWith, removeFolder } from '../../cli/running-service.ts';
 import { smallBook } from './small-book.ts';
 
@@ -16,10 +16,10 @@ export function newFolder(files: Files = {}): string {
 
 export async function startClass(folder: string) {
   const book = filesIn(newFolder(smallBook));
-  const opened = await openClassOf(folder, book);
-  if ('trouble' in opened) throw new Error(opened.trouble);
+  const opened = await openClassInFolder(folder, book);
+  if ('error' in opened) throw new Error(opened.error);
   const options = { port: 0, host: '127.0.0.1', base: '/', isolation: false, strictPort: true };
-  const server = await serve({ ...options, folder: book, beside: opened.requests });
+  const server = await serve({ ...options, folder: book, middleware: opened.requests });
   let stopped: Promise<void> | undefined;
   const stop = () => (stopped ??= server.close().then(opened.close));
   onTestFinished(stop);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { answerPages } from '../../../src/workshop/slides/answer-pages.ts';
+import { paginateAnswer } from '../../../src/workshop/slides/answer-pages.ts';
 
 const lines = (count: number, text = 'line'): string => Array.from({ length: count }, () => text).join('\n');
 
@@ -10,5 +10,5 @@ test.each([
   ['lines that wrap count twice', lines(10, 'x'.repeat(81)), [lines(9, 'x'.repeat(81)), 'x'.repeat(81)]],
   ['a line that fills more than a page gets its own', 'x'.repeat(2_000), ['x'.repeat(2_000)]],
 ])('%s', (_, code, pages) => {
-  expect(answerPages([{ file: 'plugin.ts', code }]).map((page) => page.code)).toEqual(pages);
+  expect(paginateAnswer([{ file: 'plugin.ts', code }]).map((page) => page.code)).toEqual(pages);
 });

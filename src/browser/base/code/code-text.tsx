@@ -1,6 +1,6 @@
 /** Draws code with `<wbr>` elements where it may wrap. No characters are added, so it can still be copied. */
 import type { ComponentChild, VNode } from 'preact';
-import { breaksIn, hyphenated } from './line-breaks.ts';
+import { findBreakOffsets, hyphenated } from './line-breaks.ts';
 
 /** A piece of a line, with its class from code.css if it has a color. */
 export interface Token {
@@ -11,7 +11,7 @@ export interface Token {
 /** Draws the contents of one `<span class="line">`, from plain text or colored tokens. */
 export function CodeText({ line }: { readonly line: string | readonly Token[] }): VNode {
   const tokens = typeof line === 'string' ? [{ text: line }] : line;
-  const breaks = new Set(breaksIn(tokens.map(({ text }) => text).join('')));
+  const breaks = new Set(findBreakOffsets(tokens.map(({ text }) => text).join('')));
   let offset = 0;
   const withBreaks = (text: string): ComponentChild[] => {
     const parts: ComponentChild[] = [];

@@ -11,7 +11,7 @@ export type TextBlock = KubectlTable | { readonly lines: readonly string[] };
 /** Column titles in capitals, each after two spaces or more: `NAME    READY   STATUS`. */
 const titleLine = /^[A-Z][A-Z()/%:-]*(?: [A-Z()/%:-]+)*(?: {2,}[A-Z][A-Z()/%:-]*(?: [A-Z()/%:-]+)*)+ *$/;
 
-export function blocksIn(text: string): TextBlock[] {
+export function splitIntoBlocks(text: string): TextBlock[] {
   const lines = text.split('\n');
   const blocks: TextBlock[] = [];
   let plain: string[] = [];

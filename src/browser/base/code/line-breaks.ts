@@ -15,7 +15,7 @@ const breakPoints = /(?<=[([<|,;:=/])(?=[^\s)\]<|,;:=/>])|(?<=[\w)\]}])(?=\??\.[
 export const hyphenated: RegExp = /(?<![\w-])(?:--?[a-z]+(?:-[a-z]+){0,2}|[a-z]+-\d+\b)/gi;
 
 /** The offsets in the text where it may wrap, in addition to its spaces. */
-export const breaksIn = (text: string): readonly number[] =>
+export const findBreakOffsets = (text: string): readonly number[] =>
   [...text.matchAll(longRuns)].flatMap((run) =>
     [...run[0].matchAll(breakPoints)].map(({ index }) => run.index + index),
   );

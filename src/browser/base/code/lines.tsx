@@ -2,14 +2,14 @@
 import { type ComponentChildren, Fragment, type VNode } from 'preact';
 import { indentClass } from './indentation.ts';
 
-export interface Line {
+export interface IndentedLine {
   /** The text that decides the indent. In a diff, write a space for the plus or minus sign. */
   readonly text: string;
   /** What to draw, if it's not just the text. */
   readonly drawn?: ComponentChildren;
 }
 
-export function Lines({ lines }: { readonly lines: readonly Line[] }): VNode {
+export function Lines({ lines }: { readonly lines: readonly IndentedLine[] }): VNode {
   return (
     <>
       {lines.map(({ text, drawn = text }, index) => {

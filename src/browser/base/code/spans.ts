@@ -1,12 +1,12 @@
 /** A part of a line. Lines count from 1, and offsets from 0. */
-export interface Span {
+export interface LineSpan {
   readonly line: number;
   readonly from: number;
   readonly to: number;
 }
 
 /** Splits a range of the text into one span per line, leaving out indentation and blank lines. */
-export function spansOf(text: string, [start, end]: readonly [number, number]): Span[] {
+export function splitIntoSpans(text: string, [start, end]: readonly [number, number]): LineSpan[] {
   const before = text.slice(0, start).split('\n');
   return text
     .slice(start, end)

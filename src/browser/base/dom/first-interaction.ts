@@ -37,7 +37,7 @@ export const READING_AFTER_MS = 3_000;
  * Resolves once someone is reading: at the first interaction, or after a few seconds without one. A reader who has asked
  * the browser to save data has to interact first.
  */
-export function whileReading(): Promise<void> {
+export function waitUntilReading(): Promise<void> {
   document.whileReading ??= new Promise<void>((resolve) => {
     void firstInteraction().then(resolve);
     if ((navigator as { connection?: { saveData?: boolean } }).connection?.saveData) return;

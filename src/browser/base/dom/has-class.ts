@@ -1,4 +1,4 @@
 /**
  * Whether the book is served by a classroom server. Only that server sets this cookie (class-requests.ts).
  */
-export const hasClass = (): boolean => document.cookie.includes('one-pod-class=');
+export const isServedByClassServer = (): boolean => document.cookie.includes('one-pod-class=');

@@ -4,7 +4,7 @@
  * it.
  */
 import { whileOpening } from '../dom/opening.ts';
-import { leadToPage } from '../dom/page-address.ts';
+import { addIndexHtml } from '../dom/page-address.ts';
 import { runScript } from './book-files.ts';
 
 /** Says which features need a server. The note goes at the top of the Lab, and in the footer of other pages. */
@@ -35,14 +35,14 @@ const runsModules = (src: string): Promise<boolean> =>
 async function open(): Promise<void> {
   if (document.readyState === 'loading')
     await new Promise((resolve) => document.addEventListener('DOMContentLoaded', resolve));
-  for (const link of document.links) leadToPage(link);
+  for (const link of document.links) addIndexHtml(link);
   // Scripts add more links later, so also fix each link when it's clicked.
   for (const event of ['click', 'auxclick', 'contextmenu'])
     addEventListener(
       event,
       ({ target }) => {
         const link = (target as Element).closest('a');
-        if (link) leadToPage(link);
+        if (link) addIndexHtml(link);
       },
       true,
     );

@@ -3,10 +3,10 @@
  * map over the close-up. On other pages, it's always open. The player is only mounted while the map is open.
  */
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
-import { whileReading } from '../../base/dom/first-interaction.ts';
+import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { storeOf } from '../../state/run/store-of.ts';
-import type { Opening } from '../../widgets/player/playback.ts';
+import type { InitialRun } from '../../widgets/player/playback.ts';
 
 export class ColumnElement extends HTMLElement {
   #removePlayer: (() => void) | undefined;
@@ -18,9 +18,9 @@ export class ColumnElement extends HTMLElement {
     if (opensWith === 'close-up') return this.#connectAsOverlay(store);
     store.isMapOpen.value = true;
     const hasRun = new Promise((resolve) => store.latest.subscribe((run) => run && resolve(run)));
-    void Promise.race([whileReading(), hasRun]).then(() => this.#show(store));
+    void Promise.race([waitUntilReading(), hasRun]).then(() => this.#show(store));
     if (opensWith !== 'headline') return;
-    store.startWith({
+    store.setClusterSource({
       async firstRun() {
         const { text, types } = await import('virtual:headline');
         store.runtimes.rememberTypes(text, types);
@@ -65,7 +65,7 @@ export class ColumnElement extends HTMLElement {
       this.focus({ preventScroll: true });
       void this.#show(store, close);
     });
-    if (location.hash === '#run-map') void whileReading().then(() => (store.isMapOpen.value = true));
+    if (location.hash === '#run-map') void waitUntilReading().then(() => (store.isMapOpen.value = true));
   }
 
   async #show(store: PageStore, onClose?: () => void): Promise<void> {
@@ -93,7 +93,7 @@ export class ColumnElement extends HTMLElement {
    * Fetches the prebuilt trace that the map shows until there's a run: the headline run on a chapter's page,
    * its empty cluster on a step, or the end of the sample app's run in the Playground.
    */
-  async #fetchOpening(root: string): Promise<Opening> {
+  async #fetchOpening(root: string): Promise<InitialRun> {
     const { position } = this.dataset;
     const fetchTrace = async (name: string) => (await fetch(`${root}traces/${name}.json`)).json();
     if (this.dataset['opensWith'] === 'sample') {

@@ -1,11 +1,11 @@
 /** The Lab's state, and everything that changes it: starting the container, saving programs, and running one. */
 import { computed, type Signal, signal } from '@preact/signals';
-import { fetchAssets } from '../../../runtime/assets.ts';
+import { createAssetLoader } from '../../../runtime/assets.ts';
 import type { ClusterServer } from '../../../runtime/webcontainer/cluster-server.ts';
 import type { ContainerState } from '../../../runtime/webcontainer/page-container.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
 import { labKey } from '../../state/saved-work/mirrors.ts';
-import { type Isolation, isolation } from '../../widgets/offline/isolation.ts';
+import { checkIsolation, type Isolation } from '../../widgets/offline/isolation.ts';
 import type { Lab } from './container.ts';
 import { programs } from './programs.ts';
 
@@ -45,7 +45,7 @@ export class LabSession {
   constructor() {
     for (const [file, draft] of this.drafts) {
       computed(() => this.#allowedText(file)).subscribe((text) => this.#write(file, text));
-      draft.trouble.subscribe((error) => error && (this.status.value = error));
+      draft.saveError.subscribe((error) => error && (this.status.value = error));
     }
   }
 
@@ -74,7 +74,7 @@ export class LabSession {
   }
 
   async checkIsolation(): Promise<void> {
-    const result = await isolation();
+    const result = await checkIsolation();
     this.isolation.value = result;
     if (result.kind === 'impossible') this.status.value = `The Lab can’t start here. ${result.why}`;
     if (result.kind === 'possible') this.status.value = NEEDS_HEADERS;
@@ -102,7 +102,7 @@ export class LabSession {
       const mounted = Object.fromEntries(
         Object.keys(programs).map((file) => [file, this.#allowedText(file)]),
       );
-      this.lab.value = await Lab.boot({ load: fetchAssets(ASSETS), programs: mounted });
+      this.lab.value = await Lab.boot({ load: createAssetLoader(ASSETS), programs: mounted });
     } catch (error) {
       this.#containerAbort.abort();
       this.phase.value = 'failed';

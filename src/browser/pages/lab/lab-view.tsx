@@ -3,7 +3,7 @@
 import { render, type VNode } from 'preact';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { isolateByWorker, stopIsolating } from '../../widgets/offline/isolation.ts';
-import { Programs, Shell } from './bench.tsx';
+import { Programs, Shell } from './lab-panels.tsx';
 import { LabSession } from './lab-session.ts';
 
 export function showLab(element: HTMLElement): void {

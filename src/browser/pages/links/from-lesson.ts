@@ -15,29 +15,30 @@ import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import type { Notice } from '../../widgets/cell/notices.tsx';
 import { fileNameOf } from '../../widgets/cell/source.ts';
-import { carriedBy } from './lesson-link.ts';
-import { type LessonWork, lessonWork } from './lesson-work.ts';
+import { parseLessonHash } from './lesson-link.ts';
+import { type LessonWork, mergeLessonWork } from './lesson-work.ts';
 
-export async function bringLessonAlong(hash: string): Promise<void> {
+export async function importFromLesson(hash: string): Promise<void> {
   history.replaceState(history.state, '', location.pathname + location.search);
   const cell = cellsIn(document)[0]?.cell;
   const workbench = cell && workbenchOf(cell.source.key);
   if (!cell || !workbench || !isWorkbench(cell.source.key)) return;
   const { key, original } = cell.source;
-  const [savedWork, closeUp] = await Promise.all([cell.keep(), loadCloseUpOf(key)]);
+  const [savedWork, closeUp] = await Promise.all([cell.loadSavedDraft(), loadCloseUpOf(key)]);
   const revisions = (await savedWork?.history(lessonKey(workbench))) ?? [];
   const stored = revisions.at(-1)?.text;
-  const lesson = carriedBy(hash) ?? stored;
+  const lesson = parseLessonHash(hash) ?? stored;
   const showNotice = (notice: Notice): void => cell.notices.show('lesson', notice);
   const program = fileNameOf(lessonKey(workbench));
   const step = `step ${cell.step}`;
   if (lesson === undefined)
     return showNotice({
       tone: 'warning',
-      words: `Couldn’t read your work on ${step}. Copy your code from there.`,
+      message: `Couldn’t read your work on ${step}. Copy your code from there.`,
     });
   const book = { ...cell.source, places: closeUp?.settings };
-  const mergeLesson = (): LessonWork => lessonWork(workbench, book, { lesson, current: cell.text.peek() });
+  const mergeLesson = (): LessonWork =>
+    mergeLessonWork(workbench, book, { lesson, current: cell.text.peek() });
   const importLesson = async (): Promise<void> => {
     const merged = mergeLesson();
     if (typeof merged === 'string') return;
@@ -49,7 +50,7 @@ export async function bringLessonAlong(hash: string): Promise<void> {
     const words = `Your ${merged.tab ?? program} from ${step} came along.${rest}`;
     showNotice({
       tone: 'plain',
-      get words() {
+      get message() {
         const { kind, waitsForRun } = cell.origin.value;
         return kind === 'link' && waitsForRun ? `${words} Press Run to try it.` : words;
       },
@@ -70,14 +71,14 @@ export async function bringLessonAlong(hash: string): Promise<void> {
     if (kind === 'mixed')
       showNotice({
         tone: 'plain',
-        words: `Your code in ${program} stays on ${step}. To try it here, move it to ${ruleFile}.`,
+        message: `Your code in ${program} stays on ${step}. To try it here, move it to ${ruleFile}.`,
       });
     return;
   }
   if (merged === 'unreadable')
     return showNotice({
       tone: 'warning',
-      words: `Your code on ${step} didn’t come along. It may have an error, so check it there.`,
+      message: `Your code on ${step} didn’t come along. It may have an error, so check it there.`,
     });
   const isUntouched = cell.text.peek() === original;
   // Import without asking, except for a single-file program: that may still contain the book's rule, and it
@@ -91,7 +92,7 @@ export async function bringLessonAlong(hash: string): Promise<void> {
     words += ' It replaces this whole program, and you can undo that.';
   showNotice({
     tone: 'plain',
-    words,
+    message: words,
     actions: [{ label: `Use the code from ${step}`, press: () => void importLesson() }],
   });
 }

@@ -6,8 +6,8 @@
 const FROM_LESSON = '#from-lesson';
 const isFromFile = (): boolean => location.protocol === 'file:';
 
-export const hashFor = (lesson: string): string =>
+export const buildLessonHash = (lesson: string): string =>
   isFromFile() ? `${FROM_LESSON}?${new URLSearchParams({ text: lesson })}` : FROM_LESSON;
 
-export const carriedBy = (hash: string): string | undefined =>
+export const parseLessonHash = (hash: string): string | undefined =>
   (isFromFile() && new URLSearchParams(hash.slice(FROM_LESSON.length)).get('text')) || undefined;

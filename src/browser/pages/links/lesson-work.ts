@@ -7,12 +7,12 @@ import { fileIn, isRule, joinFiles, withFile } from '../../../runtime/card-text.
 import { importedTabs, parseCard } from '../../../runtime/parse-card.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
 import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
-import { homeOf } from '../../state/saved-work/home.ts';
+import { owningCardOf } from '../../state/saved-work/owning-card.ts';
 import { asWorkbenchProgram } from '../workbench/files/one-file-program.ts';
-import { type BookCard, readersFiles, withInputsOf, withRule } from '../workbench/files/with-rule.ts';
+import { type BookCard, findEditedFiles, withInputsOf, withRule } from '../workbench/files/with-rule.ts';
 
 /** The text of the lesson's card, and the workbench's `current` text. Each holds all of the card's files. */
-export interface Texts {
+export interface LessonAndWorkbenchTexts {
   readonly lesson: string;
   readonly current: string;
 }
@@ -23,14 +23,18 @@ export interface Texts {
  */
 export type LessonWork = { readonly text: string; readonly tab?: string } | 'nothing new' | 'unreadable';
 
-export function lessonWork(workbench: Workbench, book: BookCard, { lesson, current }: Texts): LessonWork {
+export function mergeLessonWork(
+  workbench: Workbench,
+  book: BookCard,
+  { lesson, current }: LessonAndWorkbenchTexts,
+): LessonWork {
   // A lesson that was saved with "Busy day" turned on is already a complete workbench program.
-  if (homeOf(lessonKey(workbench), lesson) === workbenchKey(workbench)) return { text: lesson };
+  if (owningCardOf(lessonKey(workbench), lesson) === workbenchKey(workbench)) return { text: lesson };
   const { others, kind, ruleFile } = parseCard(lesson);
   const tab = workbench.name === 'validate' ? policyFileOf(lesson) : kind !== 'program' && ruleFile;
   if (!tab) return mergeSingleFileProgram(workbench, book, { lesson, current });
   // Lessons saved by older releases can contain edited workbench files, so carry those over too.
-  const inputs = Object.entries(readersFiles(lesson, book)).filter(([name]) =>
+  const inputs = Object.entries(findEditedFiles(lesson, book)).filter(([name]) =>
     WORKBENCH_FILES.includes(name),
   );
   const rule = fileIn(lesson, tab) ?? '';
@@ -61,15 +65,15 @@ function policyFileOf(lesson: string): string | undefined {
 function mergeSingleFileProgram(
   workbench: Workbench,
   book: BookCard,
-  { lesson, current }: Texts,
+  { lesson, current }: LessonAndWorkbenchTexts,
 ): LessonWork {
   const first = asWorkbenchProgram(workbench, fileIn(lesson) ?? '');
   if (first === undefined) return 'unreadable';
-  const editedFiles = readersFiles(current, book);
+  const editedFiles = findEditedFiles(current, book);
   const policy = fileIn(lesson, 'policy.yaml');
   const others = {
     ...parseCard(book.original).others,
-    ...readersFiles(lesson, book),
+    ...findEditedFiles(lesson, book),
     ...editedFiles,
     ...(policy !== undefined && { 'policy.yaml': policy }),
   };

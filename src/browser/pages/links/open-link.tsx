@@ -4,31 +4,37 @@
  */
 
 import { effect } from '@preact/signals';
-import { timeWords } from '../../../runtime/time-words.ts';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { offersWebContainer } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { mount } from '../../base/dom/mount.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
-import { programOfFragment } from '../../pictures/close-ups/share/embed-link.ts';
+import { buildEmbedProgram } from '../../pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../pictures/close-ups/share/version-2.ts';
-import { homeOf } from '../../state/saved-work/home.ts';
 import { FROM_LINK, isForeign } from '../../state/saved-work/origin.ts';
+import { owningCardOf } from '../../state/saved-work/owning-card.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { cellsIn } from '../../widgets/cell/cell-element.tsx';
 import { chooseRuntime } from '../../widgets/cell/node/choose-runtime.ts';
 import type { Notice } from '../../widgets/cell/notices.tsx';
 import { fileNameOf, tabsOf } from '../../widgets/cell/source.ts';
-import { leadToCell } from '../../widgets/permalink/lead-to-cell.ts';
-import { decodeLink, type Link, LinkError, leftOutWords, type Place } from '../../widgets/permalink/link.ts';
-import { findPlace } from '../../widgets/permalink/place.ts';
+import { findBookmark } from '../../widgets/permalink/bookmark.ts';
+import {
+  decodeLink,
+  describeOmittedFiles,
+  type Link,
+  LinkError,
+  type TraceBookmark,
+} from '../../widgets/permalink/link.ts';
+import { redirectToCell } from '../../widgets/permalink/redirect-to-cell.ts';
 
 /** Opens the permalink in `hash`. If the link is invalid, shows an error at the top of the page. */
 export async function openLink(hash: string): Promise<void> {
   try {
     const link = await decodeLink(hash);
-    const key = homeOf(link.cell, link.code);
+    const key = owningCardOf(link.cell, link.code);
     const card = cellsIn(document).find(({ cell }) => cell.source.key === key);
-    if (!card && (await leadToCell(key))) return;
+    if (!card && (await redirectToCell(key))) return;
     if (!card)
       throw new LinkError(`This page no longer has the program ${link.cell}, which this link belongs to.`);
     await showLinkInCell(card.cell, link);
@@ -41,9 +47,9 @@ export async function openLink(hash: string): Promise<void> {
 }
 
 async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
-  await cell.keep();
+  await cell.loadSavedDraft();
   const savedText = cell.draft.savedText;
-  if (link.seed !== undefined) cell.runs.useSeed(link.seed);
+  if (link.seed !== undefined) cell.runs.setSeed(link.seed);
   const code =
     link.code ?? (link.leftOut ? cell.source.original : await loadLegacyDefaultProgram(cell, link));
   if (code !== undefined && code !== cell.text.value) {
@@ -56,7 +62,7 @@ async function showLinkInCell(cell: Cell, link: Link): Promise<void> {
   cell.notices.show('link', {
     tone: 'warning',
     // A getter, so that the notice updates when one of these signals changes.
-    get words() {
+    get message() {
       const waits = cell.origin.value.waitsForRun || cell.runs.result.value?.run === earlierRun;
       return describeLink(link, savedText !== undefined, waits);
     },
@@ -122,7 +128,7 @@ async function loadLegacyDefaultProgram(
   if (defaults !== undefined || !cell.startsWith('steps/')) return undefined;
   const step = fileNameOf(source.key).replace('.ts', '');
   const closeUp = await loadCloseUp(step);
-  return closeUp && programOfFragment('', source.original, 2, closeUp.settings, version2[step]);
+  return closeUp && buildEmbedProgram('', source.original, 2, closeUp.settings, version2[step]);
 }
 
 function describeLink(
@@ -138,14 +144,14 @@ function describeLink(
   ];
   const list = what.length === 1 ? what[0] : `${what.slice(0, -1).join(', ')} and ${what.at(-1)}`;
   const saved = code !== undefined && hasSavedText ? ' Your own program is saved.' : '';
-  const missing = leftOut ? ` ${leftOutWords(leftOut, 'the sender’s')}` : '';
+  const missing = leftOut ? ` ${describeOmittedFiles(leftOut, 'the sender’s')}` : '';
   const network =
     code !== undefined && runtime === 'webcontainer' ? ' A WebContainer lets it use the internet.' : '';
   const waiting = waits ? ' It doesn’t run until you press Run.' : '';
   return `This link contains ${list}.${missing}${waiting}${network}${saved}`;
 }
 
-function goToAfterRun(cell: Cell, place: Place): void {
+function goToAfterRun(cell: Cell, place: TraceBookmark): void {
   const { store } = cell;
   const before = store.latest.value?.id ?? 0;
   const stop = effect(() => {
@@ -153,20 +159,20 @@ function goToAfterRun(cell: Cell, place: Place): void {
     // Wait for the cell's result. It arrives after the store has shown the run, which resets `store.moment`.
     if (!run || run.id <= before || cell.runs.result.value?.run !== run.id) return;
     stop();
-    const { position, how } = findPlace(run.events, place);
+    const { position, how } = findBookmark(run.events, place);
     store.moment.value = {
       position,
-      time: timeWords(run.events[position - 1]?.at ?? 0, { isPrecise: true }),
+      time: formatClusterTime(run.events[position - 1]?.at ?? 0, { isPrecise: true }),
       words: 'the link’s moment',
     };
     store.isMapOpen.value = true;
     const changed = `The book has changed since this link was made (engine ${place.engine})`;
     const notices: Readonly<Record<typeof how, Notice | undefined>> = {
       same: undefined,
-      changed: { tone: 'plain', words: `${changed}, but its moment still exists.` },
+      changed: { tone: 'plain', message: `${changed}, but its moment still exists.` },
       nearest: {
         tone: 'warning',
-        words: `${changed}, and its moment no longer exists. You’re at the nearest one.`,
+        message: `${changed}, and its moment no longer exists. You’re at the nearest one.`,
       },
     };
     cell.notices.show('place', notices[how]);

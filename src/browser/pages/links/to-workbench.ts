@@ -1,17 +1,17 @@
 /** Connects a lesson's link to its workbench, and tells the reader about work and files that belong there. */
 import { computed, effect } from '@preact/signals';
 import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
-import { leadToPage } from '../../base/dom/page-address.ts';
+import { addIndexHtml } from '../../base/dom/page-address.ts';
 import { WORKBENCH_FILES } from '../../state/saved-work/former-files.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
 import { offerToListFunctions } from '../../widgets/close-up/unlisted-functions.ts';
-import { hashFor } from './lesson-link.ts';
+import { buildLessonHash } from './lesson-link.ts';
 
 export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void> {
-  const address = leadToPage(new URL(link.href)).href;
+  const address = addIndexHtml(new URL(link.href)).href;
   // Redirects old URLs of sections that moved to the workbench. Their anchors (see retired.yaml) are siblings
   // of this link.
   const forward = (): void => {
@@ -27,7 +27,7 @@ export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void>
   if (!cell) return;
   effect(() => {
     const hasOwnWork = cell.text.value !== cell.source.original && !isForeign(cell.origin.value);
-    link.href = hasOwnWork ? address + hashFor(cell.text.value) : address;
+    link.href = hasOwnWork ? address + buildLessonHash(cell.text.value) : address;
   });
   explainFiles(cell);
   offerToListFunctions(cell);
@@ -35,18 +35,18 @@ export async function connectToWorkbench(link: HTMLAnchorElement): Promise<void>
 }
 
 async function pointToMovedWork(cell: Cell, address: string): Promise<void> {
-  const work = await cell.keep();
+  const work = await cell.loadSavedDraft();
   const workbench = workbenchAfter(cell.source.key);
   if (!workbench || !(await work?.hasMoved(cell.source.key))) return;
   // On `file:` URLs, the workbench may not share this page's storage, so pass the code in the hash.
   const moved = location.protocol === 'file:' && (await work?.history(workbenchKey(workbench)))?.at(-1);
   cell.notices.show('moved', {
     tone: 'plain',
-    words: 'The version that you saved with Busy day on is now on the workbench.',
+    message: 'The version that you saved with Busy day on is now on the workbench.',
     actions: [
       {
         label: 'Open the workbench',
-        press: () => location.assign(address + (moved ? hashFor(moved.text) : '')),
+        press: () => location.assign(address + (moved ? buildLessonHash(moved.text) : '')),
       },
     ],
   });
@@ -60,9 +60,9 @@ function explainFiles(cell: Cell): void {
   computed(() => WORKBENCH_FILES.find((name) => name === cell.tabs.open.value)).subscribe((name) => {
     if (name)
       void cell.load('the reader of exports', async () =>
-        (await import('../workbench/files/own-cluster.ts')).takeClusters(cell),
+        (await import('../workbench/files/intercept-exports.ts')).interceptClusterExports(cell),
       );
     const words = `Only the workbench reads ${name}. The link below this program brings your version along.`;
-    cell.notices.show('file', name ? { tone: 'plain', words } : undefined);
+    cell.notices.show('file', name ? { tone: 'plain', message: words } : undefined);
   });
 }

@@ -1,4 +1,4 @@
-import { whileReading } from '../../base/dom/first-interaction.ts';
+import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 
@@ -14,7 +14,7 @@ export function watchLinks(openView: ViewOpener): void {
     // Wait until the cards are initialized, because links open in them.
     if (document.querySelector('one-pod-cell')) await customElements.whenDefined('one-pod-cell');
     if (/^#v\d+\./.test(hash)) await (await import('./open-link.tsx')).openLink(hash);
-    if (hash.startsWith('#from-lesson')) await (await import('./from-lesson.ts')).bringLessonAlong(hash);
+    if (hash.startsWith('#from-lesson')) await (await import('./from-lesson.ts')).importFromLesson(hash);
     closeView = (await openView(hash)) ?? closeView;
   };
   addEventListener('hashchange', () => whileOpening(open()));
@@ -24,12 +24,12 @@ export function watchLinks(openView: ViewOpener): void {
 
 /**
  * Connects a lesson's link to its workbench. On a first visit, the code for that only loads once
- * `whileReading` resolves, and until then the link is a plain link.
+ * `waitUntilReading` resolves, and until then the link is a plain link.
  */
 async function watchWorkbenchLink(): Promise<void> {
   const link = document.querySelector<HTMLAnchorElement>('.to-workbench');
   if (!link) return;
   const connect = async (): Promise<void> => (await import('./to-workbench.ts')).connectToWorkbench(link);
   const isFirstVisit = !location.hash && readMarker().texts.length === 0;
-  await (isFirstVisit ? whileReading().then(connect) : whileOpening(connect()));
+  await (isFirstVisit ? waitUntilReading().then(connect) : whileOpening(connect()));
 }

@@ -2,11 +2,11 @@
 import { render, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import {
-  followOffline,
-  inWords,
+  describeOfflineState,
   type OfflineState,
   openNewEdition,
   removeOffline,
+  saveForOffline,
 } from '../../widgets/offline/offline.ts';
 
 export function showOfflinePanel(element: HTMLElement): void {
@@ -16,7 +16,7 @@ export function showOfflinePanel(element: HTMLElement): void {
 
 function OfflinePanel(): VNode {
   const [state, setState] = useState<OfflineState>();
-  useEffect(() => void followOffline(setState), []);
+  useEffect(() => void saveForOffline(setState), []);
   const kind = state?.kind;
   const missing = (state?.kind === 'saved' && state.missing) || [];
   const hasNewVersion = kind === 'new edition' || kind === 'others open';
@@ -27,7 +27,7 @@ function OfflinePanel(): VNode {
   return (
     <>
       <p data-part="status" role="status">
-        {state && `${inWords(state)}.`}
+        {state && `${describeOfflineState(state)}.`}
         {state?.kind === 'impossible' && ` ${state.why}`}
       </p>
       {missing.length > 0 && (
@@ -41,12 +41,12 @@ function OfflinePanel(): VNode {
       )}
       <p class="buttons">
         {(kind === 'off' || kind === 'broken off') && (
-          <button type="button" class="main-button" onClick={() => followOffline(setState, { asked: true })}>
+          <button type="button" class="main-button" onClick={() => saveForOffline(setState, { asked: true })}>
             Save the book
           </button>
         )}
         {missing.length > 0 && (
-          <button type="button" class="main-button" onClick={() => followOffline(setState, { again: true })}>
+          <button type="button" class="main-button" onClick={() => saveForOffline(setState, { again: true })}>
             Try again
           </button>
         )}

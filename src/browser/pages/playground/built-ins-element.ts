@@ -18,7 +18,7 @@ export class BuiltInsElement extends HTMLElement {
     status.textContent = `Loading ${name}…`;
     try {
       const [{ openCard }, response] = await Promise.all([
-        import('../../widgets/cell/own-card.tsx'),
+        import('../../widgets/cell/custom-card.tsx'),
         fetch(new URL(`${name}.json`, new URL(this.dataset['url'] ?? '', document.baseURI))),
       ]);
       if (!response.ok) throw new Error(`${response.status} for ${name}.json`);

@@ -7,10 +7,10 @@ import type { KubeObject } from '#engine';
 import type { Deployment } from '../../../engine/api/types/apps-v1.ts';
 import { objectsAt } from '../../../engine/history/history.ts';
 import {
-  drainTurn,
+  drainCommands,
+  kubectlTargetOf,
   nodeLossCommand,
   rolloutCommand,
-  targetOf,
 } from '../../../explain/disruption-commands.ts';
 import { type Fleet, fleetsAt, workloadKey } from '../../../explain/questions/fleet.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
@@ -29,7 +29,7 @@ const BUDGET = 'keep-all';
 const [FEW_REPLICAS, MANY_REPLICAS] = [2, 6];
 
 /** Finds the Deployment that experiments act on: the newest one, not counting CoreDNS. */
-export const deploymentIn = (objects: readonly KubeObject[]): Deployment | undefined =>
+export const findNewestDeployment = (objects: readonly KubeObject[]): Deployment | undefined =>
   objects
     .filter((object): object is Deployment => object.kind === 'Deployment')
     .filter(({ metadata }) => `${metadata.namespace}/${metadata.name}` !== 'kube-system/coredns')
@@ -38,11 +38,11 @@ export const deploymentIn = (objects: readonly KubeObject[]): Deployment | undef
 
 /** Returns an experiment's commands, given all `objects` in the cluster. Empty if there's no Deployment. */
 export function commandsFor(experiment: Experiment, objects: readonly KubeObject[], fleet: Fleet): string[] {
-  const deployment = deploymentIn(objects);
+  const deployment = findNewestDeployment(objects);
   if (!deployment) return [];
   const { namespace } = deployment.metadata;
   const inNamespace = namespace === 'default' ? '' : ` -n ${namespace}`;
-  const target = targetOf(deployment);
+  const target = kubectlTargetOf(deployment);
   const wait = `kubectl rollout status ${target} --timeout 2m`;
   if (experiment === 'rollout') return [rolloutCommand(deployment), wait];
   if (experiment === 'scale') {
@@ -69,7 +69,7 @@ export function commandsFor(experiment: Experiment, objects: readonly KubeObject
  * that can't be drained, and plays as one animation.
  */
 function buildDrainLoop({ nodes }: Fleet, seconds: number): string {
-  const { empty, reopen } = drainTurn('$node');
+  const { empty, reopen } = drainCommands('$node');
   return `for node in ${nodes.map(({ name }) => name).join(' ')}; do ${empty(seconds)} || break; ${reopen}; done`;
 }
 
@@ -86,13 +86,13 @@ function buildRepairCommands({ nodes }: Fleet, objects: readonly KubeObject[]): 
     ...objects
       .filter(({ kind, metadata }) => kind === 'PodDisruptionBudget' && metadata.name === BUDGET)
       .map(({ metadata }) => `kubectl delete pdb ${BUDGET} -n ${metadata.namespace}`),
-    ...nodes.flatMap(({ name, isCordoned }) => (isCordoned ? drainTurn(name).reopen : [])),
+    ...nodes.flatMap(({ name, isCordoned }) => (isCordoned ? drainCommands(name).reopen : [])),
     ...(starts.length > 0 ? [...starts, 'sleep 15s'] : []),
   ];
 }
 
 /** Returns the cluster's state at the point in the run that's on screen. */
-export function shownCluster({ run, moment }: Pick<PageStore, 'run' | 'moment'>): {
+export function readShownCluster({ run, moment }: Pick<PageStore, 'run' | 'moment'>): {
   objects: KubeObject[];
   fleet: Fleet;
 } {

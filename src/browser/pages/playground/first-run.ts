@@ -1,6 +1,6 @@
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
-import type { Brought } from '../../state/terminal/brought-manifest.ts';
+import type { PlaygroundManifest } from '../../state/terminal/playground-manifest.ts';
 import sampleApp from './sample-app.ts?raw';
 
 const EMPTY_CLUSTER = `import { Cluster } from '#engine';
@@ -13,7 +13,7 @@ await cluster.sleep('0s');
  * Builds a program that creates a cluster with the options and objects that the story assumed for the
  * reader's manifest. They're embedded as JSON, so they can't inject code.
  */
-function buildProgramWithAssumptions({ options, objects }: Brought): string {
+function buildProgramWithAssumptions({ options, objects }: PlaygroundManifest): string {
   const files = { 'assumed.json': JSON.stringify({ apiVersion: 'v1', kind: 'List', items: objects }) };
   return `import { Cluster } from '#engine';
 
@@ -35,12 +35,12 @@ const runOf = (text: string): RunRequest => ({
  * Returns the run for the "New cluster" button. Unlike the clusters in the book's steps, this one has the
  * objects that kubeadm puts in kube-system.
  */
-export const emptyRun = (brought?: Brought | null): RunRequest =>
+export const emptyRun = (brought?: PlaygroundManifest | null): RunRequest =>
   runOf(brought ? buildProgramWithAssumptions(brought) : EMPTY_CLUSTER);
 
 /**
  * Returns the Playground's first run. It deploys a sample app, unless the reader brought a manifest from the
  * story.
  */
-export const playgroundRun = (brought?: Brought | null): RunRequest =>
+export const playgroundRun = (brought?: PlaygroundManifest | null): RunRequest =>
   brought ? emptyRun(brought) : runOf(sampleApp);

@@ -3,12 +3,12 @@ import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { indentUnit } from '@codemirror/language';
 import { search, searchKeymap } from '@codemirror/search';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
-import { editorGround } from '../../widgets/editor/codemirror-ground.ts';
+import { baseEditorTheme } from '../../widgets/editor/codemirror-base-theme.ts';
 import { manifestSupport } from '../../widgets/editor/yaml.ts';
-import type { Bench } from './bench.ts';
+import type { PlaygroundController } from './playground-controller.ts';
 
 /** Replaces the contents of `parent` with an editor that stays in sync with `bench.text`. */
-export function showManifestEditor(bench: Bench, parent: HTMLElement): EditorView {
+export function showManifestEditor(bench: PlaygroundController, parent: HTMLElement): EditorView {
   const apply = (): boolean => {
     void bench.apply();
     return true;
@@ -21,7 +21,7 @@ export function showManifestEditor(bench: Bench, parent: HTMLElement): EditorVie
       keymap.of(['Mod-Enter', 'Ctrl-Enter', 'Shift-Enter'].map((key) => ({ key, run: apply }))),
       keymap.of([...searchKeymap, ...historyKeymap, ...defaultKeymap]),
       manifestSupport(),
-      editorGround,
+      baseEditorTheme,
       history(),
       lineNumbers(),
       search({ top: true }),

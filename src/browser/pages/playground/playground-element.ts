@@ -3,11 +3,11 @@
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { reveal } from '../../base/dom/reveal.ts';
-import { sessionShelf } from '../../state/run/left-cluster.ts';
+import { createClusterStorage } from '../../state/run/saved-cluster.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
-import { type Brought, broughtManifest } from '../../state/terminal/brought-manifest.ts';
-import { keptFiles } from '../../state/terminal/page-files.ts';
+import { loadTerminalFiles } from '../../state/terminal/page-files.ts';
+import { loadPlaygroundManifest, type PlaygroundManifest } from '../../state/terminal/playground-manifest.ts';
 import type { TerminalElement } from '../../widgets/terminal/terminal-element.tsx';
 import type { Experiment } from './experiments.ts';
 import { emptyRun, playgroundRun } from './first-run.ts';
@@ -20,30 +20,31 @@ export class PlaygroundElement extends HTMLElement {
     // Open the TypeScript tab if the reader has saved a program here, but no YAML.
     const program = this.#part('one-pod-cell');
     const hasProgram = readMarker().texts.includes(program.dataset['file'] ?? '');
-    if (!location.hash && hasProgram && !(MANIFEST_NAME in keptFiles(browserStorage()))) reveal(program);
+    if (!location.hash && hasProgram && !(MANIFEST_NAME in loadTerminalFiles(browserStorage())))
+      reveal(program);
     const store = storeOf(this);
-    const brought = broughtManifest();
-    store.startWith({ firstRun: () => playgroundRun(brought) });
+    const brought = loadPlaygroundManifest();
+    store.setClusterSource({ firstRun: () => playgroundRun(brought) });
     store.runtimes.rememberTypes(playgroundRun(brought).program.files['cluster.ts'] ?? '', '');
     // Restore the terminal's session after a reload, so that the map shows the cluster that commands will
     // use.
-    if (sessionShelf(location.pathname).read()) void whileOpening(store.open());
+    if (createClusterStorage(location.pathname).read()) void whileOpening(store.open());
     whileOpening(this.#start(brought)).catch((error: unknown) => {
       console.warn(error);
       this.#part('.problem').textContent = "Couldn't load the editor. Check your connection and reload.";
     });
   }
 
-  async #start(brought: Brought | null | undefined): Promise<void> {
-    const isNew = !sessionShelf(location.pathname).read();
+  async #start(brought: PlaygroundManifest | null | undefined): Promise<void> {
+    const isNew = !createClusterStorage(location.pathname).read();
     await customElements.whenDefined('one-pod-terminal');
-    const [terminal, { Bench }, { showManifestEditor }] = await Promise.all([
+    const [terminal, { PlaygroundController }, { showManifestEditor }] = await Promise.all([
       (document.querySelector('one-pod-terminal') as TerminalElement).load(),
-      import('./bench.ts'),
+      import('./playground-controller.ts'),
       import('./manifest-editor.ts'),
     ]);
     if (!terminal) throw new Error("The terminal didn't load");
-    const bench = new Bench(terminal, brought ?? undefined);
+    const bench = new PlaygroundController(terminal, brought ?? undefined);
     this.#part('#yaml .label code').textContent = bench.name;
     showManifestEditor(bench, this.#part('.manifest'));
     addEventListener('storage', () => bench.reload());
@@ -56,7 +57,9 @@ export class PlaygroundElement extends HTMLElement {
     };
     onPress('button.apply', () => bench.apply());
     onPress('button.start-over', () => bench.startOver(emptyRun(brought)));
-    onPress('button[data-experiment]', ({ dataset }) => bench.try(dataset['experiment'] as Experiment));
+    onPress('button[data-experiment]', ({ dataset }) =>
+      bench.queueExperiment(dataset['experiment'] as Experiment),
+    );
     if (brought === null) bench.problem.value = "Your browser didn't keep your manifest. Paste it here.";
     else if (brought && isNew) await bench.apply();
   }

@@ -1,18 +1,18 @@
 /** The button that checks StackBlitz's service, each check's result, and the text for a bug report. */
 import { render, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { fetchAssets } from '../../../runtime/assets.ts';
-import { fromFileWords } from '../../../runtime/webcontainer/boot-words.ts';
+import { createAssetLoader } from '../../../runtime/assets.ts';
+import { fromFileMessage } from '../../../runtime/webcontainer/boot-messages.ts';
 import { webContainerKey } from '../../../runtime/webcontainer/webcontainer-key.ts';
 import { copyText } from '../../base/dom/copy-text.ts';
 import { runtimeFolder } from '../../state/run/runtime-folder.ts';
-import { serviceChecks } from './checks.ts';
-import { type CheckResult, reportOf, runChecks } from './results.ts';
+import { createServiceChecks } from './checks.ts';
+import { type CheckResult, formatCheckReport, runChecks } from './results.ts';
 
 const marks = { waiting: '○', running: '…', works: '✓', fails: '✗', skipped: '–' } as const;
 
 export function showServiceCheck(element: HTMLElement): void {
-  const fromFile = <p>{fromFileWords} To run the checks, open this page on your published site.</p>;
+  const fromFile = <p>{fromFileMessage} To run the checks, open this page on your published site.</p>;
   render(location.protocol === 'file:' ? fromFile : <ServiceCheck />, element);
 }
 
@@ -30,7 +30,7 @@ function ServiceCheck(): VNode {
       ? ['Start over', () => location.reload()]
       : [
           'Run the checks',
-          () => runChecks(serviceChecks(fetchAssets(runtimeFolder)), stop.signal, setResults),
+          () => runChecks(createServiceChecks(createAssetLoader(runtimeFolder)), stop.signal, setResults),
         ];
   return (
     <>
@@ -78,7 +78,7 @@ function ResultItem({ result }: { readonly result: CheckResult }): VNode {
 function Report({ results }: { readonly results: readonly CheckResult[] }): VNode {
   const [copyStatus, setCopyStatus] = useState('');
   const version = document.querySelector<HTMLMetaElement>('meta[name="runtime"]')?.content;
-  const text = reportOf(
+  const text = formatCheckReport(
     results,
     `Checked on ${new Date().toISOString().slice(0, 10)} at ${new URL('..', location.href)}, ${webContainerKey ? 'with' : 'without'} a key, runtime ${version}, in ${navigator.userAgent}.`,
   );

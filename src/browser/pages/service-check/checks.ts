@@ -7,14 +7,14 @@ import type { LoadAsset } from '../../../runtime/assets.ts';
 import { withFile } from '../../../runtime/card-text.ts';
 import { createSandbox } from '../../../runtime/sandbox/sandbox.ts';
 import { withoutImportFolder } from '../../../runtime/scan-code.ts';
-import { whyImpossible } from '../../../runtime/webcontainer/boot-words.ts';
+import { findUnsupportedReason } from '../../../runtime/webcontainer/boot-messages.ts';
 import { installPackages } from '../../../runtime/webcontainer/install-packages.ts';
 import { pageContainer } from '../../../runtime/webcontainer/page-container.ts';
 import { expectPrinted, expectSameRun, runToEnd } from '../../../runtime/webcontainer/proof.ts';
 import { createWebContainer } from '../../../runtime/webcontainer/webcontainer.ts';
 import { LabTerminal } from './lab-terminal.ts';
 
-export interface Check {
+export interface ServiceCheckDefinition {
   readonly name: string;
   /**
    * Runs the check, and rejects if it fails. May resolve with a detail to show, such as the Node.js version.
@@ -44,7 +44,7 @@ const cellFiles = import.meta.glob<string>(
 );
 const REPORT = 'Copy this result into a bug report.';
 
-export function serviceChecks(load: LoadAsset): readonly Check[] {
+export function createServiceChecks(load: LoadAsset): readonly ServiceCheckDefinition[] {
   const node = createWebContainer({ load });
   const lab = new LabTerminal(load);
   const sameAsInSandbox = async (card: string, printed: RegExp): Promise<string> => {
@@ -55,7 +55,7 @@ export function serviceChecks(load: LoadAsset): readonly Check[] {
     {
       name: 'The server sends the headers',
       async run() {
-        const why = await whyImpossible();
+        const why = await findUnsupportedReason();
         if (why) throw new Error(why);
         const byWorker = navigator.serviceWorker?.controller?.scriptURL.endsWith('?isolated');
         return byWorker ? 'added by the service worker' : undefined;

@@ -2,7 +2,7 @@
  * A headless Lab that the service checks type commands into. It has the real Lab's project, server and shell.
  */
 import type { LoadAsset } from '../../../runtime/assets.ts';
-import { type Shell, shellState, startShell } from '../../widgets/shell/start-shell.ts';
+import { type Shell, shellStatePattern, startShell } from '../../widgets/shell/start-shell.ts';
 import { Lab } from '../lab/container.ts';
 import { programs } from '../lab/programs.ts';
 
@@ -26,13 +26,13 @@ export class LabTerminal {
     const url = await Promise.race([server.url, pause(ANSWER_TIMEOUT_MS)]);
     if (!url) throw this.#createNoAnswerError();
     this.#shell = await startShell(lab.container, { cols: 120, rows: 24 }, print);
-    await this.#waitFor(shellState('interactive'));
+    await this.#waitFor(shellStatePattern('interactive'));
   }
 
   async type(line: string, answer: RegExp): Promise<void> {
     this.#shell?.type(`${line}\r`);
     await this.#waitFor(answer);
-    await this.#waitFor(shellState('prompt'));
+    await this.#waitFor(shellStatePattern('prompt'));
   }
 
   /**

@@ -1,7 +1,7 @@
 /** Runs the checks of StackBlitz's service, and formats their results for a bug report. */
 import { abortable } from '../../../runtime/run/run-state.ts';
-import { unlessLost } from '../../../runtime/webcontainer/page-container.ts';
-import type { Check } from './checks.ts';
+import { rejectIfContainerLost } from '../../../runtime/webcontainer/page-container.ts';
+import type { ServiceCheckDefinition } from './checks.ts';
 
 export type CheckResult = { readonly name: string } & (
   | { readonly state: 'waiting' | 'running' | 'skipped' }
@@ -19,7 +19,7 @@ const CHECK_TIMEOUT_MS = 120_000;
  * the remaining checks are skipped.
  */
 export async function runChecks(
-  checks: readonly Check[],
+  checks: readonly ServiceCheckDefinition[],
   stopped: AbortSignal,
   show: (results: readonly CheckResult[]) => void,
 ): Promise<void> {
@@ -37,7 +37,10 @@ export async function runChecks(
   show(results);
 }
 
-async function runCheck({ name, run, advice }: Check, stopped: AbortSignal): Promise<CheckResult> {
+async function runCheck(
+  { name, run, advice }: ServiceCheckDefinition,
+  stopped: AbortSignal,
+): Promise<CheckResult> {
   const controller = new AbortController();
   stopped.addEventListener('abort', () => controller.abort(), controller);
   const timer = setTimeout(
@@ -47,7 +50,7 @@ async function runCheck({ name, run, advice }: Check, stopped: AbortSignal): Pro
   const startedAt = performance.now();
   const seconds = (): number => Math.round((performance.now() - startedAt) / 100) / 10;
   try {
-    const seen = await abortable(unlessLost(run(controller.signal)), controller.signal);
+    const seen = await abortable(rejectIfContainerLost(run(controller.signal)), controller.signal);
     return { name, state: 'works', seconds: seconds(), seen: seen ?? undefined };
   } catch (error) {
     if (stopped.aborted) return { name, state: 'skipped' };
@@ -59,7 +62,7 @@ async function runCheck({ name, run, advice }: Check, stopped: AbortSignal): Pro
 }
 
 /** Formats the results as a Markdown list, below `header`. */
-export function reportOf(results: readonly CheckResult[], header: string): string {
+export function formatCheckReport(results: readonly CheckResult[], header: string): string {
   const lines = results.map((result) => {
     if (result.state === 'fails')
       return `- **fails**: ${result.name}, ${result.seconds} s. ${result.failure}\n  What to do: ${result.advice}`;

@@ -5,16 +5,16 @@
 import type { ComponentChildren, ComponentProps, VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { Challenge } from '../../../../content/cells/small/challenges/texts.ts';
-import { Words } from '../../base/code/words.tsx';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';
 import { Trays } from '../../pictures/output/trays.tsx';
 import { changedLines } from '../../widgets/cell/source.ts';
 import type { Ending } from './ending.tsx';
-import type { LogOrError } from './run-aside.ts';
+import { readChallengeVerdict } from './messages.ts';
+import type { LogOrError } from './run-in-background.ts';
 import type { ClusterActions } from './running-cluster.tsx';
-import { challengeVerdict } from './words.ts';
 
-export type Sheet = {
+export type ChallengeSheetState = {
   readonly challenge: Challenge;
   /** The component that's shown instead of the log once all challenges are solved. */
   readonly Ending?: typeof Ending | undefined;
@@ -26,7 +26,7 @@ export type Sheet = {
 );
 
 interface Props extends ComponentProps<typeof Ending> {
-  readonly sheet: Sheet;
+  readonly sheet: ChallengeSheetState;
   readonly onLine: ClusterActions['goToLine'];
   /** The card's classroom buttons. They're repeated here because, on a phone, the card is on another tab. */
   readonly classButtons: ComponentChildren;
@@ -36,7 +36,7 @@ interface Props extends ComponentProps<typeof Ending> {
 export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onDownload }: Props): VNode {
   const { challenge } = sheet;
   const outcome = sheet.kind === 'check' ? sheet.outcome : undefined;
-  const verdict = outcome && challengeVerdict(outcome);
+  const verdict = outcome && readChallengeVerdict(outcome);
   const isStale = sheet.kind === 'check' && sheet.text !== cell.text.value;
   const scroller = useRef<HTMLElement>(null);
   useLayoutEffect(() => scrollToProblem(scroller.current), [outcome]);
@@ -53,16 +53,16 @@ export function ChallengeSheet({ sheet, cell, onLine, classButtons, onClose, onD
       <header>
         <div role="status">
           <h2 data-solved={isStale ? undefined : verdict?.isSolved}>
-            <Words of={headline} />
+            <TextWithCode of={headline} />
           </h2>
           {verdict?.isSolved === false && (
             <p>
-              <Words of={verdict.words} />
+              <TextWithCode of={verdict.words} />
             </p>
           )}
           {(verdict?.isSolved || sheet.kind === 'solution') && (
             <p>
-              <Words of={challenge.kubernetes} /> See{' '}
+              <TextWithCode of={challenge.kubernetes} /> See{' '}
               <a href={`../../${challenge.step.path}`}>step&nbsp;{challenge.step.number}</a>.
             </p>
           )}

@@ -5,7 +5,7 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { type Challenge, challenges } from '../../../../content/cells/small/challenges/texts.ts';
-import { Words } from '../../base/code/words.tsx';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 
 export interface ChallengeActions {
   startOver(lines: readonly string[]): void;
@@ -86,7 +86,7 @@ export function Challenges({ solved = [], failing = [], actions, canRun, hasComm
           ) : (
             <b>{symptom}</b>
           )}{' '}
-          <Words of={task} />
+          <TextWithCode of={task} />
           {solved.includes(open) &&
             failing.includes(open) &&
             ' You passed earlier, so your check mark stays.'}
@@ -94,7 +94,7 @@ export function Challenges({ solved = [], failing = [], actions, canRun, hasComm
         <ol ref={list} aria-label="Hints" aria-live="polite">
           {hints.slice(0, hintCount).map((hint) => (
             <li key={hint}>
-              <Words of={hint} />
+              <TextWithCode of={hint} />
             </li>
           ))}
         </ol>

@@ -7,12 +7,18 @@ import type { TaskVerdict } from '../../../explain/exercise/task-verdict.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
-import type { Action } from '../../widgets/cell/notices.tsx';
+import type { CardAction } from '../../widgets/cell/notices.tsx';
 import { undo } from '../../widgets/cell/reset.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
-import { answersToTake, offeredAnswers, type Sources, whose, whoseWords } from './answers.ts';
+import {
+  findAnswersToImport,
+  findTabsWithOfferedAnswers,
+  type TabSources,
+  tabOriginLabels,
+  tabOriginOf,
+} from './answers.ts';
 import { commandsIn, tabsIn, withCommands, withTabs } from './cluster-text.ts';
-import { ClusterWork, mayLackOtherPages, whenWorkChanges } from './cluster-work.ts';
+import { ClusterWork, mayHaveIsolatedStorage, whenWorkChanges } from './cluster-work.ts';
 
 /**
  * How long a new run waits for the previous one to end before stopping it, which would lose its warm worker.
@@ -41,7 +47,7 @@ export class ClusterCard {
     });
   }
 
-  get sources(): Sources {
+  get sources(): TabSources {
     return this.#work.value?.sources ?? { book: tabsIn(this.cell.source.original), passed: {}, taken: {} };
   }
 
@@ -55,8 +61,8 @@ export class ClusterCard {
   }
 
   #labelFor(tab: string): string {
-    const owner = whose(this.cell.text.value, tab, this.sources);
-    if (owner !== 'edited' || !isForeign(this.cell.origin.value)) return whoseWords[owner];
+    const owner = tabOriginOf(this.cell.text.value, tab, this.sources);
+    if (owner !== 'edited' || !isForeign(this.cell.origin.value)) return tabOriginLabels[owner];
     return this.cell.origin.value.kind === 'link' ? 'from the link' : 'sent in';
   }
 
@@ -72,7 +78,7 @@ export class ClusterCard {
    * undone.
    */
   async changeCommands(change: (old: string[]) => string[], reason: 'typed' | 'restored'): Promise<void> {
-    await this.cell.keep();
+    await this.cell.loadSavedDraft();
     await this.cell.write(
       withCommands(this.cell.text.peek(), change(commandsIn(this.cell.text.peek()))),
       reason,
@@ -81,19 +87,19 @@ export class ClusterCard {
   }
 
   /** Resets a tab to the reader's last passing answer, or to the book's text if there's none. */
-  async startTabOver(tab: string): Promise<void> {
+  async resetTab(tab: string): Promise<void> {
     await this.cell.change(withTabs(this.cell.text.peek(), { [tab]: this.#initialTextOf(tab) }), 'restored');
     this.#importAnswers();
   }
 
   /** Returns the card's Undo or "Reset tab" button, if either applies. Reset only affects the open tab. */
-  #resetAction(): Action | undefined {
+  #resetAction(): CardAction | undefined {
     const { origin, draft, tabs } = this.cell;
     if (isForeign(origin.value)) return undefined;
     if (draft.undoable) return { label: 'Undo', press: () => undo(this.cell) };
     const tab = fileNameOf(tabs.file);
     if (tabs.openText.value === this.#initialTextOf(tab)) return undefined;
-    return { label: 'Reset tab', press: () => this.startTabOver(tab) };
+    return { label: 'Reset tab', press: () => this.resetTab(tab) };
   }
 
   #initialTextOf(tab: string): string {
@@ -108,10 +114,10 @@ export class ClusterCard {
     const { draft } = this.cell;
     const work = new ClusterWork(saved, this.cell.source.original);
     const read = async (): Promise<void> => {
-      await work.read();
+      await work.load();
       this.#work.value = work;
       for (const [tab, answer] of Object.entries(work.sources.passed))
-        draft.expect(answer, work.originOfAnswer(tab));
+        draft.rememberOrigin(answer, work.originOfAnswer(tab));
       // Revisions from earlier releases lack `waitsForRun`. They're untrusted if the notes have `beforeLink`.
       if (
         draft.savedText &&
@@ -126,10 +132,10 @@ export class ClusterCard {
     };
     await read();
     whenWorkChanges(saved, read);
-    if (mayLackOtherPages())
+    if (mayHaveIsolatedStorage())
       this.cell.notices.show('pages', {
         tone: 'plain',
-        words:
+        message:
           'Opened from a file, Firefox doesn’t let this page read your answers. Paste them into their tabs.',
       });
     this.cell.origin.subscribe(() => {
@@ -151,24 +157,27 @@ export class ClusterCard {
 
   /** The tabs for which the page offers to import the reader's passing answer. */
   get offered(): string[] {
-    return this.#canImportAnswers ? offeredAnswers(this.cell.text.value, this.sources) : [];
+    return this.#canImportAnswers ? findTabsWithOfferedAnswers(this.cell.text.value, this.sources) : [];
   }
 
   #importAnswers(): void {
-    const answers = answersToTake(this.cell.text.peek(), this.sources);
+    const answers = findAnswersToImport(this.cell.text.peek(), this.sources);
     if (!this.#canImportAnswers || Object.keys(answers).length === 0) return;
     const text = withTabs(this.cell.text.peek(), answers);
     if (text !== this.cell.text.peek()) void this.cell.write(text, 'typed');
-    this.#work.peek()?.noteTaken(answers);
+    this.#work.peek()?.recordImportedAnswers(answers);
   }
 
   #offerAnswers(): void {
     const { offered } = this;
     const actions = offered.map((tab) => ({
       label: offered.length > 1 ? `Use my ${tab}` : 'Use my answer',
-      press: () => void this.startTabOver(tab),
+      press: () => void this.resetTab(tab),
     }));
     const words = `Your last passing answer differs from ${new Intl.ListFormat('en').format(offered)} here.`;
-    this.cell.notices.show('answers', offered.length > 0 ? { tone: 'plain', words, actions } : undefined);
+    this.cell.notices.show(
+      'answers',
+      offered.length > 0 ? { tone: 'plain', message: words, actions } : undefined,
+    );
   }
 }

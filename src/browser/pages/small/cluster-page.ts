@@ -13,18 +13,18 @@ import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { undo } from '../../widgets/cell/reset.ts';
 import { showSide } from '../workbench/sides.ts';
-import type { Sheet } from './challenge-sheet.tsx';
+import type { ChallengeSheetState } from './challenge-sheet.tsx';
 import type { ChallengeActions } from './challenges.tsx';
 import type { ClusterCard } from './cluster-card.ts';
 import { commandsIn, FIRST_COMMAND, tabsIn, withCommands } from './cluster-text.ts';
-import { runAside } from './run-aside.ts';
+import { readChallengeVerdict } from './messages.ts';
+import { runInBackground } from './run-in-background.ts';
 import type { ClusterActions } from './running-cluster.tsx';
-import { followLog, type Shown } from './shown-log.ts';
-import { challengeVerdict } from './words.ts';
+import { followLog, type ShownLog } from './shown-log.ts';
 
 export class ClusterPage implements ClusterActions, ChallengeActions {
-  readonly shown: ReadonlySignal<Shown>;
-  readonly sheet = signal<Sheet | undefined>(undefined);
+  readonly shown: ReadonlySignal<ShownLog>;
+  readonly sheet = signal<ChallengeSheetState | undefined>(undefined);
   readonly solved = computed(() =>
     challenges.filter(({ id }) => challengeKey(id) in pageProgress().marker.value.solved),
   );
@@ -129,7 +129,7 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     showSide('result');
   }
 
-  async #loadEnding(): Promise<Sheet['Ending']> {
+  async #loadEnding(): Promise<ChallengeSheetState['Ending']> {
     return (await this.#cell.load('the ending', () => import('./ending.tsx')))?.Ending;
   }
 
@@ -145,18 +145,18 @@ export class ClusterPage implements ClusterActions, ChallengeActions {
     const cell = this.#cell;
     const [programs] = await Promise.all([
       cell.load('the check', () => import('./programs.ts')),
-      cell.keep(),
+      cell.loadSavedDraft(),
     ]);
     const [text, origin, task] = [cell.text.peek(), cell.origin.peek(), challengeKey(challenge.id)];
     if (!programs || origin.waitsForRun) return;
     const pending = { kind: 'check', challenge, text } as const;
     this.sheet.value = pending;
     showSide('result');
-    const { log, error } = await runAside(
+    const { log, error } = await runInBackground(
       cell.store.runtimes.sandbox,
-      programs.checkProgram(text, challenge.id),
+      programs.buildChallengeProgram(text, challenge.id),
     );
-    const { isSolved, words } = challengeVerdict({ log, error });
+    const { isSolved, words } = readChallengeVerdict({ log, error });
     this.#card.checked.value = { text, task, verdict: words };
     this.failing.value = challenges.filter((each) =>
       each === challenge ? !isSolved : this.failing.peek().includes(each),

@@ -28,7 +28,7 @@ export const withTabs = (text: string, tabs: Files): string =>
  * Splits typed or pasted text into commands. Joins continued lines, strips a leading `-` or `$`, and drops
  * comment lines.
  */
-export const commandLines = (lines: string): string[] =>
+export const parseCommandLines = (lines: string): string[] =>
   lines
     .replace(/ ?\\\r?\n\s*/g, ' ')
     .split(/[\r\n]+/)

@@ -5,16 +5,16 @@ import { signal } from '@preact/signals';
 import { courseExercises, YOUR_CLUSTER } from '../../../explain/course.ts';
 import { type Files, splitFiles } from '../../../runtime/card-text.ts';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
-import { CLUSTER_NOTES, type ClusterNotes, readNotes } from '../../state/saved-work/cluster-notes.ts';
+import { CLUSTER_NOTES, type ClusterNotes, parseClusterNotes } from '../../state/saved-work/cluster-notes.ts';
 import { Draft, type DraftStorage } from '../../state/saved-work/draft.ts';
-import { savedOrigins, strictest } from '../../state/saved-work/file-origins.ts';
+import { savedOrigins, strictestOrigin } from '../../state/saved-work/file-origins.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { afterRun, type Origin, OWN } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
-import { passedRevision } from '../../state/saved-work/passed-texts.ts';
+import { loadPassedRevision } from '../../state/saved-work/passed-texts.ts';
 import { mergeHistories, type Revision, revise } from '../../state/saved-work/revision.ts';
 import { fileNameOf } from '../../widgets/cell/source.ts';
-import { answersToTake, type Sources, withAnswers } from './answers.ts';
+import { findAnswersToImport, type TabSources, withAnswers } from './answers.ts';
 import { tabsIn, withTabs } from './cluster-text.ts';
 
 export class ClusterWork {
@@ -35,10 +35,10 @@ export class ClusterWork {
   }
 
   get notes(): ClusterNotes {
-    return readNotes(this.#saved.value.notes.at(-1)?.text);
+    return parseClusterNotes(this.#saved.value.notes.at(-1)?.text);
   }
 
-  get sources(): Sources {
+  get sources(): TabSources {
     return { book: tabsIn(this.#original), passed: this.#saved.value.passed, taken: this.notes.taken };
   }
 
@@ -57,7 +57,7 @@ export class ClusterWork {
    * The saved cluster with new answers imported, leaving out code from elsewhere that the reader hasn't run
    * yet.
    */
-  get ownText(): string {
+  get trustedText(): string {
     const { cluster, passed } = this.#saved.value;
     const ran = Object.entries(passed).filter(([tab]) => !this.originOfAnswer(tab).waitsForRun);
     return withAnswers(this.trustedTextIn(cluster), { ...this.sources, passed: Object.fromEntries(ran) });
@@ -65,24 +65,24 @@ export class ClusterWork {
 
   get hasWaitingCode(): boolean {
     return (
-      this.ownText !== withAnswers(this.#saved.value.cluster.at(-1)?.text ?? this.#original, this.sources)
+      this.trustedText !== withAnswers(this.#saved.value.cluster.at(-1)?.text ?? this.#original, this.sources)
     );
   }
 
-  async read(): Promise<void> {
+  async load(): Promise<void> {
     const passed: Record<string, string> = {};
     const origins: Record<string, Origin> = {};
     for (const exercise of courseExercises) {
-      const answer = await passedRevision(this.#work, exercise);
+      const answer = await loadPassedRevision(this.#work, exercise);
       if (!answer) continue;
       passed[fileNameOf(exercise)] = splitFiles(answer.text).first;
-      origins[fileNameOf(exercise)] = strictest(...savedOrigins([{ waitsForRun: false, ...answer }]));
+      origins[fileNameOf(exercise)] = strictestOrigin(...savedOrigins([{ waitsForRun: false, ...answer }]));
     }
     const cluster = await this.#work.history(YOUR_CLUSTER.key);
     this.#saved.value = { passed, origins, cluster, notes: await this.#work.history(CLUSTER_NOTES) };
   }
 
-  note(change: Partial<ClusterNotes>): void {
+  updateNotes(change: Partial<ClusterNotes>): void {
     const text = JSON.stringify({ ...this.notes, ...change });
     const saved = this.#saved.peek();
     const revision = revise(
@@ -91,30 +91,30 @@ export class ClusterWork {
       Date.now(),
     );
     this.#saved.value = { ...saved, notes: mergeHistories(saved.notes, [revision]) };
-    void this.#work.keep(revision);
+    void this.#work.saveRevision(revision);
   }
 
-  noteTaken(answers: Files): void {
-    this.note({ taken: { ...this.notes.taken, ...answers } });
+  recordImportedAnswers(answers: Files): void {
+    this.updateNotes({ taken: { ...this.notes.taken, ...answers } });
   }
 
   /**
    * Imports the reader's answer into a tab of the saved cluster, from a page that doesn't have the card. The
    * tab's old text stays in the card's history.
    */
-  async takeAnswer(tab: string): Promise<void> {
+  async importAnswer(tab: string): Promise<void> {
     const answer = { [tab]: this.sources.passed[tab] ?? '' };
-    const text = withTabs(this.ownText, answer);
+    const text = withTabs(this.trustedText, answer);
     const ran = this.#saved.peek().cluster.filter(({ waitsForRun }) => !waitsForRun);
-    const taken = { ...answersToTake(text, this.sources), ...answer };
-    const origin = strictest(
+    const taken = { ...findAnswersToImport(text, this.sources), ...answer };
+    const origin = strictestOrigin(
       afterRun(savedOrigins(ran, this.#original).at(-1) ?? OWN),
       ...Object.keys(taken).map((each) => this.originOfAnswer(each)),
     );
     const source = { key: YOUR_CLUSTER.key, original: this.#original };
     await Draft.saveCopy(this.#work, source, { text: withTabs(text, taken), reason: 'restored', origin });
-    this.noteTaken(taken);
-    await this.read();
+    this.recordImportedAnswers(taken);
+    await this.load();
   }
 }
 
@@ -131,4 +131,4 @@ export function whenWorkChanges(work: PageWork, read: () => Promise<void>): void
  * Whether this page may be unable to read other pages' work, as in Firefox on `file:` URLs. A Firefox setting
  * turns that isolation off, so this is false if the page can see any saved texts.
  */
-export const mayLackOtherPages = (): boolean => hasStoragePerPage() && readMarker().texts.length === 0;
+export const mayHaveIsolatedStorage = (): boolean => hasStoragePerPage() && readMarker().texts.length === 0;

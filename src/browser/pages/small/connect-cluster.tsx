@@ -2,14 +2,14 @@
 
 import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
-import { whileReading } from '../../base/dom/first-interaction.ts';
+import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import { CardButtons, CardText, TypeProblem } from '../../widgets/cell/card.tsx';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
-import type { Colors } from '../../widgets/cell/code-lines.tsx';
+import type { TokensByLine } from '../../widgets/cell/code-lines.tsx';
 import { warmProgram } from '../../widgets/close-up/warm-program.ts';
 import { connectSides } from '../workbench/sides.ts';
 import { connectTyping } from '../workbench/typing.ts';
@@ -33,9 +33,9 @@ export function connectCluster(): void {
   part('#picture').setAttribute('data-ready', '');
   // Only wait for saved work while the page opens if the reader has any.
   if (pageProgress().marker.peek().texts.length > 0)
-    void whileOpening(Promise.all([cell.keep(), views]).then(() => cell.runs.settled()));
-  void whileReading()
-    .then(() => cell.keep())
+    void whileOpening(Promise.all([cell.loadSavedDraft(), views]).then(() => cell.runs.settled()));
+  void waitUntilReading()
+    .then(() => cell.loadSavedDraft())
     .then(() => warmProgram(cell))
     .then(() =>
       Promise.allSettled([
@@ -58,14 +58,14 @@ async function loadViews(card: ClusterCard, element: HTMLElement): Promise<void>
       if (cell.draft.isOpen || cell.runs.running.value) resolve(undefined);
     }),
   );
-  await Promise.race([whileReading(), presses.isWanted, hasWork]);
+  await Promise.race([waitUntilReading(), presses.firstInteraction, hasWork]);
   const views = await cell.load('the cluster', () => import('./cluster-views.tsx'));
   if (!views) return;
   views.connectViews(card, JSON.parse(element.dataset['built'] ?? ''), () => void openDownload(card));
   presses.release();
 }
 
-function CardView({ card, colors }: { readonly card: ClusterCard; readonly colors: Colors }): VNode {
+function CardView({ card, colors }: { readonly card: ClusterCard; readonly colors: TokensByLine }): VNode {
   return (
     <>
       <CardText cell={card.cell} colors={colors} />
@@ -83,7 +83,7 @@ async function openDownload(card: ClusterCard): Promise<void> {
   const { cell } = card;
   const [loaded] = await Promise.all([
     cell.load('the download', () => import('./download.tsx')),
-    cell.keep(),
+    cell.loadSavedDraft(),
   ]);
   if (!loaded) return;
   const [dialog, box] = [part('.cluster-download') as HTMLDialogElement, part('.small-download')];
@@ -92,9 +92,9 @@ async function openDownload(card: ClusterCard): Promise<void> {
       text={card.trustedText}
       sources={card.sources}
       isForeign={isForeign(cell.origin.value) && !cell.origin.value.waitsForRun}
-      lacksLink={cell.origin.value.waitsForRun}
+      omitsUntrustedCode={cell.origin.value.waitsForRun}
       offered={card.offered}
-      onTake={(tab) => void card.startTabOver(tab)}
+      onImportAnswer={(tab) => void card.resetTab(tab)}
     />
   );
   render(<Download />, box);

@@ -5,26 +5,26 @@
 import { render, type VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import { downloadAs } from '../../base/dom/download.ts';
-import { whileReading } from '../../base/dom/first-interaction.ts';
+import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
-import { offeredAnswers, type Sources, whose } from './answers.ts';
+import { findTabsWithOfferedAnswers, type TabSources, tabOriginOf } from './answers.ts';
 import { bookCluster } from './book-cluster.ts';
 import { tabsIn, withCommands } from './cluster-text.ts';
-import { ClusterWork, mayLackOtherPages, whenWorkChanges } from './cluster-work.ts';
+import { ClusterWork, mayHaveIsolatedStorage, whenWorkChanges } from './cluster-work.ts';
 
 interface Props {
   /** The cluster's files as one text. It must be code that the reader has written or chosen to run. */
   readonly text: string;
-  readonly sources: Sources;
+  readonly sources: TabSources;
   /** Whether the text came from a link or a classroom submission. */
   readonly isForeign?: boolean;
   /** Whether code from a link, a handout or a file was left out, because the reader hasn't run it yet. */
-  readonly lacksLink: boolean;
+  readonly omitsUntrustedCode: boolean;
   /** The reason why this page can't read the reader's work, if it can't. */
   readonly storageError?: string | undefined;
   /** The tabs that get a "Use my latest answer" button. */
   readonly offered: readonly string[];
-  onTake(tab: string): void;
+  onImportAnswer(tab: string): void;
 }
 
 const labels = {
@@ -39,10 +39,10 @@ export function Download({
   text,
   sources,
   isForeign,
-  lacksLink,
+  omitsUntrustedCode,
   storageError,
   offered,
-  onTake,
+  onImportAnswer,
 }: Props): VNode {
   const trial = useNginxTrial(withCommands(text, []));
   // Only include the known tabs. A link could add other files, such as a serve.ts, which the page never runs.
@@ -50,7 +50,8 @@ export function Download({
   const [hasFailed, setHasFailed] = useState(false);
   const save = (): void =>
     void loadZip().then(
-      ({ zipOf }) => downloadAs(new Blob([zipOf(tabs)], { type: 'application/zip' }), 'control-plane.zip'),
+      ({ createClusterZip }) =>
+        downloadAs(new Blob([createClusterZip(tabs)], { type: 'application/zip' }), 'control-plane.zip'),
       () => setHasFailed(true),
     );
   return (
@@ -64,13 +65,13 @@ export function Download({
             “Your cluster”.
           </p>
         )}
-        {lacksLink && (
+        {omitsUntrustedCode && (
           <p>Code from a link, a handout or a file is left out until you run it in “Your cluster”.</p>
         )}
       </div>
       <ul role="list">
         {Object.keys(tabs).map((tab) => {
-          const owner = whose(text, tab, sources);
+          const owner = tabOriginOf(text, tab, sources);
           return (
             <li key={tab}>
               <code>{tab}</code>{' '}
@@ -78,7 +79,7 @@ export function Download({
                 {isForeign && owner === 'edited' ? 'Someone else’s' : labels[owner]}
               </span>
               {offered.includes(tab) && (
-                <button type="button" class="plain-button" onClick={() => onTake(tab)}>
+                <button type="button" class="plain-button" onClick={() => onImportAnswer(tab)}>
                   Use my latest answer
                 </button>
               )}
@@ -120,22 +121,22 @@ function useNginxTrial(text: string): { readonly warning?: string | undefined } 
 export async function offerDownload(box: HTMLElement): Promise<void> {
   const saved = await pageWork();
   const work = new ClusterWork(saved, bookCluster);
-  await work.read();
-  whenWorkChanges(saved, () => work.read());
-  const perPage = mayLackOtherPages()
+  await work.load();
+  whenWorkChanges(saved, () => work.load());
+  const perPage = mayHaveIsolatedStorage()
     ? 'Opened from a file, Firefox doesn’t let this page read your work on the others'
     : undefined;
   const SavedDownload = (): VNode => (
     <Download
-      text={work.ownText}
+      text={work.trustedText}
       sources={work.sources}
-      lacksLink={work.hasWaitingCode}
-      storageError={saved.trouble ? 'This page can’t read your saved work' : perPage}
-      offered={offeredAnswers(work.ownText, work.sources)}
-      onTake={(tab) => void work.takeAnswer(tab)}
+      omitsUntrustedCode={work.hasWaitingCode}
+      storageError={saved.saveError ? 'This page can’t read your saved work' : perPage}
+      offered={findTabsWithOfferedAnswers(work.trustedText, work.sources)}
+      onImportAnswer={(tab) => void work.importAnswer(tab)}
     />
   );
   box.replaceChildren();
   render(<SavedDownload />, box);
-  whileReading().then(loadZip).catch(console.warn);
+  waitUntilReading().then(loadZip).catch(console.warn);
 }

@@ -4,7 +4,7 @@
  */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import { Words } from '../../base/code/words.tsx';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { CopyLink } from '../../widgets/cell/copy-link.tsx';
 
@@ -55,7 +55,7 @@ export function Ending({ cell, onDownload }: Props): VNode {
       <ul role="list">
         {ideas.map(({ title, task, command }) => (
           <li key={title}>
-            <b>{title}</b> <Words of={`${task} Try it with \`${command}\`.`} />
+            <b>{title}</b> <TextWithCode of={`${task} Try it with \`${command}\`.`} />
           </li>
         ))}
       </ul>

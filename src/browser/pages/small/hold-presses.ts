@@ -4,7 +4,7 @@
 
 interface HeldPresses {
   /** Resolves when the reader first focuses or clicks one of the controls. */
-  readonly isWanted: Promise<unknown>;
+  readonly firstInteraction: Promise<unknown>;
   /** Replays the queued clicks and submits, and stops intercepting new ones. */
   release(): void;
 }
@@ -28,7 +28,7 @@ export function holdPresses(parts: readonly HTMLElement[]): HeldPresses {
   listen('click', hold('button, summary'));
   listen('submit', hold('form'));
   return {
-    isWanted: new Promise((resolve) => {
+    firstInteraction: new Promise((resolve) => {
       for (const type of ['focusin', 'click']) listen(type, resolve);
     }),
     release() {

@@ -14,7 +14,7 @@ const unsupportedSyntax = [
   [/(?:[=(,]|\breturn)\s*<[\w.[\]]+>\s*[\w{[]/, 'a cast in angle brackets. Write “value as Type”'],
 ] as const;
 
-export function syntaxWarning(tabs: Files): string | undefined {
+export function describeUnsupportedSyntax(tabs: Files): string | undefined {
   for (const [name, text] of Object.entries(tabs).filter(([name]) => name.endsWith('.ts'))) {
     const code = scanCode(text).bare;
     for (const [pattern, what] of unsupportedSyntax) {

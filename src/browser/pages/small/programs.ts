@@ -31,12 +31,12 @@ const filesWith = (text: string): Files => ({
 });
 
 /** Builds a program that runs only `kubectl run nginx` on the cluster whose files are in `text`. */
-export const nginxProgram = (text: string): Program => ({
+export const buildNginxProgram = (text: string): Program => ({
   files: filesWith(withCommands(text, [FIRST_COMMAND])),
   entry: CLUSTER_DRIVER,
 });
 
-export function checkProgram(text: string, id: ChallengeId): Program {
+export function buildChallengeProgram(text: string, id: ChallengeId): Program {
   const entry = `${FOLDER}/challenges/run.ts`;
   const code = `import { checkChallenge } from './check-challenge.ts';\nawait checkChallenge('${id}');`;
   return { files: { ...filesWith(text), [entry]: code }, entry };

@@ -2,7 +2,7 @@
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
-import { COMMANDS_MAX, commandLines } from './cluster-text.ts';
+import { COMMANDS_MAX, parseCommandLines } from './cluster-text.ts';
 
 interface Props {
   readonly log: StoreLog;
@@ -24,7 +24,7 @@ export function Prompt({ log, onType }: Props): VNode {
   const recall = useRef({ back: 0, draft: '' }).current;
 
   const type = (text: string): boolean => {
-    const lines = commandLines(text);
+    const lines = parseCommandLines(text);
     const fits = log.commands.length + lines.length <= COMMANDS_MAX;
     field.current?.setCustomValidity(
       fits ? '' : `The log holds ${COMMANDS_MAX} commands. Remove some, or start over.`,

@@ -3,13 +3,13 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import type { Note } from '../../../../content/cells/small/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
-import { Words } from '../../base/code/words.tsx';
+import { TextWithCode } from '../../base/code/text-with-code.tsx';
 import { LogSheet } from '../../pictures/output/store-log.tsx';
 import { Trays } from '../../pictures/output/trays.tsx';
 import { fileNameOf } from '../../widgets/cell/source.ts';
+import { describeEdit } from './messages.ts';
 import { Prompt } from './prompt.tsx';
-import type { Shown } from './shown-log.ts';
-import { editWords } from './words.ts';
+import type { ShownLog } from './shown-log.ts';
 
 export interface ClusterActions {
   type(lines: readonly string[]): void;
@@ -20,7 +20,7 @@ export interface ClusterActions {
   run(timeoutMs?: number): void;
 }
 
-interface Props extends Shown {
+interface Props extends ShownLog {
   readonly waitsForRun?: boolean;
   readonly canUndo?: boolean;
   /** Undefined when the view is prerendered at build time. */
@@ -52,7 +52,7 @@ export function RunningCluster({
     if (index === count - 1) scroller.current?.focus({ preventScroll: true });
     allowed?.remove(index);
   };
-  let headline = before ? editWords(before, log) : 'Type a command, or change the code.';
+  let headline = before ? describeEdit(before, log) : 'Type a command, or change the code.';
   if (isOld)
     headline = waitsForRun ? 'Read this code, and then run it.' : 'This log is from before your changes.';
   if (isStarting) headline = 'Starting your cluster…';
@@ -110,7 +110,7 @@ export function RunningCluster({
 
 const drawNote = ({ words, needsPlayground }: Note): VNode => (
   <p class="aside">
-    <Words of={words} />{' '}
+    <TextWithCode of={words} />{' '}
     {needsPlayground && (
       <>
         For the others, use <a href="../../playground/">the Playground</a>.
@@ -135,10 +135,10 @@ function ClusterError({ error, isOld, actions }: ErrorProps): VNode {
             {fileNameOf(file)}, line {line}:
           </button>
         )}{' '}
-        <Words of={message} />
+        <TextWithCode of={message} />
       </b>
       <p>
-        <Words of={hint} /> {isOld && 'The log isn’t from this code.'}{' '}
+        <TextWithCode of={hint} /> {isOld && 'The log isn’t from this code.'}{' '}
         {longerMs && (
           <button type="button" onClick={() => actions?.run(longerMs)}>
             Run it for up to {longerMs / 1000} s

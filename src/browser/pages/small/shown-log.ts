@@ -6,12 +6,12 @@ import { effect, type ReadonlySignal, signal, untracked } from '@preact/signals'
 import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
-import type { Result } from '../../widgets/cell/runs.ts';
-import { SETTLED_MS } from '../workbench/trouble.ts';
+import type { CardResultData } from '../../widgets/cell/runs.ts';
+import { TYPING_PAUSE_MS } from '../workbench/run-error.ts';
 import { commandsIn } from './cluster-text.ts';
-import { outcomeOf } from './run-aside.ts';
+import { readLogOrError } from './run-in-background.ts';
 
-export interface Shown {
+export interface ShownLog {
   readonly log: StoreLog;
   /** The log of the same commands before the reader's edit, for comparison. */
   readonly before?: StoreLog | undefined;
@@ -37,8 +37,8 @@ function withPendingCommands(log: StoreLog, lines: readonly string[]): StoreLog 
  * Returns a signal with the log to show for the cell. It starts as `built`, the prebuilt log of the book's
  * cluster.
  */
-export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
-  const shown = signal<Shown>({ log: built });
+export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<ShownLog> {
+  const shown = signal<ShownLog>({ log: built });
   let [shownCode, shownAt] = [cell.source.original, Number.NEGATIVE_INFINITY];
   /**
    * The log that edits are compared with: the last error-free one that stayed on screen long enough to be
@@ -46,9 +46,9 @@ export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
    */
   let baseline: StoreLog | undefined;
 
-  function show({ code, outputs, wasAskedFor }: Result): (() => void) | undefined {
-    const { log } = outcomeOf(cell.store.latest.value?.outputs ?? []);
-    const { error } = outcomeOf(outputs);
+  function show({ code, outputs, wasAskedFor }: CardResultData): (() => void) | undefined {
+    const { log } = readLogOrError(cell.store.latest.value?.outputs ?? []);
+    const { error } = readLogOrError(outputs);
     const isEdit = commandsIn(code).join('\n') === commandsIn(shownCode).join('\n');
     const draw = (): undefined => {
       const last = shown.peek();
@@ -57,7 +57,7 @@ export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
         !last.error &&
         !last.isOld &&
         code !== shownCode &&
-        (!baseline || performance.now() - shownAt > SETTLED_MS)
+        (!baseline || performance.now() - shownAt > TYPING_PAUSE_MS)
       )
         baseline = last.log;
       [shownCode, shownAt] = [code, performance.now()];
@@ -70,7 +70,7 @@ export function followLog(cell: Cell, built: StoreLog): ReadonlySignal<Shown> {
         : { log: withPendingCommands(last.log, commandsIn(code)), error, isOld: true };
     };
     if (!error || wasAskedFor || !isEdit) return draw();
-    const timer = setTimeout(draw, SETTLED_MS);
+    const timer = setTimeout(draw, TYPING_PAUSE_MS);
     return () => clearTimeout(timer);
   }
 

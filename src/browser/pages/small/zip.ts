@@ -57,7 +57,7 @@ const bookFiles: Files = Object.fromEntries(
 );
 
 /** Creates the zip file. Each file in `tabs` replaces the book's file of the same name. */
-export function zipOf(tabs: Files): Uint8Array<ArrayBuffer> {
+export function createClusterZip(tabs: Files): Uint8Array<ArrayBuffer> {
   const files = Object.entries({
     ...bookFiles,
     ...tabs,

@@ -5,20 +5,20 @@ import { switchNames } from './examples.ts';
 import type { PageProps } from './page.ts';
 
 export function AsCode({ page }: PageProps): ComponentChildren {
-  const { telling } = page;
+  const { storyStore } = page;
   const [isMissing, setMissing] = useState(false);
-  const { programs } = telling.premise.peek();
+  const { programs } = storyStore.premise.peek();
   const extraFiles = switchNames.flatMap((name) =>
     programs[name] ? [[`${name}.ts`, programs[name].trimEnd()]] : [],
   );
-  const text = telling.shown.peek().program ?? '';
+  const text = storyStore.shown.peek().program ?? '';
   useEffect(() => {
     const program = { files: { 'story.ts': text, ...Object.fromEntries(extraFiles) }, entry: 'story.ts' };
     // Treat an edited webhook or plugin as untrusted, because it may have come from a link.
     const isFromOutside = switchNames.some(
-      (name) => ![undefined, telling.originals[name]].includes(programs[name]),
+      (name) => ![undefined, storyStore.originals[name]].includes(programs[name]),
     );
-    import('../../widgets/cell/own-card.tsx').then(
+    import('../../widgets/cell/custom-card.tsx').then(
       ({ openCard }) =>
         openCard({ program, isFromOutside, note: 'This is the run that you just saw. You can change it.' }),
       () => setMissing(true),

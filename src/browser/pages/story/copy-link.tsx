@@ -10,17 +10,17 @@ interface CopyStatus {
   readonly address?: string;
 }
 
-export function CopyLink({ page: { telling } }: PageProps): ComponentChildren {
+export function CopyLink({ page: { storyStore } }: PageProps): ComponentChildren {
   const [status, setStatus] = useState<CopyStatus | undefined>(undefined);
-  const [premise, scene] = [telling.shownPremise.value, telling.scene.value];
+  const [premise, scene] = [storyStore.shownPremise.value, storyStore.scene.value];
   useEffect(() => setStatus(undefined), [premise, scene]);
   const makeLink = async () => {
-    const { sendStory, contentsOf } = await import('./link.ts');
-    const encoded = await sendStory({ ...premise, scene }, telling.originals);
+    const { shareStory, describeLinkContents } = await import('./link.ts');
+    const encoded = await shareStory({ ...premise, scene }, storyStore.originals);
     if (!encoded) throw new Error('Nothing was copied.');
     return {
       address: location.href.replace(/#.*|$/, encoded.fragment),
-      contents: contentsOf(premise, telling.originals, encoded.hadSecrets),
+      contents: describeLinkContents(premise, storyStore.originals, encoded.hadSecrets),
     };
   };
   const copy = async (): Promise<CopyStatus> => {

@@ -5,12 +5,12 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
 import { BadInput, checkSize, MANIFEST_CHARS_MAX } from '../../../explain/manifest/bad-input.ts';
-import { textOfFiles } from '../../../explain/manifest/file-text.ts';
-import { type Author, documentAt } from '../../../explain/story/story.ts';
+import { readManifestFiles } from '../../../explain/manifest/file-text.ts';
+import { documentAt, type StoryAuthor } from '../../../explain/story/story.ts';
 import { AsCode } from './as-code.tsx';
-import { begin, openManifest } from './first-screen.tsx';
+import { openManifest, startStory } from './first-screen.tsx';
+import { ProblemNote } from './inline-text.tsx';
 import type { PageProps, StoryPage } from './page.ts';
-import { ProblemNote } from './words.tsx';
 
 /** A text field gets slow with more text than this. */
 const EDITABLE_CHARS_MAX = 500_000;
@@ -36,21 +36,22 @@ async function catchInputError(page: StoryPage, work: () => Promise<void>): Prom
   try {
     await work();
   } catch (error) {
-    page.telling.problem.value = error instanceof BadInput ? error : { message: "Couldn't read that file." };
+    page.storyStore.problem.value =
+      error instanceof BadInput ? error : { message: "Couldn't read that file." };
   }
 }
 
 export function runFiles(page: StoryPage, files: readonly File[]): Promise<void> {
   openManifest(page);
   return catchInputError(page, async () => {
-    const manifest = await textOfFiles(files);
+    const manifest = await readManifestFiles(files);
     page.manifest.set(manifest);
-    await begin(page, { command: '', manifest });
+    await startStory(page, { command: '', manifest });
   });
 }
 
 function Manifest({ page }: PageProps): ComponentChildren {
-  const { telling, manifest } = page;
+  const { storyStore, manifest } = page;
   const text = manifest.text.value;
   const isLarge = text.length > EDITABLE_CHARS_MAX;
   const field = useRef<HTMLTextAreaElement>(null);
@@ -63,7 +64,7 @@ function Manifest({ page }: PageProps): ComponentChildren {
     event.preventDefault();
     void catchInputError(page, async () => {
       checkSize(text.length);
-      await begin(page, { command: '', manifest: text });
+      await startStory(page, { command: '', manifest: text });
     });
   };
   return (
@@ -92,7 +93,7 @@ function Manifest({ page }: PageProps): ComponentChildren {
         }}
         onKeyDown={(event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && run(event)}
       />
-      <ProblemNote problem={telling.problem.value} />
+      <ProblemNote problem={storyStore.problem.value} />
       <p class="note">
         It runs on a simulated cluster, and nothing leaves your browser. The limit is{' '}
         {MANIFEST_CHARS_MAX / 1e6} MB.
@@ -100,7 +101,7 @@ function Manifest({ page }: PageProps): ComponentChildren {
       </p>
       <p class="actions">
         <button type="submit" class="main-button">
-          {telling.pending.value ? 'Running…' : 'Run it'}
+          {storyStore.pending.value ? 'Running…' : 'Run it'}
         </button>
         <label class="file">
           Choose files
@@ -139,7 +140,7 @@ function formatExcerpt(text: string, line: number): string {
     .join('\n');
 }
 
-const authors: Readonly<Record<Author, readonly [tone: string, name: string]>> = {
+const authors: Readonly<Record<StoryAuthor, readonly [tone: string, name: string]>> = {
   kubectl: ['kubectl', 'kubectl'],
   server: ['server', 'API server'],
   reader: ['reader', 'your webhook'],
@@ -149,8 +150,8 @@ const authors: Readonly<Record<Author, readonly [tone: string, name: string]>> =
 };
 
 function Document({ page }: PageProps): ComponentChildren {
-  const story = page.telling.shown.value;
-  const scene = story.scenes.find(({ id }) => id === page.telling.scene.value);
+  const story = page.storyStore.shown.value;
+  const scene = story.scenes.find(({ id }) => id === page.storyStore.scene.value);
   const { kind, name, lines } = documentAt(story, scene?.to ?? story.endsAt);
   return (
     <form method="dialog">

@@ -7,7 +7,7 @@
  * Captures the early input. Call this before rerendering `screen`, and call the returned function afterward
  * to replay the input.
  */
-export function takeEarlyInput(screen: HTMLElement): () => void {
+export function captureEarlyInput(screen: HTMLElement): () => void {
   const before = screen.querySelector('textarea');
   const hadFocus = before === document.activeElement;
   screen.onclick = null;

@@ -7,13 +7,13 @@ import { useState } from 'preact/hooks';
 import { posterLinesOf } from '../../pictures/world/story/poster-lines.ts';
 import { bookAddress } from './book-address.ts';
 import { deployment } from './examples.ts';
-import { begin } from './first-screen.tsx';
+import { startStory } from './first-screen.tsx';
+import { Code, InlineText } from './inline-text.tsx';
 import type { PageProps } from './page.ts';
-import { moral } from './words/run-words.ts';
-import { Code, Words } from './words.tsx';
+import { takeaway } from './words/describe-run.ts';
 
 export function Unreached({ page }: PageProps): ComponentChildren {
-  const { scenes } = page.telling.story.value;
+  const { scenes } = page.storyStore.story.value;
   const first = scenes.findIndex(({ state }) => state === 'unreached');
   if (first < 0) return null;
   return (
@@ -29,7 +29,7 @@ export function Unreached({ page }: PageProps): ComponentChildren {
 }
 
 export function Poster({ page }: PageProps): ComponentChildren {
-  const story = page.telling.story.value;
+  const story = page.storyStore.story.value;
   const [failure, setFailure] = useState('');
   const isBare = story.pods.length > 0 && !story.pods[0]?.owner && !story.verdict;
   const fail = (): void => setFailure('Couldn’t draw the poster. Check your connection and try again.');
@@ -62,9 +62,9 @@ export function Poster({ page }: PageProps): ComponentChildren {
         ))}
       </ol>
       <p class="moral">
-        <Words text={moral(story)} />{' '}
+        <InlineText text={takeaway(story)} />{' '}
         {isBare && (
-          <button type="button" class="link" onClick={() => begin(page, deployment.input)}>
+          <button type="button" class="link" onClick={() => startStory(page, deployment.input)}>
             Try a Deployment instead
           </button>
         )}

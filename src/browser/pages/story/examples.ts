@@ -4,12 +4,12 @@
  */
 import type { StoryInput } from '../../../explain/story/input.ts';
 
-export interface Example {
+export interface StoryExample {
   readonly id: string;
   readonly label: string;
   readonly input: StoryInput;
   /** The label of the button that goes back to the plain Pod. Only examples that get stuck have one. */
-  readonly mend?: string;
+  readonly fixLabel?: string;
 }
 
 const greedy = `apiVersion: v1
@@ -47,19 +47,19 @@ spec:
   - port: 80
 `;
 
-export const plainPod: Example = {
+export const plainPod: StoryExample = {
   id: 'pod',
   label: 'A plain Pod',
   input: { command: 'kubectl run nginx --image nginx' },
 };
 
-export const deployment: Example = {
+export const deployment: StoryExample = {
   id: 'deployment',
   label: 'A Deployment of 3',
   input: { command: 'kubectl create deployment nginx --image nginx --replicas 3' },
 };
 
-export const examples: readonly Example[] = [
+export const examples: readonly StoryExample[] = [
   plainPod,
   deployment,
   { id: 'service', label: 'A Service', input: { command: '', manifest: served } },
@@ -67,17 +67,17 @@ export const examples: readonly Example[] = [
     id: 'typo',
     label: 'A typo in the tag',
     input: { command: 'kubectl run nginx --image nginx:latets' },
-    mend: 'Run it without the typo',
+    fixLabel: 'Run it without the typo',
   },
   {
     id: 'cpus',
     label: '64 CPUs',
     input: { command: '', manifest: greedy },
-    mend: 'Run it without the request',
+    fixLabel: 'Run it without the request',
   },
 ];
 
-export const exampleOf = ({ command, manifest, follow }: StoryInput): Example | undefined =>
+export const exampleOf = ({ command, manifest, follow }: StoryInput): StoryExample | undefined =>
   examples.find(({ input }) =>
     manifest === undefined
       ? input.command === command && !input.manifest
@@ -91,4 +91,5 @@ export type SwitchName = (typeof switchNames)[number];
 /**
  * Returns the name of the prebuilt story for an example and the switches that are on, such as `pod-webhook`.
  */
-export const builtName = ({ id }: Example, on: readonly SwitchName[]): string => [id, ...on].join('-');
+export const prebuiltStoryName = ({ id }: StoryExample, on: readonly SwitchName[]): string =>
+  [id, ...on].join('-');

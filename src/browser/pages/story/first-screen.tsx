@@ -3,40 +3,40 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { StoryInput } from '../../../explain/story/input.ts';
 import { exampleOf, examples, switchNames } from './examples.ts';
+import { ProblemNote } from './inline-text.tsx';
 import type { StoryLink } from './link.ts';
-import { follow, type PageProps, type StoryPage } from './page.ts';
-import { ProblemNote } from './words.tsx';
+import { type PageProps, runStoryLink, type StoryPage } from './page.ts';
 
 /** Runs the story for `input`, and scrolls to its first scene if that succeeds. */
-export async function begin(page: StoryPage, input: StoryInput): Promise<void> {
-  const { telling } = page;
-  if (input === telling.premise.peek().input || (await telling.retell({ input }))) {
-    telling.problem.value = undefined;
+export async function startStory(page: StoryPage, input: StoryInput): Promise<void> {
+  const { storyStore } = page;
+  if (input === storyStore.premise.peek().input || (await storyStore.rerun({ input }))) {
+    storyStore.problem.value = undefined;
     page.dialog.value = undefined;
     page.goTo('send', true);
   }
 }
 
 export function FirstScreen({ page }: PageProps): ComponentChildren {
-  const { telling } = page;
-  const { offer } = page;
-  const broken = telling.errors.value.find(({ program }) => program);
+  const { storyStore } = page;
+  const { pendingLink } = page;
+  const broken = storyStore.errors.value.find(({ program }) => program);
   const brokenProblem = broken && {
-    message: `Your ${broken.program} ${broken.trouble}.`,
+    message: `Your ${broken.program} ${broken.summary}.`,
     quote: broken.message,
   };
   return (
     <>
-      {offer.value ? <LinkPreview page={page} link={offer.value} /> : <Command page={page} />}
-      <ProblemNote problem={page.dialog.value ? undefined : (telling.problem.value ?? brokenProblem)} />
+      {pendingLink.value ? <LinkPreview page={page} link={pendingLink.value} /> : <Command page={page} />}
+      <ProblemNote problem={page.dialog.value ? undefined : (storyStore.problem.value ?? brokenProblem)} />
       <Examples page={page} />
     </>
   );
 }
 
 function Examples({ page }: PageProps): ComponentChildren {
-  const { telling, offer } = page;
-  const { input } = telling.pending.value ?? telling.premise.value;
+  const { storyStore, pendingLink } = page;
+  const { input } = storyStore.pending.value ?? storyStore.premise.value;
   const current = exampleOf(input);
   const isOwn = input.manifest !== undefined && !current;
   const [isOpen, setOpen] = useState(false);
@@ -54,10 +54,10 @@ function Examples({ page }: PageProps): ComponentChildren {
           <button
             key={example.id}
             type="button"
-            aria-pressed={example === current && !offer.value}
+            aria-pressed={example === current && !pendingLink.value}
             onClick={() => {
-              offer.value = undefined;
-              void telling.retell({ input: example.input });
+              pendingLink.value = undefined;
+              void storyStore.rerun({ input: example.input });
             }}
           >
             {example.label}
@@ -78,22 +78,25 @@ function Examples({ page }: PageProps): ComponentChildren {
 /** Opens the manifest dialog with `text`, or by default with what the reader last typed there. */
 export function openManifest(page: StoryPage, text?: string): void {
   if (text !== undefined) page.manifest.text.value = text;
-  page.telling.problem.value = undefined;
+  page.storyStore.problem.value = undefined;
   page.dialog.value = 'manifest';
   page.warmUp();
 }
 
 function Command({ page }: PageProps): ComponentChildren {
-  const { telling } = page;
-  const premise = telling.premise.value;
-  const command = (premise.interventions?.length && premise.input.command) || telling.story.value.command;
+  const { storyStore } = page;
+  const premise = storyStore.premise.value;
+  const command = (premise.interventions?.length && premise.input.command) || storyStore.story.value.command;
   const [typed, setTyped] = useState(command);
   const field = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => setTyped(command), [premise]);
   const run = (event: Event): void => {
     event.preventDefault();
     const line = field.current?.value.trim() || command;
-    void begin(page, line === command ? (telling.pending.peek() ?? premise).input : { command: line });
+    void startStory(
+      page,
+      line === command ? (storyStore.pending.peek() ?? premise).input : { command: line },
+    );
   };
   return (
     <form class="command" onSubmit={run}>
@@ -124,7 +127,9 @@ function Command({ page }: PageProps): ComponentChildren {
         />
       </label>
       <button type="submit" class="main-button">
-        {telling.pending.value && !telling.builtNameOf(telling.pending.value) ? 'Running…' : 'Follow it'}
+        {storyStore.pending.value && !storyStore.prebuiltNameOf(storyStore.pending.value)
+          ? 'Running…'
+          : 'Follow it'}
       </button>
     </form>
   );
@@ -132,11 +137,13 @@ function Command({ page }: PageProps): ComponentChildren {
 
 /** Previews the command, manifest and code from a shared link, and asks the reader before running them. */
 function LinkPreview({ page, link }: PageProps & { readonly link: StoryLink }): ComponentChildren {
-  const { telling } = page;
+  const { storyStore } = page;
   const { input, programs } = link;
-  const edited = switchNames.filter((name) => ![undefined, telling.originals[name]].includes(programs[name]));
+  const edited = switchNames.filter(
+    (name) => ![undefined, storyStore.originals[name]].includes(programs[name]),
+  );
   const accept = async (): Promise<void> => {
-    if (await follow(page, link, true)) page.offer.value = undefined;
+    if (await runStoryLink(page, link, true)) page.pendingLink.value = undefined;
   };
   return (
     <div class="offer" data-tone="reader">
@@ -148,7 +155,7 @@ function LinkPreview({ page, link }: PageProps & { readonly link: StoryLink }): 
         {[input.manifest ?? input.command, ...edited.map((name) => programs[name])].join('\n\n')}
       </pre>
       <button type="button" class="main-button" onClick={accept}>
-        {telling.pending.value ? 'Running…' : 'Run this story'}
+        {storyStore.pending.value ? 'Running…' : 'Run this story'}
       </button>
     </div>
   );

@@ -6,14 +6,14 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef } from 'preact/hooks';
 import { isLasting } from '../../../explain/story/interventions/intervention.ts';
 import { handlesOf } from '../../pictures/world/story/handles.ts';
+import { InlineText } from './inline-text.tsx';
 import type { PageProps } from './page.ts';
-import { Result } from './result.tsx';
-import { invitationIn } from './words/invitations.ts';
-import { Words } from './words.tsx';
+import { InterventionResult } from './result.tsx';
+import { describeInvitation } from './words/invitations.ts';
 
 export function Invitation({ page, id }: PageProps & { readonly id: string }): ComponentChildren {
-  const { telling } = page;
-  const isHere = telling.scene.value === id;
+  const { storyStore } = page;
+  const isHere = storyStore.scene.value === id;
   const script = (isHere ? page.script : page.lastingScript).value;
   const { story } = script;
   const scene = story.scenes.find((each) => each.id === id);
@@ -34,11 +34,11 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
   if (!scene || (!next && !isTouched)) return null;
   // The button goes above the result if its intervention is done, and below it if it offers another one.
   const isDone = next?.isOn === true && scene.kind !== 'watch';
-  const isRunning = isHere && telling.pending.value !== undefined;
+  const isRunning = isHere && storyStore.pending.value !== undefined;
   const undo = (): void => {
     // Move the focus off the Undo button, which is about to be removed.
     button.current?.focus({ preventScroll: true });
-    void telling.intervene(
+    void storyStore.intervene(
       done.filter(
         (each) => isLasting(each) && !handles.some(({ isOn, leadsTo }) => isOn && !leadsTo.includes(each)),
       ),
@@ -51,17 +51,17 @@ export function Invitation({ page, id }: PageProps & { readonly id: string }): C
         type="button"
         data-follows={isTouched && !isDone ? '' : undefined}
         aria-pressed={isDone}
-        onClick={() => next && telling.intervene(next.leadsTo, id)}
+        onClick={() => next && storyStore.intervene(next.leadsTo, id)}
       >
         <span>
-          <Words text={invitationIn(story, scene)} />
+          <InlineText text={describeInvitation(story, scene)} />
         </span>
       </button>
       <div role="status">
         {isRunning ? (
           <p>Running it again…</p>
         ) : (
-          isTouched && <Result page={page} script={script} scene={scene} />
+          isTouched && <InterventionResult page={page} script={script} scene={scene} />
         )}
       </div>
       {isTouched && (

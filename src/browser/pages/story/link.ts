@@ -5,10 +5,16 @@
  */
 import type { StoryInput } from '../../../explain/story/input.ts';
 import { isIntervention } from '../../../explain/story/interventions/intervention.ts';
-import type { Cleaned } from '../../../explain/story/without-secrets.ts';
-import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from '../../widgets/permalink/packing.ts';
+import type { RedactedInput } from '../../../explain/story/without-secrets.ts';
+import {
+  BROKEN_LINK_MESSAGE,
+  LINK_CHARS_MAX,
+  LinkError,
+  pack,
+  unpack,
+} from '../../widgets/permalink/packing.ts';
 import { exampleOf, examples, switchNames } from './examples.ts';
-import type { Premise, Sources } from './telling.ts';
+import type { Premise, StorySources } from './story-store.ts';
 
 const VERSION = 2;
 const UNPACKED_BYTES_MAX = 2_000_000;
@@ -32,12 +38,12 @@ interface EncodedLink {
  * Encodes a link for sharing, after the check for sensitive content, which may ask the reader to confirm.
  * Resolves to undefined if they cancel. Rejects with a LinkError if the link would be too long.
  */
-export async function sendStory(
+export async function shareStory(
   link: StoryLink,
-  originals: Sources['originals'],
+  originals: StorySources['originals'],
 ): Promise<EncodedLink | undefined> {
-  const [{ sendOut }, { input }] = await Promise.all([
-    import('../../base/dom/way-out.ts'),
+  const [{ confirmAndShare }, { input }] = await Promise.all([
+    import('../../base/dom/confirm-share.ts'),
     sanitizeInput(link.input),
   ]);
   const isExample = !!exampleOf(link.input);
@@ -53,16 +59,18 @@ export async function sendStory(
     manifests.map((text) => removeSecrets({ command: '', manifest: text })),
   );
   const known = [...Object.values(originals), ...rewritten.map((each) => each.input.manifest ?? '')];
-  return sendOut({ way: 'link', files, known, isCleaned: !isExample }, () => fragmentOf(link, originals));
+  return confirmAndShare({ way: 'link', files, known, isCleaned: !isExample }, () =>
+    encodeStoryLink(link, originals),
+  );
 }
 
 const hasOwnCommand = ({ command }: StoryInput): boolean =>
   command !== '' && !examples.some(({ input }) => input.command === command);
 
 /** Describes what a link to this story contains. */
-export function contentsOf(
+export function describeLinkContents(
   { input, programs, interventions = [] }: Premise,
-  originals: Sources['originals'],
+  originals: StorySources['originals'],
   hadSecrets: boolean,
 ): string {
   const parts = [
@@ -75,10 +83,10 @@ export function contentsOf(
   return `It holds ${new Intl.ListFormat('en').format(parts)}${hadSecrets ? ', without the values of Secrets' : ''}. Nothing was sent to a server.`;
 }
 
-const removeSecrets = async (input: StoryInput): Promise<Cleaned> =>
+const removeSecrets = async (input: StoryInput): Promise<RedactedInput> =>
   (await import('../../../explain/story/without-secrets.ts')).withoutSecrets(input);
 
-async function sanitizeInput(input: StoryInput): Promise<Cleaned> {
+async function sanitizeInput(input: StoryInput): Promise<RedactedInput> {
   if ((input.manifest?.length ?? 0) > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
   return exampleOf(input) ? { input, hadSecrets: false } : removeSecrets(input);
 }
@@ -86,9 +94,9 @@ async function sanitizeInput(input: StoryInput): Promise<Cleaned> {
 /**
  * Encodes a story as a URL fragment, without Secret values. Rejects with a LinkError if it would be too long.
  */
-export async function fragmentOf(
+export async function encodeStoryLink(
   { input: whole, programs, interventions = [], scene }: StoryLink,
-  originals: Sources['originals'],
+  originals: StorySources['originals'],
 ): Promise<EncodedLink> {
   const { input, hadSecrets } = await sanitizeInput(whole);
   const programFields = switchNames.map((name) => [
@@ -109,14 +117,18 @@ export async function fragmentOf(
 }
 
 /** Decodes a story's URL fragment. Rejects with a LinkError if it's invalid or from a newer version. */
-export async function linkIn(fragment: string, originals: Sources['originals']): Promise<StoryLink> {
+export async function decodeStoryLink(
+  fragment: string,
+  originals: StorySources['originals'],
+): Promise<StoryLink> {
   const [, version, packed = ''] = /^#story(\d+)\.(.*)$/.exec(fragment) ?? [];
   if (Number(version) > VERSION)
     throw new LinkError('This link is from a newer version of the book. Reload the page.');
   const fields = parseFields(await unpack(packed, UNPACKED_BYTES_MAX, 'manifest'));
   const { command, manifest, follow, without, interventions = [], scene } = fields;
-  if (typeof command !== 'string' || typeof scene !== 'string') throw new LinkError(broken);
-  if (!Array.isArray(interventions) || !interventions.every(isIntervention)) throw new LinkError(broken);
+  if (typeof command !== 'string' || typeof scene !== 'string') throw new LinkError(BROKEN_LINK_MESSAGE);
+  if (!Array.isArray(interventions) || !interventions.every(isIntervention))
+    throw new LinkError(BROKEN_LINK_MESSAGE);
   const input: StoryInput = {
     command,
     ...(typeof manifest === 'string' && { manifest }),
@@ -139,6 +151,6 @@ function parseFields(json: string): Record<string, unknown> {
   try {
     return { ...JSON.parse(json) };
   } catch {
-    throw new LinkError(broken);
+    throw new LinkError(BROKEN_LINK_MESSAGE);
   }
 }

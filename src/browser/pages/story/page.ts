@@ -2,24 +2,24 @@
 import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { isLasting } from '../../../explain/story/interventions/intervention.ts';
 import { type Clock, createClock } from '../../pictures/clock/clock.ts';
-import { type Script, scriptOf } from '../../pictures/world/story/frame.ts';
+import { buildScript, type StoryScript } from '../../pictures/world/story/frame.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
 import { readMarker } from '../../state/saved-work/marker.ts';
 import { storyFileOf, storyKey, textOfStoryFile } from '../../state/saved-work/mirrors.ts';
 import { afterRun, FROM_LINK } from '../../state/saved-work/origin.ts';
 import { type SwitchName, switchNames } from './examples.ts';
 import type { StoryLink } from './link.ts';
-import type { Telling } from './telling.ts';
+import type { StoryStore } from './story-store.ts';
 
 export interface StoryPage {
-  readonly telling: Telling;
+  readonly storyStore: StoryStore;
   /**
    * The animation script of the story in the picture, including any intervention that only lasts for this
    * scene.
    */
-  readonly script: ReadonlySignal<Script>;
+  readonly script: ReadonlySignal<StoryScript>;
   /** The animation script without such temporary interventions, which the other scenes use. */
-  readonly lastingScript: ReadonlySignal<Script>;
+  readonly lastingScript: ReadonlySignal<StoryScript>;
   readonly clock: Clock;
   readonly dialog: Signal<'manifest' | 'document' | 'code' | undefined>;
   /** The text in the manifest's dialog. */
@@ -29,7 +29,7 @@ export interface StoryPage {
   /** The reader's drafts of the webhook and the scoring plugin. */
   readonly drafts: Readonly<Record<SwitchName, Draft>>;
   /** The story from a shared link, while it waits for the reader to agree to run it. */
-  readonly offer: Signal<StoryLink | undefined>;
+  readonly pendingLink: Signal<StoryLink | undefined>;
   /** Each scene's heading, by its id. */
   readonly titles: Readonly<Record<string, string>>;
   /** Scrolls to a scene. If `focusesNext` is true, also moves the focus to the Next button. */
@@ -37,7 +37,7 @@ export interface StoryPage {
   /** Whether the current scene's text continues below the viewport. */
   readonly hasMoreText: ReadonlySignal<boolean>;
   /** Scrolls further through the current scene's text. Returns false if its end is already visible. */
-  readOn(): boolean;
+  scrollToMoreText(): boolean;
   /** Starts loading the engine. */
   warmUp(): void;
 }
@@ -78,17 +78,17 @@ function createTypedManifest(): TypedManifest {
   };
 }
 
-export function pageOf(
-  telling: Telling,
-  rest: Pick<StoryPage, 'titles' | 'goTo' | 'hasMoreText' | 'readOn' | 'warmUp'>,
+export function createStoryPage(
+  telling: StoryStore,
+  rest: Pick<StoryPage, 'titles' | 'goTo' | 'hasMoreText' | 'scrollToMoreText' | 'warmUp'>,
 ): StoryPage {
   const createDraft = (name: SwitchName): Draft =>
     new Draft({ key: storyKey(name), original: textOfStoryFile(telling.originals[name]) });
-  const lastingScript = computed(() => scriptOf(telling.story.value));
+  const lastingScript = computed(() => buildScript(telling.story.value));
   return {
-    telling,
+    storyStore: telling,
     script: computed(() =>
-      telling.shown.value === telling.story.value ? lastingScript.value : scriptOf(telling.shown.value),
+      telling.shown.value === telling.story.value ? lastingScript.value : buildScript(telling.shown.value),
     ),
     lastingScript,
     clock: createClock([]),
@@ -96,7 +96,7 @@ export function pageOf(
     manifest: createTypedManifest(),
     line: signal(undefined),
     drafts: { webhook: createDraft('webhook'), plugin: createDraft('plugin') },
-    offer: signal(undefined),
+    pendingLink: signal(undefined),
     ...rest,
   };
 }
@@ -114,7 +114,7 @@ export async function openDrafts({ drafts }: StoryPage): Promise<void> {
 /**
  * Shows a link's program in `draft` without saving it. If `file` is undefined, goes back to the saved text.
  */
-export function showLinked(draft: Draft, file: string | undefined): void {
+export function showLinkedProgram(draft: Draft, file: string | undefined): void {
   if (draft.origin.peek().kind === 'link') draft.showSaved();
   if (file !== undefined && file !== storyFileOf(draft.text.peek()))
     draft.show(textOfStoryFile(file), afterRun(FROM_LINK));
@@ -124,15 +124,15 @@ export function showLinked(draft: Draft, file: string | undefined): void {
  * Runs a link's story, scrolls to its scene, and replays its interventions there. Returns false if the run
  * fails.
  */
-export async function follow(
-  { telling, drafts, goTo }: StoryPage,
+export async function runStoryLink(
+  { storyStore, drafts, goTo }: StoryPage,
   { scene, interventions = [], ...premise }: StoryLink,
   focusesNext = false,
 ): Promise<boolean> {
-  if (!(await telling.retell({ ...premise, interventions: interventions.filter(isLasting) }))) return false;
-  for (const name of switchNames) showLinked(drafts[name], premise.programs[name]);
+  if (!(await storyStore.rerun({ ...premise, interventions: interventions.filter(isLasting) }))) return false;
+  for (const name of switchNames) showLinkedProgram(drafts[name], premise.programs[name]);
   goTo(scene, focusesNext);
-  if (!interventions.every(isLasting)) void telling.intervene(interventions, scene);
+  if (!interventions.every(isLasting)) void storyStore.intervene(interventions, scene);
   return true;
 }
 

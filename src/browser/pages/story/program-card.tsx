@@ -4,26 +4,26 @@
 import { computed, effect } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import type { Call } from '../../../explain/questions/calls.ts';
+import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import { instantOf } from '../../pictures/world/story/timeline.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { storyFileOf, storyKey, textOfStoryFile } from '../../state/saved-work/mirrors.ts';
 import { Card } from '../../widgets/cell/card.tsx';
 import { Cell } from '../../widgets/cell/cell.ts';
-import { colorsOf } from '../../widgets/cell/own-card.tsx';
+import { tokenizeLines } from '../../widgets/cell/custom-card.tsx';
 import type { SwitchName } from './examples.ts';
 import type { PageProps, StoryPage } from './page.ts';
 
 function createCell(page: StoryPage, name: SwitchName, element: Element): Cell {
-  const { telling } = page;
-  const source = { key: storyKey(name), original: textOfStoryFile(telling.originals[name]) };
+  const { storyStore } = page;
+  const source = { key: storyKey(name), original: textOfStoryFile(storyStore.originals[name]) };
   const cell = new Cell(source, storeOf(element), (edited) => rerunStory(edited, page, name), {
     draft: page.drafts[name],
   });
   cell.extensions.add({
     dropsWaitForRun: true,
     errors: () =>
-      telling.errors.value.flatMap(({ program, line, column = 1, message }) =>
+      storyStore.errors.value.flatMap(({ program, line, column = 1, message }) =>
         program === name && line ? { message, line, column } : [],
       ),
   });
@@ -41,23 +41,23 @@ function offerOwnProgram(cell: Cell, name: SwitchName): () => void {
     if (ownText === undefined || ownText === cell.source.original) return notices.show('own', undefined);
     notices.show('own', {
       tone: 'plain',
-      words: `This ${name} came from a link or a file. Your own is saved.`,
+      message: `This ${name} came from a link or a file. Your own is saved.`,
       actions: [{ label: 'Show my own program', press: () => void cell.write(ownText, 'undone') }],
     });
   });
 }
 
 async function rerunStory(cell: Cell, page: StoryPage, name: SwitchName): Promise<void> {
-  const { telling } = page;
+  const { storyStore } = page;
   const text = cell.text.peek();
-  cell.say('Running…', 'running');
-  const hasSucceeded = await telling.setProgram(name, storyFileOf(text));
+  cell.showStatusText('Running…', 'running');
+  const hasSucceeded = await storyStore.setProgram(name, storyFileOf(text));
   if (text !== cell.text.peek()) return;
-  const error = telling.errors.peek().find(({ program }) => program === name);
-  const message = `Your ${name} ${error?.trouble}${error?.line ? ` in line ${error.line}` : ''}. ${error?.message}`;
+  const error = storyStore.errors.peek().find(({ program }) => program === name);
+  const message = `Your ${name} ${error?.summary}${error?.line ? ` in line ${error.line}` : ''}. ${error?.message}`;
   cell.runs.showPanel(error && <p role="alert">{message}</p>);
-  if (error || !hasSucceeded) cell.say('Failed', 'failed');
-  else cell.say('Done', 'done');
+  if (error || !hasSucceeded) cell.showStatusText('Failed', 'failed');
+  else cell.showStatusText('Done', 'done');
 }
 
 /**
@@ -65,18 +65,18 @@ async function rerunStory(cell: Cell, page: StoryPage, name: SwitchName): Promis
  * is playing. Returns a cleanup function.
  */
 function syncCallsWithStory(cell: Cell, page: StoryPage, name: SwitchName): () => void {
-  const { telling, script, clock } = page;
-  const kinds: readonly Call['kind'][] = name === 'webhook' ? ['webhook'] : ['filter', 'score'];
+  const { storyStore, script, clock } = page;
+  const kinds: readonly ReaderCall['kind'][] = name === 'webhook' ? ['webhook'] : ['filter', 'score'];
   const stopListing = effect(() => {
     const calls =
-      telling.story.value.calls
+      storyStore.story.value.calls
         ?.filter(({ kind }) => kinds.includes(kind))
         .map((call, id) => ({ ...call, id })) ?? [];
-    cell.playback.listCalls(calls, textOfStoryFile(telling.premise.value.programs[name] ?? ''));
+    cell.playback.setCalls(calls, textOfStoryFile(storyStore.premise.value.programs[name] ?? ''));
   });
   const stopLighting = effect(() => {
     const { timeline, pod } = script.value;
-    const share = instantOf(timeline, telling.scene.value, clock.time.value).share(
+    const share = instantOf(timeline, storyStore.scene.value, clock.time.value).share(
       name === 'plugin' ? 'score' : 'hook',
     );
     const podCalls = cell.playback.calls.value.filter(({ object }) => object === pod?.name);
@@ -94,10 +94,10 @@ type Props = PageProps & { readonly name: SwitchName };
 export function ProgramCard({ page, name }: Props): ComponentChildren {
   const element = useRef<HTMLDivElement>(null);
   const [cell, setCell] = useState<Cell | undefined>(undefined);
-  const colors = useMemo(() => colorsOf(page.telling.originals[name]), []);
+  const colors = useMemo(() => tokenizeLines(page.storyStore.originals[name]), []);
   useLayoutEffect(() => {
     const created = createCell(page, name, element.current as Element);
-    void created.keep();
+    void created.loadSavedDraft();
     setCell(created);
     return syncCallsWithStory(created, page, name);
   }, []);

@@ -6,8 +6,8 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { storyFileOf } from '../../state/saved-work/mirrors.ts';
 import type { SwitchName } from './examples.ts';
-import { type PageProps, showLinked } from './page.ts';
-import { ProblemNote } from './words.tsx';
+import { ProblemNote } from './inline-text.tsx';
+import { type PageProps, showLinkedProgram } from './page.ts';
 
 const labels: Readonly<Record<SwitchName, string>> = {
   webhook: 'Add a webhook: your code, which adds a container',
@@ -17,13 +17,13 @@ const labels: Readonly<Record<SwitchName, string>> = {
 type Cards = typeof import('./program-card.tsx');
 
 export function ProgramSwitch({ page, name }: PageProps & { readonly name: SwitchName }): ComponentChildren {
-  const { telling } = page;
+  const { storyStore } = page;
   const [cards, setCards] = useState<Cards | 'missing' | undefined>(undefined);
   const isOpen = typeof cards === 'object';
-  const running = (telling.pending.value ?? telling.premise.value).programs[name];
+  const running = (storyStore.pending.value ?? storyStore.premise.value).programs[name];
   const draft = page.drafts[name];
   const source = running ?? storyFileOf(draft.text.value);
-  const error = !isOpen && telling.errors.value.find(({ program }) => program === name);
+  const error = !isOpen && storyStore.errors.value.find(({ program }) => program === name);
   const open = (): void => {
     page.warmUp();
     import('./program-card.tsx').then(setCards, () => setCards('missing'));
@@ -34,8 +34,8 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
       input.checked = false;
       return open();
     }
-    if (!input.checked) showLinked(draft, undefined);
-    void telling.setProgram(name, input.checked ? storyFileOf(draft.text.peek()) : undefined);
+    if (!input.checked) showLinkedProgram(draft, undefined);
+    void storyStore.setProgram(name, input.checked ? storyFileOf(draft.text.peek()) : undefined);
   };
   return (
     <div class="switch" data-tone="reader">
@@ -47,7 +47,7 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
           checked={running !== undefined}
           onChange={({ currentTarget }) => toggle(currentTarget)}
         />
-        {source === telling.originals[name] ? labels[name] : `Add the edited ${name}`}
+        {source === storyStore.originals[name] ? labels[name] : `Add the edited ${name}`}
       </label>
       <button
         type="button"
@@ -62,7 +62,7 @@ export function ProgramSwitch({ page, name }: PageProps & { readonly name: Switc
         problem={
           error
             ? {
-                message: `Your ${name} ${error.trouble}${error.line ? ` in line ${error.line}` : ''}.`,
+                message: `Your ${name} ${error.summary}${error.line ? ` in line ${error.line}` : ''}.`,
                 quote: error.message,
               }
             : cards === 'missing'

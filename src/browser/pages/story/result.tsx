@@ -5,30 +5,32 @@
 import { useComputed } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import type { StoryScene } from '../../../explain/story/story.ts';
-import type { Script } from '../../pictures/world/story/frame.ts';
+import type { StoryScript } from '../../pictures/world/story/frame.ts';
 import { stopAfter } from '../../pictures/world/story/timeline.ts';
+import { InlineText } from './inline-text.tsx';
 import type { PageProps } from './page.ts';
-import { resultIn } from './words/interventions.ts';
-import { Words } from './words.tsx';
+import { describeInterventionResult } from './words/interventions.ts';
 
 interface Props extends PageProps {
-  readonly script: Script;
+  readonly script: StoryScript;
   readonly scene: StoryScene;
 }
 
-export function Result({ page, script: { story, timeline }, scene }: Props): ComponentChildren {
+export function InterventionResult({ page, script: { story, timeline }, scene }: Props): ComponentChildren {
   const stop = useComputed(() => Math.floor(page.clock.time.value)).value;
   const isUpcoming = (beat: string): boolean =>
-    page.telling.scene.value === scene.id && beat !== 'start' && stop < stopAfter(timeline, scene.id, beat);
+    page.storyStore.scene.value === scene.id &&
+    beat !== 'start' &&
+    stop < stopAfter(timeline, scene.id, beat);
   const quote = story.verdict?.isIntended && story.verdict.quote;
   return (
     <>
       <p>
-        {Object.entries(resultIn(story, scene)).map(
+        {Object.entries(describeInterventionResult(story, scene)).map(
           ([beat, text]) =>
             text && (
               <span key={text} class={isUpcoming(beat) ? 'upcoming' : undefined}>
-                <Words text={`${text} `} />
+                <InlineText text={`${text} `} />
               </span>
             ),
         )}

@@ -1,6 +1,6 @@
 /** Runs a story in the sandbox when there's no prebuilt result for it. This module is loaded on demand. */
 
-import type { Told } from '../../../explain/story/show.ts';
+import type { StoryResult } from '../../../explain/story/show.ts';
 import { STORY } from '../../../runtime/assets.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
@@ -12,14 +12,14 @@ import {
 import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import { type SwitchName, switchNames } from './examples.ts';
-import type { Premise, ProgramError, Result } from './telling.ts';
+import type { Premise, ProgramError, StoryRunResult } from './story-store.ts';
 
 /**
  * The extra time allowed for each character of a manifest. A slow computer parses 1 MB of YAML in about 5 s.
  */
 const EXTRA_MS_PER_CHAR = 0.01;
 
-export async function runInSandbox(element: Element, premise: Premise): Promise<Result> {
+export async function runInSandbox(element: Element, premise: Premise): Promise<StoryRunResult> {
   const store = storeOf(element);
   const timeoutMs = BOOK_RUN_TIMEOUT_MS + (premise.input.manifest?.length ?? 0) * EXTRA_MS_PER_CHAR;
   await Promise.all([store.runtimes.load(STORY), store.runtimes.warmEngine()]);
@@ -34,13 +34,13 @@ export async function runInSandbox(element: Element, premise: Premise): Promise<
     output.kind === 'error' ? [toProgramError(output.error, premise)] : [],
   );
   const told = readStoryOutput(outputs);
-  if (told || errors.some(({ program }) => program)) return { told, errors };
+  if (told || errors.some(({ program }) => program)) return { output: told, errors };
   const quote = errors[0]?.message;
   const isTimeout = exitCode === exitCodes.timedOut;
   const message = isTimeout
     ? `This run took more than ${Math.floor(timeoutMs / 1000)} seconds, so we stopped it. Try fewer replicas or fewer documents.`
     : "Couldn't run this story.";
-  return { told: { problem: { message, quote: isTimeout ? undefined : quote } }, errors: [] };
+  return { output: { problem: { message, quote: isTimeout ? undefined : quote } }, errors: [] };
 }
 
 /** Boots the sandbox and fetches the story's code, so that the first run answers sooner. */
@@ -68,9 +68,9 @@ function buildProgram({ input, programs, interventions = [] }: Premise): Program
   return { entry: 'main.js', files: { 'main.js': main.join('\n'), ...readerFiles } };
 }
 
-function readStoryOutput(outputs: readonly Output[]): Told | undefined {
+function readStoryOutput(outputs: readonly Output[]): StoryResult | undefined {
   const last = outputs.findLast((output) => output.kind === 'view');
-  return last?.view.kind === 'object' ? (last.view.value as { told?: Told }).told : undefined;
+  return last?.view.kind === 'object' ? (last.view.value as { told?: StoryResult }).told : undefined;
 }
 
 function toProgramError(
@@ -83,6 +83,6 @@ function toProgramError(
     (readerCode !== undefined && (programs[name]?.includes(readerCode) ?? false));
   const program = switchNames.find(isAbout);
   const place = file === `${program}.ts` && { line, column };
-  const trouble = longerMs ? 'took too long' : 'has an error';
-  return { program, trouble, message: hint ? `${message} ${hint}` : message, ...place };
+  const summary = longerMs ? 'took too long' : 'has an error';
+  return { program, summary, message: hint ? `${message} ${hint}` : message, ...place };
 }

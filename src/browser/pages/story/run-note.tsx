@@ -4,32 +4,32 @@ import type { Story, StoryScene } from '../../../explain/story/story.ts';
 import type { StoryVerdict } from '../../../explain/story/verdict.ts';
 import { exampleOf, plainPod } from './examples.ts';
 import { openManifest } from './first-screen.tsx';
+import { InlineText, ProblemNote } from './inline-text.tsx';
 import { Invitation } from './invitation.tsx';
 import type { PageProps } from './page.ts';
 import { ProgramSwitch } from './program-switch.tsx';
-import { descriptionOf } from './words/descriptions.ts';
-import { blameWords, runWords } from './words/run-words.ts';
-import { ProblemNote, Words } from './words.tsx';
+import { describeFailure, describeScene } from './words/describe-run.ts';
+import { describePicture } from './words/descriptions.ts';
 
 const PRINTED_LINES = 4;
 const OUTCOMES = { created: 'stored', rejected: 'rejected', unknown: 'unknown kind' } as const;
 
 export function RunNote({ page, id }: PageProps & { readonly id: string }): ComponentChildren {
-  const { telling } = page;
-  const story = telling.story.value;
+  const { storyStore } = page;
+  const story = storyStore.story.value;
   const scene = story.scenes.find((each) => each.id === id && each.state !== 'unreached');
   if (!scene) return null;
   const verdict = scene.state === 'stuck' ? story.verdict : undefined;
   const printed = readKubectlOutput(story, scene);
-  const description = verdict ? '' : runWords(story, scene);
+  const description = verdict ? '' : describeScene(story, scene);
   return (
     <>
-      <p class="visually-hidden">The picture: {descriptionOf(story, scene)}</p>
+      <p class="visually-hidden">The picture: {describePicture(story, scene)}</p>
       <div class="run" data-tone={verdict && 'bad'}>
         {verdict && <Stuck page={page} verdict={verdict} />}
         {description && (
           <p>
-            <Words text={description} />
+            <InlineText text={description} />
           </p>
         )}
         {printed && (
@@ -42,7 +42,9 @@ export function RunNote({ page, id }: PageProps & { readonly id: string }): Comp
       <Invitation page={page} id={id} />
       {scene.kind === 'check' && <ProgramSwitch page={page} name="webhook" />}
       {scene.kind === 'schedule' && <ProgramSwitch page={page} name="plugin" />}
-      {telling.scene.value === id && !page.dialog.value && <ProblemNote problem={telling.problem.value} />}
+      {storyStore.scene.value === id && !page.dialog.value && (
+        <ProblemNote problem={storyStore.problem.value} />
+      )}
     </>
   );
 }
@@ -63,21 +65,25 @@ function readKubectlOutput(
 }
 
 function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }): ComponentChildren {
-  const { telling } = page;
-  const { input } = telling.premise.value;
-  const mend = verdict.obstacle !== 'rejection' && exampleOf(input)?.mend;
+  const { storyStore } = page;
+  const { input } = storyStore.premise.value;
+  const mend = verdict.obstacle !== 'rejection' && exampleOf(input)?.fixLabel;
   return (
     <>
       <p>
-        <b>{blameWords(verdict).replace("'", '’')}</b>
+        <b>{describeFailure(verdict).replace("'", '’')}</b>
       </p>
       {verdict.quote && <pre>{verdict.quote}</pre>}
       <p>
-        <Words text={`${verdict.text} ${verdict.fixes[0] ?? ''}`} />
+        <InlineText text={`${verdict.text} ${verdict.fixes[0] ?? ''}`} />
       </p>
       <p class="actions">
         {mend && (
-          <button type="button" class="main-button" onClick={() => telling.retell({ input: plainPod.input })}>
+          <button
+            type="button"
+            class="main-button"
+            onClick={() => storyStore.rerun({ input: plainPod.input })}
+          >
             {mend}
           </button>
         )}
@@ -95,16 +101,16 @@ function Stuck({ page, verdict }: PageProps & { readonly verdict: StoryVerdict }
  * Shows the story's notes, and lists the manifest's documents with their outcomes, so the reader can pick one
  * to follow.
  */
-function Documents({ page: { telling } }: PageProps): ComponentChildren {
-  const { documents, followed, notes } = telling.story.value;
+function Documents({ page: { storyStore } }: PageProps): ComponentChildren {
+  const { documents, followed, notes } = storyStore.story.value;
   const failed = documents.filter(({ outcome }) => outcome !== 'created').length;
   const follow = (index: number) =>
-    telling.retell({ input: { ...telling.premise.peek().input, follow: index } });
+    storyStore.rerun({ input: { ...storyStore.premise.peek().input, follow: index } });
   return (
     <>
       {notes.length > 0 && (
         <p>
-          <Words text={notes.join(' ')} />
+          <InlineText text={notes.join(' ')} />
         </p>
       )}
       {documents.length > 1 && (

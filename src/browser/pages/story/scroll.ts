@@ -64,7 +64,7 @@ export class SceneScroller {
   }
 
   /** Scrolls further through the current scene's text. Returns false if its end is already visible. */
-  readOn(): boolean {
+  scrollToMoreText(): boolean {
     const { hidden, room } = this.#measureUnreadText();
     if (hidden <= 0) return false;
     const section = document.getElementById(`scene-${this.#scene.peek()}`);

@@ -9,16 +9,16 @@ import type { Handle } from '../../pictures/world/story/handles.ts';
 import { StoryWorld } from '../../pictures/world/story/story-world.tsx';
 import { CopyLink } from './copy-link.tsx';
 import type { PageProps, StoryPage } from './page.ts';
-import { SecondBar } from './second-bar.tsx';
+import { RunTimeline } from './run-timeline.tsx';
 
 /**
  * Goes forward or back by one scene. Going forward first scrolls through any of the scene's text that's still
  * hidden. Returns the id of the scene that's then shown.
  */
-export function step({ telling, goTo, readOn }: StoryPage, by: 1 | -1): string {
-  const [route, here] = [telling.route.peek(), telling.scene.peek()];
+export function stepScene({ storyStore, goTo, scrollToMoreText }: StoryPage, by: 1 | -1): string {
+  const [route, here] = [storyStore.route.peek(), storyStore.scene.peek()];
   const index = route.indexOf(here) + by;
-  if (index < 0 || (by === 1 && readOn())) return here;
+  if (index < 0 || (by === 1 && scrollToMoreText())) return here;
   const next = route[index] ?? 'onward';
   goTo(next);
   return next;
@@ -28,18 +28,18 @@ export function step({ telling, goTo, readOn }: StoryPage, by: 1 | -1): string {
  * Returns the id of the scene to draw: the current one, or the one where an intervention stopped the run
  * earlier.
  */
-function findSceneToDraw({ telling }: StoryPage): string {
-  const { scenes } = telling.shown.value;
-  const id = telling.scene.value;
+function findSceneToDraw({ storyStore }: StoryPage): string {
+  const { scenes } = storyStore.shown.value;
+  const id = storyStore.scene.value;
   const isUnreached = scenes.some((each) => each.id === id && each.state === 'unreached');
   return (isUnreached && scenes.find(({ state }) => state === 'stuck')?.id) || id;
 }
 
 export function Stage({ page }: PageProps): ComponentChildren {
-  const { telling, clock } = page;
+  const { storyStore, clock } = page;
   const openDocument = useCallback(() => (page.dialog.value = 'document'), [page]);
-  const touch = useCallback(({ leadsTo }: Handle) => void telling.intervene(leadsTo), [telling]);
-  const scene = telling.scene.value;
+  const touch = useCallback(({ leadsTo }: Handle) => void storyStore.intervene(leadsTo), [storyStore]);
+  const scene = storyStore.scene.value;
   return (
     <>
       <div class="picture">
@@ -63,15 +63,15 @@ export function Stage({ page }: PageProps): ComponentChildren {
 }
 
 export function Ruler({ page }: PageProps): ComponentChildren {
-  const isTitle = page.telling.scene.value === 'title';
+  const isTitle = page.storyStore.scene.value === 'title';
   return (
     <>
       <PlayButton clock={page.clock} />
-      <SecondBar script={page.script.value} scene={findSceneToDraw(page)} clock={page.clock} />
-      <button type="button" hidden={isTitle} onClick={() => step(page, -1)}>
+      <RunTimeline script={page.script.value} scene={findSceneToDraw(page)} clock={page.clock} />
+      <button type="button" hidden={isTitle} onClick={() => stepScene(page, -1)}>
         Back
       </button>
-      <button type="button" class="main-button" hidden={isTitle} data-next onClick={() => step(page, 1)}>
+      <button type="button" class="main-button" hidden={isTitle} data-next onClick={() => stepScene(page, 1)}>
         {page.hasMoreText.value ? 'More' : 'Next'}
       </button>
     </>

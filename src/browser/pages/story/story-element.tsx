@@ -9,15 +9,15 @@ import type { Story } from '../../../explain/story/story.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Dialogs, runFiles } from './dialogs.tsx';
-import { takeEarlyInput } from './early-input.ts';
+import { captureEarlyInput } from './early-input.ts';
 import { Poster, Unreached } from './ending.tsx';
 import { FirstScreen } from './first-screen.tsx';
-import { follow, openDrafts, pageOf, type StoryPage } from './page.ts';
+import { createStoryPage, openDrafts, runStoryLink, type StoryPage } from './page.ts';
 import { RunNote } from './run-note.tsx';
 import { SceneScroller } from './scroll.ts';
-import { Ruler, Stage, step } from './stage.tsx';
+import { Ruler, Stage, stepScene } from './stage.tsx';
+import { type StorySources, StoryStore } from './story-store.ts';
 import { SummarySlot } from './summary-slot.tsx';
-import { type Sources, Telling } from './telling.ts';
 
 /**
  * The JSON that the build embeds in the page: the default story, and the source of the book's webhook and
@@ -25,7 +25,7 @@ import { type Sources, Telling } from './telling.ts';
  */
 export interface BuiltStory {
   readonly story: Story;
-  readonly originals: Sources['originals'];
+  readonly originals: StorySources['originals'];
 }
 
 export class StoryElement extends HTMLElement {
@@ -37,13 +37,13 @@ export class StoryElement extends HTMLElement {
       this.querySelector('script[type="application/json"]')?.textContent ?? '',
     ) as BuiltStory;
     const sections = [...this.querySelectorAll<HTMLElement>('.scene')];
-    const telling = new Telling(built.story, {
+    const telling = new StoryStore(built.story, {
       originals: built.originals,
-      built: (name) => this.#fetchStory(name),
+      fetchPrebuilt: (name) => this.#fetchStory(name),
       run: async (premise) => (await loadSandbox()).runInSandbox(this, premise),
     });
     const scroller = new SceneScroller(this, telling.scene, signal);
-    const page = pageOf(telling, {
+    const page = createStoryPage(telling, {
       titles: Object.fromEntries(
         sections.map((each) => [each.dataset['scene'], each.querySelector('h2')?.textContent]),
       ),
@@ -55,13 +55,13 @@ export class StoryElement extends HTMLElement {
             setTimeout(() => this.querySelector<HTMLElement>('[data-next]')?.focus({ preventScroll: true }));
         }),
       hasMoreText: scroller.hasMoreText,
-      readOn: () => scroller.readOn(),
+      scrollToMoreText: () => scroller.scrollToMoreText(),
       warmUp: () =>
         void loadSandbox()
           .then(({ warmUp }) => warmUp(this))
           .catch(console.warn),
     });
-    const repeatInput = takeEarlyInput(this.querySelector('[data-part="first-screen"]') as HTMLElement);
+    const repeatInput = captureEarlyInput(this.querySelector('[data-part="first-screen"]') as HTMLElement);
     this.#draw(page, sections);
     signal.addEventListener(
       'abort',
@@ -136,10 +136,10 @@ export class StoryElement extends HTMLElement {
       )
     )
       return;
-    if (key === 'Enter' && target.matches('body, h1') && page.telling.scene.peek() === 'title')
+    if (key === 'Enter' && target.matches('body, h1') && page.storyStore.scene.peek() === 'title')
       this.querySelector<HTMLFormElement>('form.command')?.requestSubmit();
     else if (key === 'ArrowRight' || key === 'ArrowLeft')
-      focusHeading(step(page, key === 'ArrowRight' ? 1 : -1));
+      focusHeading(stepScene(page, key === 'ArrowRight' ? 1 : -1));
     else return;
     event.preventDefault();
   }
@@ -180,13 +180,13 @@ function showSections({ scenes }: Story, sections: readonly HTMLElement[]): void
  * else's code or text, so the reader has to confirm them.
  */
 async function openLink(page: StoryPage): Promise<void> {
-  const { telling } = page;
+  const { storyStore } = page;
   if (!/^#story\d+\./.test(location.hash)) return;
   try {
-    const link = await (await import('./link.ts')).linkIn(location.hash, telling.originals);
-    page.offer.value = telling.builtNameOf({ ...link, interventions: [] }) ? undefined : link;
-    if (page.offer.peek() || !(await follow(page, link))) page.goTo('title');
+    const link = await (await import('./link.ts')).decodeStoryLink(location.hash, storyStore.originals);
+    page.pendingLink.value = storyStore.prebuiltNameOf({ ...link, interventions: [] }) ? undefined : link;
+    if (page.pendingLink.peek() || !(await runStoryLink(page, link))) page.goTo('title');
   } catch (error) {
-    telling.problem.value = { message: (error as Error).message };
+    storyStore.problem.value = { message: (error as Error).message };
   }
 }

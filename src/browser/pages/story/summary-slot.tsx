@@ -6,7 +6,7 @@ import type { PageProps } from './page.ts';
 
 export function SummarySlot({ page }: PageProps): ComponentChildren {
   const [loaded, setLoaded] = useState<typeof import('./summary.tsx') | 'failed'>();
-  const { input } = page.telling.pending.value ?? page.telling.premise.value;
+  const { input } = page.storyStore.pending.value ?? page.storyStore.premise.value;
   const isNeeded = input.manifest !== undefined && !exampleOf(input);
   useEffect(() => {
     if (isNeeded) import('./summary.tsx').then(setLoaded, () => setLoaded('failed'));

@@ -7,21 +7,21 @@ import type { ComponentChildren } from 'preact';
 import { useEffect } from 'preact/hooks';
 import type { SummaryLine } from '../../../explain/story/summary.ts';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
-import { keepForRehearsal, WITHOUT_MANIFEST } from '../../state/saved-work/rehearsed-manifest.ts';
-import { bring } from '../../state/terminal/brought-manifest.ts';
+import { saveRehearsalManifest, WITHOUT_MANIFEST } from '../../state/saved-work/rehearsed-manifest.ts';
+import { attachManifestToLink } from '../../state/terminal/playground-manifest.ts';
 import { exampleOf } from './examples.ts';
 import { openManifest } from './first-screen.tsx';
+import { InlineText } from './inline-text.tsx';
 import type { PageProps } from './page.ts';
-import { Words } from './words.tsx';
 
 /** If there are more healthy workloads than this, their list is collapsed. */
 const HEALTHY_SHOWN_MAX = 4;
 const REHEARSAL_PAGE = /\/rehearsal\/(?:index\.html)?$/;
 
 export function ManifestSummary({ page }: PageProps): ComponentChildren {
-  const { telling } = page;
-  const { summary } = telling.story.value;
-  const { input } = telling.premise.value;
+  const { storyStore } = page;
+  const { summary } = storyStore.story.value;
+  const { input } = storyStore.premise.value;
   const rehearsal = document.querySelector<HTMLAnchorElement>('a[data-rehearsal]')?.href ?? '';
   const text = exampleOf(input) ? undefined : input.manifest;
   useEffect(() => {
@@ -29,10 +29,10 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
     const passManifestToLinkedPage = ({ target }: Event): void => {
       const link = target instanceof Element && target.closest('a');
       if (link instanceof HTMLAnchorElement && /\/playground\/(?:index\.html)?$/.test(link.pathname))
-        bring(link, { text, ...summary.cluster });
+        attachManifestToLink(link, { text, ...summary.cluster });
       if (!(link instanceof HTMLAnchorElement && REHEARSAL_PAGE.test(link.pathname))) return;
       if (hasStoragePerPage()) link.hash ||= WITHOUT_MANIFEST;
-      else keepForRehearsal(text);
+      else saveRehearsalManifest(text);
     };
     addEventListener('click', passManifestToLinkedPage);
     return () => removeEventListener('click', passManifestToLinkedPage);
@@ -40,10 +40,10 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
   if (!summary || text === undefined) return null;
 
   const { results, warnings, mismatches, assumptions } = summary;
-  const { without = [] } = (telling.pending.value ?? telling.premise.value).input;
+  const { without = [] } = (storyStore.pending.value ?? storyStore.premise.value).input;
   const toggle = (id: string): void => {
     const rest = without.filter((each) => each !== id);
-    void telling.retell({ input: { ...input, without: without.includes(id) ? rest : [...rest, id] } });
+    void storyStore.rerun({ input: { ...input, without: without.includes(id) ? rest : [...rest, id] } });
   };
   const healthy = results.filter(({ isWell }) => isWell);
   const folded = healthy.length > HEALTHY_SHOWN_MAX ? healthy : [];
@@ -52,9 +52,9 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
       {shown.map((result, index) => (
         <li key={index} data-tone={result.isWell ? 'good' : 'bad'}>
           <b>
-            <Words text={result.subject} />:
+            <InlineText text={result.subject} />:
           </b>{' '}
-          <Words text={result.text} /> <JumpButtons page={page} of={result} />
+          <InlineText text={result.text} /> <JumpButtons page={page} of={result} />
         </li>
       ))}
     </ul>
@@ -66,14 +66,14 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
         <ul>
           {lines.map((line, index) => (
             <li key={index} data-tone="reader">
-              <Words text={line.text} /> <JumpButtons page={page} of={line} />
+              <InlineText text={line.text} /> <JumpButtons page={page} of={line} />
             </li>
           ))}
         </ul>
       </>
     );
   return (
-    <div class="summary" aria-busy={telling.pending.value !== undefined}>
+    <div class="summary" aria-busy={storyStore.pending.value !== undefined}>
       <h2>What happened to your manifest</h2>
       <div aria-live="polite">
         {results.length === 0 && <p>Nothing in it makes Pods on this cluster.</p>}
@@ -103,7 +103,7 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
                   checked={!without.includes(assumption.id)}
                   onChange={() => toggle(assumption.id)}
                 />
-                <Words text={assumption.text} />
+                <InlineText text={assumption.text} />
               </label>{' '}
               <JumpButtons page={page} of={assumption} />
             </p>
@@ -118,7 +118,7 @@ export function ManifestSummary({ page }: PageProps): ComponentChildren {
         <button type="button" onClick={() => openManifest(page, text)}>
           Edit your YAML
         </button>
-        <output>{telling.pending.value && 'Running…'}</output>
+        <output>{storyStore.pending.value && 'Running…'}</output>
       </p>
     </div>
   );
@@ -129,10 +129,13 @@ function JumpButtons({
   page,
   of: { scene, line },
 }: PageProps & { readonly of: SummaryLine }): ComponentChildren {
-  const { telling } = page;
-  const { input } = telling.premise.value;
+  const { storyStore } = page;
+  const { input } = storyStore.premise.value;
   const show = async ({ follow, id }: NonNullable<typeof scene>): Promise<void> => {
-    if (follow === telling.story.peek().followed || (await telling.retell({ input: { ...input, follow } })))
+    if (
+      follow === storyStore.story.peek().followed ||
+      (await storyStore.rerun({ input: { ...input, follow } }))
+    )
       page.goTo(id, true);
   };
   const edit = (): void => {

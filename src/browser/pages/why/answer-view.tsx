@@ -1,6 +1,6 @@
 /** Renders the explanation of why one Pod is pending, with the changes that would help. */
 import type { VNode } from 'preact';
-import type { Answer, Note, Row } from '../../../explain/why/answer.ts';
+import type { AnswerNote, NodeReasonRow, PodAnswer } from '../../../explain/why/answer.ts';
 import { NODES_SHOWN, nodeLines } from '../../../explain/why/answer-text.ts';
 import { stepPaths, stepRange, stepTopics } from '../../../explain/why/steps.ts';
 import { count } from '../../../explain/words.ts';
@@ -14,7 +14,7 @@ import { Sentence } from './sentence.tsx';
 const BOXES_MAX = 15;
 
 interface AnswerViewProps {
-  readonly answer: Answer;
+  readonly answer: PodAnswer;
   /** The address of the book's title page. */
   readonly book: string;
 }
@@ -69,7 +69,7 @@ export function AnswerView({ answer, book }: AnswerViewProps): VNode {
   );
 }
 
-function NodeRow({ row, nodesPerBox }: { readonly row: Row; readonly nodesPerBox: number }): VNode {
+function NodeRow({ row, nodesPerBox }: { readonly row: NodeReasonRow; readonly nodesPerBox: number }): VNode {
   const lines = (most: number): VNode => <Sentence text={nodeLines(row, most).join('\n')} />;
   return (
     <li>
@@ -100,7 +100,7 @@ function NodeRow({ row, nodesPerBox }: { readonly row: Row; readonly nodesPerBox
   );
 }
 
-const NoteView = ({ text, quote, command }: Note): VNode => (
+const NoteView = ({ text, quote, command }: AnswerNote): VNode => (
   <>
     <p>
       <Sentence text={text} />
@@ -110,7 +110,7 @@ const NoteView = ({ text, quote, command }: Note): VNode => (
   </>
 );
 
-function Suggestions({ suggestions = [], whereToEdit = '' }: Answer): VNode | null {
+function Suggestions({ suggestions = [], whereToEdit = '' }: PodAnswer): VNode | null {
   if (suggestions.length === 0) return null;
   return (
     <>

@@ -3,7 +3,7 @@
  * also starts if the book is opened from a file.
  */
 import type { Session } from './session.ts';
-import type { Call, Reply } from './worker.ts';
+import type { WorkerCall, WorkerReply } from './worker.ts';
 import SessionWorker from './worker.ts?worker&inline';
 
 export class RemoteSession {
@@ -12,7 +12,7 @@ export class RemoteSession {
   #failure: Error | undefined;
 
   constructor(onProgress: (share: number) => void) {
-    this.#worker.onmessage = ({ data }: MessageEvent<Reply>) => {
+    this.#worker.onmessage = ({ data }: MessageEvent<WorkerReply>) => {
       if ('progress' in data) onProgress(data.progress);
       else if ('error' in data) this.#calls.shift()?.reject(new Error(data.error));
       else this.#calls.shift()?.resolve(data.result as never);
@@ -30,7 +30,7 @@ export class RemoteSession {
     ...args: Parameters<Session[M]>
   ): Promise<Awaited<ReturnType<Session[M]>>> {
     if (this.#failure) return Promise.reject(this.#failure);
-    this.#worker.postMessage({ method, args } satisfies Call);
+    this.#worker.postMessage({ method, args } satisfies WorkerCall);
     return new Promise((resolve, reject) => this.#calls.push({ resolve, reject }));
   }
 

@@ -1,8 +1,8 @@
 /** Lists the Pods in the reader's cluster export, and explains why the selected one is pending. */
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { answerText } from '../../../explain/why/answer-text.ts';
-import { count, series } from '../../../explain/words.ts';
+import { formatAnswer } from '../../../explain/why/answer-text.ts';
+import { count, formatList } from '../../../explain/words.ts';
 import { AnswerView } from './answer-view.tsx';
 import { CopyButton } from './command.tsx';
 import { Sentence } from './sentence.tsx';
@@ -69,7 +69,7 @@ export function Results({ store }: { readonly store: WhyStore }): VNode | null {
           chosen && <p class="label">Running the scheduler…</p>
         )}
       </div>
-      {answer && <CopyButton label="Copy answer" text={answerText(answer, book)} shownIn={answerArea} />}
+      {answer && <CopyButton label="Copy answer" text={formatAnswer(answer, book)} shownIn={answerArea} />}
     </div>
   );
 }
@@ -109,7 +109,7 @@ function describeSource({ isCutOff, files, nodes, pods, hasConfiguration }: Over
     count(pods, 'Pod'),
     ...(hasConfiguration ? ['your scheduler’s configuration'] : []),
   ];
-  return `Found ${series(contents)} in ${series(files) || 'the example'}.${isCutOff ? ' The file seems to be cut off.' : ''}`;
+  return `Found ${formatList(contents)} in ${formatList(files) || 'the example'}.${isCutOff ? ' The file seems to be cut off.' : ''}`;
 }
 
 function describeUnlistedPods({ search, entries, more }: PodList): string | undefined {

@@ -5,10 +5,10 @@
 
 import { InputError } from '../../../engine/workbench/export/shape.ts';
 import { Analysis, type ListedPod } from '../../../explain/why/analysis.ts';
-import type { Answer } from '../../../explain/why/answer.ts';
+import type { PodAnswer } from '../../../explain/why/answer.ts';
 import { ClusterExport } from '../../../explain/why/cluster-export.ts';
 import { FILE_MEGABYTES_MAX } from '../../../explain/why/limits.ts';
-import { readFile } from '../../../explain/why/read-file.ts';
+import { readClusterFile } from '../../../explain/why/read-file.ts';
 import { exampleCluster } from './example.ts';
 
 export interface Overview {
@@ -45,7 +45,7 @@ export class Session {
         `This page reads files of up to ${FILE_MEGABYTES_MAX} MB, and ${large.name} is larger. In a terminal, \`one-pod why -f FILE\` can read it.`,
       );
     const added = new ClusterExport();
-    for (const file of files) added.merge(await readFile(file.name, this.#readChunks(file)));
+    for (const file of files) added.merge(await readClusterFile(file.name, this.#readChunks(file)));
     const before = this.#analysis.cluster;
     const isWhole = !added.lacks('nodes') && added.store('pods').size > added.sources.size;
     const shouldMerge = this.#files.length > 0 && !isWhole;
@@ -64,12 +64,12 @@ export class Session {
    * waiting.
    */
   list(search: string): { pods: ListedPod[]; more: number } {
-    const waiting = search === '' ? this.#analysis.waiting() : [];
+    const waiting = search === '' ? this.#analysis.listWaitingPods() : [];
     const pods = waiting.length > 0 ? waiting : this.#analysis.search(search);
     return { pods: pods.slice(0, LISTED_MAX), more: Math.max(0, pods.length - LISTED_MAX) };
   }
 
-  explain(pod: ListedPod): Promise<Answer> {
+  explain(pod: ListedPod): Promise<PodAnswer> {
     return this.#analysis.explain(pod);
   }
 
@@ -80,7 +80,7 @@ export class Session {
       files: this.#files,
       nodes: cluster.store('nodes').size,
       pods: cluster.store('pods').size,
-      waiting: this.#analysis.waiting().reduce((sum, { alike }) => sum + 1 + alike, 0),
+      waiting: this.#analysis.listWaitingPods().reduce((sum, { alike }) => sum + 1 + alike, 0),
       isCutOff: cluster.isCutOff,
       hasConfiguration: cluster.configuration !== undefined,
     };

@@ -4,14 +4,14 @@
  */
 import { batch, type Signal, signal } from '@preact/signals';
 import type { ListedPod } from '../../../explain/why/analysis.ts';
-import type { Answer } from '../../../explain/why/answer.ts';
+import type { PodAnswer } from '../../../explain/why/answer.ts';
 import type { RemoteSession } from './remote-session.ts';
 import type { Overview } from './session.ts';
 
 export interface PodEntry {
   readonly pod: ListedPod;
   /** The explanation for this Pod. Undefined until `explain` has finished. */
-  readonly answer: Signal<Answer | undefined>;
+  readonly answer: Signal<PodAnswer | undefined>;
   explain(): Promise<void>;
 }
 
@@ -116,8 +116,8 @@ export class WhyStore {
 async function listPods(session: RemoteSession, search: string): Promise<PodList> {
   const { pods, more } = await session.call('list', search);
   const entries = pods.map((pod): PodEntry => {
-    const answer = signal<Answer | undefined>(undefined);
-    let asking: Promise<Answer> | undefined;
+    const answer = signal<PodAnswer | undefined>(undefined);
+    let asking: Promise<PodAnswer> | undefined;
     const explain = async (): Promise<void> => {
       asking ??= session.call('explain', pod).catch(noAnswer);
       answer.value = await asking;
@@ -127,7 +127,7 @@ async function listPods(session: RemoteSession, search: string): Promise<PodList
   return { search, entries, more };
 }
 
-const noAnswer = ({ message }: Error): Answer => ({
+const noAnswer = ({ message }: Error): PodAnswer => ({
   headline: "There's no answer for this Pod.",
   title: 'No answer',
   ...{ kind: 'unexplained', blame: 'not simulated', text: '', fixes: [], clues: [], fields: [], places: [] },

@@ -2,7 +2,7 @@
 import { InputError } from '../../../engine/workbench/export/shape.ts';
 import { Session } from './session.ts';
 
-export interface Call {
+export interface WorkerCall {
   readonly method: keyof Session;
   readonly args: unknown[];
 }
@@ -11,13 +11,16 @@ export interface Call {
  * A message from the worker to the page. Each call gets exactly one result or error, in the order of the
  * calls.
  */
-export type Reply = { readonly progress: number } | { readonly result: unknown } | { readonly error: string };
+export type WorkerReply =
+  | { readonly progress: number }
+  | { readonly result: unknown }
+  | { readonly error: string };
 
-const reply = (message: Reply): void => postMessage(message);
+const reply = (message: WorkerReply): void => postMessage(message);
 const session = new Session((progress) => reply({ progress }));
 let last = Promise.resolve();
 
-addEventListener('message', ({ data: { method, args } }: MessageEvent<Call>) => {
+addEventListener('message', ({ data: { method, args } }: MessageEvent<WorkerCall>) => {
   last = last.then(async () => {
     try {
       reply({ result: await Reflect.apply(session[method], session, args) });

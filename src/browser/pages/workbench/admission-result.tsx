@@ -3,18 +3,18 @@ import type { ComponentChildren, VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import { isObjection } from '../../../explain/questions/rule-verdicts.ts';
 import { count } from '../../../explain/words.ts';
-import { headlineFor } from '../../pictures/close-ups/steps/admission/outcome-words.ts';
-import type { Table } from '../../pictures/close-ups/steps/admission/rows.ts';
+import { describeTrialOutcome } from '../../pictures/close-ups/steps/admission/outcome-messages.ts';
+import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
 import {
+  countUnchecked,
   type Startups,
   StartupsContext,
-  uncheckedIn,
 } from '../../pictures/close-ups/steps/admission/startups.ts';
-import { Finding, withCode } from './finding.tsx';
-import { alarmsOf, checkedWords, qosWords } from './pod-words.ts';
+import { describeChecks, describePodProblems, describeQosChanges } from './describe-pods.ts';
+import { Finding, renderInlineCode } from './finding.tsx';
 
 interface Props {
-  readonly table: Table;
+  readonly table: TrialTable;
   /** The button "Paste your manifests". */
   readonly paste: ComponentChildren;
 }
@@ -23,16 +23,16 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
   const { failure, outcome, reads } = table;
   const startups = useContext(StartupsContext);
   if (failure) return <Finding headline={`Couldn’t use ${failure.file}.`} />;
-  const [alarm, ...others] = alarmsOf(table, startups);
-  const asides = [...others, ...qosWords(table), ...reads];
+  const [alarm, ...others] = describePodProblems(table, startups);
+  const asides = [...others, ...describeQosChanges(table), ...reads];
   return (
-    <Finding headline={alarm ?? headlineFor(outcome)}>
-      {alarm && outcome.groups.some(isObjection) && <p>{headlineFor(outcome)}</p>}
-      {asides.length > 0 && <p>{withCode(asides.join(' '))}</p>}
+    <Finding headline={alarm ?? describeTrialOutcome(outcome)}>
+      {alarm && outcome.groups.some(isObjection) && <p>{describeTrialOutcome(outcome)}</p>}
+      {asides.length > 0 && <p>{renderInlineCode(asides.join(' '))}</p>}
       <p class="caveat">
         {renderProgress(table, startups) ?? (
           <>
-            {withCode(describeCaveat(table, startups, alarm !== undefined))} {paste}
+            {renderInlineCode(describeCaveat(table, startups, alarm !== undefined))} {paste}
           </>
         )}
       </p>
@@ -42,8 +42,8 @@ export function AdmissionFinding({ table, paste }: Props): VNode {
 
 const NO_ERROR = 'The API server accepts the change, so `kubectl apply` shows no error.';
 
-function describeCaveat(table: Table, startups: Startups, hasAlarm: boolean): string {
-  const checked = checkedWords(table, startups);
+function describeCaveat(table: TrialTable, startups: Startups, hasAlarm: boolean): string {
+  const checked = describeChecks(table, startups);
   if (hasAlarm) return [NO_ERROR, ...checked].join(' ');
   if (startups.results.size > 0) return checked.join(' ');
   const sent = `We sent ${table.hasOnlySamples ? 'these samples' : 'your objects'} to the API server.`;
@@ -54,9 +54,9 @@ function describeCaveat(table: Table, startups: Startups, hasAlarm: boolean): st
  * Renders the progress of the check that the changed Pods still run. Returns undefined once all have been
  * checked.
  */
-function renderProgress(table: Table, startups: Startups): ComponentChildren {
+function renderProgress(table: TrialTable, startups: Startups): ComponentChildren {
   const { status, results, checkAll } = startups;
-  const left = uncheckedIn(table, startups);
+  const left = countUnchecked(table, startups);
   const total = count(results.size + left, 'changed Pod');
   if (status === 'running')
     return results.size > 0
@@ -67,7 +67,7 @@ function renderProgress(table: Table, startups: Startups): ComponentChildren {
     <>
       {status === 'failed'
         ? 'Couldn’t check whether the Pods still run.'
-        : [`We only checked ${results.size} of the ${total}.`, ...checkedWords(table, startups)].join(
+        : [`We only checked ${results.size} of the ${total}.`, ...describeChecks(table, startups)].join(
             ' ',
           )}{' '}
       <button

@@ -5,14 +5,14 @@ import { parseCard } from '../../../runtime/parse-card.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { Starter } from '../../widgets/cell/source.ts';
-import { readersFiles, withStarter } from './files/with-rule.ts';
+import { findEditedFiles, withStarter } from './files/with-rule.ts';
 
 /**
  * Applies a starter. If the reader's rule is inside their main program, the starter has to replace that whole
  * program, so a notice asks first.
  */
 export async function chooseStarter(cell: Cell, starter: Starter): Promise<void> {
-  const [closeUp] = await Promise.all([loadCloseUpOf(cell.source.key), cell.keep()]);
+  const [closeUp] = await Promise.all([loadCloseUpOf(cell.source.key), cell.loadSavedDraft()]);
   const book = { ...cell.source, places: closeUp?.settings };
   const applyStarter = async (): Promise<void> => {
     cell.notices.show('starter', undefined);
@@ -32,7 +32,7 @@ export async function chooseStarter(cell: Cell, starter: Starter): Promise<void>
   const yaml = isYaml(starter.tab) ? ` and ${starter.tab}. Your other YAML stays` : '. Your YAML stays';
   cell.notices.show('starter', {
     tone: 'plain',
-    words: `Your program ${kind === 'mixed' ? 'has a rule of its own' : 'is in one file'}, so “${starter.title}” replaces all of it${yaml}, and you can undo this.`,
+    message: `Your program ${kind === 'mixed' ? 'has a rule of its own' : 'is in one file'}, so “${starter.title}” replaces all of it${yaml}, and you can undo this.`,
     actions: [{ label: 'Use the starter', press: replace }],
   });
 }
@@ -42,7 +42,7 @@ export async function chooseStarter(cell: Cell, starter: Starter): Promise<void>
  */
 function warnAboutResetTabs(cell: Cell, { title, tab }: Starter, before: string): void {
   const after = cell.text.peek();
-  const reset = Object.keys(readersFiles(before, cell.source)).filter(
+  const reset = Object.keys(findEditedFiles(before, cell.source)).filter(
     (name) => name !== tab && fileIn(after, name) !== fileIn(before, name),
   );
   if (reset.length === 0) return;
@@ -52,10 +52,10 @@ function warnAboutResetTabs(cell: Cell, { title, tab }: Starter, before: string)
   };
   cell.notices.show('reset tabs', {
     tone: 'warning',
-    words: `“${title}” also reset ${new Intl.ListFormat('en').format(reset)}, which you had edited.`,
+    message: `“${title}” also reset ${new Intl.ListFormat('en').format(reset)}, which you had edited.`,
     actions: [{ label: 'Undo', press: undo }],
   });
   cell.notices.closeWhen('reset tabs', () =>
-    reset.every((name) => name in readersFiles(cell.text.value, cell.source)),
+    reset.every((name) => name in findEditedFiles(cell.text.value, cell.source)),
   );
 }

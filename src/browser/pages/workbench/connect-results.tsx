@@ -4,27 +4,27 @@ import type { VNode } from 'preact';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { lessonKey, type Workbench, workbenchOf } from '../../../explain/workbenches.ts';
 import type { Output } from '../../../runtime/protocol.ts';
-import { whileReading } from '../../base/dom/first-interaction.ts';
+import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
-import { repeatEarlyPresses } from '../../pictures/close-ups/early-presses.ts';
+import { replayEarlyPresses } from '../../pictures/close-ups/early-presses.ts';
 import { loadCloseUpOf } from '../../pictures/close-ups/load-close-up.ts';
 import { createPlayback } from '../../pictures/close-ups/playback.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
-import { takeOver } from '../../pictures/close-ups/take-over.ts';
+import { renderOverStaticHtml } from '../../pictures/close-ups/take-over.ts';
 import { firstError } from '../../state/run/run.ts';
 import { CardControls } from '../../widgets/cell/card-controls.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { CellElement } from '../../widgets/cell/cell-element.tsx';
-import { programOf } from '../../widgets/close-up/programs.ts';
+import { createStepProgram } from '../../widgets/close-up/programs.ts';
 import { warmProgram } from '../../widgets/close-up/warm-program.ts';
 import { withReport } from './days/with-report.ts';
-import { goodScene } from './good-scene.ts';
+import { trackLastGoodScene } from './good-scene.ts';
 import { editAt, showFindings } from './live-findings.tsx';
-import { keepCursorInView, problemsOf } from './problems.tsx';
-import { type RunStatus, runStatusOf } from './run-status.ts';
+import { keepCursorInView, renderProblems } from './problems.tsx';
+import { createRunStatus, type RunStatus } from './run-status.ts';
 import { connectSampleWebhook } from './sample-webhook.ts';
 import { prepareProgram, runSavedProgram } from './start-program.ts';
-import { busyDayIn } from './words.ts';
+import { workbenchFactsOf } from './workbench-facts.ts';
 
 export async function connectResults(element: CellElement): Promise<void> {
   const { cell } = element;
@@ -35,26 +35,31 @@ export async function connectResults(element: CellElement): Promise<void> {
   if (!closeUp) return;
   // Don't highlight the `favorite` setting in the code, because only the lesson has a control for it.
   cell.extensions.add({ controls: new CardControls(closeUp.settings, ['favorite']) });
-  const programWarmedUp = whileReading().then(() => warmProgram(cell));
-  void whileReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
-  const state = new CloseUpState(withReport(closeUp), built.scene, store, programOf(cell, programWarmedUp));
+  const programWarmedUp = waitUntilReading().then(() => warmProgram(cell));
+  void waitUntilReading().then(() => store.runtimes.warmParts(lessonKey(workbench)));
+  const state = new CloseUpState(
+    withReport(closeUp),
+    built.scene,
+    store,
+    createStepProgram(cell, programWarmedUp),
+  );
   const playback = createPlayback(
     closeUp,
-    goodScene(state, () => firstError(store.run.value) !== undefined),
+    trackLastGoodScene(state, () => firstError(store.run.value) !== undefined),
   );
   const { clock } = playback;
-  const status = runStatusOf(cell, workbench, state, playback.scene);
+  const status = createRunStatus(cell, workbench, state, playback.scene);
 
   // Skip the animation for the prerendered first result, for tables, and while days are still being computed.
   clock.seek(clock.end.peek());
   playback.scene.subscribe(
-    (scene) => (busyDayIn(scene).table || state.isFillingIn.peek()) && clock.seek(clock.end.peek()),
+    (scene) => (workbenchFactsOf(scene).table || state.isFillingIn.peek()) && clock.seek(clock.end.peek()),
   );
   cell.extensions.add({ outputs: computed(() => allOutputs(cell) ?? built.outputs) });
   effect(() => {
     if (state.isFillingIn.value) return;
     const scene = state.scene.value;
-    cell.playback.showDrawn(scene.subject && nameOf(scene.subject), busyDayIn(scene).day?.number);
+    cell.playback.setDrawnPod(scene.subject && nameOf(scene.subject), workbenchFactsOf(scene).day?.number);
   });
   const picture = document.getElementById('picture') as HTMLElement;
   showFindings(picture, { cell, workbench, state, playback, status });
@@ -64,7 +69,7 @@ export async function connectResults(element: CellElement): Promise<void> {
 
   prepareProgram(cell);
   connectSampleWebhook(cell, closeUp.settings);
-  repeatEarlyPresses(clock);
+  replayEarlyPresses(clock);
   void programWarmedUp.then(() => store.runtimes.warmParser()).catch(console.warn);
   await runSavedProgram(cell);
 }
@@ -78,7 +83,12 @@ function allOutputs({ runs, store }: Cell): readonly Output[] | undefined {
 
 function showProblems(report: HTMLElement, cell: Cell, { failure }: RunStatus): void {
   const LiveReport = (): VNode | undefined =>
-    problemsOf(cell, failure.value !== undefined, (...place) => editAt(cell, ...place), failure.value?.clues);
-  takeOver(<LiveReport />, report);
+    renderProblems(
+      cell,
+      failure.value !== undefined,
+      (...place) => editAt(cell, ...place),
+      failure.value?.clues,
+    );
+  renderOverStaticHtml(<LiveReport />, report);
   keepCursorInView(cell, report);
 }

@@ -8,11 +8,11 @@ import { whileOpening } from '../../base/dom/opening.ts';
 import { CardButtons, CardText } from '../../widgets/cell/card.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { CellElement, cellOf } from '../../widgets/cell/cell-element.tsx';
-import type { Colors } from '../../widgets/cell/code-lines.tsx';
+import type { TokensByLine } from '../../widgets/cell/code-lines.tsx';
 import { CallsButton } from './calls-button.tsx';
-import { takeClusters } from './files/own-cluster.ts';
-import { forLargeCluster } from './large-cluster.ts';
-import { foldedIn, MoreFiles } from './more-files.tsx';
+import { interceptClusterExports } from './files/intercept-exports.ts';
+import { adaptRunForLargeCluster } from './large-cluster.ts';
+import { foldedFilesOfCell, MoreFiles } from './more-files.tsx';
 import { connectSides } from './sides.ts';
 import { Starters } from './starters.tsx';
 import { connectTyping } from './typing.ts';
@@ -24,11 +24,11 @@ export function connectWorkbench(): Cell {
     view: (colors) => (
       <WorkbenchCard cell={cell} colors={colors} reference={element.dataset['referenceUrl'] ?? ''} />
     ),
-    foldedFiles: () => foldedIn(cell),
+    foldedFiles: () => foldedFilesOfCell(cell),
     tool: <a href="#terminal">kubectl</a>,
-    amendRun: (request) => forLargeCluster(cell, request),
+    amendRun: (request) => adaptRunForLargeCluster(cell, request),
   });
-  takeClusters(cell);
+  interceptClusterExports(cell);
   customElements.define('one-pod-cell', CellElement);
   connectSides();
   connectTyping();
@@ -40,7 +40,7 @@ export function connectWorkbench(): Cell {
 
 interface Props {
   readonly cell: Cell;
-  readonly colors: Colors;
+  readonly colors: TokensByLine;
   readonly reference: string;
 }
 

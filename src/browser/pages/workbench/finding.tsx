@@ -14,7 +14,7 @@ export const Finding = ({ headline, caveat, children }: RenderableProps<Props>):
   <>
     <h2>{headline}</h2>
     {children}
-    {caveat && <p class="caveat">{typeof caveat === 'string' ? withCode(caveat) : caveat}</p>}
+    {caveat && <p class="caveat">{typeof caveat === 'string' ? renderInlineCode(caveat) : caveat}</p>}
   </>
 );
 
@@ -24,5 +24,5 @@ export const Gain = ({ children }: RenderableProps<object>): VNode => <b class="
 export const Harm = ({ children }: RenderableProps<object>): VNode => <b class="harm">{children}</b>;
 
 /** Formats the parts in backquotes as code. */
-export const withCode = (text: string): ComponentChildren =>
+export const renderInlineCode = (text: string): ComponentChildren =>
   text.split('`').map((part, at) => (at % 2 ? <code key={at}>{part}</code> : part));

@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren, VNode } from 'preact';
 import type { Workbench } from '../../../explain/workbenches.ts';
-import { useLasting } from '../../base/dom/use-lasting.ts';
+import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
 import { BUSY_DAY } from '../../pictures/close-ups/close-up.ts';
 import { Controls, WithSettings } from '../../pictures/close-ups/frame.tsx';
@@ -22,14 +22,14 @@ import { Finding } from './finding.tsx';
 import { Goals } from './goals.tsx';
 import { hasBooksInput } from './input-file.ts';
 import { StarterButtons } from './starters.tsx';
-import { busyDayIn } from './words.ts';
+import { workbenchFactsOf } from './workbench-facts.ts';
 
 interface Props extends FrameProps {
   readonly workbench: Workbench;
   /** The program whose settings the controls show. It differs from `program` until the reader has run it. */
   readonly controlled?: string;
   /** An error to show instead of the summary. It's only set once the reader has paused typing. */
-  readonly trouble?: { readonly headline: string } | undefined;
+  readonly error?: { readonly headline: string } | undefined;
   /** Whether the editor's code has failed, so that `scene` is from the last run that worked. */
   readonly isOld?: boolean;
   /** Whether the run behind `scene` has been discarded, so that no other day can be selected. */
@@ -53,23 +53,19 @@ interface Props extends FrameProps {
 const WAITING_MS = 700;
 
 export function Findings(props: Props): VNode {
-  const { workbench, closeUp, scene, clock, program, original, label, trouble, stop, actions } = props;
-  const isSlow = useLasting(props.isPending === true, WAITING_MS);
+  const { workbench, closeUp, scene, clock, program, original, label, error, stop, actions } = props;
+  const isSlow = useDelayedFlag(props.isPending === true, WAITING_MS);
   // Delay marking the result as stale, because half-typed code fails all the time.
-  const isOld = useLasting(props.isOld === true, WAITING_MS) || (props.isOld && trouble !== undefined);
+  const isOld = useDelayedFlag(props.isOld === true, WAITING_MS) || (props.isOld && error !== undefined);
   const isWaiting = isSlow && !(stop && isPartial(scene));
-  const { day, report, table } = busyDayIn(scene);
+  const { day, report, table } = workbenchFactsOf(scene);
   const hasDays = day && report && scene.subject === BUSY_DAY;
   const starters = props.starters && <StarterButtons starters={props.starters} onChoose={props.onStart} />;
-  const note = props.isOld || trouble ? undefined : label;
+  const note = props.isOld || error ? undefined : label;
   return (
     <>
       {props.task}
-      <div
-        class="finding"
-        data-failed={trouble && ''}
-        data-old={isWaiting || (isOld && !trouble) || undefined}
-      >
+      <div class="finding" data-failed={error && ''} data-old={isWaiting || (isOld && !error) || undefined}>
         <Summary {...props} />
       </div>
       <Options {...props} />
@@ -104,7 +100,7 @@ export function Findings(props: Props): VNode {
       </div>
       {(note || !(table || hasDays)) && (
         <p class="close-up-caption" data-label={note && ''}>
-          <span>{note?.words ?? <Caption closeUp={closeUp} scene={scene} clock={clock} />}</span>
+          <span>{note?.text ?? <Caption closeUp={closeUp} scene={scene} clock={clock} />}</span>
           {note?.action && <ToolButton {...note.action} />}
         </p>
       )}
@@ -122,18 +118,18 @@ export function Findings(props: Props): VNode {
 }
 
 function isPartial(scene: Scene): boolean {
-  const { day } = busyDayIn(scene);
+  const { day } = workbenchFactsOf(scene);
   return day !== undefined && day.repeats === undefined;
 }
 
 function Summary(props: Props): VNode {
-  const { workbench, scene, trouble, actions } = props;
-  const { day, report, table } = busyDayIn(scene);
+  const { workbench, scene, error, actions } = props;
+  const { day, report, table } = workbenchFactsOf(scene);
   if (props.waitsForRun) return <Finding headline="This code hasn’t run yet. Read it, and press Run." />;
-  if (trouble)
+  if (error)
     return (
       <Finding
-        headline={trouble.headline}
+        headline={error.headline}
         caveat={props.isOld && day?.hasMovedPods && `Before that: ${report?.headline}`}
       />
     );
@@ -153,7 +149,7 @@ function PasteButton({ workbench: { kind }, onEdit }: Props): VNode {
 }
 
 function Options({ closeUp, scene, clock, program, controlled = program, label, actions }: Props): VNode {
-  const { day, report, table } = busyDayIn(scene);
+  const { day, report, table } = workbenchFactsOf(scene);
   const dots = (
     <svg viewBox="0 0 16 16" role="img" aria-label="Options">
       <path d="M2 8h0M8 8h0M14 8h0" />

@@ -5,14 +5,14 @@
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
-import { busyDayIn } from './words.ts';
+import { workbenchFactsOf } from './workbench-facts.ts';
 
 export const SLOW_DAYS_MS = 2_000;
 
 /**
  * Returns a signal with the scene to draw. `hasError` says whether the run behind `state.scene` has an error.
  */
-export function goodScene(
+export function trackLastGoodScene(
   state: Pick<CloseUpState, 'scene' | 'isFillingIn'>,
   hasError: () => boolean,
 ): ReadonlySignal<Scene> {
@@ -26,7 +26,7 @@ export function goodScene(
   let worked = last;
   return computed(() => {
     if (state.isFillingIn.value && !isSlow.value) return last;
-    const { day, table } = busyDayIn(state.scene.value);
+    const { day, table } = workbenchFactsOf(state.scene.value);
     const hasAnswers = table && !table.failure && table.rows.length > 0;
     const isDrawn = day ? !day.error : hasAnswers || !hasError();
     last = isDrawn ? state.scene.value : worked;

@@ -4,7 +4,7 @@
  */
 import type { Comparison } from '#engine';
 import { KNOWN_DAYS_FILE, knownDaysText } from '../../../engine/workbench/comparison/known-days.ts';
-import { comparisonOf } from '../../../explain/questions/comparison.ts';
+import { readComparison } from '../../../explain/questions/comparison.ts';
 import type { Program } from '../../../runtime/protocol.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 
@@ -15,7 +15,7 @@ import type { PageStore } from '../../state/run/page-store.ts';
 let longest: Comparison | undefined;
 
 export function withKnownDays(program: Program, { run }: PageStore): Program {
-  const last = comparisonOf(run.peek() ?? { events: [] });
+  const last = readComparison(run.peek() ?? { events: [] });
   if (last && (last.digest !== longest?.digest || last.days.length > longest.days.length)) longest = last;
   return longest
     ? { ...program, files: { ...program.files, [KNOWN_DAYS_FILE]: knownDaysText(longest) } }

@@ -6,21 +6,21 @@ import type { VNode } from 'preact';
 import type { Workbench } from '../../../explain/workbenches.ts';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
-import { actionsOf } from '../../pictures/close-ups/live-close-up.tsx';
+import { createFrameActions } from '../../pictures/close-ups/live-close-up.tsx';
 import type { createPlayback } from '../../pictures/close-ups/playback.ts';
 import { StartupsContext } from '../../pictures/close-ups/steps/admission/startups.ts';
-import { takeOver } from '../../pictures/close-ups/take-over.ts';
+import { renderOverStaticHtml } from '../../pictures/close-ups/take-over.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import { saveGoals } from '../../widgets/close-up/save-goals.ts';
 import { classTask } from './class-task.ts';
+import { withExampleMetric } from './example-metric.ts';
 import { Findings } from './findings.tsx';
-import { withOwnFigure } from './own-figure.ts';
 import { type RunStatus, waitsForRun } from './run-status.ts';
 import { showSide } from './sides.ts';
 import { startWith } from './starters.tsx';
 import { checkStartups } from './startup-check.ts';
-import { checkInSandbox } from './startup-sandbox.ts';
-import { busyDayIn } from './words.ts';
+import { createSandboxPodChecker } from './startup-sandbox.ts';
+import { workbenchFactsOf } from './workbench-facts.ts';
 
 interface Parts {
   readonly cell: Cell;
@@ -41,7 +41,7 @@ export function editAt(cell: Cell, line?: number, column?: number, file = cell.s
 }
 
 async function addFigure(cell: Cell): Promise<void> {
-  const added = withOwnFigure(cell.text.peek());
+  const added = withExampleMetric(cell.text.peek());
   if (!added) return;
   await cell.write(added.text, 'solution');
   editAt(cell, added.line, 5, added.file);
@@ -53,16 +53,16 @@ export function showFindings(
 ): void {
   const { store, source } = cell;
   const { isSetAside, failed, failure, finalRun } = status;
-  const actions = actionsOf(
+  const actions = createFrameActions(
     { state: computed(() => state), set: (settings) => state.set(settings) },
     playback,
   );
   const reached = saveGoals(workbench.step, state, cell.origin);
-  const canAddFigure = computed(() => withOwnFigure(cell.runs.result.value?.code ?? '') !== undefined);
+  const canAddFigure = computed(() => withExampleMetric(cell.runs.result.value?.code ?? '') !== undefined);
   const startups = checkStartups(
-    computed(() => busyDayIn(playback.scene.value).table),
+    computed(() => workbenchFactsOf(playback.scene.value).table),
     computed(() => !state.isPending.value && state.program.value === cell.text.value),
-    checkInSandbox(store.runtimes.load),
+    createSandboxPodChecker(store.runtimes.load),
   );
   function LiveFindings(): VNode {
     const isOld = isSetAside.value || failed.value !== undefined;
@@ -77,12 +77,12 @@ export function showFindings(
           clock={playback.clock}
           original={source.original}
           program={state.program.value}
-          controlled={state.controlled.value}
+          controlled={state.controlsText.value}
           label={state.label.value}
           isOld={isOld}
           isFrozen={failed.value !== undefined}
           waitsForRun={waitsForRun(cell)}
-          trouble={failure.value}
+          error={failure.value}
           isPending={state.isPending.value}
           stop={state.isFillingIn.value ? () => state.stop() : undefined}
           isJudged={state.judgedText.value !== undefined}
@@ -101,5 +101,5 @@ export function showFindings(
       </StartupsContext.Provider>
     );
   }
-  takeOver(<LiveFindings />, picture);
+  renderOverStaticHtml(<LiveFindings />, picture);
 }

@@ -27,13 +27,13 @@ export function foldedFiles(source: CellSource, text: string, open?: string): st
  * Returns the names of the files in a cell's menu. Settings that the page changes by itself, such as
  * switching the webhook on, don't count as edits.
  */
-export function foldedIn({ source, text, tabs, extensions }: Cell): string[] {
+export function foldedFilesOfCell({ source, text, tabs, extensions }: Cell): string[] {
   const typed = extensions.get('controls')?.withQuietSettings(text.value, source.original) ?? text.value;
   return foldedFiles(source, typed, fileNameOf(tabs.file));
 }
 
 export function MoreFiles({ cell }: { readonly cell: Cell }): VNode | null {
-  const names = foldedIn(cell);
+  const names = foldedFilesOfCell(cell);
   if (names.length === 0) return null;
   const open = (name: string): void => {
     cell.tabs.pick(name);

@@ -17,7 +17,7 @@ export async function offerPastedCluster(cell: Cell): Promise<void> {
   const current = workbenchOf(key);
   const other = workbenches.find((each) => each !== current && each.kind === current?.kind);
   if (!other || !fileIn(original, FILE) || !readMarker().texts.includes(workbenchKey(other))) return;
-  const newest = (await (await cell.keep())?.history(workbenchKey(other)))?.at(-1);
+  const newest = (await (await cell.loadSavedDraft())?.history(workbenchKey(other)))?.at(-1);
   const cluster = fileIn(newest?.text ?? '', FILE);
   if (!cluster || hasBooksInput(withFile(original, FILE, cluster), original)) return;
   const press = (): void => void cell.write(withFile(cell.text.peek(), FILE, cluster), 'solution');
@@ -26,7 +26,7 @@ export async function offerPastedCluster(cell: Cell): Promise<void> {
   computed(canOffer).subscribe((can) =>
     cell.notices.show(
       'other cluster',
-      can ? { tone: 'plain', words, actions: [{ label: 'Use it here', press }] } : undefined,
+      can ? { tone: 'plain', message: words, actions: [{ label: 'Use it here', press }] } : undefined,
     ),
   );
 }

@@ -3,7 +3,7 @@ import type { VNode } from 'preact';
 import { Output } from '../../pictures/output/output.tsx';
 import type { Cell } from '../../widgets/cell/cell.ts';
 import type { FileProblem } from '../../widgets/editor/editor.ts';
-import { withCode } from './finding.tsx';
+import { renderInlineCode } from './finding.tsx';
 
 /** How many log lines from before an error are shown. The "Calls and logs" panel has the rest. */
 const LAST_LINES = 3;
@@ -14,7 +14,7 @@ const LAST_LINES = 3;
  * @param clues Hints about why a plugin or hook failed. They go here, because opening a call hides the
  * result.
  */
-export function problemsOf(
+export function renderProblems(
   cell: Cell,
   hasFailed: boolean,
   onLine: (line: number, column: number, file?: string) => void,
@@ -62,8 +62,8 @@ export function problemsOf(
         onLine={onLine}
         onLonger={(timeoutMs) => void cell.run({ timeoutMs })}
       />
-      {clues && <p>{withCode(clues)}</p>}
-      {advice && <p class="advice">{withCode(advice)}</p>}
+      {clues && <p>{renderInlineCode(clues)}</p>}
+      {advice && <p class="advice">{renderInlineCode(advice)}</p>}
       {lastLines.length > 0 && (
         <div class="last-logs">
           Last logged <pre translate={false}>{lastLines.join('\n')}</pre>

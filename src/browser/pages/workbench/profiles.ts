@@ -29,6 +29,6 @@ export function offerProfiles(cell: Cell): void {
       press: () => void cell.write(withProfile(cell.text.peek(), name), 'solution'),
     }));
     const words = `No Pod asks for the profile ${names.join(' or ')}. You can try it on all of them.`;
-    cell.notices.show('profile', names.length > 0 ? { tone: 'plain', words, actions } : undefined);
+    cell.notices.show('profile', names.length > 0 ? { tone: 'plain', message: words, actions } : undefined);
   });
 }

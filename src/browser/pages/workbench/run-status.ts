@@ -5,9 +5,9 @@ import type { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
 import { firstError } from '../../state/run/run.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
-import { hookFailureIn } from './hook-failure.ts';
-import { settledTrouble } from './trouble.ts';
-import { busyDayIn } from './words.ts';
+import { readHookFailure } from './hook-failure.ts';
+import { debounceRunError } from './run-error.ts';
+import { workbenchFactsOf } from './workbench-facts.ts';
 
 interface Failure {
   readonly headline: string;
@@ -25,7 +25,7 @@ export interface RunStatus {
   readonly finalRun: ReadonlySignal<number | undefined>;
 }
 
-export function runStatusOf(
+export function createRunStatus(
   { runs, store, text }: Cell,
   workbench: Workbench,
   state: CloseUpState,
@@ -35,7 +35,7 @@ export function runStatusOf(
     const run = runs.result.value?.run;
     return run !== undefined && run > (store.run.value?.id ?? 0);
   });
-  const runError = settledTrouble(text, runs.result, isSetAside);
+  const runError = debounceRunError(text, runs.result, isSetAside);
   const finalRun = computed(() =>
     !runs.running.value && runs.result.value?.code === text.value && store.latest.value?.status !== 'stopped'
       ? runs.result.value.run
@@ -45,11 +45,11 @@ export function runStatusOf(
     state.isFillingIn.value || state.scene.value === drawn.value ? undefined : state.scene.value,
   );
   const failureOfRun = computed((): Failure | undefined => {
-    const { day, report } = failed.value && !isSetAside.value ? busyDayIn(failed.value) : {};
+    const { day, report } = failed.value && !isSetAside.value ? workbenchFactsOf(failed.value) : {};
     // The card only lists thrown errors. A plugin can also fail by returning an error Status.
     const isListed = firstError(store.run.value) !== undefined;
     if (runError.value && workbench.kind !== 'scheduling')
-      return hookFailureIn(store.latest.peek()) ?? runError.value;
+      return readHookFailure(store.latest.peek()) ?? runError.value;
     if (!report || (isListed && !runError.value)) return runError.value;
     return {
       headline: report.headline,
@@ -60,7 +60,7 @@ export function runStatusOf(
   const failure = signal(failureOfRun.peek());
   effect(() => {
     if (!state.isFillingIn.value) failure.value = failureOfRun.value;
-    else if (busyDayIn(drawn.value).day?.repeats === undefined) failure.value = undefined;
+    else if (workbenchFactsOf(drawn.value).day?.repeats === undefined) failure.value = undefined;
   });
   return { isSetAside, failed, failure, finalRun };
 }

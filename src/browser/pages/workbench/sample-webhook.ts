@@ -4,7 +4,7 @@
  */
 import { computed } from '@preact/signals';
 import { fileIn, isYaml, splitFiles, withFile } from '../../../runtime/card-text.ts';
-import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import { type Places, readSettings, withSettings } from '../../pictures/close-ups/settings.ts';
 import type { Cell } from '../../widgets/cell/cell.ts';
 
 const FILE = 'webhook.ts';
@@ -29,7 +29,7 @@ function connectSamplePolicy(
     if (!POLICY.test(sample) || fileIn(text, POLICY_FILE) !== sample) return text;
     cell.notices.show('policy', {
       tone: 'plain',
-      words: 'We commented out our sample policy, so only your webhook runs.',
+      message: 'We commented out our sample policy, so only your webhook runs.',
       actions: [{ label: 'Run both', press }],
     });
     return withFile(text, POLICY_FILE, commented);
@@ -46,14 +46,14 @@ export function connectSampleWebhook(
   const inWebhook = Object.fromEntries(Object.entries(places).filter(([, { file }]) => file === FILE));
   const isSample = (text: string): boolean =>
     fileIn(text, FILE)?.trim() ===
-    fileIn(withSettings(original, settingsIn(text, inWebhook), inWebhook), FILE)?.trim();
-  const isOff = (text: string): boolean => settingsIn(text, { hasWebhook })['hasWebhook'] === false;
+    fileIn(withSettings(original, readSettings(text, inWebhook), inWebhook), FILE)?.trim();
+  const isOff = (text: string): boolean => readSettings(text, { hasWebhook })['hasWebhook'] === false;
   const switched = (text: string, isOn: boolean): string => withSettings(text, { hasWebhook: isOn }, places);
   const press = (): void => void cell.write(switched(cell.text.peek(), true), 'typed');
   const showNotice = (words: string | undefined): void =>
     cell.notices.show(
       'webhook',
-      words ? { tone: 'plain', words, actions: [{ label: 'Switch it on', press }] } : undefined,
+      words ? { tone: 'plain', message: words, actions: [{ label: 'Switch it on', press }] } : undefined,
     );
 
   const withoutSamplePolicy = connectSamplePolicy(cell);

@@ -3,7 +3,7 @@
  * book's.
  */
 import type { Cell } from '../../widgets/cell/cell.ts';
-import { bookRequest } from '../../widgets/close-up/book-request.ts';
+import { buildBookRunRequest } from '../../widgets/close-up/book-request.ts';
 import { offerNewerProgram } from '../../widgets/close-up/offer-newer-program.ts';
 import { offerToListFunctions } from '../../widgets/close-up/unlisted-functions.ts';
 import { offerPastedCluster } from './pasted-cluster.ts';
@@ -14,7 +14,9 @@ const canRun = (cell: Cell): boolean => !waitsForRun(cell) && cell.origin.peek()
 
 export function prepareProgram(cell: Cell): void {
   const { store, source, text } = cell;
-  store.startWith({ firstRun: () => bookRequest(source, canRun(cell) ? text.peek() : source.original) });
+  store.setClusterSource({
+    firstRun: () => buildBookRunRequest(source, canRun(cell) ? text.peek() : source.original),
+  });
   offerNewerProgram(cell);
   offerToListFunctions(cell);
   offerProfiles(cell);
@@ -23,7 +25,7 @@ export function prepareProgram(cell: Cell): void {
 
 export async function runSavedProgram(cell: Cell): Promise<void> {
   const { store, source, text } = cell;
-  await cell.keep();
+  await cell.loadSavedDraft();
   if (text.peek() !== source.original && canRun(cell) && !store.latest.peek())
-    await (store.hasLeftCluster ? store.open() : cell.run({ trigger: 'typing' }));
+    await (store.hasSavedCluster ? store.open() : cell.run({ trigger: 'typing' }));
 }

@@ -3,12 +3,12 @@
  * cancels the check.
  */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
-import type { Startup, StartupQuestion } from '../../../explain/admission/startup/check.ts';
-import type { Table } from '../../pictures/close-ups/steps/admission/rows.ts';
+import type { StartupQuestion, StartupResult } from '../../../explain/admission/startup/check.ts';
+import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
 import type { Startups } from '../../pictures/close-ups/steps/admission/startups.ts';
 
 /** Checks whether a batch of Pods starts. Resolves to one result for each Pod, or rejects. */
-export type CheckPods = (question: StartupQuestion, signal: AbortSignal) => Promise<Startup[]>;
+export type CheckPods = (question: StartupQuestion, signal: AbortSignal) => Promise<StartupResult[]>;
 
 /** The number of Pods per batch. The first batch is checked automatically, and the rest on request. */
 const BATCH_SIZE = 10;
@@ -18,7 +18,7 @@ const BATCH_SIZE = 10;
  * editor.
  */
 export function checkStartups(
-  table: ReadonlySignal<Table | undefined>,
+  table: ReadonlySignal<TrialTable | undefined>,
   isCurrent: ReadonlySignal<boolean>,
   check: CheckPods,
 ): ReadonlySignal<Startups> {
@@ -30,7 +30,7 @@ export function checkStartups(
   const progress = computed(() => ({
     key: key.value,
     wanted: signal(BATCH_SIZE),
-    checked: signal<readonly Startup[]>([]),
+    checked: signal<readonly StartupResult[]>([]),
     hasFailed: signal(false),
   }));
   const isRunning = computed(() => {

@@ -2,7 +2,7 @@
  * Checks whether mutated Pods still start. It uses a separate sandbox, so that it never delays the reader's
  * next run.
  */
-import type { Startup } from '../../../explain/admission/startup/check.ts';
+import type { StartupResult } from '../../../explain/admission/startup/check.ts';
 import { type LoadAsset, prefetchEngine, STARTUP } from '../../../runtime/assets.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
@@ -16,7 +16,7 @@ const MAIN = `const { showStartups } = await ${CHUNK_LOADER}('${STARTUP}');\nawa
  */
 const PAUSE_MS = 200;
 
-export function checkInSandbox(load: LoadAsset): CheckPods {
+export function createSandboxPodChecker(load: LoadAsset): CheckPods {
   // The program is plain JavaScript, so stub `typesOf` to avoid loading the TypeScript parser.
   const sandbox = createSandbox({ load, typesOf: () => '' });
   return async (question, signal) => {
@@ -27,13 +27,13 @@ export function checkInSandbox(load: LoadAsset): CheckPods {
       entry: 'main.js',
       files: { 'main.js': MAIN, 'pods.yaml': JSON.stringify(question) },
     };
-    const results: Startup[] = [];
+    const results: StartupResult[] = [];
     const run = sandbox.run(program, {
       timeoutMs: BOOK_RUN_TIMEOUT_MS,
       reusesWorker: true,
       onMessage(message) {
         const view = message.type === 'output' && message.output.kind === 'view' && message.output.view;
-        if (view && view.kind === 'object') results.push((view.value as { startup: Startup }).startup);
+        if (view && view.kind === 'object') results.push((view.value as { startup: StartupResult }).startup);
       },
     });
     signal.addEventListener('abort', () => run.kill());

@@ -1,26 +1,26 @@
 /** Lists each program that the reader has changed or solved, on the "Your work" page. */
 import type { VNode } from 'preact';
 import { kindOfKey } from '../../../explain/progress-keys.ts';
-import { counted } from '../../base/words/count-words.ts';
+import { formatCount } from '../../base/words/format-count.ts';
 import { hasNoCard } from '../../state/saved-work/all-work.ts';
 import { CLUSTER_NOTES } from '../../state/saved-work/cluster-notes.ts';
-import { atHome } from '../../state/saved-work/home.ts';
+import { withOwningCard } from '../../state/saved-work/owning-card.ts';
 import { isPassedText } from '../../state/saved-work/passed-texts.ts';
 import type { Revision } from '../../state/saved-work/revision.ts';
 import { isTerminalFile } from '../../state/saved-work/terminal-files.ts';
-import type { Contents } from '../../state/saved-work/work.ts';
+import type { WorkContents } from '../../state/saved-work/work.ts';
 
 /** Where each program is in the book, by its key. */
 export type CellPlaces = Readonly<Record<string, { readonly title: string; readonly href: string }>>;
 
 interface WorkListProps {
-  readonly contents: Contents;
+  readonly contents: WorkContents;
   readonly places: CellPlaces;
   readonly onRestore: (cell: string, text: string) => void;
 }
 
 export function WorkList({ contents, places, onRestore }: WorkListProps): VNode {
-  const [revisions, solved] = [contents.revisions.map(atHome), contents.solved];
+  const [revisions, solved] = [contents.revisions.map(withOwningCard), contents.solved];
   const cells = [...new Set([...revisions, ...solved].map(({ cell }) => cell))]
     .filter(
       (cell) =>
@@ -36,7 +36,7 @@ export function WorkList({ contents, places, onRestore }: WorkListProps): VNode 
         const details = [
           newest &&
             !isTerminalFile(cell) &&
-            `${counted(versions.length, 'version')}, last changed ${timeOf(newest.at)}`,
+            `${formatCount(versions.length, 'version')}, last changed ${timeOf(newest.at)}`,
           solved.some((one) => one.cell === cell) && 'solved',
         ];
         return (

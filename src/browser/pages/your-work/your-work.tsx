@@ -4,13 +4,13 @@ import { render, type VNode } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { countOfKind } from '../../../explain/progress-keys.ts';
 import { ButtonsWithDeleteAll } from '../../base/dom/delete-all.tsx';
-import { hasClass } from '../../base/dom/has-class.ts';
+import { isServedByClassServer } from '../../base/dom/has-class.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { hasStoragePerPage } from '../../base/dom/storage-per-page.ts';
-import { counted } from '../../base/words/count-words.ts';
+import { formatCount } from '../../base/words/format-count.ts';
 import { deleteWork, exportWork, importWork, restoreText } from '../../state/saved-work/all-work.ts';
 import { pageWork } from '../../state/saved-work/page-work.ts';
-import type { Contents } from '../../state/saved-work/work.ts';
+import type { WorkContents } from '../../state/saved-work/work.ts';
 import { type CellPlaces, WorkList } from './work-list.tsx';
 
 export function showWork(element: HTMLElement): void {
@@ -21,7 +21,7 @@ export function showWork(element: HTMLElement): void {
 const loadWorkFileModule = () => import('../../state/saved-work/work-file.ts');
 
 function YourWork({ places }: { readonly places: CellPlaces }): VNode {
-  const [contents, setContents] = useState<Contents>();
+  const [contents, setContents] = useState<WorkContents>();
   const [status, setStatus] = useState('');
   const lastAction = useRef(Promise.resolve());
 
@@ -52,7 +52,8 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
       setStatus(
         (newer) =>
           newer ||
-          (work.trouble ?? (isEmpty && !hasStoragePerPage() ? 'You haven’t changed any programs yet.' : '')),
+          (work.saveError ??
+            (isEmpty && !hasStoragePerPage() ? 'You haven’t changed any programs yet.' : '')),
       );
     });
     void whileOpening(listing);
@@ -89,7 +90,7 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
       <p data-part="status" role="status">
         {status}
       </p>
-      {hasClass() && (
+      {isServedByClassServer() && (
         <p>
           This address stops working after the class. To keep going at home, save your work, and{' '}
           <a href="../one-pod.zip" download="one-pod.zip">
@@ -118,7 +119,7 @@ async function addFile(file: File): Promise<string> {
   const contents = await openWorkFile(file);
   const notes = await importWork(work, contents);
   return (
-    work.trouble ??
+    work.saveError ??
     [`Added ${describeContents(contents)}. Your work in this browser is still here, too.`, ...notes].join(' ')
   );
 }
@@ -128,16 +129,16 @@ async function deleteAll(): Promise<string> {
   return 'Deleted.';
 }
 
-function describeContents({ revisions, solved, read }: Contents): string {
+function describeContents({ revisions, solved, read }: WorkContents): string {
   const cells = new Set(revisions.map(({ cell }) => cell)).size;
   const keys = solved.map(({ cell }) => cell);
   const [goals, questions] = [countOfKind(keys, 'goal'), countOfKind(keys, 'question')];
   return [
-    `${counted(revisions.length, 'version')} of ${counted(cells, 'program')}`,
-    counted(solved.length - goals - questions, 'solved exercise'),
-    goals > 0 && `${counted(goals, 'goal')} reached`,
-    questions > 0 && `${counted(questions, 'question')} answered`,
-    `${counted(read.length, 'step')} read`,
+    `${formatCount(revisions.length, 'version')} of ${formatCount(cells, 'program')}`,
+    formatCount(solved.length - goals - questions, 'solved exercise'),
+    goals > 0 && `${formatCount(goals, 'goal')} reached`,
+    questions > 0 && `${formatCount(questions, 'question')} answered`,
+    `${formatCount(read.length, 'step')} read`,
   ]
     .filter(Boolean)
     .join(', ');

@@ -3,22 +3,22 @@ import type { VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import type { Layer } from '../../../engine/wire/capture/listing.ts';
 
-export interface Bytes {
+export interface DumpBytes {
   /** Two hex digits for each byte. */
   readonly digits: readonly string[];
   /** For each byte, the index of the innermost field that it's in. */
-  readonly owners: Uint32Array;
+  readonly fieldIndexes: Uint32Array;
 }
 
-export function bytesOf({ hex, fields }: Layer): Bytes {
+export function bytesOf({ hex, fields }: Layer): DumpBytes {
   const digits = hex.match(/../g) ?? [];
   const owners = new Uint32Array(digits.length);
   for (const [index, { start, end }] of fields.entries()) owners.fill(index, start, end);
-  return { digits, owners };
+  return { digits, fieldIndexes: owners };
 }
 
 interface ByteRowProps {
-  readonly bytes: Bytes;
+  readonly bytes: DumpBytes;
   readonly start: number;
   readonly end: number;
   /** The highlighted field. */
@@ -32,13 +32,13 @@ export function ByteRow({ bytes, start, end, lit, cursor }: ByteRowProps): VNode
   const [litStart, litEnd] = isLit ? [lit.start, lit.end] : [0, 0];
   const cursorInRow = cursor >= start && cursor < end ? cursor : undefined;
   return useMemo(() => {
-    const { digits, owners } = bytes;
+    const { digits, fieldIndexes } = bytes;
     const row = digits.slice(start, end).map((hex, column) => {
       const byte = start + column;
       const marks = [byte >= litStart && byte < litEnd && 'lit', byte === cursorInRow && 'cursor'];
       const edges = [
-        owners[byte - 1] !== owners[byte] && 'first',
-        owners[byte + 1] !== owners[byte] && 'last',
+        fieldIndexes[byte - 1] !== fieldIndexes[byte] && 'first',
+        fieldIndexes[byte + 1] !== fieldIndexes[byte] && 'last',
       ];
       return { byte, hex, marks, edges };
     });

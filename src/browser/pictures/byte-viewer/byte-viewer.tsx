@@ -11,14 +11,14 @@ import { findListing, findListingWithBody } from './listings.ts';
 
 export { findListing };
 
-export interface Opening {
+export interface ByteViewerOptions {
   /** The ID of the connection to show. Defaults to the run's last connection. */
   readonly connection?: number | undefined;
   /** The sender and the name of the message to start with, such as `client DATA`. */
   readonly message?: string | undefined;
 }
 
-export function showBytes(store: PageStore, opening: Opening): void {
+export function showBytes(store: PageStore, opening: ByteViewerOptions): void {
   const remove = mount(<ByteViewer store={store} {...opening} onClose={() => remove()} />, (host) =>
     document.body.append(host),
   );
@@ -33,7 +33,7 @@ const fallbackMessages = [
   'client bad_certificate',
 ];
 
-interface ByteViewerProps extends Opening {
+interface ByteViewerProps extends ByteViewerOptions {
   readonly store: PageStore;
   readonly onClose: () => void;
 }

@@ -4,7 +4,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import type { Layer, ListedMessage } from '../../../engine/wire/capture/listing.ts';
 import { explainMessage, layerTitles, phaseTitles, senders } from './explanations.ts';
 import { Inspector } from './inspector.tsx';
-import { indexAfterKey, indexAt, scrollToItem } from './list-moves.ts';
+import { indexAfterKey, indexAt, scrollToItem } from './list-navigation.ts';
 
 interface ConnectionViewProps {
   readonly messages: readonly ListedMessage[];

@@ -8,7 +8,7 @@ import type { Field } from '#engine';
 import type { Layer } from '../../../engine/wire/capture/listing.ts';
 import { ByteRow, bytesOf } from './byte-row.tsx';
 import { explainField, highlights } from './explanations.ts';
-import { indexAfterKey, indexAt, scrollToItem } from './list-moves.ts';
+import { indexAfterKey, indexAt, scrollToItem } from './list-navigation.ts';
 
 interface Position {
   readonly field: number;
@@ -19,7 +19,7 @@ export function Inspector({ layer, columns }: { readonly layer: Layer; readonly 
   const { fields } = layer;
   const bytes = useMemo(() => bytesOf(layer), [layer]);
   const atField = (field: number): Position => ({ field, byte: fields[field]?.start ?? 0 });
-  const atByte = (byte: number): Position => ({ byte, field: bytes.owners[byte] ?? 0 });
+  const atByte = (byte: number): Position => ({ byte, field: bytes.fieldIndexes[byte] ?? 0 });
   const list = useRef<HTMLDivElement>(null);
   const dump = useRef<HTMLDivElement>(null);
   const [chosen, setChosen] = useState(() => atField(findInitialField(fields)));

@@ -4,10 +4,10 @@
  */
 import { type ComponentChildren, type FunctionComponent, isValidElement, toChildArray } from 'preact';
 import type { Run } from '../../../explain/questions/run.ts';
-import { failureSentence } from '../../state/change/failure-sentence.ts';
-import { shortenerOf } from '../../state/change/generated-names.ts';
-import { saysTheSame } from '../../state/change/same-words.ts';
-import { clipped, type SentencePair } from '../../state/change/sentence.ts';
+import { describePodFailure } from '../../state/change/failure-sentence.ts';
+import { createNameShortener } from '../../state/change/generated-names.ts';
+import { clipMessage, type SentencePair } from '../../state/change/sentence.ts';
+import { equalsIgnoringTiming } from '../../state/change/timing-noise.ts';
 import type { CloseUp } from './close-up.ts';
 import { type Scene, stopsOf } from './scene.ts';
 
@@ -15,24 +15,32 @@ import { type Scene, stopsOf } from './scene.ts';
  * Describes how the reader's scene differs from the book's. Returns undefined if the picture shows nothing
  * new, so that the caller can fall back to a general comparison of the runs.
  */
-export function answerOf(closeUp: CloseUp, book: Scene, scene: Scene, run: Run): SentencePair | undefined {
-  const shorten = shortenerOf(run.events);
+export function describeEditResult(
+  closeUp: CloseUp,
+  book: Scene,
+  scene: Scene,
+  run: Run,
+): SentencePair | undefined {
+  const shorten = createNameShortener(run.events);
   const { facts, failure, stopped } = scene;
   const [caption, bookCaption] = [lastCaptionOf(closeUp, scene), lastCaptionOf(closeUp, book)];
-  const isFailureShown = facts !== undefined && failure !== undefined && closeUp.tells?.(facts, failure);
-  const failed = failure && !isFailureShown ? failureSentence(failure, shorten) : [];
+  const isFailureShown =
+    facts !== undefined && failure !== undefined && closeUp.showsFailure?.(facts, failure);
+  const failed = failure && !isFailureShown ? describePodFailure(failure, shorten) : [];
   if (facts === undefined) {
-    const sentence = failed.length === 0 && stopped ? [clipped(shorten(stopped))] : failed;
+    const sentence = failed.length === 0 && stopped ? [clipMessage(shorten(stopped))] : failed;
     return sentence.length > 0 ? { sentence, without: [bookCaption] } : undefined;
   }
   // If any stop of the book's scene has this caption, it's no news: the run has at most ended sooner.
-  const isInBookScene = stopsOf(closeUp, book).some((stop) => saysTheSame(caption, textOf(stop.caption)));
+  const isInBookScene = stopsOf(closeUp, book).some((stop) =>
+    equalsIgnoringTiming(caption, textOf(stop.caption)),
+  );
   if (isInBookScene) return failed.length > 0 ? { sentence: failed } : undefined;
   const added = failed.length > 0 ? failed : closeUp.reason?.(facts);
   return {
     sentence: [shorten(caption), ...(added ? [' ', ...added] : [])],
     without: [bookCaption],
-    isOpen: !failure && !closeUp.tellsCommands,
+    isOpen: !failure && !closeUp.showsCommandFailures,
   };
 }
 

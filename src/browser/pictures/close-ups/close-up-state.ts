@@ -9,10 +9,10 @@ import { hasErrors } from '../../../explain/questions/half-typed.ts';
 import { ofKind, type Run } from '../../../explain/questions/run.ts';
 import type { PageStore } from '../../state/run/page-store.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
-import type { Reason } from '../../state/saved-work/revision.ts';
+import type { RevisionReason } from '../../state/saved-work/revision.ts';
 import type { CloseUp } from './close-up.ts';
 import { OneAtATime } from './one-at-a-time.ts';
-import { meetsGoal, type Scene, sceneOf, stopsOf } from './scene.ts';
+import { buildScene, meetsGoal, type Scene, stopsOf } from './scene.ts';
 import { hasEditedCode, type Settings, withSettings } from './settings.ts';
 
 /** The picture's program, which the controls change. */
@@ -32,14 +32,14 @@ export interface StepProgram {
    * Applies an edit to the program's text.
    * @param shown the text that the controls showed before this change
    */
-  change(change: (text: string) => string, reason: Reason, shown: string): Promise<void>;
+  change(change: (text: string) => string, reason: RevisionReason, shown: string): Promise<void>;
   /** Runs the program, and puts the run in the page's store. */
   run(timeoutMs?: number): Promise<unknown>;
 }
 
 /** A status message about the displayed run, such as "Showing the run without your change." */
-export interface Label {
-  readonly words: string;
+export interface RunLabel {
+  readonly text: string;
   /** Whether the picture includes the effects of terminal commands. If so, the goal isn't checked. */
   readonly isElsewhere?: boolean;
   /** A button next to the message. */
@@ -168,28 +168,28 @@ export class CloseUpState {
   });
 
   /** The text whose settings the controls show. Unlike `program`, it may be a text that mustn't run yet. */
-  readonly controlled: ReadonlySignal<string> = computed(
+  readonly controlsText: ReadonlySignal<string> = computed(
     () => this.#program.waitingText?.value ?? this.program.value,
   );
 
-  readonly label: ReadonlySignal<Label | undefined> = computed(() => {
+  readonly label: ReadonlySignal<RunLabel | undefined> = computed(() => {
     const [run, latest] = [this.#run.value, this.#store.latest.value];
     const { hasCommands: isElsewhere = false } = this.#drawn.value;
     const isUndrawable = this.#isUndrawable(latest, run);
     const error = firstError(latest);
-    if (this.#isRunOfProgram(latest) && error?.failure) return { words: error.message, isElsewhere };
+    if (this.#isRunOfProgram(latest) && error?.failure) return { text: error.message, isElsewhere };
     const ms = this.#isRunOfProgram(latest) && longerMsOf(latest);
     if (ms) {
-      const words = `Your program took too long. This is ${isUndrawable ? 'the last run that finished' : 'how far it got'}.`;
+      const text = `Your program took too long. This is ${isUndrawable ? 'the last run that finished' : 'how far it got'}.`;
       const action = { label: `Give it ${ms / 1000} s`, press: () => void this.#program.run(ms) };
-      return { words, isElsewhere, action };
+      return { text, isElsewhere, action };
     }
     if (isUndrawable)
-      return { words: 'Your program has an error. This is the last run that worked.', isElsewhere };
-    if (this.#baselineRun.value) return { words: 'Showing the run without your change.', isElsewhere };
+      return { text: 'Your program has an error. This is the last run that worked.', isElsewhere };
+    if (this.#baselineRun.value) return { text: 'Showing the run without your change.', isElsewhere };
     const action = { label: 'Run again', press: () => void this.run() };
     return isElsewhere
-      ? { words: 'Showing the cluster after your commands.', isElsewhere, action }
+      ? { text: 'Showing the cluster after your commands.', isElsewhere, action }
       : undefined;
   });
 
@@ -214,7 +214,7 @@ export class CloseUpState {
     const code = (!this.#baselineRun.peek() && this.#run.peek()?.cell?.code) || this.original;
     const isEdited = hasEditedCode(code, this.original, this.closeUp.settings);
     try {
-      const scene = sceneOf(this.closeUp, run, picked, undefined, isEdited);
+      const scene = buildScene(this.closeUp, run, picked, undefined, isEdited);
       stopsOf(this.closeUp, scene);
       return scene;
     } catch (error) {
@@ -250,7 +250,7 @@ export class CloseUpState {
     if (!this.#run.peek()) void this.run();
   }
 
-  async #change(change: (text: string) => string, reason: Reason): Promise<void> {
+  async #change(change: (text: string) => string, reason: RevisionReason): Promise<void> {
     const waiting = this.#program.waitingText?.peek();
     if (waiting !== undefined) {
       await this.#program.change(change, reason, waiting);

@@ -1,6 +1,6 @@
 /** The `CloseUp` interface, which defines a step's picture. Each file in `steps` exports one as `closeUp`. */
 import type { ComponentChildren } from 'preact';
-import type { Call } from '../../../explain/questions/calls.ts';
+import type { ReaderCall } from '../../../explain/questions/calls.ts';
 import type { PodFailure } from '../../../explain/questions/pod-failure.ts';
 import type { Run } from '../../../explain/questions/run.ts';
 import type { Stop as ClockStop } from '../clock/clock.ts';
@@ -21,7 +21,7 @@ export const BUSY_DAY = 'Busy day';
  * Separates the subject from the view in a reader's selection: `subject + VIEW + view`. An empty subject
  * keeps the current one.
  */
-export const VIEW = '\n#';
+export const VIEW_SEPARATOR = '\n#';
 
 export interface CloseUp<Facts = unknown> {
   /** The path of the picture's program, relative to content/cells. The controls change its settings. */
@@ -35,7 +35,7 @@ export interface CloseUp<Facts = unknown> {
   /**
    * Lists the calls to the reader's functions that the picture can animate. Defaults to all calls in the run.
    */
-  calls?(run: Run, view?: string): readonly Call[];
+  calls?(run: Run, view?: string): readonly ReaderCall[];
   /**
    * Extracts the picture's data from the trace, as plain JSON. Returns undefined if the subject never reached
    * this step.
@@ -45,9 +45,9 @@ export interface CloseUp<Facts = unknown> {
   /** Returns the animation's stops (keyframes), in order. The first one is the initial state. */
   stops(facts: Facts): readonly Stop[];
   /** Whether the last stop shows this failure and its reason. If it doesn't, the card adds them. */
-  tells?(facts: Facts, failure: PodFailure): boolean;
+  showsFailure?(facts: Facts, failure: PodFailure): boolean;
   /** Whether the last caption reports a failed command. If not, the card reports it after a run. */
-  readonly tellsCommands?: boolean;
+  readonly showsCommandFailures?: boolean;
   /** A second sentence for the card, with a reason that the last caption has no room for. */
   reason?(facts: Facts): readonly string[] | undefined;
   /** A sentence that says why the Pod never went through this step. */
@@ -89,7 +89,7 @@ export interface Stop extends ClockStop {
    * Whether to animate this call to the reader's function on the way to this stop. Matching calls play in
    * order.
    */
-  plays?(call: Call): boolean;
+  plays?(call: ReaderCall): boolean;
 }
 
 export interface DrawingProps<Facts> {
@@ -101,7 +101,7 @@ export interface DrawingProps<Facts> {
   readonly width: number;
   readonly height: number;
   /** The call of the reader's function that's playing. Draw it as a `CallPill`. */
-  readonly call?: Call | undefined;
+  readonly call?: ReaderCall | undefined;
 }
 
 export interface Goal<Facts> {

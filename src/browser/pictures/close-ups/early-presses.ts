@@ -11,7 +11,7 @@ declare global {
   }
 }
 
-export function repeatEarlyPresses(clock: Clock): void {
+export function replayEarlyPresses(clock: Clock): void {
   const presses = document.earlyPresses ?? [];
   document.earlyPresses = undefined;
   document.querySelector('.close-up')?.removeAttribute('data-loading');

@@ -6,15 +6,15 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { FrameProps } from './frame-props.ts';
 import { GoalRow, useAttempt } from './goal.tsx';
-import { Menu, Subjects, ToolButton } from './menu.tsx';
+import { Menu, SubjectPicker, ToolButton } from './menu.tsx';
 import { meetsGoal } from './scene.ts';
-import { settingsIn, withSettings } from './settings.ts';
+import { readSettings, withSettings } from './settings.ts';
 
 export function EmbedTop(props: FrameProps): ComponentChildren {
   const { closeUp, scene, original, program, label, isPending, isReplaying, actions } = props;
   // Each mode remembers its current goal. The busy day starts at the second goal, which is written for it.
   const [onePodGoal, busyDayGoal] = [useState(props.firstGoal ?? 0), useState(1)];
-  const isBusyDay = settingsIn(program, closeUp.settings)['busyDay'] === true;
+  const isBusyDay = readSettings(program, closeUp.settings)['busyDay'] === true;
   const [index, setIndex] = isBusyDay ? busyDayGoal : onePodGoal;
   // Toggling the busy day only changes the test data, so it doesn't count as an attempt at the goal.
   const untouched = withSettings(original, { busyDay: isBusyDay }, closeUp.settings);
@@ -38,11 +38,11 @@ export function EmbedTop(props: FrameProps): ComponentChildren {
   return (
     <>
       <div class="close-up-top">
-        <GoalRow goal={goal} scene={scene} note={label?.words} isAttempt={isAttempt} isJudged={isJudged}>
+        <GoalRow goal={goal} scene={scene} note={label?.text} isAttempt={isAttempt} isJudged={isJudged}>
           {action && <ToolButton {...action} />}
         </GoalRow>
         <Menu items={items}>
-          <Subjects scene={scene} pick={actions?.pick} />
+          <SubjectPicker scene={scene} pick={actions?.pick} />
         </Menu>
       </div>
       {showsCode && (

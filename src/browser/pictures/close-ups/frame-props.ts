@@ -1,6 +1,6 @@
 /** What a close-up's frame draws, and what its controls can do. */
 import type { ComponentChildren } from 'preact';
-import type { Label } from './close-up-state.ts';
+import type { RunLabel } from './close-up-state.ts';
 import type { Setting, Settings } from './settings.ts';
 import type { StageProps } from './stage.tsx';
 
@@ -12,7 +12,7 @@ export interface FrameProps extends StageProps {
   readonly usedSettings?: readonly Settings[] | undefined;
   readonly original: string;
   readonly program: string;
-  readonly label?: Label | undefined;
+  readonly label?: RunLabel | undefined;
   /** Whether the picture shows something other than the result of the controls' current values. */
   readonly isElsewhere?: boolean | undefined;
   readonly isPending?: boolean;
@@ -25,10 +25,10 @@ export interface FrameProps extends StageProps {
   /** Which of an embed's goals is shown at first, counted from 0. */
   readonly firstGoal?: number;
   /** The handlers for the controls. Undefined in a static, prerendered picture. */
-  readonly actions?: Actions;
+  readonly actions?: FrameActions;
 }
 
-export interface Actions {
+export interface FrameActions {
   set(name: string, value: Setting): void;
   pick(subject: string): void;
   reset(): void;

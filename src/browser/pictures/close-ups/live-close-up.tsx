@@ -5,13 +5,13 @@
 
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren, VNode } from 'preact';
-import { BUSY_DAY, VIEW } from './close-up.ts';
+import { BUSY_DAY, VIEW_SEPARATOR } from './close-up.ts';
 import type { CloseUpState } from './close-up-state.ts';
 import { Frame } from './frame.tsx';
-import type { Actions } from './frame-props.ts';
+import type { FrameActions } from './frame-props.ts';
 import { createPlayback, type Playback } from './playback.ts';
 import type { Settings } from './settings.ts';
-import { takeOver } from './take-over.ts';
+import { renderOverStaticHtml } from './take-over.ts';
 
 export interface LiveCloseUp {
   /** The state to display. On a step's page, it switches between programs as the reader scrolls. */
@@ -19,10 +19,10 @@ export interface LiveCloseUp {
   set(settings: Settings): Promise<void>;
   readonly usedSettings?: ReadonlySignal<readonly Settings[]>;
   /** The top row of a step's close-up. */
-  top?(actions: Actions): ComponentChildren;
+  top?(actions: FrameActions): ComponentChildren;
 }
 
-export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
+export function mountLiveCloseUp(figure: HTMLElement, live: LiveCloseUp): Playback {
   const { closeUp } = live.state.peek();
   const playback = createPlayback(
     closeUp,
@@ -30,7 +30,7 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
   );
   const { clock } = playback;
   const hasFocus = signal(figure.matches(':focus-within'));
-  const actions = actionsOf(live, playback);
+  const actions = createFrameActions(live, playback);
   const Live = (): VNode => {
     const state = live.state.value;
     return (
@@ -41,7 +41,7 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
         top={live.top?.(actions)}
         usedSettings={live.usedSettings?.value}
         original={state.original}
-        program={state.controlled.value}
+        program={state.controlsText.value}
         label={state.label.value}
         isElsewhere={state.label.value?.isElsewhere}
         stop={state.isFillingIn.value ? () => state.stop() : undefined}
@@ -52,7 +52,7 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
       />
     );
   };
-  takeOver(<Live />, figure);
+  renderOverStaticHtml(<Live />, figure);
   effect(() => {
     figure.ariaBusy = live.state.value.isPending.value ? 'true' : null;
   });
@@ -63,7 +63,10 @@ export function showLive(figure: HTMLElement, live: LiveCloseUp): Playback {
   return playback;
 }
 
-export function actionsOf(live: Pick<LiveCloseUp, 'state' | 'set'>, playback: Playback): Actions {
+export function createFrameActions(
+  live: Pick<LiveCloseUp, 'state' | 'set'>,
+  playback: Playback,
+): FrameActions {
   const { clock } = playback;
   return {
     set: (name, value) => void live.set({ [name]: value }).then(playback.finish),
@@ -71,9 +74,9 @@ export function actionsOf(live: Pick<LiveCloseUp, 'state' | 'set'>, playback: Pl
     pick(picked) {
       const state = live.state.peek();
       const scene = state.scene.peek();
-      const [named, view = scene.view] = picked.split(VIEW);
+      const [named, view = scene.view] = picked.split(VIEW_SEPARATOR);
       const subject = named || (scene.subject ?? '');
-      state.pick(view ? subject + VIEW + view : subject);
+      state.pick(view ? subject + VIEW_SEPARATOR + view : subject);
       // Skip the animation when returning to the busy day, because the reader has already seen it.
       if (subject === BUSY_DAY) clock.seek(clock.end.peek());
     },

@@ -2,8 +2,8 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { Scene } from './scene.ts';
-import type { Shared } from './share/share-step.ts';
-import { subjectWords } from './stage.tsx';
+import type { ShareResult } from './share/share-step.ts';
+import { formatSubject } from './stage.tsx';
 
 export interface MenuItem {
   readonly label: string;
@@ -11,7 +11,7 @@ export interface MenuItem {
    * Handles a click. Undefined disables the item. If it returns a promise, the menu stays open and shows the
    * result.
    */
-  readonly press: ((figure: HTMLElement) => Promise<Shared> | void) | undefined;
+  readonly press: ((figure: HTMLElement) => Promise<ShareResult> | void) | undefined;
 }
 
 interface Props {
@@ -23,7 +23,7 @@ interface Props {
 export function Menu({ items, children }: Props): VNode {
   const button = useRef<HTMLButtonElement>(null);
   const [isOpen, setIsOpen] = useState(false);
-  const [result, setResult] = useState<Shared>();
+  const [result, setResult] = useState<ShareResult>();
   const close = (): void => {
     setIsOpen(false);
     setResult(undefined);
@@ -55,7 +55,7 @@ export function Menu({ items, children }: Props): VNode {
       button.current?.focus();
       return close();
     }
-    setResult({ words: 'One moment…' });
+    setResult({ message: 'One moment…' });
     setResult(await answer);
   };
 
@@ -86,7 +86,7 @@ export function Menu({ items, children }: Props): VNode {
             </button>
           ))}
           {children}
-          <p role="status">{result?.words}</p>
+          <p role="status">{result?.message}</p>
           {result?.code && (
             <input
               readOnly
@@ -106,7 +106,7 @@ interface SubjectsProps {
   readonly pick: ((subject: string) => void) | undefined;
 }
 
-export function Subjects({ scene: { subjects, subject }, pick }: SubjectsProps): ComponentChildren {
+export function SubjectPicker({ scene: { subjects, subject }, pick }: SubjectsProps): ComponentChildren {
   if (subjects.length < 2) return null;
   return (
     <label>
@@ -114,7 +114,7 @@ export function Subjects({ scene: { subjects, subject }, pick }: SubjectsProps):
       <select value={subject} onChange={({ currentTarget }) => pick?.(currentTarget.value)}>
         {subjects.map((each) => (
           <option key={each} value={each}>
-            {subjectWords(each)}
+            {formatSubject(each)}
           </option>
         ))}
       </select>

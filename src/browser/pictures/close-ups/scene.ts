@@ -3,12 +3,12 @@
  * page.
  */
 
-import { type Call, callsOf } from '../../../explain/questions/calls.ts';
-import { type PodFailure, podFailureOf } from '../../../explain/questions/pod-failure.ts';
+import { type ReaderCall, readCalls } from '../../../explain/questions/calls.ts';
+import { findPodFailure, type PodFailure } from '../../../explain/questions/pod-failure.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
-import { BUSY_DAY, type CloseUp, type Goal, type Stop, VIEW } from './close-up.ts';
-import { whereItStopped } from './where-it-stopped.ts';
+import { BUSY_DAY, type CloseUp, type Goal, type Stop, VIEW_SEPARATOR } from './close-up.ts';
+import { describeWherePodStopped } from './where-it-stopped.ts';
 
 export interface Scene {
   readonly subjects: readonly string[];
@@ -22,7 +22,7 @@ export interface Scene {
   readonly stopped?: string;
   /** The first of the run's Pods that has failed, whether or not it's the subject. */
   readonly failure?: PodFailure;
-  readonly calls?: readonly Call[];
+  readonly calls?: readonly ReaderCall[];
 }
 
 /**
@@ -30,18 +30,18 @@ export interface Scene {
  * @param picked the subject that the reader picked, which this run may not have
  * @param named the default subject of the step or exercise
  */
-export function sceneOf(
+export function buildScene(
   closeUp: CloseUp,
   run: Run,
   picked?: string,
   named = closeUp.subject,
   isEdited = false,
 ): Scene {
-  const [wanted, view] = picked?.split(VIEW) ?? [];
+  const [wanted, view] = picked?.split(VIEW_SEPARATOR) ?? [];
   const subjects = closeUp.subjects?.(run, view) ?? podsOf(run);
   const subject = subjects.find((each) => each === wanted) ?? findDefaultSubject(subjects, named);
-  const calls = closeUp.calls?.(run, view) ?? callsOf(run);
-  const failure = subjects.includes(BUSY_DAY) ? undefined : podFailureOf(run);
+  const calls = closeUp.calls?.(run, view) ?? readCalls(run);
+  const failure = subjects.includes(BUSY_DAY) ? undefined : findPodFailure(run);
   if (subject === undefined) return { subjects, calls, ...(failure && { failure }) };
   const facts = closeUp.read(run, subject, isEdited, view);
   return {
@@ -51,7 +51,7 @@ export function sceneOf(
     calls,
     ...(failure && { failure }),
     ...(facts === undefined
-      ? { stopped: closeUp.skipped?.(run, subject) ?? whereItStopped(run, subject) }
+      ? { stopped: closeUp.skipped?.(run, subject) ?? describeWherePodStopped(run, subject) }
       : { facts }),
   };
 }
@@ -84,7 +84,7 @@ export const stopAt = (time: number): number => Math.ceil(time - 0.001);
  * Returns the call to the reader's function to show at `time`. The move to a stop is split evenly among its
  * calls, and the last call stays visible at the stop.
  */
-export function callAt(stops: readonly Stop[], { calls = [] }: Scene, time: number): Call | undefined {
+export function callAt(stops: readonly Stop[], { calls = [] }: Scene, time: number): ReaderCall | undefined {
   const index = stopAt(time);
   const played = calls.filter((call) => stops[index]?.plays?.(call));
   return played[Math.min(played.length - 1, Math.floor((time - index + 1) * played.length))];

@@ -2,16 +2,16 @@
 
 import { codeIn, fileIn, withFile } from '../../../runtime/card-text.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
-import { type Span, spansOf } from '../../base/code/spans.ts';
+import { type LineSpan, splitIntoSpans } from '../../base/code/spans.ts';
 import { constantsIn } from './places/constants.ts';
 import {
-  type Found,
-  orUnsure,
+  AmbiguousSettingError,
+  catchAmbiguity,
+  type LocatedSetting,
   type Place,
   type Places,
   type Setting,
   type Settings,
-  Unsure,
 } from './places/place.ts';
 
 export type { Places, Setting, Settings };
@@ -20,32 +20,35 @@ export type { Places, Setting, Settings };
 const placesFor = (text: string, places: Places): [string, Place][] =>
   Object.entries(places).map(([name, place]) => [
     name,
-    place.older && !parseCard(text).used.includes(place.file ?? '') ? place.older : place,
+    place.legacyPlace && !parseCard(text).used.includes(place.file ?? '') ? place.legacyPlace : place,
   ]);
 
-const lookUp = (text: string, place: Place): Found | Unsure | undefined =>
-  orUnsure(() => place.find(fileIn(text, place.file) ?? ''));
+const lookUp = (text: string, place: Place): LocatedSetting | AmbiguousSettingError | undefined =>
+  catchAmbiguity(() => place.find(fileIn(text, place.file) ?? ''));
 
-function findUnambiguous(text: string, place: Place): Found | undefined {
+function findUnambiguous(text: string, place: Place): LocatedSetting | undefined {
   const located = lookUp(text, place);
-  return located instanceof Unsure ? undefined : located;
+  return located instanceof AmbiguousSettingError ? undefined : located;
 }
 
 /**
  * Explains each setting that `readSettings` omits. The text is shown after the control's label, such as
  * "isn’t in your code".
  */
-export const doubtsIn = (text: string, places: Places = {}): Readonly<Record<string, string>> =>
+export const describeMissingSettings = (
+  text: string,
+  places: Places = {},
+): Readonly<Record<string, string>> =>
   Object.fromEntries(
     placesFor(text, places).flatMap(([name, place]) => {
       const located = lookUp(text, place);
-      if (located instanceof Unsure) return [[name, located.message]];
+      if (located instanceof AmbiguousSettingError) return [[name, located.message]];
       return located || place.isSample ? [] : [[name, `isn’t in your ${place.file ?? 'code'}`]];
     }),
   );
 
 /** Reads the settings from a card's text. Omits those that the reader has removed or made ambiguous. */
-export const settingsIn = (text: string, places: Places = constantsIn(text)): Settings =>
+export const readSettings = (text: string, places: Places = constantsIn(text)): Settings =>
   Object.fromEntries(
     placesFor(text, places).flatMap(([name, place]) => {
       const located = findUnambiguous(text, place);
@@ -60,8 +63,8 @@ export const withSettings = (text: string, settings: Settings, places: Places = 
     if (value === undefined) return changed;
     const located = findUnambiguous(changed, place);
     if (!located || isSameSetting(located.value, value)) return changed;
-    const written = orUnsure(() => located.write(value));
-    return written instanceof Unsure ? changed : withFile(changed, place.file, written);
+    const written = catchAmbiguity(() => located.write(value));
+    return written instanceof AmbiguousSettingError ? changed : withFile(changed, place.file, written);
   }, text);
 
 export function differsOnlyInSettings(
@@ -70,7 +73,7 @@ export function differsOnlyInSettings(
   places: Places = constantsIn(original),
 ): boolean {
   if (text === original) return true;
-  const rebuilt = withSettings(original, settingsIn(text, places), places);
+  const rebuilt = withSettings(original, readSettings(text, places), places);
   if (rebuilt === text) return true;
   // Ignore the order of fields and flags, which depends on the order in which the controls were used.
   const sorted = (each: string): string =>
@@ -78,7 +81,7 @@ export function differsOnlyInSettings(
       .split(/[\s'"`]+/)
       .sort()
       .join();
-  const undone = (each: string): string => withSettings(each, settingsIn(original, places), places);
+  const undone = (each: string): string => withSettings(each, readSettings(original, places), places);
   return sorted(rebuilt) === sorted(text) && undone(rebuilt) === undone(text);
 }
 
@@ -97,7 +100,7 @@ export function hasEditedCode(
       .replace(/\/\/.*|\s/g, '');
   return (
     text !== original &&
-    normalize(text) !== normalize(withSettings(original, settingsIn(text, places), places))
+    normalize(text) !== normalize(withSettings(original, readSettings(text, places), places))
   );
 }
 
@@ -105,11 +108,15 @@ export const isSameSetting = (a: Setting | undefined, b: Setting | undefined): b
   JSON.stringify(a) === JSON.stringify(b);
 
 /** Returns the spans of a file that hold settings, sorted by line and column. */
-export function spansIn(text: string, file: string | undefined, places: Places = constantsIn(text)): Span[] {
+export function findSettingSpans(
+  text: string,
+  file: string | undefined,
+  places: Places = constantsIn(text),
+): LineSpan[] {
   const content = fileIn(text, file) ?? '';
   return placesFor(text, places)
     .flatMap(([, place]) =>
-      spansOf(content, (place.file === file && findUnambiguous(text, place)?.range) || [0, 0]),
+      splitIntoSpans(content, (place.file === file && findUnambiguous(text, place)?.range) || [0, 0]),
     )
     .sort((a, b) => a.line - b.line || a.from - b.from);
 }

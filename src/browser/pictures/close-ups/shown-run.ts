@@ -7,16 +7,16 @@
  * A part of the page that has its own run. 'card' is the reader's program, from “Try it” down to its output.
  * The others run copies of the book's program, and their names identify those runs in the store.
  */
-export type Part = '#opening' | `#what-if-${number}` | 'card' | '#ending';
+export type PagePart = '#opening' | `#what-if-${number}` | 'card' | '#ending';
 
-export const whatIfPart = (index: number): Part => `#what-if-${index + 1}`;
+export const whatIfPart = (index: number): PagePart => `#what-if-${index + 1}`;
 
 export interface ShownRun {
   /** The part in the middle of the screen. */
-  readonly reading: Part;
+  readonly reading: PagePart;
   /** The part that the reader last interacted with. It overrides `reading` until they scroll away. */
   readonly used?: {
-    readonly part: Part;
+    readonly part: PagePart;
     /**
      * How the part was used. 'hand' is an edit or a click. A 'distant command' went to a cluster that the
      * picture wasn't showing.
@@ -26,26 +26,31 @@ export interface ShownRun {
   readonly isProjected: boolean;
 }
 
-export type Action =
+export type ShownRunAction =
   /**
    * `distance` is the px scrolled down since the last interaction (negative for up). `isUsedBelow` is whether
    * the used part begins in the lower half of the screen.
    */
-  | { readonly type: 'scrolled'; readonly to: Part; readonly distance: number; readonly isUsedBelow: boolean }
+  | {
+      readonly type: 'scrolled';
+      readonly to: PagePart;
+      readonly distance: number;
+      readonly isUsedBelow: boolean;
+    }
   /** The reader worked in the card, or pressed a what-if. */
-  | { readonly type: 'used'; readonly part: Part }
+  | { readonly type: 'used'; readonly part: PagePart }
   | { readonly type: 'moved a control' }
   /** This part's cluster has answered a command. */
-  | { readonly type: 'answered'; readonly part: Part }
+  | { readonly type: 'answered'; readonly part: PagePart }
   /** Projector mode now shows this part. Undefined means that the reader has left projector mode. */
-  | { readonly type: 'projected'; readonly part: Part | undefined };
+  | { readonly type: 'projected'; readonly part: PagePart | undefined };
 
-export const AT_THE_START: ShownRun = { reading: '#opening', isProjected: false };
+export const INITIAL_SHOWN_RUN: ShownRun = { reading: '#opening', isProjected: false };
 
 /** Scrolling by up to this many px counts as accidental. */
 const SCROLL_TOLERANCE = 24;
 
-export function reduce(shown: ShownRun, action: Action): ShownRun {
+export function reduce(shown: ShownRun, action: ShownRunAction): ShownRun {
   const { reading, used, isProjected } = shown;
   switch (action.type) {
     case 'scrolled': {
@@ -57,7 +62,7 @@ export function reduce(shown: ShownRun, action: Action): ShownRun {
     case 'used':
       return { ...shown, used: { part: action.part, by: 'hand' } };
     case 'moved a control':
-      return controlsChange(shown) === 'card' ? reduce(shown, { type: 'used', part: 'card' }) : shown;
+      return controlledPart(shown) === 'card' ? reduce(shown, { type: 'used', part: 'card' }) : shown;
     case 'answered': {
       const isDistant = action.part !== shownPart(shown) || used?.by === 'distant command';
       return { ...shown, used: { part: action.part, by: isDistant ? 'distant command' : 'command' } };
@@ -67,27 +72,27 @@ export function reduce(shown: ShownRun, action: Action): ShownRun {
   }
 }
 
-export const shownPart = ({ reading, used }: ShownRun): Part => used?.part ?? reading;
+export const shownPart = ({ reading, used }: ShownRun): PagePart => used?.part ?? reading;
 
 /**
  * Whether a part's picture includes the effects of commands. It only does right after a command, so that it
  * matches the lesson's text otherwise.
  */
-export const showsCommandsOf = ({ used }: ShownRun, part: Part): boolean =>
+export const showsCommandsOf = ({ used }: ShownRun, part: PagePart): boolean =>
   used?.part === part && used.by !== 'hand';
 
 /**
  * Returns the part whose program the controls edit: the shown part while the reader is at its text, or else
  * the card. At the ending and on the projector, it's always the card.
  */
-export function controlsChange(shown: ShownRun): Part {
+export function controlledPart(shown: ShownRun): PagePart {
   const part = shownPart(shown);
   return shown.isProjected || part === '#ending' || shown.used?.by === 'distant command' ? 'card' : part;
 }
 
-export interface Cluster {
+export interface TerminalCluster {
   /** The part whose run created the cluster. Undefined for any other program, such as an exercise. */
-  readonly part: Part | undefined;
+  readonly part: PagePart | undefined;
   /** Whether commands have modified the cluster. */
   readonly isChanged: boolean;
   /** Whether the reader started the run, as opposed to the terminal starting one to get a cluster. */
@@ -97,7 +102,7 @@ export interface Cluster {
 /**
  * Whether the terminal's next command goes to its current cluster. If not, it goes to the run in the picture.
  */
-export function commandsStay(shown: ShownRun, { part, isChanged, isReaders }: Cluster): boolean {
+export function shouldKeepCluster(shown: ShownRun, { part, isChanged, isReaders }: TerminalCluster): boolean {
   if (part === undefined || part === shownPart(shown) || isChanged) return true;
   return part === 'card' && isReaders && !shownPart(shown).startsWith('#what-if');
 }

@@ -6,7 +6,7 @@ import { useSize } from '../../base/dom/use-size.ts';
 import type { Clock } from '../clock/clock.ts';
 import { arrival } from '../clock/motion.ts';
 import { withMarkedNames } from './caption-names.tsx';
-import { BUSY_DAY, type CloseUp, HEIGHT, NARROW, TALL, VIEW, WIDE } from './close-up.ts';
+import { BUSY_DAY, type CloseUp, HEIGHT, NARROW, TALL, VIEW_SEPARATOR, WIDE } from './close-up.ts';
 import { openablesIn, PickContext } from './kit/openable.tsx';
 import { callAt, type Scene, stopAt, stopsOf } from './scene.ts';
 
@@ -69,7 +69,7 @@ export function Stage({ closeUp, scene, clock, pick, isInColumn, children }: Pro
   // after closing.
   const previousSubject = useRef<string | undefined>(undefined);
   const open = (subject: string): void => {
-    if (!panel && !subject.startsWith(VIEW)) previousSubject.current = scene.subject;
+    if (!panel && !subject.startsWith(VIEW_SEPARATOR)) previousSubject.current = scene.subject;
     pick?.(subject);
   };
   useLayoutEffect(() => {
@@ -90,7 +90,7 @@ export function Stage({ closeUp, scene, clock, pick, isInColumn, children }: Pro
           >
             <span aria-hidden="true">←</span> All Pods
           </button>
-          <b translate={false}>{subjectWords(scene.subject ?? '')}</b>
+          <b translate={false}>{formatSubject(scene.subject ?? '')}</b>
         </div>
       )}
       {scene.facts === undefined ? (
@@ -114,7 +114,7 @@ export function Stage({ closeUp, scene, clock, pick, isInColumn, children }: Pro
   );
 }
 
-export const subjectWords = (subject: string): string =>
+export const formatSubject = (subject: string): string =>
   subject.startsWith('default/') ? `Pod ${nameOf(subject)}` : subject;
 
 /** Says why there's nothing to draw, or asks which subject to draw. */
@@ -124,7 +124,7 @@ export function NoDrawing({ scene, pick }: Pick<Props, 'scene' | 'pick'>): Compo
     <fieldset class="close-up-pick" aria-label="What the picture shows">
       {scene.subjects.map((subject) => (
         <button key={subject} type="button" class="tool" onClick={() => pick?.(subject)}>
-          {subjectWords(subject)}
+          {formatSubject(subject)}
         </button>
       ))}
     </fieldset>

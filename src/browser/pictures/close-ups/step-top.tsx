@@ -1,10 +1,10 @@
 /** The top row of a step's close-up. It names the run that the picture shows, and leads to the controls and the code. */
 import type { ComponentChildren } from 'preact';
-import type { Label } from './close-up-state.ts';
-import { Menu, type MenuItem, Subjects, ToolButton } from './menu.tsx';
+import type { RunLabel } from './close-up-state.ts';
+import { Menu, type MenuItem, SubjectPicker, ToolButton } from './menu.tsx';
 import type { Scene } from './scene.ts';
 
-export interface RunName extends Label {
+export interface RunName extends RunLabel {
   /** Which of the lesson's predefined runs this is. Undefined if the reader has changed the program. */
   readonly of?: 'book' | 'what-if' | undefined;
 }
@@ -34,7 +34,7 @@ export const StepTop = ({
     <div class="close-up-top">
       <div class="close-up-name" data-run={name.of} data-pagefind-ignore>
         {/* A screen reader hears when an experiment starts and ends. The card announces the results of edits. */}
-        <p aria-live={name.of ? 'polite' : 'off'}>{name.words}</p>
+        <p aria-live={name.of ? 'polite' : 'off'}>{name.text}</p>
         {name.action && <ToolButton {...name.action} />}
       </div>
       {/* CSS picks the label, so that it's right before the picture's code has loaded. */}
@@ -48,7 +48,7 @@ export const StepTop = ({
         </a>
       </div>
       <Menu items={items}>
-        <Subjects scene={scene} pick={pick} />
+        <SubjectPicker scene={scene} pick={pick} />
       </Menu>
     </div>
     {changes && <pre class="close-up-code">{changes}</pre>}

@@ -4,7 +4,7 @@
  */
 import { render, type VNode } from 'preact';
 
-export function takeOver(view: VNode, element: HTMLElement): void {
+export function renderOverStaticHtml(view: VNode, element: HTMLElement): void {
   // Browser translation replaces text with <font> elements (see base/dom/translation.ts). Clear them first.
   for (const font of element.querySelectorAll('font')) font.parentElement?.replaceChildren();
   render(view, element);

@@ -2,14 +2,14 @@
 
 import type { Pod } from '#engine';
 import { waitingOf } from '../../../explain/questions/pod-state.ts';
-import { createRequestOf, podsOf } from '../../../explain/questions/requests.ts';
+import { podCreationEventsOf, podsOf } from '../../../explain/questions/requests.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../explain/questions/run.ts';
 import { writesOf } from '../../../explain/questions/versions.ts';
 
 /** kubectl's log lines, which begin with their level and the date, such as `E1123`. */
 const LOG_LINES = /^[EWI]\d{4} .*\n(?=.)/gm;
 
-export function whereItStopped(run: Run, subject: string): string {
+export function describeWherePodStopped(run: Run, subject: string): string {
   const pods = podsOf(run);
   const pod = pods.includes(subject) ? subject : pods.length === 1 ? pods[0] : undefined;
   const failed = ofKind(run.events, 'command.finished').findLast(({ data }) => data.exitCode !== 0);
@@ -22,7 +22,7 @@ export function whereItStopped(run: Run, subject: string): string {
   const name = nameOf(pod);
   const stored = writesOf(run, pod).at(-1)?.data.value as Pod | undefined;
   if (!stored) {
-    const message = ofKind(createRequestOf(run, pod), 'response.sent')[0]?.data.message;
+    const message = ofKind(podCreationEventsOf(run, pod), 'response.sent')[0]?.data.message;
     return message ? `The API server rejected ${name}: ${message}` : `The API server didn’t store ${name}.`;
   }
   if (!stored.spec.nodeName) {

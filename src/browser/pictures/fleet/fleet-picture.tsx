@@ -8,14 +8,14 @@ import { useMemo } from 'preact/hooks';
 import type { Fleet, FleetPod, OutageEvidence } from '../../../explain/questions/fleet.ts';
 import { nameOf } from '../../../explain/questions/run.ts';
 import { clamp, eased, mix } from '../clock/motion.ts';
+import { Box } from '../close-ups/kit/basic-shapes.tsx';
 import { At } from '../close-ups/kit/place.tsx';
-import { Text, unbrokenTime } from '../close-ups/kit/text.tsx';
-import { Box } from '../close-ups/kit/things.tsx';
+import { formatCaptionTime, Text } from '../close-ups/kit/text.tsx';
 import { Line } from '../shapes/block.tsx';
 import { Badge } from '../shapes/process.tsx';
-import { type Area, EDGE, type FleetLayout, fleetLayout, type Spot } from './layout.ts';
+import { type Area, type FleetLayout, layOutFleet, NODE_NAME_HEIGHT, type Spot } from './layout.ts';
 import { Barrier, Heap, NodeFloor, Note, noteHeight, PodInTray, PodList, Router } from './pieces.tsx';
-import { nodeReason, rejectionWords } from './reasons.ts';
+import { describeRejection, nodeReason } from './reasons.ts';
 
 export interface FleetStop {
   readonly fleet: Fleet;
@@ -55,7 +55,7 @@ export function FleetPicture({
 }: FleetProps): ComponentChildren {
   const layout = useMemo(
     () =>
-      fleetLayout(
+      layOutFleet(
         stops.map(({ fleet }) => fleet),
         width,
         height,
@@ -124,15 +124,15 @@ export function FleetPicture({
           stop.outageMicros === 0 &&
             stops.slice(0, index).some((each) => each.fleet.nodes[place]?.isCordoned),
         );
-        const [tone, reason] = (layout.hasWords && nodeReason(node, fleet, wasDrained)) || [];
+        const [tone, reason] = (layout.hasLabels && nodeReason(node, fleet, wasDrained)) || [];
         return (
           <g key={node.name} data-node={node.name}>
             {podsOn(node.name)}
-            {namesPods && floor && layout.hasWords && (
+            {namesPods && floor && layout.hasLabels && (
               <PodList
                 pods={fleet.pods.filter((pod) => pod.node === node.name)}
                 all={fleet.pods}
-                area={layout.below(floor, hasWaiting)}
+                area={layout.areaBelow(floor, hasWaiting)}
               />
             )}
             {floor && tone && reason && (
@@ -208,7 +208,7 @@ function Requests({
           pipe(
             name,
             [x, y],
-            [toX, toY + EDGE],
+            [toX, toY + NODE_NAME_HEIGHT],
             targetPods.some(({ requests }) => requests === 'failed'),
           )
         );
@@ -237,7 +237,7 @@ function WaitingNote({ stops, area }: { stops: readonly FleetStop[]; area: Area 
   if (!stop || (!first && !rejection)) return null;
   const since = stops.find(({ fleet }) => fleet.pods.some(({ uid }) => uid === first?.uid)) ?? stop;
   const durationSuffix =
-    stop.micros - since.micros > 5e6 ? `, even after ${unbrokenTime(stop.micros - since.micros)}` : '';
+    stop.micros - since.micros > 5e6 ? `, even after ${formatCaptionTime(stop.micros - since.micros)}` : '';
   const who =
     waiting.length > 1
       ? `${waiting.length} Pods`
@@ -261,7 +261,7 @@ function WaitingNote({ stops, area }: { stops: readonly FleetStop[]; area: Area 
         </At>
       )}
       <Note tone="bad" width={Math.min(area.width, 190)}>
-        {first ? `${who}: no node fits${durationSuffix}` : rejectionWords(rejection ?? '')}
+        {first ? `${who}: no node fits${durationSuffix}` : describeRejection(rejection ?? '')}
       </Note>
     </At>
   );
@@ -331,9 +331,9 @@ function Losses({
     : idleBudget
       ? `The budget ${idleBudget} selects no Pod`
       : outageMicros > 0
-        ? `No Pod was ready for ${unbrokenTime(outageMicros)}`
+        ? `No Pod was ready for ${formatCaptionTime(outageMicros)}`
         : failedMicros > 0
-          ? `Some requests failed for ${unbrokenTime(failedMicros)}`
+          ? `Some requests failed for ${formatCaptionTime(failedMicros)}`
           : stop.deadEnd;
   const [x, y] = bottomOf(area);
   const hasRun =

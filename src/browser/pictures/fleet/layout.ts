@@ -21,7 +21,7 @@ export interface FleetLayout {
   readonly waiting: Area;
   readonly radius: number;
   /** Whether the nodes are large enough for labels. */
-  readonly hasWords: boolean;
+  readonly hasLabels: boolean;
   /**
    * The side length of a node's floor, a grid of `across` × `across` squares. The kubelet takes the first
    * square.
@@ -31,26 +31,28 @@ export interface FleetLayout {
   /** Returns the screen position of the floor grid's left corner. */
   cornerOf(floor: Area): Spot;
   /** Returns the free area below a node's name. */
-  below(floor: Area, hasWaiting: boolean): Area;
+  areaBelow(floor: Area, hasWaiting: boolean): Area;
   /** Returns a Pod's position, or undefined if it has no node and the waiting area is full. */
   spotOf(pod: FleetPod): Spot | undefined;
 }
 
-export const EDGE = 22;
+export const NODE_NAME_HEIGHT = 22;
 const REASON_HEIGHT = 40;
 /** A node's size on the screen, as multiples of its side. */
 const NODE = { width: 1.4, height: 1.18, aboveCorner: 0.56 };
 const WAITING_MAX = 4;
 
-export function fleetLayout(fleets: readonly Fleet[], width: number, height: number): FleetLayout {
+export function layOutFleet(fleets: readonly Fleet[], width: number, height: number): FleetLayout {
   const names = [...new Set(fleets.flatMap(({ nodes }) => nodes.map(({ name }) => name)))];
   const below = clamp(height * 0.42, 120, 190);
   const above = height - below;
   const rows = Math.max(1, Math.round(Math.sqrt((names.length * above) / (1.4 * width))));
   const columns = Math.max(1, Math.ceil(names.length / rows));
   const [cell, pitch] = [Math.min(width / columns, 300), above / rows];
-  const hasWords = cell >= 80 && pitch >= 95;
-  const [gap, reason, edge] = hasWords ? [Math.min(10, cell / 28), REASON_HEIGHT, EDGE] : [2, 3, 4];
+  const hasLabels = cell >= 80 && pitch >= 95;
+  const [gap, reason, edge] = hasLabels
+    ? [Math.min(10, cell / 28), REASON_HEIGHT, NODE_NAME_HEIGHT]
+    : [2, 3, 4];
   const side = Math.min((cell - 2 * gap) / NODE.width, (pitch - reason - edge) / NODE.height);
   const depth = side * NODE.height;
   const floors = new Map(
@@ -77,12 +79,12 @@ export function fleetLayout(fleets: readonly Fleet[], width: number, height: num
     service: { ...waiting, x: flank, width: width - 2 * flank },
     waiting,
     radius,
-    hasWords,
+    hasLabels,
     side,
     across,
     cornerOf,
-    below(floor, hasWaiting) {
-      const y = floor.y + floor.height + EDGE;
+    areaBelow(floor, hasWaiting) {
+      const y = floor.y + floor.height + NODE_NAME_HEIGHT;
       const isAboveWaiting = hasWaiting && floor.x + floor.width > waiting.x;
       const end = floor.y + pitch < above ? y : isAboveWaiting ? waiting.y + waiting.height - 112 : height;
       return { ...floor, y, height: end - y };

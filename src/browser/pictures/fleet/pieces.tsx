@@ -2,9 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import type { FleetNode, FleetPod } from '../../../explain/questions/fleet.ts';
 import { nameOf } from '../../../explain/questions/run.ts';
+import { Box } from '../close-ups/kit/basic-shapes.tsx';
 import { At } from '../close-ups/kit/place.tsx';
-import { LINE_HEIGHT, Text, widthOf, wrapped } from '../close-ups/kit/text.tsx';
-import { Box } from '../close-ups/kit/things.tsx';
+import { LINE_HEIGHT, Text, widthOf, wrapText } from '../close-ups/kit/text.tsx';
 import { Block, Drum, Line } from '../shapes/block.tsx';
 import { Cordon } from '../shapes/cordon.tsx';
 import { memo } from '../shapes/memo.tsx';
@@ -12,11 +12,11 @@ import { Badge, type Mark, Process } from '../shapes/process.tsx';
 import type { Tone } from '../shapes/tone.ts';
 import { TrayHalf } from '../shapes/tray.tsx';
 import { Watcher } from '../shapes/watcher.tsx';
-import { type Area, EDGE, type FleetLayout } from './layout.ts';
+import { type Area, type FleetLayout, NODE_NAME_HEIGHT } from './layout.ts';
 import { shortPodName } from './pod-name.ts';
 
 export const noteHeight = (text: string, width: number): number =>
-  wrapped(text, width - 10, 3).length * LINE_HEIGHT + 6;
+  wrapText(text, width - 10, 3).length * LINE_HEIGHT + 6;
 
 /** Draws text in a box whose bottom edge is centered on the origin. */
 export function Note({
@@ -28,7 +28,7 @@ export function Note({
   width: number;
   children: string;
 }): ComponentChildren {
-  const lines = wrapped(children, width - 10, 3);
+  const lines = wrapText(children, width - 10, 3);
   const height = noteHeight(children, width);
   return (
     <At spot={[0, -height / 2]}>
@@ -67,8 +67,8 @@ export const NodeFloor = memo<{ node: FleetNode; floor: Area; layout: FleetLayou
           </At>
           {node.isCordoned && <Cordon at={[-2, -2, -14]} width={SIDE + 4} depth={SIDE + 4} />}
         </At>
-        {layout.hasWords && (
-          <Text x={x + width / 2} y={y + height + EDGE / 2} color="var(--ink)" width={width}>
+        {layout.hasLabels && (
+          <Text x={x + width / 2} y={y + height + NODE_NAME_HEIGHT / 2} color="var(--ink)" width={width}>
             {name}
           </Text>
         )}

@@ -1,5 +1,5 @@
 /** The short notes in `FleetPicture` that explain a node's state, or why a Pod is blocked. */
-import type { Fleet, FleetNode, Refusal } from '../../../explain/questions/fleet.ts';
+import type { Fleet, FleetNode, FleetRefusal } from '../../../explain/questions/fleet.ts';
 import type { Cause } from '../../../explain/why/causes/cause.ts';
 import { FULL_QUOTA, refusalOf } from '../../../explain/why/messages/refusals.ts';
 import type { Tone } from '../shapes/tone.ts';
@@ -24,7 +24,7 @@ const labels: Partial<Record<Cause['kind'], string>> = {
   avoided: 'Anti-affinity forbids another',
 };
 
-const describeRefusal = ({ reason }: Refusal): string => labels[refusalOf(reason)] ?? reason;
+const describeRefusal = ({ reason }: FleetRefusal): string => labels[refusalOf(reason)] ?? reason;
 
 const errorLabels: Readonly<Record<string, string>> = {
   FailedAttachVolume: 'Its disk is on another node',
@@ -74,5 +74,5 @@ function describeEmptyNode({ name, lastTime }: FleetNode, { pods }: Fleet): stri
   return typeof lastTime === 'string' ? emptyLabels[lastTime] : `Was ruled out. ${describeRefusal(lastTime)}`;
 }
 
-export const rejectionWords = (rejection: string): string =>
+export const describeRejection = (rejection: string): string =>
   FULL_QUOTA.test(rejection) ? 'Next Pod rejected: the quota is full' : 'The API server rejects the next Pod';

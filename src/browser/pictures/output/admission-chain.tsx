@@ -6,7 +6,7 @@ import type { VNode } from 'preact';
 import type { ChainLink, View } from '#engine';
 import { toYaml } from '../../../explain/object-text.ts';
 import { IndentedText } from '../../base/code/lines.tsx';
-import { counted } from '../../base/words/count-words.ts';
+import { formatCount } from '../../base/words/format-count.ts';
 import { ObjectDiff } from './object-diff.tsx';
 
 type Operation = NonNullable<ChainLink['patch']>[number];
@@ -34,7 +34,7 @@ export function AdmissionChain({ chain }: { readonly chain: Extract<View, { kind
       {readerLinks.length > 0 && <Links links={readerLinks} />}
       <details class="aside" open={readerLinks.length === 0}>
         <summary>
-          {changes === 0 ? 'Built-in plugins' : `${counted(changes, 'change')} by built-in plugins`}
+          {changes === 0 ? 'Built-in plugins' : `${formatCount(changes, 'change')} by built-in plugins`}
         </summary>
         <BuiltInLinks links={builtIn} />
       </details>

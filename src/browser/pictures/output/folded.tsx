@@ -3,7 +3,7 @@
  * that have the class `rest`. A browser without `:has()` shows everything.
  */
 import type { ComponentChildren, VNode } from 'preact';
-import { type Line, Lines } from '../../base/code/lines.tsx';
+import { type IndentedLine, Lines } from '../../base/code/lines.tsx';
 
 /** Lines or rows that are always shown. */
 export const LINES_SHOWN = 20;
@@ -41,7 +41,10 @@ export function Folded({ count, of, children }: FoldedProps): VNode {
   );
 }
 
-export function FoldedLines(props: { readonly lines: readonly Line[]; readonly class: string }): VNode {
+export function FoldedLines(props: {
+  readonly lines: readonly IndentedLine[];
+  readonly class: string;
+}): VNode {
   const { lines } = props;
   const shown = isLong(lines.length) ? LINES_SHOWN : lines.length;
   return (

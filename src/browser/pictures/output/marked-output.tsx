@@ -2,7 +2,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { CodeText } from '../../base/code/code-text.tsx';
-import { counted } from '../../base/words/count-words.ts';
+import { formatCount } from '../../base/words/format-count.ts';
 import type { MarkedLine } from '../../state/change/output-changes.ts';
 import { LINES_SHOWN } from './folded.tsx';
 import { Output } from './output.tsx';
@@ -95,7 +95,7 @@ export function MarkedOutput({ lines, isBrief }: Props): VNode {
       ))}
       {folded >= FOLDED_MIN && (
         <button type="button" aria-expanded={showsAll} onClick={() => setShowsAll(!showsAll)}>
-          {showsAll ? 'Show less' : `Show ${counted(folded, 'more line')}`}
+          {showsAll ? 'Show less' : `Show ${formatCount(folded, 'more line')}`}
         </button>
       )}
     </div>

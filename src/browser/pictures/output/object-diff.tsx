@@ -1,7 +1,7 @@
 /** Two versions of an object as YAML: the lines that differ, below the keys that they belong to. */
 import type { VNode } from 'preact';
 import { lineDiff, toYaml } from '../../../explain/object-text.ts';
-import type { Line } from '../../base/code/lines.tsx';
+import type { IndentedLine } from '../../base/code/lines.tsx';
 import { FoldedLines } from './folded.tsx';
 
 type DiffLine = ReturnType<typeof lineDiff>[number];
@@ -17,7 +17,7 @@ export function ObjectDiff({ before, after, isWhole = false }: ObjectDiffProps):
   const diff = lineDiff(toYaml(before), toYaml(after));
   const shown = isWhole ? diff.map(() => true) : changesAndTheirKeys(diff);
   if (!shown.includes(true)) return <p class="caption">There’s no difference.</p>;
-  const lines = diff.flatMap((line, index): Line[] => {
+  const lines = diff.flatMap((line, index): IndentedLine[] => {
     if (!shown[index]) return [];
     const followsGap = index > 0 && !shown[index - 1];
     return followsGap
@@ -27,7 +27,7 @@ export function ObjectDiff({ before, after, isWhole = false }: ObjectDiffProps):
   return <FoldedLines class="yaml diff" lines={lines} />;
 }
 
-function toMarkedLine({ change, text }: DiffLine): Line {
+function toMarkedLine({ change, text }: DiffLine): IndentedLine {
   if (change === 'same') return { text: `  ${text}` };
   return { text: `  ${text}`, drawn: change === 'added' ? <ins>+ {text}</ins> : <del>- {text}</del> };
 }

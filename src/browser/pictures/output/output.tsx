@@ -17,7 +17,7 @@ export interface OutputProps extends ErrorActions {
   /** Shows all output, without folding. */
   readonly isWhole?: boolean;
   /** A custom renderer for views that only a few pages use, so that other pages needn't load it. */
-  readonly drawOwn?: ((output: ProgramOutput) => VNode | undefined) | undefined;
+  readonly drawCustomView?: ((output: ProgramOutput) => VNode | undefined) | undefined;
 }
 
 /** Renders a list of outputs. Those after the first 20 lines are folded away, except for errors. */
@@ -54,7 +54,7 @@ function countShown(outputs: readonly ProgramOutput[]): number {
 
 function OneOutput({
   output,
-  drawOwn,
+  drawCustomView,
   ...actions
 }: Omit<OutputProps, 'outputs'> & { readonly output: ProgramOutput }): VNode {
   switch (output.kind) {
@@ -62,7 +62,9 @@ function OneOutput({
       return <PrintedText text={output.text} class={`log ${output.level}`} />;
     case 'view':
       return (
-        <TextFallback output={output}>{drawOwn?.(output) ?? <ViewFigure view={output.view} />}</TextFallback>
+        <TextFallback output={output}>
+          {drawCustomView?.(output) ?? <ViewFigure view={output.view} />}
+        </TextFallback>
       );
     case 'error':
       return <ProgramError error={output.error} {...actions} />;

@@ -3,13 +3,13 @@
  * phone, and so that they scroll sideways while the text around them wraps.
  */
 import type { VNode } from 'preact';
-import { blocksIn, type KubectlTable } from '../../base/code/kubectl-tables.ts';
+import { type KubectlTable, splitIntoBlocks } from '../../base/code/kubectl-tables.ts';
 import { Folded, FoldedLines, restClass } from './folded.tsx';
 import { Sideways } from './sideways.tsx';
 import { WholeWords } from './whole-words.tsx';
 
 export function PrintedText(props: { readonly text: string; readonly class?: string }): VNode {
-  const blocks = blocksIn(props.text).map((block, index) =>
+  const blocks = splitIntoBlocks(props.text).map((block, index) =>
     'rows' in block ? (
       <PrintedTable key={index} {...block} />
     ) : (

@@ -2,7 +2,7 @@
 
 import type { VNode } from 'preact';
 import { isYaml } from '../../../runtime/card-text.ts';
-import { errorKind, errorWords } from '../../../runtime/errors/error-kind.ts';
+import { errorKind, errorSourceLabels } from '../../../runtime/errors/error-kind.ts';
 import type { CellError } from '../../../runtime/protocol.ts';
 import { TraceList } from './trace-list.tsx';
 
@@ -28,7 +28,7 @@ export function ProgramError({
   return (
     <div class={`error ${kind}`} role="alert">
       <p>
-        <span class="whose">{errorWords[kind]}</span>{' '}
+        <span class="whose">{errorSourceLabels[kind]}</span>{' '}
         {line !== undefined && (
           <>
             {file && !isNamed && <span class="visually-hidden">{fileName}, </span>}

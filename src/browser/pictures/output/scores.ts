@@ -31,7 +31,7 @@ export interface Scores {
 /**
  * Parses a table of scores. Returns undefined for other tables, including one that compares two decisions.
  */
-export function scoresIn({ columns, rows }: TableData): Scores | undefined {
+export function parseScoreTable({ columns, rows }: TableData): Scores | undefined {
   // Only a plugin's column has `isCustom`. The node and its filter result come first, and the total comes last.
   const plugins = columns.flatMap(({ title, note = '', isCustom }, column) =>
     isCustom === undefined ? [] : { name: title, note, isReaders: isCustom, column },

@@ -14,7 +14,7 @@ import type {
 } from '../../../../content/cells/small/driver/store-log.ts';
 import { toYaml } from '../../../explain/object-text.ts';
 import type { Output } from '../../../runtime/protocol.ts';
-import { counted } from '../../base/words/count-words.ts';
+import { formatCount } from '../../base/words/format-count.ts';
 import type { ErrorActions } from './program-error.tsx';
 import { Trays } from './trays.tsx';
 
@@ -67,7 +67,7 @@ export function LogSheet(props: SheetProps): VNode {
       {folded > 0 && (
         <details class="earlier">
           <summary>
-            {counted(folded, 'earlier command')}, with {counted(writes, 'write')}
+            {formatCount(folded, 'earlier command')}, with {formatCount(writes, 'write')}
           </summary>
           {drawn.slice(0, folded)}
         </details>
@@ -119,7 +119,7 @@ function CommandRows({ log, before, command, at, onRemove, onLine, drawNote }: C
           onLine={onLine}
         />
       ))}
-      {more > 0 && <p class="aside">… and {counted(more, 'more write')}</p>}
+      {more > 0 && <p class="aside">… and {formatCount(more, 'more write')}</p>}
       {note && drawNote?.(note)}
     </div>
   );

@@ -13,7 +13,7 @@ type Describe = (event: TraceEvent) => string;
  * Provides the function that describes events, at build time. Browsers load it on demand instead, because
  * it's large and rarely needed.
  */
-export const EventWords = createContext<Describe | undefined>(undefined);
+export const EventDescriberContext = createContext<Describe | undefined>(undefined);
 
 export function TraceList({ events }: { readonly events: readonly TraceEvent[] }): VNode {
   const describe = useEventDescriber();
@@ -35,9 +35,10 @@ export function TraceList({ events }: { readonly events: readonly TraceEvent[] }
 
 /** Returns a function that describes an event. Until its module has loaded, it returns the event's kind. */
 function useEventDescriber(): Describe {
-  const [describer, setDescriber] = useState({ describe: useContext(EventWords) });
+  const [describer, setDescriber] = useState({ describeEvent: useContext(EventDescriberContext) });
   useEffect(() => {
-    if (!describer.describe) import('../../base/words/event-words.ts').then(setDescriber, console.warn);
+    if (!describer.describeEvent)
+      import('../../base/words/describe-event.ts').then(setDescriber, console.warn);
   }, []);
-  return describer.describe ?? (({ kind }) => kind);
+  return describer.describeEvent ?? (({ kind }) => kind);
 }

@@ -8,7 +8,7 @@ import { FoldedLines } from './folded.tsx';
 import { ObjectDiff } from './object-diff.tsx';
 import { PrintedText } from './printed-text.tsx';
 import { ScoreBars } from './score-bars.tsx';
-import { scoresIn } from './scores.ts';
+import { parseScoreTable } from './scores.ts';
 import { Table, withoutZeros } from './table.tsx';
 import { TraceList } from './trace-list.tsx';
 
@@ -37,7 +37,7 @@ const byteColumns: readonly TableColumn[] = [
 function renderBody(view: Exclude<View, { kind: 'text' }>): VNode {
   switch (view.kind) {
     case 'table': {
-      const scores = scoresIn(view);
+      const scores = parseScoreTable(view);
       return scores ? <ScoreBars scores={scores} table={view} /> : <Table {...withoutZeros(view)} />;
     }
     case 'object':

@@ -94,7 +94,7 @@ export function Line({ d, color, width, dashes, transform }: LineProps): Compone
 }
 
 /** A path made of one piece for each index, such as the slits of a vent. */
-export const repeated = (count: number, piece: (index: number) => string): string =>
+export const repeatPath = (count: number, piece: (index: number) => string): string =>
   Array.from({ length: count }, (_, index) => piece(index)).join('');
 
 /** Shows its children with an opacity, and leaves them out at 0. */

@@ -1,5 +1,5 @@
 /** The shapes for the API server (a tower) and an etcd member (disks). Each has its base at the origin. */
-import { Drum, repeated, Shadow } from './block.tsx';
+import { Drum, repeatPath, Shadow } from './block.tsx';
 import { memo } from './memo.tsx';
 import { onGround, type Point, pathThrough } from './projection.ts';
 import type { Tone } from './tone.ts';
@@ -25,7 +25,7 @@ export const ServerTower = memo<{ sill?: number; tone?: Tone }>(({ sill = 0, ton
   <g data-tone={tone}>
     <Drum at={[0, 0, 0]} radius={SERVER_RADIUS} height={104} />
     <path d={arch(180, 26, sill, 40)} fill="var(--deep)" />
-    <path d={repeated(4, (window) => arch(58 + window * 20, 4.5, 66, 17))} fill="var(--body-top)" />
+    <path d={repeatPath(4, (window) => arch(58 + window * 20, 4.5, 66, 17))} fill="var(--body-top)" />
     <Drum at={[0, 0, 104]} radius={69} height={8} />
     <Drum at={[0, 0, 112]} radius={48} height={12} />
     <Drum at={[0, 0, 124]} radius={26} height={9} />

@@ -1,6 +1,6 @@
 /** The parts of a node that both the story and the steps draw. */
 import type { ComponentChildren } from 'preact';
-import { Block, Drum, Line, repeated, Shadow } from './block.tsx';
+import { Block, Drum, Line, repeatPath, Shadow } from './block.tsx';
 import { memo } from './memo.tsx';
 import { onFront, onGround, type Point, rounded, shifted } from './projection.ts';
 
@@ -17,7 +17,7 @@ export const RuntimeBox = memo<{ at: Point; turns: number }>(({ at, turns }) => 
     <Block at={at} size={[56, 50, 36]} radius={7} />
     <Line
       transform={onFront(shifted(at, 11, 50, 25))}
-      d={repeated(5, (slit) => `M${rounded(slit * 8.4)} 0v15`)}
+      d={repeatPath(5, (slit) => `M${rounded(slit * 8.4)} 0v15`)}
       color="var(--body-left)"
       width={4}
     />

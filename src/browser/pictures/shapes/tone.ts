@@ -1,4 +1,4 @@
-import type { Role } from '../../../explain/questions/versions.ts';
+import type { AuthorRole } from '../../../explain/questions/versions.ts';
 
 /**
  * The colors of a picture, each with one meaning. `server` is the API server and etcd, `scheduler` also stands for the
@@ -17,5 +17,5 @@ export type Tone =
   | 'quiet';
 
 /** The color of the lines that an author wrote. */
-export const toneOfRole = (role: Role): Tone =>
+export const toneOfRole = (role: AuthorRole): Tone =>
   role === 'controller' ? 'scheduler' : role === 'defaults' ? 'quiet' : role;

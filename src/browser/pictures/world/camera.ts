@@ -4,7 +4,7 @@
  */
 import { mix } from '../clock/motion.ts';
 import { type Point, project, type ScreenPoint, shifted } from '../shapes/projection.ts';
-import type { Layout } from './layout.ts';
+import type { WorldLayout } from './layout.ts';
 
 /** A pan and zoom. A point appears at `project(point) * zoom + [x, y]`. */
 export interface Camera {
@@ -14,14 +14,14 @@ export interface Camera {
 }
 
 /** A part of the screen, in px. */
-export interface Box {
+export interface ScreenBox {
   readonly left: number;
   readonly top: number;
   readonly right: number;
   readonly bottom: number;
 }
 
-export function cameraOn(shot: readonly Point[], { left, top, right, bottom }: Box): Camera {
+export function fitCamera(shot: readonly Point[], { left, top, right, bottom }: ScreenBox): Camera {
   const xs = shot.map((point) => project(point)[0]);
   const ys = shot.map((point) => project(point)[1]);
   const [x0, x1, y0, y1] = [Math.min(...xs), Math.max(...xs), Math.min(...ys), Math.max(...ys)];
@@ -42,18 +42,18 @@ export function onScreen({ x, y, zoom }: Camera, point: Point): ScreenPoint {
 }
 
 /** Returns the eight corners of a block, for use as a shot. */
-export const around = (at: Point, width: number, depth: number, height = 0): Point[] =>
+export const blockCorners = (at: Point, width: number, depth: number, height = 0): Point[] =>
   [0, width].flatMap((u) => [0, depth].flatMap((v) => [shifted(at, u, v), shifted(at, u, v, height)]));
 
 /** Returns the shot of the cluster alone, without the laptop and the registry. */
-export const clusterShot = ({ plots }: Layout): Point[] => [
+export const clusterShot = ({ plots }: WorldLayout): Point[] => [
   [-30, -400, 0],
   [660, -320, 175],
   [760, 0, 230],
-  ...plots.flatMap(({ at, width, depth }) => around(shifted(at, 0, 0, -20), width, depth)),
+  ...plots.flatMap(({ at, width, depth }) => blockCorners(shifted(at, 0, 0, -20), width, depth)),
 ];
 
-export const wholeShot = (layout: Layout): Point[] => [
+export const wholeShot = (layout: WorldLayout): Point[] => [
   ...clusterShot(layout),
   [-318, -64, 0],
   [810, -430, 0],

@@ -5,7 +5,7 @@ import { NODE_SIZE, type Plot } from './layout.ts';
 import type { NodeState } from './state.ts';
 
 /** A rectangle on a node's floor. */
-export interface Area {
+export interface FloorArea {
   readonly at: Point;
   readonly width: number;
   readonly depth: number;
@@ -18,21 +18,21 @@ export const imageAt = (index: number): Point => (index === 0 ? [208, 44, 0] : [
 
 export const volumeAt = (index: number): Point => [118 - index * 27, 88, 0];
 
-export const sandboxArea = ({ places }: Pick<NodeState, 'places'>): Area => ({
+export const sandboxArea = ({ places }: Pick<NodeState, 'places'>): FloorArea => ({
   at: [16, 104, 0],
   width: places > 0 ? 160 : 218,
   depth: 78,
 });
 
 /** The corners of the cable from the node's network to a sandbox. */
-export const cableTo = ({ at, width, depth }: Area): Point[] => [
+export const cableTo = ({ at, width, depth }: FloorArea): Point[] => [
   shifted(at, width * 0.1, depth + 27, 4),
   shifted(at, width * 0.1, depth + 17, 2),
   shifted(at, width * 0.56, depth + 18, 2),
   shifted(at, width * 0.56, depth + 1, 6),
 ];
 
-export interface Spot {
+export interface ProcessSpot {
   readonly at: Point;
   /** The radius of the process. */
   readonly radius: number;
@@ -42,14 +42,14 @@ export interface Spot {
  * Lays out a sandbox's processes in a row: `pause`, the other containers, and the main one. They shrink to
  * fit.
  */
-export function spotsIn(
-  area: Area,
+export function layOutProcesses(
+  area: FloorArea,
   containers: readonly { isMain: boolean }[],
-): { pause: Spot; containers: Spot[] } {
+): { pause: ProcessSpot; containers: ProcessSpot[] } {
   const others = containers.filter(({ isMain }) => !isMain);
   const needed = 38 + 44 * others.length + 70;
   const scale = (area.width - 14) / needed;
-  const spot = (along: number, radius: number): Spot => ({
+  const spot = (along: number, radius: number): ProcessSpot => ({
     at: shifted(area.at, 7 + along * scale, area.depth / 2, 3),
     radius: radius * Math.min(1, scale),
   });
@@ -64,13 +64,13 @@ export function spotsIn(
 /**
  * Returns the area for the Pods that are drawn small, which shrinks if the node shows a full-size sandbox.
  */
-const podsArea = ({ sandbox }: NodeState): Area =>
+const podsArea = ({ sandbox }: NodeState): FloorArea =>
   sandbox ? { at: [182, 102, 0], width: 58, depth: 108 } : { at: [10, 88, 0], width: 228, depth: 122 };
 
 const LARGEST_CELL = 76;
 
 /** One of `count` equal squares that fill an area, row by row from the front. */
-export function cellOf({ at, width, depth }: Area, index: number, count: number): Area {
+export function cellOf({ at, width, depth }: FloorArea, index: number, count: number): FloorArea {
   const sideWith = (columns: number): number => Math.min(width / columns, depth / Math.ceil(count / columns));
   let columns = clamp(Math.floor(width / LARGEST_CELL), 1, Math.max(1, count));
   while (sideWith(columns + 1) > sideWith(columns)) columns++;
@@ -85,9 +85,9 @@ export function cellOf({ at, width, depth }: Area, index: number, count: number)
 }
 
 /** The floor that one node has: its whole plot, or a tile of it in a group. */
-export function floorOf(plot: Plot, node: string): Area {
+export function floorOf(plot: Plot, node: string): FloorArea {
   if (plot.nodes.length === 1) return { at: [0, 0, 0], width: plot.width, depth: plot.depth };
-  const tiles: Area = { at: [6, 84, 0], width: plot.width - 12, depth: plot.depth - 90 };
+  const tiles: FloorArea = { at: [6, 84, 0], width: plot.width - 12, depth: plot.depth - 90 };
   const tile = cellOf(tiles, plot.nodes.indexOf(node), plot.nodes.length);
   return {
     at: shifted(tile.at, tile.width * 0.11, tile.width * 0.11, 8),
@@ -97,13 +97,13 @@ export function floorOf(plot: Plot, node: string): Area {
 }
 
 /** The square that a small Pod stands in. */
-export const placeOf = (plot: Plot, node: string, state: NodeState, place: number): Area =>
+export const placeOf = (plot: Plot, node: string, state: NodeState, place: number): FloorArea =>
   cellOf(plot.nodes.length > 1 ? floorOf(plot, node) : podsArea(state), place, state.places);
 
 /** Turns a point inside a plot into a point in the world. */
 export const inPlot = (plot: Plot, [u, v, z]: Point): Point => shifted(plot.at, u, v, z);
 
-export const middleOf = ({ at, width, depth }: Area): Point => shifted(at, width / 2, depth / 2);
+export const middleOf = ({ at, width, depth }: FloorArea): Point => shifted(at, width / 2, depth / 2);
 
 /** Returns the network path from the front of one node to `target`, on the same node or another. */
 export function networkBetween(from: Plot, to: Plot, target: Point): Point[] {

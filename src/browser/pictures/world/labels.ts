@@ -5,7 +5,7 @@
 import { clamp } from '../clock/motion.ts';
 import type { Point, ScreenPoint } from '../shapes/projection.ts';
 import type { Tone } from '../shapes/tone.ts';
-import { type Box, type Camera, onScreen } from './camera.ts';
+import { type Camera, onScreen, type ScreenBox } from './camera.ts';
 
 export interface Label {
   readonly tone: Tone;
@@ -23,15 +23,15 @@ export interface Label {
 }
 
 export interface PlacedLabel extends Label {
-  readonly box: Box;
+  readonly box: ScreenBox;
   readonly anchor: ScreenPoint;
   readonly fontSize: number;
 }
 
-export interface Room {
-  readonly bounds: Box;
+export interface LabelSpace {
+  readonly bounds: ScreenBox;
   /** Areas that are already covered, which labels must avoid. */
-  readonly taken: readonly Box[];
+  readonly taken: readonly ScreenBox[];
   readonly isSmall: boolean;
 }
 
@@ -57,7 +57,7 @@ const nudges: readonly ScreenPoint[] = Array.from({ length: 30 }, (_, step) => s
 export function placeLabels(
   labels: readonly Label[],
   camera: Camera,
-  { bounds, taken, isSmall }: Room,
+  { bounds, taken, isSmall }: LabelSpace,
 ): PlacedLabel[] {
   const covered = [...taken];
   const size = Math.min(bounds.bottom - bounds.top, (bounds.right - bounds.left) * 0.85);
@@ -68,13 +68,13 @@ export function placeLabels(
   return shown.map((wanted) => {
     const note =
       wanted.note && (!isSmall || (wanted.look === 'loud' && !wanted.isCode))
-        ? shortened(wanted.note, LONGEST_NOTE)
+        ? truncateLabel(wanted.note, LONGEST_NOTE)
         : undefined;
-    const label = { ...wanted, text: shortened(wanted.text), note };
+    const label = { ...wanted, text: truncateLabel(wanted.text), note };
     const [width, height] = sizeOf(label, fontSize);
     const anchor = onScreen(camera, label.at);
     const [dx, dy] = label.offset ?? [0, 0];
-    const boxAt = ([nudgeX, nudgeY]: ScreenPoint): Box => {
+    const boxAt = ([nudgeX, nudgeY]: ScreenPoint): ScreenBox => {
       const left = Math.round(
         clamp(anchor[0] + dx * reach + nudgeX - width / 2, bounds.left, bounds.right - width),
       );
@@ -95,24 +95,24 @@ export function placeLabels(
   });
 }
 
-export const overlap = (a: Box, b: Box): boolean =>
+export const overlap = (a: ScreenBox, b: ScreenBox): boolean =>
   a.left < b.right + 2 && b.left < a.right + 2 && a.top < b.bottom + 1 && b.top < a.bottom + 1;
 
-export const shortened = (text: string, longest = LONGEST_TEXT): string =>
+export const truncateLabel = (text: string, longest = LONGEST_TEXT): string =>
   text.length > longest ? `${text.slice(0, longest - 1)}…` : text;
 
 function sizeOf({ text, note, look, isCode }: Label, fontSize: number): ScreenPoint {
   if (look === 'number') return fontSize > 13 ? [30, 30] : [20, 20];
   const noteSize = noteSizeOf(fontSize);
-  const first = isCode ? text.length * 0.6 * noteSize : widthOf(text) * fontSize * 1.04;
-  const width = Math.max(first, widthOf(note ?? '') * noteSize) + fontSize;
+  const first = isCode ? text.length * 0.6 * noteSize : estimateEmWidth(text) * fontSize * 1.04;
+  const width = Math.max(first, estimateEmWidth(note ?? '') * noteSize) + fontSize;
   return [Math.round(width), Math.round(fontSize * 1.55 + (note ? noteSize * 1.15 : 0))];
 }
 
 /**
  * Estimates a text's width in Source Sans, in em. It can't be measured, because the build draws labels too.
  */
-export function widthOf(text: string): number {
+export function estimateEmWidth(text: string): number {
   let width = 0;
   for (const letter of text)
     width += /[ ilj.,:’I]/.test(letter)

@@ -57,7 +57,7 @@ export interface Plot {
   readonly pull: Way;
 }
 
-export interface Layout {
+export interface WorldLayout {
   readonly kubectl: Writer;
   readonly scheduler: Station;
   readonly controllers: readonly [Station, Station];
@@ -82,7 +82,7 @@ const SMALL_SIZE = [100, 120] as const;
 const GROUP_SIZE = [250, 340] as const;
 const PLOT_GAP = 22;
 
-export function layoutOf(nodes: readonly NodeToPlace[]): Layout {
+export function buildWorldLayout(nodes: readonly NodeToPlace[]): WorldLayout {
   const groups = groupNodes(nodes);
   const sizes = groups.map((group) =>
     group.length > 1 ? GROUP_SIZE : group[0]?.isSmall ? SMALL_SIZE : NODE_SIZE,
@@ -127,7 +127,7 @@ export function layoutOf(nodes: readonly NodeToPlace[]): Layout {
   };
 }
 
-export const plotOf = ({ plots }: Layout, node: string | undefined): Plot | undefined =>
+export const plotOf = ({ plots }: WorldLayout, node: string | undefined): Plot | undefined =>
   plots.find(({ nodes }) => node !== undefined && nodes.includes(node));
 
 /**

@@ -5,13 +5,13 @@ import { memo } from '../shapes/memo.tsx';
 import { rounded } from '../shapes/projection.ts';
 import type { Camera } from './camera.ts';
 import { noteSizeOf, type PlacedLabel } from './labels.ts';
-import type { Layout } from './layout.ts';
-import { type Piece, piecesOf, sheets } from './pieces.tsx';
+import type { WorldLayout } from './layout.ts';
+import { buildPieces, type Piece, sheets } from './pieces.tsx';
 import { Land, Veil } from './scenery/ground.tsx';
 import type { WorldState } from './state.ts';
 
 interface SceneryProps {
-  readonly layout: Layout;
+  readonly layout: WorldLayout;
   readonly state: WorldState;
   readonly camera: Camera;
   /** The parts that keep their color. By default, all do. */
@@ -19,7 +19,7 @@ interface SceneryProps {
 }
 
 export function Scenery(props: SceneryProps): ComponentChildren {
-  return <g transform={transformOf(props.camera)}>{sheetsOf(props)}</g>;
+  return <g transform={transformOf(props.camera)}>{renderSheets(props)}</g>;
 }
 
 export const isFaded = (focus: SceneryProps['focus'], part: string | undefined): boolean =>
@@ -32,8 +32,8 @@ export const transformOf = ({ x, y, zoom }: Camera): string =>
  * Renders the scenery as layers ("sheets") that can be repainted separately, from back to front. The first
  * has the land and all faded pieces.
  */
-export function sheetsOf({ layout, state, camera, focus }: SceneryProps): ComponentChildren[] {
-  const pieces = piecesOf(layout, state, camera.zoom);
+export function renderSheets({ layout, state, camera, focus }: SceneryProps): ComponentChildren[] {
+  const pieces = buildPieces(layout, state, camera.zoom);
   const draw = ({ key, drawing }: Piece): ComponentChildren => <g key={key}>{drawing}</g>;
   const faded = pieces.filter(({ part }) => isFaded(focus, part));
   const ground = [

@@ -7,7 +7,7 @@ import { Layers } from '../shapes/layer.tsx';
 import { Badge } from '../shapes/process.tsx';
 import { facing, shifted } from '../shapes/projection.ts';
 import { Watcher } from '../shapes/watcher.tsx';
-import { ETCD, GATES, type Layout, type Station, TOWER } from './layout.ts';
+import { ETCD, GATES, type Station, TOWER, type WorldLayout } from './layout.ts';
 import { GateSigns, Hall, LitTrack, TowerAndGates, Webhook } from './scenery/api-server.tsx';
 import { Base, CONTROLLERS_BASE, SCHEDULER_BASE, Stack } from './scenery/deciders.tsx';
 import { DiskTicks, Etcd } from './scenery/etcd.tsx';
@@ -38,7 +38,7 @@ const MIN_READABLE_PX = 13;
 /** Returns the factor by which moving objects are enlarged when zoomed out, so that they stay visible. */
 export const boostAt = (zoom: number): number => clamp(1.12 / zoom, 1, 1.4);
 
-export function piecesOf(layout: Layout, state: WorldState, zoom: number): Piece[] {
+export function buildPieces(layout: WorldLayout, state: WorldState, zoom: number): Piece[] {
   const pieces: Piece[] = [];
   let sheet: Piece['sheet'] = 'roads';
   const add = (key: string, part: string | undefined, drawing: VNode): void => {

@@ -3,33 +3,33 @@
  * to what matters least (a stored field), and describes the first difference.
  */
 
-import { timeWords } from '../../../runtime/time-words.ts';
-import { counted, countOf } from '../../base/words/count-words.ts';
-import { objectIn } from '../../base/words/kind-words.ts';
-import { newFailure } from './failed-command.ts';
-import { listed, type Moved, movedWords } from './moved-words.ts';
-import { type FieldChange, fieldChanges, fieldWords, weightOf } from './object-changes.ts';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
+import { formatCount, spellCount } from '../../base/words/format-count.ts';
+import { describeEtcdKey } from '../../base/words/kind-names.ts';
+import { describeNewFailure } from './failed-command.ts';
+import { describeMovedPods, formatList, type MovedPod } from './moved-pods.ts';
+import { describeFieldChange, type FieldChange, findFieldChanges, importanceOf } from './object-changes.ts';
 import {
+  describeChangedLineCount,
+  describeOutputChange,
+  describeSameOutput,
+  diffLines,
   type MarkedLine,
-  markedWords,
-  markLines,
-  outputWords,
-  quoted,
-  sameOutputWords,
+  truncateLine,
 } from './output-changes.ts';
-import { outputLinesOf, type Ran } from './output-lines.ts';
-import { printed } from './printed.ts';
-import { factsOf, type PodFacts, type RunFacts } from './run-facts.ts';
-import type { Part, SentencePair } from './sentence.ts';
+import { type ComparableRun, readOutputLines } from './output-lines.ts';
+import { outputText } from './output-text.ts';
+import { type PodFacts, type RunFacts, readRunFacts } from './run-facts.ts';
+import type { SentencePair, SentencePart } from './sentence.ts';
 
-export type { Part, Ran };
+export type { ComparableRun, SentencePart };
 
 export interface ChangeSummary {
-  readonly parts: readonly Part[];
+  readonly parts: readonly SentencePart[];
   /** Where the difference appears in the trace of the `after` and the `before` run, as a number of events. */
   readonly after?: number;
   readonly before?: number;
-  readonly failedCommand?: readonly Part[];
+  readonly failedCommand?: readonly SentencePart[];
 }
 
 type Side = 'With' | 'Without';
@@ -45,7 +45,7 @@ interface Compared {
 type DifferenceFinder = (compared: Compared) => ChangeSummary | undefined;
 
 /** Compares the reader's run with the book's, and returns a sentence to show for each of the two. */
-export function compareRuns(book: Ran, edited: Ran, showsMarks = false): SentencePair {
+export function compareRuns(book: ComparableRun, edited: ComparableRun, showsMarks = false): SentencePair {
   const { parts, failedCommand = [] } = summarizeChange(book, edited, 'With', showsMarks);
   return { sentence: parts, without: summarizeChange(edited, book, 'Without').parts, failedCommand };
 }
@@ -55,25 +55,25 @@ export function compareRuns(book: Ran, edited: Ran, showsMarks = false): Sentenc
  * @param showsMarks whether the card highlights changed output lines, so that the sentence needn't quote them
  */
 export function summarizeChange(
-  before: Ran,
-  after: Ran,
+  before: ComparableRun,
+  after: ComparableRun,
   side: Side = 'With',
   showsMarks = false,
 ): ChangeSummary {
-  const facts = { before: factsOf(before.events), after: factsOf(after.events) };
-  const [old, now] = [outputLinesOf(before), outputLinesOf(after)];
-  const lines = markLines(old, now);
+  const facts = { before: readRunFacts(before.events), after: readRunFacts(after.events) };
+  const [old, now] = [readOutputLines(before), readOutputLines(after)];
+  const lines = diffLines(old, now);
   const compared: Compared = { ...facts, lines, otherSide: side === 'With' ? 'Without' : 'With' };
-  const same = lines.some(({ change }) => change) ? '' : sameOutputWords(old, now);
-  const output = facts.after.shorten(printed(after.outputs));
-  const failed = newFailure(facts.before.failedCommands, facts.after.failedCommands, output);
+  const same = lines.some(({ change }) => change) ? '' : describeSameOutput(old, now);
+  const output = facts.after.shorten(outputText(after.outputs));
+  const failed = describeNewFailure(facts.before.failedCommands, facts.after.failedCommands, output);
   const failedCommand = failed ? [' ', ...failed] : [];
   const start = `${showsMarks && same ? `${same} ` : ''}${side} your change, `;
   for (const compare of comparisons) {
     const summary = compare(compared);
     if (!summary) continue;
     if (failed && compare === compareOutput) return { parts: [start, ...failed], failedCommand };
-    if (showsMarks && !same && compare === compareOutput) return { parts: markedWords(lines) };
+    if (showsMarks && !same && compare === compareOutput) return { parts: describeChangedLineCount(lines) };
     const added = compare === compareResponses ? [] : failedCommand;
     return { ...summary, parts: [start, ...summary.parts, '.', ...added], failedCommand };
   }
@@ -100,8 +100,8 @@ const compareResponses: DifferenceFinder = ({ before, after, otherSide }) => {
 const lowerFirst = (text: string): string =>
   text.replace(/^(The|There's|You|Your)\b/, (word) => word.toLowerCase());
 
-const podCounts = (count: number, was: number): Part[] => [
-  { mark: counted(count, 'Pod') },
+const podCounts = (count: number, was: number): SentencePart[] => [
+  { mark: formatCount(count, 'Pod') },
   was > 0 ? ` instead of ${was}` : '',
 ];
 
@@ -136,7 +136,10 @@ const compareContainers: DifferenceFinder = ({ before, after }) => {
   return undefined;
 };
 
-function describeContainerChange(pod: PodFacts, other: PodFacts | undefined): readonly Part[] | undefined {
+function describeContainerChange(
+  pod: PodFacts,
+  other: PodFacts | undefined,
+): readonly SentencePart[] | undefined {
   if (pod.isOomKilled && !other?.isOomKilled) return ['runs out of memory and is ', { mark: 'killed' }];
   if (!other) return undefined;
   if (other.isOomKilled && !pod.isOomKilled && pod.stage === 'running')
@@ -144,20 +147,20 @@ function describeContainerChange(pod: PodFacts, other: PodFacts | undefined): re
   if (pod.stuck && pod.stuck !== other.stuck) return ['is stuck in ', { mark: pod.stuck }];
   const added = pod.containerNames.filter((name) => !other.containerNames.includes(name));
   if (added.length > 0 && pod.containerNames.length > other.containerNames.length)
-    return [`also has the container${added.length > 1 ? 's' : ''} `, { mark: listed(added) }];
+    return [`also has the container${added.length > 1 ? 's' : ''} `, { mark: formatList(added) }];
   return undefined;
 }
 
 const compareNodes: DifferenceFinder = ({ before, after }) => {
   const isDecided = (pod: PodFacts): boolean => pod.node !== undefined || pod.unplaced !== undefined;
-  const moved = [...after.pods.values()].flatMap((pod): Moved[] => {
+  const moved = [...after.pods.values()].flatMap((pod): MovedPod[] => {
     const other = before.pods.get(pod.key);
     return other && isDecided(pod) && isDecided(other) && other.node !== pod.node ? [{ pod, other }] : [];
   });
   const [first] = moved;
   if (!first) return undefined;
   return {
-    parts: movedWords(moved, [...after.pods.values()]),
+    parts: describeMovedPods(moved, [...after.pods.values()]),
     after: first.pod.decidedAt,
     before: first.other.decidedAt,
   };
@@ -176,23 +179,23 @@ const comparePodNames: DifferenceFinder = ({ before, after }) => {
 };
 
 const formatPodNames = (pods: readonly string[]): string =>
-  listed(pods.length > 3 ? [...pods.slice(0, 2), countOf(pods.length - 2, 'other Pod')] : pods);
+  formatList(pods.length > 3 ? [...pods.slice(0, 2), spellCount(pods.length - 2, 'other Pod')] : pods);
 
 function describePodChanges(
   added: readonly string[],
   gone: readonly string[],
   before: number,
-): readonly Part[] | undefined {
+): readonly SentencePart[] | undefined {
   const [one, other] = [added[0], gone[0]];
   if (one !== undefined && added.length === 1 && gone.length === 1)
     return ['the Pod is ', { mark: one }, ` instead of ${other}`];
   if (one !== undefined && other !== undefined)
     return ['the cluster has ', { mark: formatPodNames(added) }, ` instead of ${formatPodNames(gone)}`];
   if (one !== undefined) {
-    if (added.length > 1) return ['there are ', { mark: countOf(added.length, 'more Pod') }];
+    if (added.length > 1) return ['there are ', { mark: spellCount(added.length, 'more Pod') }];
     return before === 0 ? [`${one} is `, { mark: 'created' }] : ["there's another Pod: ", { mark: one }];
   }
-  if (gone.length > 1) return ['there are ', { mark: `${countOf(gone.length, 'Pod')} fewer` }];
+  if (gone.length > 1) return ['there are ', { mark: `${spellCount(gone.length, 'Pod')} fewer` }];
   return other === undefined ? undefined : ["there's ", { mark: `no Pod ${other}` }];
 }
 
@@ -252,7 +255,10 @@ const compareHealth: DifferenceFinder = ({ before, after }) => {
         parts:
           restarts === 0
             ? [`${name} `, { mark: "isn't restarted" }]
-            : [`${name} is `, { mark: `restarted ${restarts === 1 ? 'once' : countOf(restarts, 'time')}` }],
+            : [
+                `${name} is `,
+                { mark: `restarted ${restarts === 1 ? 'once' : spellCount(restarts, 'time')}` },
+              ],
       };
     if (isReady !== other.isReady)
       return { parts: [`${name} is running, and it's `, { mark: isReady ? 'ready' : 'not ready' }] };
@@ -267,7 +273,7 @@ const compareCommandLines: DifferenceFinder = ({ before, after }) => {
     const isSame =
       `${[image?.entrypoint, image?.cmd]}` === `${[other?.image?.entrypoint, other?.image?.cmd]}`;
     if (!other?.args || isSame || `${args}` === `${other.args}`) continue;
-    const [line, was] = [quoted(args.join(' ')), quoted(other.args.join(' '))];
+    const [line, was] = [truncateLine(args.join(' ')), truncateLine(other.args.join(' '))];
     return { parts: [`the container ${container} runs “`, { mark: line }, `” instead of “${was}”`] };
   }
   return undefined;
@@ -280,21 +286,25 @@ const compareObjects: DifferenceFinder = ({ before, after, lines }) => {
   const changed = lines.find(({ change }) => change);
   if (changed && !changed.figure) return undefined;
   const shorten = (text: string): string => before.shorten(after.shorten(text));
-  const shortened = (part: Part): Part =>
+  const shortened = (part: SentencePart): SentencePart =>
     typeof part === 'string' ? shorten(part) : { mark: shorten(part.mark) };
   for (const [key, { value, position, isDeleted }] of after.objects) {
     const other = before.objects.get(key);
     if (!other && isDeleted) continue;
     if (!other || (other.isDeleted && !isDeleted))
-      return { parts: ['etcd also stores ', { mark: objectIn(key) }], after: position };
+      return { parts: ['etcd also stores ', { mark: describeEtcdKey(key) }], after: position };
     if (isDeleted && !other.isDeleted)
-      return { parts: [`${objectIn(key)} is `, { mark: 'deleted' }], after: position };
-    const [first, ...more] = [...fieldChanges(other.value, value)].sort((a, b) => weightOf(b) - weightOf(a));
+      return { parts: [`${describeEtcdKey(key)} is `, { mark: 'deleted' }], after: position };
+    const [first, ...more] = [...findFieldChanges(other.value, value)].sort(
+      (a, b) => importanceOf(b) - importanceOf(a),
+    );
     if (!first) continue;
-    const describeField = (change: FieldChange): Part[] =>
-      fieldWords(change, objectIn(key).replace(/^Pod /, '')).map(shortened);
+    const describeField = (change: FieldChange): SentencePart[] =>
+      describeFieldChange(change, describeEtcdKey(key).replace(/^Pod /, '')).map(shortened);
     const rest =
-      more.length > 1 ? [`${countOf(more.length, 'more field')} are different`] : more.flatMap(describeField);
+      more.length > 1
+        ? [`${spellCount(more.length, 'more field')} are different`]
+        : more.flatMap(describeField);
     return {
       parts: [...describeField(first), ...(rest.length > 0 ? [', and ', ...rest] : [])],
       after: position,
@@ -302,7 +312,9 @@ const compareObjects: DifferenceFinder = ({ before, after, lines }) => {
     };
   }
   const gone = [...before.objects].find(([key, { isDeleted }]) => !isDeleted && !after.objects.has(key));
-  return gone && { parts: ["etcd doesn't store ", { mark: objectIn(gone[0]) }], before: gone[1].position };
+  return (
+    gone && { parts: ["etcd doesn't store ", { mark: describeEtcdKey(gone[0]) }], before: gone[1].position }
+  );
 };
 
 /** Finds a Pod that goes to the same node in both runs, but with different node scores. */
@@ -316,14 +328,14 @@ const compareScores: DifferenceFinder = ({ before, after }) => {
     const positions = { after: decidedAt, before: other.decidedAt };
     if (points.size > 1 && new Set(points.values()).size === 1)
       return {
-        parts: [`all ${countOf(points.size, 'node')} have `, { mark: 'the same total' }, still],
+        parts: [`all ${spellCount(points.size, 'node')} have `, { mark: 'the same total' }, still],
         ...positions,
       };
     const [node, total] = changed.find(([each]) => each === winner) ?? changed[0] ?? [];
     if (node === undefined || total === undefined) continue;
     const was = other.points.get(node);
     const instead = was === undefined ? '' : ` instead of ${was}`;
-    return { parts: [`${node} gets `, { mark: countOf(total, 'point') }, instead + still], ...positions };
+    return { parts: [`${node} gets `, { mark: spellCount(total, 'point') }, instead + still], ...positions };
   }
   return undefined;
 };
@@ -342,8 +354,8 @@ const compareStartTimes: DifferenceFinder = ({ before, after }) => {
     return {
       parts: [
         `${name} starts after `,
-        { mark: timeWords(runningAt, { isPrecise: true }) },
-        ` instead of ${timeWords(other, { isPrecise: true })}`,
+        { mark: formatClusterTime(runningAt, { isPrecise: true }) },
+        ` instead of ${formatClusterTime(other, { isPrecise: true })}`,
       ],
     };
   }
@@ -357,7 +369,7 @@ const compareStartTimes: DifferenceFinder = ({ before, after }) => {
 const LONGER_US = 2_000_000;
 
 const compareOutput: DifferenceFinder = ({ before, after, lines }) => {
-  const parts = outputWords(lines);
+  const parts = describeOutputChange(lines);
   if (Math.abs(after.end - before.end) < LONGER_US) return parts && { parts };
   const [length, was] = [after, before].map(({ end }) => `${Math.round(end / 1_000_000)} s`);
   return {
@@ -373,7 +385,7 @@ const compareOutput: DifferenceFinder = ({ before, after, lines }) => {
 const compareUserGroups: DifferenceFinder = ({ before, after }) => {
   const [groups = [], were = []] = [after, before].map(({ requests }) => requests.at(-1)?.groups);
   if (groups.length === 0 || were.length === 0 || `${groups}` === `${were}`) return undefined;
-  return { parts: ['the API server finds you in ', { mark: listed(groups) }] };
+  return { parts: ['the API server finds you in ', { mark: formatList(groups) }] };
 };
 
 /** All comparisons, most important first. The first one that finds a difference provides the sentence. */

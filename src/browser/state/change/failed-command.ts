@@ -1,7 +1,7 @@
 /** Says that one of the program's commands fails in one run, but not in the other. */
 import type { TraceEvent } from '#engine';
 import { ofKind } from '../../../explain/questions/run.ts';
-import { clipped, type Part } from './sentence.ts';
+import { clipMessage, type SentencePart } from './sentence.ts';
 
 export interface FailedCommand {
   /** The command without its arguments, such as `kubectl wait`. */
@@ -27,11 +27,11 @@ export const failedCommandsIn = (events: readonly TraceEvent[]): FailedCommand[]
  * Describes the first command that fails in `after` but not in `before`.
  * @param printed the output of `after`. An error that the program doesn't print counts as expected.
  */
-export function newFailure(
+export function describeNewFailure(
   before: readonly FailedCommand[],
   after: readonly FailedCommand[],
   printed: string,
-): readonly Part[] | undefined {
+): readonly SentencePart[] | undefined {
   const failed = after.find(
     ({ name, error }) => printed.includes(error) && !before.some((other) => other.name === name),
   );
@@ -39,5 +39,5 @@ export function newFailure(
   const reason = failed.error
     .replace(/^error(?: from server(?: \(\w+\))?)?: /i, '')
     .replace(RUNC_ERROR_PREFIX, '');
-  return [{ mark: `${failed.name} fails` }, `: ${clipped(reason)}`];
+  return [{ mark: `${failed.name} fails` }, `: ${clipMessage(reason)}`];
 }

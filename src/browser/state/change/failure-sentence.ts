@@ -1,23 +1,30 @@
 /** Says that a Pod has failed, and why. */
 import type { PodFailure } from '../../../explain/questions/pod-failure.ts';
 import { nameOf } from '../../../explain/questions/run.ts';
-import { answerWords } from '../../base/words/answer-words.ts';
-import { refusalsInWords } from '../../base/words/refusal-words.ts';
-import { podWords } from './generated-names.ts';
-import { clipped, type Part } from './sentence.ts';
+import { describeApiError } from '../../base/words/describe-api-error.ts';
+import { describeNodeRefusals } from '../../base/words/describe-refusals.ts';
+import { formatPodName } from './generated-names.ts';
+import { clipMessage, type SentencePart } from './sentence.ts';
 
 /** Describes a Pod's failure. `shorten` abbreviates generated names, such as `web-9bbr2` to `web-…`. */
-export function failureSentence(failure: PodFailure, shorten: (text: string) => string): readonly Part[] {
+export function describePodFailure(
+  failure: PodFailure,
+  shorten: (text: string) => string,
+): readonly SentencePart[] {
   if (failure.kind === 'rejected') {
-    const text = answerWords(failure.status, failure.message, { verb: 'create', resource: 'pods' });
+    const text = describeApiError(failure.status, failure.message, { verb: 'create', resource: 'pods' });
     return [{ mark: shorten(text) }, '.'];
   }
-  const name = podWords(shorten(nameOf(failure.pod))).replace(/^a Pod /, 'A Pod ');
+  const name = formatPodName(shorten(nameOf(failure.pod))).replace(/^a Pod /, 'A Pod ');
   const because = (text = failure.message ?? failure.reason): string =>
-    text ? `: ${clipped(shorten(text))}` : '.';
+    text ? `: ${clipMessage(shorten(text))}` : '.';
   switch (failure.kind) {
     case 'no node':
-      return [`${name} gets `, { mark: 'no node' }, because(refusalsInWords(failure.refusals) || undefined)];
+      return [
+        `${name} gets `,
+        { mark: 'no node' },
+        because(describeNodeRefusals(failure.refusals) || undefined),
+      ];
     case 'ignored':
       return failure.node
         ? [`${name} `, { mark: 'stays Pending' }, `: no kubelet on ${failure.node} has taken it.`]

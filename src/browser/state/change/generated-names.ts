@@ -8,7 +8,7 @@ import { ofKind } from '../../../explain/questions/run.ts';
 const TOKEN_VOLUME = 'kube-api-access-';
 
 /** Returns a function that shortens each of the run's generated names in a text, to `web-…`. */
-export function shortenerOf(events: readonly TraceEvent[]): (text: string) => string {
+export function createNameShortener(events: readonly TraceEvent[]): (text: string) => string {
   const short = new Map<string, string>();
   for (const { data } of ofKind(events, 'etcd.put')) {
     const object = data.value as KubeObject | undefined;
@@ -24,4 +24,4 @@ export function shortenerOf(events: readonly TraceEvent[]): (text: string) => st
 }
 
 /** What a sentence calls a Pod: `nginx`, or "a Pod of web" for `web-…`. */
-export const podWords = (shortened: string): string => shortened.replace(/^(.+?)-?…$/, 'a Pod of $1');
+export const formatPodName = (shortened: string): string => shortened.replace(/^(.+?)-?…$/, 'a Pod of $1');

@@ -2,7 +2,7 @@
  * Finds and describes the fields that differ between two stored objects, ignoring those that vary in every
  * run.
  */
-import type { Part } from './sentence.ts';
+import type { SentencePart } from './sentence.ts';
 
 export interface FieldChange {
   /** The field's path, such as `metadata.labels.team`. */
@@ -15,17 +15,17 @@ export interface FieldChange {
 const ignoredFields =
   /^(status|metadata\.(uid|resourceVersion|creationTimestamp|deletionTimestamp|deletionGracePeriodSeconds|generation|managedFields|selfLink|annotations\.kubectl\.kubernetes\.io)|spec\.nodeName)\b/;
 
-export function fieldChanges(before: unknown, after: unknown, path = ''): readonly FieldChange[] {
+export function findFieldChanges(before: unknown, after: unknown, path = ''): readonly FieldChange[] {
   if (before === after || ignoredFields.test(path)) return [];
   // Report an added object as one change, unless it has a single value or is part of `metadata`.
   if (before === undefined && isObjectOrArray(after)) {
-    const inside = fieldChanges(Array.isArray(after) ? [] : {}, after, path);
+    const inside = findFieldChanges(Array.isArray(after) ? [] : {}, after, path);
     return inside.length > 1 && !path.startsWith('metadata') ? [{ path, after }] : inside;
   }
   if (isObjectOrArray(before) && isObjectOrArray(after)) {
     const keys = new Set([...Object.keys(before), ...Object.keys(after)]);
     return [...keys].flatMap((key) =>
-      fieldChanges(
+      findFieldChanges(
         before[key],
         after[key],
         Array.isArray(before) ? `${path}[${key}]` : path ? `${path}.${key}` : key,
@@ -43,10 +43,13 @@ const isObjectOrArray = (value: unknown): value is Record<string, unknown> =>
   typeof value === 'object' && value !== null;
 
 /** Ranks a change by interest: labels first, then `spec` and `data`. A set field beats a removed one. */
-export const weightOf = ({ path, after }: FieldChange): number =>
+export const importanceOf = ({ path, after }: FieldChange): number =>
   (/^metadata\.labels/.test(path) ? 4 : /^(spec|data)\b/.test(path) ? 2 : 0) + (after === undefined ? 0 : 1);
 
-export function fieldWords({ path, before, after }: FieldChange, object: string): readonly Part[] {
+export function describeFieldChange(
+  { path, before, after }: FieldChange,
+  object: string,
+): readonly SentencePart[] {
   const label = /^metadata\.(label|annotation)s\.(.+)$/.exec(path);
   if (label) {
     const [, kind, key] = label;

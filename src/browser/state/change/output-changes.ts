@@ -1,9 +1,9 @@
 /** Diffs the output of two runs line by line, and describes the result. */
 import { commonSubsequence } from '../../../engine/trace/common-subsequence.ts';
-import { countOf } from '../../base/words/count-words.ts';
+import { spellCount } from '../../base/words/format-count.ts';
 import type { OutputLine } from './output-lines.ts';
-import { saysTheSame } from './same-words.ts';
-import type { Part } from './sentence.ts';
+import type { SentencePart } from './sentence.ts';
+import { equalsIgnoringTiming } from './timing-noise.ts';
 
 export interface MarkedLine extends OutputLine {
   readonly change?: 'added' | 'gone' | undefined;
@@ -16,7 +16,7 @@ const QUOTED_MAX = 70;
  * Diffs two outputs. Returns all lines of `after`, plus the removed lines of `before`. An added line precedes
  * the one that it replaces.
  */
-export function markLines(before: readonly OutputLine[], after: readonly OutputLine[]): MarkedLine[] {
+export function diffLines(before: readonly OutputLine[], after: readonly OutputLine[]): MarkedLine[] {
   const oldNames = new Set(before.map(generatedNameIn));
   const sharedNames = new Set(after.map(generatedNameIn).filter((name) => name && oldNames.has(name)));
   // If the same generated name is in both outputs, a line with that name only matches lines with that name.
@@ -26,7 +26,8 @@ export function markLines(before: readonly OutputLine[], after: readonly OutputL
   };
   const oldKeys = before.map(identityOf);
   const timed = oldKeys.filter((key) => /\d\s?ms\b/.test(key));
-  const withoutTimingNoise = (key: string): string => timed.find((other) => saysTheSame(key, other)) ?? key;
+  const withoutTimingNoise = (key: string): string =>
+    timed.find((other) => equalsIgnoringTiming(key, other)) ?? key;
   const shared = commonSubsequence(
     oldKeys.map(withoutTimingNoise),
     after.map(identityOf).map(withoutTimingNoise),
@@ -97,7 +98,7 @@ function withoutShuffledRows(
 }
 
 /** Returns the sentence for two outputs in which `diffLines` found no changes. */
-export function sameOutputWords(before: readonly OutputLine[], after: readonly OutputLine[]): string {
+export function describeSameOutput(before: readonly OutputLine[], after: readonly OutputLine[]): string {
   const [old, now] = [before, after].map((lines) => `${lines.map(({ cells }) => cells)}`.replace(/ +/g, ' '));
   return old === now
     ? 'The output is the same.'
@@ -105,12 +106,12 @@ export function sameOutputWords(before: readonly OutputLine[], after: readonly O
 }
 
 /** Says how many lines changed. The sentence is shown above the highlighted diff. */
-export function markedWords(lines: readonly MarkedLine[]): readonly Part[] {
+export function describeChangedLineCount(lines: readonly MarkedLine[]): readonly SentencePart[] {
   const [added = 0, gone = 0] = ['added', 'gone'].map(
     (kind) => lines.filter(({ change }) => change === kind).length,
   );
   const lead = 'With your change, ';
-  const count = (number: number): Part => ({ mark: countOf(number, 'line') });
+  const count = (number: number): SentencePart => ({ mark: spellCount(number, 'line') });
   const verb = (added || gone) === 1 ? 'is' : 'are';
   if (!added) return [lead, count(gone), ` of the output ${verb} gone.`];
   if (!gone) return [lead, count(added), ` of the output ${verb} new.`];
@@ -123,17 +124,18 @@ export function markedWords(lines: readonly MarkedLine[]): readonly Part[] {
   ];
 }
 
-export const quoted = (line: string): string =>
+export const truncateLine = (line: string): string =>
   line.length > QUOTED_MAX ? `${line.slice(0, QUOTED_MAX)}…` : line;
 
 /** Describes the diff by quoting its first changed line. The result follows "With your change,". */
-export function outputWords(lines: readonly MarkedLine[]): readonly Part[] | undefined {
+export function describeOutputChange(lines: readonly MarkedLine[]): readonly SentencePart[] | undefined {
   const [added = [], gone = []] = ['added', 'gone'].map((kind) =>
     lines.filter(({ change }) => change === kind),
   );
-  const [line, other] = [added[0], gone[0]].map((each) => each && quoted(each.key.trim()));
+  const [line, other] = [added[0], gone[0]].map((each) => each && truncateLine(each.key.trim()));
   const more = Math.max(added.length, gone.length) - 1;
-  const rest = more > 0 ? `, and ${countOf(more, 'more line')} ${more === 1 ? 'is' : 'are'} different` : '';
+  const rest =
+    more > 0 ? `, and ${spellCount(more, 'more line')} ${more === 1 ? 'is' : 'are'} different` : '';
   if (line === undefined)
     return other === undefined ? undefined : ["the program doesn't print “", { mark: other }, `”${rest}`];
   if (other === undefined) return ['the program also prints “', { mark: line }, `”${rest}`];

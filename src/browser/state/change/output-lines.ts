@@ -2,11 +2,11 @@
 import type { TraceEvent } from '#engine';
 import { toYaml } from '../../../explain/object-text.ts';
 import type { Output } from '../../../runtime/protocol.ts';
-import { blocksIn, type KubectlTable } from '../../base/code/kubectl-tables.ts';
-import { shortenerOf } from './generated-names.ts';
-import { printed } from './printed.ts';
+import { type KubectlTable, splitIntoBlocks } from '../../base/code/kubectl-tables.ts';
+import { createNameShortener } from './generated-names.ts';
+import { outputText } from './output-text.ts';
 
-export interface Ran {
+export interface ComparableRun {
   readonly events: readonly TraceEvent[];
   readonly outputs: readonly Output[];
 }
@@ -34,8 +34,8 @@ const AGE = /(?<=\S {3,})(?:\d+[dhms]){1,2}(?= {3}|$)|\(\w+ ago\)|\d{4}-\d\d-\d\
 const ID =
   /\b(?:[\da-f]{8}-[\da-f-]{27}|(?=\d*[a-f])[\da-f]{13}(?:[\da-f]{51})?|veth[\da-f]{8}|40265\d{5})\b/g;
 
-export function outputLinesOf({ outputs, events }: Ran): OutputLine[] {
-  const shorten = shortenerOf(events);
+export function readOutputLines({ outputs, events }: ComparableRun): OutputLine[] {
+  const shorten = createNameShortener(events);
   const keyOf = (text: string): string =>
     shorten(text.trimEnd())
       .replace(AGE, '…')
@@ -52,10 +52,10 @@ export function outputLinesOf({ outputs, events }: Ran): OutputLine[] {
   ];
 
   return outputs.flatMap((output) => {
-    const [text, view] = [printed([output]), output.kind === 'view' ? output.view : undefined];
+    const [text, view] = [outputText([output]), output.kind === 'view' ? output.view : undefined];
     try {
       if (!view || view.kind === 'text')
-        return blocksIn(text).flatMap((block) =>
+        return splitIntoBlocks(text).flatMap((block) =>
           'rows' in block ? table(block) : block.lines.flatMap(plain),
         );
       if (view.kind === 'object') return [...plain(view.title), ...plain(toYaml(view.value))];

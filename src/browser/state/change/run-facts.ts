@@ -4,11 +4,11 @@ import type { Pod, TraceEvent } from '#engine';
 import { type PodProgress, podsAfter } from '../../../explain/questions/pod-progress.ts';
 import { containerStatusesOf, isReady } from '../../../explain/questions/pod-state.ts';
 import { nameOf, ofKind, PODS } from '../../../explain/questions/run.ts';
-import { type Cycle, decisionsOf } from '../../../explain/questions/scheduling.ts';
-import { answerWords } from '../../base/words/answer-words.ts';
-import { failureWords, refusalsInWords } from '../../base/words/refusal-words.ts';
+import { decisionsOf, type SchedulingCycle } from '../../../explain/questions/scheduling.ts';
+import { describeApiError } from '../../base/words/describe-api-error.ts';
+import { describeCycleFailure, describeNodeRefusals } from '../../base/words/describe-refusals.ts';
 import { type FailedCommand, failedCommandsIn } from './failed-command.ts';
-import { podWords, shortenerOf } from './generated-names.ts';
+import { createNameShortener, formatPodName } from './generated-names.ts';
 
 /**
  * The facts about one Pod. If its name is generated, `key` is numbered, as in `default/web-… 2`, so that it
@@ -86,8 +86,8 @@ interface OpenRequest {
   groups?: readonly string[];
 }
 
-export function factsOf(events: readonly TraceEvent[]): RunFacts {
-  const shorten = shortenerOf(events);
+export function readRunFacts(events: readonly TraceEvent[]): RunFacts {
+  const shorten = createNameShortener(events);
   const running = new Map<string, number>();
   const openRequests = new Map<number, OpenRequest>();
   const requests: RequestFacts[] = [];
@@ -124,7 +124,7 @@ export function factsOf(events: readonly TraceEvent[]): RunFacts {
           position,
           status,
           groups,
-          ...(status >= 400 && { refused: shorten(answerWords(status, message, request)) }),
+          ...(status >= 400 && { refused: shorten(describeApiError(status, message, request)) }),
         });
         break;
       }
@@ -148,7 +148,7 @@ export function factsOf(events: readonly TraceEvent[]): RunFacts {
     const storedAt = stored?.position ?? events.length;
     return {
       ...pod,
-      name: podWords(shorten(nameOf(key))),
+      name: formatPodName(shorten(nameOf(key))),
       family: familyOf(key),
       ...decisionFacts(decisions.get(key), storedAt),
       ...storedFacts(stored?.value as Pod | undefined),
@@ -198,16 +198,16 @@ function withStableKeys(pods: readonly PodFacts[], shorten: (text: string) => st
 }
 
 function decisionFacts(
-  cycle: Cycle | undefined,
+  cycle: SchedulingCycle | undefined,
   storedAt: number,
 ): Pick<PodFacts, 'decidedAt' | 'points' | 'unplaced'> {
   const { filtered, scored, selected, failed } = cycle ?? {};
   const { nodes = [], totals = [] } = scored?.data ?? {};
-  const refused = filtered?.data.feasible.length === 0 && refusalsInWords(filtered.data.refused);
+  const refused = filtered?.data.feasible.length === 0 && describeNodeRefusals(filtered.data.refused);
   return {
     decidedAt: (failed ?? selected)?.id ?? storedAt,
     points: new Map(nodes.map((node, at) => [node, totals[at] ?? 0])),
-    ...(failed && { unplaced: refused || failureWords(failed.data) }),
+    ...(failed && { unplaced: refused || describeCycleFailure(failed.data) }),
   };
 }
 

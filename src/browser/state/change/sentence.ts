@@ -1,28 +1,28 @@
 /** The bold sentence above a run's output. */
 
 /** A piece of the sentence: plain text, or a `mark` that highlights what changed. */
-export type Part = string | { readonly mark: string };
+export type SentencePart = string | { readonly mark: string };
 
 /** The sentences that describe the effect of the reader's edit. */
 export interface SentencePair {
-  readonly sentence: readonly Part[];
+  readonly sentence: readonly SentencePart[];
   /** The sentence to show when the reader presses "Without it". */
-  readonly without?: readonly Part[];
+  readonly without?: readonly SentencePart[];
   /** An extra sentence about a command that only fails with the edit. `compareRuns` sets it. */
-  readonly failedCommand?: readonly Part[];
+  readonly failedCommand?: readonly SentencePart[];
   /** Whether `failedCommand` from `compareRuns` may be appended. Only a sentence from a picture sets this. */
   readonly isOpen?: boolean;
 }
 
 /** Splits a sentence into parts. Text between `**` and `**` becomes a highlighted part. */
-export const partsOf = (sentence: string): readonly Part[] =>
+export const parseSentence = (sentence: string): readonly SentencePart[] =>
   sentence.split('**').map((text, index) => (index % 2 === 0 ? text : { mark: text }));
 
 /** The most characters of a message that a sentence quotes. */
 const MESSAGE_MAX = 160;
 
 /** Returns a message's first line, truncated and punctuated so that it can end a sentence. */
-export function clipped(message: string): string {
+export function clipMessage(message: string): string {
   const line = message.trim().split('\n')[0] ?? '';
   if (line.length > MESSAGE_MAX) return `${line.slice(0, MESSAGE_MAX).replace(/\s+\S*$/, '')} …`;
   return /[.?!]$/.test(line) ? line : `${line.replace(/[:,]$/, '')}.`;

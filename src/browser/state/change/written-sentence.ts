@@ -1,6 +1,6 @@
 /** The sentences that the book's authors write: one for each suggested change, and one for each exercise. */
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
-import { type Part, partsOf } from './sentence.ts';
+import { parseSentence, type SentencePart } from './sentence.ts';
 
 /** What a suggested change does. */
 export interface ExpectedEffect {
@@ -27,14 +27,14 @@ function hasInOrder(line: string, [piece, ...rest]: readonly string[]): boolean 
 }
 
 /** The sentence for a suggested change, if the reader's program is that change and its output has the evidence. */
-export function changeSentence(
+export function describeSuggestedChange(
   { words, evidence }: ExpectedEffect,
   suggested: string,
   ran: { readonly code: string; readonly output: string },
-): readonly Part[] | undefined {
+): readonly SentencePart[] | undefined {
   if (normalizeCode(ran.code) !== normalizeCode(suggested)) return undefined;
   const isProven = evidence.every((each) => isPrinted(each, ran.output) !== each.startsWith('-'));
-  return isProven ? ['With your change, ', ...partsOf(words)] : undefined;
+  return isProven ? ['With your change, ', ...parseSentence(words)] : undefined;
 }
 
 /**
@@ -48,9 +48,9 @@ const normalizeCode = (code: string): string =>
     .join('\n');
 
 /** The sentence for an exercise: what the solution achieved, or the first thing that's missing. */
-export function exerciseSentence(results: readonly CheckResult[]): readonly Part[] {
+export function describeExerciseResult(results: readonly CheckResult[]): readonly SentencePart[] {
   const failed = results.find(({ passed }) => !passed);
   if (failed) return ['Not solved yet. ', failed.words.replace(/([.?!]) [A-Z].*/s, '$1')];
   const outcome = results.find((result) => result.outcome)?.outcome;
-  return outcome ? ['Solved: ', ...partsOf(outcome)] : ['Solved.'];
+  return outcome ? ['Solved: ', ...parseSentence(outcome)] : ['Solved.'];
 }

@@ -18,13 +18,13 @@ export interface BookRun {
 }
 
 /** Caches the last run of an unedited program, because a reader tries several changes on the same program. */
-export class BookRuns {
+export class BookRunCache {
   #last:
     | { readonly key: string; readonly realm: RunningProgram; readonly run: Promise<BookRun | undefined> }
     | undefined;
 
   /** Runs the program, or returns the cached run. Resolves to undefined if no trace came back. */
-  of(original: Program, runtime: CellRuntime): Promise<BookRun | undefined> {
+  getOrRun(original: Program, runtime: CellRuntime): Promise<BookRun | undefined> {
     const key = JSON.stringify([runtime.kind, original]);
     if (this.#last?.key === key) return this.#last.run;
     this.#last?.realm.kill();

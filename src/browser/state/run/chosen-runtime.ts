@@ -38,7 +38,7 @@ const mayStartUnasked = (): boolean =>
   !document.documentElement.hasAttribute(PACK_ATTRIBUTE);
 
 /** Whether a WebContainer is likely to work here. Only Chromium has `userAgentData`. */
-export const isWorthTrying = (): boolean =>
+export const shouldTryWebContainer = (): boolean =>
   globalThis.crossOriginIsolated &&
   'userAgentData' in navigator &&
   (Boolean(webContainerKey) || document.cookie.includes(START_MARK)) &&

@@ -16,16 +16,16 @@ import {
   type RunMessage,
   type RunningProgram,
 } from '../../../runtime/protocol.ts';
-import type { Stretch, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
+import type { CommandSegment, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import type { PageRun, RunRequest, RunStatus } from './run.ts';
 import { runLimitMs } from './run-limit.ts';
 
-export type Command = Parameters<RunningProgram['command']>[0];
+export type RunCommand = Parameters<RunningProgram['command']>[0];
 
 /** The earlier history, such as terminal commands, that a new run replays. */
 export interface Replay {
   readonly fork?: Fork | undefined;
-  readonly stretches?: readonly Stretch[];
+  readonly stretches?: readonly CommandSegment[];
   /** Which of the program's clusters the commands are replayed on, counting from 1. */
   readonly clusters?: number;
   /** How many events the program produced before any terminal command. */
@@ -137,7 +137,7 @@ export class LiveRun {
   }
 
   /** Runs a command at the end of the run, and adds it to `typed`. */
-  async command(request: Command, pace?: Pace): Promise<CommandResult> {
+  async command(request: RunCommand, pace?: Pace): Promise<CommandResult> {
     const result = await this.realm.command(request, pace);
     this.caughtUpAt = Date.now();
     this.#publish({ typed: withCommand(this.state.peek().typed, request, result) });
@@ -167,7 +167,7 @@ export class LiveRun {
   }
 
   /** Returns the segments of command history that replay this run up to the event at `position`. */
-  stretchesUpTo(position: number): Stretch[] {
+  segmentsUpTo(position: number): CommandSegment[] {
     const { stretches, typed } = this.state.peek();
     // If `position` is before an earlier fork, use the commands from before that fork, and drop later
     // segments.
@@ -191,7 +191,7 @@ function statusOf(exitCode: number): RunStatus {
 
 function withCommand(
   typed: readonly TypedCommand[],
-  request: Command,
+  request: RunCommand,
   { startedAt, endedAt, interruptedAfter, exitCode, saved, stdin, earlier = [] }: CommandResult,
 ): readonly TypedCommand[] {
   if (startedAt === undefined || endedAt === undefined) return typed;

@@ -17,14 +17,14 @@ import {
   type TraceAnswer,
   type TraceQuestion,
 } from '../../../runtime/protocol.ts';
-import { type BookRun, BookRuns } from './book-run.ts';
-import type { ClusterShelf } from './left-cluster.ts';
-import { type Command, LiveRun, type Replay } from './live-run.ts';
+import { type BookRun, BookRunCache } from './book-run.ts';
+import { LiveRun, type Replay, type RunCommand } from './live-run.ts';
 import { firstError, type Moment, type PageRun, type RunRequest } from './run.ts';
 import type { Runtimes } from './runtimes.ts';
+import type { ClusterStorage } from './saved-cluster.ts';
 
 /** Which run the page shows: the reader's ("With your change") or the book's ("Without it"). */
-export type Side = 'yours' | 'without';
+export type ComparisonSide = 'yours' | 'without';
 
 const NEW_CLUSTER = "import { Cluster } from '#engine';\n\nconst cluster = new Cluster();\n";
 
@@ -35,7 +35,7 @@ export interface ClusterSource {
   /**
    * Whether `open` should replace this run with `firstRun`, because the picture now shows a different run.
    */
-  isLeftBehind?(run: PageRun): boolean;
+  isOutdated?(run: PageRun): boolean;
 }
 
 const EMPTY_CLUSTER: ClusterSource = {
@@ -50,8 +50,8 @@ const EMPTY_CLUSTER: ClusterSource = {
 
 export class PageStore {
   readonly runtimes: Runtimes;
-  readonly #storage: ClusterShelf | undefined;
-  readonly #bookRuns = new BookRuns();
+  readonly #storage: ClusterStorage | undefined;
+  readonly #bookRuns = new BookRunCache();
   readonly #latest = signal<LiveRun | undefined>(undefined);
   readonly #shown = signal<LiveRun | undefined>(undefined);
   readonly #without = signal<BookRun | undefined>(undefined);
@@ -69,7 +69,7 @@ export class PageStore {
   readonly without: ReadonlySignal<BookRun | undefined> = this.#without;
   /** The result of the last terminal command. */
   readonly answer: ReadonlySignal<CommandResult | undefined> = this.#answer;
-  readonly side = signal<Side>('yours');
+  readonly side = signal<ComparisonSide>('yours');
   /** The earlier moment that the reader has moved to, or undefined at the end of the run. */
   readonly moment = signal<Moment | undefined>(undefined);
   /** Whether the map of the whole cluster is open, covering the step's picture. */
@@ -81,14 +81,14 @@ export class PageStore {
   readonly cardFiles = signal<Readonly<Record<string, string>>>({});
 
   /** @param storage saves the terminal's cluster across reloads */
-  constructor(runtimes: Runtimes, storage?: ClusterShelf) {
+  constructor(runtimes: Runtimes, storage?: ClusterStorage) {
     this.runtimes = runtimes;
     this.#storage = storage;
     runtimes.rememberTypes(NEW_CLUSTER, '');
   }
 
   /** Sets where `open` gets the page's cluster. The default is an empty cluster. */
-  startWith(source: ClusterSource): void {
+  setClusterSource(source: ClusterSource): void {
     this.#source = source;
   }
 
@@ -158,7 +158,7 @@ export class PageStore {
   }
 
   /** Whether there's a saved cluster, such as from before a reload, that `open` could restore. */
-  get hasLeftCluster(): boolean {
+  get hasSavedCluster(): boolean {
     return this.#storage?.read() !== undefined;
   }
 
@@ -166,7 +166,7 @@ export class PageStore {
   async open(): Promise<void> {
     await this.#settled();
     const shown = this.#shown.peek();
-    if (shown && !this.moment.peek() && this.#source.isLeftBehind?.(shown.state.peek()))
+    if (shown && !this.moment.peek() && this.#source.isOutdated?.(shown.state.peek()))
       this.#storage?.write(undefined);
     else if (shown?.isKilled === false) return;
     this.#opening ??= this.#openFirstRun().finally(() => {
@@ -201,7 +201,7 @@ export class PageStore {
   }
 
   /** Runs a command at the moment on the screen. A command that changes the past forks the run there first. */
-  async command(request: Command, pace?: Pace): Promise<CommandResult> {
+  async command(request: RunCommand, pace?: Pace): Promise<CommandResult> {
     await this.open();
     const position = this.run.peek()?.events.length ?? 0;
     const result = (await this.#commandInPast(request, pace)) ?? (await this.#commandNow(request, pace));
@@ -224,7 +224,7 @@ export class PageStore {
    * Runs a command at an earlier moment, or on the book's unedited run. Returns undefined if the caller
    * should run it at the end of the current run instead, as after a fork.
    */
-  async #commandInPast(request: Command, pace?: Pace): Promise<CommandResult | undefined> {
+  async #commandInPast(request: RunCommand, pace?: Pace): Promise<CommandResult | undefined> {
     if (request.kind !== 'kubectl') return undefined;
     const moment = this.moment.peek();
     const without = this.side.peek() === 'without' ? this.#without.peek() : undefined;
@@ -243,7 +243,7 @@ export class PageStore {
     return refusal("This run can't go back to that moment. Run its program again.");
   }
 
-  async #commandNow(request: Command, pace?: Pace): Promise<CommandResult> {
+  async #commandNow(request: RunCommand, pace?: Pace): Promise<CommandResult> {
     const live = this.#shown.peek();
     if (!live)
       return refusal(firstError(this.latest.peek())?.message ?? "The program didn't create a cluster.");
@@ -302,7 +302,7 @@ export class PageStore {
     };
     const replay = {
       fork: live.replay.fork,
-      stretches: live.stretchesUpTo(position),
+      stretches: live.segmentsUpTo(position),
       clusters,
       programEvents,
     };
@@ -337,7 +337,7 @@ export class PageStore {
   async compare(): Promise<BookRun | undefined> {
     const live = this.#shown.peek();
     const { cell, runtime = this.runtimes.sandbox } = live?.state.peek() ?? {};
-    const without = cell?.original && (await this.#bookRuns.of(cell.original, runtime));
+    const without = cell?.original && (await this.#bookRuns.getOrRun(cell.original, runtime));
     if (this.#shown.peek() !== live) return undefined;
     this.#without.value = without;
     return without;

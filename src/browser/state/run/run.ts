@@ -1,7 +1,7 @@
 /** A run as the page sees it: where it came from, how far it is, what it printed, and its trace. */
 import type { TraceEvent, UntracedWrite } from '#engine';
 import type { CellError, CellRuntime, Output, Program } from '../../../runtime/protocol.ts';
-import type { Stretch, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
+import type { CommandSegment, TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 
 /**
  * What started a run. The first two have to be quick, so they reuse a worker.
@@ -73,7 +73,7 @@ export interface PageRun extends RunRequest {
   /** The commands since the last fork. */
   readonly typed: readonly TypedCommand[];
   /** The commands before each fork, and where that fork was. */
-  readonly stretches: readonly Stretch[];
+  readonly stretches: readonly CommandSegment[];
 }
 
 export function firstError(run: PageRun | undefined): CellError | undefined {

@@ -1,10 +1,10 @@
 /** How an element gets its page's store. Everything below the element gets the store as an argument or a prop. */
-import { fetchAssets } from '../../../runtime/assets.ts';
+import { createAssetLoader } from '../../../runtime/assets.ts';
 import { chosenRuntime, savedRuntime } from './chosen-runtime.ts';
-import { sessionShelf } from './left-cluster.ts';
 import { PageStore } from './page-store.ts';
 import { runtimeFolder } from './runtime-folder.ts';
 import { Runtimes } from './runtimes.ts';
+import { createClusterStorage } from './saved-cluster.ts';
 
 declare global {
   interface Document {
@@ -14,12 +14,12 @@ declare global {
 
 /** The document holds the store, and creates it when the first element asks. */
 export function storeOf({ ownerDocument: page }: Element): PageStore {
-  page.store ??= new PageStore(chosenRuntimes(), sessionShelf(page.location.pathname));
+  page.store ??= new PageStore(chosenRuntimes(), createClusterStorage(page.location.pathname));
   return page.store;
 }
 
 function chosenRuntimes(): Runtimes {
-  const runtimes = new Runtimes(fetchAssets(runtimeFolder), chosenRuntime());
+  const runtimes = new Runtimes(createAssetLoader(runtimeFolder), chosenRuntime());
   runtimes.hasChosenNode.value = savedRuntime() === 'webcontainer';
   return runtimes;
 }

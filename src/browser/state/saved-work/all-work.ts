@@ -1,7 +1,7 @@
 /** Exports, imports and deletes everything that the reader has saved: all drafts, the terminal's files, and their progress. */
 import { browserStorage } from '../../base/dom/browser-storage.ts';
-import { forgetAnswers } from '../../base/dom/earlier-answers.ts';
-import { deleteKeptFiles } from '../terminal/page-files.ts';
+import { clearShareChoices } from '../../base/dom/share-choices.ts';
+import { deleteTerminalFiles } from '../terminal/page-files.ts';
 import { SHOW_ITEM } from './agendas.ts';
 import { Draft } from './draft.ts';
 import { marksOf } from './file-origins.ts';
@@ -9,11 +9,11 @@ import { mirroredKeys, mirrorOf } from './mirrors.ts';
 import { deleteAttempts } from './mystery-attempts.ts';
 import { FROM_OUTSIDE } from './origin.ts';
 import type { PageWork } from './page-work.ts';
-import { keyOf, mergeHistories, savedTextOf } from './revision.ts';
+import { mergeHistories, revisionKeyOf, savedTextOf } from './revision.ts';
 import { addTerminalFile, isTerminalFile, terminalRevisions } from './terminal-files.ts';
-import type { Contents } from './work.ts';
+import type { WorkContents } from './work.ts';
 
-export async function exportWork(work: PageWork): Promise<Contents> {
+export async function exportWork(work: PageWork): Promise<WorkContents> {
   await syncMirrors(work);
   const { revisions, ...progress } = await work.contents();
   return { revisions: [...revisions, ...terminalRevisions(revisions, work.tab)], ...progress };
@@ -23,15 +23,15 @@ export async function exportWork(work: PageWork): Promise<Contents> {
  * Imports a work file. Its code won't run until the reader presses Run. Returns messages about files that
  * were renamed or couldn't be saved.
  */
-export async function importWork(work: PageWork, contents: Contents): Promise<string[]> {
+export async function importWork(work: PageWork, contents: WorkContents): Promise<string[]> {
   await syncMirrors(work);
   const stored = new Map(
-    (await work.contents()).revisions.map((revision) => [keyOf(revision), revision.text]),
+    (await work.contents()).revisions.map((revision) => [revisionKeyOf(revision), revision.text]),
   );
   const revisions = mergeHistories([], contents.revisions).map((each) => {
     // If a stored revision has the same key but another text, change the imported one's `tab` so that both
     // survive.
-    const clashes = (stored.get(keyOf(each)) ?? each.text) !== each.text;
+    const clashes = (stored.get(revisionKeyOf(each)) ?? each.text) !== each.text;
     return { ...each, ...marksOf(FROM_OUTSIDE), tab: clashes ? `${each.tab} ${each.at}` : each.tab };
   });
   const newest = new Map(revisions.map((revision) => [revision.cell, revision]));
@@ -52,10 +52,10 @@ export async function importWork(work: PageWork, contents: Contents): Promise<st
 
 export async function deleteWork(work: PageWork): Promise<void> {
   for (const key of mirroredKeys()) mirrorOf(key)?.write(undefined);
-  deleteKeptFiles(browserStorage());
+  deleteTerminalFiles(browserStorage());
   browserStorage()?.removeItem(SHOW_ITEM);
   deleteAttempts();
-  forgetAnswers();
+  clearShareChoices();
   await work.deleteAll();
 }
 
@@ -83,6 +83,6 @@ async function syncMirrors(work: PageWork): Promise<void> {
 
 async function readDraft(work: PageWork, key: string): Promise<Draft> {
   const draft = new Draft({ key, original: '' });
-  await draft.read(work);
+  await draft.load(work);
   return draft;
 }

@@ -20,7 +20,7 @@ export interface ClusterNotes {
   readonly beforeLink?: string | undefined;
 }
 
-export function readNotes(json = '{}'): ClusterNotes {
+export function parseClusterNotes(json = '{}'): ClusterNotes {
   try {
     const { taken, beforeLink } = JSON.parse(json);
     return { taken: { ...taken }, beforeLink: typeof beforeLink === 'string' ? beforeLink : undefined };

@@ -3,16 +3,16 @@
  * is saved, and the text that it replaces stays in the history. If two tabs edit a draft, the later edit shows.
  */
 import { batch, type ReadonlySignal, signal } from '@preact/signals';
-import { FileOrigins, marksOf, mirroredOrigin, savedOrigins, strictest } from './file-origins.ts';
+import { FileOrigins, marksOf, mirroredOrigin, savedOrigins, strictestOrigin } from './file-origins.ts';
 import { type Mirror, mirrorOf } from './mirrors.ts';
 import { afterRun, FROM_OUTSIDE, isForeign, type Origin, OWN } from './origin.ts';
 import type { PageWork } from './page-work.ts';
 import {
   compareRevisions,
-  type Marks,
   mergeHistories,
-  type Reason,
+  type OriginMarks,
   type Revision,
+  type RevisionReason,
   revise,
   savedTextOf,
 } from './revision.ts';
@@ -34,12 +34,13 @@ interface Conflict {
   readonly theirs: Revision;
 }
 
-export type DraftStorage = Pick<PageWork, 'history' | 'keep' | 'tab'> & Partial<Pick<PageWork, 'trouble'>>;
+export type DraftStorage = Pick<PageWork, 'history' | 'saveRevision' | 'tab'> &
+  Partial<Pick<PageWork, 'saveError'>>;
 
-type Change = Pick<Revision, 'text' | 'reason'> & Marks;
+type Change = Pick<Revision, 'text' | 'reason'> & OriginMarks;
 
 /** The kinds of change that replace the whole text, and that the Undo button can revert. */
-const undoableReasons: readonly Reason[] = ['reset', 'solution', 'restored', 'link'];
+const undoableReasons: readonly RevisionReason[] = ['reset', 'solution', 'restored', 'link'];
 
 const NOT_SAVED = 'Couldn’t save your changes in this browser.';
 
@@ -64,7 +65,7 @@ export class Draft {
   /** The saved texts, oldest first. */
   readonly history: ReadonlySignal<readonly Revision[]> = this.#history;
   /** A message for the reader if the browser can't save the text. */
-  readonly trouble: ReadonlySignal<string | undefined> = this.#saveError;
+  readonly saveError: ReadonlySignal<string | undefined> = this.#saveError;
   readonly conflict: ReadonlySignal<Conflict | undefined> = this.#conflict;
 
   constructor(source: DraftSource) {
@@ -86,8 +87,8 @@ export class Draft {
     { text, reason, origin }: Pick<Revision, 'text' | 'reason'> & { readonly origin: Origin },
   ): Promise<void> {
     const draft = new Draft(source);
-    await draft.read(work);
-    draft.expect(text, origin);
+    await draft.load(work);
+    draft.rememberOrigin(text, origin);
     draft.write(text, reason, origin);
   }
 
@@ -106,7 +107,7 @@ export class Draft {
   }
 
   /** The reason for the last change, if the Undo button can revert that change. */
-  get undoable(): Reason | undefined {
+  get undoable(): RevisionReason | undefined {
     return undoableReasons.find((reason) => reason === this.#history.value.at(-1)?.reason);
   }
 
@@ -131,12 +132,12 @@ export class Draft {
     work.listen((message) => {
       if (message.type === 'replaced') {
         this.#history.value = [];
-        void this.read(work);
+        void this.load(work);
       } else if (message.revision.cell === key) this.#merge([message.revision]);
     });
     // A tab that was asleep may have missed an edit.
-    document.addEventListener('visibilitychange', () => document.hidden || void this.read(work));
-    await this.read(work);
+    document.addEventListener('visibilitychange', () => document.hidden || void this.load(work));
+    await this.load(work);
     // Earlier releases didn't save `waitsForRun`. If the card's last saved run has this text, the reader
     // already ran it.
     if (this.#origin.peek().waitsForRun && this.#history.peek().at(-1)?.waitsForRun === undefined) {
@@ -146,11 +147,11 @@ export class Draft {
   }
 
   /** Loads the saved history once. Unlike `open`, it doesn't follow other tabs' edits. */
-  async read(work: DraftStorage): Promise<void> {
+  async load(work: DraftStorage): Promise<void> {
     const revisions = await work.history(this.#source.key);
     batch(() => {
       this.#work.value = work;
-      this.#saveError.value = work.trouble;
+      this.#saveError.value = work.saveError;
       this.#merge(revisions);
       this.#merge(this.#importMirrorEdit(work));
       for (const change of this.#pendingChanges.splice(0)) this.#save(change);
@@ -161,14 +162,14 @@ export class Draft {
    * Shows a text and saves it. An edit of a participant's submission is only shown.
    * @param from where the text's new parts came from
    */
-  write(text: string, reason: Reason, from: Origin = OWN): void {
+  write(text: string, reason: RevisionReason, from: Origin = OWN): void {
     const before = this.#origin.peek();
     if (before.kind === 'submission') return this.show(text, before);
     // A link's text is saved on its first edit. The reason `link` starts a new revision, which preserves the
     // reader's text.
     const why = before.kind === 'link' && reason === 'typed' ? 'link' : reason;
     batch(() => {
-      this.#showFiles(text, strictest(before, from));
+      this.#showFiles(text, strictestOrigin(before, from));
       this.#save({ text, reason: why, ...marksOf(this.#origin.peek()) });
     });
   }
@@ -205,7 +206,7 @@ export class Draft {
   }
 
   /** Notes the origin of another draft's text, so that the text keeps its origin if it's copied here. */
-  expect(text: string, origin: Origin): void {
+  rememberOrigin(text: string, origin: Origin): void {
     this.#origins.remember(text, origin);
   }
 
@@ -253,7 +254,7 @@ export class Draft {
     if (text === (isTrusted ? this.ownText : this.savedText)) return [];
     const history = this.#history.peek();
     // The revision that records this text's origin may be unreadable, or still on its way from another tab.
-    const mayLackMarks = work.trouble || (seen && history.at(-1)?.isFromOutside);
+    const mayLackMarks = work.saveError || (seen && history.at(-1)?.isFromOutside);
     const origin =
       isTrusted || text === undefined
         ? OWN
@@ -268,7 +269,7 @@ export class Draft {
       { ...change, ...marksOf(origin), cell: this.#source.key, tab },
       Date.now(),
     );
-    void work.keep(revision);
+    void work.saveRevision(revision);
     return [revision];
   }
 
@@ -283,8 +284,8 @@ export class Draft {
   #saveRevision(revision: Revision): void {
     const work = this.#work.peek();
     this.#history.value = mergeHistories(this.#history.peek(), [revision]);
-    void work?.keep(revision).then(() => {
-      this.#saveError.value = work.trouble ?? (this.#mirrored?.isRefused ? NOT_SAVED : undefined);
+    void work?.saveRevision(revision).then(() => {
+      this.#saveError.value = work.saveError ?? (this.#mirrored?.isRefused ? NOT_SAVED : undefined);
     });
   }
 

@@ -5,15 +5,15 @@
 import { isYaml, splitFiles } from '../../../runtime/card-text.ts';
 import { shortHash } from '../../base/dom/short-hash.ts';
 import { FROM_OUTSIDE, type Origin, OWN } from './origin.ts';
-import { outsideTexts } from './outside-text.ts';
-import type { Marks, Revision } from './revision.ts';
+import { inferOutsideFlags } from './outside-text.ts';
+import type { OriginMarks, Revision } from './revision.ts';
 
-export const marksOf = ({ kind, waitsForRun }: Origin): Marks =>
+export const marksOf = ({ kind, waitsForRun }: Origin): OriginMarks =>
   kind === 'own' ? { waitsForRun } : { isFromOutside: true, waitsForRun };
 
 /** Returns the origin of each revision. Someone else's text waits for Run unless it's known to have run. */
 export const savedOrigins = (history: readonly Revision[], original?: string): Origin[] =>
-  outsideTexts(history, original).map((isOutside, index) =>
+  inferOutsideFlags(history, original).map((isOutside, index) =>
     isOutside ? { kind: 'outside', waitsForRun: history[index]?.waitsForRun ?? true } : OWN,
   );
 
@@ -27,7 +27,7 @@ export function mirroredOrigin(history: readonly Revision[], text: string): Orig
 }
 
 /** Combines several origins into the most restrictive one, for a text with parts from each. */
-export function strictest(...origins: readonly Origin[]): Origin {
+export function strictestOrigin(...origins: readonly Origin[]): Origin {
   if (origins.every(({ kind }) => kind === 'own')) return OWN;
   return {
     kind: 'outside',
@@ -72,7 +72,7 @@ export class FileOrigins {
 
   /** Returns the strictest origin among the text's files. Unknown files count as `ofNewFiles`. */
   of(text: string, ofNewFiles: Origin): Origin {
-    return strictest(...this.#keysOf(text).map((key) => this.#byFile.get(key) ?? ofNewFiles));
+    return strictestOrigin(...this.#keysOf(text).map((key) => this.#byFile.get(key) ?? ofNewFiles));
   }
 
   #keysOf(text: string): string[] {

@@ -3,13 +3,13 @@
  * last keystrokes. So each revision first goes to `localStorage`, and the next page copies any leftovers to
  * the database.
  */
-import { keyOf, type Revision } from './revision.ts';
+import { type Revision, revisionKeyOf } from './revision.ts';
 
 const PREFIX = 'one-pod.unsaved.';
 
 export function addToJournal(revision: Revision): void {
   try {
-    localStorage.setItem(PREFIX + keyOf(revision), JSON.stringify(revision));
+    localStorage.setItem(PREFIX + revisionKeyOf(revision), JSON.stringify(revision));
   } catch {
     // localStorage is full or blocked. The write to the database may still succeed.
   }
@@ -17,9 +17,10 @@ export function addToJournal(revision: Revision): void {
 
 /** Removes the entries for revisions that are now in the database, unless an entry is newer. */
 export function removeFromJournal(revisions: readonly Revision[]): void {
-  const saved = new Map(revisions.map((revision) => [keyOf(revision), revision.at]));
+  const saved = new Map(revisions.map((revision) => [revisionKeyOf(revision), revision.at]));
   for (const entry of readJournal())
-    if (entry.at <= (saved.get(keyOf(entry)) ?? -1)) localStorage.removeItem(PREFIX + keyOf(entry));
+    if (entry.at <= (saved.get(revisionKeyOf(entry)) ?? -1))
+      localStorage.removeItem(PREFIX + revisionKeyOf(entry));
 }
 
 export function readJournal(): Revision[] {

@@ -3,8 +3,8 @@
  * stays at the version that the first release can open. Running a program again restores its result, so errors are ignored.
  */
 import { type IDBPObjectStore, openDB } from 'idb';
-import { committed } from './committed.ts';
-import type { KeptRun } from './schema.ts';
+import { runAndCommit } from './run-and-commit.ts';
+import type { SavedRun } from './schema.ts';
 
 type Runs = IDBPObjectStore<unknown, ['runs'], 'runs', 'readwrite'>;
 
@@ -14,12 +14,12 @@ async function withRuns<T>(use: (runs: Runs) => Promise<T>): Promise<T | undefin
       upgrade: (created) => void created.createObjectStore('runs', { keyPath: 'cell' }),
     });
     const transaction = database.transaction('runs', 'readwrite');
-    return await committed(transaction, ({ store }) => use(store)).finally(() => database.close());
+    return await runAndCommit(transaction, ({ store }) => use(store)).finally(() => database.close());
   } catch {
     return undefined;
   }
 }
 
-export const saveRun = (run: KeptRun): Promise<unknown> => withRuns((runs) => runs.put(run));
-export const savedRun = (cell: string): Promise<KeptRun | undefined> => withRuns((runs) => runs.get(cell));
+export const saveRun = (run: SavedRun): Promise<unknown> => withRuns((runs) => runs.put(run));
+export const loadRun = (cell: string): Promise<SavedRun | undefined> => withRuns((runs) => runs.get(cell));
 export const deleteRuns = (): Promise<void> => withRuns((runs) => runs.clear());

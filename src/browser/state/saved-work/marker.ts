@@ -6,7 +6,7 @@ import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
 
 const KEY = 'one-pod.kept';
 
-export interface Marker {
+export interface ProgressMarker {
   /**
    * The keys of the cards that may have a saved text. A lesson's key implies its workbench's (see home.ts).
    */
@@ -21,7 +21,7 @@ export interface Marker {
   readonly warmUps?: readonly number[] | undefined;
 }
 
-export function readMarker(): Marker {
+export function readMarker(): ProgressMarker {
   try {
     const {
       texts = [],
@@ -29,7 +29,7 @@ export function readMarker(): Marker {
       read = [],
       latest,
       warmUps,
-    } = JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<Marker>;
+    } = JSON.parse(localStorage.getItem(KEY) ?? '{}') as Partial<ProgressMarker>;
     const moved = texts.flatMap((key) => workbenchAfter(key) ?? []).map(workbenchKey);
     return { texts: [...new Set([...texts, ...moved])], solved, read, latest, warmUps };
   } catch {
@@ -37,7 +37,7 @@ export function readMarker(): Marker {
   }
 }
 
-export function writeMarker(marker: Marker): void {
+export function writeMarker(marker: ProgressMarker): void {
   try {
     localStorage.setItem(KEY, JSON.stringify(marker));
   } catch {

@@ -6,7 +6,7 @@ import type { CommandResult } from '../../../runtime/protocol.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 
-export interface Attempt {
+export interface MysteryAttempt {
   /** The commands that the reader has run. Undefined until they press Start. */
   readonly commands?: readonly TypedCommand[];
   /** The text at the terminal's prompt, which hasn't been run yet. */
@@ -26,7 +26,7 @@ export interface Attempt {
   readonly withoutKubeSystem?: boolean | undefined;
 }
 
-interface SavedAttempt extends Attempt {
+interface SavedAttempt extends MysteryAttempt {
   /** The version of the format. Version 1 implies a cluster without the option `kubeSystem`. */
   readonly version: 1 | 2;
   /** When the attempt was saved, in milliseconds since 1970. */
@@ -38,20 +38,20 @@ const FILES = ' files ';
 /** How many attempts are stored before the oldest is deleted. localStorage only holds about 5 MB. */
 const ATTEMPTS_MAX = 100;
 
-export const newAttempt: Attempt = { line: '', round: 0, hints: 0 };
+export const newAttempt: MysteryAttempt = { line: '', round: 0, hints: 0 };
 
 /** Loads a saved attempt, or returns a new one. `key` is the mystery's progress key. */
-export const readAttempt = (key: string, seed: number): Attempt =>
+export const loadAttempt = (key: string, seed: number): MysteryAttempt =>
   read(`${PREFIX}${key}/${seed}`) ?? newAttempt;
 
 /** The variant that an attempt's commands were typed on. */
-export const variantFor = <Variant extends { readonly kubeSystem: boolean }>(
-  { withoutKubeSystem }: Attempt,
+export const variantFor = <Variant extends { readonly kubeSystem?: boolean | undefined }>(
+  { withoutKubeSystem }: MysteryAttempt,
   variant: Variant,
 ): Variant => (withoutKubeSystem ? { ...variant, kubeSystem: false } : variant);
 
 /** Returns the prefix of the localStorage keys for an attempt's terminal files. */
-export const filesPrefix = (key: string, seed: number, { round }: Attempt): string =>
+export const filesPrefix = (key: string, seed: number, { round }: MysteryAttempt): string =>
   `${PREFIX}${key}/${seed}${FILES}${round}/`;
 
 /** Lists the variants, as `KEY/SEED`, for which the terminal has saved a file. */
@@ -65,7 +65,7 @@ export const currentFilesPrefix = (variant: string): string =>
   `${PREFIX}${variant}${FILES}${read(PREFIX + variant)?.round ?? 0}/`;
 
 /** Saves an attempt, and returns whether that succeeded. */
-export function saveAttempt(key: string, seed: number, attempt: Attempt): boolean {
+export function saveAttempt(key: string, seed: number, attempt: MysteryAttempt): boolean {
   const storage = browserStorage();
   const name = `${PREFIX}${key}/${seed}`;
   try {

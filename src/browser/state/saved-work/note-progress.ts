@@ -10,7 +10,7 @@ export function noteRead(step: number): void {
   const marker = readMarker();
   if (marker.read.includes(step)) return;
   updateMarker({ ...marker, read: [...marker.read, step] });
-  writeToDatabase((work) => work.store({ read: [{ step, at: Date.now() }] }));
+  writeToDatabase((work) => work.saveProgress({ read: [{ step, at: Date.now() }] }));
 }
 
 /**
@@ -20,7 +20,7 @@ export function noteSolved(cell: string, step: number): void {
   const marker = readMarker();
   if (cell in marker.solved) return;
   updateMarker({ ...marker, solved: { ...marker.solved, [cell]: step } });
-  writeToDatabase((work) => work.store({ solved: [{ cell, step, at: Date.now() }] }));
+  writeToDatabase((work) => work.saveProgress({ solved: [{ cell, step, at: Date.now() }] }));
 }
 
 export function noteLatest(step: number): void {

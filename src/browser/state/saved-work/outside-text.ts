@@ -9,7 +9,7 @@ import type { Revision } from './revision.ts';
  * does if such code has been in the card since the last reset, or comes back, as by an undo. A `restored`
  * text that's new to the history is a handout or a dropped file, so it counts too.
  */
-export function outsideTexts(history: readonly Revision[], original?: string): boolean[] {
+export function inferOutsideFlags(history: readonly Revision[], original?: string): boolean[] {
   const wasOutside = new Map([[original, false]]);
   let wasLastOutside = false;
   return history.map(({ text, reason, isFromOutside = false, waitsForRun }) => {

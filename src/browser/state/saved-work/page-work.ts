@@ -5,11 +5,11 @@
 
 import { readMarker } from './marker.ts';
 import { rememberPort } from './other-port.ts';
-import { askToKeep } from './persistence.ts';
+import { requestPersistentStorage } from './persistence.ts';
 import { saveUsedSolutions, updateMarker } from './progress.ts';
 import type { Revision } from './revision.ts';
-import type { KeptRun, Solved } from './schema.ts';
-import { type Contents, Work } from './work.ts';
+import type { SavedRun, SolvedExercise } from './schema.ts';
+import { Work, type WorkContents } from './work.ts';
 
 type TabMessage = { readonly type: 'revision'; readonly revision: Revision } | { readonly type: 'replaced' };
 
@@ -27,8 +27,8 @@ export class PageWork {
     });
   }
 
-  get trouble(): string | undefined {
-    return this.#work.trouble;
+  get saveError(): string | undefined {
+    return this.#work.saveError;
   }
 
   history(cell: string): Promise<Revision[]> {
@@ -39,12 +39,12 @@ export class PageWork {
     return this.#work.hasMoved(cell);
   }
 
-  async contents(): Promise<Contents> {
+  async contents(): Promise<WorkContents> {
     const { solved, read } = await this.#work.contents();
     // Copy over any progress that's only in the marker, because a page closed before it wrote to the
     // database.
     const [marker, at] = [readMarker(), Date.now()];
-    await this.store({
+    await this.saveProgress({
       solved: Object.entries(marker.solved)
         .filter(([cell]) => !solved.some((one) => one.cell === cell))
         .map(([cell, step]) => ({ cell, step, at })),
@@ -55,42 +55,45 @@ export class PageWork {
     return this.#work.contents();
   }
 
-  async keep(revision: Revision): Promise<void> {
+  async saveRevision(revision: Revision): Promise<void> {
     this.#channel?.postMessage({ type: 'revision', revision } satisfies TabMessage);
     const marker = readMarker();
     if (!marker.texts.includes(revision.cell))
       updateMarker({ ...marker, texts: [...marker.texts, revision.cell] });
     rememberPort();
-    void askToKeep();
-    await this.#work.keep(revision);
+    void requestPersistentStorage();
+    await this.#work.saveRevision(revision);
   }
 
-  async solve(solved: Solved): Promise<void> {
+  async markSolved(solved: SolvedExercise): Promise<void> {
     const marker = readMarker();
     if (solved.cell in marker.solved) return;
     updateMarker({ ...marker, solved: { ...marker.solved, [solved.cell]: solved.step } });
-    await this.#work.solve(solved);
+    await this.#work.markSolved(solved);
   }
 
   /** Writes progress that's already in the marker to the database. */
-  async store({ solved = [], read = [] }: Partial<Pick<Contents, 'solved' | 'read'>>): Promise<void> {
+  async saveProgress({
+    solved = [],
+    read = [],
+  }: Partial<Pick<WorkContents, 'solved' | 'read'>>): Promise<void> {
     await Promise.all([
-      ...solved.map((one) => this.#work.solve(one)),
-      ...read.map((one) => this.#work.read(one)),
+      ...solved.map((one) => this.#work.markSolved(one)),
+      ...read.map((one) => this.#work.markRead(one)),
     ]);
   }
 
-  keepRun(run: KeptRun): Promise<void> {
-    return this.#work.keepRun(run);
+  saveRun(run: SavedRun): Promise<void> {
+    return this.#work.saveRun(run);
   }
 
-  lastRun(cell: string): Promise<KeptRun | undefined> {
+  lastRun(cell: string): Promise<SavedRun | undefined> {
     return this.#work.lastRun(cell);
   }
 
-  async merge(more: Contents): Promise<void> {
+  async merge(more: WorkContents): Promise<void> {
     await this.#work.merge(more);
-    void askToKeep();
+    void requestPersistentStorage();
     await this.#notifyReplaced();
   }
 

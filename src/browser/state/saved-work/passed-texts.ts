@@ -12,18 +12,18 @@ const PREFIX = 'Passed: ';
 
 export const isPassedText = (key: string): boolean => key.startsWith(PREFIX);
 
-export async function keepPassedText(
+export async function savePassedText(
   work: PageWork,
   exercise: string,
   text: string,
   origin: Origin,
 ): Promise<void> {
-  const last = await passedRevision(work, exercise);
+  const last = await loadPassedRevision(work, exercise);
   if (last?.text !== text || last.waitsForRun)
     await Draft.saveCopy(work, { key: PREFIX + exercise, original: '' }, { text, reason: 'typed', origin });
 }
 
-export const passedRevision = async (
+export const loadPassedRevision = async (
   work: Pick<PageWork, 'history'>,
   exercise: string,
 ): Promise<Revision | undefined> => (await work.history(PREFIX + exercise)).at(-1);

@@ -13,7 +13,7 @@ declare global {
  * Asks the browser to keep the data, once per page, and returns whether it will. Firefox asks the reader, so call this
  * only once there's work to lose.
  */
-export function askToKeep(): Promise<boolean> {
+export function requestPersistentStorage(): Promise<boolean> {
   // Over plain HTTP, there's no `navigator.storage`.
   document.isStorageKept ??= Promise.resolve(navigator.storage?.persist?.() ?? false).catch(() => false);
   return document.isStorageKept;

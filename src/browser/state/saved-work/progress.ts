@@ -1,12 +1,12 @@
 /** The reader's progress as signals, which follow changes in this page and in other tabs. */
 import { type Signal, signal } from '@preact/signals';
-import { type Marker, readMarker, writeMarker } from './marker.ts';
+import { type ProgressMarker, readMarker, writeMarker } from './marker.ts';
 
 const USED_SOLUTIONS = 'one-pod.used-solutions';
 
 export interface Progress {
   /** The summary of what's edited, solved and read. Change it with `updateMarker`. */
-  readonly marker: Signal<Marker>;
+  readonly marker: Signal<ProgressMarker>;
   /**
    * The goals, exercises and mysteries whose solution the reader opened before solving them. Only used for
    * reporting to a class.
@@ -36,7 +36,7 @@ export function pageProgress(): Progress {
   return progress;
 }
 
-export function updateMarker(marker: Marker): void {
+export function updateMarker(marker: ProgressMarker): void {
   writeMarker(marker);
   pageProgress().marker.value = readMarker();
 }

@@ -4,7 +4,7 @@ const KEY = 'one-pod.rehearsal';
 /** The URL fragment that tells the rehearsal page that the reader's manifest couldn't be passed along. */
 export const WITHOUT_MANIFEST = '#without-your-manifest';
 
-export function keepForRehearsal(manifest: string | undefined): void {
+export function saveRehearsalManifest(manifest: string | undefined): void {
   try {
     sessionStorage.removeItem(KEY);
     if (manifest !== undefined) sessionStorage.setItem(KEY, manifest);
@@ -13,7 +13,7 @@ export function keepForRehearsal(manifest: string | undefined): void {
   }
 }
 
-export function keptForRehearsal(): string | undefined {
+export function loadRehearsalManifest(): string | undefined {
   try {
     return sessionStorage.getItem(KEY) ?? undefined;
   } catch {

@@ -4,17 +4,17 @@
  */
 
 /** Why the text changed. `solution` is an exercise's solution or a starter. */
-export type Reason = 'typed' | 'reset' | 'solution' | 'undone' | 'restored' | 'link';
+export type RevisionReason = 'typed' | 'reset' | 'solution' | 'undone' | 'restored' | 'link';
 
 /** What's saved of a text's origin (origin.ts). */
-export interface Marks {
+export interface OriginMarks {
   /** Set if the text came from a link, a handout or a file, or is an edit of such a text. */
   readonly isFromOutside?: true;
   /** Whether the text is blocked until the reader presses Run. Missing in revisions from earlier releases. */
   readonly waitsForRun?: boolean;
 }
 
-export interface Revision extends Marks {
+export interface Revision extends OriginMarks {
   /** The cell's file, below content/cells. */
   readonly cell: string;
   /** When the revision was created (`began`) and last changed (`at`), in milliseconds since 1970. */
@@ -22,7 +22,7 @@ export interface Revision extends Marks {
   readonly at: number;
   /** The tab that wrote it; only that one may still change it. */
   readonly tab: string;
-  readonly reason: Reason;
+  readonly reason: RevisionReason;
   readonly text: string;
 }
 
@@ -31,7 +31,7 @@ const AGE_MAX_MS = 60_000;
 const IDLE_MS = 30_000;
 
 /** The kinds of revision that further typing updates in place. */
-const updatableReasons: readonly Reason[] = ['typed', 'link'];
+const updatableReasons: readonly RevisionReason[] = ['typed', 'link'];
 
 /** Orders revisions by time. Ties are broken by tab ID, so that all tabs agree on the order. */
 export function compareRevisions(a: Revision, b: Revision): number {
@@ -39,7 +39,7 @@ export function compareRevisions(a: Revision, b: Revision): number {
 }
 
 /** Returns a revision's unique key. */
-export const keyOf = ({ cell, began, tab }: Revision): string => `${cell}\n${began}\n${tab}`;
+export const revisionKeyOf = ({ cell, began, tab }: Revision): string => `${cell}\n${began}\n${tab}`;
 
 /** The reader's text in a revision, or undefined if they have the book's. */
 export const savedTextOf = (revision: Pick<Revision, 'reason' | 'text'> | undefined): string | undefined =>
@@ -50,7 +50,7 @@ export const savedTextOf = (revision: Pick<Revision, 'reason' | 'text'> | undefi
  */
 export function revise(
   newest: Revision | undefined,
-  change: Pick<Revision, 'cell' | 'tab' | 'reason' | 'text'> & Marks,
+  change: Pick<Revision, 'cell' | 'tab' | 'reason' | 'text'> & OriginMarks,
   now: number,
 ): Revision {
   const updatesNewest =
@@ -72,8 +72,8 @@ export function revise(
 export function mergeHistories(a: readonly Revision[], b: readonly Revision[]): Revision[] {
   const merged = new Map<string, Revision>();
   for (const revision of [...a, ...b]) {
-    const known = merged.get(keyOf(revision));
-    if (!known || compareRevisions(known, revision) < 0) merged.set(keyOf(revision), revision);
+    const known = merged.get(revisionKeyOf(revision));
+    if (!known || compareRevisions(known, revision) < 0) merged.set(revisionKeyOf(revision), revision);
   }
   return [...merged.values()].sort(compareRevisions);
 }

@@ -7,7 +7,7 @@ import type { Output } from '../../../runtime/protocol.ts';
 import type { Revision } from './revision.ts';
 
 /** An exercise whose checks have all passed once. */
-export interface Solved {
+export interface SolvedExercise {
   readonly cell: string;
   /** When it was solved, in milliseconds since 1970. */
   readonly at: number;
@@ -16,7 +16,7 @@ export interface Solved {
 }
 
 /** A step that was read to its end. */
-export interface Read {
+export interface ReadStep {
   readonly step: number;
   /** When it was read, in milliseconds since 1970. */
   readonly at: number;
@@ -25,7 +25,7 @@ export interface Read {
 /**
  * The result of a cell's last run. It's left out of exported work, because running the cell reproduces it.
  */
-export interface KeptRun {
+export interface SavedRun {
   readonly cell: string;
   /** When it ran, in milliseconds since 1970. */
   readonly at: number;
@@ -40,10 +40,10 @@ export interface WorkSchema extends DBSchema {
    * The revisions of all cells. The key starts with the cell, so one range query returns a cell's history.
    */
   revisions: { key: [cell: string, began: number, tab: string]; value: Revision };
-  solved: { key: string; value: Solved };
-  read: { key: number; value: Read };
+  solved: { key: string; value: SolvedExercise };
+  read: { key: number; value: ReadStep };
   /** Each cell's last run. This store only exists in version 4, and new results go to last-runs.ts. */
-  runs: { key: string; value: KeptRun };
+  runs: { key: string; value: SavedRun };
 }
 
 export const DATABASE = 'one-pod';

@@ -3,7 +3,7 @@
  * key is `Prompt: NAME`, or `Prompt in MYSTERY/SEED: NAME` for a mystery's terminal.
  */
 import { browserStorage } from '../../base/dom/browser-storage.ts';
-import { keptFiles, PageFiles } from '../terminal/page-files.ts';
+import { loadTerminalFiles, PageFiles } from '../terminal/page-files.ts';
 import { currentFilesPrefix, variantsWithFiles } from './mystery-attempts.ts';
 import { type Revision, revise, savedTextOf } from './revision.ts';
 
@@ -28,10 +28,9 @@ export function terminalRevisions(stored: readonly Revision[], tab: string): Rev
 }
 
 const textsIn = (variant: string | undefined): [key: string, text: string][] =>
-  Object.entries(keptFiles(browserStorage(), variant && currentFilesPrefix(variant))).map(([name, text]) => [
-    `Prompt${variant ? ` in ${variant}` : ''}: ${name}`,
-    text,
-  ]);
+  Object.entries(loadTerminalFiles(browserStorage(), variant && currentFilesPrefix(variant))).map(
+    ([name, text]) => [`Prompt${variant ? ` in ${variant}` : ''}: ${name}`, text],
+  );
 
 /**
  * Saves a file without replacing another one, so `web.yaml` may become `web-2.yaml`. Returns a message if the
@@ -40,7 +39,7 @@ const textsIn = (variant: string | undefined): [key: string, text: string][] =>
 export function addTerminalFile(key: string, text: string): string | undefined {
   const [, variant, wanted = ''] = KEY.exec(key) ?? [];
   const prefix = variant && currentFilesPrefix(variant);
-  const files = keptFiles(browserStorage(), prefix);
+  const files = loadTerminalFiles(browserStorage(), prefix);
   let name = wanted;
   for (let count = 2; Object.hasOwn(files, name) && files[name] !== text; count++)
     name = wanted.replace(/(?:\.\w+)?$/, `-${count}$&`);

@@ -3,24 +3,24 @@
 import { fileText } from '../../../engine/api/encoding/file-text.ts';
 import { isJsonObject } from '../../../engine/api/object.ts';
 import type { Revision } from './revision.ts';
-import type { Read, Solved } from './schema.ts';
-import type { Contents } from './work.ts';
+import type { ReadStep, SolvedExercise } from './schema.ts';
+import type { WorkContents } from './work.ts';
 
 const FORMAT = 'one-pod work';
 /** The version of the format. Version 1 has no `read` list. */
 const VERSION = 2;
 
-export function writeWorkFile({ revisions: all, solved, read }: Contents): string {
+export function writeWorkFile({ revisions: all, solved, read }: WorkContents): string {
   // Leave out the origins, because an import treats every text as someone else's anyway.
   const revisions = all.map(({ isFromOutside, waitsForRun, ...revision }) => revision);
   return `${JSON.stringify({ format: FORMAT, version: VERSION, revisions, solved, read }, null, 1)}\n`;
 }
 
-export const openWorkFile = async (file: Blob): Promise<Contents> =>
+export const openWorkFile = async (file: Blob): Promise<WorkContents> =>
   readWorkFile(fileText(new Uint8Array(await file.arrayBuffer())));
 
 /** Parses and validates a work file. If it's invalid, throws an error with a message for the reader. */
-export function readWorkFile(text: string): Contents {
+export function readWorkFile(text: string): WorkContents {
   const file = parse(text);
   if (!isJsonObject(file) || file['format'] !== FORMAT)
     throw new Error('This book didn’t save this file. Choose one that you made with “Save as a file”.');
@@ -45,8 +45,8 @@ export function readWorkFile(text: string): Contents {
       reason,
       text,
     })),
-    solved: solved.map(({ cell, at, step }: Solved) => ({ cell, at, step })),
-    read: read.map(({ step, at }: Read) => ({ step, at })),
+    solved: solved.map(({ cell, at, step }: SolvedExercise) => ({ cell, at, step })),
+    read: read.map(({ step, at }: ReadStep) => ({ step, at })),
   };
 }
 
@@ -75,10 +75,10 @@ function isRevision(value: unknown): value is Revision {
   );
 }
 
-const isSolved = (value: unknown): value is Solved =>
+const isSolved = (value: unknown): value is SolvedExercise =>
   isJsonObject(value) && typeof value['cell'] === 'string' && isTime(value['at']) && isTime(value['step']);
 
-const isRead = (value: unknown): value is Read =>
+const isRead = (value: unknown): value is ReadStep =>
   isJsonObject(value) && isTime(value['at']) && isTime(value['step']);
 
 /**

@@ -4,36 +4,36 @@
  */
 import { type IDBPDatabase, type IDBPObjectStore, openDB } from 'idb';
 import { lessonKey, workbenchOf } from '../../../explain/workbenches.ts';
-import { committed } from './committed.ts';
-import { atHome, homeOf } from './home.ts';
 import { addToJournal, readJournal, removeFromJournal } from './journal.ts';
-import { deleteRuns, savedRun, saveRun } from './last-runs.ts';
-import { keyOf, mergeHistories, type Revision } from './revision.ts';
+import { deleteRuns, loadRun, saveRun } from './last-runs.ts';
+import { owningCardOf, withOwningCard } from './owning-card.ts';
+import { mergeHistories, type Revision, revisionKeyOf } from './revision.ts';
+import { runAndCommit } from './run-and-commit.ts';
 import {
   DATABASE,
-  type KeptRun,
   migrate,
-  type Read,
-  type Solved,
+  type ReadStep,
+  type SavedRun,
+  type SolvedExercise,
   VERSION,
   type WorkSchema,
 } from './schema.ts';
 
 /** All of a reader's work, as it's exported and imported. */
-export interface Contents {
+export interface WorkContents {
   readonly revisions: readonly Revision[];
-  readonly solved: readonly Solved[];
-  readonly read: readonly Read[];
+  readonly solved: readonly SolvedExercise[];
+  readonly read: readonly ReadStep[];
 }
 
 export class Work {
   /** A message for the reader about why their work isn't being saved, or undefined if saving works. */
-  trouble: string | undefined;
+  saveError: string | undefined;
   #database: IDBPDatabase<WorkSchema> | undefined;
   /** Changes that haven't been written to the database yet. */
   readonly #unsaved = new Map<string, Revision>();
-  readonly #unsavedSolved = new Map<string, Solved>();
-  readonly #unsavedRead = new Map<number, Read>();
+  readonly #unsavedSolved = new Map<string, SolvedExercise>();
+  readonly #unsavedRead = new Map<number, ReadStep>();
   #reconnected: Promise<void> | undefined;
   #saving: Promise<void> | undefined;
   #writing: Promise<void> = Promise.resolve();
@@ -64,7 +64,7 @@ export class Work {
       });
     } catch (error) {
       if ((error as Error).name === 'VersionError') await this.#connect();
-      else this.trouble = describeStorageError(error);
+      else this.saveError = describeStorageError(error);
     }
   }
 
@@ -76,17 +76,17 @@ export class Work {
     const workbench = workbenchOf(cell);
     const keys = new Set([cell, workbench ? lessonKey(workbench) : cell]);
     const stored = await Promise.all([...keys].map((key) => this.#loadRevisions(key)));
-    return mergeHistories([], stored.flat().map(atHome)).filter((revision) => revision.cell === cell);
+    return mergeHistories([], stored.flat().map(withOwningCard)).filter((revision) => revision.cell === cell);
   }
 
   /** Whether the newest text that was saved in this cell now opens in another one. */
   async hasMoved(cell: string): Promise<boolean> {
-    return homeOf(cell, (await this.#loadRevisions(cell)).at(-1)?.text) !== cell;
+    return owningCardOf(cell, (await this.#loadRevisions(cell)).at(-1)?.text) !== cell;
   }
 
   async #loadRevisions(cell: string): Promise<Revision[]> {
     const stored = await this.#load([], (database) =>
-      committed(database.transaction('revisions'), ({ store }) =>
+      runAndCommit(database.transaction('revisions'), ({ store }) =>
         store.getAll(IDBKeyRange.bound([cell], [cell, []])),
       ),
     );
@@ -95,37 +95,37 @@ export class Work {
   }
 
   /** Saves a revision. Never rejects: if the write fails, the revision stays in memory. */
-  keep(revision: Revision): Promise<void> {
-    this.#unsaved.set(keyOf(revision), revision);
+  saveRevision(revision: Revision): Promise<void> {
+    this.#unsaved.set(revisionKeyOf(revision), revision);
     addToJournal(revision);
     return this.#save();
   }
 
-  solve(solved: Solved): Promise<void> {
+  markSolved(solved: SolvedExercise): Promise<void> {
     this.#unsavedSolved.set(solved.cell, solved);
     return this.#save();
   }
 
-  read(read: Read): Promise<void> {
+  markRead(read: ReadStep): Promise<void> {
     this.#unsavedRead.set(read.step, read);
     return this.#save();
   }
 
   /** Saves a program's last run. Errors are ignored, because the run can be repeated. */
-  async keepRun(run: KeptRun): Promise<void> {
+  async saveRun(run: SavedRun): Promise<void> {
     await saveRun(run);
   }
 
-  async lastRun(cell: string): Promise<KeptRun | undefined> {
-    const run = (await savedRun(cell)) ?? (await this.#withOlderRuns((runs) => runs.get(cell)));
-    return homeOf(cell, run?.code) === cell ? run : undefined;
+  async lastRun(cell: string): Promise<SavedRun | undefined> {
+    const run = (await loadRun(cell)) ?? (await this.#withOlderRuns((runs) => runs.get(cell)));
+    return owningCardOf(cell, run?.code) === cell ? run : undefined;
   }
 
-  async contents(): Promise<Contents> {
+  async contents(): Promise<WorkContents> {
     const stored = await this.#load({ revisions: [], solved: [], read: [] }, async (database) => ({
-      revisions: await committed(database.transaction('revisions'), ({ store }) => store.getAll()),
-      solved: await committed(database.transaction('solved'), ({ store }) => store.getAll()),
-      read: await committed(database.transaction('read'), ({ store }) => store.getAll()),
+      revisions: await runAndCommit(database.transaction('revisions'), ({ store }) => store.getAll()),
+      solved: await runAndCommit(database.transaction('solved'), ({ store }) => store.getAll()),
+      read: await runAndCommit(database.transaction('read'), ({ store }) => store.getAll()),
     }));
     return mergeContents(stored, {
       revisions: [...this.#unsaved.values()],
@@ -135,9 +135,9 @@ export class Work {
   }
 
   /** Merges `more` into the saved work. */
-  async merge(more: Contents): Promise<void> {
+  async merge(more: WorkContents): Promise<void> {
     const { revisions, solved, read } = mergeContents(await this.contents(), more);
-    for (const revision of revisions) this.#unsaved.set(keyOf(revision), revision);
+    for (const revision of revisions) this.#unsaved.set(revisionKeyOf(revision), revision);
     for (const one of solved) this.#unsavedSolved.set(one.cell, one);
     for (const one of read) this.#unsavedRead.set(one.step, one);
     await this.#save();
@@ -159,7 +159,7 @@ export class Work {
   ): Promise<T | undefined> {
     try {
       const transaction = this.#database?.transaction('runs', 'readwrite');
-      return transaction && (await committed(transaction, ({ store }) => use(store)));
+      return transaction && (await runAndCommit(transaction, ({ store }) => use(store)));
     } catch {
       return undefined;
     }
@@ -172,7 +172,7 @@ export class Work {
 
   #handleLostDatabase(): void {
     this.close();
-    this.trouble = 'The browser closed its storage, so your changes aren’t being saved. Reload this page.';
+    this.saveError = 'The browser closed its storage, so your changes aren’t being saved. Reload this page.';
   }
 
   async #load<T>(fallback: T, read: (database: IDBPDatabase<WorkSchema>) => Promise<T>): Promise<T> {
@@ -181,7 +181,7 @@ export class Work {
     try {
       return await read(this.#database);
     } catch (error) {
-      this.trouble = describeStorageError(error);
+      this.saveError = describeStorageError(error);
       return fallback;
     }
   }
@@ -228,7 +228,7 @@ export class Work {
     if (!this.#database) return false;
     try {
       const transaction = this.#database.transaction(['revisions', 'solved', 'read'], 'readwrite');
-      await committed(transaction, () =>
+      await runAndCommit(transaction, () =>
         Promise.all(
           write(
             transaction.objectStore('revisions'),
@@ -237,10 +237,10 @@ export class Work {
           ),
         ),
       );
-      this.trouble = undefined;
+      this.saveError = undefined;
       return true;
     } catch (error) {
-      this.trouble = describeStorageError(error);
+      this.saveError = describeStorageError(error);
       return false;
     }
   }
@@ -253,7 +253,7 @@ type WritableStore<Name extends 'revisions' | 'solved' | 'read'> = IDBPObjectSto
   'readwrite'
 >;
 
-export function mergeContents(a: Contents, b: Contents): Contents {
+export function mergeContents(a: WorkContents, b: WorkContents): WorkContents {
   return {
     revisions: mergeHistories(a.revisions, b.revisions),
     solved: firstOfEach([...a.solved, ...b.solved], ({ cell }) => cell),

@@ -7,7 +7,7 @@ import { readCommandLine } from '../../../engine/userland/shell/parser.ts';
 import type { Command, Word } from '../../../engine/userland/shell/syntax.ts';
 import { nodePrograms, programs, whyNotHere } from '../../../engine/workstation/programs.ts';
 
-export type Typed =
+export type TerminalCommand =
   | {
       readonly kind: 'kubectl';
       /** kubectl's arguments, or the whole line if it's a script. */
@@ -28,7 +28,7 @@ export type Typed =
 
 type Simple = Command & { readonly kind: 'simple' };
 
-export const whatThereIs =
+export const availableCommandsHint =
   'You can use kubectl, curl and ssh here, and cat, ls, vi, watch, clear, history and sleep. You can pipe to grep, jq, head, sort, wc and other everyday commands.';
 
 /** Programs that readers type out of habit, and that this page doesn't have. */
@@ -43,7 +43,7 @@ const NO_CD =
   "There's no cd on this page, so the terminal stopped at that line. Put the folder in the paths instead.";
 
 const refusals: ReadonlyMap<string, string> = new Map([
-  ...missingPrograms.map((name) => [name, `${whyNotHere(name)} ${whatThereIs}`] as const),
+  ...missingPrograms.map((name) => [name, `${whyNotHere(name)} ${availableCommandsHint}`] as const),
   ...nodePrograms.map((name) => [name, whyNotHere(name)] as const),
   [
     'kustomize',
@@ -62,7 +62,7 @@ export const isManifest = (text: string): boolean =>
   /^(\{\s*)?"?(apiVersion|kind|metadata)"?:/.test(text.replace(/^(\s*#|---).*/gm, '').trimStart());
 
 /** Splits a text into command lines. Undefined if more has to follow, as after `<<EOF` or inside a quotation. */
-export function commandLinesIn(pasted: string): string[] | undefined {
+export function splitCommandLines(pasted: string): string[] | undefined {
   const text = `${pasted.replace(/^\ufeff/, '').replace(/\r\n?/g, '\n')}\n`;
   // A block from a list in a web page may be indented, together with its EOF.
   const [, indentation] = /^([ \t]*)\S/m.exec(text) ?? [];
@@ -83,7 +83,7 @@ function splitLines(text: string): string[] | undefined {
 }
 
 /** Parses a command line. `host` is the node that the reader has logged in to with ssh, if any. */
-export function readTyped(line: string, host?: string): Typed {
+export function parseTerminalCommand(line: string, host?: string): TerminalCommand {
   if (host !== undefined && !/^(clear$|history$|help$|ssh\s)/.test(line))
     return { kind: 'kubectl', line: `ssh -S login ${host} ${shellQuoted(line)};`, isScript: true };
   const command = readCommandLine(`${line}\n`, 'bash')?.command;
@@ -95,13 +95,13 @@ export function readTyped(line: string, host?: string): Typed {
 }
 
 /** Extracts the node and the original command from a line that `parseTerminalCommand` wrapped in `ssh`. */
-export function lineOnNode(line: string): { host: string; command: string } | undefined {
+export function unwrapSshLine(line: string): { host: string; command: string } | undefined {
   const [, host, quoted = ''] = /^ssh -S login (\S+) (.*?);?$/s.exec(line) ?? [];
   const [command] = shellWords(quoted) ?? [];
   return host && command ? { host, command } : undefined;
 }
 
-function refusalOf(command: Command | undefined, commands: readonly Simple[]): Typed | undefined {
+function refusalOf(command: Command | undefined, commands: readonly Simple[]): TerminalCommand | undefined {
   if (command?.kind === 'function')
     return refused(`${NO_SHELL_STATE}. Define and call ${command.name} in one line.`);
   if (command?.kind === 'simple') {
@@ -124,7 +124,7 @@ function refusalOf(command: Command | undefined, commands: readonly Simple[]): T
   return message === undefined ? undefined : refused(message);
 }
 
-function commandOf(line: string, command: Command | undefined, commands: readonly Simple[]): Typed {
+function commandOf(line: string, command: Command | undefined, commands: readonly Simple[]): TerminalCommand {
   const words = shellWords(line);
   const [name = '', ...args] = words ?? [];
   if (args.length === 0 && (name === 'clear' || name === 'history' || name === 'help')) return { kind: name };
@@ -173,4 +173,4 @@ const textOf = (word: Word): string =>
 
 const wordsOf = ({ words }: Simple): string[] => words.map(textOf);
 
-const refused = (words: string): Typed => ({ kind: 'refused', words });
+const refused = (words: string): TerminalCommand => ({ kind: 'refused', words });

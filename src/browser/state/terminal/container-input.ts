@@ -30,5 +30,5 @@ export class ContainerInput {
 }
 
 /** The prompt at the end of a program's output, such as `root@web:/#`. Undefined if the last line isn't one. */
-export const signAtEnd = (output: string): string | undefined =>
+export const findTrailingPrompt = (output: string): string | undefined =>
   /(?:^|\n)(.{0,120}[#$>]) $/.exec(output.slice(-200))?.[1];

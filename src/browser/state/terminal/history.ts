@@ -2,7 +2,7 @@
 const KEY = 'one-pod.prompt';
 const LINES_MAX = 200;
 
-export class History {
+export class CommandHistory {
   #lines: string[];
   /** The index of the line that Up and Down have reached. One past the end is the line that's being written. */
   #at: number;

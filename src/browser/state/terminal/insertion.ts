@@ -9,16 +9,16 @@ export interface Insertion {
 }
 
 /** Completes the last word of `line`, the text before the caret, as far as all candidates agree. */
-export function insertion(line: string, { from, candidates }: Completions): Insertion {
+export function applyCompletions(line: string, { from, candidates }: Completions): Insertion {
   const [only] = candidates;
   if (!only) return { line, choices: [] };
   const head = line.slice(0, from);
-  if (candidates.length === 1) return { line: head + finished(only.text), choices: [] };
+  if (candidates.length === 1) return { line: head + withTrailingSpace(only.text), choices: [] };
   return { line: head + commonStart(candidates.map(({ text }) => text)), choices: candidates };
 }
 
 /** Adds a space, unless the word goes on, as after `--image=` or `pod/`. */
-export const finished = (text: string): string => (/[=/]$/.test(text) ? text : `${text} `);
+export const withTrailingSpace = (text: string): string => (/[=/]$/.test(text) ? text : `${text} `);
 
 function commonStart(texts: readonly string[]): string {
   const [first = '', ...others] = texts;

@@ -1,37 +1,37 @@
 /** The terminal's input line, with shell-style history, search, cutting and tab completion. */
 import { type Signal, signal } from '@preact/signals';
 import type { Completions } from '#engine';
-import type { History } from './history.ts';
-import { finished, insertion } from './insertion.ts';
+import type { CommandHistory } from './history.ts';
+import { applyCompletions, withTrailingSpace } from './insertion.ts';
 
-export interface Draft {
+export interface LineDraft {
   readonly text: string;
   /** Where the caret has to go. Undefined if the reader typed the text, and the caret is already there. */
   readonly caret?: number;
 }
 
 /** A tab completion candidate, with the line that results from picking it. */
-export interface Choice extends Draft {
+export interface CompletionChoice extends LineDraft {
   readonly word: string;
   readonly note: string | undefined;
 }
 
 /** The state of a history search (Ctrl+R). During a search, the input line holds the query. */
-export interface Search {
+export interface HistorySearch {
   readonly found: { readonly line: string; readonly at: number } | undefined;
   /** Whether the search found no match, or none older than `found`. */
   readonly hasFailed: boolean;
 }
 
-export class Line {
-  readonly draft: Signal<Draft> = signal({ text: '' });
-  readonly choices: Signal<readonly Choice[]> = signal([]);
-  readonly search: Signal<Search | undefined> = signal();
-  readonly history: History;
+export class InputLine {
+  readonly draft: Signal<LineDraft> = signal({ text: '' });
+  readonly choices: Signal<readonly CompletionChoice[]> = signal([]);
+  readonly search: Signal<HistorySearch | undefined> = signal();
+  readonly history: CommandHistory;
   /** What Ctrl+U or Ctrl+C removed last. */
   #cut = '';
 
-  constructor(history: History) {
+  constructor(history: CommandHistory) {
     this.history = history;
   }
 
@@ -40,7 +40,7 @@ export class Line {
   }
 
   /** Handles a change that the reader made in the input field. */
-  edited(text: string): void {
+  handleInput(text: string): void {
     this.draft.value = { text };
     this.choices.value = [];
     if (this.search.value) this.#find();
@@ -53,7 +53,7 @@ export class Line {
   }
 
   /** Returns the command and clears the line (Enter). */
-  take(): string {
+  consume(): string {
     const text = this.search.value ? (this.search.value.found?.line ?? '') : this.text;
     this.write('');
     return text;
@@ -84,22 +84,22 @@ export class Line {
   }
 
   /** Inserts the text that was cut last at the caret (Ctrl+Y). */
-  uncut(caret: number): void {
+  yank(caret: number): void {
     this.write(this.text.slice(0, caret) + this.#cut + this.text.slice(caret), caret + this.#cut.length);
   }
 
   /** Applies the completions for the text before the caret (Tab). */
   complete(caret: number, completions: Completions): void {
     const [before, after] = [this.text.slice(0, caret), this.text.slice(caret)];
-    const { line, choices } = insertion(before, completions);
+    const { line, choices } = applyCompletions(before, completions);
     this.write(line + after, line.length);
     this.choices.value = choices.map(({ text: word, note }) => {
-      const start = before.slice(0, completions.from) + finished(word);
+      const start = before.slice(0, completions.from) + withTrailingSpace(word);
       return { word, note, text: start + after, caret: start.length };
     });
   }
 
-  #find(newer?: Search['found']): void {
+  #find(newer?: HistorySearch['found']): void {
     const query = this.text.trimStart();
     let found = query === '' && !this.search.value ? undefined : this.history.search(query, newer?.at);
     while (found && found.line === newer?.line) found = this.history.search(query, found.at);

@@ -3,7 +3,7 @@ import { type Signal, signal } from '@preact/signals';
 
 const ENTRIES_MAX = 200;
 
-export interface Printed {
+export interface CommandOutput {
   readonly text: string;
   /** Undefined while the command runs. */
   readonly exitCode?: number;
@@ -19,7 +19,7 @@ export interface CommandEntry {
   /** The prompt that it was typed at, such as `$` or `root@node-1:~#`. */
   readonly sign: string;
   readonly line: string;
-  readonly printed: Signal<Printed>;
+  readonly printed: Signal<CommandOutput>;
 }
 
 export interface NoteEntry {
@@ -28,21 +28,21 @@ export interface NoteEntry {
   readonly text: string;
 }
 
-export type Entry = CommandEntry | NoteEntry;
+export type TerminalEntry = CommandEntry | NoteEntry;
 
-export class Log {
-  readonly entries: Signal<readonly Entry[]> = signal([]);
+export class TerminalLog {
+  readonly entries: Signal<readonly TerminalEntry[]> = signal([]);
   #lastId = 0;
 
   /** Adds a command. Its output goes into the entry's `printed`. */
-  command(sign: string, line: string, printed: Printed = { text: '' }): CommandEntry {
+  addCommand(sign: string, line: string, printed: CommandOutput = { text: '' }): CommandEntry {
     const entry = { kind: 'command', id: ++this.#lastId, sign, line, printed: signal(printed) } as const;
     this.#insert(entry);
     return entry;
   }
 
   /** Adds a sentence from the page, at the end or above an entry. */
-  note(text: string, before?: Entry): void {
+  addNote(text: string, before?: TerminalEntry): void {
     this.#insert({ kind: 'note', id: ++this.#lastId, text }, before);
   }
 
@@ -50,7 +50,7 @@ export class Log {
     this.entries.value = [];
   }
 
-  #insert(entry: Entry, before?: Entry): void {
+  #insert(entry: TerminalEntry, before?: TerminalEntry): void {
     const entries = [...this.entries.peek()];
     const at = before ? entries.indexOf(before) : -1;
     entries.splice(at < 0 ? entries.length : at, 0, entry);

@@ -7,13 +7,13 @@ export interface FileOptions {
   /** Whether the editor has vi's keys. */
   readonly hasViKeys: boolean;
   /** Saves the text on every change. If it's omitted, the text only lives in the editor. */
-  readonly keep?: (text: string) => void;
+  readonly autosave?: (text: string) => void;
 }
 
 /** A kubectl command that the editor's buttons run on the file. */
 export type FileVerb = 'apply' | 'diff';
 
-export interface Closed {
+export interface EditorResult {
   /** The text as it was last saved. Undefined if it never was. */
   readonly saved: string | undefined;
   readonly verb?: FileVerb | undefined;
@@ -22,20 +22,20 @@ export interface Closed {
 export class OpenFile {
   readonly name: string;
   readonly hasViKeys: boolean;
-  readonly isKept: boolean;
+  readonly isAutosaved: boolean;
   readonly text: Signal<string>;
   /** Whether there are changes since the file was opened or saved. */
   readonly isChanged: ReadonlySignal<boolean>;
-  readonly closed: Promise<Closed>;
+  readonly closed: Promise<EditorResult>;
   readonly #options: FileOptions;
   readonly #saved: Signal<string | undefined> = signal();
-  #resolve: (closed: Closed) => void = () => {};
+  #resolve: (closed: EditorResult) => void = () => {};
 
   constructor(options: FileOptions) {
     this.#options = options;
     this.name = options.name;
     this.hasViKeys = options.hasViKeys;
-    this.isKept = options.keep !== undefined;
+    this.isAutosaved = options.autosave !== undefined;
     this.text = signal(options.text);
     this.isChanged = computed(() => this.text.value !== (this.#saved.value ?? options.text));
     this.closed = new Promise((resolve) => {
@@ -45,17 +45,17 @@ export class OpenFile {
 
   /** Whether it's a manifest that kubectl can read by its name. */
   get canApply(): boolean {
-    return this.isKept && /\.(ya?ml|json)$/.test(this.name);
+    return this.isAutosaved && /\.(ya?ml|json)$/.test(this.name);
   }
 
-  edited(text: string): void {
+  handleInput(text: string): void {
     this.text.value = text;
-    this.#options.keep?.(text);
+    this.#options.autosave?.(text);
   }
 
   save(): void {
     this.#saved.value = this.text.value;
-    this.#options.keep?.(this.text.value);
+    this.#options.autosave?.(this.text.value);
   }
 
   saveAndClose(verb?: FileVerb): void {
@@ -65,7 +65,7 @@ export class OpenFile {
 
   /** Closes the file without the changes since it was last saved. */
   discard(): void {
-    if (this.isChanged.value) this.edited(this.#saved.value ?? this.#options.text);
+    if (this.isChanged.value) this.handleInput(this.#saved.value ?? this.#options.text);
     this.#resolve({ saved: this.#saved.value });
   }
 }

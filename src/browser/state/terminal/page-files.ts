@@ -9,12 +9,12 @@ const savedNames = (storage: Storage | undefined, prefix = PREFIX): string[] =>
     .filter((key) => key.startsWith(prefix))
     .map((key) => key.slice(prefix.length));
 
-export const keptFiles = (storage: Storage | undefined, prefix = PREFIX): Record<string, string> =>
+export const loadTerminalFiles = (storage: Storage | undefined, prefix = PREFIX): Record<string, string> =>
   Object.fromEntries(
     savedNames(storage, prefix).map((name) => [name, storage?.getItem(prefix + name) ?? '']),
   );
 
-export function deleteKeptFiles(storage: Storage | undefined): void {
+export function deleteTerminalFiles(storage: Storage | undefined): void {
   for (const name of savedNames(storage)) storage?.removeItem(PREFIX + name);
 }
 
@@ -74,7 +74,7 @@ export class PageFiles {
     this.#examples.set(name, text);
   }
 
-  received(name: string, text: string): void {
+  addFromCommand(name: string, text: string): void {
     this.#received.add(name);
     this.#texts.set(name, text);
   }

@@ -5,9 +5,9 @@
 
 import { type Signal, signal } from '@preact/signals';
 import type { CommandProgress } from '#engine';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { type CommandResult, exitCodes, type PaceAnswer } from '../../../runtime/protocol.ts';
-import { timeWords } from '../../../runtime/time-words.ts';
-import { ContainerInput, signAtEnd } from './container-input.ts';
+import { ContainerInput, findTrailingPrompt } from './container-input.ts';
 import type { CommandEntry } from './log.ts';
 import { lastFrame } from './watch-frames.ts';
 
@@ -21,7 +21,7 @@ const STREAMED_SECONDS_MAX = 1_800;
 /** If a command hasn't stopped this long after Ctrl+C, its run is killed. */
 const STOP_MS = 1_000;
 
-export interface Surroundings {
+export interface CommandCallbacks {
   /** Opens the editor. Resolves with what the reader saved, or with undefined. */
   edit(file: NonNullable<CommandProgress['opens']>, isAgain: boolean): Promise<string | undefined>;
   note(text: string): void;
@@ -38,9 +38,9 @@ export class RunningCommand {
    */
   readonly input: Signal<ContainerInput | undefined> = signal();
   /** The prompt of the program in the container, such as `root@web:/#`. */
-  readonly sign: Signal<string> = signal('>');
+  readonly prompt: Signal<string> = signal('>');
   isInterrupted = false;
-  readonly #callbacks: Surroundings;
+  readonly #callbacks: CommandCallbacks;
   readonly #busyTimer = setTimeout(() => (this.status.value ||= 'Running…'), BUSY_AFTER_MS);
   #killTimer: ReturnType<typeof setTimeout> | undefined;
   /** Ends the wait between two seconds of a stream. */
@@ -48,7 +48,7 @@ export class RunningCommand {
   #startedAt: number | undefined;
   #edited: string | undefined;
 
-  constructor(entry: CommandEntry, callbacks: Surroundings) {
+  constructor(entry: CommandEntry, callbacks: CommandCallbacks) {
     this.entry = entry;
     this.#callbacks = callbacks;
   }
@@ -89,12 +89,12 @@ export class RunningCommand {
 
   async #wait({ now, streams }: CommandProgress): Promise<PaceAnswer> {
     this.#startedAt ??= now;
-    this.status.value = `${streams ? 'Watching' : 'Running'}… the cluster is at ${timeWords(now, { isPrecise: true })}`;
+    this.status.value = `${streams ? 'Watching' : 'Running'}… the cluster is at ${formatClusterTime(now, { isPrecise: true })}`;
     if (!streams) return 'go on';
     const watched = now - this.#startedAt;
     if (watched >= STREAMED_SECONDS_MAX * 1_000_000) {
       this.#callbacks.note(
-        `The watch stopped after ${timeWords(watched)} of the cluster's time. Run the command again to keep watching.`,
+        `The watch stopped after ${formatClusterTime(watched)} of the cluster's time. Run the command again to keep watching.`,
       );
       return 'interrupt';
     }
@@ -118,9 +118,9 @@ export class RunningCommand {
   async #read(): Promise<PaceAnswer> {
     const { printed } = this.entry;
     const { text, signs = [] } = printed.value;
-    const sign = signAtEnd(text);
+    const sign = findTrailingPrompt(text);
     if (sign && !signs.includes(sign)) printed.value = { ...printed.value, signs: [...signs, sign] };
-    this.sign.value = sign ?? '>';
+    this.prompt.value = sign ?? '>';
     this.status.value = /\(y\/N\):\s*$/.test(text)
       ? 'Type y or n.'
       : 'What you type goes to the container. To leave, type exit or press Stop.';

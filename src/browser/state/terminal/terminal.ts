@@ -7,17 +7,17 @@ import { type CommandResult, exitCodes } from '../../../runtime/protocol.ts';
 import { browserStorage } from '../../base/dom/browser-storage.ts';
 import type { PageStore } from '../run/page-store.ts';
 import {
-  commandLinesIn,
+  availableCommandsHint,
   isManifest,
-  lineOnNode,
-  readTyped,
-  type Typed,
-  whatThereIs,
+  parseTerminalCommand,
+  splitCommandLines,
+  type TerminalCommand,
+  unwrapSshLine,
 } from './command-lines.ts';
-import { History } from './history.ts';
-import { Line } from './line.ts';
-import { type Entry, Log } from './log.ts';
-import { type Closed, type FileOptions, OpenFile } from './open-file.ts';
+import { CommandHistory } from './history.ts';
+import { InputLine } from './line.ts';
+import { type TerminalEntry, TerminalLog } from './log.ts';
+import { type EditorResult, type FileOptions, OpenFile } from './open-file.ts';
 import { PageFiles } from './page-files.ts';
 import { RunningCommand } from './running-command.ts';
 
@@ -28,7 +28,7 @@ import { RunningCommand } from './running-command.ts';
 const FOLLOWED_MS = 5_000;
 const FOLLOWED_EVERY_MS = 250;
 
-const HELP = `${whatThereIs} "kubectl --help" lists the commands, and "kubectl run --help" explains one of them. Tab completes a word. The up and down arrows bring back earlier commands, and Ctrl+R searches them. Ctrl+U cuts the line, and Ctrl+Y brings it back. To apply a manifest, paste it here, or type vi and a file name.`;
+const HELP = `${availableCommandsHint} "kubectl --help" lists the commands, and "kubectl run --help" explains one of them. Tab completes a word. The up and down arrows bring back earlier commands, and Ctrl+R searches them. Ctrl+U cuts the line, and Ctrl+Y brings it back. To apply a manifest, paste it here, or type vi and a file name.`;
 const INCOMPLETE =
   'Your command isn’t complete. Close the quotation mark or the loop, or end the text with the word after << on a line of its own.';
 const NOT_SAVED = "Your browser won't keep this file. Copy its text before you leave the page.";
@@ -37,7 +37,7 @@ export class Terminal {
   readonly store: PageStore;
   readonly files: PageFiles;
   followedMs: number = FOLLOWED_MS;
-  readonly log: Log = new Log();
+  readonly log: TerminalLog = new TerminalLog();
   /** A message for the reader, which is shown until the next command. */
   readonly message: Signal<string> = signal('');
   readonly running: Signal<RunningCommand | undefined> = signal();
@@ -46,8 +46,8 @@ export class Terminal {
   readonly login: Signal<CommandResult['login']> = signal();
   /** Whether what's typed goes to a program in a container. */
   readonly isInContainer: ReadonlySignal<boolean> = computed(() => !!this.running.value?.input.value);
-  readonly #commands = new Line(new History(browserStorage()));
-  readonly #containerLines = new Line(new History(undefined));
+  readonly #commands = new InputLine(new CommandHistory(browserStorage()));
+  readonly #containerLines = new InputLine(new CommandHistory(undefined));
   readonly #hasOwnFiles: boolean;
   #lastFile = 'pod.yaml';
   #lastRunId: number | undefined;
@@ -69,13 +69,13 @@ export class Terminal {
     });
   }
 
-  get line(): Line {
+  get line(): InputLine {
     return this.isInContainer.value ? this.#containerLines : this.#commands;
   }
 
   /** The current prompt: `$`, or that of the node or container that gets the next line. */
-  get sign(): string {
-    return (this.isInContainer.value ? this.running.value?.sign.value : this.login.value?.sign) ?? '$';
+  get prompt(): string {
+    return (this.isInContainer.value ? this.running.value?.prompt.value : this.login.value?.sign) ?? '$';
   }
 
   /**
@@ -90,7 +90,7 @@ export class Terminal {
     }
     if (text.trim() === '') return;
     if (isManifest(text)) return this.edit(this.files.add(text));
-    const lines = commandLinesIn(text);
+    const lines = splitCommandLines(text);
     if (!lines) {
       this.line.write(`${text}\n`);
       this.message.value = INCOMPLETE;
@@ -125,25 +125,25 @@ export class Terminal {
     // files.
     if ((this.#hasOwnFiles || name.startsWith('~/')) && this.files.read(name) === undefined) {
       const { stdout, exitCode } = await this.store.command({ kind: 'kubectl', line: `cat ${name};` });
-      if (exitCode === exitCodes.ok) this.files.received(name, stdout);
+      if (exitCode === exitCodes.ok) this.files.addFromCommand(name, stdout);
     }
     const keep = (text: string): void => {
       this.message.value = this.files.write(name, text) ? '' : NOT_SAVED;
     };
-    const { verb } = await this.#open({ name, text: this.files.read(name) ?? '', hasViKeys, keep });
+    const { verb } = await this.#open({ name, text: this.files.read(name) ?? '', hasViKeys, autosave: keep });
     if (verb) void this.submit(`${verb} -f ${name}`);
   }
 
   /** Adds a command that ran before this terminal was there, such as a mystery's symptom. */
   showEarlier(line: string, output: string, exitCode: number): void {
-    const { host, command = line } = lineOnNode(line) ?? {};
-    this.log.command(host ? `root@${host}#` : '$', command, { text: output.trimEnd(), exitCode });
+    const { host, command = line } = unwrapSshLine(line) ?? {};
+    this.log.addCommand(host ? `root@${host}#` : '$', command, { text: output.trimEnd(), exitCode });
   }
 
   /** Shows what another tab has written to the open file. */
   reloadFile(): void {
     const file = this.file.value;
-    if (file?.isKept) file.text.value = this.files.read(file.name) ?? file.text.value;
+    if (file?.isAutosaved) file.text.value = this.files.read(file.name) ?? file.text.value;
   }
 
   /** Stops the running command, and drops those that wait. */
@@ -155,9 +155,9 @@ export class Terminal {
 
   /** Runs one command line, and returns whether the next line should run. */
   async #runLine(line: string): Promise<boolean> {
-    const typed = readTyped(line, this.login.value?.host);
+    const typed = parseTerminalCommand(line, this.login.value?.host);
     const answer = (text: string, exitCode: number = exitCodes.ok): void =>
-      void this.log.command(this.sign, line, { text, exitCode });
+      void this.log.addCommand(this.prompt, line, { text, exitCode });
     switch (typed.kind) {
       case 'clear':
         this.log.clear();
@@ -179,14 +179,17 @@ export class Terminal {
     }
   }
 
-  async #run(typed: Extract<Typed, { kind: 'kubectl' | 'sleep' }>, shown: string): Promise<boolean> {
-    const running = new RunningCommand(this.log.command(this.sign, shown), {
+  async #run(
+    typed: Extract<TerminalCommand, { kind: 'kubectl' | 'sleep' }>,
+    shown: string,
+  ): Promise<boolean> {
+    const running = new RunningCommand(this.log.addCommand(this.prompt, shown), {
       edit: async (file, isAgain) => {
         const opened = this.#open({ ...file, hasViKeys: true });
         if (isAgain) this.message.value = "Your change wasn't saved. The reason is at the top of the text.";
         return (await opened).saved;
       },
-      note: (text) => this.log.note(text),
+      note: (text) => this.log.addNote(text),
       killRun: () => this.store.stop(),
     });
     this.running.value = running;
@@ -199,7 +202,7 @@ export class Terminal {
     // Save files written with `<<EOF`, since the reader typed their content.
     const shouldSave = this.#hasOwnFiles || (typed.kind === 'kubectl' && typed.hasDocument);
     for (const [name, text] of Object.entries(result.files ?? {}))
-      this.files[shouldSave ? 'write' : 'received'](name, text);
+      this.files[shouldSave ? 'write' : 'addFromCommand'](name, text);
     for (const name of result.removed ?? []) this.files.remove(name);
     running.finish(result);
     this.running.value = undefined;
@@ -211,7 +214,7 @@ export class Terminal {
     return !running.isInterrupted;
   }
 
-  async #open(options: FileOptions): Promise<Closed> {
+  async #open(options: FileOptions): Promise<EditorResult> {
     // A command such as `kubectl edit` may need the editor while another file is open, so close that file
     // first.
     this.file.value?.saveAndClose();
@@ -226,22 +229,22 @@ export class Terminal {
   /** If a new run has ended the command while its editor was open, the text goes into a file. */
   #rescueEdit(): void {
     const file = this.file.value;
-    if (!file || file.isKept) return;
+    if (!file || file.isAutosaved) return;
     if (file.isChanged.value) {
       this.#lastFile = this.files.add(file.text.value);
-      this.log.note(`The command ended before you saved. Your text is in ${this.#lastFile}.`);
+      this.log.addNote(`The command ended before you saved. Your text is in ${this.#lastFile}.`);
     }
     file.discard();
   }
 
   /** Adds a note above the command if it ran on a different cluster than the previous command. */
-  #noteClusterChange(entry: Entry): void {
+  #noteClusterChange(entry: TerminalEntry): void {
     const { run, hasLostCluster } = this.store;
     const { id, title, isClusterTitle } = run.value ?? {};
     if (hasLostCluster.value)
-      this.log.note("This is a new cluster. The one you left couldn't be brought back.", entry);
+      this.log.addNote("This is a new cluster. The one you left couldn't be brought back.", entry);
     else if (this.#lastRunId !== undefined && id !== this.#lastRunId)
-      this.log.note(`On ${isClusterTitle ? title : `the cluster of ${title}`}:`, entry);
+      this.log.addNote(`On ${isClusterTitle ? title : `the cluster of ${title}`}:`, entry);
     hasLostCluster.value = false;
     this.#lastRunId = id;
   }

@@ -4,16 +4,16 @@
  */
 import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
-import type { Call } from '../../../explain/questions/calls.ts';
-import type { KeptCall } from '../../../runtime/protocol.ts';
+import type { ReaderCall } from '../../../explain/questions/calls.ts';
+import type { RecordedCall } from '../../../runtime/protocol.ts';
 import type { Cell } from './cell.ts';
 import { isStepProgram, ruleFileOf } from './source.ts';
 
 const SHOWN_AT_FIRST = 6;
 
 /** Groups calls with the same input and result, so that they're listed once. */
-function groupIdenticalCalls(calls: readonly Call[]): Call[][] {
-  const groups = new Map<string, Call[]>();
+function groupIdenticalCalls(calls: readonly ReaderCall[]): ReaderCall[][] {
+  const groups = new Map<string, ReaderCall[]>();
   for (const call of calls) {
     const key = JSON.stringify([call.callee, call.object, call.input, call.result, call.detail]);
     groups.set(key, [...(groups.get(key) ?? []), call]);
@@ -25,7 +25,7 @@ function groupIdenticalCalls(calls: readonly Call[]): Call[][] {
  * Picks the calls to list before the reader clicks "more". For a scheduler plugin, these are one Pod's calls:
  * the Pod in the picture, or else one whose nodes got different results.
  */
-function pickInitialCalls(calls: readonly Call[], drawnPod: string | undefined): readonly Call[] {
+function pickInitialCalls(calls: readonly ReaderCall[], drawnPod: string | undefined): readonly ReaderCall[] {
   const perNode = calls.filter(({ object, input }) => object !== input);
   const first =
     perNode.find(({ object }) => object === drawnPod) ??
@@ -35,7 +35,10 @@ function pickInitialCalls(calls: readonly Call[], drawnPod: string | undefined):
   return first ? calls.filter(({ object }) => object === first.object) : calls;
 }
 
-const isSameCall = ({ callee, object, input, kind, result }: Call, recorded: KeptCall | undefined): boolean =>
+const isSameCall = (
+  { callee, object, input, kind, result }: ReaderCall,
+  recorded: RecordedCall | undefined,
+): boolean =>
   callee === recorded?.callee &&
   object === recorded.object &&
   input === recorded.input &&
@@ -50,7 +53,7 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   if (calls.length === 0) return null;
   const groups = groupIdenticalCalls(calls);
   const playing = failedRun || showsCall.value ? undefined : cell.playback.playingCall.value;
-  const isLit = (group: readonly Call[]): boolean => group.some(({ id }) => id === playing);
+  const isLit = (group: readonly ReaderCall[]): boolean => group.some(({ id }) => id === playing);
   const first = pickInitialCalls(calls, cell.playback.drawnPod.value);
   const leaders = groupIdenticalCalls(first)
     .slice(0, SHOWN_AT_FIRST)
@@ -65,18 +68,18 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
   const namesObject = differ('object');
   // The call panel needs recorded calls. There are none for policies and controllers, or for the story's
   // cards, which have no run of their own.
-  const canOpen = ({ kind }: Call): boolean =>
+  const canOpen = ({ kind }: ReaderCall): boolean =>
     kind !== 'policy' &&
     kind !== 'reconcile' &&
     (calledRun.value !== undefined || isStepProgram(cell.source));
-  const isOpen = (call: Call): boolean =>
+  const isOpen = (call: ReaderCall): boolean =>
     canOpen(call) ? isSameCall(call, openedCall.value) : call === open;
-  const toggle = async (call: Call, button: HTMLElement): Promise<void> => {
+  const toggle = async (call: ReaderCall, button: HTMLElement): Promise<void> => {
     if (!canOpen(call)) return setOpened(isOpen(call) ? -1 : call.id);
     const part = await cell.load('the call', () => import('./call/open-call.tsx'));
     part?.openCall(cell, call.result === 'failed' ? undefined : call, button);
   };
-  const isOld = (failedRun?.code ?? cell.playback.callsOf.value) !== cell.text.value;
+  const isOld = (failedRun?.code ?? cell.playback.callsCode.value) !== cell.text.value;
   const hasFailedSince =
     isOld &&
     (cell.runs.didNotStart.value || cell.runs.result.value?.outputs.some(({ kind }) => kind === 'error'));
@@ -88,7 +91,7 @@ export function Calls({ cell }: { readonly cell: Cell }): VNode | null {
       <ul>
         <li class="title">{hasFailedSince ? 'Earlier calls' : 'Calls'}</li>
         {shown.map((group) => {
-          const call = group[0] as Call;
+          const call = group[0] as ReaderCall;
           const { id, callee, object, input, result, isRefusal, detail } = call;
           const label = (
             <>

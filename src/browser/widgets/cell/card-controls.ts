@@ -4,12 +4,12 @@
  */
 import {
   differsOnlyInSettings,
+  findSettingSpans,
   type Places,
-  settingsIn,
-  spansIn,
+  readSettings,
   withSettings,
 } from '../../pictures/close-ups/settings.ts';
-import type { Span } from '../editor/editor.ts';
+import type { LineSpan } from '../editor/editor.ts';
 
 export class CardControls {
   readonly places: Places | undefined;
@@ -22,12 +22,12 @@ export class CardControls {
       places && Object.fromEntries(Object.entries(places).filter(([name]) => !unmarked.includes(name)));
   }
 
-  spansIn(text: string, file: string | undefined): Span[] {
-    return spansIn(text, file, this.#marked);
+  spansIn(text: string, file: string | undefined): LineSpan[] {
+    return findSettingSpans(text, file, this.#marked);
   }
 
   /** Whether the controls alone could turn `original` into `text`. */
-  couldMake(text: string, original: string): boolean {
+  canProduce(text: string, original: string): boolean {
     return differsOnlyInSettings(text, original, this.places);
   }
 
@@ -39,6 +39,6 @@ export class CardControls {
     const quiet = Object.fromEntries(
       Object.entries(this.places ?? {}).filter(([, { keepsTab }]) => keepsTab),
     );
-    return withSettings(old, settingsIn(changed, quiet), quiet);
+    return withSettings(old, readSettings(changed, quiet), quiet);
   }
 }

@@ -3,10 +3,10 @@
 import { useSignal } from '@preact/signals';
 import type { RenderableProps, VNode } from 'preact';
 import { splitFiles } from '../../../runtime/card-text.ts';
-import { useLasting } from '../../base/dom/use-lasting.ts';
+import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
-import type { Colors } from './code-lines.tsx';
+import type { TokensByLine } from './code-lines.tsx';
 import { fileHandlers } from './file-handlers.ts';
 import { FileTabs } from './file-tabs.tsx';
 import { RuntimeMenu } from './node/runtime-menu.tsx';
@@ -14,11 +14,11 @@ import { NoticeList } from './notices.tsx';
 import { PrintedCode } from './printed-code.tsx';
 import { resetActionOf } from './reset.ts';
 import { fileNameOf, linesInView } from './source.ts';
-import { usePart } from './use-part.ts';
+import { useLazyModule } from './use-lazy-module.ts';
 
 interface Props {
   readonly cell: Cell;
-  readonly colors: Colors;
+  readonly colors: TokensByLine;
   /** The URL of the API reference entry that the card's task links to. */
   readonly reference?: string | undefined;
 }
@@ -62,7 +62,7 @@ export const BesideCard = ({ cell }: Pick<Props, 'cell'>): VNode => (
 );
 
 function CardCalls({ cell }: Pick<Props, 'cell'>): VNode | undefined {
-  const calls = usePart(
+  const calls = useLazyModule(
     cell,
     'the calls',
     loadCalls,
@@ -73,7 +73,7 @@ function CardCalls({ cell }: Pick<Props, 'cell'>): VNode | undefined {
 
 function CardResult({ cell }: Pick<Props, 'cell'>): VNode | undefined {
   const result = cell.runs.result.value;
-  const results = usePart(cell, 'the output', loadResultView, !!(result ?? cell.runs.running.value));
+  const results = useLazyModule(cell, 'the output', loadResultView, !!(result ?? cell.runs.running.value));
   return result && results && <results.ResultView cell={cell} result={result} />;
 }
 
@@ -110,9 +110,9 @@ export function CardText({ cell, colors, children }: RenderableProps<Props>): VN
 export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cell'>>): VNode {
   const hasTools = useSignal(false);
   const [status, { check }] = [cell.status.value, cell.source];
-  const tools = usePart(cell, 'the tools', loadTools, hasTools.value);
+  const tools = useLazyModule(cell, 'the tools', loadTools, hasTools.value);
   const classButtons = cell.extensions.get('classButtons');
-  const isSlow = useLasting(cell.runs.running.value !== undefined || status?.tone === 'running');
+  const isSlow = useDelayedFlag(cell.runs.running.value !== undefined || status?.tone === 'running');
   return (
     <>
       <div class="go">
@@ -141,7 +141,7 @@ export function CardButtons({ cell, children }: RenderableProps<Pick<Props, 'cel
           </button>
         )}
         <span class="status" data-part="status" data-tone={status?.tone} role="status">
-          {(isSlow || status?.tone !== 'running') && status?.words}
+          {(isSlow || status?.tone !== 'running') && status?.text}
         </span>
         {cell.runs.running.value && isSlow && <span class="simulated">{cell.runs.progress}</span>}
         {check && cell.runs.isSolved.value && <span class="solved">✓ solved</span>}

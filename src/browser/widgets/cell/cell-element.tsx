@@ -6,7 +6,7 @@
 import { computed, effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { joinFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
-import { whileReading } from '../../base/dom/first-interaction.ts';
+import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { whileOpening } from '../../base/dom/opening.ts';
 import { reveal } from '../../base/dom/reveal.ts';
 import { storeOf } from '../../state/run/store-of.ts';
@@ -14,7 +14,7 @@ import { readMarker } from '../../state/saved-work/marker.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
 import { BesideCard, Card, loadResultView } from './card.tsx';
 import { Cell } from './cell.ts';
-import { type Colors, colorsIn } from './code-lines.tsx';
+import { readTokensByLine, type TokensByLine } from './code-lines.tsx';
 import { runCell, warmCell } from './run-cell.ts';
 import { type CellSource, fileNameOf, hasSuggestedChange, isStepProgram, suggestedText } from './source.ts';
 
@@ -25,10 +25,10 @@ export class CellElement extends HTMLElement {
 
   connectedCallback(): void {
     const code = programIn(this);
-    if (code && !this.#isStarted) this.start(cellOf(this), colorsIn(code.parentElement as Element));
+    if (code && !this.#isStarted) this.start(cellOf(this), readTokensByLine(code.parentElement as Element));
   }
 
-  start(cell: Cell, colors: Colors): void {
+  start(cell: Cell, colors: TokensByLine): void {
     const { source } = cell;
     this.cell = cell;
     this.#isStarted = true;
@@ -63,12 +63,12 @@ export class CellElement extends HTMLElement {
     // Reveal a card that has saved edits, so that they aren't hidden in the collapsed "More" section.
     if (texts.includes(source.key)) reveal(this);
     const restoring = texts.includes(source.key) && whileOpening(restore(cell));
-    void Promise.allSettled([restoring, whileReading()]).then(() =>
+    void Promise.allSettled([restoring, waitUntilReading()]).then(() =>
       Promise.allSettled([warmCell(cell), loadResultView()]),
     );
   }
 
-  #view(colors: Colors): VNode {
+  #view(colors: TokensByLine): VNode {
     const reference = this.querySelector<HTMLAnchorElement>('.change a[href*="reference/"]')?.href;
     return (
       <Card
@@ -159,7 +159,7 @@ async function makeSuggestedChange(cell: Cell): Promise<void> {
 
 /** Shows the reader's text and its last result from an earlier visit. */
 async function restore(cell: Cell): Promise<void> {
-  const last = await (await cell.keep())?.lastRun(cell.source.key);
+  const last = await (await cell.loadSavedDraft())?.lastRun(cell.source.key);
   if (last && !cell.runs.result.peek()) cell.runs.showResult({ code: last.code, outputs: last.outputs });
 }
 

@@ -12,18 +12,18 @@ import type { PageStore } from '../../state/run/page-store.ts';
 import { Draft } from '../../state/saved-work/draft.ts';
 import type { Origin } from '../../state/saved-work/origin.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
-import type { Reason } from '../../state/saved-work/revision.ts';
-import type { Problem, Span } from '../editor/editor.ts';
+import type { RevisionReason } from '../../state/saved-work/revision.ts';
+import type { EditorProblem, LineSpan } from '../editor/editor.ts';
 import { Editors } from './editors.ts';
 import { Extensions } from './extensions.ts';
-import { Notices, type Status } from './notices.tsx';
+import { type CardStatus, Notices } from './notices.tsx';
 import { CardPlayback } from './playback.ts';
 import { type RunOptions, Runs } from './runs.ts';
-import { bookTexts, type CellSource, fileNameOf, firstFileOf, programWith } from './source.ts';
+import { bookTexts, buildCardProgram, type CellSource, fileNameOf, firstFileOf } from './source.ts';
 import { Tabs } from './tabs.ts';
 
 /** Runs a cell's text, and resolves when its card shows the result. */
-export type Runner = (cell: Cell, options: RunOptions) => Promise<void>;
+export type CellRunner = (cell: Cell, options: RunOptions) => Promise<void>;
 
 interface CellOptions {
   readonly step?: number;
@@ -32,7 +32,7 @@ interface CellOptions {
 }
 
 export class Cell {
-  readonly #status = signal<Status | undefined>(undefined);
+  readonly #status = signal<CardStatus | undefined>(undefined);
 
   readonly source: CellSource;
   readonly store: PageStore;
@@ -51,14 +51,19 @@ export class Cell {
   readonly text: ReadonlySignal<string>;
   /** Where the text came from, such as the reader or a link, and what it's allowed to do. */
   readonly origin: ReadonlySignal<Origin>;
-  readonly status: ReadonlySignal<Status | undefined> = this.#status;
+  readonly status: ReadonlySignal<CardStatus | undefined> = this.#status;
   /** The positions of the values in the open file that the picture's controls edit. */
-  readonly settings: ReadonlySignal<readonly Span[]> = computed(
+  readonly settings: ReadonlySignal<readonly LineSpan[]> = computed(
     () => this.extensions.get('controls')?.spansIn(this.text.value, this.tabs.open.value) ?? [],
   );
   #savedWorkPromise: Promise<PageWork | undefined> | undefined;
 
-  constructor(source: CellSource, store: PageStore, runner: Runner, { step = 0, draft }: CellOptions = {}) {
+  constructor(
+    source: CellSource,
+    store: PageStore,
+    runner: CellRunner,
+    { step = 0, draft }: CellOptions = {},
+  ) {
     this.source = source;
     this.store = store;
     this.step = step;
@@ -71,7 +76,7 @@ export class Cell {
     // Close the Node.js notice for code that may not use the network. Its buttons would run that code in a
     // WebContainer.
     this.origin.subscribe(({ mayUseNetwork }) => mayUseNetwork || this.notices.show('node', undefined));
-    for (const [path, text] of Object.entries(programWith(source, source.original).files))
+    for (const [path, text] of Object.entries(buildCardProgram(source, source.original).files))
       store.runtimes.rememberTypes(text, source.types?.[path]);
   }
 
@@ -81,11 +86,11 @@ export class Cell {
   }
 
   get program(): Program {
-    return programWith(this.source, this.text.peek());
+    return buildCardProgram(this.source, this.text.peek());
   }
 
   /** The last run's errors in the open file. An error goes away when the reader changes its line. */
-  get errors(): readonly Problem[] {
+  get errors(): readonly EditorProblem[] {
     const customErrors = this.extensions.get('errors');
     if (customErrors) return customErrors();
     const { outputs = [], problems = [], code = '', run } = this.runs.result.value ?? {};
@@ -106,18 +111,18 @@ export class Cell {
   }
 
   /** Applies a typed edit to the open file immediately, even if the saved draft hasn't loaded yet. */
-  type(content: string): void {
+  applyTypedText(content: string): void {
     const text = withFile(this.text.peek(), this.tabs.open.peek(), content);
     this.#edit(this.extensions.get('amendEdit')?.(text) ?? text, 'typed');
-    void this.keep();
+    void this.loadSavedDraft();
   }
 
   /**
    * Replaces the text, saves it, and schedules a debounced run. `from` is the origin of the added code, such
    * as a link.
    */
-  async write(text: string, reason: Reason, from?: Origin): Promise<void> {
-    if (!this.draft.isOpen) await this.keep();
+  async write(text: string, reason: RevisionReason, from?: Origin): Promise<void> {
+    if (!this.draft.isOpen) await this.loadSavedDraft();
     this.#edit(text, reason, from);
   }
 
@@ -125,14 +130,14 @@ export class Cell {
    * Like `write`, for a change that the reader didn't type. If the open file is unaffected, switches to a
    * file that changed.
    */
-  async change(text: string, reason: Reason, from?: Origin): Promise<void> {
+  async change(text: string, reason: RevisionReason, from?: Origin): Promise<void> {
     const before = this.text.peek();
     this.tabs.pickChanged(this.extensions.get('controls')?.withQuietSettings(before, text) ?? before, text);
     await this.write(text, reason, from);
   }
 
-  #edit(text: string, reason: Reason, from?: Origin): void {
-    if (reason !== 'typed') this.tabs.pickReturningRule(text);
+  #edit(text: string, reason: RevisionReason, from?: Origin): void {
+    if (reason !== 'typed') this.tabs.pickRuleIfNewlyUsed(text);
     this.draft.write(text, reason, from);
     if (this.text.peek() === this.source.original) this.draft.allowRuns();
     this.runs.rerunAfterPause();
@@ -142,7 +147,7 @@ export class Cell {
    * Loads the reader's saved draft, and autosaves their edits from then on. Returns the page's saved work, or
    * undefined if loading failed.
    */
-  async keep(): Promise<PageWork | undefined> {
+  async loadSavedDraft(): Promise<PageWork | undefined> {
     this.#savedWorkPromise ??= this.load('your saved program', async () => {
       const { openDraft } = await import('./open-draft.ts');
       const work = await openDraft(this.draft, this.source, this.notices);
@@ -154,11 +159,11 @@ export class Cell {
     return work;
   }
 
-  say(words: string, tone: Status['tone']): void {
-    this.showStatus({ words, tone });
+  showStatusText(words: string, tone: CardStatus['tone']): void {
+    this.showStatus({ text: words, tone });
   }
 
-  showStatus(status: Status | undefined): void {
+  showStatus(status: CardStatus | undefined): void {
     this.#status.value = status;
   }
 
@@ -174,7 +179,7 @@ export class Cell {
     this.showStatus(undefined);
     // Discard the editors, so that Undo can't bring back the previous text.
     this.editors.close();
-    this.playback.listCalls([]);
+    this.playback.setCalls([]);
   }
 
   /** Lazy-loads a module. On failure, shows "Couldn't load <what>" on the card and returns undefined. */
@@ -188,8 +193,8 @@ export class Cell {
           ? 'It needs a server. Run node serve.mjs in the workshop pack.'
           : 'Check your connection and reload.';
       const words = `Couldn't load ${what}. ${advice}`;
-      this.notices.show('load', { tone: 'warning', words });
-      this.say("Couldn't load", 'failed');
+      this.notices.show('load', { tone: 'warning', message: words });
+      this.showStatusText("Couldn't load", 'failed');
       return undefined;
     }
   }

@@ -6,14 +6,14 @@ import { Fragment, type VNode } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { CodeText, type Token } from '../../base/code/code-text.tsx';
 import { lineClasses } from '../../base/code/indentation.ts';
-import type { LineRange, Span } from '../editor/editor.ts';
+import type { LineRange, LineSpan } from '../editor/editor.ts';
 import { smallestEdit } from '../editor/smallest-edit.ts';
 
 /** Maps the text of a line to its syntax highlighting tokens. */
-export type Colors = ReadonlyMap<string, readonly Token[]>;
+export type TokensByLine = ReadonlyMap<string, readonly Token[]>;
 
 /** Reads the syntax highlighting tokens from the HTML that was rendered at build time. */
-export function colorsIn(code: Element): Colors {
+export function readTokensByLine(code: Element): TokensByLine {
   const tokenOf = (node: Node): Token => ({
     text: node.textContent ?? '',
     class: (node as Element).className,
@@ -24,13 +24,13 @@ export function colorsIn(code: Element): Colors {
 }
 
 /** A range within a line that gets `class` instead of its syntax highlighting. */
-type Mark = Span & { readonly class: string };
+type Mark = LineSpan & { readonly class: string };
 
 interface Props {
   readonly lines: readonly string[];
   readonly original: string;
   readonly language: 'ts' | 'yaml';
-  readonly colors: Colors;
+  readonly colors: TokensByLine;
   /** The numbers of the lines that have errors, counted from 1. */
   readonly wrong: readonly number[];
   readonly marks: readonly Mark[];
@@ -81,7 +81,7 @@ export function CodeLines({
 
 interface LineProps {
   readonly text: string;
-  readonly colors: Colors;
+  readonly colors: TokensByLine;
   /** The line with the same number in the original program. */
   readonly originalLine: string;
   readonly marks: readonly Mark[];

@@ -7,9 +7,9 @@ import type { VNode } from 'preact';
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { fileIn } from '../../../runtime/card-text.ts';
 import { copyText } from '../../base/dom/copy-text.ts';
-import { type Link, LinkError, leftOutWords } from '../permalink/link.ts';
-import { placeAt } from '../permalink/place.ts';
-import { sendLink } from './card-link.ts';
+import { createBookmark } from '../permalink/bookmark.ts';
+import { describeOmittedFiles, type Link, LinkError } from '../permalink/link.ts';
+import { shareCardLink } from './card-link.ts';
 import type { Cell } from './cell.ts';
 
 interface CopyResult {
@@ -60,9 +60,10 @@ export function CopyLink({ cell }: { readonly cell: Cell }): VNode {
 
 async function copy({ source, store, text, runs: { seed } }: Cell, asksAgain = false): Promise<CopyResult> {
   const [run, moment] = [store.run.value, store.moment.value];
-  const place = run?.cell?.key === source.key && moment ? placeAt(run.events, moment.position) : undefined;
+  const place =
+    run?.cell?.key === source.key && moment ? createBookmark(run.events, moment.position) : undefined;
   try {
-    const copied = await sendLink(
+    const copied = await shareCardLink(
       { source, text: text.value, asksAgain },
       {
         ...(seed.value !== undefined && { seed: seed.value }),
@@ -84,7 +85,7 @@ async function copyAddress(hash: Promise<string>, link: Link): Promise<CopyResul
   const message = [
     isCopied ? 'Copied the link.' : 'Copy the selected link.',
     describeLinkContents(link),
-    link.leftOut && leftOutWords(link.leftOut, 'your'),
+    link.leftOut && describeOmittedFiles(link.leftOut, 'your'),
     address.startsWith('file:')
       ? 'It only works on this computer, because you opened the book from a file.'
       : '',

@@ -11,7 +11,7 @@ const rewriteImportsForNode = (code: string): string =>
     path === '#engine' ? 'one-pod' : path.replace(/^(\.\/[\w.-]+)\.ts$/, '$1.mts'),
   );
 
-export const zipOf = ({ files }: Program): Uint8Array<ArrayBuffer> =>
+export const zipProgram = ({ files }: Program): Uint8Array<ArrayBuffer> =>
   zipSync(
     Object.fromEntries(
       Object.entries(files).map(([name, text]) => [
@@ -23,4 +23,7 @@ export const zipOf = ({ files }: Program): Uint8Array<ArrayBuffer> =>
   );
 
 export const downloadProgram = (program: Program): void =>
-  downloadAs(new Blob([zipOf(program)], { type: 'application/zip' }), program.entry.replace(/\.ts$/, '.zip'));
+  downloadAs(
+    new Blob([zipProgram(program)], { type: 'application/zip' }),
+    program.entry.replace(/\.ts$/, '.zip'),
+  );

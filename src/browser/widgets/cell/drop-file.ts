@@ -3,7 +3,7 @@
  * button both revert this.
  */
 import { BadInput } from '../../../explain/manifest/bad-input.ts';
-import { textOfFiles } from '../../../explain/manifest/file-text.ts';
+import { readManifestFiles } from '../../../explain/manifest/file-text.ts';
 import { fileIn, isYaml, withFile } from '../../../runtime/card-text.ts';
 import { afterRun, FROM_OUTSIDE } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
@@ -24,17 +24,17 @@ export async function showDropped(cell: Cell, text: string, tab: string): Promis
  * @param tab the tab that the files were dropped on
  */
 export async function dropFiles(cell: Cell, tab: string, files: readonly File[]): Promise<void> {
-  const warn = (words: string): void => cell.notices.show('drop', { tone: 'warning', words });
+  const warn = (words: string): void => cell.notices.show('drop', { tone: 'warning', message: words });
   try {
     if (files.every(({ name }) => /\.m?[jt]s$/.test(name))) {
-      const code = await Promise.all(files.map(async (file) => [file.name, await textOfFiles([file])]));
-      await cell.keep();
+      const code = await Promise.all(files.map(async (file) => [file.name, await readManifestFiles([file])]));
+      await cell.loadSavedDraft();
       const dropped = withDroppedCode(cell.source, cell.text.peek(), tab, Object.fromEntries(code));
       if (dropped) return await showDropped(cell, dropped.text, dropped.tab);
       return warn('Drop one file at a time, or give each file the name of its tab.');
     }
     if (await cell.extensions.get('takeFiles')?.(files)) return;
-    const [content] = await Promise.all([textOfFiles(files), cell.keep()]);
+    const [content] = await Promise.all([readManifestFiles(files), cell.loadSavedDraft()]);
     if (!isYaml(tab)) return warn(`${tab} is a program, so only a TypeScript file can replace it.`);
     const text = cell.text.peek();
     await showDropped(

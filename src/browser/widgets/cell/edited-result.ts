@@ -3,18 +3,22 @@
  * the first run doesn't wait for them.
  */
 import { hasBrokenYaml } from '../../../explain/questions/half-typed.ts';
-import { markedWords, markLines, sameOutputWords } from '../../state/change/output-changes.ts';
-import { outputLinesOf } from '../../state/change/output-lines.ts';
-import { printed } from '../../state/change/printed.ts';
-import type { Part } from '../../state/change/sentence.ts';
-import { changeSentence } from '../../state/change/written-sentence.ts';
+import {
+  describeChangedLineCount,
+  describeSameOutput,
+  diffLines,
+} from '../../state/change/output-changes.ts';
+import { readOutputLines } from '../../state/change/output-lines.ts';
+import { outputText } from '../../state/change/output-text.ts';
+import type { SentencePart } from '../../state/change/sentence.ts';
+import { describeSuggestedChange } from '../../state/change/written-sentence.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
-import type { Result } from './runs.ts';
+import type { CardResultData } from './runs.ts';
 import { suggestedText } from './source.ts';
 
 export { MarkedOutput } from '../../pictures/output/marked-output.tsx';
-export { exerciseSentence } from '../../state/change/written-sentence.ts';
+export { describeExerciseResult } from '../../state/change/written-sentence.ts';
 export { dockResult } from './dock.ts';
 export { showFailedCall } from './failed-calls.ts';
 export { explainMistakes } from './mistakes.ts';
@@ -29,28 +33,38 @@ const MARKED_CHARS_MAX = 20_000;
  * Diffs a step's output against the original program's. That output was saved at build time, so no second run
  * is needed.
  */
-export function markOutput({ source, runs }: Cell, run: PageRun): Pick<Result, 'lines' | 'comparison'> {
+export function markOutput(
+  { source, runs }: Cell,
+  run: PageRun,
+): Pick<CardResultData, 'lines' | 'comparison'> {
   const isWhole = run.status === 'done' && !run.from && !hasBrokenYaml(run.events);
   if (!source.bookLines || !run.cell?.original || !isWhole || (runs.seed.peek() ?? 1) !== 1) return {};
-  if (printed(run.outputs).length > MARKED_CHARS_MAX) return {};
-  const outputLines = outputLinesOf(run);
-  const lines = markLines(source.bookLines, outputLines);
+  if (outputText(run.outputs).length > MARKED_CHARS_MAX) return {};
+  const outputLines = readOutputLines(run);
+  const lines = diffLines(source.bookLines, outputLines);
   const isSame = !lines.some(({ change }) => change);
   return {
     lines,
-    comparison: { sentence: isSame ? [sameOutputWords(source.bookLines, outputLines)] : markedWords(lines) },
+    comparison: {
+      sentence: isSame
+        ? [describeSameOutput(source.bookLines, outputLines)]
+        : describeChangedLineCount(lines),
+    },
   };
 }
 
 /**
  * Returns the author's prewritten summary of the result, if this run is exactly the card's suggested change.
  */
-export function writtenSentence({ source, runs }: Cell, run: PageRun): readonly Part[] | undefined {
+export function findAuthoredSentence(
+  { source, runs }: Cell,
+  run: PageRun,
+): readonly SentencePart[] | undefined {
   const isAsTested =
     run.status === 'done' && !run.from && run.cell?.original && (runs.seed.peek() ?? 1) === 1;
   if (!isAsTested || !source.outcome) return undefined;
-  return changeSentence(source.outcome, suggestedText(source), {
+  return describeSuggestedChange(source.outcome, suggestedText(source), {
     code: run.cell?.code ?? '',
-    output: printed(run.outputs),
+    output: outputText(run.outputs),
   });
 }

@@ -7,7 +7,7 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { codeIn, type Files, isYaml } from '../../../runtime/card-text.ts';
 import { scanCode } from '../../../runtime/scan-code.ts';
-import type { Editor, EditorModule, FileProblem, Problem, Span } from '../editor/editor.ts';
+import type { Editor, EditorModule, EditorProblem, FileProblem, LineSpan } from '../editor/editor.ts';
 import { type CellSource, editedPath, fileNameOf, tabsOf } from './source.ts';
 import type { Tabs } from './tabs.ts';
 import { withTypeAdvice } from './type-advice.ts';
@@ -16,7 +16,7 @@ import { withTypeAdvice } from './type-advice.ts';
  * The state handed to an editor once it has loaded: the file's text when the reader clicked, and the hidden
  * textarea that holds the selection meanwhile.
  */
-export interface Opening {
+export interface EditorHandoff {
   readonly text: string;
   readonly field: HTMLTextAreaElement;
 }
@@ -28,27 +28,27 @@ export interface EditedCell {
   readonly tabs: Tabs;
   readonly editors: {
     readonly current: ReadonlySignal<Editor | undefined>;
-    opening: Opening | undefined;
+    opening: EditorHandoff | undefined;
     attach(editor: Editor): void;
     detach(): void;
     showTypeProblem(problem: FileProblem | undefined): void;
   };
-  readonly settings: ReadonlySignal<readonly Span[]>;
-  readonly errors: readonly Problem[];
-  type(content: string): void;
+  readonly settings: ReadonlySignal<readonly LineSpan[]>;
+  readonly errors: readonly EditorProblem[];
+  applyTypedText(content: string): void;
   run(): Promise<void>;
   load<Part>(what: string, load: () => Promise<Part>): Promise<Part | undefined>;
 }
 
 /** One tab's editor. */
-export interface Pane {
+export interface EditorPane {
   readonly view: VNode;
   dispose(): void;
 }
 
 type CreateEditor = EditorModule['createEditor'];
 
-export function createPane(cell: EditedCell, createEditor: CreateEditor): Pane {
+export function createPane(cell: EditedCell, createEditor: CreateEditor): EditorPane {
   let fileEditor: FileEditor | undefined;
   const dispose = (): void => {
     fileEditor?.editor.dispose();
@@ -129,7 +129,7 @@ class FileEditor {
       label: `Editor for ${cell.tabs.file}`,
       // Defer the update. It may change folds or highlights, and an editor can't be modified inside its own
       // change event.
-      onChange: () => this.#isBeingSet || queueMicrotask(() => cell.type(this.editor.value)),
+      onChange: () => this.#isBeingSet || queueMicrotask(() => cell.applyTypedText(this.editor.value)),
       onTypeProblem: (problem) =>
         (this.#typeProblem.value = withTypeAdvice(problem, codeIn(cell.text.peek()))),
       onRun: () => void cell.run(),
@@ -215,5 +215,5 @@ function pasteWholeProgram(event: ClipboardEvent, cell: EditedCell): void {
   event.stopPropagation();
   // Collapse the selection, or the next keystroke would replace it.
   cell.editors.current.peek()?.reveal(first, 1);
-  cell.type(text.replace(/\r\n?/g, '\n').trim());
+  cell.applyTypedText(text.replace(/\r\n?/g, '\n').trim());
 }

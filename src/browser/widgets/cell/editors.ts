@@ -2,8 +2,8 @@
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { PageStore } from '../../state/run/page-store.ts';
 import type { Editor, FileProblem } from '../editor/editor.ts';
-import type { EditedCell, Opening, Pane } from './editor-pane.tsx';
-import type { Status } from './notices.tsx';
+import type { EditedCell, EditorHandoff, EditorPane } from './editor-pane.tsx';
+import type { CardStatus } from './notices.tsx';
 import type { Runs } from './runs.ts';
 import { fileNameOf } from './source.ts';
 
@@ -11,31 +11,31 @@ import { fileNameOf } from './source.ts';
 interface Host extends EditedCell {
   readonly store: PageStore;
   readonly runs: Runs;
-  readonly status: ReadonlySignal<Status | undefined>;
-  showStatus(status: Status | undefined): void;
-  keep(): Promise<unknown>;
+  readonly status: ReadonlySignal<CardStatus | undefined>;
+  showStatus(status: CardStatus | undefined): void;
+  loadSavedDraft(): Promise<unknown>;
 }
 
 /** Waits until the card has rendered. Preact renders in a microtask, so one task is enough. */
 const waitForRender = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 export class Editors {
-  readonly #pane = signal<Pane | undefined>(undefined);
+  readonly #pane = signal<EditorPane | undefined>(undefined);
   readonly #current = signal<Editor | undefined>(undefined);
   readonly #typeProblem = signal<FileProblem | undefined>(undefined);
 
   /** The open file's editor, once it has loaded. The card draws the pane, which calls `attach`. */
-  readonly pane: ReadonlySignal<Pane | undefined> = this.#pane;
+  readonly pane: ReadonlySignal<EditorPane | undefined> = this.#pane;
   readonly current: ReadonlySignal<Editor | undefined> = this.#current;
   readonly typeProblem: ReadonlySignal<FileProblem | undefined> = this.#typeProblem;
-  opening: Opening | undefined;
+  opening: EditorHandoff | undefined;
   /**
    * Resolves when the mouse button is released. The editor waits for this, so that it doesn't interrupt a
    * drag selection.
    */
-  released: Promise<void> | undefined;
+  mouseReleased: Promise<void> | undefined;
   readonly #cell: Host;
-  readonly #panes = new Map<string | undefined, Pane>();
+  readonly #panes = new Map<string | undefined, EditorPane>();
 
   constructor(cell: Host) {
     this.#cell = cell;
@@ -62,14 +62,14 @@ export class Editors {
    * Preloads the editor and the parser. Failures are ignored here, and reported when the reader opens the
    * editor.
    */
-  warm(): void {
+  preload(): void {
     void Promise.allSettled([this.#loadPane(), this.#cell.store.runtimes.warmParser()]);
   }
 
-  async #loadPane(): Promise<() => Pane> {
+  async #loadPane(): Promise<() => EditorPane> {
     const { editorKind, loadEditor } = await import('../editor/load-editor.ts');
     const [{ createEditor }, { createPane }] = await Promise.all([
-      loadEditor(editorKind(this.#cell.tabs.edited)),
+      loadEditor(editorKind(this.#cell.tabs.language)),
       import('./editor-pane.tsx'),
     ]);
     return () => createPane(this.#cell, createEditor);
@@ -78,15 +78,15 @@ export class Editors {
   /** Loads the editor that the reader has chosen, and waits until the card has drawn it. */
   async load(): Promise<void> {
     const cell = this.#cell;
-    cell.showStatus({ words: 'Loading the editor…', tone: 'running' });
-    const draftLoaded = cell.keep();
+    cell.showStatus({ text: 'Loading the editor…', tone: 'running' });
+    const draftLoaded = cell.loadSavedDraft();
     const tab = cell.tabs.open.peek();
     // Offline, both the draft and the editor fail to load. Wait for the draft, so that the final error names
     // the editor.
     const createPane = await cell.load('the editor', () => this.#loadPane().finally(() => draftLoaded));
     if (!createPane) return;
     void this.#cell.store.runtimes.warmParser().catch(console.warn);
-    await this.released;
+    await this.mouseReleased;
     if (tab === cell.tabs.open.peek()) {
       this.#panes.get(tab)?.dispose();
       this.#panes.set(tab, (this.#pane.value = createPane()));

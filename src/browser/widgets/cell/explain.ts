@@ -6,7 +6,7 @@
 import { signal } from '@preact/signals';
 import type { TraceEvent } from '#engine';
 import type { Check } from '../../../explain/exercise/checks.ts';
-import { callsOf } from '../../../explain/questions/calls.ts';
+import { readCalls } from '../../../explain/questions/calls.ts';
 import { hasBrokenYaml, hasErrors } from '../../../explain/questions/half-typed.ts';
 import { ofKind } from '../../../explain/questions/run.ts';
 import { isWorkbench } from '../../../explain/workbenches.ts';
@@ -15,8 +15,8 @@ import type { SentencePair } from '../../state/change/sentence.ts';
 import { firstError, longerMsOf, type PageRun } from '../../state/run/run.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from './cell.ts';
-import type { Status } from './notices.tsx';
-import type { Result } from './runs.ts';
+import type { CardStatus } from './notices.tsx';
+import type { CardResultData } from './runs.ts';
 import { tabsOf } from './source.ts';
 
 /**
@@ -46,10 +46,10 @@ export async function prepareResult(cell: Cell, run: PageRun): Promise<void> {
   if (run.cell?.original || firstError(run)) await cell.load('the output', loadEditedResult);
 }
 
-export const warmComparison = () => import('../../state/change/change-summary.ts');
+export const loadComparison = () => import('../../state/change/change-summary.ts');
 
 export const checksOf = async (file: string): Promise<Check> =>
-  (await import('../../../explain/exercise/checks.ts')).checksOf(file);
+  (await import('../../../explain/exercise/checks.ts')).loadCheck(file);
 
 /**
  * Whether to compare a run with the original program: only after an edit, and not on a workbench, which has
@@ -61,19 +61,19 @@ const isComparable = ({ cell }: PageRun, { source }: Cell): boolean =>
 /** Matches the start of kubectl's message when the API server rejects a request. */
 const REJECTED = /^(?:Error from server|The \w+ ".*" is invalid)/m;
 
-export function statusOf(run: PageRun, byReader: boolean): Status {
+export function statusOf(run: PageRun, byReader: boolean): CardStatus {
   const { status, cell, from, outputs } = run;
   if (status === 'stopped')
-    return { words: byReader ? 'Stopped' : 'Stopped because you ran another program', tone: 'failed' };
-  if (firstError(run)?.failure) return { words: 'Didn’t run', tone: 'failed' };
+    return { text: byReader ? 'Stopped' : 'Stopped because you ran another program', tone: 'failed' };
+  if (firstError(run)?.failure) return { text: 'Didn’t run', tone: 'failed' };
   if (status === 'failed')
-    return { words: longerMsOf(run) ? 'Took too long' : 'Stopped with an error', tone: 'failed' };
+    return { text: longerMsOf(run) ? 'Took too long' : 'Stopped with an error', tone: 'failed' };
   if (cell?.original && (outputs.some(({ kind }) => kind === 'error') || hasBrokenYaml(run.events)))
-    return { words: 'Ran into an error', tone: 'failed', leadsToRuntime: true };
+    return { text: 'Ran into an error', tone: 'failed', leadsToRuntime: true };
   if (cell?.original && !from && outputs.some((output) => 'text' in output && REJECTED.test(output.text)))
-    return { words: 'A request was rejected', tone: 'done' };
+    return { text: 'A request was rejected', tone: 'done' };
   const words = cell?.original ? `Ran with your change${from ? ` from event ${from} on` : ''}` : 'Ran';
-  return { words, tone: 'done', leadsToRuntime: true };
+  return { text: words, tone: 'done', leadsToRuntime: true };
 }
 
 export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void {
@@ -90,8 +90,8 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const isCompared = wasAskedFor && hasCluster && isComparable(run, cell);
   const hasError = outputs.some(({ kind }) => kind === 'error');
   if (hasCluster || !hasError) {
-    cell.playback.listCalls(callsOf(run), code);
-    cell.playback.offerCallsOf({ id, code, isCutShort: run.status === 'stopped' || !!longerMsOf(run) });
+    cell.playback.setCalls(readCalls(run), code);
+    cell.playback.setCalledRun({ id, code, isCutShort: run.status === 'stopped' || !!longerMsOf(run) });
   }
   cell.runs.showResult({
     code,
@@ -100,13 +100,13 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
     advice,
     isConsequence,
     wasAskedFor,
-    sentence: edited?.writtenSentence(cell, run),
+    sentence: edited?.findAuthoredSentence(cell, run),
     ...(!hasError && edited?.markOutput(cell, run)),
     // Show a placeholder for the comparison, so that the layout doesn't shift when it arrives.
     ...(isCompared && { comparison: { sentence: COMPARING, isPending: true } }),
     note:
       (hasError || hasBrokenYaml(run.events)) && !hasCluster && !cell.source.driver
-        ? stillShownWords(shown)
+        ? describeStaleRun(shown)
         : describeSwapped(swapped),
   });
   const isOwnEdit =
@@ -114,12 +114,12 @@ export function showResult(cell: Cell, run: PageRun, wasAskedFor: boolean): void
   const isWorthSaving = isOwnEdit && JSON.stringify(outputs).length <= SAVED_OUTPUT_MAX;
   if (isWorthSaving && cell.draft.isOpen)
     void cell
-      .keep()
-      .then((work) => work?.keepRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs }))
+      .loadSavedDraft()
+      .then((work) => work?.saveRun({ cell: cell.source.key, at: Date.now(), code, exitCode, outputs }))
       .catch(console.warn);
 }
 
-export function stillShownWords(shown: PageRun | undefined): string {
+export function describeStaleRun(shown: PageRun | undefined): string {
   if (shown && hasErrors(shown)) return 'kubectl still shows an earlier run, which also had an error.';
   return `The picture and kubectl still show ${shown ? 'your last run that worked' : 'the book’s program'}.`;
 }
@@ -128,12 +128,12 @@ export function stillShownWords(shown: PageRun | undefined): string {
  * Reduces the output of half-typed code to the first error and the logs before it. The error comes first,
  * because only the top of the result may be visible.
  */
-function firstErrorAndLogs(outputs: Result['outputs']): Result['outputs'] {
+function firstErrorAndLogs(outputs: CardResultData['outputs']): CardResultData['outputs'] {
   const at = outputs.findIndex(({ kind }) => kind === 'error');
   return [...outputs.slice(at, at + 1), ...outputs.slice(0, at).filter(({ kind }) => kind === 'log')];
 }
 
-export async function findFailedCall(cell: Cell, run: PageRun): Promise<void> {
+export async function revealFailedCall(cell: Cell, run: PageRun): Promise<void> {
   if (run.clusters > 0 && firstError(run)) await editedResult.peek()?.showFailedCall(cell, run);
 }
 
@@ -147,7 +147,7 @@ function describeSwapped(names: readonly string[]): string | undefined {
 function updateResult(
   cell: Cell,
   run: number | undefined,
-  change: (result: Result) => Partial<Result>,
+  change: (result: CardResultData) => Partial<CardResultData>,
 ): void {
   const result = cell.runs.result.peek();
   if (result && result.run === run) cell.runs.showResult({ ...result, ...change(result) });
@@ -162,8 +162,8 @@ export async function markFileProblems(cell: Cell, run: PageRun): Promise<void> 
     return command ? [{ file, text, stderr: command.data.stderr }] : [];
   });
   if (refused.length === 0) return;
-  const { problemsIn } = await import('./refused-file.ts');
-  const fileProblems = (await Promise.all(refused.map(problemsIn))).flat();
+  const { locateKubectlErrors } = await import('./refused-file.ts');
+  const fileProblems = (await Promise.all(refused.map(locateKubectlErrors))).flat();
   updateResult(cell, run.id, ({ problems = [] }) => ({ problems: [...problems, ...fileProblems] }));
 }
 
@@ -198,13 +198,13 @@ export async function checkExercise(cell: Cell, run: PageRun): Promise<void> {
     Promise.all([checksOf(file), loadEditedResult()]),
   );
   if (!loaded) return;
-  const [check, { exerciseSentence, saveSolved }] = loaded;
+  const [check, { describeExerciseResult, saveSolved }] = loaded;
   const results = check(await fetchAllEvents(cell, run), run.outputs);
   if (cell.runs.result.peek()?.run !== shownRun) return;
   const isSolved = results.every(({ passed }) => passed);
   cell.runs.showChecks(results);
-  cell.say(isSolved ? 'Solved' : 'Not solved yet', isSolved ? 'solved' : 'failed');
-  updateResult(cell, shownRun, () => ({ sentence: exerciseSentence(results) }));
+  cell.showStatusText(isSolved ? 'Solved' : 'Not solved yet', isSolved ? 'solved' : 'failed');
+  updateResult(cell, shownRun, () => ({ sentence: describeExerciseResult(results) }));
   if (!isSolved || isForeign(cell.origin.peek())) return;
   cell.runs.markSolved();
   await saveSolved(cell, run.cell?.code ?? '');
@@ -220,7 +220,7 @@ export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
   if (!isComparable(run, cell) || cell.store.run.peek()?.id !== run.id) return;
   const show = (comparison: SentencePair): void => updateResult(cell, run.id, () => ({ comparison }));
   try {
-    const [originalRun, { compareRuns }] = await Promise.all([cell.store.compare(), warmComparison()]);
+    const [originalRun, { compareRuns }] = await Promise.all([cell.store.compare(), loadComparison()]);
     show(
       originalRun
         ? compareRuns(originalRun, run, cell.runs.result.peek()?.lines !== undefined)
@@ -236,7 +236,7 @@ export async function compareWithBook(cell: Cell, run: PageRun): Promise<void> {
  * Compares a step's run with the original program once typing pauses, as pressing Run would. The original's
  * run is cached.
  */
-export async function compareAtRest(cell: Cell, run: PageRun): Promise<void> {
+export async function compareWhenIdle(cell: Cell, run: PageRun): Promise<void> {
   const isWanted = (): boolean => {
     const [result, answer] = [cell.runs.result.peek(), cell.playback.answer.peek()];
     const isCurrent = cell.store.run.peek()?.id === run.id && cell.text.peek() === run.cell?.code;
@@ -245,7 +245,7 @@ export async function compareAtRest(cell: Cell, run: PageRun): Promise<void> {
   };
   await new Promise((resolve) => setTimeout(resolve, COMPARE_DELAY_MS));
   if (!isWanted()) return;
-  const [originalRun, { summarizeChange }] = await Promise.all([cell.store.compare(), warmComparison()]);
+  const [originalRun, { summarizeChange }] = await Promise.all([cell.store.compare(), loadComparison()]);
   if (originalRun && isWanted())
     updateResult(cell, run.id, () => ({
       comparison: { sentence: summarizeChange(originalRun, run, 'With', true).parts },

@@ -7,14 +7,14 @@ import type { VNode } from 'preact';
 import type { Output } from '../../../runtime/protocol.ts';
 import type { RunRequest } from '../../state/run/run.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
-import type { Problem } from '../editor/editor.ts';
+import type { EditorProblem } from '../editor/editor.ts';
 import type { CardControls } from './card-controls.ts';
-import type { Colors } from './code-lines.tsx';
-import type { Action } from './notices.tsx';
+import type { TokensByLine } from './code-lines.tsx';
+import type { CardAction } from './notices.tsx';
 
-export interface Extension {
+export interface CardExtension {
   /** Arranges the card's parts (card.tsx) in another way. Add this before `<one-pod-cell>` is defined. */
-  readonly view?: (colors: Colors) => VNode;
+  readonly view?: (colors: TokensByLine) => VNode;
   /** Extra buttons for a live class, such as "Show the instructor". */
   readonly classButtons?: VNode;
   /** Returns a short note to show below a tab's name. */
@@ -24,9 +24,9 @@ export interface Extension {
   /** An extra control to show at the start of the Tools row. */
   readonly tool?: VNode;
   /** Replaces the Reset button. */
-  readonly resetAction?: () => Action | undefined;
+  readonly resetAction?: () => CardAction | undefined;
   /** The errors to mark in the open file, instead of those in the card's result. */
-  readonly errors?: () => readonly Problem[];
+  readonly errors?: () => readonly EditorProblem[];
   /** The program's output, to show in the call panel. Set this on a card that doesn't draw its own result. */
   readonly outputs?: ReadonlySignal<readonly Output[]>;
 
@@ -59,20 +59,20 @@ export interface Extension {
 }
 
 export class Extensions {
-  readonly #merged = signal<Extension>({});
+  readonly #merged = signal<CardExtension>({});
 
   /**
    * Registers an extension's hooks. Throws if one is already registered, because a card only uses one of
    * each.
    */
-  add(extension: Extension): void {
+  add(extension: CardExtension): void {
     const taken = Object.keys(extension).find((hook) => hook in this.#merged.peek());
     if (taken) throw new Error(`This card already has an extension with ${taken}. Change that one instead.`);
     this.#merged.value = { ...this.#merged.peek(), ...extension };
   }
 
   /** Returns a hook, if it's registered. A component that calls this rerenders when an extension is added. */
-  get<Name extends keyof Extension>(name: Name): Extension[Name] {
+  get<Name extends keyof CardExtension>(name: Name): CardExtension[Name] {
     return this.#merged.value[name];
   }
 }

@@ -2,9 +2,9 @@
  * Shows a failed plugin or hook call on the card. The trace has no event for a failing plugin's calls, so
  * they're fetched from the runtime.
  */
-import type { Call } from '../../../explain/questions/calls.ts';
-import { receivedCalls } from '../../../runtime/calls/received-calls.ts';
-import { CHECKPOINTS_MAX, type KeptCall } from '../../../runtime/protocol.ts';
+import type { ReaderCall } from '../../../explain/questions/calls.ts';
+import { validateCallAnswer } from '../../../runtime/calls/received-calls.ts';
+import { CHECKPOINTS_MAX, type RecordedCall } from '../../../runtime/protocol.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import type { PageRun } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
@@ -19,7 +19,7 @@ const CALLS_BEFORE = 4;
 export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
   // Ask for the last busy day, because a scheduler comparison stops on the day that fails.
   const answer = await cell.store.realmOf(run.id)?.ask({ from: 0, to: 0, call: { day: CHECKPOINTS_MAX } });
-  const { calls = [], day } = receivedCalls(answer?.call).list ?? {};
+  const { calls = [], day } = validateCallAnswer(answer?.call).list ?? {};
   const at = calls.findIndex(({ result }) => result === 'failed');
   const failed = calls[at];
   if (!failed || cell.runs.result.peek()?.run !== run.id) return;
@@ -27,7 +27,7 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
     .slice(0, at + 1)
     .filter(({ method, object }) => method === failed.method && object === failed.object);
   const isInTrace = failed.method === 'review' && cell.store.run.peek()?.id === run.id;
-  cell.playback.offerCallsOf({
+  cell.playback.setCalledRun({
     id: run.id,
     code: run.cell?.code ?? '',
     failedDay: day,
@@ -37,7 +37,7 @@ export async function showFailedCall(cell: Cell, run: PageRun): Promise<void> {
     (await cell.load('the call', () => import('./call/open-call.tsx')))?.openCall(cell);
 }
 
-function toListedCall({ method, position, ...call }: KeptCall, id: number): Call {
+function toListedCall({ method, position, ...call }: RecordedCall, id: number): ReaderCall {
   const isRefusal = call.result === 'failed' || call.result === 'rejected';
   if (method === 'review') return { ...call, id, isRefusal, kind: 'webhook', event: position };
   return { ...call, id, isRefusal, kind: method === 'filter' ? 'filter' : 'score', event: position + 1 };

@@ -4,12 +4,12 @@
  */
 import type { VNode } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { keyOf, type Reason, type Revision } from '../../state/saved-work/revision.ts';
+import { type Revision, type RevisionReason, revisionKeyOf } from '../../state/saved-work/revision.ts';
 import type { Cell } from './cell.ts';
 import { Diff } from './diff.tsx';
-import { timeOf } from './open-draft.ts';
+import { formatTimestamp } from './open-draft.ts';
 
-const reasons: Readonly<Record<Reason, string>> = {
+const reasons: Readonly<Record<RevisionReason, string>> = {
   typed: 'edited',
   reset: 'reset to the original',
   solution: 'from the book',
@@ -20,7 +20,7 @@ const reasons: Readonly<Record<Reason, string>> = {
 
 export function History({ cell }: { readonly cell: Cell }): VNode | null {
   const [compared, setCompared] = useState<Revision>();
-  useEffect(() => void cell.keep(), []);
+  useEffect(() => void cell.loadSavedDraft(), []);
   const revisions = cell.draft.history.value.toReversed();
   if (!cell.draft.isOpen) return null;
   if (revisions.length === 0)
@@ -28,14 +28,14 @@ export function History({ cell }: { readonly cell: Cell }): VNode | null {
   const restore = async ({ text, reason, at }: Revision): Promise<void> => {
     setCompared(undefined);
     await cell.write(reason === 'reset' ? cell.source.original : text, 'restored');
-    cell.say(`Restored the version from ${timeOf(at)}`, 'done');
+    cell.showStatusText(`Restored the version from ${formatTimestamp(at)}`, 'done');
   };
   return (
     <ol class="history">
       {revisions.map((revision) => {
-        const time = timeOf(revision.at);
+        const time = formatTimestamp(revision.at);
         return (
-          <li key={keyOf(revision)}>
+          <li key={revisionKeyOf(revision)}>
             <span>
               {time}, {reasons[revision.reason]}
             </span>

@@ -6,7 +6,7 @@ import { codeIn, fileIn, isRule, isYaml, programOfText, splitFiles } from '../..
 import { FROZEN_HINT, isFrozenWrite } from '../../../runtime/errors/frozen-write.ts';
 import { parseCard } from '../../../runtime/parse-card.ts';
 import type { CellError, Output } from '../../../runtime/protocol.ts';
-import { type Places, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import { type Places, readSettings, withSettings } from '../../pictures/close-ups/settings.ts';
 import {
   type CellSource,
   changedLines,
@@ -127,7 +127,7 @@ function relocateToVisibleLine(
   const code = splitFiles(text).first;
   const lines = code.split('\n');
   const textOf = (number: number): string => lines[number - 1]?.trim() ?? '';
-  const edited = changedLines(withSettings(source.original, settingsIn(text, places), places), code);
+  const edited = changedLines(withSettings(source.original, readSettings(text, places), places), code);
   const suspects = [...edited, ...changedLines(source.original, code)].filter(
     (number) => !textOf(number).startsWith('//'),
   );
@@ -149,7 +149,7 @@ function relocateToEditedFile(
 ): Partial<CellError> {
   if (line === undefined || fileNameOf(file) !== fileNameOf(source.key)) return {};
   const { first, others } = splitFiles(text);
-  if (first !== fileIn(withSettings(source.original, settingsIn(text, places), places))) return {};
+  if (first !== fileIn(withSettings(source.original, readSettings(text, places), places))) return {};
   const edited = Object.entries(others).filter(
     ([name, code]) => !isYaml(name) && code !== fileIn(source.original, name),
   );
@@ -173,7 +173,7 @@ function unusedRuleHint({ key }: CellSource, text: string): string | undefined {
 }
 
 const weightHint = (text: string, places: Places = {}): string | undefined =>
-  'yourWeight' in places && Object.values(settingsIn(text, places)).includes(0)
+  'yourWeight' in places && Object.values(readSettings(text, places)).includes(0)
     ? 'A weight of 0 doesn’t turn a plugin off. The scheduler takes it as “not set”, and uses 1.'
     : undefined;
 

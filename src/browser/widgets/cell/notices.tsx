@@ -3,24 +3,24 @@ import { effect, type ReadonlySignal, signal } from '@preact/signals';
 import type { VNode } from 'preact';
 
 /** The status message next to the Run button. */
-export interface Status {
-  readonly words: string;
+export interface CardStatus {
+  readonly text: string;
   readonly tone: 'running' | 'done' | 'solved' | 'failed';
   /** Whether the runtime's name can be appended, as in "Ran with your change" + "in the sandbox". */
   readonly leadsToRuntime?: boolean;
 }
 
 /** A button's label and click handler. */
-export interface Action {
+export interface CardAction {
   readonly label: string;
   press(): void;
 }
 
 export interface Notice {
-  readonly words: string;
+  readonly message: string;
   readonly tone: 'plain' | 'warning';
   /** The notice's buttons. Pressing one closes the notice, unless the button sets `stays`. */
-  readonly actions?: readonly (Action & { readonly stays?: boolean })[];
+  readonly actions?: readonly (CardAction & { readonly stays?: boolean })[];
 }
 
 export class Notices {
@@ -78,7 +78,7 @@ export function NoticeView({
   if (!notice) return null;
   return (
     <div class={`notice ${notice.tone}`} data-notice={name}>
-      <p>{notice.words}</p>
+      <p>{notice.message}</p>
       {[...(notice.actions ?? []), { label: 'Close', stays: false, press() {} }].map((action) => (
         <button
           key={action.label}

@@ -3,11 +3,11 @@ import { computed } from '@preact/signals';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import { type PageWork, pageWork } from '../../state/saved-work/page-work.ts';
 import type { Notice, Notices } from './notices.tsx';
-import { type CellSource, yamlOf } from './source.ts';
+import { type CellSource, yamlExerciseOf } from './source.ts';
 
 const WAITS_FOR_RUN_NOTICE: Notice = {
   tone: 'warning',
-  words: 'This card has code from a link, a handout or a file. It doesn’t run until you press Run.',
+  message: 'This card has code from a link, a handout or a file. It doesn’t run until you press Run.',
 };
 
 export async function openDraft(draft: Draft, source: CellSource, notices: Notices): Promise<PageWork> {
@@ -20,28 +20,30 @@ export async function openDraft(draft: Draft, source: CellSource, notices: Notic
       kind === 'outside' && waitsForRun && !hasLinkNotice ? WAITS_FOR_RUN_NOTICE : undefined,
     );
   });
-  draft.trouble.subscribe((words) => notices.show('storage', words ? { tone: 'warning', words } : undefined));
+  draft.saveError.subscribe((words) =>
+    notices.show('storage', words ? { tone: 'warning', message: words } : undefined),
+  );
   draft.conflict.subscribe((conflict) => {
     if (!conflict) return;
     const { ours, theirs } = conflict;
     notices.show('tab', {
       tone: 'warning',
-      words: `You changed this program in another tab at ${timeOf(theirs.at)}, so this tab shows that version. The one from here (${timeOf(ours.at)}) is in the history.`,
+      message: `You changed this program in another tab at ${formatTimestamp(theirs.at)}, so this tab shows that version. The one from here (${formatTimestamp(ours.at)}) is in the history.`,
       actions: [{ label: 'Undo', press: () => draft.write(ours.text, 'restored') }],
     });
   });
   const offerOfYaml: Notice = {
     tone: 'plain',
-    words: 'This exercise is now in YAML. The TypeScript below still runs, and still counts.',
+    message: 'This exercise is now in YAML. The TypeScript below still runs, and still counts.',
     actions: [{ label: 'Switch to YAML', press: () => draft.write(source.original, 'reset') }],
   };
-  const isProgram = computed(() => source.yaml && !yamlOf(source, draft.text.value));
+  const isProgram = computed(() => source.yaml && !yamlExerciseOf(source, draft.text.value));
   isProgram.subscribe((is) => notices.show('yaml', is ? offerOfYaml : undefined));
   return work;
 }
 
 /** Formats a timestamp as a time of day, with the date unless it's today. */
-export function timeOf(at: number): string {
+export function formatTimestamp(at: number): string {
   const time = new Date(at);
   const day = time.toDateString() === new Date().toDateString() ? '' : `${time.toLocaleDateString()} `;
   return `${day}${time.toLocaleTimeString()}`;

@@ -4,8 +4,8 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
-import type { Call } from '../../../explain/questions/calls.ts';
-import type { KeptCall } from '../../../runtime/protocol.ts';
+import type { ReaderCall } from '../../../explain/questions/calls.ts';
+import type { RecordedCall } from '../../../runtime/protocol.ts';
 import type { SentencePair } from '../../state/change/sentence.ts';
 
 /** The run whose calls the reader can inspect in the call panel. */
@@ -18,17 +18,17 @@ interface CalledRun {
   /** The busy day on which a call failed, if one did. */
   readonly failedDay?: number | undefined;
   /** The calls to list instead of the trace's, which omits those of a failed plugin. */
-  readonly calls?: readonly Call[] | undefined;
+  readonly calls?: readonly ReaderCall[] | undefined;
 }
 
 type PictureAnswer = Partial<SentencePair> & { readonly run: number };
 
 export class CardPlayback {
-  readonly #calls = signal<readonly Call[]>([]);
-  readonly #callsOf = signal('');
+  readonly #calls = signal<readonly ReaderCall[]>([]);
+  readonly #callsCode = signal('');
   readonly #calledRun = signal<CalledRun | undefined>(undefined);
   readonly #showsCall = signal(false);
-  readonly #openedCall = signal<KeptCall | undefined>(undefined);
+  readonly #openedCall = signal<RecordedCall | undefined>(undefined);
   readonly #drawnDay = signal<number | undefined>(undefined);
   readonly #drawnPod = signal<string | undefined>(undefined);
   readonly #playingCall = signal<number | undefined>(undefined);
@@ -36,14 +36,14 @@ export class CardPlayback {
   readonly #answer = signal<PictureAnswer | undefined>(undefined);
 
   /** The calls to the reader's functions in the last run that was shown. */
-  readonly calls: ReadonlySignal<readonly Call[]> = this.#calls;
+  readonly calls: ReadonlySignal<readonly ReaderCall[]> = this.#calls;
   /** The card's code at the time of `calls`. */
-  readonly callsOf: ReadonlySignal<string> = this.#callsOf;
+  readonly callsCode: ReadonlySignal<string> = this.#callsCode;
   /** The run that made the calls, or undefined while they come from the build-time run. */
   readonly calledRun: ReadonlySignal<CalledRun | undefined> = this.#calledRun;
   /** Whether the call panel is open. */
   readonly showsCall: ReadonlySignal<boolean> = this.#showsCall;
-  readonly openedCall: ReadonlySignal<KeptCall | undefined> = this.#openedCall;
+  readonly openedCall: ReadonlySignal<RecordedCall | undefined> = this.#openedCall;
   /** The busy day that a workbench's picture shows. */
   readonly drawnDay: ReadonlySignal<number | undefined> = this.#drawnDay;
   /** The name of the Pod that the picture draws, such as `web-2`. */
@@ -56,17 +56,17 @@ export class CardPlayback {
   readonly answer: ReadonlySignal<PictureAnswer | undefined> = this.#answer;
 
   /** Sets the calls that the card lists. Pass `code` if they came from different code than before. */
-  listCalls(calls: readonly Call[], code = this.#callsOf.peek()): void {
+  setCalls(calls: readonly ReaderCall[], code = this.#callsCode.peek()): void {
     this.#calls.value = calls;
-    this.#callsOf.value = code;
+    this.#callsCode.value = code;
   }
 
-  offerCallsOf(run: CalledRun): void {
+  setCalledRun(run: CalledRun): void {
     this.#calledRun.value = run;
   }
 
   /** Tells the card that the call's panel is open. `call` is undefined while the panel has no call to show. */
-  markOpen(call: KeptCall | undefined): void {
+  markOpen(call: RecordedCall | undefined): void {
     this.#showsCall.value = true;
     this.#openedCall.value = call;
   }
@@ -76,7 +76,7 @@ export class CardPlayback {
     this.#openedCall.value = undefined;
   }
 
-  showDrawn(pod: string | undefined, day?: number): void {
+  setDrawnPod(pod: string | undefined, day?: number): void {
     this.#drawnPod.value = pod;
     this.#drawnDay.value = day;
   }

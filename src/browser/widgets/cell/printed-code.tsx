@@ -7,14 +7,14 @@
 import type { VNode } from 'preact';
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { fileIn, isYaml } from '../../../runtime/card-text.ts';
-import { spansOf } from '../../base/code/spans.ts';
+import { splitIntoSpans } from '../../base/code/spans.ts';
 import type { Cell } from './cell.ts';
 import { offsetAt, selectedOffsets } from './click-offset.ts';
-import { CodeLines, type Colors } from './code-lines.tsx';
+import { CodeLines, type TokensByLine } from './code-lines.tsx';
 
 interface Props {
   readonly cell: Cell;
-  readonly colors: Colors;
+  readonly colors: TokensByLine;
 }
 
 /**
@@ -44,7 +44,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
         wrong={wrong}
         marks={[
           ...settings.map((span) => ({ ...span, class: 'setting' })),
-          ...spansOf(text, selected).map((span) => ({ ...span, class: 'selected' })),
+          ...splitIntoSpans(text, selected).map((span) => ({ ...span, class: 'selected' })),
         ]}
         inView={inView}
       />
@@ -101,7 +101,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
     // cursor into view.
     const { top } = (currentTarget as Element).getBoundingClientRect();
     setClickedAt(clientY - top);
-    cell.editors.released = new Promise((resolve) => {
+    cell.editors.mouseReleased = new Promise((resolve) => {
       const listening = new AbortController();
       const release = (): void => {
         listening.abort();
@@ -135,7 +135,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
       data-part="code"
       onMouseDown={onMouseDown}
       onClick={onClick}
-      onPointerEnter={({ pointerType }) => pointerType === 'mouse' && cell.editors.warm()}
+      onPointerEnter={({ pointerType }) => pointerType === 'mouse' && cell.editors.preload()}
     >
       {code}
       <textarea
@@ -153,7 +153,7 @@ export function PrintedCode({ cell, colors }: Props): VNode {
         onKeyUp={showSelection}
         onInput={({ currentTarget }) => {
           showSelection();
-          cell.type(currentTarget.value);
+          cell.applyTypedText(currentTarget.value);
         }}
       />
     </div>

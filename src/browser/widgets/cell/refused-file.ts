@@ -4,8 +4,8 @@
  */
 import { isNode } from 'yaml';
 import type { FileProblem } from '../editor/editor.ts';
-import { manifestsIn } from '../editor/manifest/documents.ts';
-import { type Mistake, mistakesIn } from '../editor/manifest/mistakes.ts';
+import { parseManifests } from '../editor/manifest/documents.ts';
+import { findManifestMistakes, type ManifestMistake } from '../editor/manifest/mistakes.ts';
 
 interface RefusedFile {
   readonly file: string;
@@ -15,8 +15,8 @@ interface RefusedFile {
 
 const PROBLEMS_MAX = 3;
 
-export async function problemsIn({ file, text, stderr }: RefusedFile): Promise<FileProblem[]> {
-  const mistakes = await mistakesIn(text);
+export async function locateKubectlErrors({ file, text, stderr }: RefusedFile): Promise<FileProblem[]> {
+  const mistakes = await findManifestMistakes(text);
   return (mistakes.length > 0 ? mistakes : findInvalidFields(text, stderr))
     .slice(0, PROBLEMS_MAX)
     .map(({ from, message }) => {
@@ -29,10 +29,10 @@ export async function problemsIn({ file, text, stderr }: RefusedFile): Promise<F
  * Locates the fields named in a message such as `The Pod "nginx" is invalid: spec.containers[0].image:
  * Required value`.
  */
-function findInvalidFields(text: string, stderr: string): Omit<Mistake, 'to'>[] {
+function findInvalidFields(text: string, stderr: string): Omit<ManifestMistake, 'to'>[] {
   const [, kind, name, causes = ''] =
     /([A-Z]\w+)[\w.]* "([^"]*)" is invalid:(.*(?:\n\* .*)*)/.exec(stderr) ?? [];
-  const manifest = manifestsIn(text).find(
+  const manifest = parseManifests(text).find(
     (each) => each.kind === kind && (each.document.getIn(['metadata', 'name']) ?? name) === name,
   );
   if (!manifest) return [];

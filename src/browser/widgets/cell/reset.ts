@@ -1,9 +1,9 @@
 /** A card's Reset button. After a change that replaced the text, the same button undoes that change. */
 import type { Cell } from './cell.ts';
-import type { Action } from './notices.tsx';
+import type { CardAction } from './notices.tsx';
 
 /** Returns the button's current action, Reset or Undo, or undefined if there's nothing to revert. */
-export function resetActionOf(cell: Cell): Action | undefined {
+export function resetActionOf(cell: Cell): CardAction | undefined {
   const customAction = cell.extensions.get('resetAction');
   if (customAction) return customAction();
   if (cell.origin.value.kind === 'submission') return undefined;
@@ -14,10 +14,10 @@ export function resetActionOf(cell: Cell): Action | undefined {
 
 export async function undo(cell: Cell): Promise<void> {
   await cell.write(cell.draft.replacedText, 'undone');
-  cell.say('Your program is back', 'done');
+  cell.showStatusText('Your program is back', 'done');
 }
 
 async function reset(cell: Cell): Promise<void> {
   await cell.write(cell.source.original, 'reset');
-  cell.say('Reset to the original', 'done');
+  cell.showStatusText('Reset to the original', 'done');
 }

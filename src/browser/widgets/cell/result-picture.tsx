@@ -5,7 +5,7 @@ import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../pictures/close-ups/close-up-state.ts';
 import { loadCloseUp } from '../../pictures/close-ups/load-close-up.ts';
-import { Subjects } from '../../pictures/close-ups/menu.tsx';
+import { SubjectPicker } from '../../pictures/close-ups/menu.tsx';
 import { createPlayback } from '../../pictures/close-ups/playback.ts';
 import { Caption, Stage } from '../../pictures/close-ups/stage.tsx';
 import type { Cell } from './cell.ts';
@@ -39,7 +39,7 @@ function Picture({ cell, closeUp }: { readonly cell: Cell; readonly closeUp: Clo
   const pick = (subject: string): void => state.pick(subject);
   return (
     <div class="close-up result-picture">
-      {label && <p class="caption">{label.words}</p>}
+      {label && <p class="caption">{label.text}</p>}
       <div class="close-up-picture">
         <Stage {...drawn} pick={pick} />
       </div>
@@ -49,7 +49,7 @@ function Picture({ cell, closeUp }: { readonly cell: Cell; readonly closeUp: Clo
         </span>
       </p>
       <div class="close-up-clock">{scene.facts !== undefined && <ClockBar clock={playback.clock} />}</div>
-      {scene.subject !== undefined && <Subjects scene={scene} pick={pick} />}
+      {scene.subject !== undefined && <SubjectPicker scene={scene} pick={pick} />}
     </div>
   );
 }

@@ -3,12 +3,12 @@ import type { VNode } from 'preact';
 import { useEffect, useMemo, useRef } from 'preact/hooks';
 import { useAnnouncement } from '../../base/dom/announce.ts';
 import { narrow } from '../../base/dom/narrow.ts';
-import { useLasting } from '../../base/dom/use-lasting.ts';
+import { useDelayedFlag } from '../../base/dom/use-delayed-flag.ts';
 import { Output } from '../../pictures/output/output.tsx';
-import type { Side } from '../../state/run/page-store.ts';
+import type { ComparisonSide } from '../../state/run/page-store.ts';
 import type { Cell } from './cell.ts';
 import { editedResult } from './explain.ts';
-import type { Result } from './runs.ts';
+import type { CardResultData } from './runs.ts';
 import {
   changedLines,
   fileNameOf,
@@ -18,9 +18,9 @@ import {
   ruleFileOf,
   suggestedText,
 } from './source.ts';
-import { usePart } from './use-part.ts';
+import { useLazyModule } from './use-lazy-module.ts';
 
-const sides: readonly (readonly [Side, string])[] = [
+const sides: readonly (readonly [ComparisonSide, string])[] = [
   ['yours', 'With your change'],
   ['without', 'Without it'],
 ];
@@ -28,7 +28,13 @@ const sides: readonly (readonly [Side, string])[] = [
 const loadPicture = async () => (await import('./result-picture.tsx')).loadResultPicture();
 const loadLog = () => import('../../pictures/output/store-log.tsx');
 
-export function ResultView({ cell, result }: { readonly cell: Cell; readonly result: Result }): VNode {
+export function ResultView({
+  cell,
+  result,
+}: {
+  readonly cell: Cell;
+  readonly result: CardResultData;
+}): VNode {
   const { store } = cell;
   const element = useRef<HTMLElement>(null);
   const originalRun =
@@ -43,7 +49,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
         answer?.sentence?.concat((answer.isOpen && result.comparison?.failedCommand) || []) ??
         result.comparison?.sentence)) ?? [];
   const isOld = cell.text.value !== result.code || cell.runs.didNotStart.value;
-  const isLasting = useLasting(isOld || cell.runs.running.value !== undefined);
+  const isLasting = useDelayedFlag(isOld || cell.runs.running.value !== undefined);
   const waits = cell.origin.value.waitsForRun || cell.runs.didNotStart.value;
   const ending = sentence.length === 0 && result.run === store.run.value?.id && cell.playback.ending.value;
   // Only announce the result after Run. If a picture control started the run, screen readers get the
@@ -56,9 +62,9 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
     result.run,
   );
   const checks = cell.runs.checks.value;
-  const picture = usePart(cell, 'the picture', loadPicture, cell.source.subject !== undefined);
+  const picture = useLazyModule(cell, 'the picture', loadPicture, cell.source.subject !== undefined);
   const hasLog = cell.source.driver !== undefined;
-  const log = usePart(cell, 'the picture', loadLog, hasLog);
+  const log = useLazyModule(cell, 'the picture', loadLog, hasLog);
   const hasError = outputs.some(({ kind }) => kind === 'error');
   const advice = result.advice && !showsOriginal && (
     <p class="advice">
@@ -97,7 +103,7 @@ export function ResultView({ cell, result }: { readonly cell: Cell; readonly res
           key={log ? 'drawn' : 'text'}
           outputs={outputs}
           isWhole={hasLog}
-          drawOwn={log?.drawStoreLog}
+          drawCustomView={log?.drawStoreLog}
           onLine={(line, column, file = cell.source.key) => void cell.editors.open(line, column, file)}
           namesFiles={cell.tabs.namesFiles}
           onLonger={(timeoutMs) => void cell.run({ timeoutMs })}

@@ -1,17 +1,17 @@
 /** Runs a card's program through the store, and puts the result on the card. */
 import { batch } from '@preact/signals';
 import { codeIn, splitFiles, yamlFilesOf } from '../../../runtime/card-text.ts';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { needsNode } from '../../../runtime/needs-node.ts';
 import { BOOK_RUN_TIMEOUT_MS, type Program } from '../../../runtime/protocol.ts';
 import { withSeed } from '../../../runtime/replay/seed.ts';
-import { timeWords } from '../../../runtime/time-words.ts';
 import { idle } from '../../base/dom/first-interaction.ts';
-import { isWorthTrying } from '../../state/run/chosen-runtime.ts';
+import { shouldTryWebContainer } from '../../state/run/chosen-runtime.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell } from './cell.ts';
-import { choiceFor, isLessonCard, needsConsent } from './node/card-runtime.ts';
+import { isLessonCard, needsConsent, runtimeChoiceFor } from './node/card-runtime.ts';
 import type { RunOptions } from './runs.ts';
-import { fileNameOf, isStepProgram, programWith, suggestedText, yamlOf } from './source.ts';
+import { buildCardProgram, fileNameOf, isStepProgram, suggestedText, yamlExerciseOf } from './source.ts';
 
 const loadExplain = () => import('./explain.ts');
 const loadNodeRuntime = () => import('./node/node-runtime.tsx');
@@ -20,7 +20,7 @@ const loadNodeRuntime = () => import('./node/node-runtime.tsx');
 export async function runCell(cell: Cell, options: RunOptions = {}): Promise<void> {
   if (cell.origin.peek().waitsForRun) return;
   const running = cell.runs.begin();
-  cell.say('Running…', 'running');
+  cell.showStatusText('Running…', 'running');
   const explaining = cell.load('the output', loadExplain);
   const run = await start(cell, options, running.signal);
   const explain = await explaining;
@@ -30,7 +30,7 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
   const refusal = options.from && run?.outputs.find(({ kind }) => kind === 'error');
   if (refusal && refusal.kind === 'error' && refusal.error.name === 'ForkRefused') {
     await runCell(cell);
-    return cell.say(`${refusal.error.message} It ran from the beginning instead.`, 'failed');
+    return cell.showStatusText(`${refusal.error.message} It ran from the beginning instead.`, 'failed');
   }
   if (run && explain) {
     const wasAskedFor = run.trigger === 'button';
@@ -47,13 +47,13 @@ export async function runCell(cell: Cell, options: RunOptions = {}): Promise<voi
     void explain.explainAdmission(cell, run).catch(console.warn);
     void explain.markFileProblems(cell, run).catch(console.warn);
     await explain.checkExercise(cell, run);
-    await explain.findFailedCall(cell, run);
+    await explain.revealFailedCall(cell, run);
     if (wasAskedFor) void explain.compareWithBook(cell, run);
-    else if (run.trigger === 'typing') void explain.compareAtRest(cell, run).catch(console.warn);
+    else if (run.trigger === 'typing') void explain.compareWhenIdle(cell, run).catch(console.warn);
   }
   cell.runs.end(running);
   // Preload the rest of the engine when idle, in case the reader goes offline before the next run.
-  void idle().then(() => Promise.allSettled([cell.store.runtimes.warmEngine(), explain?.warmComparison()]));
+  void idle().then(() => Promise.allSettled([cell.store.runtimes.warmEngine(), explain?.loadComparison()]));
 }
 
 /**
@@ -65,7 +65,7 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   if (cell.origin.peek().kind === 'submission') return startSubmission(cell, signal);
   const request = buildRunRequest(cell, options);
   const { runtimes } = store;
-  const choice = options.from ? 'sandbox' : choiceFor(cell);
+  const choice = options.from ? 'sandbox' : runtimeChoiceFor(cell);
   const isPressed = request.trigger === 'button';
   const isNode = needsNode(request.program.files);
   // Only Run starts a WebContainer. After that, typing uses it too, because the program may rely on its
@@ -97,7 +97,7 @@ async function start(cell: Cell, options: RunOptions, signal: AbortSignal): Prom
   );
   const run = await ended;
   if (run.runtime && isPressed) node?.offerShell(cell);
-  if (proven === 'untried' && isWorthTrying())
+  if (proven === 'untried' && shouldTryWebContainer())
     import('./node/automatic.ts').then(({ tryContainer }) => tryContainer(runtimes)).catch(console.warn);
   return run;
 }
@@ -108,7 +108,8 @@ const LONG_RUN_MS = 1_500;
 function showProgress(cell: Cell): (now: number) => void {
   const startedAt = performance.now();
   return (now) => {
-    if (performance.now() - startedAt > LONG_RUN_MS) cell.runs.showProgress(`${timeWords(now)} simulated`);
+    if (performance.now() - startedAt > LONG_RUN_MS)
+      cell.runs.showProgress(`${formatClusterTime(now)} simulated`);
   };
 }
 
@@ -129,13 +130,13 @@ function buildRunRequest(cell: Cell, { from, trigger = 'button' }: RunOptions): 
   const code = cell.text.peek();
   const seed = cell.runs.seed.peek();
   const seeded = (text: string): Program =>
-    seed === undefined ? programWith(source, text) : withSeed(programWith(source, text), seed);
+    seed === undefined ? buildCardProgram(source, text) : withSeed(buildCardProgram(source, text), seed);
   const program = seeded(code);
   const isEdited = code !== source.original;
   // The book's programs are known to end, so they get more time.
   const isBookCode =
     hasOnlySettingChanges(cell) ||
-    yamlOf(source, code) ||
+    yamlExerciseOf(source, code) ||
     codeIn(code) === codeIn(source.original) ||
     [source.original, suggestedText(source), source.solution].includes(code);
   return {
@@ -149,14 +150,14 @@ function buildRunRequest(cell: Cell, { from, trigger = 'button' }: RunOptions): 
       runFrom: canFork(cell) ? (position) => void runCell(cell, { from: position }) : undefined,
     },
     from,
-    timeoutMs: cell.runs.grantedMs ?? (isBookCode ? BOOK_RUN_TIMEOUT_MS : undefined),
+    timeoutMs: cell.runs.extendedTimeoutMs ?? (isBookCode ? BOOK_RUN_TIMEOUT_MS : undefined),
   };
 }
 
 /** Whether the card's text differs from the original only in values that the picture's controls can set. */
 const hasOnlySettingChanges = ({ source, text, extensions }: Cell): boolean =>
   isStepProgram(source) &&
-  (extensions.get('controls')?.couldMake(text.peek(), source.original) ?? text.peek() === source.original);
+  (extensions.get('controls')?.canProduce(text.peek(), source.original) ?? text.peek() === source.original);
 
 /**
  * Whether the edited program can take over midway through the original's run. A fork only swaps hooks and

@@ -4,13 +4,13 @@ import type { ComponentChildren } from 'preact';
 import type { CheckResult } from '../../../explain/exercise/checks.ts';
 import type { CellRuntime, Output } from '../../../runtime/protocol.ts';
 import type { MarkedLine } from '../../state/change/output-changes.ts';
-import type { Part, SentencePair } from '../../state/change/sentence.ts';
+import type { SentencePair, SentencePart } from '../../state/change/sentence.ts';
 import type { Trigger } from '../../state/run/run.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import type { FileProblem } from '../editor/editor.ts';
 import type { Extensions } from './extensions.ts';
 
-export interface Result {
+export interface CardResultData {
   /** The text that ran. */
   readonly code: string;
   readonly outputs: readonly Output[];
@@ -19,7 +19,7 @@ export interface Result {
   /** Whether the reader pressed Run, as opposed to typing or using a control in the picture. */
   readonly wasAskedFor?: boolean;
   /** A prewritten summary of the result, for a suggested change or an exercise. */
-  readonly sentence?: readonly Part[] | undefined;
+  readonly sentence?: readonly SentencePart[] | undefined;
   /**
    * The comparison with the original program's run. It serves as the summary if neither `sentence` nor the
    * picture provides one.
@@ -60,7 +60,7 @@ export class Runs {
   readonly #seed = signal<number | undefined>(undefined);
   readonly #running = signal<AbortController | undefined>(undefined);
   readonly #progress = signal('');
-  readonly #result = signal<Result | undefined>(undefined);
+  readonly #result = signal<CardResultData | undefined>(undefined);
   readonly #ranIn = signal<CellRuntime['kind'] | undefined>(undefined);
   readonly #didNotStart = signal(false);
   readonly #checks = signal<readonly CheckResult[]>([]);
@@ -73,7 +73,7 @@ export class Runs {
   readonly running: ReadonlySignal<AbortController | undefined> = this.#running;
   /** A progress message for a long run, giving the time simulated so far. */
   readonly progress: ReadonlySignal<string> = this.#progress;
-  readonly result: ReadonlySignal<Result | undefined> = this.#result;
+  readonly result: ReadonlySignal<CardResultData | undefined> = this.#result;
   /** The runtime that produced the result. */
   readonly ranIn: ReadonlySignal<CellRuntime['kind'] | undefined> = this.#ranIn;
   /** Whether the last run couldn't start, so that the result is from an earlier one. */
@@ -84,7 +84,7 @@ export class Runs {
   /** The panel that a run has opened below the buttons, such as a shell. */
   readonly panel: ReadonlySignal<ComponentChildren> = this.#panel;
   /** The longer time limit that the reader has asked for. It also applies to their next edits. */
-  grantedMs: number | undefined;
+  extendedTimeoutMs: number | undefined;
   readonly #draft: Draft;
   readonly #extensions: Extensions;
   readonly #run: (options: RunOptions) => Promise<void>;
@@ -109,7 +109,7 @@ export class Runs {
 
   async start(options: RunOptions): Promise<void> {
     this.cancelRerun();
-    const { trigger = 'button', timeoutMs = this.grantedMs } = options;
+    const { trigger = 'button', timeoutMs = this.extendedTimeoutMs } = options;
     const startId = ++this.#latestStartId;
     const patienceMs = this.#extensions.get('patienceMs');
     if (trigger === 'typing' && patienceMs) {
@@ -120,7 +120,7 @@ export class Runs {
     // since it appeared.
     if (trigger === 'button' && !options.timeoutMs) this.#draft.allowRuns();
     if (this.#draft.origin.peek().waitsForRun) return;
-    this.grantedMs = timeoutMs;
+    this.extendedTimeoutMs = timeoutMs;
     const startedAt = performance.now();
     this.#currentRun = this.#run(options);
     await this.#currentRun;
@@ -153,7 +153,7 @@ export class Runs {
     await this.#currentRun;
   }
 
-  useSeed(seed: number | undefined): void {
+  setSeed(seed: number | undefined): void {
     this.#seed.value = seed;
   }
 
@@ -181,7 +181,7 @@ export class Runs {
     if (this.#running.peek() === running) this.#running.value = undefined;
   }
 
-  showResult(result: Result): void {
+  showResult(result: CardResultData): void {
     this.#result.value = result;
   }
 

@@ -1,8 +1,8 @@
 /** Saves that the reader has solved a card's exercise. */
 import { readMarker } from '../../state/saved-work/marker.ts';
 import type { PageWork } from '../../state/saved-work/page-work.ts';
-import { keepPassedText } from '../../state/saved-work/passed-texts.ts';
-import { askToKeep } from '../../state/saved-work/persistence.ts';
+import { savePassedText } from '../../state/saved-work/passed-texts.ts';
+import { requestPersistentStorage } from '../../state/saved-work/persistence.ts';
 import type { Cell } from './cell.ts';
 
 /** We suggest a backup after the third solved exercise, the thirteenth, and so on. */
@@ -11,22 +11,22 @@ const BACKUP = { after: 3, every: 10 } as const;
 /** @param text the text that passed the checks */
 export async function saveSolved(cell: Cell, text: string): Promise<void> {
   const { key, driver } = cell.source;
-  const work = await cell.keep();
+  const work = await cell.loadSavedDraft();
   if (!work) return;
-  if (driver) await keepPassedText(work, key, text, cell.draft.originOf(text));
+  if (driver) await savePassedText(work, key, text, cell.draft.originOf(text));
   // Count only solved programs toward the backup reminder, not goals or questions.
   const before = Object.keys(readMarker().solved).filter((each) => each.endsWith('.ts'));
-  await work.solve({ cell: key, at: Date.now(), step: cell.step });
+  await work.markSolved({ cell: key, at: Date.now(), step: cell.step });
   if ((before.length + 1) % BACKUP.every === BACKUP.after && !before.includes(key))
     void suggestBackup(cell, work);
 }
 
 async function suggestBackup(cell: Cell, work: PageWork): Promise<void> {
-  if (await askToKeep()) return;
+  if (await requestPersistentStorage()) return;
   const save = async () => (await import('./save-work-file.ts')).saveWorkFile(work);
   cell.notices.show('backup', {
     tone: 'plain',
-    words:
+    message:
       'Your browser may delete your work if you’re away for a week, or if this is a private window. To be safe, save it as a file.',
     actions: [{ label: 'Save as a file, with its history', press: () => void save() }],
   });

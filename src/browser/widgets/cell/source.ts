@@ -37,7 +37,7 @@ export interface CellSource {
   readonly original: string;
   /** The program's supporting files, which have no tab, by path. */
   readonly beside?: Readonly<Record<string, string>> | undefined;
-  /** The positions of each file's type annotations (see `typesInText`), by path. */
+  /** The positions of each file's type annotations (see `findTypeRanges`), by path. */
   readonly types?: Readonly<Record<string, string | undefined>> | undefined;
   /** The suggested change, as search and replace pairs. */
   readonly edits?: readonly (readonly [text: string, replacement: string])[] | undefined;
@@ -79,7 +79,7 @@ export interface YamlExercise {
  * Returns the card's YAML exercise, unless `text` is TypeScript. Saved work and links can hold a whole
  * program for such an exercise, which then runs as it is.
  */
-export const yamlOf = ({ yaml }: Pick<CellSource, 'yaml'>, text: string): YamlExercise | undefined =>
+export const yamlExerciseOf = ({ yaml }: Pick<CellSource, 'yaml'>, text: string): YamlExercise | undefined =>
   /^(?:import|const|await) /m.test(text) ? undefined : yaml;
 
 export const fileNameOf = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
@@ -91,16 +91,16 @@ export function editedPath({ key, firstFile = key, opens, beside }: CellSource):
 }
 
 /** Builds the runnable program from a card's text and its hidden files. */
-export function programWith(source: CellSource, text: string): Program {
+export function buildCardProgram(source: CellSource, text: string): Program {
   const path = editedPath(source);
   const entry = source.driver ?? (source.opens === undefined ? path : `content/cells/${source.key}`);
-  const yaml = yamlOf(source, text);
+  const yaml = yamlExerciseOf(source, text);
   const { files } = programOfText(text, yaml?.name ?? path);
   return { files: { ...source.beside, ...(yaml && { [entry]: yaml.program }), ...files }, entry };
 }
 
 export const firstFileOf = (source: CellSource, text: string): string =>
-  yamlOf(source, text)?.name ?? source.opens ?? source.firstFile ?? source.key;
+  yamlExerciseOf(source, text)?.name ?? source.opens ?? source.firstFile ?? source.key;
 
 /**
  * Returns the name of the file with the reader's plugin or hook, if any. Older saved work has no such file.

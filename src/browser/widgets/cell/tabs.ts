@@ -50,7 +50,7 @@ export class Tabs {
   }
 
   /** The open file's language, which determines its editor. */
-  get edited(): { readonly yaml: boolean } {
+  get language(): { readonly yaml: boolean } {
     return { yaml: Boolean(this.#source.yaml) || isYaml(this.file) };
   }
 
@@ -77,7 +77,7 @@ export class Tabs {
   }
 
   /** Opens the plugin or hook file if `next` uses it and the current text doesn't. */
-  pickReturningRule(next: string): void {
+  pickRuleIfNewlyUsed(next: string): void {
     if (this.#skipsRule(this.#text.peek()) && !this.#skipsRule(next)) this.#picked.value = this.#source.tab;
   }
 

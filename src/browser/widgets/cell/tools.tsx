@@ -4,7 +4,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { codeIn, fileIn } from '../../../runtime/card-text.ts';
 import { downloadAs } from '../../base/dom/download.ts';
 import { noteUsedSolution } from '../../state/saved-work/used-solutions.ts';
-import { chooseEditor, type EditorKind, editorKind, hasChoice } from '../editor/load-editor.ts';
+import { canChooseEditor, chooseEditor, type EditorKind, editorKind } from '../editor/load-editor.ts';
 import type { Cell } from './cell.ts';
 import { CopyLink } from './copy-link.tsx';
 import { Diff } from './diff.tsx';
@@ -55,7 +55,7 @@ export function Tools({ cell }: Props): VNode {
         <button type="button" onClick={async () => (await cell.editors.open())?.find()}>
           Find
         </button>
-        {!cell.tabs.edited.yaml && (
+        {!cell.tabs.language.yaml && (
           <button type="button" onClick={async () => (await cell.editors.open())?.format()}>
             Format
           </button>
@@ -69,13 +69,13 @@ export function Tools({ cell }: Props): VNode {
             placeholder="1"
             value={cell.runs.seed.value ?? ''}
             onChange={({ currentTarget: input }) => {
-              cell.runs.useSeed(
+              cell.runs.setSeed(
                 input.value !== '' && input.checkValidity() ? input.valueAsNumber : undefined,
               );
             }}
           />
         </label>
-        {hasChoice(cell.tabs.edited) && <EditorChoice cell={cell} />}
+        {canChooseEditor(cell.tabs.language) && <EditorChoice cell={cell} />}
       </div>
       {Panel && (
         <div class="panel" data-part="panel">
@@ -132,7 +132,7 @@ function SolutionChanges({ cell }: Props): VNode {
 }
 
 function EditorChoice({ cell }: Props): VNode {
-  const [kind, setKind] = useState(() => editorKind(cell.tabs.edited));
+  const [kind, setKind] = useState(() => editorKind(cell.tabs.language));
   const other: EditorKind = kind === 'monaco' ? 'codemirror' : 'monaco';
   const choose = async (): Promise<void> => {
     chooseEditor(other);

@@ -1,5 +1,5 @@
 /** Adds a suggested fix to common TypeScript errors. */
-import type { Problem } from '../editor/editor.ts';
+import type { EditorProblem } from '../editor/editor.ts';
 
 /**
  * Matches errors about a Deployment's fields, which occur because a hook's object is typed as a Pod by
@@ -43,7 +43,7 @@ const STRING_INDEX_ERROR = /type 'string' can't be used to index type '\{ [^:]+:
 const READONLY_ARGUMENT_ERROR =
   /(?:\{ readonly |Readonly).*?' is not assignable to (?:parameter of )?type '([A-Z]\w*)(?:\[\])?'|'\(\w+: ([A-Z]\w*)\b.*' is not assignable to .*\{ readonly /;
 
-export function withTypeAdvice<ProblemType extends Problem>(
+export function withTypeAdvice<ProblemType extends EditorProblem>(
   problem: ProblemType | undefined,
   program: string,
 ): ProblemType | undefined {

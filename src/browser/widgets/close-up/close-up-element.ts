@@ -2,11 +2,11 @@
  * The `<one-pod-close-up>` custom element, which holds a step's picture. The build renders a static picture
  * into it. Once someone is reading the page, the element loads the code that makes it interactive.
  */
-import { whileReading } from '../../base/dom/first-interaction.ts';
+import { waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { CellElement } from '../cell/cell-element.tsx';
-import { bookRequest } from './book-request.ts';
+import { buildBookRunRequest } from './book-request.ts';
 import { wantsAllControls } from './controls-choice.ts';
 import type { StepRuns } from './step-runs.ts';
 
@@ -17,9 +17,9 @@ export class CloseUpElement extends HTMLElement {
   connectedCallback(): void {
     this.toggleAttribute('data-all-controls', wantsAllControls());
     addEventListener('beforeprint', () => this.#printStill());
-    storeOf(this).startWith({
-      firstRun: async () => this.#runs?.firstRun() ?? bookRequest((await this.#cell()).source),
-      isLeftBehind: (run) => this.#runs?.isLeftBehind(run) ?? false,
+    storeOf(this).setClusterSource({
+      firstRun: async () => this.#runs?.firstRun() ?? buildBookRunRequest((await this.#cell()).source),
+      isOutdated: (run) => this.#runs?.isOutdated(run) ?? false,
     });
     this.#start().catch((error) => {
       console.warn(error);
@@ -45,7 +45,7 @@ export class CloseUpElement extends HTMLElement {
   }
 
   async #start(): Promise<void> {
-    await whileReading();
+    await waitUntilReading();
     const { connectCloseUp } = await import('./connect-close-up.tsx');
     this.#runs = await connectCloseUp(this, await this.#cell());
     this.dataset['ready'] = '';

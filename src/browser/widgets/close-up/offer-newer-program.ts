@@ -4,8 +4,8 @@
  */
 import { computed } from '@preact/signals';
 import { isWorkbench } from '../../../explain/workbenches.ts';
-import { settingsIn } from '../../pictures/close-ups/settings.ts';
-import { isOlderWorkbenchProgram } from '../../state/saved-work/home.ts';
+import { readSettings } from '../../pictures/close-ups/settings.ts';
+import { isOlderWorkbenchProgram } from '../../state/saved-work/owning-card.ts';
 import type { Cell } from '../cell/cell.ts';
 import type { Notice } from '../cell/notices.tsx';
 
@@ -14,13 +14,13 @@ export function offerNewerProgram(cell: Cell): void {
   const hasMore = (one: object, other: object): boolean => Object.keys(one).some((name) => !(name in other));
   const isOlder = computed(() => {
     const [text, places] = [cell.text.value, cell.places];
-    const constants = settingsIn(text);
+    const constants = readSettings(text);
     if (isWorkbench(key)) return isOlderWorkbenchProgram(constants);
-    return hasMore(constants, settingsIn(original)) && hasMore(places, settingsIn(text, places));
+    return hasMore(constants, readSettings(original)) && hasMore(places, readSettings(text, places));
   });
   const offer: Notice = {
     tone: 'plain',
-    words:
+    message:
       'Some of the picture’s controls don’t fit this version of the program. If you switch, yours stays in the history.',
     actions: [{ label: 'Switch to the book’s', press: () => void cell.write(original, 'reset') }],
   };

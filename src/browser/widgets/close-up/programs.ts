@@ -8,12 +8,12 @@ import type { Cell } from '../cell/cell.ts';
  * @param engineWarmedUp resolves when the warm-up run has ended. Runs wait for it, so that they don't compete
  * for the CPU.
  */
-export function programOf(cell: Cell, engineWarmedUp: Promise<void>): StepProgram {
+export function createStepProgram(cell: Cell, engineWarmedUp: Promise<void>): StepProgram {
   return {
     original: cell.source.original,
     waitingText: computed(() => (cell.origin.value.waitsForRun ? cell.text.value : undefined)),
     async change(change, reason) {
-      await cell.keep();
+      await cell.loadSavedDraft();
       const text = change(cell.text.peek());
       if (text !== cell.text.peek()) await cell[reason === 'reset' ? 'write' : 'change'](text, reason);
       cell.runs.cancelRerun();

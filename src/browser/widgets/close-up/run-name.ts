@@ -1,5 +1,5 @@
 /** Builds the label above a step's picture, such as "Showing your changes.", and its Reset or Undo button. */
-import { bookRunName, whatIfName } from '../../base/words/run-words.ts';
+import { bookRunName, whatIfName } from '../../base/words/run-names.ts';
 import type { RunName } from '../../pictures/close-ups/step-top.tsx';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import type { Cell } from '../cell/cell.ts';
@@ -16,14 +16,14 @@ export function nameOfRun({ part, copy, card }: StepRuns, cell: Cell): RunName {
     state.label.value ??
     (state.program.value === state.original
       ? undefined
-      : { words: 'Showing your settings.', action: { label: 'Reset', press: () => state.reset() } });
+      : { text: 'Showing your settings.', action: { label: 'Reset', press: () => state.reset() } });
   if (changed)
-    return button ? { ...changed, words: `${whatIfName(button)} ${changed.words}`, of: 'what-if' } : changed;
+    return button ? { ...changed, text: `${whatIfName(button)} ${changed.text}`, of: 'what-if' } : changed;
   if (part.value === '#ending' && card.program.value !== card.original)
-    return { words: `${book}, without your changes in the card`, of: 'book' };
+    return { text: `${book}, without your changes in the card`, of: 'book' };
   const settings = dropped.value;
   const action = settings && { label: 'Undo reset', press: () => state.set(settings) };
-  return button ? { words: whatIfName(button), of: 'what-if', action } : { words: book, of: 'book', action };
+  return button ? { text: whatIfName(button), of: 'what-if', action } : { text: book, of: 'book', action };
 }
 
 function nameOfCardsRun(cell: Cell, book: string, drawn: string, hasRun: boolean): RunName {
@@ -31,20 +31,20 @@ function nameOfCardsRun(cell: Cell, book: string, drawn: string, hasRun: boolean
   const origin = cell.origin.value;
   const action = isForeign(origin) ? undefined : resetActionOf(cell);
   if (drawn !== original && origin.waitsForRun)
-    return { words: 'Showing an earlier run. Press Run to see the card’s.' };
+    return { text: 'Showing an earlier run. Press Run to see the card’s.' };
   if (drawn !== original)
-    return { words: isForeign(origin) ? 'Showing the code in the card.' : 'Showing your changes.', action };
+    return { text: isForeign(origin) ? 'Showing the code in the card.' : 'Showing your changes.', action };
   if (cell.text.value !== original && origin.waitsForRun)
-    return { words: `${book}. Press Run to see the card’s program.` };
+    return { text: `${book}. Press Run to see the card’s program.` };
   if (hasRun && cell.runs.seed.value !== undefined)
-    return { words: `${book}, with seed ${cell.runs.seed.value}`, action };
-  return { words: book, of: 'book', action };
+    return { text: `${book}, with seed ${cell.runs.seed.value}`, action };
+  return { text: book, of: 'book', action };
 }
 
 /**
  * Returns a diff of the lines that the current what-if changes. Returns undefined except in projector mode.
  */
-export function changesIn({ isProjected, copy }: StepRuns, { source }: Cell): string | undefined {
+export function formatWhatIfDiff({ isProjected, copy }: StepRuns, { source }: Cell): string | undefined {
   if (!isProjected.value || !copy.value?.button) return undefined;
   const [book, changed] = [tabsOf(source, source.original), tabsOf(source, copy.value.state.program.value)];
   return Object.entries(changed)

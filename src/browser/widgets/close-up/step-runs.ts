@@ -10,14 +10,19 @@ import { idle } from '../../base/dom/first-interaction.ts';
 import type { CloseUp } from '../../pictures/close-ups/close-up.ts';
 import { CloseUpState, hasChangedCluster } from '../../pictures/close-ups/close-up-state.ts';
 import type { Scene } from '../../pictures/close-ups/scene.ts';
-import { isSameSetting, type Settings, settingsIn, withSettings } from '../../pictures/close-ups/settings.ts';
+import {
+  isSameSetting,
+  readSettings,
+  type Settings,
+  withSettings,
+} from '../../pictures/close-ups/settings.ts';
 import * as shownRun from '../../pictures/close-ups/shown-run.ts';
 import type { ClusterSource } from '../../state/run/page-store.ts';
 import type { PageRun, RunRequest } from '../../state/run/run.ts';
 import type { Cell } from '../cell/cell.ts';
-import { programWith } from '../cell/source.ts';
-import { bookRequest } from './book-request.ts';
-import { programOf } from './programs.ts';
+import { buildCardProgram } from '../cell/source.ts';
+import { buildBookRunRequest } from './book-request.ts';
+import { createStepProgram } from './programs.ts';
 import { warmProgram } from './warm-program.ts';
 
 export interface WhatIf {
@@ -41,10 +46,10 @@ export class StepRuns implements ClusterSource {
   readonly card: CloseUpState;
   readonly #cell: Cell;
   readonly #engineWarmedUp: Promise<void>;
-  readonly #shown = signal(shownRun.AT_THE_START);
+  readonly #shown = signal(shownRun.INITIAL_SHOWN_RUN);
   readonly #copies = new Map<string | undefined, ProgramCopy>();
-  readonly part: ReadonlySignal<shownRun.Part> = computed(() => shownRun.shownPart(this.#shown.value));
-  readonly used: ReadonlySignal<shownRun.Part | undefined> = computed(() => this.#shown.value.used?.part);
+  readonly part: ReadonlySignal<shownRun.PagePart> = computed(() => shownRun.shownPart(this.#shown.value));
+  readonly used: ReadonlySignal<shownRun.PagePart | undefined> = computed(() => this.#shown.value.used?.part);
   readonly isProjected: ReadonlySignal<boolean> = computed(() => this.#shown.value.isProjected);
   /** The current section's copy of the program, or undefined while the reader is at the card. */
   readonly copy: ReadonlySignal<ProgramCopy | undefined> = computed(() => this.#copies.get(this.part.value));
@@ -55,7 +60,7 @@ export class StepRuns implements ClusterSource {
   constructor(closeUp: CloseUp, cell: Cell, scene: Scene, whatIfs: readonly BuiltWhatIf[]) {
     this.#cell = cell;
     this.#engineWarmedUp = warmProgram(cell);
-    this.card = new CloseUpState(closeUp, scene, cell.store, programOf(cell, this.#engineWarmedUp));
+    this.card = new CloseUpState(closeUp, scene, cell.store, createStepProgram(cell, this.#engineWarmedUp));
     for (const part of ['#opening', '#ending'] as const) this.#addCopy(part, scene);
     for (const [at, whatIf] of whatIfs.entries())
       this.#addCopy(shownRun.whatIfPart(at), whatIf.scene, whatIf);
@@ -65,7 +70,7 @@ export class StepRuns implements ClusterSource {
     });
   }
 
-  #addCopy(key: shownRun.Part, scene: Scene, whatIf?: WhatIf): void {
+  #addCopy(key: shownRun.PagePart, scene: Scene, whatIf?: WhatIf): void {
     const [{ closeUp }, { store, source }] = [this.card, this.#cell];
     const original = withSettings(source.original, whatIf?.set ?? {}, closeUp.settings);
     const dropped = signal<Settings | undefined>(undefined);
@@ -75,7 +80,7 @@ export class StepRuns implements ClusterSource {
       original,
       showsCommands: computed(() => shownRun.showsCommandsOf(this.#shown.value, key)),
       async change(change, reason, shown) {
-        dropped.value = reason === 'reset' ? settingsIn(shown, closeUp.settings) : undefined;
+        dropped.value = reason === 'reset' ? readSettings(shown, closeUp.settings) : undefined;
         text = change(shown);
       },
       run: async (timeoutMs = BOOK_RUN_TIMEOUT_MS) => {
@@ -84,7 +89,7 @@ export class StepRuns implements ClusterSource {
         // a new cluster.
         store.end();
         void store.runtimes.warmParts(source.key);
-        await store.start({ ...bookRequest(source, text, key), trigger: 'control', timeoutMs });
+        await store.start({ ...buildBookRunRequest(source, text, key), trigger: 'control', timeoutMs });
         // Preload the rest of the engine when idle, in case the reader goes offline.
         void idle().then(() => Promise.allSettled([store.runtimes.warmEngine()]));
       },
@@ -92,7 +97,7 @@ export class StepRuns implements ClusterSource {
     this.#copies.set(key, { state, button: whatIf?.button, dropped });
   }
 
-  dispatch(action: shownRun.Action): void {
+  dispatch(action: shownRun.ShownRunAction): void {
     this.#shown.value = shownRun.reduce(this.#shown.peek(), action);
   }
 
@@ -110,7 +115,7 @@ export class StepRuns implements ClusterSource {
    */
   async bringToCard(): Promise<void> {
     const { original, program, closeUp } = this.state.peek();
-    const [before, now] = [original, program.peek()].map((text) => settingsIn(text, closeUp.settings));
+    const [before, now] = [original, program.peek()].map((text) => readSettings(text, closeUp.settings));
     const moved = Object.entries(now ?? {}).filter(([name, value]) => !isSameSetting(value, before?.[name]));
     const isInCopy = this.copy.peek() !== undefined;
     this.dispatch({ type: 'used', part: 'card' });
@@ -122,21 +127,22 @@ export class StepRuns implements ClusterSource {
    */
   firstRun(): RunRequest {
     const [{ source, origin }, code] = [this.#cell, this.state.peek().program.peek()];
-    if (origin.peek().kind === 'submission' || needsNode(programWith(source, code).files))
-      return bookRequest(source, source.original, '#ending');
-    return bookRequest(source, code, this.copy.peek() && this.part.peek());
+    if (origin.peek().kind === 'submission' || needsNode(buildCardProgram(source, code).files))
+      return buildBookRunRequest(source, source.original, '#ending');
+    return buildBookRunRequest(source, code, this.copy.peek() && this.part.peek());
   }
 
-  isLeftBehind(run: PageRun): boolean {
+  isOutdated(run: PageRun): boolean {
     const isChanged = hasChangedCluster(run) || run.stretches.length > 0;
     const cluster = { part: this.#partOf(run), isChanged, isReaders: run.trigger !== 'page' };
     return (
-      this.#cell.origin.peek().kind !== 'submission' && !shownRun.commandsStay(this.#shown.peek(), cluster)
+      this.#cell.origin.peek().kind !== 'submission' &&
+      !shownRun.shouldKeepCluster(this.#shown.peek(), cluster)
     );
   }
 
-  #partOf({ cell }: Partial<PageRun> = {}): shownRun.Part | undefined {
+  #partOf({ cell }: Partial<PageRun> = {}): shownRun.PagePart | undefined {
     if (cell?.key === this.#cell.source.key) return 'card';
-    return this.#copies.has(cell?.key) ? (cell?.key as shownRun.Part) : undefined;
+    return this.#copies.has(cell?.key) ? (cell?.key as shownRun.PagePart) : undefined;
   }
 }

@@ -7,14 +7,14 @@ import { Controls } from '../../pictures/close-ups/frame.tsx';
 import { GoalRow, useAttempt } from '../../pictures/close-ups/goal.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
 import type { Setting, Settings } from '../../pictures/close-ups/settings.ts';
-import { takeOver } from '../../pictures/close-ups/take-over.ts';
+import { renderOverStaticHtml } from '../../pictures/close-ups/take-over.ts';
 import { noteWarmUp } from '../../state/saved-work/note-progress.ts';
 import { isForeign } from '../../state/saved-work/origin.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
 import type { Cell } from '../cell/cell.ts';
 import { undo } from '../cell/reset.ts';
 import { hasSuggestedChange } from '../cell/source.ts';
-import { watchForObstacle } from './in-the-way.ts';
+import { watchForBlockedGoal } from './blocked-goal.ts';
 import { saveGoals } from './save-goals.ts';
 import type { StepRuns } from './step-runs.ts';
 import { TaskBar } from './task-bar.tsx';
@@ -36,7 +36,7 @@ export function showTasks(
   // For each goal, the build provides the settings that solve it, or null if it takes code.
   const answers: readonly (Settings | null)[] = JSON.parse(element.dataset['answers'] ?? '[]');
   const goal = signal(WARM_UP);
-  const blocked = watchForObstacle(cell, card, goal, answers);
+  const blocked = watchForBlockedGoal(cell, card, goal, answers);
   const saved = saveGoals(name, card, cell.origin);
   judgedText.subscribe((text) => {
     if (text && hasSuggestedChange(cell.source, text) && !isForeign(cell.origin.peek()))
@@ -91,7 +91,7 @@ export function showTasks(
       </>
     );
   }
-  takeOver(<Tasks />, element);
+  renderOverStaticHtml(<Tasks />, element);
 
   // Only update the card's copy of the controls in a narrow window, because a wide one hides it.
   const isNarrow = signal(narrow.matches);
@@ -99,9 +99,13 @@ export function showTasks(
   const set = (setting: string, value: Setting): void =>
     void card.set({ [setting]: value }).then(playback.finish);
   const CardControls = (): VNode => (
-    <Controls closeUp={closeUp} program={isNarrow.value ? card.controlled.value : card.original} set={set} />
+    <Controls
+      closeUp={closeUp}
+      program={isNarrow.value ? card.controlsText.value : card.original}
+      set={set}
+    />
   );
-  takeOver(<CardControls />, host.querySelector('.card-controls') as HTMLElement);
+  renderOverStaticHtml(<CardControls />, host.querySelector('.card-controls') as HTMLElement);
 }
 
 /**

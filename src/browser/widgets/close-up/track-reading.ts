@@ -2,10 +2,11 @@
  * Updates the reading line, our estimate of where on the screen the reader is looking, from the page's layout
  * and scrolling.
  */
-import { all, shown, topOf } from './place-in-text.ts';
-import { ReadingLine } from './reading-line.ts';
 
-export interface Reading {
+import { ReadingLine } from './reading-line.ts';
+import { queryAll, queryVisible, topOf } from './reading-position.ts';
+
+export interface ReadingTracker {
   /** The line's distance from the top of the screen, in px. */
   line(): number;
   startAt(paragraph: Element): void;
@@ -14,7 +15,7 @@ export interface Reading {
 /** How far into a paragraph the line starts, in px, so that a small accidental scroll doesn't move it out. */
 const INSIDE = 12;
 
-export function trackReading(): Reading {
+export function trackReading(): ReadingTracker {
   const readingLine = new ReadingLine();
   let last = { line: 0, scrolled: scrollY };
   let isPaging = false;
@@ -32,7 +33,7 @@ export function trackReading(): Reading {
       if (isPaging && moved > 0 && isInText)
         readingLine.startAt(Math.max(Math.min(topParagraph() + INSIDE, middle), last.line - moved), scrollY);
       else if (Math.abs(moved) > innerHeight / 2 || (isPaging && moved > 0)) readingLine.reset();
-      const firstCue = topOf(shown('.lesson :is([data-cue] + *, .what-if.open .told)')[0]);
+      const firstCue = topOf(queryVisible('.lesson :is([data-cue] + *, .what-if.open .told)')[0]);
       last = { line: readingLine.update({ scrolled: scrollY, middle, firstCue }), scrolled: scrollY };
       return last.line;
     },
@@ -45,7 +46,7 @@ export function trackReading(): Reading {
 
 /** Returns the vertical middle of the screen, or of the area below a pinned picture. */
 function middleOfText(): number {
-  const [picture] = all('one-pod-close-up');
+  const [picture] = queryAll('one-pod-close-up');
   const isPinned = picture && getComputedStyle(picture).position === 'sticky';
   return (innerHeight + (isPinned ? picture.offsetHeight : 0)) / 2;
 }
@@ -53,5 +54,7 @@ function middleOfText(): number {
 /** The top of the first paragraph that neither the header nor a pinned picture covers. */
 function topParagraph(): number {
   const covered = Number.parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop);
-  return topOf(shown(':is(.lesson, .told) > :is(p, h2)').find((each) => topOf(each) + INSIDE >= covered));
+  return topOf(
+    queryVisible(':is(.lesson, .told) > :is(p, h2)').find((each) => topOf(each) + INSIDE >= covered),
+  );
 }

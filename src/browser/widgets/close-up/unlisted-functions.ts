@@ -4,7 +4,11 @@
  */
 import { computed } from '@preact/signals';
 import { fileIn, withFile } from '../../../runtime/card-text.ts';
-import { type Statement, statementsOf, textOf } from '../../pictures/close-ups/places/statements.ts';
+import {
+  joinStatements,
+  type Statement,
+  splitStatements,
+} from '../../pictures/close-ups/places/statements.ts';
 import type { Cell } from '../cell/cell.ts';
 import { ruleFileOf } from '../cell/source.ts';
 
@@ -23,8 +27,8 @@ const isPlugin = ({ text }: Statement): boolean => PLUGIN.test(text);
  * Finds the first function that's named after an extension point, but is neither in the plugin object nor
  * called by other code.
  */
-export function unlistedIn(text: string): string | undefined {
-  const statements = statementsOf(fileIn(text, ruleFileOf(text)) ?? '');
+export function findUnlistedFunction(text: string): string | undefined {
+  const statements = splitStatements(fileIn(text, ruleFileOf(text)) ?? '');
   if (!statements.some(isPlugin)) return undefined;
   // `scores.map(({ score }) => …)` doesn't call the function `score`.
   const refersTo = (name: string, each: Statement): boolean =>
@@ -35,8 +39,8 @@ export function unlistedIn(text: string): string | undefined {
     .find((name) => !statements.some((each) => !each.names.includes(name) && refersTo(name, each)));
 }
 
-export function withListed(text: string, name: string): string {
-  const statements = statementsOf(fileIn(text, ruleFileOf(text)) ?? '');
+export function addFunctionToPlugin(text: string, name: string): string {
+  const statements = splitStatements(fileIn(text, ruleFileOf(text)) ?? '');
   const at = statements.findIndex(isPlugin);
   const declaration = statements.find(({ names }) => names.includes(name));
   const listed = statements.flatMap((each, index) => {
@@ -46,21 +50,24 @@ export function withListed(text: string, name: string): string {
     if (index !== at) return moves && each === declaration ? [] : each;
     return [...(moves ? [declaration] : []), { ...each, text: each.text.replace(PLUGIN, `$& ${name},`) }];
   });
-  return withFile(text, ruleFileOf(text), textOf(listed));
+  return withFile(text, ruleFileOf(text), joinStatements(listed));
 }
 
 export function offerToListFunctions(cell: Cell): void {
   // Check the code that last ran, so that the notice only appears once typing has paused.
-  computed(() => unlistedIn(cell.runs.result.value?.code ?? '')).subscribe((name) =>
+  computed(() => findUnlistedFunction(cell.runs.result.value?.code ?? '')).subscribe((name) =>
     cell.notices.show(
       'unlisted',
       name === undefined
         ? undefined
         : {
             tone: 'warning',
-            words: `The scheduler never calls ${name}, because it isn’t in your plugin object.`,
+            message: `The scheduler never calls ${name}, because it isn’t in your plugin object.`,
             actions: [
-              { label: 'Add it', press: () => void cell.write(withListed(cell.text.peek(), name), 'typed') },
+              {
+                label: 'Add it',
+                press: () => void cell.write(addFunctionToPlugin(cell.text.peek(), name), 'typed'),
+              },
             ],
           },
     ),

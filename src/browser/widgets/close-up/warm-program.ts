@@ -4,11 +4,11 @@
  */
 import { BOOK_RUN_TIMEOUT_MS } from '../../../runtime/protocol.ts';
 import type { Cell } from '../cell/cell.ts';
-import { programWith } from '../cell/source.ts';
+import { buildCardProgram } from '../cell/source.ts';
 
 export async function warmProgram({ source, store }: Cell): Promise<void> {
   if (store.latest.peek()) return;
-  const run = store.runtimes.sandbox.run(programWith(source, source.original), {
+  const run = store.runtimes.sandbox.run(buildCardProgram(source, source.original), {
     timeoutMs: BOOK_RUN_TIMEOUT_MS,
     reusesWorker: true,
     onMessage: () => {},

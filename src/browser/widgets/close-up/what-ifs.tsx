@@ -4,7 +4,7 @@ import { withMarkedNames } from '../../pictures/close-ups/caption-names.tsx';
 import type { Playback } from '../../pictures/close-ups/playback.ts';
 import { stopsOf } from '../../pictures/close-ups/scene.ts';
 import { whatIfPart } from '../../pictures/close-ups/shown-run.ts';
-import { answerOf } from './place-in-text.ts';
+import { answerOf } from './reading-position.ts';
 import type { StepRuns } from './step-runs.ts';
 
 /** @param showCue moves the picture to the stop that the answer is about */

@@ -2,14 +2,14 @@
 import type { Extension } from '@codemirror/state';
 import { Decoration, EditorView } from '@codemirror/view';
 import { indentClass } from '../../base/code/indentation.ts';
-import { breaksIn, hyphenated } from '../../base/code/line-breaks.ts';
+import { findBreakOffsets, hyphenated } from '../../base/code/line-breaks.ts';
 
 const joint = Decoration.mark({ class: 'joint' });
 const unbroken = Decoration.mark({ class: 'unbroken' });
 
 const marks = EditorView.decorations.of(({ state, viewport: { from, to } }) => {
   const text = state.sliceDoc(from, to);
-  const joints = breaksIn(text).map((at) => joint.range(from + at - 1, from + at));
+  const joints = findBreakOffsets(text).map((at) => joint.range(from + at - 1, from + at));
   const names = [...text.matchAll(hyphenated)].map(({ index, 0: name }) =>
     unbroken.range(from + index, from + index + name.length),
   );

@@ -2,7 +2,7 @@
 import { unifiedMergeView } from '@codemirror/merge';
 import { EditorState } from '@codemirror/state';
 import { EditorView, lineNumbers } from '@codemirror/view';
-import { editorGround } from './codemirror-ground.ts';
+import { baseEditorTheme } from './codemirror-base-theme.ts';
 import { codeColors } from './codemirror-theme.ts';
 import type { DiffOptions, DiffView } from './editor.ts';
 import { typescript } from './highlight.ts';
@@ -15,7 +15,7 @@ export function createDiff({ parent, file = '', original, modified, label }: Dif
       doc: modified,
       extensions: [
         lineNumbers(),
-        file.endsWith('.yaml') ? [yamlSupport(), editorGround] : [typescript, codeColors],
+        file.endsWith('.yaml') ? [yamlSupport(), baseEditorTheme] : [typescript, codeColors],
         EditorState.readOnly.of(true),
         EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
         unifiedMergeView({ original, mergeControls: false }),

@@ -4,7 +4,7 @@
  */
 import { type Extension, StateField, type Transaction } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView, WidgetType } from '@codemirror/view';
-import type { Problem } from './editor.ts';
+import type { EditorProblem } from './editor.ts';
 
 class ProblemWidget extends WidgetType {
   readonly #message: string;
@@ -31,7 +31,7 @@ class ProblemWidget extends WidgetType {
  * old one.
  */
 export const problemsBelowLines = (
-  getProblems: (transaction: Transaction) => readonly Problem[] | undefined,
+  getProblems: (transaction: Transaction) => readonly EditorProblem[] | undefined,
 ): Extension =>
   StateField.define<DecorationSet>({
     create: () => Decoration.none,
@@ -42,7 +42,7 @@ export const problemsBelowLines = (
     provide: (field) => EditorView.decorations.from(field),
   });
 
-function decorate(list: readonly Problem[], { newDoc }: Transaction): DecorationSet {
+function decorate(list: readonly EditorProblem[], { newDoc }: Transaction): DecorationSet {
   const ranges = list
     .filter(({ line }) => line >= 1 && line <= newDoc.lines)
     .flatMap(({ line, message }) => {

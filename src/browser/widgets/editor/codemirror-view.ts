@@ -11,7 +11,7 @@ import {
   type Text,
 } from '@codemirror/state';
 import { Decoration, type DecorationSet, EditorView } from '@codemirror/view';
-import type { LineRange, Problem, Span } from './editor.ts';
+import type { EditorProblem, LineRange, LineSpan } from './editor.ts';
 
 /** Defines a set of decorations that move with edits, and an effect that replaces them. */
 function defineDecorationLayer<Value>(decorate: (value: Value, doc: Text) => DecorationSet) {
@@ -37,7 +37,7 @@ export const inView = defineDecorationLayer<LineRange>(([first, last], doc) =>
   ]),
 );
 
-export const settings = defineDecorationLayer<readonly Span[]>((spans, doc) =>
+export const settings = defineDecorationLayer<readonly LineSpan[]>((spans, doc) =>
   Decoration.set(
     spans.map(({ line, from, to }) =>
       Decoration.mark({ class: 'setting' }).range(doc.line(line).from + from, doc.line(line).from + to),
@@ -46,7 +46,7 @@ export const settings = defineDecorationLayer<readonly Span[]>((spans, doc) =>
   ),
 );
 
-export const wrongLines = defineDecorationLayer<readonly Problem[]>((problems, doc) =>
+export const wrongLines = defineDecorationLayer<readonly EditorProblem[]>((problems, doc) =>
   Decoration.set(
     problems
       .filter(({ line }) => line >= 1 && line <= doc.lines)

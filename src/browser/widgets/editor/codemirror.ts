@@ -17,8 +17,8 @@ import { highlightSelectionMatches, openSearchPanel, search, searchKeymap } from
 import { EditorState } from '@codemirror/state';
 import { drawSelection, EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { followKeyboard } from '../../base/dom/keyboard.ts';
+import { baseEditorTheme } from './codemirror-base-theme.ts';
 import { lineWrapping } from './codemirror-breaks.ts';
-import { editorGround } from './codemirror-ground.ts';
 import { codeColors } from './codemirror-theme.ts';
 import { cardView, inView, settings, wrongLines } from './codemirror-view.ts';
 import type { Editor, EditorOptions } from './editor.ts';
@@ -52,7 +52,7 @@ export function createEditor(options: EditorOptions): Editor {
         highlightSelectionMatches(),
         search({ top: true }),
         options.file.endsWith('.yaml')
-          ? [manifestSupport(), editorGround, keymap.of([indentWithTab])]
+          ? [manifestSupport(), baseEditorTheme, keymap.of([indentWithTab])]
           : [typescript, codeColors],
         cardView,
         // The search keys come first, so that Escape closes an open search. Tab isn't bound here, so it moves

@@ -1,5 +1,5 @@
 import type { Files } from '../../../runtime/card-text.ts';
-import type { Span } from '../../base/code/spans.ts';
+import type { LineSpan } from '../../base/code/spans.ts';
 
 /**
  * What a cell needs of an editor. Monaco implements it for mouse and keyboard, CodeMirror for touch; both pass
@@ -19,11 +19,11 @@ export interface Editor {
   /** Selects the text between two offsets, and takes the focus. The cursor is at `head`. */
   select(anchor: number, head: number): void;
   /** Marks the lines that have problems, without shifting the layout. An empty list clears the marks. */
-  mark(problems: readonly Problem[]): void;
+  mark(problems: readonly EditorProblem[]): void;
   /** Hides all lines outside this range, and keeps the cursor inside it. */
   showOnly(lines: LineRange): void;
   /** Highlights the values that the picture's controls edit. */
-  highlight(spans: readonly Span[]): void;
+  highlight(spans: readonly LineSpan[]): void;
   /** Formats the text, as an undoable edit. */
   format(): Promise<void>;
   /** Opens the editor's search. */
@@ -34,15 +34,15 @@ export interface Editor {
 /** An inclusive range of 1-based line numbers. */
 export type LineRange = readonly [first: number, last: number];
 
-export type { Span };
+export type { LineSpan };
 
-export interface Problem {
+export interface EditorProblem {
   readonly line: number;
   readonly column: number;
   readonly message: string;
 }
 
-export interface FileProblem extends Problem {
+export interface FileProblem extends EditorProblem {
   readonly file: string;
 }
 

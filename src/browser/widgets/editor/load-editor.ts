@@ -15,10 +15,11 @@ interface FileLanguage {
 }
 
 /** Whether the reader can choose between Monaco and CodeMirror for this file. */
-export const hasChoice = ({ yaml }: FileLanguage = {}): boolean => !yaml && location.protocol !== 'file:';
+export const canChooseEditor = ({ yaml }: FileLanguage = {}): boolean =>
+  !yaml && location.protocol !== 'file:';
 
 export function editorKind(edited?: FileLanguage): EditorKind {
-  if (!hasChoice(edited)) return 'codemirror';
+  if (!canChooseEditor(edited)) return 'codemirror';
   try {
     const chosen = localStorage.getItem(KEY);
     if (chosen === 'monaco' || chosen === 'codemirror') return chosen;

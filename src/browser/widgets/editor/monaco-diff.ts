@@ -3,7 +3,7 @@ import './monaco-features.ts';
 import './monaco-workers.ts';
 import * as monaco from 'monaco-editor/editor.js';
 import type { DiffOptions, DiffView } from './editor.ts';
-import { lettersOf } from './monaco-letters.ts';
+import { fontOptionsOf } from './monaco-font.ts';
 import { defineThemes, followTheme } from './monaco-themes.ts';
 
 defineThemes();
@@ -20,7 +20,7 @@ export function createDiff({ parent, original, modified, label }: DiffOptions): 
   parent.style.blockSize = `${Math.min(LINES_MAX, lines + 3) * LINE_PIXELS}px`;
   const unfollowTheme = followTheme();
   const editor = monaco.editor.createDiffEditor(parent, {
-    ...lettersOf(parent),
+    ...fontOptionsOf(parent),
     readOnly: true,
     editContext: false, // See monaco.ts.
     automaticLayout: true,

@@ -38,7 +38,7 @@ let projects = 0;
  * One editor's TypeScript project. Each gets its own virtual folder with copies of the other tabs, so that
  * file names can't collide.
  */
-export class Project {
+export class MonacoProject {
   readonly model: monaco.editor.ITextModel;
   readonly #root = `file:///cards/${++projects}/`;
   readonly #folder: string;

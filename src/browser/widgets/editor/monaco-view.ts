@@ -8,7 +8,7 @@ interface Hiding {
 }
 
 /** Sets up line hiding for an editor. Returns a function that sets the range of visible lines. */
-export function foldable(
+export function setUpLineHiding(
   editor: monaco.editor.ICodeEditor,
   model: monaco.editor.ITextModel,
 ): (lines: LineRange) => void {

@@ -6,10 +6,10 @@ import './monaco-features.ts';
 import './monaco-workers.ts';
 import * as monaco from 'monaco-editor/editor.js';
 import type { Editor, EditorOptions } from './editor.ts';
-import { lettersOf } from './monaco-letters.ts';
-import { Project } from './monaco-project.ts';
+import { fontOptionsOf } from './monaco-font.ts';
+import { MonacoProject } from './monaco-project.ts';
 import { defineThemes, followTheme } from './monaco-themes.ts';
-import { foldable } from './monaco-view.ts';
+import { setUpLineHiding } from './monaco-view.ts';
 import { smallestEdit } from './smallest-edit.ts';
 
 export { addEngineTypes } from './monaco-project.ts';
@@ -19,7 +19,7 @@ defineThemes();
 export function createEditor(options: EditorOptions): Editor {
   // Preload the icon font, because the reader may be offline by the time the first icon appears.
   void document.fonts.load('16px codicon');
-  const project = new Project(options);
+  const project = new MonacoProject(options);
   const { model } = project;
   const unfollowTheme = followTheme();
   const editor = monaco.editor.create(options.parent, {
@@ -33,7 +33,7 @@ export function createEditor(options: EditorOptions): Editor {
     wordWrap: 'on',
     wrappingIndent: 'indent',
     folding: false,
-    ...lettersOf(options.parent),
+    ...fontOptionsOf(options.parent),
     tabSize: 2,
     detectIndentation: false,
     guides: { indentation: false },
@@ -121,7 +121,7 @@ export function createEditor(options: EditorOptions): Editor {
       }));
       monaco.editor.setModelMarkers(model, 'one-pod', markers);
     },
-    showOnly: foldable(editor, model),
+    showOnly: setUpLineHiding(editor, model),
     highlight: (spans) =>
       void settings.set(
         spans.map(({ line, from, to }) => ({

@@ -3,7 +3,7 @@ import { defaultKeymap, history, historyKeymap } from '@codemirror/commands';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Problem } from '../../../explain/yaml-file/file-format.ts';
+import type { YamlProblem } from '../../../explain/yaml-file/file-format.ts';
 import type { Draft } from '../../state/saved-work/draft.ts';
 import { yamlSupport } from './yaml.ts';
 
@@ -11,7 +11,7 @@ interface FieldProps {
   readonly draft: Draft;
   readonly label: string;
   readonly status: string;
-  readonly problems: readonly Problem[];
+  readonly problems: readonly YamlProblem[];
 }
 
 export function YamlField({ draft, label, status, problems }: FieldProps): VNode {
@@ -32,7 +32,7 @@ export function YamlField({ draft, label, status, problems }: FieldProps): VNode
   return (
     <div class="yaml-field">
       <div class="field" ref={field} />
-      {draft.trouble.value && (
+      {draft.saveError.value && (
         <p role="alert">Your browser isn’t keeping this text. Save it as a file before you leave.</p>
       )}
       <p role="status">{status}</p>

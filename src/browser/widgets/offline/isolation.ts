@@ -15,7 +15,7 @@ export type Isolation =
 const WORKER = new URL(`${SERVICE_WORKER.href}?isolated`);
 const INTERRUPT_MS = 250;
 
-export async function isolation(): Promise<Isolation> {
+export async function checkIsolation(): Promise<Isolation> {
   if (crossOriginIsolated)
     return { kind: 'isolated', byWorker: (await findIsolationRegistration()) !== undefined };
   if (!isSecureContext || location.protocol === 'file:') {

@@ -6,15 +6,15 @@ const link = document.querySelector<HTMLAnchorElement>('[data-offline]');
 void firstInteraction().then(async () => {
   // Skip the Lab page, which may need the site's only service worker for its cross-origin isolation headers.
   if (document.querySelector('one-pod-lab')) return;
-  const { followOffline, inWords } = await import('./offline.ts');
+  const { saveForOffline, describeOfflineState } = await import('./offline.ts');
   let removeOffer = (): void => {};
-  await followOffline(async (state) => {
-    if (link) link.textContent = inWords(state);
+  await saveForOffline(async (state) => {
+    if (link) link.textContent = describeOfflineState(state);
     if (state.kind !== 'new edition' && state.kind !== 'others open') return;
     // No banner on the page about reading offline, which has its own update button.
     if (link?.pathname === location.pathname) return;
     const { offerNewEdition } = await import('./new-edition.tsx');
     removeOffer();
-    removeOffer = offerNewEdition(inWords(state));
+    removeOffer = offerNewEdition(describeOfflineState(state));
   });
 });

@@ -29,7 +29,7 @@ const OPT_OUT_KEY = 'one-pod.offline-off';
  */
 const KEEP_GOING_MS = 20_000;
 
-export const isOff = (): boolean => {
+export const hasOptedOutOfOffline = (): boolean => {
   try {
     return localStorage.getItem(OPT_OUT_KEY) !== null;
   } catch {
@@ -41,14 +41,14 @@ export const isOff = (): boolean => {
  * Starts saving the book, and calls `show` with each new state. If the reader has removed the saved book,
  * it's only saved again with `asked`. `again` retries the files that the server refused or altered.
  */
-export async function followOffline(
+export async function saveForOffline(
   show: (state: OfflineState) => void,
   { asked = false, again = false } = {},
 ): Promise<void> {
   if (!('serviceWorker' in navigator) || location.protocol === 'file:' || import.meta.env.DEV)
     return show({ kind: 'impossible', why: describeWhyImpossible() });
   if (asked) localStorage.removeItem(OPT_OUT_KEY);
-  if (isOff()) return show({ kind: 'off' });
+  if (hasOptedOutOfOffline()) return show({ kind: 'off' });
   // Saving the book fills the connection for a while, so a step's own program loads first.
   const program = document.querySelector<HTMLElement>('one-pod-close-up')?.dataset['program'];
   if (program) await document.store?.runtimes.warmParts(program);
@@ -61,16 +61,17 @@ export async function followOffline(
   serviceWorker.addEventListener('message', ({ data }: MessageEvent<OfflineState>) => {
     isSaving = data.kind === 'saving';
     // Ignore messages after the reader has removed the book, and late progress once a new version is saved.
-    if (!isOff() && (data.kind !== 'saving' || !existing?.waiting)) show(data);
+    if (!hasOptedOutOfOffline() && (data.kind !== 'saving' || !existing?.waiting)) show(data);
   });
   serviceWorker.startMessages();
   try {
     const registration = await serviceWorker.register(SERVICE_WORKER, { updateViaCache: 'none' });
-    if (isOff()) return await removeOffline(); // The reader has just removed it, perhaps on another page.
+    if (hasOptedOutOfOffline()) return await removeOffline(); // The reader has just removed it, perhaps on another page.
     const follow = (worker: ServiceWorker | null): void => {
       let isInstalling = true;
       worker?.addEventListener('statechange', () => {
-        if (worker.state === 'redundant' && isInstalling && !isOff()) show({ kind: 'broken off' });
+        if (worker.state === 'redundant' && isInstalling && !hasOptedOutOfOffline())
+          show({ kind: 'broken off' });
         if (worker.state === 'installed' && registration.active) show({ kind: 'new edition' });
         if (worker.state === 'activated') worker.postMessage('save');
         isInstalling = false;
@@ -124,7 +125,7 @@ export function stopSaving(worker: ServiceWorker | null): Promise<void> {
   });
 }
 
-export function inWords(state: OfflineState): string {
+export function describeOfflineState(state: OfflineState): string {
   switch (state.kind) {
     case 'impossible':
     case 'off':

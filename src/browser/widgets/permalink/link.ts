@@ -6,12 +6,12 @@
 
 import { isJsonObject } from '../../../engine/api/object.ts';
 import { steps } from '../../../engine/trace/steps.ts';
-import { broken, LINK_CHARS_MAX, LinkError, pack, unpack } from './packing.ts';
+import { BROKEN_LINK_MESSAGE, LINK_CHARS_MAX, LinkError, pack, unpack } from './packing.ts';
 
 export { LinkError };
 
 /** Identifies an event in a run, in a way that still works if the run changes in a later version. */
-export interface Place {
+export interface TraceBookmark {
   /** The number of the book's step that the event belongs to. */
   readonly step: number;
   readonly kind: string;
@@ -39,10 +39,10 @@ export interface Link {
   readonly leftOut?: readonly string[];
   readonly seed?: number;
   readonly runtime?: 'sandbox' | 'webcontainer';
-  readonly place?: Place;
+  readonly place?: TraceBookmark;
 }
 
-export const leftOutWords = (names: readonly string[], whose: string): string =>
+export const describeOmittedFiles = (names: readonly string[], whose: string): string =>
   `It leaves out ${whose} ${names.join(' and ')}, and uses the book’s instead.`;
 
 /** The maximum size of a link's decompressed contents. */
@@ -82,17 +82,17 @@ export async function decodeLink(hash: string): Promise<Link> {
     try {
       return validateLink(parse(await unpack(`${packing}.${letters}${lost}`, TEXT_BYTES_MAX, 'program')));
     } catch (error) {
-      if ((error as Error).message !== broken) throw error;
+      if ((error as Error).message !== BROKEN_LINK_MESSAGE) throw error;
     }
   }
-  throw new LinkError(broken);
+  throw new LinkError(BROKEN_LINK_MESSAGE);
 }
 
 function parse(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {
-    throw new LinkError(broken);
+    throw new LinkError(BROKEN_LINK_MESSAGE);
   }
 }
 
@@ -100,7 +100,7 @@ function parse(text: string): unknown {
  * Validates parsed JSON as a link, and drops unknown top-level fields. Throws a LinkError if it's invalid.
  */
 function validateLink(value: unknown): Link {
-  if (!isJsonObject(value)) throw new LinkError(broken);
+  if (!isJsonObject(value)) throw new LinkError(BROKEN_LINK_MESSAGE);
   const { cell, code, defaults, leftOut, seed, runtime, place } = value;
   const isValid =
     isText(cell, 200) &&
@@ -110,7 +110,7 @@ function validateLink(value: unknown): Link {
     (seed === undefined || isCount(seed, 0, 2 ** 32 - 1)) &&
     (runtime === undefined || runtime === 'sandbox' || runtime === 'webcontainer') &&
     (place === undefined || isPlace(place));
-  if (!isValid) throw new LinkError(broken);
+  if (!isValid) throw new LinkError(BROKEN_LINK_MESSAGE);
   return {
     cell,
     ...(code !== undefined && { code }),
@@ -122,7 +122,7 @@ function validateLink(value: unknown): Link {
   };
 }
 
-function isPlace(value: unknown): value is Place {
+function isPlace(value: unknown): value is TraceBookmark {
   if (!isJsonObject(value)) return false;
   const { step, kind, object, ordinal, digest, engine } = value;
   return (

@@ -8,7 +8,7 @@ export class LinkError extends Error {
 /** Roughly the longest URL that browsers accept. A typical program needs about 1% of this. */
 export const LINK_CHARS_MAX = 60_000;
 
-export const broken = 'Part of this link is missing or has changed. Ask for it again.';
+export const BROKEN_LINK_MESSAGE = 'Part of this link is missing or has changed. Ask for it again.';
 
 export async function pack(text: string): Promise<string> {
   const bytes = new TextEncoder().encode(text);
@@ -24,14 +24,14 @@ export async function pack(text: string): Promise<string> {
 export async function unpack(packed: string, bytesMax: number, what: string): Promise<string> {
   const [packing, data = ''] = packed.split('.');
   const bytes = fromBase64Url(data);
-  if (!bytes || (packing !== 'd' && packing !== 'p')) throw new LinkError(broken);
+  if (!bytes || (packing !== 'd' && packing !== 'p')) throw new LinkError(BROKEN_LINK_MESSAGE);
   const text = packing === 'd' ? await inflate(bytes, bytesMax) : bytes;
   if (!text || text.length > bytesMax)
     throw new LinkError(`The ${what} in this link is too long, so it wasn’t opened.`);
   try {
     return new TextDecoder('utf-8', { fatal: true }).decode(text);
   } catch {
-    throw new LinkError(broken);
+    throw new LinkError(BROKEN_LINK_MESSAGE);
   }
 }
 
@@ -46,7 +46,7 @@ async function inflate(bytes: Uint8Array<ArrayBuffer>, bytesMax: number): Promis
   const whole = new Uint8Array(bytesMax);
   for (let length = 0; ; ) {
     const { done, value } = await reader.read().catch(() => {
-      throw new LinkError(broken);
+      throw new LinkError(BROKEN_LINK_MESSAGE);
     });
     if (done) return whole.subarray(0, length);
     if (length + value.length > bytesMax) {

@@ -9,16 +9,16 @@ import { recordedCases } from '../../../engine/trace/generated/recorded-cases.ts
 import type { EmitCall } from '../../../explain/emit-call.ts';
 import { toYaml } from '../../../explain/object-text.ts';
 import { IndentedText } from '../../base/code/lines.tsx';
-import { describe, isConfirmed, printed } from '../../base/words/event-words.ts';
+import { curlApostrophes, describeEvent, isConfirmed } from '../../base/words/describe-event.ts';
 import { enableByteButtons } from '../../pictures/byte-viewer/byte-buttons.ts';
 import { ObjectDiff } from '../../pictures/output/object-diff.tsx';
-import type { Playback } from './playback.ts';
+import type { PlayerPlayback } from './playback.ts';
 import { sourceOf } from './source-of.ts';
 
 const MOST_EFFECTS = 12;
 
 interface Props {
-  readonly playback: Playback;
+  readonly playback: PlayerPlayback;
   /** The address of the book's first page. */
   readonly root: string;
 }
@@ -43,7 +43,7 @@ export function EventDetails({ playback, root }: Props): ComponentChildren {
         playback.goTo(events.indexOf(other) + 1);
       }}
     >
-      {printed(describe(other))}
+      {curlApostrophes(describeEvent(other))}
     </button>
   );
   const facts = {

@@ -4,9 +4,9 @@ import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import type { TraceEvent } from '#engine';
 import { idleWork } from '../../../engine/trace/idle.ts';
-import { timeWords } from '../../../runtime/time-words.ts';
-import { describe, printed } from '../../base/words/event-words.ts';
-import type { Playback } from './playback.ts';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
+import { curlApostrophes, describeEvent } from '../../base/words/describe-event.ts';
+import type { PlayerPlayback } from './playback.ts';
 
 const PAGE_EVENTS = 100;
 
@@ -24,7 +24,7 @@ export function positionsMatching(events: readonly TraceEvent[], filter: string)
   );
 }
 
-export function EventList({ playback }: { readonly playback: Playback }): ComponentChildren {
+export function EventList({ playback }: { readonly playback: PlayerPlayback }): ComponentChildren {
   const list = useRef<HTMLOListElement>(null);
   const filter = useSignal('');
   const { events } = playback.run.value;
@@ -92,7 +92,8 @@ export function EventList({ playback }: { readonly playback: Playback }): Compon
                 aria-current={each === position}
                 onClick={() => playback.goTo(each)}
               >
-                <time>{timeWords(event.at, { isPrecise: true })}</time> {printed(describe(event))}
+                <time>{formatClusterTime(event.at, { isPrecise: true })}</time>{' '}
+                {curlApostrophes(describeEvent(event))}
               </button>
             </li>
           );

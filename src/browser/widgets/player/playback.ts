@@ -6,28 +6,28 @@
 import { batch, computed, effect, type ReadonlySignal, signal, untracked } from '@preact/signals';
 import type { TraceEvent } from '#engine';
 import type { Run } from '../../../explain/questions/run.ts';
-import { timeWords } from '../../../runtime/time-words.ts';
-import { describe, printed } from '../../base/words/event-words.ts';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
+import { curlApostrophes, describeEvent } from '../../base/words/describe-event.ts';
 import { type Clock, createClock, type Display } from '../../pictures/clock/clock.ts';
-import { type Change, isNoise, sentenceOf } from '../../pictures/world/run/changes.ts';
-import { type Film, filmOf, positionAt, timeAt } from '../../pictures/world/run/film.ts';
+import { type ClusterChange, describeChanges, isNoise } from '../../pictures/world/run/changes.ts';
+import { buildFilm, type Film, positionAt, timeAt } from '../../pictures/world/run/film.ts';
 import { summarizeChange } from '../../state/change/change-summary.ts';
-import type { PageStore, Side } from '../../state/run/page-store.ts';
+import type { ComparisonSide, PageStore } from '../../state/run/page-store.ts';
 import type { Moment } from '../../state/run/run.ts';
 
 /** After a command in a long run, more events load automatically until the page has this many. */
 const AUTO_LOAD_EVENTS_MAX = 200_000;
 
 /** The initial run and position to show until the store has a run. */
-export interface Opening extends Run {
+export interface InitialRun extends Run {
   readonly position: number;
 }
 
-export class Playback {
+export class PlayerPlayback {
   readonly store: PageStore;
   readonly clock: Clock;
   readonly #run = signal<Run>({ events: [], untraced: [] });
-  readonly #film = signal<Film>(filmOf(this.#run.value));
+  readonly #film = signal<Film>(buildFilm(this.#run.value));
   /**
    * The last `store.moment` that came from the clock. Any other moment points to a single event, chosen by a
    * link or in the details.
@@ -57,24 +57,24 @@ export class Playback {
     (this.clock.target.value === undefined ? Math.floor : Math.ceil)(this.clock.time.value),
   );
   /** The caption for the current moment. */
-  readonly words: ReadonlySignal<string> = computed(() => {
+  readonly caption: ReadonlySignal<string> = computed(() => {
     const moment = this.store.moment.value;
     const event = moment !== this.#clockMoment.value && moment && this.run.value.events[moment.position - 1];
-    if (event) return printed(describe(event));
+    if (event) return curlApostrophes(describeEvent(event));
     const { stops } = this.film.value;
     const changes = stops[this.stop.value]?.changes ?? [];
     const news = changes.filter(isNoteworthy);
-    const caption = sentenceOf(news.length > 0 ? news : changes)
+    const caption = describeChanges(news.length > 0 ? news : changes)
       .join(' ')
       .trim();
     return caption || (stops[0]?.position ? 'The cluster before your command' : 'Nothing has happened yet');
   });
 
-  constructor(store: PageStore, opening?: Opening, display?: Display) {
+  constructor(store: PageStore, opening?: InitialRun, display?: Display) {
     this.store = store;
     this.clock = createClock([], display && { display });
     if (opening) this.#run.value = opening;
-    const film = filmOf(this.#run.peek());
+    const film = buildFilm(this.#run.peek());
     this.#load(film, Math.round(timeAt(film, opening?.position ?? 0)));
     let isFirst = true;
     this.#effects = [
@@ -99,7 +99,11 @@ export class Playback {
     if (position === events.length) this.clock.seek(this.clock.end.peek());
     this.store.moment.value =
       position < events.length
-        ? { position, time: timeWords(event.at, { isPrecise: true }), words: printed(describe(event)) }
+        ? {
+            position,
+            time: formatClusterTime(event.at, { isPrecise: true }),
+            words: curlApostrophes(describeEvent(event)),
+          }
         : undefined;
   }
 
@@ -131,7 +135,7 @@ export class Playback {
   /** Plays the run from its start, instead of from the last command. */
   playAll(): void {
     batch(() => {
-      this.#load(filmOf(this.run.peek()), 0);
+      this.#load(buildFilm(this.run.peek()), 0);
       this.clock.play();
     });
   }
@@ -140,7 +144,7 @@ export class Playback {
    * Switches between the "With your change" and "Without it" runs, running the original program first if
    * needed.
    */
-  async showSide(side: Side): Promise<void> {
+  async showSide(side: ComparisonSide): Promise<void> {
     if (side === 'without' && !this.store.without.peek() && !(await this.store.compare())) return;
     batch(() => {
       this.store.moment.value = undefined;
@@ -173,7 +177,7 @@ export class Playback {
       if (identity === this.#identity && knownCount === run.events.length) return;
       this.#run.value = run;
       if (identity === this.#identity) return this.#playAdded(run, knownCount, typed);
-      const film = filmOf(run);
+      const film = buildFilm(run);
       const moment = this.store.moment.value;
       this.#load(film, moment && timeAt(film, moment.position));
       const isSwitch = typeof identity === 'object' || other !== undefined;
@@ -189,13 +193,13 @@ export class Playback {
     if (!run.events.slice(knownCount).some(canChangeFilm)) return;
     const before = this.film.value;
     const from = before.stops[0]?.position ?? 0;
-    const longer = filmOf(run, from);
+    const longer = buildFilm(run, from);
     const moment = this.store.moment.value;
     if (moment) return this.#load(longer, timeAt(longer, moment.position));
     const start = typed === this.#typedBefore ? undefined : startOfCommand(longer, knownCount);
     if (start !== undefined) this.#typedBefore = typed;
     const time = this.clock.time.value;
-    if (start !== undefined && start > from) this.#load(filmOf(run, start), 0);
+    if (start !== undefined && start > from) this.#load(buildFilm(run, start), 0);
     else this.#load(longer, sameTimeIn(longer, before, time));
     if (this.clock.time.value < this.clock.end.value) this.clock.play();
   }
@@ -204,7 +208,7 @@ export class Playback {
     if (moment && moment === this.#clockMoment.peek()) return;
     const film = this.film.peek();
     if (!moment) return this.clock.target.peek() === undefined ? this.#load(film) : undefined;
-    const whole = moment.position < (film.stops[0]?.position ?? 0) ? filmOf(this.run.peek()) : film;
+    const whole = moment.position < (film.stops[0]?.position ?? 0) ? buildFilm(this.run.peek()) : film;
     this.#load(whole, timeAt(whole, moment.position));
   }
 
@@ -218,8 +222,8 @@ export class Playback {
       if (isMoving || at >= end.value) return;
       const position = positionAt(this.film.value, at);
       this.#clockMoment.value = this.store.moment.value;
-      const time = timeWords(this.run.value.events[position - 1]?.at ?? 0, { isPrecise: true });
-      this.store.moment.value = this.#clockMoment.value = { position, time, words: this.words.value };
+      const time = formatClusterTime(this.run.value.events[position - 1]?.at ?? 0, { isPrecise: true });
+      this.store.moment.value = this.#clockMoment.value = { position, time, words: this.caption.value };
     });
   }
 }
@@ -231,7 +235,7 @@ function canChangeFilm({ kind, data }: TraceEvent): boolean {
 }
 
 /** Whether a change is worth reporting. kube-proxy's aren't, because it only follows its node going down. */
-const isNoteworthy = ({ key }: Change): boolean => !key.startsWith('kube-proxy/');
+const isNoteworthy = ({ key }: ClusterChange): boolean => !key.startsWith('kube-proxy/');
 
 /**
  * Returns the start position of the first command past `after` that changes something. Stopping a component

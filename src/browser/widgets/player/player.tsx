@@ -8,10 +8,10 @@ import { useEffect, useErrorBoundary } from 'preact/hooks';
 import { ClockBar } from '../../pictures/clock/clock-bar.tsx';
 import { EventDetails } from './event-details.tsx';
 import { EventList } from './event-list.tsx';
-import type { Playback } from './playback.ts';
+import type { PlayerPlayback } from './playback.ts';
 
 export interface PlayerProps {
-  readonly playback: Playback;
+  readonly playback: PlayerPlayback;
   /** The address of the book's first page. */
   readonly root: string;
   /** The number of the page's step. Playback starts at that step's first event. */
@@ -76,10 +76,10 @@ function World({ playback, Picture }: Pick<PlayerProps, 'playback' | 'Picture'>)
   return <Picture playback={playback} />;
 }
 
-function Caption({ playback: { store, words } }: Props): ComponentChildren {
+function Caption({ playback: { store, caption } }: Props): ComponentChildren {
   return (
     <p>
-      <time>{store.moment.value?.time}</time> <span class="player-words">{words.value}</span>
+      <time>{store.moment.value?.time}</time> <span class="player-words">{caption.value}</span>
     </p>
   );
 }

@@ -5,21 +5,21 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useRef } from 'preact/hooks';
 import { fleetsAt } from '../../../explain/questions/fleet.ts';
-import { timeWords } from '../../../runtime/time-words.ts';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
 import { useSize } from '../../base/dom/use-size.ts';
 import { FleetPicture } from '../../pictures/fleet/fleet-picture.tsx';
 import { BOARD, Board } from '../../pictures/world/run/board.tsx';
-import type { Census, Row } from '../../pictures/world/run/census.ts';
-import type { Playback } from './playback.ts';
+import type { BoardRow, Census } from '../../pictures/world/run/census.ts';
+import type { PlayerPlayback } from './playback.ts';
 
 const MOST_ROWS = 4;
 
 /**
  * Returns the table's rows without a Deployment's ReplicaSets, because the Pods already show their version.
  */
-const rowsOf = ({ rows }: Census): Row[] => rows.filter(({ isChild }) => !isChild);
+const rowsOf = ({ rows }: Census): BoardRow[] => rows.filter(({ isChild }) => !isChild);
 
-export function RunFleet({ playback }: { readonly playback: Playback }): ComponentChildren {
+export function RunFleet({ playback }: { readonly playback: PlayerPlayback }): ComponentChildren {
   const box = useRef<HTMLDivElement>(null);
   const size = useSize(box);
   const [film, run, time] = [playback.film.value, playback.run.value, playback.clock.time.value];
@@ -53,7 +53,7 @@ export function RunFleet({ playback }: { readonly playback: Playback }): Compone
             />
           </div>
           {rows.length > 0 && <Board rows={rows} letters={[]} most={MOST_ROWS} />}
-          <p class="world-time">+{timeWords(stops[index]?.micros ?? 0)}</p>
+          <p class="world-time">+{formatClusterTime(stops[index]?.micros ?? 0)}</p>
         </div>
       )}
     </div>

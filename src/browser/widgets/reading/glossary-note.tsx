@@ -16,10 +16,10 @@ interface Explained {
   readonly html: string;
 }
 
-export type Explain = (word: HTMLAnchorElement, isTapped: boolean) => void;
+export type ShowDefinition = (word: HTMLAnchorElement, isTapped: boolean) => void;
 
 /** Fetches the glossary and mounts the tooltip. Returns a function that shows the tooltip for a word. */
-export async function addNote({ href }: HTMLAnchorElement): Promise<Explain> {
+export async function mountGlossaryNote({ href }: HTMLAnchorElement): Promise<ShowDefinition> {
   const meanings = (await (await fetch(new URL('../glossary.json', href))).json()) as Record<string, string>;
   const shown = signal<Explained | undefined>(undefined);
   mount(<Note shown={shown} />, (host) => document.body.append(host));

@@ -2,16 +2,16 @@
  * Glossary words in the text are links to the glossary. Pointing at one, focusing it or tapping it shows what it means.
  * The code for that note loads when it's first needed.
  */
-import type { Explain } from './glossary-note.tsx';
+import type { ShowDefinition } from './glossary-note.tsx';
 
 const wordAt = ({ target }: Event): HTMLAnchorElement | null | undefined =>
   (target as Element).closest?.<HTMLAnchorElement>('main a[href*="glossary/#"]');
 
 function watchGlossaryWords(): void {
-  let note: Promise<Explain> | undefined;
+  let note: Promise<ShowDefinition> | undefined;
   const explain = async (word: HTMLAnchorElement, isTapped = false): Promise<void> => {
     try {
-      note ??= import('./glossary-note.tsx').then(({ addNote }) => addNote(word));
+      note ??= import('./glossary-note.tsx').then(({ mountGlossaryNote }) => mountGlossaryNote(word));
       (await note)(word, isTapped);
     } catch {
       note = undefined; // The link still leads to the glossary, and the next word tries again.

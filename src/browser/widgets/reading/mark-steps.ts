@@ -4,7 +4,7 @@
 import { effect } from '@preact/signals';
 import { QUESTIONS_PER_CHAPTER } from '../../../explain/progress-keys.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
-import { solvedWords, stepsRead } from './steps-read.ts';
+import { describeSolved, stepsRead } from './steps-read.ts';
 
 /** Each link's label as the build wrote it, such as "Step 14: Score". */
 const labels = new WeakMap<Element, string | null>();
@@ -21,7 +21,7 @@ effect(() => {
     const keys = Object.keys(marker.solved).filter((key) =>
       questions ? key.startsWith(questions) : marker.solved[key] === step,
     );
-    const solved = solvedWords(keys);
+    const solved = describeSolved(keys);
     if (questions) link.toggleAttribute('data-unfinished', keys.length < QUESTIONS_PER_CHAPTER);
     link.toggleAttribute('data-read', read.includes(step));
     if (solved) link.dataset['solved'] = solved;

@@ -3,7 +3,7 @@ import { effect } from '@preact/signals';
 import { render, type VNode } from 'preact';
 import { countOfKind, kindOfKey } from '../../../explain/progress-keys.ts';
 import { pageProgress } from '../../state/saved-work/progress.ts';
-import { solvedWords, stepsRead, stepToContinue } from './steps-read.ts';
+import { describeSolved, stepsRead, stepToContinue } from './steps-read.ts';
 
 /** The book's steps and number of exercises, embedded in the page at build time. */
 export interface BookSize {
@@ -25,7 +25,7 @@ function ProgressLine({ steps, exercises, optional, hiddenSteps }: Props): VNode
   const solved = Object.keys(marker.solved).filter((key) => key !== optional);
   if (read.length + solved.length === 0) return null;
   const mysteries = countOfKind(solved, 'mystery');
-  const others = solvedWords(solved.filter((key) => kindOfKey(key) !== 'exercise'));
+  const others = describeSolved(solved.filter((key) => kindOfKey(key) !== 'exercise'));
   const leftOut = hiddenSteps();
   const next = stepToRead(steps, leftOut);
   return (

@@ -7,16 +7,16 @@ import { ReadingTime, SKIMMED_MS } from './reading-time.ts';
 function watchReading(text: HTMLElement, step: number): void {
   const time = new ReadingTime();
   let hasEnded = false;
-  const saveIfRead = (): void => time.read(performance.now()).forEach(noteRead);
+  const saveIfRead = (): void => time.stepsRead(performance.now()).forEach(noteRead);
   const noteVisibility = (): void => {
-    time.stay(document.hidden ? undefined : step, performance.now());
+    time.setVisibleStep(document.hidden ? undefined : step, performance.now());
     saveIfRead();
   };
   const end = new IntersectionObserver((entries) => {
     if (!entries.some(({ isIntersecting }) => isIntersecting)) return;
     end.disconnect();
     hasEnded = true;
-    time.end(step);
+    time.markEndReached(step);
     noteLatest(step);
     saveIfRead();
     // Check again once enough time has passed, in case the reader stays at the end and then closes the page.

@@ -14,19 +14,19 @@ export class ReadingTime {
    * Starts timing a step, and stops timing the previous one. Pass undefined when the page is in the
    * background.
    */
-  stay(step: number | undefined, now: number): void {
+  setVisibleStep(step: number | undefined, now: number): void {
     if (this.#step !== undefined) this.#msByStep.set(this.#step, this.#timeSpentOn(this.#step, now));
     this.#step = step;
     this.#since = now;
   }
 
   /** Records that the end of a step came into view. */
-  end(step: number): void {
+  markEndReached(step: number): void {
     this.#ended.add(step);
   }
 
   /** The steps that count as read. */
-  read(now: number): number[] {
+  stepsRead(now: number): number[] {
     return [...this.#ended].filter((step) => this.#timeSpentOn(step, now) >= SKIMMED_MS);
   }
 

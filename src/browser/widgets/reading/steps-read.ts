@@ -1,9 +1,9 @@
 /** Which steps the reader has been through, and which one comes next. */
 import { countOfKind } from '../../../explain/progress-keys.ts';
-import type { Marker } from '../../state/saved-work/marker.ts';
+import type { ProgressMarker } from '../../state/saved-work/marker.ts';
 
 /** A step counts as read if the reader got to its end, reached a goal, or solved an exercise. The latest one comes last. */
-export function stepsRead({ read, solved }: Pick<Marker, 'read' | 'solved'>): readonly number[] {
+export function stepsRead({ read, solved }: Pick<ProgressMarker, 'read' | 'solved'>): readonly number[] {
   const onlySolved = Object.values(solved).filter((step) => step > 0 && !read.includes(step));
   return [...new Set(onlySolved), ...read];
 }
@@ -23,7 +23,7 @@ export function nextStep(read: readonly number[], stepCount: number): number | u
  * the next unread step.
  */
 export function stepToContinue(
-  marker: Omit<Marker, 'texts'>,
+  marker: Omit<ProgressMarker, 'texts'>,
   stepCount: number,
   leftOut: readonly number[],
 ): number | undefined {
@@ -40,7 +40,7 @@ const verbs = [
 ] as const;
 
 /** Summarizes progress, such as "2 goals reached, 1 exercise solved". Returns `''` if there's none. */
-export const solvedWords = (keys: readonly string[]): string =>
+export const describeSolved = (keys: readonly string[]): string =>
   verbs
     .flatMap(([kind, verb]) => {
       const count = countOfKind(keys, kind);

@@ -1,9 +1,9 @@
 /** Searches the Pagefind index that the build made. Each search only downloads the parts that it needs. */
 
 import { excerptOf } from './excerpt.ts';
-import { isTelling, type Kind, kinds, normalizedName, unescaped } from './ranking.ts';
+import { isSignificantWord, kinds, normalizedName, type SearchResultKind, unescapeHtml } from './ranking.ts';
 
-export interface Found {
+export interface SearchResult {
   readonly address: string;
   readonly title: string;
   /** The page that the result is on. It's empty if the result is a whole page. */
@@ -19,11 +19,11 @@ export interface Pagefind {
     options: { filters: Filters },
   ): Promise<{ results: { data(): Promise<Result> }[] }>;
 }
-type Filters = { name: string } | { kind: Kind | { none: Kind[] } };
+type Filters = { name: string } | { kind: SearchResultKind | { none: SearchResultKind[] } };
 interface Result {
   url: string;
   content: string;
-  meta: { title: string; page?: string; kind: Kind };
+  meta: { title: string; page?: string; kind: SearchResultKind };
 }
 
 const SHOWN_MAX = 12;
@@ -43,12 +43,12 @@ export class SearchIndex {
   #loading: Promise<Pagefind> | undefined;
 
   /** Returns the results, best first. Rejects if the index can't be loaded, and tries again next time. */
-  async find(question: string): Promise<Found[]> {
+  async find(question: string): Promise<SearchResult[]> {
     this.#loading ??= load().catch((error: unknown) => {
       this.#loading = undefined;
       throw error;
     });
-    return find(await this.#loading, question);
+    return searchIndex(await this.#loading, question);
   }
 }
 
@@ -56,10 +56,10 @@ export class SearchIndex {
  * Searches the index. Entries whose name matches the query come first, then the rest of the book, and then
  * the API reference.
  */
-export async function find(index: Pagefind, question: string): Promise<Found[]> {
+export async function searchIndex(index: Pagefind, question: string): Promise<SearchResult[]> {
   await index.options({ ranking });
   const all = question.split(/\s+/).filter(Boolean);
-  const words = all.some(isTelling) ? all.filter(isTelling) : all;
+  const words = all.some(isSignificantWord) ? all.filter(isSignificantWord) : all;
   const rankOf = ({ meta }: Result): number => kinds.indexOf(meta.kind);
   const isReference = ({ meta }: Result): boolean => meta.kind === 'reference';
   const named = await results(index, null, { name: normalizedName(question) });
@@ -77,7 +77,7 @@ export async function find(index: Pagefind, question: string): Promise<Found[]> 
       title: meta.title,
       page: meta.page ?? '',
       excerpt: excerptOf(
-        unescaped(content),
+        unescapeHtml(content),
         words,
         meta.kind === 'glossary' && named.some((each) => each.url === url),
       ),

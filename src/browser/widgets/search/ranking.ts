@@ -3,7 +3,7 @@
 /** The kinds of search result, in the order in which exact name matches are ranked. */
 export const kinds = ['error', 'step', 'glossary', 'page', 'guide', 'reference'] as const;
 
-export type Kind = (typeof kinds)[number];
+export type SearchResultKind = (typeof kinds)[number];
 
 /** Words that are too common to search for. */
 const stopWords = new Set(
@@ -13,7 +13,8 @@ const stopWords = new Set(
   ),
 );
 
-export const isTelling = (word: string): boolean => !stopWords.has(word.toLowerCase().replace(/\W/g, ''));
+export const isSignificantWord = (word: string): boolean =>
+  !stopWords.has(word.toLowerCase().replace(/\W/g, ''));
 
 /**
  * Normalizes a phrase for name matching. "requests vs. limits" and "What are limits and requests?" both
@@ -26,7 +27,7 @@ export function normalizedName(phrase: string): string {
       .replace(/['’]/g, '')
       .match(/[\p{L}\p{N}]+/gu) ?? [];
   return words
-    .filter(isTelling)
+    .filter(isSignificantWord)
     .map((word) => word.replace(/s$/, ''))
     .sort()
     .join(' ');
@@ -42,5 +43,5 @@ const entities: Record<string, string> = {
   '#x27': "'",
 };
 
-export const unescaped = (html: string): string =>
+export const unescapeHtml = (html: string): string =>
   html.replace(/&(#?\w+);/g, (whole, name: string) => entities[name] ?? whole);

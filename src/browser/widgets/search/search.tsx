@@ -2,12 +2,12 @@
 import './search.css';
 import { render, type VNode } from 'preact';
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { type Found, SearchIndex } from './index-reader.ts';
+import { SearchIndex, type SearchResult } from './index-reader.ts';
 
 interface Results {
   readonly words: string;
   /** The matches, or undefined if the index couldn't be loaded. */
-  readonly found: readonly Found[] | undefined;
+  readonly found: readonly SearchResult[] | undefined;
 }
 
 export function Search({ firstWords = '' }: { readonly firstWords?: string }): VNode {

@@ -14,7 +14,7 @@ export interface Shell {
  * Returns a pattern for the escape sequence with which StackBlitz's shell reports a state when it's run with
  * `--osc`.
  */
-export const shellState = (state: 'interactive' | 'prompt'): RegExp =>
+export const shellStatePattern = (state: 'interactive' | 'prompt'): RegExp =>
   new RegExp(`\u001b\\]654;${state}\u0007`);
 
 /** How long to wait for the shell to report that it's ready, before sending input anyway. */
@@ -45,7 +45,7 @@ export async function startShell(
     resize: (size) => shell.resize(size),
     exit: readUntilExit(shell, (text) => {
       recent = recent.slice(-REPORT_CHARS_MAX) + text;
-      if (shellState('interactive').test(recent)) markReady();
+      if (shellStatePattern('interactive').test(recent)) markReady();
       print(text);
     }),
   };

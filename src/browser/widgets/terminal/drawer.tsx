@@ -8,13 +8,13 @@ import type { ComponentChildren, RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { Icon } from './icon.tsx';
 
-export type Place = 'drawer' | 'pane';
+export type TerminalLayout = 'drawer' | 'pane';
 
 /** The drawer's height, in percent of the window's. The style sheet keeps it below the page's header. */
 const HEIGHT = { min: 20, initial: 40, max: 100, perKey: 10 } as const;
 
 interface Props {
-  readonly place: Place;
+  readonly place: TerminalLayout;
   readonly isOpen: Signal<boolean>;
   readonly children?: ComponentChildren;
 }

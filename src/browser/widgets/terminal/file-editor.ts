@@ -15,7 +15,7 @@ interface Options {
   onMode(mode: Mode): void;
   /** Called on Escape, unless vi's keys are enabled. */
   onLeave(): void;
-  say(message: string): void;
+  showMessage(message: string): void;
 }
 
 /**
@@ -28,7 +28,7 @@ const isYaml = ({ name, text }: OpenFile): boolean =>
 export function openFileEditor(
   file: OpenFile,
   parent: HTMLElement,
-  { signal, onMode, onLeave, say }: Options,
+  { signal, onMode, onLeave, showMessage }: Options,
 ): void {
   // Disable vi's keys on touch screens, whose keyboards have no Escape.
   const hasViKeys = file.hasViKeys && !matchMedia('(pointer: coarse)').matches;
@@ -67,7 +67,7 @@ export function openFileEditor(
         spellcheck: 'false',
       }),
       EditorView.updateListener.of(({ docChanged, state }) => {
-        if (docChanged && state.doc.toString() !== file.text.peek()) file.edited(state.doc.toString());
+        if (docChanged && state.doc.toString() !== file.text.peek()) file.handleInput(state.doc.toString());
       }),
     ],
   });
@@ -81,7 +81,7 @@ export function openFileEditor(
     unsubscribe();
     view.destroy();
   });
-  if (hasViKeys) startVi(view, file, { onMode, say });
+  if (hasViKeys) startVi(view, file, { onMode, showMessage });
   else onMode('plain');
   view.focus();
 }

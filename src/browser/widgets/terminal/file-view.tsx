@@ -38,7 +38,7 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
           signal,
           onMode: (next) => (mode.value = next),
           onLeave: () => saveButton.current?.focus(),
-          say: (message) => (terminal.message.value = message),
+          showMessage: (message) => (terminal.message.value = message),
         });
       },
       () => (mode.value = 'failed'),
@@ -46,7 +46,7 @@ export function FileView({ file, terminal }: Props): ComponentChildren {
     addEventListener('storage', () => terminal.reloadFile(), { signal });
     addEventListener(
       'beforeunload',
-      (event) => !file.isKept && file.isChanged.value && event.preventDefault(),
+      (event) => !file.isAutosaved && file.isChanged.value && event.preventDefault(),
       {
         signal,
       },

@@ -19,7 +19,7 @@ interface Column {
  * Splits output into lines, and table rows into cells. `isTyped` recognizes a prompt with a command, which
  * ends any table.
  */
-export function fittingLines(
+export function layOutLines(
   text: string,
   isTyped: (line: string) => boolean = () => false,
 ): readonly FittingLine[] {

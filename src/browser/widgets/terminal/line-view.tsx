@@ -1,10 +1,10 @@
 /** The line where commands are typed, with its prompt, completions, and the keys that a phone lacks. */
 import type { ComponentChildren, RefObject } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import type { Line } from '../../state/terminal/line.ts';
+import type { InputLine } from '../../state/terminal/line.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
 import { Icon } from './icon.tsx';
-import { pressKey } from './shell-keys.ts';
+import { handleShellKey } from './shell-keys.ts';
 
 const ROWS_MAX = 8;
 /** The size limit for a paste. A browser would take minutes to render much more. */
@@ -41,7 +41,7 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
   };
   const onKeyDown = (event: KeyboardEvent): void => {
     if (event.isComposing || !field.current) return;
-    if (pressKey(terminal, event, field.current)) return event.preventDefault();
+    if (handleShellKey(terminal, event, field.current)) return event.preventDefault();
     if (event.key === 'Escape') tabLeaves.current = true;
     if (
       event.key !== 'Tab' ||
@@ -77,12 +77,12 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          void terminal.submit(line.take());
+          void terminal.submit(line.consume());
         }}
       >
         <label>
           <span class="sign" aria-hidden="true">
-            {search ? 'Search:' : terminal.sign}
+            {search ? 'Search:' : terminal.prompt}
           </span>
           <textarea
             name="line"
@@ -99,7 +99,7 @@ export function LineView({ terminal, field }: Props): ComponentChildren {
             enterkeyhint="go"
             onInput={({ currentTarget }) => {
               tabLeaves.current = false;
-              line.edited(currentTarget.value);
+              line.handleInput(currentTarget.value);
             }}
             onKeyDown={onKeyDown}
             onPaste={limitPaste}
@@ -137,7 +137,7 @@ function labelOf({ isInContainer, login }: Terminal): string {
   return login.value ? `Command on ${login.value.host}` : 'kubectl command';
 }
 
-function Choices({ line, onPick }: { readonly line: Line; onPick(): void }): ComponentChildren {
+function Choices({ line, onPick }: { readonly line: InputLine; onPick(): void }): ComponentChildren {
   const choices = line.choices.value;
   const spoken = choices.slice(0, SPOKEN_CHOICES_MAX).map(({ word }) => word);
   return (

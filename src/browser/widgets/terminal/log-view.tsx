@@ -2,14 +2,14 @@
 import { useSignal } from '@preact/signals';
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
-import { counted } from '../../base/words/count-words.ts';
+import { formatCount } from '../../base/words/format-count.ts';
 import { WholeWords } from '../../pictures/output/whole-words.tsx';
-import type { Entry, Log } from '../../state/terminal/log.ts';
+import type { TerminalEntry, TerminalLog } from '../../state/terminal/log.ts';
 import { lastFrame } from '../../state/terminal/watch-frames.ts';
-import { CommandOutput } from './answer.tsx';
+import { CommandOutput } from './command-output.tsx';
 
 interface Props {
-  readonly log: Log;
+  readonly log: TerminalLog;
   /** Content to show above the first command. */
   readonly children?: ComponentChildren;
 }
@@ -73,14 +73,14 @@ export function LogView({ log, children }: Props): ComponentChildren {
       </div>
       {linesBelow.value > 0 && (
         <button type="button" class="more" onClick={pageDown}>
-          {counted(linesBelow.value, 'more line')} ↓
+          {formatCount(linesBelow.value, 'more line')} ↓
         </button>
       )}
     </div>
   );
 }
 
-const EntryView = ({ entry }: { readonly entry: Entry }): ComponentChildren =>
+const EntryView = ({ entry }: { readonly entry: TerminalEntry }): ComponentChildren =>
   entry.kind === 'note' ? (
     <p class="note">{entry.text}</p>
   ) : (
@@ -93,7 +93,7 @@ const EntryView = ({ entry }: { readonly entry: Entry }): ComponentChildren =>
   );
 
 /** Scrolls to the start of the newest entry, or to its end if its output is streamed. */
-function showNewest(log: HTMLElement, entry: Entry | undefined): void {
+function showNewest(log: HTMLElement, entry: TerminalEntry | undefined): void {
   const newest = log.firstElementChild?.lastElementChild;
   // Skip a multiline command, such as one with a manifest, which would push its output out of view.
   const start = entry?.kind === 'command' && entry.line.includes('\n') ? newest?.lastElementChild : newest;
@@ -101,7 +101,7 @@ function showNewest(log: HTMLElement, entry: Entry | undefined): void {
   else log.scrollTop += start.getBoundingClientRect().top - log.getBoundingClientRect().top;
 }
 
-function isStreaming(entry: Entry | undefined): boolean {
+function isStreaming(entry: TerminalEntry | undefined): boolean {
   if (entry?.kind !== 'command') return false;
   const { text, isStreamed = false } = entry.printed.peek();
   return isStreamed && lastFrame(entry.line, text) === undefined;

@@ -9,12 +9,12 @@ const NO_VARIABLE =
 export async function openAsProgram({ store, message }: Terminal): Promise<void> {
   const run = store.run.value;
   if (!run) return;
-  const [{ typedAcross, typedProgram }, { openCard, ranFromOutside }] = await Promise.all([
+  const [{ joinCommandSegments, appendCommands }, { openCard, ranFromOutside }] = await Promise.all([
     import('../../../runtime/replay/typed-program.ts'),
-    import('../cell/own-card.tsx'),
+    import('../cell/custom-card.tsx'),
   ]);
-  const typed = typedAcross(run.stretches, run.typed);
-  const program = typed && typedProgram(run.program, typed);
+  const typed = joinCommandSegments(run.stretches, run.typed);
+  const program = typed && appendCommands(run.program, typed);
   const isFromOutside = run.cell !== undefined && ranFromOutside(run.cell);
   if (program) openCard({ program, isFromOutside, note: 'Your commands, as a program.' });
   else message.value = typed ? NO_VARIABLE : IN_A_COMMAND;

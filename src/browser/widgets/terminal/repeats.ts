@@ -8,15 +8,15 @@ const ROUND_LINES_MAX = 24;
 /** The minimum number of repeated lines that's worth collapsing. */
 const FOLDED_LINES_MIN = 16;
 
-export interface Stretch {
+export interface OutputSegment {
   readonly lines: readonly string[];
   /** Whether these lines only repeat lines just above them. */
   readonly isRepeat: boolean;
 }
 
 /** Splits lines into segments to show and segments to collapse, in order. */
-export function splitAtRepeats(lines: readonly string[]): readonly Stretch[] {
-  const segments: Stretch[] = [];
+export function splitAtRepeats(lines: readonly string[]): readonly OutputSegment[] {
+  const segments: OutputSegment[] = [];
   const lastSeen = new Map<string, number>();
   let [shownFrom, repeatsFrom] = [0, 0];
   const endRepeats = (end: number): void => {

@@ -6,11 +6,11 @@ type Key = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'altKey' | 'shift
 type Selection = Pick<HTMLTextAreaElement, 'selectionStart' | 'selectionEnd'>;
 
 /** Handles a key in the terminal's input. Returns false if the browser should handle it instead. */
-export function pressKey(terminal: Terminal, event: Key, selection: Selection): boolean {
+export function handleShellKey(terminal: Terminal, event: Key, selection: Selection): boolean {
   const { line } = terminal;
   const { key, ctrlKey, metaKey, altKey, shiftKey } = event;
   if (key === 'Enter' && !shiftKey) {
-    void terminal.submit(line.take());
+    void terminal.submit(line.consume());
     return true;
   }
   if (metaKey || altKey || shiftKey) return false;
@@ -55,7 +55,7 @@ function pressControl(terminal: Terminal, key: string, { selectionStart, selecti
       line.cut(selectionEnd);
       return true;
     case 'y':
-      line.uncut(selectionStart);
+      line.yank(selectionStart);
       return true;
     default:
       return false;

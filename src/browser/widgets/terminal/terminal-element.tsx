@@ -1,15 +1,15 @@
 /** `<one-pod-terminal>`: the page's terminal. Only its frame loads with the page, and the rest once someone is reading. */
 import { effect, signal } from '@preact/signals';
 import { type ComponentChildren, render } from 'preact';
-import { idle, whileReading } from '../../base/dom/first-interaction.ts';
+import { idle, waitUntilReading } from '../../base/dom/first-interaction.ts';
 import { narrow } from '../../base/dom/narrow.ts';
 import { storeOf } from '../../state/run/store-of.ts';
 import type { Terminal } from '../../state/terminal/terminal.ts';
-import { Drawer, type Place } from './drawer.tsx';
+import { Drawer, type TerminalLayout } from './drawer.tsx';
 
 /** What Terminal.astro puts into `data-options`. */
 export interface TerminalOptions {
-  readonly place: Place;
+  readonly place: TerminalLayout;
   readonly note?: string | undefined;
   readonly suggestions: readonly string[];
   readonly makesPrograms: boolean;
@@ -36,7 +36,7 @@ export class TerminalElement extends HTMLElement {
     render(<Frame />, this);
     const load = (): void => void this.load();
     this.#isOpen.subscribe((isOpen) => (isOpen || options.place === 'pane') && load());
-    void whileReading().then(load);
+    void waitUntilReading().then(load);
   }
 
   /** Loads the terminal once. Resolves to undefined on failure, and the next call tries again. */
@@ -66,7 +66,7 @@ export class TerminalElement extends HTMLElement {
           void idle().then(() => store.runtimes.warmEngine().then(unsubscribe, console.warn));
       });
       // Preload the runtime. If that fails, the first command reports the error.
-      void whileReading().then(() => store.runtimes.warm().catch(console.warn));
+      void waitUntilReading().then(() => store.runtimes.warm().catch(console.warn));
       return terminal;
     } catch (error) {
       console.warn(error);

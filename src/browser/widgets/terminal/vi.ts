@@ -30,25 +30,27 @@ export const viKeys = (): Extension => [
 
 interface Listeners {
   onMode(mode: ViMode): void;
-  say(message: string): void;
+  showMessage(message: string): void;
 }
 
 /**
  * Binds `:w`, `:q` and similar commands to this file. They're global in codemirror-vim, which is fine because
  * only one file is open at a time.
  */
-export function startVi(view: EditorView, file: OpenFile, { onMode, say }: Listeners): void {
+export function startVi(view: EditorView, file: OpenFile, { onMode, showMessage }: Listeners): void {
   const editor = getCM(view) as CodeMirrorV;
   const quit: Parameters<typeof Vim.defineEx>[2] = (_editor, { argString = '' }) => {
-    if (file.isChanged.value && !argString.includes('!')) say(UNSAVED);
+    if (file.isChanged.value && !argString.includes('!')) showMessage(UNSAVED);
     else file.discard();
   };
   const saveAndClose = (): void => file.saveAndClose();
   Vim.defineEx('write', 'w', (_editor, { argString = '' }) => {
     if (/[^\s!]/.test(argString))
-      return say('This editor can’t save under another name. Type :w, and copy the file afterward.');
+      return showMessage('This editor can’t save under another name. Type :w, and copy the file afterward.');
     file.save();
-    say(file.isKept ? `"${file.name}" written` : 'The change takes effect when you quit, with :q.');
+    showMessage(
+      file.isAutosaved ? `"${file.name}" written` : 'The change takes effect when you quit, with :q.',
+    );
   });
   Vim.defineEx('quit', 'q', quit);
   Vim.defineEx('qall', 'qa', quit);
@@ -60,7 +62,7 @@ export function startVi(view: EditorView, file: OpenFile, { onMode, say }: Liste
   Vim.map('ZQ', ':q<CR>', 'normal');
 
   editor.on('vim-mode-change', ({ mode }: { mode: string }) => {
-    say('');
+    showMessage('');
     onMode(mode === 'normal' ? 'command' : mode === 'visual' ? 'visual' : 'insert');
   });
   onMode('command');

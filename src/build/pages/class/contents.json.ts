@@ -1,13 +1,13 @@
 /** The book's steps, tasks and cards, for the server of a class. */
 import { isStepProgram } from '../../../browser/widgets/cell/source.ts';
 import { workbenches, workbenchKey, workbenchPath } from '../../../explain/workbenches.ts';
-import type { Contents } from '../../../workshop/protocol/contents.ts';
+import type { ClassContents } from '../../../workshop/protocol/contents.ts';
 import { workbenchTaskTitles } from '../../book/catalog-tasks.ts';
 import { courseInClass } from '../../book/course-in-class.ts';
 import { exercisesOf } from '../../book/exercises.ts';
+import { cellsOnPage } from '../../book/mdx-cells.ts';
 import { bookMysteries } from '../../book/mysteries.ts';
 import { outline } from '../../book/outline.ts';
-import { cellsOnPage } from '../../book/placed-cells.ts';
 import { goalsOf } from '../../book/step-goals.ts';
 
 export async function GET(): Promise<Response> {
@@ -61,5 +61,5 @@ export async function GET(): Promise<Response> {
       ...course.cards,
     ],
     mysteries: bookMysteries().map(({ id, mystery: { title, difficulty } }) => ({ id, title, difficulty })),
-  } satisfies Contents);
+  } satisfies ClassContents);
 }

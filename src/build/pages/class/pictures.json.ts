@@ -1,5 +1,5 @@
 /** The data for the workshop's slides: each step's prerendered scenes, and the story's text. */
 import type { APIRoute } from 'astro';
-import { builtPictures } from '../../book/slide-parts.ts';
+import { buildSlidePictures } from '../../book/slide-parts.ts';
 
-export const GET: APIRoute = async () => Response.json(await builtPictures());
+export const GET: APIRoute = async () => Response.json(await buildSlidePictures());

@@ -1,6 +1,6 @@
 /** The headline run, which a chapter's map shows before anything has run in the page. */
 import type { APIRoute } from 'astro';
-import { headline } from '../../book/headline.ts';
+import { HEADLINE_PROGRAM } from '../../book/headline.ts';
 import { prerender } from '../../prerender/prerender.ts';
 
-export const GET: APIRoute = async () => Response.json((await prerender(headline)).trace);
+export const GET: APIRoute = async () => Response.json((await prerender(HEADLINE_PROGRAM)).trace);

@@ -5,6 +5,7 @@
 import { goQuote } from '../../api/encoding/go-quote.ts';
 import type { PreemptionCandidate } from '../../plugin-api/scheduling/framework.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
+import { STEP } from '../../sim/step.ts';
 import type { Snapshot } from '../cache/snapshot.ts';
 import { type Caller, ExtenderError, type HttpExtender, named, untyped } from './http-extender.ts';
 
@@ -37,7 +38,7 @@ export async function processPreemption(
     NodeNameToVictims: nodeCacheCapable ? null : byNode(untyped),
     NodeNameToMetaVictims: nodeCacheCapable ? byNode(({ metadata }) => ({ UID: metadata.uid })) : null,
   };
-  const answer = await extender.send(preemptVerb, 13, pod, args, caller);
+  const answer = await extender.send(preemptVerb, STEP.filter, pod, args, caller);
   const { NodeNameToMetaVictims } = named<{ NodeNameToMetaVictims?: object }>(answer, [
     'NodeNameToMetaVictims',
   ]);

@@ -10,6 +10,7 @@ import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { Status } from '../../plugin-api/scheduling/status.ts';
 import { host } from '../../sim/host.ts';
+import { STEP } from '../../sim/step.ts';
 import type { SchedulerCache } from '../cache/cache.ts';
 import type { CompleteConfiguration, Extender } from '../configuration/scheduler-configuration.ts';
 import type { ScoreTable } from '../framework/score-table.ts';
@@ -157,7 +158,7 @@ export class Extenders {
     const { name, namespace, uid } = pod.metadata;
     const args = { PodName: name, PodNamespace: namespace, PodUID: uid, Node: node };
     try {
-      const answer = await extender.send(bindVerb, 15, pod, args, caller);
+      const answer = await extender.send(bindVerb, STEP.bind, pod, args, caller);
       const result = named<{ Error?: string }>(answer, ['Error']);
       if (result.Error) throw new ExtenderError(result.Error);
       return { plugin };

@@ -7,7 +7,7 @@ import { type DeepReadonly, type KubeObject, objectKey } from '../../api/object.
 import type { NodeInfo } from '../../plugin-api/scheduling/node-info.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import type { Simulation } from '../../sim/simulation.ts';
-import type { Step } from '../../sim/step.ts';
+import { STEP, type Step } from '../../sim/step.ts';
 import { micros, millis, seconds } from '../../sim/time.ts';
 import type { Emit } from '../../trace/trace.ts';
 import { durationNanos } from '../configuration/duration.ts';
@@ -65,7 +65,7 @@ export class HttpExtender {
       Nodes: nodeCacheCapable ? null : { metadata: {}, items: nodes.map(({ node }) => untyped(node)) },
       NodeNames: nodeCacheCapable ? nodes.map(({ name }) => name) : null,
     };
-    return this.send(verb, verb === filterVerb ? 13 : 14, pod, args, caller);
+    return this.send(verb, verb === filterVerb ? STEP.filter : STEP.score, pod, args, caller);
   }
 
   /** Sends one request. Throws an ExtenderError with the real scheduler's message if it fails. */

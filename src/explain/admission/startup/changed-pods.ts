@@ -11,7 +11,7 @@ export interface ChangedPod {
 }
 
 /** An object in the reader's file that a Pod may refer to, such as a Secret. Its values are omitted. */
-export interface Provided {
+export interface ProvidedObject {
   readonly kind: string;
   readonly namespace: string;
   readonly name: string;
@@ -28,7 +28,7 @@ export const containersOf = ({ spec }: Pod): Container[] => [
  * Returns a request's Pod before and after mutation, using the first replica of a workload. Returns undefined
  * if the Pod was rejected, or if its `spec` didn't change.
  */
-export function changedPodOf(admission: Admission): ChangedPod | undefined {
+export function readChangedPod(admission: Admission): ChangedPod | undefined {
   const pod = admission.dependents.find(({ kind, operation }) => kind === 'Pod' && operation === 'create');
   const chain = [admission, ...admission.dependents.filter(({ kind }) => kind !== 'Pod'), pod ?? []].flat();
   if (chain.some(({ isAccepted, object }) => !isAccepted && hasPods(object))) return undefined;
@@ -67,7 +67,7 @@ function buildStandalonePod(object: unknown, { namespace, sent }: Admission): Po
   return pod;
 }
 
-export const providedIn = ({ events }: Pick<Run, 'events'>): Provided[] =>
+export const readProvidedObjects = ({ events }: Pick<Run, 'events'>): ProvidedObject[] =>
   ofKind(events, 'manifest.tried').flatMap(({ data: { object, namespace, refusal } }) => {
     const { kind, metadata, data, stringData, binaryData } = object as KubeObject & Record<string, object>;
     if (refusal !== undefined || hasPods(object)) return [];

@@ -10,12 +10,18 @@
 import { type Container, display, type Pod, readFile } from '#engine';
 import { deepEqual } from '../../../engine/api/object.ts';
 import { quantityValue } from '../../../engine/api/quantities.ts';
-import { type ChangedPod, containersOf, type Provided } from './changed-pods.ts';
+import { type ChangedPod, containersOf, type ProvidedObject } from './changed-pods.ts';
 import { lowestLimitIn, type StartFailure } from './failures.ts';
-import { hasKnownImage, passesAnyProbe, type Unknown, unknownIn, unknownInCheck } from './known.ts';
-import { newNeedsOf } from './needs.ts';
-import type { Wait } from './waits.ts';
-import { type Watch, watchPod } from './watch-pod.ts';
+import {
+  findUnknownInProbe,
+  findUnknownPart,
+  hasKnownImage,
+  passesAnyProbe,
+  type UnknownPart,
+} from './known.ts';
+import { findNewNeeds } from './needs.ts';
+import type { StartupWait } from './waits.ts';
+import { type PodWatchResult, watchPod } from './watch-pod.ts';
 
 /**
  * Why the check is inconclusive. In addition to the reasons in known.ts:
@@ -24,18 +30,18 @@ import { type Watch, watchPod } from './watch-pod.ts';
  * - `slow`: the Pod would have to be watched for longer than the limit.
  * - `memory`: the real program may need more memory than the simulated one.
  */
-export type Doubt = Unknown | 'broken' | 'cluster' | 'slow' | 'memory';
+export type StartupDoubt = UnknownPart | 'broken' | 'cluster' | 'slow' | 'memory';
 
-export type Startup =
+export type StartupResult =
   | ({ readonly kind: 'fails' } & StartFailure)
   | { readonly kind: 'needs'; readonly needs: readonly string[] }
-  | { readonly kind: 'unknown'; readonly why: Doubt }
+  | { readonly kind: 'unknown'; readonly why: StartupDoubt }
   /** No new problem appeared while the Pod was watched for `minutes`. */
   | { readonly kind: 'quiet'; readonly minutes: number };
 
 export interface StartupQuestion {
   readonly pods: readonly ChangedPod[];
-  readonly provided: readonly Provided[];
+  readonly provided: readonly ProvidedObject[];
 }
 
 /** Reads a `StartupQuestion` from a JSON file, and displays a `StartupResult` for each of its Pods. */
@@ -44,14 +50,17 @@ export async function showStartups(file: string): Promise<void> {
   for (const pod of pods) display({ startup: await checkStartup(pod, provided) });
 }
 
-export async function checkStartup(change: ChangedPod, provided: readonly Provided[]): Promise<Startup> {
-  const unknown = unknownIn(change.after);
-  const verdict: Startup =
+export async function checkStartup(
+  change: ChangedPod,
+  provided: readonly ProvidedObject[],
+): Promise<StartupResult> {
+  const unknown = findUnknownPart(change.after);
+  const verdict: StartupResult =
     unknown && !mayFailWithAnyProgram(change.after)
       ? { kind: 'unknown', why: unknown }
       : await compareStartups(change);
   if (verdict.kind === 'fails') return verdict;
-  const needs = newNeedsOf(change, provided);
+  const needs = findNewNeeds(change, provided);
   if (needs.length > 0) return { kind: 'needs', needs };
   return unknown ? { kind: 'unknown', why: unknown } : verdict;
 }
@@ -65,7 +74,7 @@ const mayBeRefused = (container: Container, { spec }: Pod): boolean =>
 const mayFailWithAnyProgram = (pod: Pod): boolean =>
   isTinyLimit(lowestLimitIn(pod)) || containersOf(pod).some((container) => mayBeRefused(container, pod));
 
-async function compareStartups(change: ChangedPod): Promise<Startup> {
+async function compareStartups(change: ChangedPod): Promise<StartupResult> {
   const { before, after } = change;
   const now = await watchPod(after);
   const gaps = now.notes.filter(doubtInNote);
@@ -89,7 +98,7 @@ async function compareStartups(change: ChangedPod): Promise<Startup> {
  * because their failures would have stayed hidden.
  */
 const hasFailure = (
-  { failures }: Watch,
+  { failures }: PodWatchResult,
   { container, symptom, reason, exitCode, probe }: StartFailure,
 ): boolean =>
   failures.some(
@@ -103,22 +112,22 @@ const hasFailure = (
   );
 
 /** Returns the reason to distrust a failure, or undefined if the Pod would fail this way on any cluster. */
-function doubtAbout(failure: StartFailure, pod: Pod): Doubt | undefined {
+function doubtAbout(failure: StartFailure, pod: Pod): StartupDoubt | undefined {
   const { symptom, reason, message, exitCode, probe, limit } = failure;
   const container = containerIn(pod, failure.container);
   if (isTinyLimit(limit)) return undefined;
   if (container && /runAsNonRoot|non-root policy/.test(message) && mayBeRefused(container, pod))
     return undefined;
-  const unknown = unknownIn(pod);
+  const unknown = findUnknownPart(pod);
   if (unknown) return unknown;
-  if (probe) return unknownInCheck(container?.[`${probe}Probe`] ?? {}, message, pod);
+  if (probe) return findUnknownInProbe(container?.[`${probe}Probe`] ?? {}, message, pod);
   if (!container) return limit || reason === 'DeadlineExceeded' ? undefined : 'cluster';
   const { postStart } = container.lifecycle ?? {};
-  const inHook = postStart && !postStart.sleep && unknownInCheck(postStart, message, pod);
+  const inHook = postStart && !postStart.sleep && findUnknownInProbe(postStart, message, pod);
   return inHook || (symptom || limit || exitCode !== undefined ? undefined : 'cluster');
 }
 
-function doubtInNote(note = ''): Doubt | undefined {
+function doubtInNote(note = ''): StartupDoubt | undefined {
   if (note.includes('simulate how much memory')) return 'memory';
   return note.includes('simulate the program') ? 'command' : undefined;
 }
@@ -126,7 +135,7 @@ function doubtInNote(note = ''): Doubt | undefined {
 /**
  * Whether a wait is for an exit or a deadline that the original Pod had too, such as the end of `sleep 3600`.
  */
-function isUnchangedEnd({ container: name, isEnd }: Wait, { before, after }: ChangedPod): boolean {
+function isUnchangedEnd({ container: name, isEnd }: StartupWait, { before, after }: ChangedPod): boolean {
   const causeIn = (pod: Pod): unknown =>
     name ? [containerIn(pod, name)?.command, containerIn(pod, name)?.args] : pod.spec.activeDeadlineSeconds;
   return isEnd === true && deepEqual(causeIn(before), causeIn(after));

@@ -2,8 +2,8 @@
 import type { Container, Pod } from '#engine';
 import { quantityValue } from '../../../engine/api/quantities.ts';
 import { containersOf } from './changed-pods.ts';
-import type { Look, ProbeResult, Seen } from './look.ts';
-import type { Wait } from './waits.ts';
+import type { ContainerSnapshot, PodSnapshot, ProbeResult } from './pod-snapshot.ts';
+import type { StartupWait } from './waits.ts';
 
 /** How a failure shows in a Pod that does start. A failure without a symptom is reported as "won't run". */
 export type Symptom = 'restarts' | 'unready' | 'init' | 'unfinished' | 'stopped';
@@ -26,7 +26,7 @@ export interface StartFailure {
 const OUT_OF_MEMORY = /container init was OOM-killed[^:"]*/;
 
 /** Finds the failures that waiting longer wouldn't resolve, such as a crash loop. */
-export async function failuresIn(snapshot: Look): Promise<StartFailure[]> {
+export async function findFailures(snapshot: PodSnapshot): Promise<StartFailure[]> {
   const { pod, containers, sandboxError } = snapshot;
   const { reason, message = '' } = pod.status;
   if (reason) return [{ symptom: 'stopped', reason, message }];
@@ -40,8 +40,11 @@ export async function failuresIn(snapshot: Look): Promise<StartFailure[]> {
   return failures;
 }
 
-async function failureOf(containerSnapshot: Seen, { pod, logOf }: Look): Promise<StartFailure | undefined> {
-  const { container, status, isInit, killer } = containerSnapshot;
+async function failureOf(
+  containerSnapshot: ContainerSnapshot,
+  { pod, logOf }: PodSnapshot,
+): Promise<StartFailure | undefined> {
+  const { container, status, isInit, fatalProbe } = containerSnapshot;
   const ended = status.state?.terminated ?? status.lastState?.terminated;
   if (!ended) {
     const { reason, message = '' } = status.state?.waiting ?? {};
@@ -57,8 +60,8 @@ async function failureOf(containerSnapshot: Seen, { pod, logOf }: Look): Promise
   const isSidecar = !isInit && !pod.spec.containers.includes(container);
   // The kubelet stops the sidecars of a Pod that has finished.
   if (isSidecar && !status.lastState?.terminated && pod.status.phase !== 'Running') return undefined;
-  if (killer)
-    return probeFailure(killer, status.state?.terminated && policy !== 'Always' ? 'stopped' : 'restarts');
+  if (fatalProbe)
+    return probeFailure(fatalProbe, status.state?.terminated && policy !== 'Always' ? 'stopped' : 'restarts');
   if (exitCode === 0)
     return policy === 'Always' && !isInit
       ? { symptom: 'restarts', exitCode, reason: 'CrashLoopBackOff', message: '' }
@@ -76,7 +79,7 @@ async function failureOf(containerSnapshot: Seen, { pod, logOf }: Look): Promise
  * Finds where a Pod is stuck, such as in an init container that never exits. Call it if `findFailures` found
  * nothing. `waits` are the waits that are still pending.
  */
-export function stallsIn({ pod, containers }: Look, waits: readonly Wait[]): StartFailure[] {
+export function findStalls({ pod, containers }: PodSnapshot, waits: readonly StartupWait[]): StartFailure[] {
   const { phase } = pod.status;
   if (phase === 'Succeeded') return [];
   const hasOneEnded = containers.some(({ isInit, status }) => !isInit && status.state?.terminated);

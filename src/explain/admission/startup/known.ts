@@ -11,7 +11,7 @@ import { containersOf } from './changed-pods.ts';
  * The part of a Pod that can't be simulated accurately. `data` is what it reads from volumes or other
  * objects.
  */
-export type Unknown = 'image' | 'command' | 'data';
+export type UnknownPart = 'image' | 'command' | 'data';
 
 /**
  * Whether a container uses a Docker Hub image from the engine's catalog. Other registries and digests don't
@@ -36,7 +36,7 @@ const SECONDS: Readonly<Record<string, number>> = { m: 60, h: 3_600, d: 86_400 }
 /**
  * Returns the seconds for which a command such as `sleep 5m` waits, or undefined if it does anything else.
  */
-export function sleepOf(command: readonly string[]): number | undefined {
+export function sleepSecondsOf(command: readonly string[]): number | undefined {
   const line = normalizeCommand(command);
   if (line === 'sleep infinity' || line === 'tail -f /dev/null') return Number.POSITIVE_INFINITY;
   const [, amount, unit = ''] = /^sleep (\d+(?:\.\d+)?)([smhd]?)$/.exec(line) ?? [];
@@ -44,7 +44,7 @@ export function sleepOf(command: readonly string[]): number | undefined {
 }
 
 const isIdle = (command: readonly string[]): boolean =>
-  command.length === 0 || sleepOf(command) !== undefined;
+  command.length === 0 || sleepSecondsOf(command) !== undefined;
 
 /** Matches the commands that fail on any cluster if they fail on ours. The known images have an empty /tmp. */
 const PLAIN_CHECK =
@@ -54,11 +54,11 @@ const PLAIN_CHECK =
  * Returns the reason to distrust the failure of a probe or a `postStart` hook, or undefined if it would fail
  * on any cluster.
  */
-export function unknownInCheck(
+export function findUnknownInProbe(
   { exec, httpGet, tcpSocket }: Probe,
   output: string,
   { spec }: Pod,
-): Unknown | 'cluster' | undefined {
+): UnknownPart | 'cluster' | undefined {
   // With `host` or `hostNetwork`, a server outside the Pod might answer on a real cluster.
   if (!exec) return (httpGet ?? tcpSocket)?.host || spec.hostNetwork ? 'cluster' : undefined;
   const { command = [] } = exec;
@@ -77,7 +77,7 @@ export const passesAnyProbe = ({ image = '' }: Container): boolean =>
 /**
  * Returns the first part of a Pod that the simulation would have to make up, or undefined if there's none.
  */
-export function unknownIn(pod: Pod): Unknown | undefined {
+export function findUnknownPart(pod: Pod): UnknownPart | undefined {
   const containers = containersOf(pod);
   if (!containers.every(hasKnownImage)) return 'image';
   if (containers.some(({ command = [], args = [] }) => !isIdle([...command, ...args]))) return 'command';

@@ -6,18 +6,18 @@ import { type Pod, podRequests } from '#engine';
 import type { NodeSelectorRequirement } from '../../../engine/api/generated/core-v1.ts';
 import { imageReference, parseReference } from '../../../engine/api/image-reference.ts';
 import { needsDriver } from '../../../engine/kubelet/volumes/missing-drivers.ts';
-import { termsOf } from '../../manifest/node-labels.ts';
+import { nodeSelectorTermsOf } from '../../manifest/node-labels.ts';
 import { referencesOf } from '../../manifest/references.ts';
 import { templatesOf } from '../../manifest/templates.ts';
-import { code, series } from '../../words.ts';
-import { type ChangedPod, containersOf, type Provided } from './changed-pods.ts';
+import { code, formatList } from '../../words.ts';
+import { type ChangedPod, containersOf, type ProvidedObject } from './changed-pods.ts';
 import { hasKnownImage } from './known.ts';
 
 const GI = 2 ** 30;
 /** The size of a node in the book's cluster. Only resource requests above this size are reported. */
 const NODE = { milliCpu: 4_000, memory: 16 * GI };
 
-export function newNeedsOf(change: ChangedPod, provided: readonly Provided[]): string[] {
+export function findNewNeeds(change: ChangedPod, provided: readonly ProvidedObject[]): string[] {
   const needsOf = (pod: Pod): string[] => [
     ...objectNeeds(pod, provided),
     ...nodeLabelNeeds(pod),
@@ -29,7 +29,7 @@ export function newNeedsOf(change: ChangedPod, provided: readonly Provided[]): s
   return [...new Set([...imageNeeds(change), ...added, ...capacityNeeds(change)])];
 }
 
-function objectNeeds(pod: Pod, provided: readonly Provided[]): string[] {
+function objectNeeds(pod: Pod, provided: readonly ProvidedObject[]): string[] {
   return templatesOf([pod])
     .flatMap(referencesOf)
     .filter(({ isOptional }) => !isOptional)
@@ -46,7 +46,7 @@ function objectNeeds(pod: Pod, provided: readonly Provided[]): string[] {
 }
 
 function nodeLabelNeeds(pod: Pod): string[] {
-  const terms = termsOf(pod).map((term) =>
+  const terms = nodeSelectorTermsOf(pod).map((term) =>
     term
       .filter(({ key, values }) => key !== 'kubernetes.io/os' || `${values}` !== 'linux')
       .map(describeLabelRequirement),
@@ -59,7 +59,7 @@ function describeLabelRequirement({ key, operator, values = [] }: NodeSelectorRe
   if (operator === 'Gt' || operator === 'Lt')
     return `whose label ${code(key)} is ${operator === 'Gt' ? 'above' : 'below'} ${values[0]}`;
   const label =
-    series(
+    formatList(
       values.map((value) => code(`${key}=${value}`)),
       'or',
     ) || code(key);

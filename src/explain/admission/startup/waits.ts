@@ -3,10 +3,10 @@
  * check uses this to decide how long to watch the Pod.
  */
 import type { Probe } from '../../../engine/api/generated/core-v1.ts';
-import { sleepOf } from './known.ts';
-import type { Look, ProbeResult, Seen } from './look.ts';
+import { sleepSecondsOf } from './known.ts';
+import type { ContainerSnapshot, PodSnapshot, ProbeResult } from './pod-snapshot.ts';
 
-export interface Wait {
+export interface StartupWait {
   /** The waiting container's name. Unset if the wait applies to the whole Pod. */
   readonly container?: string;
   /** When the wait ends, in seconds since the Pod was created. */
@@ -21,7 +21,7 @@ const START_SECONDS = 30;
 const REPORT_SECONDS = 5;
 
 /** Lists a Pod's waits, including any that are already over. */
-export function waitsIn({ pod: { metadata, spec, status }, containers }: Look): Wait[] {
+export function listWaits({ pod: { metadata, spec, status }, containers }: PodSnapshot): StartupWait[] {
   if (status.phase === 'Succeeded' || status.phase === 'Failed') return [];
   const ageAt = (time: string | null | undefined): number =>
     time ? (Date.parse(time) - Date.parse(`${metadata.creationTimestamp}`)) / 1_000 : 0;
@@ -35,7 +35,7 @@ export function waitsIn({ pod: { metadata, spec, status }, containers }: Look): 
   const hooks = containers
     .filter(({ status }) => status.state?.waiting)
     .map(({ container: { lifecycle: { postStart } = {} } }) => {
-      const seconds = postStart?.sleep?.seconds ?? sleepOf(postStart?.exec?.command ?? []) ?? 0;
+      const seconds = postStart?.sleep?.seconds ?? sleepSecondsOf(postStart?.exec?.command ?? []) ?? 0;
       return Number.isFinite(seconds) ? seconds : 0;
     });
   const { activeDeadlineSeconds: deadline, terminationGracePeriodSeconds: grace = 30 } = spec;
@@ -54,9 +54,12 @@ export function waitsIn({ pod: { metadata, spec, status }, containers }: Look): 
 }
 
 /** Lists the waits of a running container, with `until` relative to the container's start. */
-function containerWaits({ container, status, isInit, probes }: Seen, grace: number): Wait[] {
+function containerWaits(
+  { container, status, isInit, probes }: ContainerSnapshot,
+  grace: number,
+): StartupWait[] {
   const { command = [], args = [], startupProbe, livenessProbe, readinessProbe } = container;
-  const sleep = sleepOf([...command, ...args]) ?? Number.POSITIVE_INFINITY;
+  const sleep = sleepSecondsOf([...command, ...args]) ?? Number.POSITIVE_INFINITY;
   const killTimes = (probe: Probe | undefined, last: ProbeResult | undefined): number[] => {
     if (!probe || (last && last.result !== 'failure')) return [];
     if (!last) return [maxSecondsFor(probe, 1)];

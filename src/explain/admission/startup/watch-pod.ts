@@ -1,18 +1,18 @@
 /** Watches one Pod on a cluster of its own, which has the nodes and objects that the Pod asks for. */
 import { Cluster, host, type Pod } from '#engine';
 import { deepCopy } from '../../../engine/api/object.ts';
-import { fitCluster, prepare } from '../../manifest/fit.ts';
+import { createAssumedObjects, fitCluster } from '../../manifest/fit.ts';
 import { containersOf } from './changed-pods.ts';
-import { failuresIn, type StartFailure, stallsIn } from './failures.ts';
+import { findFailures, findStalls, type StartFailure } from './failures.ts';
 import { hasKnownImage } from './known.ts';
-import { lookAt } from './look.ts';
-import { type Wait, waitsIn } from './waits.ts';
+import { snapshotPod } from './pod-snapshot.ts';
+import { listWaits, type StartupWait } from './waits.ts';
 
-export interface Watch {
+export interface PodWatchResult {
   readonly failures: readonly StartFailure[];
   readonly minutes: number;
   /** The waits that were still pending when the watch ended. */
-  readonly late: readonly Wait[];
+  readonly late: readonly StartupWait[];
   readonly hasSucceeded: boolean;
   /** The engine's notes about features that it doesn't simulate. */
   readonly notes: readonly string[];
@@ -20,26 +20,26 @@ export interface Watch {
 
 const MINUTES = { least: 2, most: 10 };
 
-export async function watchPod(original: Pod): Promise<Watch> {
+export async function watchPod(original: Pod): Promise<PodWatchResult> {
   const pod = makePortable(original);
   const fit = fitCluster([pod], { workers: 1 });
   const notes: string[] = [];
   try {
     const cluster = await runStage(notes, async () => {
       const newCluster = new Cluster(fit.options);
-      await prepare(newCluster, fit);
+      await createAssumedObjects(newCluster, fit);
       await newCluster.create(pod);
       return newCluster;
     });
     for (let minutes = 1; ; minutes++) {
       await runStage(notes, () => cluster.sleep('1m'));
       if (minutes < MINUTES.least) continue;
-      const snapshot = lookAt(cluster, pod);
-      const failures = await failuresIn(snapshot);
-      const waits = waitsIn(snapshot).filter(({ until }) => until > minutes * 60);
+      const snapshot = snapshotPod(cluster, pod);
+      const failures = await findFailures(snapshot);
+      const waits = listWaits(snapshot).filter(({ until }) => until > minutes * 60);
       if (failures.length === 0 && waits.some(({ until }) => until <= MINUTES.most * 60)) continue;
       return {
-        failures: failures.length > 0 ? failures : stallsIn(snapshot, waits),
+        failures: failures.length > 0 ? failures : findStalls(snapshot, waits),
         minutes,
         late: waits,
         hasSucceeded: snapshot.pod.status.phase === 'Succeeded',

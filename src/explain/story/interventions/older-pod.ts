@@ -2,7 +2,7 @@
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
 import type { RunIndex } from '../read/run.ts';
 import { type OlderPod, SCHEDULER } from './intervention.ts';
-import type { Meddler } from './meddler.ts';
+import type { InterventionRunner } from './intervention-runner.ts';
 
 const NAME = 'older';
 /** A separate namespace, so that the reader's quotas, Services and NetworkPolicies don't affect the Pod. */
@@ -15,7 +15,7 @@ const REQUESTS = 3;
  * Starts the Pod, and returns its IP address. Returns undefined if the scheduler isn't stopped, if `assign`
  * bypasses it, or if the reader's webhook rejects the Pod.
  */
-export async function startOlderPod(runner: Meddler, run: RunIndex): Promise<string | undefined> {
+export async function startOlderPod(runner: InterventionRunner, run: RunIndex): Promise<string | undefined> {
   const stopped = [...runner.targets('stop'), ...runner.targets('pause')];
   if (!stopped.includes(SCHEDULER) || runner.targets('assign').length > 0) return undefined;
   const overrides = JSON.stringify({ spec: { nodeName: NODE } });
@@ -29,7 +29,7 @@ export async function startOlderPod(runner: Meddler, run: RunIndex): Promise<str
 
 /** Sends the Pod a few requests, one per second, and records which were answered. */
 export async function callOlderPod(
-  { cluster, lines }: Meddler,
+  { cluster, lines }: InterventionRunner,
   run: RunIndex,
   ip: string,
 ): Promise<OlderPod> {

@@ -4,9 +4,14 @@ import type { KubeObject } from '../../../engine/api/object.ts';
 import { fitCluster } from '../../manifest/fit.ts';
 import { toYaml } from '../../object-text.ts';
 import { PLUGIN_WEIGHT, type Story } from '../story.ts';
-import { FILE, literal, type Meddler, type Order } from './meddler.ts';
+import {
+  FILE,
+  type InterventionRunner,
+  type KubectlInvocation,
+  toSourceLiteral,
+} from './intervention-runner.ts';
 
-export interface Setting {
+export interface ProgramSetup {
   /** The cluster options that are plain data. */
   readonly options: ClusterOptions;
   /** The objects to create before the command runs. */
@@ -18,10 +23,10 @@ export interface Setting {
   readonly hasWeight: boolean;
 }
 
-export function programOf(
-  { lines, isApiDown }: Meddler,
-  { options, objects, hasWebhook, hasPlugin, hasWeight }: Setting,
-  { command, file }: Order,
+export function generateProgram(
+  { lines, isApiDown }: InterventionRunner,
+  { options, objects, hasWebhook, hasPlugin, hasWeight }: ProgramSetup,
+  { command, file }: KubectlInvocation,
   { pods: [pod], aftermath, endsAt }: Story,
 ): string {
   const files = Object.entries({
@@ -30,7 +35,7 @@ export function programOf(
   });
   // Omit options that make no difference, to keep the program easy to read.
   const { nodes, standIns, ...rest } = options;
-  const hasOwnNodes = literal(nodes) !== literal(fitCluster([], {}).options.nodes);
+  const hasOwnNodes = toSourceLiteral(nodes) !== toSourceLiteral(fitCluster([], {}).options.nodes);
   const hasStandIns = command.includes(FILE) || pod?.containers.some(({ isStandIn }) => isStandIn);
   const needed = { ...(hasOwnNodes && { nodes }), ...(hasStandIns && { standIns }), ...rest };
   const namespace = pod && pod.namespace !== 'default' ? ` -n ${pod.namespace}` : '';
@@ -41,10 +46,10 @@ export function programOf(
     ...(hasWebhook ? ["import { webhook } from './webhook.ts';"] : []),
     '',
     ...(files.length > 0
-      ? ['const files = {', ...files.map(([name, text]) => `  '${name}': ${literal(text)},`), '};']
+      ? ['const files = {', ...files.map(([name, text]) => `  '${name}': ${toSourceLiteral(text)},`), '};']
       : []),
     'const cluster = new Cluster({',
-    ...Object.entries(needed).map(([name, value]) => `  ${name}: ${literal(value)},`),
+    ...Object.entries(needed).map(([name, value]) => `  ${name}: ${toSourceLiteral(value)},`),
     ...(hasWebhook ? ['  admission: { mutating: [webhook] },'] : []),
     ...(hasPlugin ? [`  scheduler: { plugins: [{ plugin, ${weight} }] },`] : []),
     '});',

@@ -2,24 +2,29 @@
  * Explains a story that stops because of an intervention. The usual diagnosis would blame the reader's input.
  */
 
-import { cause } from '../../why/causes/cause.ts';
-import type { Outcome } from '../outcome.ts';
+import { createCause } from '../../why/causes/cause.ts';
+import type { DocumentOutcome } from '../outcome.ts';
 import type { Story } from '../story.ts';
 import type { StoryVerdict } from '../verdict.ts';
 import { CONTROLLERS, SCHEDULER } from './intervention.ts';
-import type { Meddler } from './meddler.ts';
+import type { InterventionRunner } from './intervention-runner.ts';
 
 /**
  * Returns the story's verdict, adjusted for the interventions. `judge` computes the usual verdict, and isn't
  * called if the API server is down.
  */
-export async function verdictAfter(
-  runner: Meddler,
-  { followed, family }: Outcome,
+export async function judgeWithInterventions(
+  runner: InterventionRunner,
+  { followed, family }: DocumentOutcome,
   { printed, olderPod }: Pick<Story, 'printed' | 'olderPod'>,
   judge: () => Promise<StoryVerdict | undefined>,
 ): Promise<StoryVerdict | undefined> {
-  const intendedStop = cause({ step: 12, title: 'Stopped on purpose', blame: 'missing', isIntended: true });
+  const intendedStop = createCause({
+    step: 12,
+    title: 'Stopped on purpose',
+    blame: 'missing',
+    isIntended: true,
+  });
   if (runner.isApiDown) {
     const message = printed.text.split('\n').at(-1) ?? '';
     const label = /refused/.test(message) ? 'Connection refused' : 'Timeout';

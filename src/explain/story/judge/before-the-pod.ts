@@ -5,21 +5,26 @@
 
 import { causeOfRejection } from '../../manifest/diagnosis.ts';
 import { clueOfUnknownKind } from '../../manifest/kinds.ts';
-import { pathOf } from '../../manifest/lines.ts';
+import { parseFieldPath } from '../../manifest/lines.ts';
 import { templateOf } from '../../manifest/workloads.ts';
-import { type Cause, cause } from '../../why/causes/cause.ts';
+import { type Cause, createCause } from '../../why/causes/cause.ts';
 import { type Clue, clue } from '../../why/causes/clue.ts';
 import { clueOfRejection } from '../../why/messages/clues.ts';
-import type { Outcome } from '../outcome.ts';
+import type { DocumentOutcome } from '../outcome.ts';
 import { answerTo } from '../read/passage.ts';
 import type { SentDocument } from '../story.ts';
 import type { StoryVerdict } from '../verdict.ts';
 
-export function beforeThePod(outcome: Outcome, webhook: string | undefined): StoryVerdict | undefined {
+export function judgeMissingPod(
+  outcome: DocumentOutcome,
+  webhook: string | undefined,
+): StoryVerdict | undefined {
   const { run, followed, family, podSent } = outcome;
   const inDocument = (diagnosis: Cause): Cause => ({
     ...diagnosis,
-    places: [{ document: outcome.attempts.indexOf(followed), path: pathOf(diagnosis.fields[0] ?? 'kind') }],
+    places: [
+      { document: outcome.attempts.indexOf(followed), path: parseFieldPath(diagnosis.fields[0] ?? 'kind') },
+    ],
   });
   const refused = podSent ?? (followed.outcome === 'rejected' ? followed.sent : undefined);
   const answer = refused && answerTo(run, refused);
@@ -35,9 +40,9 @@ export function beforeThePod(outcome: Outcome, webhook: string | undefined): Sto
   const at = run.timeOf(run.ofKind('command.finished')[0]) ?? 0;
   if (followed.outcome !== 'created') {
     const isUnknown = followed.outcome === 'unknown';
-    const clues = [isUnknown ? ofUnknownKind(outcome, followed) : clue('invalid document')];
+    const clues = [isUnknown ? findUnknownKindClue(outcome, followed) : clue('invalid document')];
     const label = isUnknown ? 'Unknown kind' : 'Not sent';
-    const diagnosis = cause({ step: 1, title: label, quote: followed.message, clues });
+    const diagnosis = createCause({ step: 1, title: label, quote: followed.message, clues });
     return { ...inDocument(diagnosis), obstacle: 'input', label, at };
   }
   if (family.owners.length === 0) return undefined;
@@ -62,7 +67,7 @@ function findRejectionClue(message: string, webhook?: string): Clue {
     : rejectionClue;
 }
 
-export function ofUnknownKind({ attempts }: Outcome, document: SentDocument): Clue {
+export function findUnknownKindClue({ attempts }: DocumentOutcome, document: SentDocument): Clue {
   const name = document.kind;
   const definesIt = (object: object): boolean =>
     (object as { spec?: { names?: { kind?: string } } }).spec?.names?.kind === name;
@@ -76,10 +81,10 @@ export function ofUnknownKind({ attempts }: Outcome, document: SentDocument): Cl
  */
 const switches = { suspend: [true, false], paused: [true, false], replicas: [0, 1], parallelism: [0, 1] };
 
-function diagnoseIdleOwner({ run, family: { owners } }: Outcome): Cause {
+function diagnoseIdleOwner({ run, family: { owners } }: DocumentOutcome): Cause {
   const owner = owners.at(-1)?.last;
   const noPod = (reason: Clue): Cause =>
-    cause({ step: 26, title: 'No Pod', quote: 'No resources found', clues: [reason] });
+    createCause({ step: 26, title: 'No Pod', quote: 'No resources found', clues: [reason] });
   for (const [key, [off, on]] of Object.entries(switches)) {
     if (owner?.spec?.[key as keyof typeof switches] !== off) continue;
     const change = { field: `spec.${key}`, value: String(off), to: String(on) };

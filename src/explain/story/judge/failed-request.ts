@@ -2,15 +2,20 @@
 import { declaredPorts } from '../../../engine/api/declared-ports.ts';
 import type { Container, Pod, Service } from '../../../engine/api/generated/core-v1.ts';
 import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
-import { pathOf } from '../../manifest/lines.ts';
-import { cause } from '../../why/causes/cause.ts';
+import { parseFieldPath } from '../../manifest/lines.ts';
+import { createCause } from '../../why/causes/cause.ts';
 import { type Clue, clue } from '../../why/causes/clue.ts';
-import type { Outcome } from '../outcome.ts';
+import type { DocumentOutcome } from '../outcome.ts';
 import { selects } from '../service.ts';
 import type { ServiceRequest } from '../story.ts';
 import type { StoryVerdict } from '../verdict.ts';
 
-export function failedRequest({ service, request, family, attempts }: Outcome): StoryVerdict | undefined {
+export function judgeFailedRequest({
+  service,
+  request,
+  family,
+  attempts,
+}: DocumentOutcome): StoryVerdict | undefined {
   const pod = family.pods[0]?.last;
   if (!service || !request || !pod || request.outcome === 'answered') return undefined;
   const refusal = clueOfRefusal(service, pod, request);
@@ -20,10 +25,10 @@ export function failedRequest({ service, request, family, attempts }: Outcome): 
       ? kind === 'NetworkPolicy' && name === refusal.name
       : stored?.last.metadata.uid === service.metadata.uid,
   );
-  return cause({
+  return createCause({
     step: 24,
     title: 'A request to its Service fails',
-    places: refusal?.name ? [{ document, path: pathOf(refusal.field ?? '') }] : [],
+    places: refusal?.name ? [{ document, path: parseFieldPath(refusal.field ?? '') }] : [],
     obstacle: 'service',
     label: request.outcome,
     quote: `${request.address}:${request.port}: ${isRefused ? 'Connection refused' : 'Connection timed out'}`,

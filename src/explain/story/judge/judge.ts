@@ -1,28 +1,28 @@
-import { inManifest } from '../../manifest/diagnosis.ts';
+import { locateInManifest } from '../../manifest/diagnosis.ts';
 import { withClue } from '../../why/causes/cause.ts';
 import { clue } from '../../why/causes/clue.ts';
-import type { Outcome } from '../outcome.ts';
-import { hasArrived } from '../read/family.ts';
+import type { DocumentOutcome } from '../outcome.ts';
+import { isReadyOrSucceeded } from '../read/family.ts';
 import { keepsRestarting } from '../settle.ts';
 import type { StoryVerdict } from '../verdict.ts';
-import { beforeThePod } from './before-the-pod.ts';
-import { failedRequest } from './failed-request.ts';
-import { stuckPod } from './stuck-pod.ts';
+import { judgeMissingPod } from './before-the-pod.ts';
+import { judgeFailedRequest } from './failed-request.ts';
+import { judgeStuckPod } from './stuck-pod.ts';
 
 /**
  * Explains why a story stops early, or returns undefined if it doesn't. `webhook` is the name of the reader's
  * webhook. The last argument lists features that the Pods' programs used, but the engine doesn't simulate.
  */
-export async function judge(
-  outcome: Outcome,
+export async function judgeOutcome(
+  outcome: DocumentOutcome,
   webhook: string | undefined,
   [gap]: readonly string[],
 ): Promise<StoryVerdict | undefined> {
   const { cluster, run, family, attempts, followed, mismatches } = outcome;
   const [pod] = family.pods;
-  const isHealthy = pod && hasArrived(pod.last) && !keepsRestarting(pod, run.since(cluster.now));
-  const stuck = pod && (isHealthy ? failedRequest(outcome) : await stuckPod(outcome, pod));
-  const finding = pod ? stuck : beforeThePod(outcome, webhook);
+  const isHealthy = pod && isReadyOrSucceeded(pod.last) && !keepsRestarting(pod, run.since(cluster.now));
+  const stuck = pod && (isHealthy ? judgeFailedRequest(outcome) : await judgeStuckPod(outcome, pod));
+  const finding = pod ? stuck : judgeMissingPod(outcome, webhook);
   if (!finding) return undefined;
   const document = attempts.findIndex(
     (each) =>
@@ -49,5 +49,5 @@ export async function judge(
   const isInSpec = kind === 'folder over file' || kind === 'memory unit';
   const isGap = gap && isInProgram && !isInSpec && blame === 'mistake';
   const verdict = isGap ? withClue(finding, clue('engine gap', { value: gap })) : finding;
-  return inManifest(verdict, objects, attempts.indexOf(followed), mismatches);
+  return locateInManifest(verdict, objects, attempts.indexOf(followed), mismatches);
 }

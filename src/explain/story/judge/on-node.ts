@@ -6,7 +6,7 @@ import type { Container, Pod } from '../../../engine/api/generated/core-v1.ts';
 import { type KubeObject, objectKey } from '../../../engine/api/object.ts';
 import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
 import { referencesOf, refersTo } from '../../manifest/references.ts';
-import { isMistyped } from '../../manifest/stand-in-programs.ts';
+import { isMistypedImage } from '../../manifest/stand-in-programs.ts';
 import { templatesOf } from '../../manifest/templates.ts';
 import { templateOf } from '../../manifest/workloads.ts';
 import { causeOnNode } from '../../why/causes/cause.ts';
@@ -16,14 +16,14 @@ import { type Diagnosis, stages } from '../../why/causes/stages.ts';
 import type { ClusterExport } from '../../why/cluster-export.ts';
 import { guessFromLog } from '../../why/messages/clues.ts';
 import { containerOf } from '../../why/pods.ts';
-import type { Outcome } from '../outcome.ts';
+import type { DocumentOutcome } from '../outcome.ts';
 import type { StoryVerdict } from '../verdict.ts';
 
 /** The volume types that are simulated. The others need a driver, or a server outside the cluster. */
 const simulatedVolumes = ['configMap', 'secret', 'projected', 'downwardAPI', 'emptyDir', 'hostPath', 'image'];
 
-export async function onNode(
-  outcome: Outcome,
+export async function judgePodOnNode(
+  outcome: DocumentOutcome,
   cluster: ClusterExport,
   pod: Pod,
 ): Promise<Omit<StoryVerdict, 'label' | 'at'>> {
@@ -45,7 +45,7 @@ export async function onNode(
  * Adjusts a diagnosis's clues for the simulation's limits: no volume drivers, no real registry, and stand-ins
  * for most images.
  */
-function adjustCluesForSimulation(outcome: Outcome, pod: Pod, diagnosis: Diagnosis): Clue[] {
+function adjustCluesForSimulation(outcome: DocumentOutcome, pod: Pod, diagnosis: Diagnosis): Clue[] {
   const { stage, clue: first, exit } = diagnosis;
   const known = first ? [first] : [];
   if (first?.kind === 'no object') return [first, ...findCreatorClues(outcome, first.name ?? '')];
@@ -65,7 +65,7 @@ function adjustCluesForSimulation(outcome: Outcome, pod: Pod, diagnosis: Diagnos
  * Returns a clue if a Certificate or a Job in the manifest would create the missing Secret or ConfigMap on a
  * real cluster.
  */
-function findCreatorClues({ attempts, followed }: Outcome, name: string): Clue[] {
+function findCreatorClues({ attempts, followed }: DocumentOutcome, name: string): Clue[] {
   const certificate = attempts.find(
     ({ kind, object }) =>
       kind === 'Certificate' && (object as { spec?: { secretName?: string } }).spec?.secretName === name,
@@ -88,13 +88,13 @@ function findCreatorClues({ attempts, followed }: Outcome, name: string): Clue[]
  * programs. Returns undefined for other failures.
  */
 function findStandInClues(
-  { run }: Outcome,
+  { run }: DocumentOutcome,
   pod: Pod,
   value: string,
   diagnosis: Diagnosis,
 ): Clue[] | undefined {
   const { stage, container, isInit, clue: first } = diagnosis;
-  if ((first?.kind === 'no image' || first?.kind === 'pull denied') && !isMistyped(value))
+  if ((first?.kind === 'no image' || first?.kind === 'pull denied') && !isMistypedImage(value))
     return [clue('own image', { value })];
   if (first?.kind === 'root image') return [clue('stand-in user', { value })];
   const hasRun = run
@@ -106,7 +106,7 @@ function findStandInClues(
 }
 
 /** Finds a ConfigMap or a Secret that the container reads, and that has no values. */
-function emptySourceOf({ run }: Outcome, pod: Pod, container: Container): KubeObject | undefined {
+function emptySourceOf({ run }: DocumentOutcome, pod: Pod, container: Container): KubeObject | undefined {
   const volumes = pod.spec.volumes?.filter(({ name }) =>
     container.volumeMounts?.some((mount) => mount.name === name),
   );
@@ -135,7 +135,7 @@ function statusMessage({ status }: Pod, container: string | undefined): string {
 
 /** Reads the end of a failed or hanging container's log, and guesses the cause from it. */
 async function readLogTail(
-  { cluster }: Outcome,
+  { cluster }: DocumentOutcome,
   { metadata: { name, namespace } }: Pod,
   { container, stage }: Diagnosis,
 ): Promise<{ message: string; guess: Clue | undefined }> {

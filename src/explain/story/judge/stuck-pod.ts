@@ -3,24 +3,29 @@
  */
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
 import { objectKey } from '../../../engine/api/object.ts';
-import { causeOfPod, exportOf } from '../../manifest/diagnosis.ts';
+import { buildClusterExport, diagnosePod } from '../../manifest/diagnosis.ts';
 import { conditionOf } from '../../questions/pod-state.ts';
-import type { Outcome } from '../outcome.ts';
+import type { DocumentOutcome } from '../outcome.ts';
 import { statusesOf } from '../read/pods.ts';
-import type { Stored } from '../read/run.ts';
+import type { StoredObject } from '../read/run.ts';
 import type { StoryVerdict } from '../verdict.ts';
-import { onNode } from './on-node.ts';
+import { judgePodOnNode } from './on-node.ts';
 
-export async function stuckPod(outcome: Outcome, stored: Stored<Pod>): Promise<StoryVerdict> {
+export async function judgeStuckPod(
+  outcome: DocumentOutcome,
+  stored: StoredObject<Pod>,
+): Promise<StoryVerdict> {
   const { run } = outcome;
   const { deletionTimestamp: _, ...metadata } = stored.last.metadata;
   // Add the Pod explicitly, because a Job may have deleted it after too many failures.
-  const cluster = exportOf([...run.current(), { ...stored.last, metadata }]);
+  const cluster = buildClusterExport([...run.current(), { ...stored.last, metadata }]);
   // Read the statuses first, because fetching a log advances the clock, and the Pod could change.
   const statuses = statusesOf(stored);
-  const nodeVerdict = stored.last.spec.nodeName ? await onNode(outcome, cluster, stored.last) : undefined;
+  const nodeVerdict = stored.last.spec.nodeName
+    ? await judgePodOnNode(outcome, cluster, stored.last)
+    : undefined;
   const verdict = nodeVerdict ?? {
-    ...(await causeOfPod(cluster, stored.last)),
+    ...(await diagnosePod(cluster, stored.last)),
     obstacle: 'no node' as const,
   };
   const { status: label = '', ready } = statuses.at(-1) ?? {};

@@ -2,20 +2,20 @@
 import type { KubeObject } from '../../../engine/api/object.ts';
 import { makesPods } from '../../manifest/workloads.ts';
 import type { SentDocument } from '../story.ts';
-import { answerTo, bodyOf, isRejected, type Sent } from './passage.ts';
+import { answerTo, bodyOf, isRejected, type SentRequest } from './passage.ts';
 import { definedOnly } from './pods.ts';
-import type { RunIndex, Stored } from './run.ts';
+import type { RunIndex, StoredObject } from './run.ts';
 
-export interface Attempt extends SentDocument {
+export interface CreateAttempt extends SentDocument {
   readonly object: KubeObject;
   /**
    * The request to create the object. Unset if kubectl never sent one, or only updated an existing object.
    */
-  readonly sent?: Sent;
-  readonly stored?: Stored;
+  readonly sent?: SentRequest;
+  readonly stored?: StoredObject;
 }
 
-const creations = (run: RunIndex): Sent[] =>
+const creations = (run: RunIndex): SentRequest[] =>
   run.ofKind('request.sent').filter(({ actor, data }) => actor === 'kubectl' && data.method === 'POST');
 
 /**
@@ -24,7 +24,7 @@ const creations = (run: RunIndex): Sent[] =>
 export const builtObjects = (run: RunIndex): KubeObject[] =>
   creations(run).map((sent) => bodyOf(sent) as KubeObject);
 
-export function attemptsOf(run: RunIndex, objects: readonly KubeObject[], stderr: string): Attempt[] {
+export function readAttempts(run: RunIndex, objects: readonly KubeObject[], stderr: string): CreateAttempt[] {
   const unclaimed = new Set(creations(run));
   const errors = stderr.split('\n');
   const storedBy = new Map(

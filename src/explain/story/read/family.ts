@@ -3,21 +3,21 @@
  * its ReplicaSet, and their Pods.
  */
 import type { Pod } from '../../../engine/api/generated/core-v1.ts';
-import { ownerKinds, type Workload, wantedBy } from '../../manifest/workloads.ts';
+import { desiredPodCount, ownerKinds, type Workload } from '../../manifest/workloads.ts';
 import { conditionOf, isReady } from '../../questions/pod-state.ts';
-import type { Owner } from '../story.ts';
-import type { RunIndex, Stored } from './run.ts';
+import type { StoryOwner } from '../story.ts';
+import type { RunIndex, StoredObject } from './run.ts';
 
-export interface Family {
+export interface WorkloadFamily {
   /** The Pods' owners, outermost first. */
-  readonly owners: readonly Stored<Workload>[];
+  readonly owners: readonly StoredObject<Workload>[];
   /** The Pods, starting with the one that the story follows. */
-  readonly pods: readonly Stored<Pod>[];
+  readonly pods: readonly StoredObject<Pod>[];
 }
 
-export function familyOf(run: RunIndex, root: Stored<Workload> | undefined): Family {
-  if (root?.last.kind === 'Pod') return { owners: [], pods: [root as Stored<Pod>] };
-  const owners: Stored<Workload>[] = [];
+export function readFamily(run: RunIndex, root: StoredObject<Workload> | undefined): WorkloadFamily {
+  if (root?.last.kind === 'Pod') return { owners: [], pods: [root as StoredObject<Pod>] };
+  const owners: StoredObject<Workload>[] = [];
   for (let owner = root; owner; ) {
     owners.push(owner);
     const makes = ownerKinds[owner.last.kind]?.makes ?? '';
@@ -29,7 +29,7 @@ export function familyOf(run: RunIndex, root: Stored<Workload> | undefined): Fam
 }
 
 /** Whether a Pod is ready, or has finished without an error. */
-export const hasArrived = (pod: Pod): boolean => pod.status?.phase === 'Succeeded' || isReady(pod);
+export const isReadyOrSucceeded = (pod: Pod): boolean => pod.status?.phase === 'Succeeded' || isReady(pod);
 
 export const isComplete = (workload: Workload): boolean =>
   conditionOf(workload, 'Complete')?.status === 'True';
@@ -38,16 +38,19 @@ export const isComplete = (workload: Workload): boolean =>
  * Moves the Pod that the story should follow to the front, and drops other deleted Pods. Prefers a stuck Pod,
  * or a successful one if the Job has completed.
  */
-function inOrderOfInterest(pods: readonly Stored<Pod>[], owner: Stored<Workload>): Stored<Pod>[] {
-  const rank = ({ last, isDeleted }: Stored<Pod>): number =>
-    (isDeleted ? 2 : 0) + (hasArrived(last) === isComplete(owner.last) ? 0 : 1);
+function inOrderOfInterest(
+  pods: readonly StoredObject<Pod>[],
+  owner: StoredObject<Workload>,
+): StoredObject<Pod>[] {
+  const rank = ({ last, isDeleted }: StoredObject<Pod>): number =>
+    (isDeleted ? 2 : 0) + (isReadyOrSucceeded(last) === isComplete(owner.last) ? 0 : 1);
   const [followed] = pods.toSorted((a, b) => rank(a) - rank(b));
   return followed ? [followed, ...pods.filter((pod) => pod !== followed && !pod.isDeleted)] : [];
 }
 
-export function ownersOf({ owners, pods }: Family): Owner[] {
+export function ownersOf({ owners, pods }: WorkloadFamily): StoryOwner[] {
   return owners.map(({ last, first }, index) => {
-    const wants = wantedBy(last);
+    const wants = desiredPodCount(last);
     const child = owners[index + 1] ?? pods[0];
     return {
       kind: last.kind,

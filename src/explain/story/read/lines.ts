@@ -3,9 +3,9 @@ import { byNaturalOrder } from '../../../engine/api/encoding/yaml.ts';
 import { isJsonObject } from '../../../engine/api/object.ts';
 import { everyLineOf } from '../../questions/lines.ts';
 import { admittedVersions, clientOf, storedVersion } from '../../questions/versions.ts';
-import type { Line } from '../story.ts';
-import type { Sent } from './passage.ts';
-import type { RunIndex, Version } from './run.ts';
+import type { StoryLine } from '../story.ts';
+import type { SentRequest } from './passage.ts';
+import type { ObjectVersion, RunIndex } from './run.ts';
 import { storyAuthor } from './writes.ts';
 
 /** The maximum number of lines per version. The rest is cut off. */
@@ -16,12 +16,12 @@ const LINE_CHARS_MAX = 200;
  * Returns every line that an object had, from the request `sent`, through admission, to the versions in
  * `stored`.
  */
-export function cardLines(
+export function buildYamlLines(
   run: RunIndex,
-  sent: Sent,
-  stored: readonly Version[],
+  sent: SentRequest,
+  stored: readonly ObjectVersion[],
   webhook: string | undefined,
-): Line[] {
+): StoryLine[] {
   const request = run.ofRequest(sent.data.request);
   // Start with the request's raw body, because the API server may fail to decode it.
   const versions = [
@@ -61,7 +61,7 @@ function asKubectlShowsIt(value: unknown): unknown {
 const firstOnly = [/^ {2}name: /, /^ {2}replicas: /, /^ +(?:- )?image: /, /^ +(?:- )?imagePullPolicy: /];
 const everyValue = /^ {2}(?:nodeName|phase|podIP): /;
 
-function markKeyLines(lines: readonly Line[]): Line[] {
+function markKeyLines(lines: readonly StoryLine[]): StoryLine[] {
   const readerLines = lines.filter(({ author }) => author === 'reader');
   const keys = new Set([
     ...firstOnly.map((pattern) => lines.find(({ text }) => pattern.test(text))),

@@ -8,7 +8,11 @@ import type { RunIndex } from './run.ts';
  * Lists the nodes, with how the scheduler filtered and scored each for a Pod. `pod` is `namespace/name`, and
  * `plugin` is the name of the reader's plugin.
  */
-export function nodesOf(run: RunIndex, pod: string | undefined, plugin: string | undefined): StoryNode[] {
+export function readStoryNodes(
+  run: RunIndex,
+  pod: string | undefined,
+  plugin: string | undefined,
+): StoryNode[] {
   const cycle = decidingCycleOf(run.trace, pod);
   const [filtered, scored] = [cycle?.filtered?.data, cycle?.scored?.data];
   const nodes = run

@@ -6,27 +6,28 @@ import type { KubeObject } from '../../../engine/api/object.ts';
 import { gatesOf } from '../../questions/requests.ts';
 import { ofKind } from '../../questions/run.ts';
 import type { Passage, Story } from '../story.ts';
-import type { RunIndex, Version } from './run.ts';
+import type { ObjectVersion, RunIndex } from './run.ts';
 
-export type Sent = TraceEvent<'request.sent'>;
+export type SentRequest = TraceEvent<'request.sent'>;
 
-export const bodyOf = ({ data }: Sent): Partial<KubeObject> => (data.body ?? {}) as Partial<KubeObject>;
+export const bodyOf = ({ data }: SentRequest): Partial<KubeObject> =>
+  (data.body ?? {}) as Partial<KubeObject>;
 
 /** Returns the request that wrote a version of an object. */
-export const requestOf = (run: RunIndex, { put }: Version<unknown>): Sent | undefined =>
+export const requestOf = (run: RunIndex, { put }: ObjectVersion<unknown>): SentRequest | undefined =>
   run.causeOf(put, 'request.sent');
 
-export const answerTo = (run: RunIndex, sent: Sent): TraceEvent<'response.sent'> | undefined =>
+export const answerTo = (run: RunIndex, sent: SentRequest): TraceEvent<'response.sent'> | undefined =>
   ofKind(run.ofRequest(sent.data.request), 'response.sent')[0];
 
-export const isRejected = (run: RunIndex, sent: Sent): boolean =>
+export const isRejected = (run: RunIndex, sent: SentRequest): boolean =>
   (answerTo(run, sent)?.data.status ?? 0) >= 400;
 
 /** Reads a request's passage from the trace. `webhook` is the name of the reader's webhook. */
-export function passageOf(
+export function readPassage(
   run: RunIndex,
-  sent: Sent,
-  stored: Version | undefined,
+  sent: SentRequest,
+  stored: ObjectVersion | undefined,
   webhook: string | undefined,
 ): Passage {
   const events = run.ofRequest(sent.data.request);
@@ -73,10 +74,10 @@ function containerNames(object: unknown): string[] {
 }
 
 /** Returns when each etcd member synced a write's Raft entry to disk. */
-export function savedByMembers(
+export function readEtcdSaveTimes(
   run: RunIndex,
   members: readonly string[],
-  stored: Version | undefined,
+  stored: ObjectVersion | undefined,
 ): Story['etcd'] {
   const call = stored && run.causeOf(stored.put, 'etcd.requested')?.data.call;
   return members.map((name) => {

@@ -9,19 +9,19 @@ import { isStandIn } from '../../../engine/containerd/images/image-programs.ts';
 import type { Micros } from '../../../engine/sim/time.ts';
 import { sandboxOf } from '../../questions/containers.ts';
 import { columnsOf } from '../../questions/pod-columns.ts';
-import type { Cycle } from '../../questions/scheduling.ts';
+import type { SchedulingCycle } from '../../questions/scheduling.ts';
 import type { StoryContainer, StoryPod } from '../story.ts';
-import type { RunIndex, Stored } from './run.ts';
+import type { RunIndex, StoredObject } from './run.ts';
 
 const RUNS_MAX = 4;
 const PROBES_MAX = 6;
 const TABLE_ROWS = 6;
 
 /** Reads a Pod's timeline. `added` has the names of the containers that the reader's webhook added. */
-export function podOf(
+export function readStoryPod(
   run: RunIndex,
-  stored: Stored<Pod>,
-  decision: Cycle | undefined,
+  stored: StoredObject<Pod>,
+  decision: SchedulingCycle | undefined,
   added: readonly string[],
 ): StoryPod {
   const { last: pod, first, versions } = stored;
@@ -74,7 +74,7 @@ export function podOf(
   });
 }
 
-export function statusesOf({ versions }: Stored<Pod>): StoryPod['statuses'] {
+export function statusesOf({ versions }: StoredObject<Pod>): StoryPod['statuses'] {
   return versions
     .map(({ object, at, put }) => ({ at, ...columnsOf(object, put.at) }))
     .filter(
@@ -86,7 +86,7 @@ export function statusesOf({ versions }: Stored<Pod>): StoryPod['statuses'] {
  * Formats Pods like `kubectl get pods`. Running that command would advance the clock, and the Pods could
  * change.
  */
-export function tableOf(pods: readonly Stored<Pod>[], now: Micros): string {
+export function formatPodTable(pods: readonly StoredObject<Pod>[], now: Micros): string {
   const rows = pods
     .flatMap(({ last, isDeleted }) => (isDeleted ? [] : [podTable.cells(last, now).slice(0, 3).map(String)]))
     .slice(0, TABLE_ROWS);

@@ -8,16 +8,16 @@ import type { KubeObject } from '../../../engine/api/object.ts';
 import { etcdAt } from '../../../engine/history/history.ts';
 import { causesOf } from '../../questions/run.ts';
 
-export interface Version<T = KubeObject> {
+export interface ObjectVersion<T = KubeObject> {
   readonly object: T;
   readonly put: TraceEvent<'etcd.put'>;
   readonly at: number;
 }
 
 /** An object that was written during the run, from its first version to its last. */
-export interface Stored<T = KubeObject> {
-  readonly versions: Version<T>[];
-  readonly first: Version<T>;
+export interface StoredObject<T = KubeObject> {
+  readonly versions: ObjectVersion<T>[];
+  readonly first: ObjectVersion<T>;
   last: T;
   isDeleted: boolean;
 }
@@ -25,9 +25,9 @@ export interface Stored<T = KubeObject> {
 export class RunIndex {
   readonly trace: Trace;
   /** The objects by UID, in order of creation. */
-  readonly #objects = new Map<string, Stored>();
-  readonly #byKey = new Map<string, Stored>();
-  readonly #children = new Map<string, Stored[]>();
+  readonly #objects = new Map<string, StoredObject>();
+  readonly #byKey = new Map<string, StoredObject>();
+  readonly #children = new Map<string, StoredObject[]>();
   readonly #requests = new Map<number, TraceEvent[]>();
   readonly #kinds = new Map<EventKind, TraceEvent[]>();
   #commandStartedAt = 0;
@@ -42,7 +42,7 @@ export class RunIndex {
    * Marks the moment at which the reader's command starts. Times count from `now`, and `ofKind` forgets
    * earlier events.
    */
-  enter(now: number): void {
+  markCommandStart(now: number): void {
     this.#commandStartedAt = now;
     this.#kinds.clear();
   }
@@ -71,20 +71,20 @@ export class RunIndex {
     return undefined;
   }
 
-  all<T = KubeObject>(kind?: string): Stored<T>[] {
-    return [...this.#objects.values()].filter(({ last }) => !kind || last.kind === kind) as Stored<T>[];
+  all<T = KubeObject>(kind?: string): StoredObject<T>[] {
+    return [...this.#objects.values()].filter(({ last }) => !kind || last.kind === kind) as StoredObject<T>[];
   }
 
-  find<T = KubeObject>(kind: string, name: string, namespace: string): Stored<T> | undefined {
+  find<T = KubeObject>(kind: string, name: string, namespace: string): StoredObject<T> | undefined {
     return this.all(kind).find(
       ({ last: { metadata } }) => metadata.name === name && (metadata.namespace ?? namespace) === namespace,
-    ) as Stored<T> | undefined;
+    ) as StoredObject<T> | undefined;
   }
 
-  childrenOf<T = KubeObject>({ metadata }: KubeObject, kind: string): Stored<T>[] {
+  childrenOf<T = KubeObject>({ metadata }: KubeObject, kind: string): StoredObject<T>[] {
     return (this.#children.get(metadata.uid ?? '') ?? []).filter(
       ({ last }) => last.kind === kind,
-    ) as Stored<T>[];
+    ) as StoredObject<T>[];
   }
 
   /** Every object that's stored now, including those that the cluster started with. */

@@ -28,7 +28,7 @@ export const sceneOfObstacle: Readonly<Record<StoryVerdict['obstacle'], SceneKin
  * Builds a story's scenes. With `hasService`, includes the scene `request` even if the Pod doesn't get that
  * far.
  */
-export function scenesOf(story: Facts, hasService: boolean): StoryScene[] {
+export function buildScenes(story: Facts, hasService: boolean): StoryScene[] {
   const planned = planScenes(story, hasService);
   const kind = story.verdict && sceneOfObstacle[story.verdict.obstacle];
   const stuck = planned.findIndex(

@@ -5,28 +5,32 @@ import type { KubeObject } from '../../../engine/api/object.ts';
 import { ownerKinds, type Workload } from '../../manifest/workloads.ts';
 import { conditionOf, containerStatusesOf, isReady } from '../../questions/pod-state.ts';
 import { clientOf, type Author as VersionAuthor } from '../../questions/versions.ts';
-import type { Author, StoryNode, Watcher, Write } from '../story.ts';
+import type { StoryAuthor, StoryNode, StoryWatcher, StoryWrite } from '../story.ts';
 import { requestOf } from './passage.ts';
-import type { RunIndex, Stored, Version } from './run.ts';
+import type { ObjectVersion, RunIndex, StoredObject } from './run.ts';
 
-export interface VersionWrite extends Write {
-  readonly version: Version;
+export interface VersionWrite extends StoryWrite {
+  readonly version: ObjectVersion;
 }
 
 /**
  * Maps an author to the role that the story shows. Defaults, and hooks other than the reader's webhook, count
  * as the API server.
  */
-export const storyAuthor = ({ name, role }: VersionAuthor, webhook?: string): Author =>
+export const storyAuthor = ({ name, role }: VersionAuthor, webhook?: string): StoryAuthor =>
   role === 'defaults' || (role === 'reader' && name !== webhook) ? 'server' : role;
 
-function writerOf(run: RunIndex, version: Version): Pick<Write, 'author' | 'by'> {
+function writerOf(run: RunIndex, version: ObjectVersion): Pick<StoryWrite, 'author' | 'by'> {
   const sent = requestOf(run, version);
   const client = clientOf(run.ofRequest(sent?.data.request ?? 0));
   return { author: storyAuthor(client), by: (client.role === 'kubelet' && sent?.actor) || client.name };
 }
 
-export const writesOf = (run: RunIndex, objects: readonly Stored[], until: number): VersionWrite[] =>
+export const readStoryWrites = (
+  run: RunIndex,
+  objects: readonly StoredObject[],
+  until: number,
+): VersionWrite[] =>
   objects
     .flatMap(({ versions }) =>
       versions
@@ -90,13 +94,13 @@ function podLines(pod: Pod): [string, unknown][] {
  * Lists the watchers to show: the scheduler, the owners' controllers and the kubelets. For a bare Pod, the
  * Deployment and ReplicaSet controllers serve as examples.
  */
-export function watchersOf(
+export function readWatchers(
   run: RunIndex,
   ownerKindNames: readonly string[],
   nodes: readonly StoryNode[],
   writes: readonly VersionWrite[],
-): Watcher[] {
-  const copiesFor = (user: string, kinds: readonly string[]): Watcher['copies'] => {
+): StoryWatcher[] {
+  const copiesFor = (user: string, kinds: readonly string[]): StoryWatcher['copies'] => {
     const sent = new Map(
       run
         .ofKind('watch.sent')
@@ -107,7 +111,7 @@ export function watchersOf(
       return copy ? [{ at: run.since(copy.at), write }] : [];
     });
   };
-  const controller = (kind: string): Watcher => {
+  const controller = (kind: string): StoryWatcher => {
     const { controller: name = '', makes = '' } = ownerKinds[kind] ?? {};
     const copies = copiesFor('system:kube-controller-manager', [kind, makes]);
     // The engine only starts a controller when its first object appears. That object arrives in an untraced
@@ -130,7 +134,7 @@ export function watchersOf(
     },
     ...(ownerKindNames.length > 0 ? ownerKindNames : ['Deployment', 'ReplicaSet']).map(controller),
     ...nodes.map(
-      ({ name }): Watcher => ({
+      ({ name }): StoryWatcher => ({
         name: `kubelet/${name}`,
         role: 'kubelet',
         watches: `Pods on ${name}`,

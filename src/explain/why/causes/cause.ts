@@ -3,17 +3,17 @@
  * it.
  */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
-import type { Place } from '../../manifest/lines.ts';
+import type { FieldPlace } from '../../manifest/lines.ts';
 import { capitalized } from '../../words.ts';
-import type { Refusal } from '../messages/refusals.ts';
+import type { RefusalKind } from '../messages/refusals.ts';
 import type { ExplainingStep } from '../steps.ts';
 import type { Blame, Clue, ClueKind } from './clue.ts';
-import { type Diagnosis, type Stage, stages } from './stages.ts';
-import type { Wait } from './unscheduled.ts';
-import { clueWords, stageWords } from './words.ts';
+import { describeClue, describeStage } from './clue-text.ts';
+import { type Diagnosis, type PodStage, stages } from './stages.ts';
+import type { SchedulingWait } from './unscheduled.ts';
 
 export interface Cause {
-  readonly kind: ClueKind | Stage | Refusal | Wait['kind'];
+  readonly kind: ClueKind | PodStage | RefusalKind | SchedulingWait['kind'];
   readonly blame: Blame;
   readonly step: ExplainingStep;
   /** A short heading without a period, such as "Not enough CPU". */
@@ -29,11 +29,13 @@ export interface Cause {
   /** The fields at fault: the Pod's, such as `spec.volumes`, or the container's, such as `image`. */
   readonly fields: readonly string[];
   /** The locations of `fields` in the manifest, if there is one. */
-  readonly places: readonly Place[];
+  readonly places: readonly FieldPlace[];
 }
 
 /** Creates a Cause with defaults for missing fields, and adds each clue's text and fix. */
-export function cause<const T extends Pick<Cause, 'step' | 'title'> & Partial<Cause>>(known: T): T & Cause {
+export function createCause<const T extends Pick<Cause, 'step' | 'title'> & Partial<Cause>>(
+  known: T,
+): T & Cause {
   const kind = known.clues?.[0]?.kind ?? 'unexplained';
   const defaults = { kind, blame: 'mistake', text: '', fixes: [], fields: [], places: [] } as const;
   return (known.clues ?? []).reduce<T & Cause>(withClue, { ...defaults, ...known, clues: [] });
@@ -41,7 +43,7 @@ export function cause<const T extends Pick<Cause, 'step' | 'title'> & Partial<Ca
 
 /** Returns a cause with one more clue. The new clue determines `blame`, and its fix goes first. */
 export function withClue<T extends Cause>(base: T, clue: Clue): T {
-  const [text, fix] = clueWords(clue);
+  const [text, fix] = describeClue(clue);
   return {
     ...base,
     clues: [...base.clues, clue],
@@ -58,11 +60,11 @@ export function causeOnNode(
   clues = diagnosis.clue ? [diagnosis.clue] : [],
 ) {
   const { stage, quote, container, clue: { kind } = { kind: stage } } = diagnosis;
-  const [state, text, hint] = stageWords(diagnosis, pod);
+  const [state, text, hint] = describeStage(diagnosis, pod);
   const title =
     kind === 'attached elsewhere' ? 'Its disk stays attached to another node' : capitalized(state);
   const fixes = hint ? [hint] : [];
-  return cause({ kind, step: stages[stage][0], title, text, fixes, clues, quote, container });
+  return createCause({ kind, step: stages[stage][0], title, text, fixes, clues, quote, container });
 }
 
-export const withBestFix = ({ text, fixes: [fix] }: Cause): string => (fix ? `${text} ${fix}` : text);
+export const describeWithBestFix = ({ text, fixes: [fix] }: Cause): string => (fix ? `${text} ${fix}` : text);

@@ -112,7 +112,7 @@ const kinds = {
 
 export type ClueKind = keyof typeof kinds;
 
-export interface Evidence {
+export interface ClueEvidence {
   /** The kind of the other object that's involved, and its name. */
   readonly object?: string | undefined;
   readonly name?: string | undefined;
@@ -124,12 +124,12 @@ export interface Evidence {
   readonly isGuess?: boolean;
 }
 
-export interface Clue extends Evidence {
+export interface Clue extends ClueEvidence {
   readonly kind: ClueKind;
   readonly blame: Blame;
 }
 
-export function clue(kind: ClueKind, evidence: Evidence = {}): Clue {
+export function clue(kind: ClueKind, evidence: ClueEvidence = {}): Clue {
   const [blame, field] = kinds[kind];
   return { kind, blame, ...(field && { field }), ...evidence };
 }

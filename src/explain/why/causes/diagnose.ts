@@ -3,14 +3,14 @@ import type { ContainerStatus } from '../../../engine/api/generated/core-v1.ts';
 import type { DeepReadonly } from '../../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { conditionOf } from '../../questions/pod-state.ts';
-import type { ClusterExport, Stored } from '../cluster-export.ts';
+import type { ClusterExport, ExportedObject } from '../cluster-export.ts';
 import { clueIn } from '../messages/clues.ts';
-import { mostTelling, openWarning, stageAfter } from '../messages/events.ts';
+import { findMostInformative, findUnresolvedWarning, stageAfter } from '../messages/events.ts';
 import { hasFinished, readinessOf } from '../pods.ts';
 import { type Clue, clue } from './clue.ts';
-import { type Diagnosis, type Stage, stepOf } from './stages.ts';
+import { type Diagnosis, type PodStage, stepOf } from './stages.ts';
 
-type Events = readonly Stored<'events'>[];
+type Events = readonly ExportedObject<'events'>[];
 type Status = DeepReadonly<ContainerStatus>;
 
 export function diagnose(cluster: ClusterExport, pod: ReadonlyPod): Diagnosis {
@@ -51,7 +51,7 @@ function clueOfExit({ exit }: Diagnosis): Clue | undefined {
 }
 
 const lastMessage = (events: Events, wanted: RegExp): string | undefined =>
-  mostTelling(events.filter(({ reason = '' }) => wanted.test(reason)))?.message;
+  findMostInformative(events.filter(({ reason = '' }) => wanted.test(reason)))?.message;
 
 const lastFailure = (events: Events): string | undefined =>
   lastMessage(
@@ -154,7 +154,7 @@ function diagnoseNotRunning({ state, lastState }: Status, events: Events): Diagn
   return { stage: 'backing off', exit, quote: lastMessage(events, /Killing/) };
 }
 
-const startupStages: readonly (Stage | undefined)[] = [
+const startupStages: readonly (PodStage | undefined)[] = [
   'volume',
   'sandbox',
   'network',
@@ -175,7 +175,8 @@ function diagnoseStarting(pod: ReadonlyPod, events: Events): Diagnosis {
     (each) => ahead.includes(stageAfter(each)) || each.reason === 'SuccessfulAttachVolume',
   );
   const event =
-    openWarning(relevantEvents) ?? relevantEvents.findLast((each) => stageAfter(each) !== 'scheduled');
+    findUnresolvedWarning(relevantEvents) ??
+    relevantEvents.findLast((each) => stageAfter(each) !== 'scheduled');
   const stage = stageAfter(event) ?? (hasSandbox ? 'before image' : 'before sandbox');
   return { stage: stage === 'past start' ? 'started' : stage, quote: event?.message };
 }

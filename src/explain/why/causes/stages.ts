@@ -42,10 +42,10 @@ export const stages = {
   stopped: [23],
 } as const satisfies Record<string, readonly [AnswerStep, NodeObstacle?]>;
 
-export type Stage = keyof typeof stages;
+export type PodStage = keyof typeof stages;
 
 export interface Diagnosis {
-  readonly stage: Stage;
+  readonly stage: PodStage;
   readonly clue?: Clue | undefined;
   /** The cluster's message that supports the diagnosis. */
   readonly quote?: string | undefined;
@@ -55,4 +55,4 @@ export interface Diagnosis {
   readonly restarts?: number;
 }
 
-export const stepOf = (stage: Stage | undefined): AnswerStep | 0 => (stage ? stages[stage][0] : 0);
+export const stepOf = (stage: PodStage | undefined): AnswerStep | 0 => (stage ? stages[stage][0] : 0);

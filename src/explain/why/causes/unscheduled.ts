@@ -1,13 +1,13 @@
 /** The data types for why a Pod has no node. scheduler-text.ts and node-text.ts turn them into sentences. */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
-import type { Stored } from '../cluster-export.ts';
-import type { ProblemTaint, Refusal } from '../messages/refusals.ts';
+import type { ExportedObject } from '../cluster-export.ts';
+import type { ProblemTaint, RefusalKind } from '../messages/refusals.ts';
 import type { Requirement } from '../pods.ts';
 import type { Shortage } from '../resources.ts';
 import type { Clue } from './clue.ts';
 
 /** What the Pod is waiting for. `reasons` are the scheduler's, for the nodes that came closest. */
-export type Wait =
+export type SchedulingWait =
   | { kind: 'unseen' | 'no nodes exported' | 'no message' | 'unexplained' | 'new volume' }
   | { kind: 'gated' | 'other scheduler' | 'invalid preference' }
   | { kind: 'no fit'; nodeCount: number | undefined; reasons: readonly string[] }
@@ -31,7 +31,7 @@ export type Remark = { quote?: string | undefined; clue?: Clue } & (
   | { kind: 'distant volumes'; places: readonly (Requirement & { claim: string })[] }
 );
 
-type Claim = Stored<'persistentvolumeclaims'>;
+type Claim = ExportedObject<'persistentvolumeclaims'>;
 
 /**
  * Why a claim is unusable. `isLeftOut` means that the export has no objects of the missing kind, so the
@@ -47,8 +47,8 @@ export type ClaimProblem =
   | { kind: 'missing class'; storageClass: string; isLeftOut: boolean; others: readonly string[] };
 
 /** What rules out a node. */
-export type Objection =
-  | { kind: 'general'; refusal: Refusal }
+export type NodeObjection =
+  | { kind: 'general'; refusal: RefusalKind }
   | { kind: 'unknown'; reasons: readonly string[] }
   | { kind: 'resources' | 'pods and resources'; resources: readonly string[] }
   | { kind: 'control plane' }

@@ -6,13 +6,13 @@
 import type { Pod, PodSpec } from '../../../engine/api/generated/core-v1.ts';
 import { deepCopy } from '../../../engine/api/object.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
-import type { Change } from '../answer.ts';
+import type { ClusterChange } from '../answer.ts';
 
 /**
  * How disruptive each kind of fix is, for ranking. Correcting a number is smaller than moving Pods or
  * dropping a rule.
  */
-export const sizes = {
+export const fixSizes = {
   wait: 1,
   gates: 1,
   scheduler: 1,
@@ -32,11 +32,11 @@ export const sizes = {
 } as const;
 
 /** The size from which a change counts as large, and is only suggested if there are few alternatives. */
-export const LARGE = 45;
+export const LARGE_FIX_SIZE = 45;
 
-export interface Fix extends Partial<Change> {
+export interface SchedulingFix extends Partial<ClusterChange> {
   /** The kind of fix. An answer has at most one suggestion of each kind. */
-  readonly kind: keyof typeof sizes;
+  readonly kind: keyof typeof fixSizes;
   /** A penalty that's added to the kind's base size. */
   readonly extra?: number;
   /** An instruction that starts in lowercase. */

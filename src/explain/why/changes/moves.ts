@@ -3,16 +3,16 @@ import { objectKey } from '../../../engine/api/object.ts';
 import { labelSelector } from '../../../engine/api/selectors.ts';
 import { podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
-import { code, series } from '../../words.ts';
-import type { Change } from '../answer.ts';
+import { code, formatList } from '../../words.ts';
+import type { ClusterChange } from '../answer.ts';
 import { claimNames, claimsOf } from '../claims.ts';
 import type { DryRun } from '../dry-run.ts';
+import { podNames } from '../format.ts';
 import { refusalOf } from '../messages/refusals.ts';
 import { type Obstacle, repellingPods } from '../obstacle.ts';
 import { controllerOf, isTiedToNode, priorityOf } from '../pods.ts';
 import { shortagesOf } from '../resources.ts';
-import { podNames } from '../words.ts';
-import { type Fix, withSpec } from './fix.ts';
+import { type SchedulingFix, withSpec } from './fix.ts';
 
 const MOVES_MAX = 3;
 
@@ -39,7 +39,11 @@ const violatedBudget = ({ cluster }: DryRun, pods: readonly ReadonlyPod[]) =>
     return covered.length > (status?.disruptionsAllowed ?? 0);
   });
 
-function buildRemovalFix({ run, pod }: Obstacle, remove: readonly ReadonlyPod[], text?: string): Fix[] {
+function buildRemovalFix(
+  { run, pod }: Obstacle,
+  remove: readonly ReadonlyPod[],
+  text?: string,
+): SchedulingFix[] {
   if (remove.length === 0 || !remove.every((other) => canMove(run, other))) return [];
   if (remove.every(isLeaving))
     return [{ kind: 'wait', text: `wait for ${podNames(remove, pod)} to shut down`, remove }];
@@ -52,7 +56,7 @@ function buildRemovalFix({ run, pod }: Obstacle, remove: readonly ReadonlyPod[],
     {
       kind: 'move',
       extra: (remove.length - 1) * 7 + (budget ? 20 : 0) + (isImportant ? 10 : 0),
-      text: text ?? `move ${podNames(remove, pod)} off ${series(nodes)}`,
+      text: text ?? `move ${podNames(remove, pod)} off ${formatList(nodes)}`,
       caveat: budget && `The PodDisruptionBudget ${code(budget.metadata.name)} doesn't allow that right now.`,
       remove,
     },
@@ -69,10 +73,10 @@ const isReplicaOf = (pod: ReadonlyPod, other: ReadonlyPod): boolean =>
  * Finds small sets of Pods whose removal lets the pending Pod fit. Tries each Pod alone, and then removes all
  * and puts back as many as possible, in two different orders.
  */
-export async function makeRoom(obstacle: Obstacle): Promise<Fix[]> {
+export async function makeRoom(obstacle: Obstacle): Promise<SchedulingFix[]> {
   const { run, pod, node, reasons } = obstacle;
   const clues = [refusalOf(reasons[0]), 'podCount', 'resources'];
-  const isEnough = await run.withoutPods(pod, node.name, (reason) => clues.includes(refusalOf(reason)));
+  const isEnough = await run.createRemovalTest(pod, node.name, (reason) => clues.includes(refusalOf(reason)));
   const movable = node.pods.filter((other) => canMove(run, other) && !isReplicaOf(pod, other));
   if (!(await isEnough(movable))) return [];
   const shortages = shortagesOf(pod, node, reasons);
@@ -88,7 +92,7 @@ export async function makeRoom(obstacle: Obstacle): Promise<Fix[]> {
         : Number(priorityOf(other) > priorityOf(pod) || violatedBudget(run, [other]) !== undefined),
     }))
     .sort((a, b) => a.size - b.size || (objectKey(a.other) < objectKey(b.other) ? -1 : 1));
-  const fixes: Fix[] = [];
+  const fixes: SchedulingFix[] = [];
   for (const { other } of smallFirst)
     if (await isEnough([other])) fixes.push(...buildRemovalFix(obstacle, [other]));
   for (const order of [smallFirst.toSorted((a, b) => b.care - a.care), smallFirst]) {
@@ -103,10 +107,10 @@ export async function makeRoom(obstacle: Obstacle): Promise<Fix[]> {
   return waiting ? [waiting] : fixes.sort((a, b) => (a.extra ?? 0) - (b.extra ?? 0)).slice(0, 2);
 }
 
-export const moveRepelling = (obstacle: Obstacle): Fix[] =>
+export const moveRepelling = (obstacle: Obstacle): SchedulingFix[] =>
   buildRemovalFix(obstacle, repellingPods(obstacle, obstacle.run.nodes));
 
-export function stopClaimUsers(obstacle: Obstacle): Fix[] {
+export function stopClaimUsers(obstacle: Obstacle): SchedulingFix[] {
   const { run, pod } = obstacle;
   const exclusive = claimsOf(pod, run.cluster).filter(({ claim }) =>
     claim?.spec?.accessModes?.includes('ReadWriteOncePod'),
@@ -122,7 +126,11 @@ export function stopClaimUsers(obstacle: Obstacle): Fix[] {
 }
 
 /** The Pods that a change moves, and that wouldn't find a node once the pending Pod is on `nodeName`. */
-export function strandedPods(run: DryRun, change: Change, nodeName: string): Promise<ReadonlyPod[]> {
+export function findStrandedPods(
+  run: DryRun,
+  change: ClusterChange,
+  nodeName: string,
+): Promise<ReadonlyPod[]> {
   const on = (pod: ReadonlyPod, node: string): ReadonlyPod => ({
     ...pod,
     spec: { ...pod.spec, nodeName: node },
@@ -130,8 +138,12 @@ export function strandedPods(run: DryRun, change: Change, nodeName: string): Pro
   const place = async ([next, ...rest]: readonly ReadonlyPod[]): Promise<ReadonlyPod[]> => {
     if (!next) return [];
     const [node] = (await run.attempt(withSpec(on(next, ''), (spec) => delete spec.resourceClaims))).feasible;
-    return node ? run.with({ put: [on(next, node)] }, () => place(rest)) : [next, ...(await place(rest))];
+    return node
+      ? run.withChange({ put: [on(next, node)] }, () => place(rest))
+      : [next, ...(await place(rest))];
   };
   const moved = (change.remove ?? []).filter((pod) => !isLeaving(pod));
-  return run.with({ ...change, put: [...(change.put ?? []), on(change.pod, nodeName)] }, () => place(moved));
+  return run.withChange({ ...change, put: [...(change.put ?? []), on(change.pod, nodeName)] }, () =>
+    place(moved),
+  );
 }

@@ -6,13 +6,13 @@ import type { Labels } from '../../../engine/api/selectors.ts';
 import { podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import type { NodeAffinityArgs } from '../../../engine/scheduler/plugins/node-affinity.ts';
-import { code, named, series } from '../../words.ts';
+import { code, formatList, formatNamed } from '../../words.ts';
 import type { Suggestion } from '../answer.ts';
-import { claimsOf, placeOf } from '../claims.ts';
+import { claimsOf, nodeRequirementsOf } from '../claims.ts';
 import type { DryRun } from '../dry-run.ts';
 import { groupBy } from '../group-by.ts';
-import { type Refusal, refusalOf } from '../messages/refusals.ts';
-import { selectorRequirements, unmet } from '../obstacle.ts';
+import { type RefusalKind, refusalOf } from '../messages/refusals.ts';
+import { selectorRequirements, unmetRequirements } from '../obstacle.ts';
 import {
   HOSTNAME,
   hardSpreadConstraints,
@@ -22,15 +22,15 @@ import {
   REQUIRED,
   type Requirement,
 } from '../pods.ts';
-import { amountText, quantityText } from '../resources.ts';
+import { formatAmount, formatResourceQuantity } from '../resources.ts';
 
 /** The placeholder name for the new node, and for a zone that doesn't exist yet. */
 const NEW = 'one-pod-new';
 /** How many existing zones, or other domains, are tried. */
 const PLACES_MAX = 6;
-const podRules: readonly Refusal[] = ['spreadLabel', 'spread', 'affinity', 'antiAffinity', 'avoided'];
+const podRules: readonly RefusalKind[] = ['spreadLabel', 'spread', 'affinity', 'antiAffinity', 'avoided'];
 
-export async function newNode(
+export async function suggestNewNode(
   run: DryRun,
   pod: ReadonlyPod,
   obstacles: ReadonlyMap<string, readonly string[]>,
@@ -39,7 +39,7 @@ export async function newNode(
   const requests = [...podRequests(pod)].filter(([, amount]) => amount > 0);
   const allocatable = {
     pods: '110',
-    ...Object.fromEntries(requests.map(([name, amount]) => [name, quantityText(name, amount)])),
+    ...Object.fromEntries(requests.map(([name, amount]) => [name, formatResourceQuantity(name, amount)])),
   };
   for (const labels of labelChoices(run, pod, obstacles)) {
     const name = labels[HOSTNAME] ?? NEW;
@@ -52,9 +52,9 @@ export async function newNode(
       status: { allocatable },
     };
     const change = { pod, put: [node] };
-    const { feasible } = await run.with(change, () => run.attempt(pod));
+    const { feasible } = await run.withChange(change, () => run.attempt(pod));
     if (!feasible.includes(name)) continue;
-    const room = series(requests.map(([resource, amount]) => amountText(resource, amount)));
+    const room = formatList(requests.map(([resource, amount]) => formatAmount(resource, amount)));
     const needs = [...labelTexts(labels), ...(room ? [`room for ${room}`] : [])];
     return {
       text: needs.length > 0 ? `add a node with ${needs.join(', and with ')}` : 'add a node',
@@ -71,7 +71,7 @@ function labelTexts(labels: Labels): string[] {
   const fixed = Object.entries(labels).flatMap(([key, value]) => (value === NEW ? [] : [`${key}=${value}`]));
   const fresh = Object.keys(labels).filter((key) => labels[key] === NEW);
   return [
-    ...(fixed.length > 0 ? [named('label', fixed)] : []),
+    ...(fixed.length > 0 ? [formatNamed('label', fixed)] : []),
     ...fresh.map((key) => `a new value for the label ${code(key)}`),
   ];
 }
@@ -86,7 +86,7 @@ function* labelChoices(
     ?.pluginConfig.find(({ name }) => name === 'NodeAffinity')?.args;
   const always = [
     ...selectorRequirements(pod),
-    ...claimsOf(pod, run.cluster).flatMap(placeOf),
+    ...claimsOf(pod, run.cluster).flatMap(nodeRequirementsOf),
     ...(args?.addedAffinity?.[REQUIRED]?.nodeSelectorTerms[0]?.matchExpressions ?? []),
   ];
   const terms = nodeAffinityTerms(pod).map(({ matchExpressions = [] }) => matchExpressions);
@@ -135,14 +135,16 @@ function topologyChoices(
 function satisfyRequirements(requirements: readonly Requirement[], place: Labels): Labels {
   const labels = { ...place };
   for (const [key, forKey] of groupBy(requirements, (requirement) => requirement.key)) {
-    if (unmet(forKey, { name: NEW, labels }).length === 0) continue;
+    if (unmetRequirements(forKey, { name: NEW, labels }).length === 0) continue;
     const choices = forKey.flatMap(({ operator, values = [] }) => {
       if (operator === 'Gt' || operator === 'Lt')
         return String(Number(values[0]) + (operator === 'Gt' ? 1 : -1));
       return operator === 'In' ? values : [];
     });
     labels[key] =
-      choices.find((value) => unmet(forKey, { name: NEW, labels: { [key]: value } }).length === 0) ?? NEW;
+      choices.find(
+        (value) => unmetRequirements(forKey, { name: NEW, labels: { [key]: value } }).length === 0,
+      ) ?? NEW;
   }
   return labels;
 }

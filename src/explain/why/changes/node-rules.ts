@@ -1,17 +1,23 @@
 /** Fixes for cordons, taints, node selectors and node affinity. */
 import { matchesNodeSelectorTerm } from '../../../engine/plugin-api/scheduling/node-affinity.ts';
-import { code, named, series } from '../../words.ts';
-import { objectionWords } from '../causes/node-words.ts';
+import { code, formatList, formatNamed } from '../../words.ts';
+import { describeObjection } from '../causes/node-text.ts';
+import { conjugateForCount, formatRequirement, formatTaint } from '../format.ts';
 import { CORDON_TAINT, isControlPlaneTaint, isProblemTaint } from '../messages/refusals.ts';
-import { type Obstacle, selectorRequirements, unmet, unmetAffinity, untoleratedTaints } from '../obstacle.ts';
+import {
+  type Obstacle,
+  selectorRequirements,
+  unmetAffinity,
+  unmetRequirements,
+  untoleratedTaints,
+} from '../obstacle.ts';
 import { isTiedToNode, nodeAffinityTerms, REQUIRED } from '../pods.ts';
-import { agreeing, requirementText, taintText } from '../words.ts';
-import { type Fix, LARGE, withSpec } from './fix.ts';
+import { LARGE_FIX_SIZE, type SchedulingFix, withSpec } from './fix.ts';
 
 /** The taints that autoscalers put on a node that they're about to delete. */
 const removalTaints = ['ToBeDeletedByClusterAutoscaler', 'karpenter.sh/disrupted', 'karpenter.sh/disruption'];
 
-export function uncordon({ node: { name, node, taints } }: Obstacle): Fix[] {
+export function uncordon({ node: { name, node, taints } }: Obstacle): SchedulingFix[] {
   const open = {
     ...node,
     spec: { unschedulable: false, taints: taints.filter(({ key }) => key !== CORDON_TAINT) },
@@ -19,44 +25,48 @@ export function uncordon({ node: { name, node, taints } }: Obstacle): Fix[] {
   return [{ kind: 'uncordon', text: `uncordon ${code(name)}`, put: [open] }];
 }
 
-export function fixTaints(obstacle: Obstacle): Fix[] {
+export function fixTaints(obstacle: Obstacle): SchedulingFix[] {
   const { pod, node } = obstacle;
   const taints = untoleratedTaints(obstacle);
   if (taints.some(({ key }) => removalTaints.includes(key))) return [];
   const taint = taints.map(({ key }) => key).find(isProblemTaint);
   if (taint) {
-    const problem = objectionWords({ kind: 'node problem', taint });
+    const problem = describeObjection({ kind: 'node problem', taint });
     const healthy = {
       ...node.node,
       spec: { ...node.node.spec, taints: node.taints.filter(({ key }) => !isProblemTaint(key)) },
     };
     return [
-      { kind: 'repair', text: `fix ${code(node.name)}, which ${agreeing(1, problem)}`, put: [healthy] },
+      {
+        kind: 'repair',
+        text: `fix ${code(node.name)}, which ${conjugateForCount(1, problem)}`,
+        put: [healthy],
+      },
     ];
   }
   const isControlPlane = taints.some(isControlPlaneTaint);
   return [
     {
       kind: 'tolerate',
-      extra: taints.length - 1 + (isControlPlane ? LARGE : 0),
-      text: `tolerate ${named('taint', taints.map(taintText))}`,
+      extra: taints.length - 1 + (isControlPlane ? LARGE_FIX_SIZE : 0),
+      text: `tolerate ${formatNamed('taint', taints.map(formatTaint))}`,
       caveat: isControlPlane ? 'The Pod would share a machine with the control plane.' : undefined,
       pod: withSpec(pod, (spec) => (spec.tolerations = [...(spec.tolerations ?? []), ...taints])),
     },
   ];
 }
 
-export function fixLabels(obstacle: Obstacle): Fix[] {
+export function fixLabels(obstacle: Obstacle): SchedulingFix[] {
   // A DaemonSet's Pod is no use on another node.
   if (isTiedToNode(obstacle.pod)) return [];
   return [...correctSelector(obstacle), ...dropRule(obstacle), ...labelNode(obstacle)];
 }
 
-function correctSelector({ run, pod, node }: Obstacle): Fix[] {
-  const [wrong] = unmet(selectorRequirements(pod), node);
-  if (!wrong || run.nodes.some((other) => unmet([wrong], other).length === 0)) return [];
+function correctSelector({ run, pod, node }: Obstacle): SchedulingFix[] {
+  const [wrong] = unmetRequirements(selectorRequirements(pod), node);
+  if (!wrong || run.nodes.some((other) => unmetRequirements([wrong], other).length === 0)) return [];
   const label = Object.entries(node.labels).find((entry) =>
-    isTypoOf(requirementText(wrong), entry.join('=')),
+    isTypoOf(formatRequirement(wrong), entry.join('=')),
   );
   if (!label) return [];
   const corrected = withSpec(pod, ({ nodeSelector = {} }) => {
@@ -66,7 +76,7 @@ function correctSelector({ run, pod, node }: Obstacle): Fix[] {
   return [
     {
       kind: 'typo',
-      text: `change ${code(requirementText(wrong))} to ${code(label.join('='))} in the node selector`,
+      text: `change ${code(formatRequirement(wrong))} to ${code(label.join('='))} in the node selector`,
       pod: corrected,
     },
   ];
@@ -80,16 +90,16 @@ function isTypoOf(first: string, second: string): boolean {
   return Math.max(a.length, b.length) <= 1 || (a.length === 2 && a.join() === b.reverse().join());
 }
 
-function dropRule(obstacle: Obstacle): Fix[] {
+function dropRule(obstacle: Obstacle): SchedulingFix[] {
   const { pod, node } = obstacle;
   const selector = selectorRequirements(pod);
-  const inSelector = unmet(selector, node);
+  const inSelector = unmetRequirements(selector, node);
   const missing = inSelector.length > 0 ? inSelector : unmetAffinity(obstacle);
-  const texts = missing.map(requirementText);
+  const texts = missing.map(formatRequirement);
   const isPlatform = missing.some(({ key }) => /kubernetes\.io\/(?:os|arch)$/.test(key));
   const fix = {
     kind: 'selector',
-    extra: missing.length / 10 + (isPlatform ? LARGE : 0),
+    extra: missing.length / 10 + (isPlatform ? LARGE_FIX_SIZE : 0),
     caveat: isPlatform
       ? "The image has to be built for that node's operating system and processor."
       : undefined,
@@ -98,7 +108,7 @@ function dropRule(obstacle: Obstacle): Fix[] {
     const text =
       missing.length === selector.length
         ? 'drop the node selector'
-        : `drop ${series(texts.map(code))} from the node selector`;
+        : `drop ${formatList(texts.map(code))} from the node selector`;
     return [
       {
         ...fix,
@@ -110,11 +120,11 @@ function dropRule(obstacle: Obstacle): Fix[] {
   const loosened = withSpec(pod, ({ affinity }) => {
     for (const term of affinity?.nodeAffinity?.[REQUIRED]?.nodeSelectorTerms ?? [])
       term.matchExpressions = (term.matchExpressions ?? []).filter(
-        (each) => !texts.includes(requirementText(each)),
+        (each) => !texts.includes(formatRequirement(each)),
       );
   });
   if (nodeAffinityTerms(loosened).some((term) => matchesNodeSelectorTerm(term, node)))
-    return [{ ...fix, text: `drop ${series(texts.map(code))} from the node affinity`, pod: loosened }];
+    return [{ ...fix, text: `drop ${formatList(texts.map(code))} from the node affinity`, pod: loosened }];
   return [
     {
       ...fix,
@@ -129,9 +139,9 @@ function dropRule(obstacle: Obstacle): Fix[] {
  * Suggests adding the missing labels to the node, unless that would overwrite a label or set one that
  * Kubernetes manages.
  */
-function labelNode(obstacle: Obstacle): Fix[] {
+function labelNode(obstacle: Obstacle): SchedulingFix[] {
   const { pod, node } = obstacle;
-  const missing = [...unmet(selectorRequirements(pod), node), ...unmetAffinity(obstacle)];
+  const missing = [...unmetRequirements(selectorRequirements(pod), node), ...unmetAffinity(obstacle)];
   const canAdd = missing.every(
     ({ key, operator }) =>
       ['In', 'Exists'].includes(operator) &&
@@ -146,7 +156,7 @@ function labelNode(obstacle: Obstacle): Fix[] {
     {
       kind: 'label',
       extra: labels.length - 1,
-      text: `give ${code(node.name)} ${named('label', labels)}`,
+      text: `give ${code(node.name)} ${formatNamed('label', labels)}`,
       put: [labeled],
     },
   ];

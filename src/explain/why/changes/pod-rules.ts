@@ -1,12 +1,12 @@
 /** Fixes for the rules that place a Pod relative to others: host ports, spread constraints and Pod affinity. */
 import type { TopologySpreadConstraint } from '../../../engine/api/generated/core-v1.ts';
-import { code, named } from '../../words.ts';
+import { code, formatNamed } from '../../words.ts';
+import { domainName } from '../format.ts';
 import { type Obstacle, takenPorts } from '../obstacle.ts';
 import { REQUIRED } from '../pods.ts';
-import { domainName } from '../words.ts';
-import { type Fix, withSpec } from './fix.ts';
+import { type SchedulingFix, withSpec } from './fix.ts';
 
-export function dropHostPorts(obstacle: Obstacle): Fix[] {
+export function dropHostPorts(obstacle: Obstacle): SchedulingFix[] {
   // On the host's network, the program would still need the port.
   if (obstacle.pod.spec.hostNetwork) return [];
   const taken = takenPorts(obstacle);
@@ -15,18 +15,18 @@ export function dropHostPorts(obstacle: Obstacle): Fix[] {
       for (const port of ports) if (taken.includes(port.hostPort ?? 0)) delete port.hostPort;
   });
   const caveat = 'Clients would need another way to reach the Pod, such as a Service.';
-  return [{ kind: 'hostPort', text: `drop ${named('host port', taken.map(String))}`, caveat, pod }];
+  return [{ kind: 'hostPort', text: `drop ${formatNamed('host port', taken.map(String))}`, caveat, pod }];
 }
 
-export function loosenSpread({ pod }: Obstacle): Fix[] {
+export function loosenSpread({ pod }: Obstacle): SchedulingFix[] {
   const constraints = pod.spec.topologySpreadConstraints ?? [];
-  return constraints.flatMap(({ whenUnsatisfiable, maxSkew, topologyKey }, index): Fix[] => {
+  return constraints.flatMap(({ whenUnsatisfiable, maxSkew, topologyKey }, index): SchedulingFix[] => {
     if (whenUnsatisfiable !== 'DoNotSchedule') return [];
     const edited = (edit: (constraint: TopologySpreadConstraint) => unknown) =>
       withSpec(pod, (spec) => edit(spec.topologySpreadConstraints?.[index] as TopologySpreadConstraint));
     const which = `the ${constraints.length > 1 ? `${domainName(topologyKey)} ` : ''}spread constraint`;
     const raised = [1, 2].map(
-      (extra): Fix => ({
+      (extra): SchedulingFix => ({
         kind: 'skew',
         extra,
         text: `raise ${code('maxSkew')} from ${maxSkew} to ${maxSkew + extra} in ${which}`,
@@ -37,7 +37,7 @@ export function loosenSpread({ pod }: Obstacle): Fix[] {
     const canSoften = constraints.every((other, at) =>
       at === index ? !other.minDomains : other.topologyKey !== topologyKey,
     );
-    const softened: Fix = canSoften
+    const softened: SchedulingFix = canSoften
       ? {
           kind: 'soften',
           text: `change ${which} to ${code('ScheduleAnyway')}`,
@@ -54,7 +54,7 @@ export function loosenSpread({ pod }: Obstacle): Fix[] {
 
 export const softenAffinity =
   (kind: 'podAffinity' | 'podAntiAffinity') =>
-  ({ pod }: Obstacle): Fix[] => [
+  ({ pod }: Obstacle): SchedulingFix[] => [
     {
       kind: 'soften',
       text: `make the Pod's ${kind === 'podAffinity' ? 'affinity' : 'anti-affinity'} preferred instead of required`,

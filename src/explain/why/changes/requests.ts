@@ -4,15 +4,21 @@ import type { PodSpec, ResourceRequirements } from '../../../engine/api/generate
 import { quantityMillis, quantityValue } from '../../../engine/api/quantities.ts';
 import { isScalarResource, podRequests } from '../../../engine/plugin-api/scheduling/pod-requests.ts';
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
-import { series } from '../../words.ts';
+import { formatList } from '../../words.ts';
 import type { Obstacle } from '../obstacle.ts';
-import { amountText, missingShare, quantityText, roundedDown, shortagesOf } from '../resources.ts';
-import { type Fix, LARGE, withSpec } from './fix.ts';
+import {
+  formatAmount,
+  formatResourceQuantity,
+  missingShare,
+  roundedDown,
+  shortagesOf,
+} from '../resources.ts';
+import { LARGE_FIX_SIZE, type SchedulingFix, withSpec } from './fix.ts';
 
 /** The largest fraction by which a request may be cut. Beyond that, it would hardly be the same Pod. */
 const CUT_MAX = 0.9;
 
-export function lowerRequests({ pod, node, reasons }: Obstacle): Fix[] {
+export function lowerRequests({ pod, node, reasons }: Obstacle): SchedulingFix[] {
   const shortages = shortagesOf(pod, node, reasons);
   const cut = missingShare(shortages);
   if (cut > CUT_MAX) return [];
@@ -23,7 +29,9 @@ export function lowerRequests({ pod, node, reasons }: Obstacle): Fix[] {
     const room = roundedDown(resource, free - overhead);
     if (room === 0) return [];
     lowered = capRequests(lowered, resource, room + overhead);
-    texts.push(`${amountText(resource, room)} instead of ${quantityText(resource, needed - overhead)}`);
+    texts.push(
+      `${formatAmount(resource, room)} instead of ${formatResourceQuantity(resource, needed - overhead)}`,
+    );
   }
   const isShared =
     requirementsOf(pod.spec as PodSpec).filter(({ requests = {} }) =>
@@ -32,8 +40,8 @@ export function lowerRequests({ pod, node, reasons }: Obstacle): Fix[] {
   return [
     {
       kind: 'requests',
-      extra: cut * 10 + (cut > 0.5 ? LARGE : 0),
-      text: `ask for ${series(texts)}`,
+      extra: cut * 10 + (cut > 0.5 ? LARGE_FIX_SIZE : 0),
+      text: `ask for ${formatList(texts)}`,
       caveat: isShared ? "That's the total for the Pod, including sidecars and init containers." : undefined,
       pod: lowered,
     },
@@ -54,7 +62,7 @@ function capRequests(pod: ReadonlyPod, resource: string, total: number): Readonl
         const most =
           requests === spec.resources?.requests ? total - parse(resource, spec.overhead?.[resource]) : cap;
         if (!requests || parse(resource, requests[resource]) <= most) continue;
-        requests[resource] = quantityText(resource, most);
+        requests[resource] = formatResourceQuantity(resource, most);
         // For GPUs and huge pages, the limit has to equal the request.
         if (limits && isScalarResource(resource)) limits[resource] = requests[resource];
       }

@@ -4,16 +4,16 @@
  */
 import type { ReadonlyPod } from '../../../engine/plugin-api/scheduling/readonly-pod.ts';
 import { capitalized } from '../../words.ts';
-import type { Change, Suggestion } from '../answer.ts';
+import type { ClusterChange, Suggestion } from '../answer.ts';
 import type { DryRun } from '../dry-run.ts';
+import { podNames, someNode } from '../format.ts';
 import { groupBy } from '../group-by.ts';
-import { type Refusal, refusalOf } from '../messages/refusals.ts';
+import { type RefusalKind, refusalOf } from '../messages/refusals.ts';
 import { type Obstacle, untoleratedTaints } from '../obstacle.ts';
 import { amountIn, missingShare, shortagesOf } from '../resources.ts';
-import { podNames, someNode } from '../words.ts';
-import { type Fix, LARGE, sizes } from './fix.ts';
-import { makeRoom, moveRepelling, stopClaimUsers, strandedPods } from './moves.ts';
-import { newNode } from './new-node.ts';
+import { fixSizes, LARGE_FIX_SIZE, type SchedulingFix } from './fix.ts';
+import { findStrandedPods, makeRoom, moveRepelling, stopClaimUsers } from './moves.ts';
+import { suggestNewNode } from './new-node.ts';
 import { fixLabels, fixTaints, uncordon } from './node-rules.ts';
 import { dropHostPorts, loosenSpread, softenAffinity } from './pod-rules.ts';
 import { lowerRequests } from './requests.ts';
@@ -27,7 +27,9 @@ const PLANS_MAX = 24;
 /** The size penalty for moving a Pod that then has no node to go to. */
 const STRANDED = 20;
 
-const fixers: Partial<Record<Refusal, readonly ((obstacle: Obstacle) => Fix[] | Promise<Fix[]>)[]>> = {
+const fixers: Partial<
+  Record<RefusalKind, readonly ((obstacle: Obstacle) => SchedulingFix[] | Promise<SchedulingFix[]>)[]>
+> = {
   cordoned: [uncordon],
   taint: [fixTaints],
   labels: [fixLabels],
@@ -51,13 +53,13 @@ const fixers: Partial<Record<Refusal, readonly ((obstacle: Obstacle) => Fix[] | 
 /** A set of fixes aimed at one node, and the scheduler's remaining reasons to refuse that node. */
 interface Plan {
   readonly node: string;
-  readonly fixes: readonly Fix[];
-  readonly change: Change;
+  readonly fixes: readonly SchedulingFix[];
+  readonly change: ClusterChange;
   readonly reasons: readonly string[];
 }
 
 interface TestedPlan {
-  readonly fixes: readonly Fix[];
+  readonly fixes: readonly SchedulingFix[];
   readonly size: number;
   readonly suggestion: Suggestion;
 }
@@ -71,7 +73,7 @@ export async function suggest(
   run: DryRun,
   pod: ReadonlyPod,
   obstacles: ReadonlyMap<string, readonly string[]>,
-  first?: Fix,
+  first?: SchedulingFix,
 ): Promise<Suggestion[]> {
   const start = { fixes: first ? [first] : [], change: { pod } };
   const alone = first && (await testPlan(run, start));
@@ -79,7 +81,7 @@ export async function suggest(
   let plans: Plan[] = closestNodes(run, pod, obstacles).map((node) => ({ ...node, ...start }));
   const results = new Map<string, TestedPlan | undefined>();
   const workingPlans = (): TestedPlan[] => [...results.values()].filter((tested) => tested !== undefined);
-  const hasSmall = (): boolean => workingPlans().some(({ size }) => size < LARGE);
+  const hasSmall = (): boolean => workingPlans().some(({ size }) => size < LARGE_FIX_SIZE);
   for (let round = 0; round < FIXES_MAX && !hasSmall(); round++) {
     const open: Plan[] = [];
     for (const plan of plans.slice(0, PLANS_MAX))
@@ -91,7 +93,7 @@ export async function suggest(
     plans = open.sort((a, b) => a.reasons.length - b.reasons.length || sizeOf(a.fixes) - sizeOf(b.fixes));
   }
   const best = pickSmallest(workingPlans());
-  const node = hasSmall() ? undefined : await newNode(run, pod, obstacles);
+  const node = hasSmall() ? undefined : await suggestNewNode(run, pod, obstacles);
   return node ? [...best, { ...node, text: textOf([...start.fixes, node]) }] : best;
 }
 
@@ -133,14 +135,14 @@ function closestNodes(
 
 /** Returns one extended plan for each way to fix the plan's first remaining problem. */
 function extendPlan(run: DryRun, { node, fixes, change, reasons }: Plan): Promise<Plan[]> {
-  return run.with(change, async () => {
+  return run.withChange(change, async () => {
     const obstacle = { run, pod: change.pod, node: run.nodeFor(change.pod, node), reasons };
     const plans: Plan[] = [];
     for (const fixer of fixers[refusalOf(reasons[0])] ?? [])
       for (const fix of await fixer(obstacle)) {
         if (fix.kind === 'move' && fixes.some(({ kind }) => kind === 'move')) continue;
         const { pod = change.pod, put = [], remove = [] } = fix;
-        const left = (await run.with(fix, () => run.obstacles(pod, [node]))).get(node) ?? [];
+        const left = (await run.withChange(fix, () => run.findObstacles(pod, [node]))).get(node) ?? [];
         // Skip a raised `maxSkew` that still isn't high enough.
         if (fix.kind === 'skew' && left.includes(reasons[0] ?? '')) continue;
         const both = {
@@ -162,9 +164,9 @@ async function testPlan(
   run: DryRun,
   { fixes, change }: Pick<Plan, 'fixes' | 'change'>,
 ): Promise<TestedPlan | undefined> {
-  const { feasible: nodes, scoringError } = await run.with(change, () => run.attempt(change.pod));
+  const { feasible: nodes, scoringError } = await run.withChange(change, () => run.attempt(change.pod));
   if (nodes[0] === undefined) return undefined;
-  const stranded = await strandedPods(run, change, nodes[0]);
+  const stranded = await findStrandedPods(run, change, nodes[0]);
   const caveats = new Set(fixes.flatMap(({ caveat }) => caveat ?? []));
   if (scoringError) caveats.add('You also have to correct an invalid value in its preferred node affinity.');
   if (stranded.length > 0) caveats.add(`That would leave ${podNames(stranded, change.pod)} without a node.`);
@@ -188,17 +190,17 @@ async function testPlan(
 function pickSmallest(workingPlans: readonly TestedPlan[]): Suggestion[] {
   const picked: TestedPlan[] = [];
   for (const tested of workingPlans.toSorted((a, b) => a.size - b.size)) {
-    if (tested.size >= LARGE && picked.length >= 2) break;
+    if (tested.size >= LARGE_FIX_SIZE && picked.length >= 2) break;
     const kinds = tested.fixes.map(({ kind }) => kind);
     if (!picked.some(({ fixes }) => fixes.every(({ kind }) => kinds.includes(kind)))) picked.push(tested);
   }
   return picked.slice(0, SUGGESTIONS_MAX).map(({ suggestion }) => suggestion);
 }
 
-const sizeOf = (fixes: readonly Fix[]): number =>
-  fixes.reduce((sum, { kind, extra = 0 }) => sum + sizes[kind] + extra, 0);
+const sizeOf = (fixes: readonly SchedulingFix[]): number =>
+  fixes.reduce((sum, { kind, extra = 0 }) => sum + fixSizes[kind] + extra, 0);
 
-const textOf = (fixes: readonly Pick<Fix, 'text'>[]): string =>
+const textOf = (fixes: readonly Pick<SchedulingFix, 'text'>[]): string =>
   capitalized(
     fixes
       .map(({ text }, index) => (index > 0 && index === fixes.length - 1 ? `and ${text}` : text))

@@ -8,9 +8,9 @@ import { code } from '../../words.ts';
 import { claimsOf, type PodClaim, waitsForPod } from '../claims.ts';
 import { refusalOf } from '../messages/refusals.ts';
 import type { Obstacle } from '../obstacle.ts';
-import type { Fix } from './fix.ts';
+import type { SchedulingFix } from './fix.ts';
 
-export function provideVolume(obstacle: Obstacle): Fix[] {
+export function provideVolume(obstacle: Obstacle): SchedulingFix[] {
   const { run, pod, reasons } = obstacle;
   const isAboutNode = refusalOf(reasons[0]) !== 'claim';
   return claimsOf(pod, run.cluster)
@@ -22,7 +22,7 @@ export function provideVolume(obstacle: Obstacle): Fix[] {
  * Suggests recreating a claim with an existing StorageClass. Only WaitForFirstConsumer classes can be tested,
  * because with others the scheduler waits for the provisioner.
  */
-function useExistingClass({ run }: Obstacle, { name, claim, storageClass }: PodClaim): Fix[] {
+function useExistingClass({ run }: Obstacle, { name, claim, storageClass }: PodClaim): SchedulingFix[] {
   if (!claim || storageClass || claim.spec?.volumeName) return [];
   return run.cluster
     .list('storageclasses')
@@ -41,7 +41,7 @@ function useExistingClass({ run }: Obstacle, { name, claim, storageClass }: PodC
  * Suggests creating a volume for a claim. Builds both objects as they'd be after the volume controller bound
  * them.
  */
-function createVolume({ pod }: Obstacle, { name, claim: existing }: PodClaim): Fix {
+function createVolume({ pod }: Obstacle, { name, claim: existing }: PodClaim): SchedulingFix {
   const { namespace = '' } = pod.metadata;
   const claim = deepCopy<PersistentVolumeClaim>(
     existing ?? { apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name, namespace } },

@@ -8,13 +8,13 @@ import { groupBy } from '../group-by.ts';
 import { assignmentIn } from '../messages/events.ts';
 import { UNNAMED } from '../pods.ts';
 import { Description } from './description.ts';
-import { type EventRow, eventRows, quotedEvents } from './event-rows.ts';
+import { type EventRow, findQuotedEvents, parseEventRows } from './event-rows.ts';
 import { asOneLine, unwrap } from './wrapped-lines.ts';
 
 /** The largest event age that's converted to a timestamp, in seconds. That's about a century. */
 const AGE_MAX = 3e9;
 
-export class DescribedObjects {
+export class DescribeOutputParser {
   readonly #cluster: ClusterExport;
   #lines: string[] = [];
   /** The index in `#lines` of the last non-blank line. */
@@ -42,10 +42,15 @@ export class DescribedObjects {
     const pasted = withoutMargin(this.#lines);
     const lines = unwrap(pasted).filter((line) => line.trim() !== '');
     const description = new Description('', lines);
-    const rows = eventRows(lines);
+    const rows = parseEventRows(lines);
     if (description.has('Allocatable')) addNode(description, this.#cluster);
     else if (isWholePod(description, rows)) addPod(description, rows, this.#cluster);
-    else addPartialPods(description, rows.length > 0 ? rows : quotedEvents(asOneLine(pasted)), this.#cluster);
+    else
+      addPartialPods(
+        description,
+        rows.length > 0 ? rows : findQuotedEvents(asOneLine(pasted)),
+        this.#cluster,
+      );
     this.#lines = [];
     this.#last = -1;
   }

@@ -42,7 +42,7 @@ const unitSeconds: Readonly<Record<string, number>> = { s: 1, m: 60, h: 3_600, d
 export const isEventRow = (line: string): boolean => row.test(line);
 
 /** The events in these lines, with the latest one last. */
-export function eventRows(lines: readonly string[]): EventRow[] {
+export function parseEventRows(lines: readonly string[]): EventRow[] {
   const rows = lines.flatMap((line) => parseEventRow(line) ?? []);
   return rows.every(({ age }) => age !== undefined) ? rows.sort((a, b) => (b.age ?? 0) - (a.age ?? 0)) : rows;
 }
@@ -88,7 +88,7 @@ const secondsOf = (age: string): number =>
 /**
  * Extracts scheduling events from messages quoted in free text, such as a sentence, a log or a piece of YAML.
  */
-export function quotedEvents(text: string): EventRow[] {
+export function findQuotedEvents(text: string): EventRow[] {
   const events: EventRow[] = [];
   let rest = text.replace(/\s+/g, ' ').replaceAll("''", "'").replaceAll('\\"', '"');
   for (let match = messageStart.exec(rest); match; match = messageStart.exec(rest)) {

@@ -1,5 +1,5 @@
 /** What a Pod's events say about its stage. */
-import { type Stage, stepOf } from '../causes/stages.ts';
+import { type PodStage, stepOf } from '../causes/stages.ts';
 
 export interface EventText {
   readonly type?: string | undefined;
@@ -8,7 +8,7 @@ export interface EventText {
 }
 
 /** For each stage, a pattern that's tested against an event's `reason: message`. The first match wins. */
-const patterns: Partial<Record<Stage, RegExp>> = {
+const patterns: Partial<Record<PodStage, RegExp>> = {
   scheduled: /^(?:Scheduled|SuccessfulAttachVolume|SuccessfulMountVolume):/,
   'unready node': /^NodeNotReady:/,
   volume: /^Failed(?:AttachVolume|Mount|MapVolume):/,
@@ -30,8 +30,8 @@ const patterns: Partial<Record<Stage, RegExp>> = {
 /**
  * Returns the stage that an event indicates, or undefined if the event doesn't show that the Pod has a node.
  */
-export const stageAfter = ({ reason = '', message = '' }: EventText = {}): Stage | undefined =>
-  (Object.keys(patterns) as Stage[]).find((stage) => patterns[stage]?.test(`${reason}: ${message}`));
+export const stageAfter = ({ reason = '', message = '' }: EventText = {}): PodStage | undefined =>
+  (Object.keys(patterns) as PodStage[]).find((stage) => patterns[stage]?.test(`${reason}: ${message}`));
 
 /** Messages that only say that something is still wrong, or that it took too long. */
 const vague = [
@@ -46,20 +46,20 @@ const isVague = ({ message = '' }: EventText): boolean => vague.some((pattern) =
  * Returns the last event that's neither vague nor about a later step than the final event. Falls back to the
  * final event.
  */
-export function mostTelling<E extends EventText>(events: readonly E[]): E | undefined {
+export function findMostInformative<E extends EventText>(events: readonly E[]): E | undefined {
   const last = events.at(-1);
   const step = stepOf(stageAfter(last)) || Infinity;
   return events.findLast((event) => !isVague(event) && stepOf(stageAfter(event)) <= step) ?? last;
 }
 
 /** Returns the most informative warning that no later event has resolved. */
-export function openWarning<E extends EventText>(events: readonly E[]): E | undefined {
+export function findUnresolvedWarning<E extends EventText>(events: readonly E[]): E | undefined {
   const volumeOf = ({ message = '' }: E) => /for volume "(.+?)"/.exec(message)?.[1];
   const ends = (warning: E, later: E): boolean =>
     later.reason === 'SuccessfulAttachVolume'
       ? warning.reason === 'FailedAttachVolume' && volumeOf(warning) === volumeOf(later)
       : later.type === 'Normal' && stepOf(stageAfter(later)) > stepOf(stageAfter(warning));
-  return mostTelling(
+  return findMostInformative(
     events.filter(
       (event, index) =>
         event.type === 'Warning' && !events.slice(index + 1).some((later) => ends(event, later)),

@@ -35,11 +35,11 @@ const refusals = {
   other: /^/,
 };
 
-export type Refusal = keyof typeof refusals;
+export type RefusalKind = keyof typeof refusals;
 
-const order = Object.keys(refusals) as Refusal[];
+const order = Object.keys(refusals) as RefusalKind[];
 
-export const refusalOf = (reason = ''): Refusal =>
+export const refusalOf = (reason = ''): RefusalKind =>
   order.find((refusal) => refusals[refusal].test(reason)) ?? 'other';
 
 export const insufficientResources = (reasons: readonly string[]): string[] =>

@@ -76,7 +76,7 @@ export function parseMessage(message: string): Counts | undefined {
 const rowOf = (count: number, reason: string): CountedReason => ({ count, reasons: [reason] });
 
 /** Whether two messages have the same counts and reasons, even if they're from different versions of Kubernetes. */
-export const agree = (ours: string, theirs: string): boolean =>
+export const messagesAgree = (ours: string, theirs: string): boolean =>
   normalizeMessage(ours) === normalizeMessage(theirs);
 
 function normalizeMessage(message: string): string {

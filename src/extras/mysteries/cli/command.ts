@@ -2,14 +2,14 @@
 import { createReadStream } from 'node:fs';
 import { buffer } from 'node:stream/consumers';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
-import { oneFile, wholeNumber } from '../../../cli/arguments.ts';
+import { parseWholeNumber, requireOneFile } from '../../../cli/arguments.ts';
 import { UsageError, UserError } from '../../../cli/user-error.ts';
-import type { Problem } from '../../../explain/yaml-file/file-format.ts';
+import type { YamlProblem } from '../../../explain/yaml-file/file-format.ts';
 import { mysteryJsonSchema } from '../core/format.ts';
 import { parseMystery, READ_BYTES_MAX } from '../core/parse.ts';
-import { seedsToCover, variantOf } from '../core/variant.ts';
-import { play, startThread } from './play.ts';
-import type { Played } from './thread.ts';
+import { buildVariant, seedsToCover } from '../core/variant.ts';
+import { playInThread, startThread } from './play.ts';
+import type { PlayResult } from './thread.ts';
 
 export const help = `Usage: one-pod mystery FILE [OPTIONS]
 
@@ -34,11 +34,12 @@ export async function run(args: string[]): Promise<void> {
   });
   if (values.schema) return console.log(JSON.stringify(mysteryJsonSchema(), null, 2));
   if (positionals.length === 0) throw new UsageError('Specify the file that contains your mystery.');
-  const file = oneFile(positionals);
-  const onlySeed = values.seed === undefined ? undefined : wholeNumber('--seed', values.seed, 1, 2 ** 31 - 1);
+  const file = requireOneFile(positionals);
+  const onlySeed =
+    values.seed === undefined ? undefined : parseWholeNumber('--seed', values.seed, 1, 2 ** 31 - 1);
 
   const parsed = parseMystery(await buffer(createReadStream(file, { end: READ_BYTES_MAX })));
-  const printProblems = (problems: readonly Problem[], label = ''): void => {
+  const printProblems = (problems: readonly YamlProblem[], label = ''): void => {
     for (const { line, column, message } of problems)
       console.error(sanitize(`${file}:${line}:${column}: ${label}${message}`));
   };
@@ -54,7 +55,7 @@ export async function run(args: string[]): Promise<void> {
   const thread = startThread();
   try {
     for (const seed of seeds) {
-      const played = await play(thread, variantOf(parsed.mystery, seed), (stage) =>
+      const played = await playInThread(thread, buildVariant(parsed.mystery, seed), (stage) =>
         console.error(`Seed ${seed}: ${stage}…`),
       );
       if (onlySeed) showCommands(played);
@@ -68,7 +69,7 @@ export async function run(args: string[]): Promise<void> {
   if (!works) throw new UserError(`${file} doesn't work as it says.`);
 }
 
-function showCommands({ transcript, rejected }: Played): void {
+function showCommands({ transcript, rejected }: PlayResult): void {
   for (const { line, output } of transcript) console.log(sanitize(`$ ${line}\n${output}`));
   for (const { lines, misses } of rejected)
     console.log(sanitize([`The wrong fix “${lines.join('; ')}” misses:`, ...misses].join('\n  ')));

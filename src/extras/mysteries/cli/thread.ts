@@ -1,16 +1,16 @@
 /** Plays one seed of a mystery in a worker thread, which can be stopped even while the simulation is busy. */
 import { parentPort } from 'node:worker_threads';
-import { type Rehearsal, rehearse } from '../core/rehearse.ts';
-import type { Variant } from '../core/variant.ts';
+import { type MysteryPlaytest, playtestMystery } from '../core/playtest.ts';
+import type { MysteryVariant } from '../core/variant.ts';
 
-export type Played = Omit<Rehearsal, 'untilSymptom'>;
-export type Report = { readonly stage: string } | { readonly played: Played };
+export type PlayResult = Omit<MysteryPlaytest, 'untilSymptom'>;
+export type PlayMessage = { readonly stage: string } | { readonly played: PlayResult };
 
-const report = (message: Report): void => parentPort?.postMessage(message);
+const report = (message: PlayMessage): void => parentPort?.postMessage(message);
 
-parentPort?.on('message', async (variant: Variant) => {
+parentPort?.on('message', async (variant: MysteryVariant) => {
   try {
-    const { transcript, flaws, rejected } = await rehearse(variant, (stage) => report({ stage }));
+    const { transcript, flaws, rejected } = await playtestMystery(variant, (stage) => report({ stage }));
     report({ played: { transcript, flaws, rejected } });
   } catch (error) {
     report({ played: { transcript: [], flaws: [(error as Error).message], rejected: [] } });

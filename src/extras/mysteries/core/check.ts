@@ -3,13 +3,25 @@
  * the cluster. There it can let time pass, send requests and delete Pods. Like run.ts, this file runs in the sandbox.
  */
 import { type Duration, type Micros, parseDuration } from '#engine';
-import { retype } from '../../../runtime/replay/rewind.ts';
+import { replayCommand } from '../../../runtime/replay/rewind.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
-import { lapseOf, mismatch, objectsIn, unmetCondition, wasDeleted } from './conditions.ts';
-import type { Goal } from './format.ts';
-import { type Ran, runLine, type Started, startMystery, unchangedFields } from './run.ts';
+import {
+  describeLapse,
+  describeMismatch,
+  describeUnmetCondition,
+  parseObjects,
+  wasDeleted,
+} from './conditions.ts';
+import type { MysteryGoal } from './format.ts';
+import {
+  type ExecutedCommand,
+  readUnchangedFields,
+  runLine,
+  type StartedMystery,
+  startMystery,
+} from './run.ts';
 import { isAboutSettings, restoreSettings } from './settings.ts';
-import type { Variant } from './variant.ts';
+import type { MysteryVariant } from './variant.ts';
 
 export interface GoalVerdict {
   readonly says: string;
@@ -29,7 +41,7 @@ export interface MysteryVerdict {
 /** The result of checking a goal once. */
 interface GoalCheck {
   readonly met: boolean;
-  readonly ran: Ran;
+  readonly ran: ExecutedCommand;
   /** What's missing, if the goal isn't met. */
   readonly why?: string;
   /** Whether the failure is permanent. */
@@ -37,7 +49,7 @@ interface GoalCheck {
 }
 
 export interface ExplainedGoal extends GoalCheck, GoalVerdict {
-  readonly after: readonly Ran[];
+  readonly after: readonly ExecutedCommand[];
 }
 
 /**
@@ -57,7 +69,7 @@ const FIRST_PAUSE = parseDuration('5s');
 const IRREVERSIBLE_FIELD = /\.(uid|containerID)$/;
 
 export async function checkMystery(
-  variant: Variant,
+  variant: MysteryVariant,
   typed: readonly TypedCommand[],
 ): Promise<MysteryVerdict> {
   const started = await startMystery(variant);
@@ -66,12 +78,12 @@ export async function checkMystery(
   const edited = new Map<string, string>();
   for (const command of typed) {
     for (const [name, text] of Object.entries(command.files ?? {})) edited.set(name, text);
-    const { files = {}, removed = [] } = (await retype(started.cluster, command)) ?? {};
+    const { files = {}, removed = [] } = (await replayCommand(started.cluster, command)) ?? {};
     for (const name of [...Object.keys(files), ...removed]) edited.delete(name);
   }
   for (const [name, stdin] of edited)
     await started.cluster.kubectl(`cat > ${name.replace(/[^\w./~-]/g, '\\$&')};`, { stdin });
-  const { goals, ...verdict } = await verdictOn(started, variant);
+  const { goals, ...verdict } = await evaluateGoals(started, variant);
   return {
     ...verdict,
     goals: goals.map(({ says, met, isLost }) => ({ says, met, ...(isLost && { isLost }) })),
@@ -82,12 +94,15 @@ export async function checkMystery(
  * Checks all goals, waiting up to the mystery's `patience`. This changes the cluster, so only use it on a
  * disposable one.
  */
-export async function verdictOn(started: Started, variant: Variant): Promise<ExplainedVerdict> {
+export async function evaluateGoals(
+  started: StartedMystery,
+  variant: MysteryVariant,
+): Promise<ExplainedVerdict> {
   const { cluster } = started;
   if (!isAboutSettings(variant)) await restoreSettings(started);
-  const latestChecks = new Map<Goal, GoalCheck>();
-  const lost = new Set<Goal>();
-  const findUnmet = async (goals: readonly Goal[]): Promise<Goal[]> => {
+  const latestChecks = new Map<MysteryGoal, GoalCheck>();
+  const lost = new Set<MysteryGoal>();
+  const findUnmet = async (goals: readonly MysteryGoal[]): Promise<MysteryGoal[]> => {
     for (const goal of goals) {
       const check = await checkGoalOnce(goal, started, variant);
       // Only the first check can mark a goal as lost. Later ones see a future that the reader can still
@@ -97,7 +112,7 @@ export async function verdictOn(started: Started, variant: Variant): Promise<Exp
     }
     return goals.filter((goal) => !latestChecks.get(goal)?.met);
   };
-  const waitFor = async (goals: readonly Goal[]): Promise<Goal[]> => {
+  const waitFor = async (goals: readonly MysteryGoal[]): Promise<MysteryGoal[]> => {
     const deadline = cluster.now + parseDuration(variant.patience as Duration);
     let unmet = await findUnmet(goals);
     for (let pause: number = FIRST_PAUSE; unmet.length > 0 && cluster.now < deadline; pause *= 3) {
@@ -115,7 +130,7 @@ export async function verdictOn(started: Started, variant: Variant): Promise<Exp
   await findUnmet(immediateGoals.filter((goal) => !unmet.includes(goal)));
   const goals: ExplainedGoal[] = [];
   for (const goal of variant.goal) {
-    const after: Ran[] = [];
+    const after: ExecutedCommand[] = [];
     for (const line of goal.after ?? []) after.push(await runLine(cluster, line));
     if (goal.after) await waitFor([goal]);
     goals.push({
@@ -128,7 +143,11 @@ export async function verdictOn(started: Started, variant: Variant): Promise<Exp
   return { solved: goals.every(({ met }) => met), goals, waited };
 }
 
-async function checkGoalOnce(goal: Goal, started: Started, variant: Variant): Promise<GoalCheck> {
+async function checkGoalOnce(
+  goal: MysteryGoal,
+  started: StartedMystery,
+  variant: MysteryVariant,
+): Promise<GoalCheck> {
   const { cluster, before, handedOverAt } = started;
   if (goal.request !== undefined) {
     const ran = await runLine(cluster, goal.request);
@@ -140,18 +159,18 @@ async function checkGoalOnce(goal: Goal, started: Started, variant: Variant): Pr
   }
   const { stdout, stderr, exitCode } = await cluster.kubectl(`get ${goal.object} --ignore-not-found -o json`);
   const ran = { line: `kubectl get ${goal.object}`, output: stderr, exitCode };
-  const objects = objectsIn(stdout);
+  const objects = parseObjects(stdout);
   const since = cluster.trace.events.slice(handedOverAt);
   const lapse = (goal.always ? objects : [])
-    .map((object) => lapseOf(object, goal.always, since))
+    .map((object) => describeLapse(object, goal.always, since))
     .find(Boolean);
-  let why = exitCode === 0 ? unmetCondition(objects, goal) : 'It should succeed.';
-  for (const object of goal.always ? objects : []) why ??= mismatch(object, goal.always);
+  let why = exitCode === 0 ? describeUnmetCondition(objects, goal) : 'It should succeed.';
+  for (const object of goal.always ? objects : []) why ??= describeMismatch(object, goal.always);
   why ??= lapse;
   const mustStay = goal.always !== undefined || goal.unchanged?.includes('.metadata.uid') === true;
   let isForGood = lapse !== undefined || (mustStay && wasDeleted(goal, since));
   if (!why && goal.unchanged?.length) {
-    const [was, is] = [before[variant.goal.indexOf(goal)], await unchangedFields(cluster, goal)];
+    const [was, is] = [before[variant.goal.indexOf(goal)], await readUnchangedFields(cluster, goal)];
     if (was === undefined) why = '“unchanged” can’t read these fields after the setup.';
     else if (was !== is) why = `The fields were ${was}, and now they’re ${is}.`;
     isForGood ||= was !== undefined && goal.unchanged.every((path) => IRREVERSIBLE_FIELD.test(path));

@@ -3,7 +3,7 @@
  * sandbox.
  */
 import { quantityMillis, type TraceEvent } from '#engine';
-import type { Goal } from './format.ts';
+import type { MysteryGoal } from './format.ts';
 
 /** The fields that say whether a Pod, a node or a workload is ready. */
 interface CheckedObject {
@@ -29,7 +29,7 @@ interface CheckedObject {
 }
 
 /** Parses the output of `kubectl get --ignore-not-found -o json` into a list of objects. */
-export function objectsIn(json: string): readonly CheckedObject[] {
+export function parseObjects(json: string): readonly CheckedObject[] {
   const printed = json.startsWith('{') ? (JSON.parse(json) as CheckedObject) : undefined;
   return printed ? (printed.items ?? [printed]) : [];
 }
@@ -38,22 +38,25 @@ export function objectsIn(json: string): readonly CheckedObject[] {
  * Describes the first condition that the objects don't meet, for the mystery's author. Returns undefined if
  * they meet all.
  */
-export function unmetCondition(objects: readonly CheckedObject[], goal: Goal): string | undefined {
+export function describeUnmetCondition(
+  objects: readonly CheckedObject[],
+  goal: MysteryGoal,
+): string | undefined {
   const { count, ready = 0, has = {} } = goal;
   if (count === undefined && objects.length === 0) return 'There’s no such object.';
   if (count !== undefined && objects.length !== count) return `The count is ${objects.length}, not ${count}.`;
   const readyNow = objects.reduce((sum, object) => sum + countReady(object), 0);
   if (readyNow < ready) return `Only ${readyNow} of ${ready} are ready.`;
-  return objects.map((object) => mismatch(object, has)).find(Boolean);
+  return objects.map((object) => describeMismatch(object, has)).find(Boolean);
 }
 
 /**
  * Checks a goal's `always` fields against every version of an object that these events wrote to etcd.
  * Describes a mismatch or a deletion, or returns undefined.
  */
-export function lapseOf(
+export function describeLapse(
   { metadata }: CheckedObject,
-  always: Goal['always'],
+  always: MysteryGoal['always'],
   events: readonly TraceEvent[],
 ): string | undefined {
   const writes = events.filter((event) => event.kind === 'etcd.put');
@@ -61,12 +64,14 @@ export function lapseOf(
     ?.data.key;
   if (events.some((event) => event.kind === 'etcd.deleted' && event.data.key === key))
     return `${metadata.name} was deleted on the way.`;
-  const lapse = writes.map(({ data }) => data.key === key && mismatch(data.value, always)).find(Boolean);
+  const lapse = writes
+    .map(({ data }) => data.key === key && describeMismatch(data.value, always))
+    .find(Boolean);
   return lapse ? `At one point, ${lapse}` : undefined;
 }
 
 /** Whether these events have deleted the object that a goal names, such as `pod/web`. */
-export function wasDeleted({ object = '' }: Goal, events: readonly TraceEvent[]): boolean {
+export function wasDeleted({ object = '' }: MysteryGoal, events: readonly TraceEvent[]): boolean {
   const [, kind, name] = /^(\w+)\w[ /]([\w.][\w.-]*)(?: |$)/.exec(object) ?? [];
   const isGoalObject = (key: string): boolean =>
     key.startsWith(`/registry/${kind}`) && key.endsWith(`/${name}`);
@@ -95,18 +100,20 @@ function countReady({ kind, metadata, spec, status = {} }: CheckedObject): numbe
  * Describes the first field of `actual` that differs from `wanted`, or returns undefined. Fields that
  * `wanted` omits don't matter, and each item of a wanted list has to match one of the actual items.
  */
-export function mismatch(actual: unknown, wanted: unknown, path = ''): string | undefined {
+export function describeMismatch(actual: unknown, wanted: unknown, path = ''): string | undefined {
   const differs = (): string =>
     `${path} is ${JSON.stringify(actual) ?? 'missing'}, and should be ${JSON.stringify(wanted)}.`;
   if (wanted === null) return actual === undefined || actual === null ? undefined : differs();
   if (Array.isArray(wanted)) {
     if (!Array.isArray(actual)) return differs();
-    const missing = wanted.findIndex((item) => actual.every((each) => mismatch(each, item)));
-    return missing < 0 ? undefined : (mismatch(actual[0], wanted[missing], `${path}[0]`) ?? differs());
+    const missing = wanted.findIndex((item) => actual.every((each) => describeMismatch(each, item)));
+    return missing < 0
+      ? undefined
+      : (describeMismatch(actual[0], wanted[missing], `${path}[0]`) ?? differs());
   }
   if (typeof wanted !== 'object') return matchesScalar(actual, wanted) ? undefined : differs();
   return Object.entries(wanted)
-    .map(([key, value]) => mismatch(Object(actual)[key], value, `${path}.${key}`))
+    .map(([key, value]) => describeMismatch(Object(actual)[key], value, `${path}.${key}`))
     .find(Boolean);
 }
 

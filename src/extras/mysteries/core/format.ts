@@ -10,8 +10,8 @@ export const FORMAT_VERSION = 1;
 const text = (max: number) => z.string().trim().min(1).max(max);
 const command = text(4_000);
 const commands = z.array(command).max(30);
-export const A_DURATION = 'should be a time such as 30s or 5m, up to 20m';
-const duration = z.string().regex(/^([1-9]\d{0,2}s|([1-9]|1\d|20)m)$/, A_DURATION);
+export const DURATION_ERROR = 'should be a time such as 30s or 5m, up to 20m';
+const duration = z.string().regex(/^([1-9]\d{0,2}s|([1-9]|1\d|20)m)$/, DURATION_ERROR);
 const quantity = z.union([text(20), z.number()]);
 
 const nameValue = z.union([z.string().max(NAME_CHARS_MAX), z.number(), z.boolean()]);
@@ -144,7 +144,7 @@ export const mysterySchema = z
 
 export type Mystery = z.output<typeof mysterySchema>;
 export type MysteryCause = Mystery['causes'][number];
-export type Goal = Mystery['goal'][number];
+export type MysteryGoal = Mystery['goal'][number];
 export type SetupStep = Mystery['setup'][number];
 
 /** The JSON Schema that editors use to complete and check a mystery's file. */

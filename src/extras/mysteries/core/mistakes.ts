@@ -1,37 +1,37 @@
 /** Validates the rules for a mystery's file that its schema can't express. */
-import type { Mistake, Path } from '../../../explain/yaml-file/file-format.ts';
-import { at } from '../../../explain/yaml-file/schema-mistakes.ts';
-import type { Goal, Mystery } from './format.ts';
+import type { FieldMistake, Path } from '../../../explain/yaml-file/file-format.ts';
+import { mistakeAt } from '../../../explain/yaml-file/schema-mistakes.ts';
+import type { Mystery, MysteryGoal } from './format.ts';
 import { NAME_CHARS_MAX } from './limits.ts';
 import { placeholder } from './variant.ts';
 
-export function mistakesBetweenFields(mystery: Mystery): Mistake[] {
+export function findCrossFieldMistakes(mystery: Mystery): FieldMistake[] {
   return [
     ...mystery.goal.flatMap((goal, index) => validateGoal(goal, ['goal', index])),
     ...validateNames(mystery),
     ...(mystery.title.match(placeholder)?.some((name) => Object.hasOwn(mystery.names, name.slice(1, -1)))
-      ? [at(['title'], 'is the same for every seed, so it can’t use a name.')]
+      ? [mistakeAt(['title'], 'is the same for every seed, so it can’t use a name.')]
       : []),
   ];
 }
 
-function validateGoal(goal: Goal, path: Path): Mistake[] {
+function validateGoal(goal: MysteryGoal, path: Path): FieldMistake[] {
   if ((goal.object === undefined) === (goal.request === undefined))
-    return [at(path, 'needs either “object” or “request”.')];
+    return [mistakeAt(path, 'needs either “object” or “request”.')];
   const [fields, needed] = goal.object
     ? [['prints', 'fails'], 'request']
     : [['count', 'ready', 'has', 'always', 'unchanged'], 'object'];
   return fields
     .filter((field) => field in goal)
-    .map((field) => at([...path, field], `only works with “${needed}”.`));
+    .map((field) => mistakeAt([...path, field], `only works with “${needed}”.`));
 }
 
 /**
  * Checks `names`, the values for `<name>` placeholders. A cause may only override declared names, and a value
  * may only use earlier ones. That way, every seed has a value for every name.
  */
-function validateNames({ names, causes, ...others }: Mystery): Mistake[] {
-  const mistakes: Mistake[] = [];
+function validateNames({ names, causes, ...others }: Mystery): FieldMistake[] {
+  const mistakes: FieldMistake[] = [];
   const declared = Object.keys(names);
   const sources = [
     { names, path: ['names'] },
@@ -39,7 +39,7 @@ function validateNames({ names, causes, ...others }: Mystery): Mistake[] {
   ];
   for (const { names: sourceNames, path } of sources)
     for (const name of Object.keys(sourceNames).filter((each) => !declared.includes(each)))
-      mistakes.push(at([...path, name], 'also needs a value in the mystery’s own “names”.'));
+      mistakes.push(mistakeAt([...path, name], 'also needs a value in the mystery’s own “names”.'));
 
   const longest = new Map<string, number>();
   for (const name of declared) {
@@ -50,9 +50,11 @@ function validateNames({ names, causes, ...others }: Mystery): Mistake[] {
         const later = used.find((each) => declared.includes(each) && !longest.has(each));
         const filled = used.reduce((sum, each) => sum + (longest.get(each) ?? 0), value.length);
         if (later)
-          mistakes.push(at([...path, name], `uses <${later}>, which has to come before it in “names”.`));
+          mistakes.push(
+            mistakeAt([...path, name], `uses <${later}>, which has to come before it in “names”.`),
+          );
         if (filled > NAME_CHARS_MAX)
-          mistakes.push(at([...path, name], `can have at most ${NAME_CHARS_MAX} characters.`));
+          mistakes.push(mistakeAt([...path, name], `can have at most ${NAME_CHARS_MAX} characters.`));
         else length = Math.max(length, filled);
       }
     longest.set(name, length);
@@ -64,7 +66,7 @@ function validateNames({ names, causes, ...others }: Mystery): Mistake[] {
  * Finds placeholders that differ from a declared name only in case or letter order. Other unknown ones are
  * allowed, since kubectl prints `<none>` and pages have HTML.
  */
-function findMisspelledNames(value: unknown, declared: readonly string[], path: Path): Mistake[] {
+function findMisspelledNames(value: unknown, declared: readonly string[], path: Path): FieldMistake[] {
   if (typeof value === 'object' && value !== null)
     return Object.entries(value).flatMap(([key, item]) =>
       findMisspelledNames(item, declared, [...path, Array.isArray(value) ? Number(key) : key]),
@@ -75,6 +77,6 @@ function findMisspelledNames(value: unknown, declared: readonly string[], path: 
     const meant = declared.includes(name)
       ? undefined
       : declared.find((each) => each.length === name.length && sorted(each) === sorted(name));
-    return meant ? [at(path, `uses <${name}>, which isn’t in “names”. Did you mean <${meant}>?`)] : [];
+    return meant ? [mistakeAt(path, `uses <${name}>, which isn’t in “names”. Did you mean <${meant}>?`)] : [];
   });
 }

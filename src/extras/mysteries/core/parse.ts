@@ -1,21 +1,21 @@
 /** Reads a mystery's file, and says what's wrong with it, line by line. Nothing in the file is run. */
-import type { FileFormat, Problem } from '../../../explain/yaml-file/file-format.ts';
-import { readBytesMaxOf } from '../../../explain/yaml-file/file-text.ts';
-import { type Refused, readYamlFile } from '../../../explain/yaml-file/read-file.ts';
-import { A_DURATION, FORMAT_VERSION, type Mystery, mysteryJsonSchema, mysterySchema } from './format.ts';
+import type { FileFormat, YamlProblem } from '../../../explain/yaml-file/file-format.ts';
+import { maxInputBytes } from '../../../explain/yaml-file/file-text.ts';
+import { type RejectedFile, readYamlFile } from '../../../explain/yaml-file/read-file.ts';
+import { DURATION_ERROR, FORMAT_VERSION, type Mystery, mysteryJsonSchema, mysterySchema } from './format.ts';
 import { MYSTERY_BYTES_MAX } from './limits.ts';
-import { mistakesBetweenFields } from './mistakes.ts';
-import { cutByComments, errorsInManifests, keepSpellingOfNames } from './yaml-mistakes.ts';
+import { findCrossFieldMistakes } from './mistakes.ts';
+import { findAccidentalComments, findManifestErrors, keepSpellingOfNames } from './yaml-mistakes.ts';
 
-export interface Valid {
+export interface ValidMystery {
   readonly mystery: Mystery;
   /** The file without a byte order mark, and with \n between its lines. */
   readonly text: string;
   /** What's probably a mistake, although the mystery can be played. */
-  readonly warnings: readonly Problem[];
+  readonly warnings: readonly YamlProblem[];
 }
 
-export type Parsed = Valid | Refused;
+export type MysteryParseResult = ValidMystery | RejectedFile;
 
 const MANIFESTS_TYPE_ADVICE = 'should be text. Write “manifests: |”, and indent them below it.';
 
@@ -30,20 +30,22 @@ export const mysteryFormat: FileFormat<Mystery> = {
   likelyCauses: [[/^[ -]*manifests: *\n/m, `“manifests” ${MANIFESTS_TYPE_ADVICE}`]],
   typeAdvice(path) {
     if (path.at(-1) === 'manifests') return MANIFESTS_TYPE_ADVICE;
-    return path.length === 1 && (path[0] === 'wait' || path[0] === 'patience') ? `${A_DURATION}.` : undefined;
+    return path.length === 1 && (path[0] === 'wait' || path[0] === 'patience')
+      ? `${DURATION_ERROR}.`
+      : undefined;
   },
 };
 
-export const READ_BYTES_MAX = readBytesMaxOf(mysteryFormat);
+export const READ_BYTES_MAX = maxInputBytes(mysteryFormat);
 
-export function parseMystery(input: Uint8Array | string): Parsed {
+export function parseMystery(input: Uint8Array | string): MysteryParseResult {
   const file = readYamlFile(input, mysteryFormat, keepSpellingOfNames);
   if ('problems' in file) return file;
   const { value: mystery, text, document, problemsOf } = file;
-  const mistakes = mistakesBetweenFields(mystery);
+  const mistakes = findCrossFieldMistakes(mystery);
   if (mistakes.length > 0) return { problems: problemsOf(mistakes) };
-  const bySeed = errorsInManifests(mystery, document, text);
+  const bySeed = findManifestErrors(mystery, document, text);
   const errors = bySeed.filter((each) => each !== undefined);
   if (errors.length === bySeed.length) return { problems: problemsOf(errors) };
-  return { mystery, text, warnings: problemsOf([...errors, ...cutByComments(document, text)]) };
+  return { mystery, text, warnings: problemsOf([...errors, ...findAccidentalComments(document, text)]) };
 }

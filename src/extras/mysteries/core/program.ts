@@ -9,12 +9,12 @@ import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import type { MysteryVerdict } from './check.ts';
 import check from './check.ts?raw';
 import conditions from './conditions.ts?raw';
-import type { Ran } from './run.ts';
+import type { ExecutedCommand } from './run.ts';
 import run from './run.ts?raw';
 import settings from './settings.ts?raw';
-import type { Repeated } from './show.ts';
+import type { ReplayedCommand } from './show.ts';
 import show from './show.ts?raw';
-import type { Variant } from './variant.ts';
+import type { MysteryVariant } from './variant.ts';
 
 const ENTRY = 'extras/mysteries/core/main.ts';
 const VERDICT = 'verdict ';
@@ -25,7 +25,10 @@ const asCode = (value: unknown): string => `JSON.parse(${JSON.stringify(JSON.str
  * Builds the program that sets up the terminal's cluster and replays the reader's commands. Read its output
  * with `parseTranscript`.
  */
-export const mysteryProgram = (variant: Variant, typed: readonly TypedCommand[] = []): Program => ({
+export const buildMysteryProgram = (
+  variant: MysteryVariant,
+  typed: readonly TypedCommand[] = [],
+): Program => ({
   entry: ENTRY,
   files: {
     'runtime/replay/rewind.ts': rewind,
@@ -42,19 +45,21 @@ await showMystery(${asCode(variant)}, ${asCode(typed.map(withShownLine))});
  * Adds the line as the reader typed it. The terminal stores a plain command without the word `kubectl`, and
  * may append a semicolon to one that needs a shell.
  */
-const withShownLine = (command: TypedCommand): Repeated => ({
+const withShownLine = (command: TypedCommand): ReplayedCommand => ({
   ...command,
   shown: shellWords(command.line) ? `kubectl ${command.line}` : command.line.replace(/(?<![\\;]);$/, ''),
 });
 
 /** Extracts the symptom's commands and the replayed ones, with their output, from the program's log. */
-export const transcriptIn = (outputs: readonly Output[]): Ran[] =>
+export const parseTranscript = (outputs: readonly Output[]): ExecutedCommand[] =>
   outputs.flatMap((output) =>
-    output.kind === 'log' && /^\{.*\}$/s.test(output.text) ? [JSON.parse(output.text) as Ran] : [],
+    output.kind === 'log' && /^\{.*\}$/s.test(output.text)
+      ? [JSON.parse(output.text) as ExecutedCommand]
+      : [],
   );
 
 /** Builds the program that checks the goals on a separate cluster. Read its output with `parseVerdict`. */
-export const checkProgram = (variant: Variant, typed: readonly TypedCommand[]): Program => ({
+export const buildCheckProgram = (variant: MysteryVariant, typed: readonly TypedCommand[]): Program => ({
   entry: ENTRY,
   files: {
     'runtime/replay/rewind.ts': rewind,
@@ -71,7 +76,7 @@ console.log('${VERDICT}' + JSON.stringify(verdict));
 });
 
 /** Extracts the verdict from the check's log. Returns undefined if the check didn't finish. */
-export function verdictIn(outputs: readonly Output[]): MysteryVerdict | undefined {
+export function parseVerdict(outputs: readonly Output[]): MysteryVerdict | undefined {
   const last = outputs.findLast((output) => output.kind === 'log' && output.text.startsWith(VERDICT));
   return last?.kind === 'log' ? (JSON.parse(last.text.slice(VERDICT.length)) as MysteryVerdict) : undefined;
 }

@@ -3,19 +3,19 @@
  * except from '#engine'.
  */
 import { Cluster, type ClusterOptions, type Duration, type Fault, host, type NodeOptions } from '#engine';
-import type { Goal, SetupStep } from './format.ts';
-import type { Variant } from './variant.ts';
+import type { MysteryGoal, SetupStep } from './format.ts';
+import type { MysteryVariant } from './variant.ts';
 
-export interface Ran {
+export interface ExecutedCommand {
   readonly line: string;
   /** stdout, then stderr. */
   readonly output: string;
   readonly exitCode: number;
 }
 
-export interface Started {
+export interface StartedMystery {
   readonly cluster: Cluster;
-  readonly symptom: readonly Ran[];
+  readonly symptom: readonly ExecutedCommand[];
   /** For each goal, its `unchanged` fields as they were after the setup. */
   readonly before: readonly (string | undefined)[];
   /** The files and variables that the setup has left on the workstation. */
@@ -33,7 +33,7 @@ export interface Workstation {
  * Creates the cluster, and runs the mystery's setup and symptom. If the setup fails, rejects with a message
  * for the author.
  */
-export async function startMystery(variant: Variant): Promise<Started> {
+export async function startMystery(variant: MysteryVariant): Promise<StartedMystery> {
   // A webhook in a mystery must never reach a server on this machine.
   host.send = null;
   const cluster = new Cluster(optionsOf(variant));
@@ -47,8 +47,8 @@ export async function startMystery(variant: Variant): Promise<Started> {
   }
   await cluster.sleep(variant.wait as Duration);
   const before: (string | undefined)[] = [];
-  for (const goal of variant.goal) before.push(await unchangedFields(cluster, goal));
-  const symptom: Ran[] = [];
+  for (const goal of variant.goal) before.push(await readUnchangedFields(cluster, goal));
+  const symptom: ExecutedCommand[] = [];
   for (const line of variant.symptom) symptom.push(await runLine(cluster, line));
   return { cluster, symptom, before, workstation, handedOverAt: cluster.trace.events.length };
 }
@@ -57,7 +57,11 @@ export async function startMystery(variant: Variant): Promise<Started> {
  * Runs a command line as the reader's terminal does. Records the files and variables that it sets in
  * `workstation`.
  */
-export async function runLine(cluster: Cluster, line: string, workstation?: Workstation): Promise<Ran> {
+export async function runLine(
+  cluster: Cluster,
+  line: string,
+  workstation?: Workstation,
+): Promise<ExecutedCommand> {
   const [, amount, unit] = /^sleep (\d+)([smh]?)$/.exec(line) ?? [];
   if (amount) {
     await cluster.sleep(`${amount}${unit || 's'}` as Duration);
@@ -78,9 +82,9 @@ export async function runLine(cluster: Cluster, line: string, workstation?: Work
 /**
  * Reads a goal's `unchanged` fields as one string. Returns undefined if there are none, or if kubectl fails.
  */
-export async function unchangedFields(
+export async function readUnchangedFields(
   cluster: Cluster,
-  { object, unchanged }: Goal,
+  { object, unchanged }: MysteryGoal,
 ): Promise<string | undefined> {
   if (!unchanged?.length) return undefined;
   const template = unchanged.map((path) => `{${path}}`).join('|');
@@ -92,7 +96,7 @@ async function runSetupStep(
   cluster: Cluster,
   step: SetupStep,
   workstation: Workstation,
-  { kubeSystem }: Variant,
+  { kubeSystem }: MysteryVariant,
 ): Promise<void> {
   if (typeof step !== 'string') return cluster.setFaults([...activeFaults(cluster), ...step.faults]);
   const { output, exitCode } = await runLine(cluster, step, workstation);
@@ -129,7 +133,7 @@ function withControlPlane(nodes: readonly NodeOptions[]): NodeOptions[] {
   return [first, ...nodes.filter((node) => node !== first)];
 }
 
-function nodesOf({ kubeSystem, cluster: { nodes } }: Variant): number | NodeOptions[] {
+function nodesOf({ kubeSystem, cluster: { nodes } }: MysteryVariant): number | NodeOptions[] {
   if (typeof nodes === 'number') return nodes;
   const listed = nodes.map(({ name, labels, cpu, memory, pods }) => ({
     name,
@@ -141,7 +145,7 @@ function nodesOf({ kubeSystem, cluster: { nodes } }: Variant): number | NodeOpti
   return kubeSystem ? withControlPlane(listed) : listed;
 }
 
-function optionsOf(variant: Variant): ClusterOptions {
+function optionsOf(variant: MysteryVariant): ClusterOptions {
   const { seed, kubeSystem } = variant;
   const { etcdMembers, faults, webhooks } = variant.cluster;
   return {

@@ -3,13 +3,13 @@
  * that choosing a namespace neither spoils a fix nor fakes one. Like run.ts, this file runs in the sandbox.
  */
 import type { SetupStep } from './format.ts';
-import type { Started } from './run.ts';
-import type { Variant } from './variant.ts';
+import type { StartedMystery } from './run.ts';
+import type { MysteryVariant } from './variant.ts';
 
 const FILES = ['~/.kube/config', '~/.kube/kuberc'];
 
 /** Puts the settings back to how the setup left them. The reader's other files stay. */
-export async function restoreSettings({ cluster, workstation }: Started): Promise<void> {
+export async function restoreSettings({ cluster, workstation }: StartedMystery): Promise<void> {
   const { stdout } = await cluster.kubectl('true && env');
   const names = (stdout.match(/^[a-z_]\w*(?==)/gim) ?? []).filter((name) => !['HOME', 'PATH'].includes(name));
   await cluster.kubectl(`rm -f ${FILES.join(' ')}; unset ${names.join(' ')}`);
@@ -25,7 +25,7 @@ export async function restoreSettings({ cluster, workstation }: Started): Promis
  * Whether the settings are what the reader has to repair. They are if a goal reads them, if a cause changes them, or if
  * the setup changes them and a fix changes nothing else.
  */
-export const isAboutSettings = ({ goal, setup, causes }: Variant): boolean =>
+export const isAboutSettings = ({ goal, setup, causes }: MysteryVariant): boolean =>
   goal.some(({ request = '' }) => usesSettings(request)) ||
   causes.some(
     (cause) => cause.setup.some(usesSettings) || (setup.some(usesSettings) && cause.fix.every(usesSettings)),

@@ -1,11 +1,11 @@
 /** Starts the cluster that the reader's prompt talks to. Like run.ts, this file runs in the sandbox. */
-import { retype } from '../../../runtime/replay/rewind.ts';
+import { replayCommand } from '../../../runtime/replay/rewind.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
-import { type Ran, startMystery } from './run.ts';
-import type { Variant } from './variant.ts';
+import { type ExecutedCommand, startMystery } from './run.ts';
+import type { MysteryVariant } from './variant.ts';
 
 /** A reader's command, and how the console shows it. */
-export interface Repeated extends TypedCommand {
+export interface ReplayedCommand extends TypedCommand {
   readonly shown: string;
 }
 
@@ -14,11 +14,14 @@ const PRINTED_MAX = 60;
 const CHARS_MAX = 8_000;
 
 /** Sets the mystery up, and repeats the reader's commands. Prints the symptom and each command as a line of JSON. */
-export async function showMystery(variant: Variant, commands: readonly Repeated[]): Promise<void> {
+export async function showMystery(
+  variant: MysteryVariant,
+  commands: readonly ReplayedCommand[],
+): Promise<void> {
   const { cluster, symptom } = await startMystery(variant);
-  const repeated: Ran[] = [];
+  const repeated: ExecutedCommand[] = [];
   for (const command of commands) {
-    const result = await retype(cluster, command);
+    const result = await replayCommand(cluster, command);
     if (result)
       repeated.push({
         line: command.shown,

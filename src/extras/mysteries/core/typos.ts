@@ -1,26 +1,29 @@
 /** Finds the typos that playing a mystery doesn't show, because they make a goal that can never fail. */
 import type { Cluster } from '#engine';
 import type { ExplainedGoal } from './check.ts';
-import { objectsIn } from './conditions.ts';
-import type { Goal } from './format.ts';
-import { type Ran, runLine } from './run.ts';
+import { parseObjects } from './conditions.ts';
+import type { MysteryGoal } from './format.ts';
+import { type ExecutedCommand, runLine } from './run.ts';
 
 /** What kubectl, ssh and the shell say to a line that they don't understand. */
 const NOT_UNDERSTOOD =
   /unknown (command|flag|shorthand flag)|doesn't have a resource type|not a known verb|you must specify|Could not resolve hostname|executable file not found|syntax error|isn't simulated on this page|^\S*sh: .*not found$/im;
 const NO_SUCH_OBJECT = '(NotFound)';
 
-const isMistyped = ({ output }: Ran): boolean =>
+const isMistyped = ({ output }: ExecutedCommand): boolean =>
   NOT_UNDERSTOOD.test(output) || output.includes(NO_SUCH_OBJECT);
 
-const describeTypo = (field: string, { line, output }: Ran): string =>
+const describeTypo = (field: string, { line, output }: ExecutedCommand): string =>
   `“${line}” in “${field}” fails even after the fix. Is there a typo in it?\n${output}`;
 
 /**
  * Reports symptom commands that still look mistyped after the fix. Before the fix, a missing object or kind
  * may be the symptom itself.
  */
-export async function typosInSymptom(fixed: Cluster, symptom: readonly Ran[]): Promise<string[]> {
+export async function findTyposInSymptom(
+  fixed: Cluster,
+  symptom: readonly ExecutedCommand[],
+): Promise<string[]> {
   const typos: string[] = [];
   for (const { line } of symptom.filter(isMistyped)) {
     const ran = await runLine(fixed, line);
@@ -33,7 +36,11 @@ export async function typosInSymptom(fixed: Cluster, symptom: readonly Ran[]): P
  * Reports mistyped commands and field paths in a goal.
  * @param checked the result of checking the goal after the fix
  */
-export async function typosInGoal(fixed: Cluster, goal: Goal, checked: ExplainedGoal): Promise<string[]> {
+export async function findTyposInGoal(
+  fixed: Cluster,
+  goal: MysteryGoal,
+  checked: ExplainedGoal,
+): Promise<string[]> {
   const { after, ran } = checked;
   const typos = after.filter(isMistyped).map((each) => describeTypo('after', each));
   // `kubectl get` may be meant to find nothing, but `kubectl exec` needs its Pod.
@@ -43,7 +50,7 @@ export async function typosInGoal(fixed: Cluster, goal: Goal, checked: Explained
 
   const paths = [...(goal.unchanged ?? []), ...findNullPaths(goal.has), ...findNullPaths(goal.always)];
   if (paths.length === 0) return typos;
-  const [object] = objectsIn((await fixed.kubectl(`get ${goal.object} -o json`)).stdout);
+  const [object] = parseObjects((await fixed.kubectl(`get ${goal.object} -o json`)).stdout);
   for (const path of paths) {
     const field = object && (await findUnknownField(fixed, object, path));
     if (field) typos.push(`A ${object.kind} has no field “${field}”, so ${path} guards nothing.`);

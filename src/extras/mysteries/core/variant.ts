@@ -3,7 +3,7 @@ import type { Mystery, MysteryCause } from './format.ts';
 
 export type PickedCause = Omit<MysteryCause, 'names' | 'hints' | 'group'>;
 
-export interface Variant extends Omit<Mystery, 'names' | 'causes'> {
+export interface MysteryVariant extends Omit<Mystery, 'names' | 'causes'> {
   readonly seed: number;
   /** One cause from each group. Their hints are appended to the variant's `hints`. */
   readonly causes: readonly PickedCause[];
@@ -12,10 +12,10 @@ export interface Variant extends Omit<Mystery, 'names' | 'causes'> {
 export const placeholder = /<([a-zA-Z][\w-]*)>/g;
 
 /** @param seed a whole number from 1. The first seeds pick the causes in the order of the file. */
-export function variantOf({ names, causes, ...mystery }: Mystery, seed: number): Variant {
+export function buildVariant({ names, causes, ...mystery }: Mystery, seed: number): MysteryVariant {
   const picked = groupsOf(causes).map((group, index) => pickCause(group, index, seed));
   const values = pickValues(Object.assign({}, names, ...picked.map((cause) => cause.names)), seed);
-  const variant: Variant = {
+  const variant: MysteryVariant = {
     ...mystery,
     seed,
     cluster: picked.findLast(({ cluster }) => cluster)?.cluster ?? mystery.cluster,

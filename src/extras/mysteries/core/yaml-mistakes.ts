@@ -2,9 +2,9 @@
 import { type Document, isPair, isScalar, Scalar, visit } from 'yaml';
 import { ParseError } from '../../../engine/api/go-json/json-values.ts';
 import { readYaml } from '../../../engine/api/go-yaml/read-yaml.ts';
-import type { Found } from '../../../explain/yaml-file/file-format.ts';
+import type { OffsetProblem } from '../../../explain/yaml-file/file-format.ts';
 import type { Mystery } from './format.ts';
-import { seedsToCover, variantOf } from './variant.ts';
+import { buildVariant, seedsToCover } from './variant.ts';
 
 /**
  * Turns the numbers and booleans under `names` back into their source text. Otherwise, a placeholder would
@@ -30,8 +30,8 @@ const PROSE = ['title', 'story', 'hints', 'says', 'explanation', 'prints', 'show
  * Finds unquoted text that ` #` probably cuts off by accident: in a prose field, or where no space follows
  * the #.
  */
-export function cutByComments(document: Document, text: string): Found[] {
-  const warnings: Found[] = [];
+export function findAccidentalComments(document: Document, text: string): OffsetProblem[] {
+  const warnings: OffsetProblem[] = [];
   visit(document, {
     Scalar(key, { type, value, range }, ancestors) {
       if (key === 'key' || type !== Scalar.PLAIN || typeof value !== 'string' || !range) return;
@@ -50,11 +50,15 @@ export function cutByComments(document: Document, text: string): Found[] {
  * Returns the first YAML syntax error in the manifests (or undefined) for each seed, until all causes are
  * covered.
  */
-export function errorsInManifests(mystery: Mystery, document: Document, text: string): (Found | undefined)[] {
+export function findManifestErrors(
+  mystery: Mystery,
+  document: Document,
+  text: string,
+): (OffsetProblem | undefined)[] {
   // Store each cause's index in `explanation`, which isn't needed here, to find the cause in the file later.
   const numbered = mystery.causes.map((cause, index) => ({ ...cause, explanation: String(index) }));
   return Array.from({ length: seedsToCover(mystery) }, (_, index) => {
-    const variant = variantOf({ ...mystery, causes: numbered }, index + 1);
+    const variant = buildVariant({ ...mystery, causes: numbered }, index + 1);
     for (const part of [variant, ...variant.causes]) {
       const error = findSyntaxError(part.manifests ?? '');
       if (!error) continue;

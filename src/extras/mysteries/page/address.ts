@@ -4,7 +4,7 @@
  */
 
 import {
-  broken,
+  BROKEN_LINK_MESSAGE,
   LINK_CHARS_MAX,
   LinkError,
   pack,
@@ -12,7 +12,7 @@ import {
 } from '../../../browser/widgets/permalink/packing.ts';
 import { MYSTERY_BYTES_MAX } from '../core/limits.ts';
 
-export interface Address {
+export interface MysteryAddress {
   /** A mystery's ID, a file encoded by `packFile`, or DRAFT. */
   readonly name: string;
   readonly seed: number;
@@ -25,10 +25,10 @@ export const DRAFT = 'your.draft';
 
 export const SEED_MAX = 999_999_999;
 
-export const hashOf = ({ name, seed }: Address): string => `#${name}/${seed}`;
+export const formatMysteryHash = ({ name, seed }: MysteryAddress): string => `#${name}/${seed}`;
 
 /** Parses a URL hash. Ignores the whitespace and trailing punctuation that email programs add to links. */
-export function addressIn(hash: string): Address {
+export function parseMysteryHash(hash: string): MysteryAddress {
   const [, name = '', seed] =
     /^#?([\w.-]*[\w-])?(?:\/(\d{1,9})(?!\d))?/.exec(hash.replace(/%(?:20|0D|0A)/gi, '')) ?? [];
   return { name, seed: Number(seed) || 1 };
@@ -55,6 +55,6 @@ export async function unpackFile(name: string): Promise<string> {
     );
   if (name.length > LINK_CHARS_MAX) throw new LinkError('This link is too long. This book didn’t make it.');
   const text = await unpack(name.slice('m1.'.length), MYSTERY_BYTES_MAX, 'mystery');
-  if (text === '') throw new LinkError(broken);
+  if (text === '') throw new LinkError(BROKEN_LINK_MESSAGE);
   return text;
 }

@@ -1,16 +1,20 @@
 /** A mystery in the list. */
 import type { ComponentChildren } from 'preact';
-import { Words } from '../../../browser/base/code/words.tsx';
+import { TextWithCode } from '../../../browser/base/code/text-with-code.tsx';
 import { topicTitles } from '../core/topics.ts';
-import type { Variant } from '../core/variant.ts';
-import { hashOf } from './address.ts';
+import type { MysteryVariant } from '../core/variant.ts';
+import { formatMysteryHash } from './address.ts';
 
 /** What the list shows of a mystery. The story is that of variant 1, which the link opens. */
-export interface Summary extends Pick<Variant, 'title' | 'story' | 'difficulty' | 'topic' | 'last'> {
+export interface MysterySummary
+  extends Pick<MysteryVariant, 'title' | 'story' | 'difficulty' | 'topic' | 'last'> {
   readonly id: string;
 }
 
-export const summaryOf = (id: string, { title, story, difficulty, topic, last }: Variant): Summary => ({
+export const summaryOf = (
+  id: string,
+  { title, story, difficulty, topic, last }: MysteryVariant,
+): MysterySummary => ({
   id,
   title,
   story,
@@ -19,7 +23,7 @@ export const summaryOf = (id: string, { title, story, difficulty, topic, last }:
   last,
 });
 
-export interface Progress {
+export interface MysteryProgress {
   readonly isSolved: boolean;
   readonly sawSolution: boolean;
   /** The variant that the reader has started and not finished. */
@@ -27,11 +31,11 @@ export interface Progress {
 }
 
 interface Props {
-  readonly mystery: Summary;
-  readonly progress: Progress | undefined;
+  readonly mystery: MysterySummary;
+  readonly progress: MysteryProgress | undefined;
 }
 
-export const Card = ({
+export const MysteryCard = ({
   mystery: { id, title, story, difficulty, topic, last },
   progress,
 }: Props): ComponentChildren => (
@@ -42,12 +46,12 @@ export const Card = ({
     data-solved={progress?.isSolved ? '' : undefined}
   >
     <h3>
-      <a href={`play/${hashOf({ name: id, seed: progress?.unfinishedSeed ?? 1 })}`}>
-        <Words of={title} />
+      <a href={`play/${formatMysteryHash({ name: id, seed: progress?.unfinishedSeed ?? 1 })}`}>
+        <TextWithCode of={title} />
       </a>
     </h3>
     <p>
-      <Words of={story} />
+      <TextWithCode of={story} />
     </p>
     <p class="facts">
       <span class="difficulty" data-difficulty={difficulty}>
@@ -58,7 +62,7 @@ export const Card = ({
   </article>
 );
 
-function statusOf({ isSolved, sawSolution, unfinishedSeed }: Progress): string {
+function statusOf({ isSolved, sawSolution, unfinishedSeed }: MysteryProgress): string {
   if (isSolved) return sawSolution ? '✓ Solved with the solution' : '✓ Solved';
   if (unfinishedSeed !== undefined) return `Continue variant ${unfinishedSeed}`;
   return sawSolution ? 'Saw the solution' : '';

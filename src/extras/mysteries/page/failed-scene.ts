@@ -2,19 +2,19 @@
 
 import type { Node, Pod } from '#engine';
 import type { CloseUp } from '../../../browser/pictures/close-ups/close-up.ts';
-import { type Scene, sceneOf } from '../../../browser/pictures/close-ups/scene.ts';
+import { buildScene, type Scene } from '../../../browser/pictures/close-ups/scene.ts';
 import { isReady } from '../../../explain/questions/pod-state.ts';
 import { podsOf } from '../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../explain/questions/versions.ts';
-import type { Variant } from '../core/variant.ts';
+import type { MysteryVariant } from '../core/variant.ts';
 import { showsFault } from './shows-fault.ts';
 
 /**
  * Returns a variant whose run shows the cause at `index`. It fixes the earlier causes first, because one
  * fault can hide the next.
  */
-export const showingFault = (variant: Variant, index: number): Variant => ({
+export const variantShowingCause = (variant: MysteryVariant, index: number): MysteryVariant => ({
   ...variant,
   symptom: [...variant.causes.slice(0, index).flatMap(({ fix }) => fix), ...variant.symptom],
 });
@@ -25,7 +25,7 @@ export const showingFault = (variant: Variant, index: number): Variant => ({
  * @param step the step's name, such as `filter`
  * @param podPrefix the start of the Pod's name, if the mystery says which one
  */
-export function failedScene(
+export function findFailedScene(
   step: string,
   closeUp: CloseUp,
   run: Run,
@@ -59,5 +59,5 @@ export function failedScene(
   // On a tie, pick the last candidate. The symptom's commands run last, so that's the one that the reader
   // saw.
   const subject = candidates[ranks.lastIndexOf(Math.max(...ranks))];
-  return subject === undefined ? undefined : sceneOf(closeUp, run, subject);
+  return subject === undefined ? undefined : buildScene(closeUp, run, subject);
 }

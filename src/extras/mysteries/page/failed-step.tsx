@@ -8,25 +8,25 @@ import { REST_SECONDS } from '../../../browser/pictures/close-ups/playback.ts';
 import { stopsOf } from '../../../browser/pictures/close-ups/scene.ts';
 import { type StageProps, StillPicture } from '../../../browser/pictures/close-ups/stage.tsx';
 import type { PageStore } from '../../../browser/state/run/page-store.ts';
-import type { Variant } from '../core/variant.ts';
-import { failedScene, showingFault } from './failed-scene.ts';
+import type { MysteryVariant } from '../core/variant.ts';
+import { findFailedScene, variantShowingCause } from './failed-scene.ts';
 import { runUntilSymptom } from './mystery-run.ts';
 
 interface Props {
   readonly store: PageStore;
   /** The step's name, such as `filter`. */
   readonly name: string;
-  readonly variant: Variant;
+  readonly variant: MysteryVariant;
   /** Which of the variant's causes it shows. */
   readonly index: number;
 }
 
 async function loadDrawing({ store, name, variant, index }: Props): Promise<StageProps | undefined> {
   const [run, closeUp] = await Promise.all([
-    runUntilSymptom(store, showingFault(variant, index)),
+    runUntilSymptom(store, variantShowingCause(variant, index)),
     loadCloseUp(name),
   ]);
-  const scene = run && closeUp && failedScene(name, closeUp, run, variant.causes[index]?.pod);
+  const scene = run && closeUp && findFailedScene(name, closeUp, run, variant.causes[index]?.pod);
   return (
     closeUp &&
     scene && { closeUp, scene, clock: createClock(stopsOf(closeUp, scene), { restSeconds: REST_SECONDS }) }

@@ -1,9 +1,9 @@
 /** The text beside the terminal: the story, the goal, the hints, and at the end the solution. */
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef, useState } from 'preact/hooks';
-import { Words } from '../../../browser/base/code/words.tsx';
+import { TextWithCode } from '../../../browser/base/code/text-with-code.tsx';
 import { topicTitles } from '../core/topics.ts';
-import { type Game, LOST } from './game.ts';
+import { type Game, GOAL_LOST_MESSAGE } from './game.ts';
 import { Solution, type StepLinks } from './solution.tsx';
 
 interface Props {
@@ -38,15 +38,15 @@ export function GameView({ game, steps, list, nextVariant, takesFocus }: Props):
         <span>Variant {variant.seed}</span>
       </p>
       <h1 tabIndex={-1} ref={heading}>
-        <Words of={variant.title} />
+        <TextWithCode of={variant.title} />
       </h1>
       {origins[opened.origin] && <p class="origin">{origins[opened.origin]}</p>}
       <p class="story">
-        <Words of={variant.story} />
+        <TextWithCode of={variant.story} />
       </p>
       <Goal game={game} />
       <p class="trouble" role="alert">
-        {state.trouble}
+        {state.error}
       </p>
       <p class="buttons">
         <StartButtons game={game} />
@@ -96,8 +96,8 @@ function Goal({ game: { variant, state } }: { readonly game: Game }): ComponentC
             {verdict && !verdict.goals[index]?.isLost && (
               <span class="visually-hidden">{verdict.goals[index]?.met ? 'Reached: ' : 'Not yet: '}</span>
             )}
-            <Words of={says} />
-            {verdict?.goals[index]?.isLost && <strong> {LOST}</strong>}
+            <TextWithCode of={says} />
+            {verdict?.goals[index]?.isLost && <strong> {GOAL_LOST_MESSAGE}</strong>}
           </li>
         ))}
       </ul>
@@ -152,7 +152,7 @@ function Help({ game, list }: Pick<Props, 'game' | 'list'>): ComponentChildren {
       <ol aria-label="Hints" aria-live="polite">
         {hints.slice(0, attempt.hints).map((hint) => (
           <li key={hint}>
-            <Words of={hint} />
+            <TextWithCode of={hint} />
           </li>
         ))}
       </ol>

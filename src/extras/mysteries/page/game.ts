@@ -3,12 +3,12 @@
  * saves the attempt.
  */
 import { type Signal, signal } from '@preact/signals';
-import { counted } from '../../../browser/base/words/count-words.ts';
+import { formatCount } from '../../../browser/base/words/format-count.ts';
 import type { PageStore } from '../../../browser/state/run/page-store.ts';
 import {
-  type Attempt,
   filesPrefix,
-  readAttempt,
+  loadAttempt,
+  type MysteryAttempt,
   saveAttempt,
   variantFor,
 } from '../../../browser/state/saved-work/mystery-attempts.ts';
@@ -18,13 +18,13 @@ import { Terminal } from '../../../browser/state/terminal/terminal.ts';
 import { type CommandResult, exitCodes } from '../../../runtime/protocol.ts';
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import type { MysteryVerdict } from '../core/check.ts';
-import type { Ran } from '../core/run.ts';
-import { type Variant, variantOf } from '../core/variant.ts';
+import type { ExecutedCommand } from '../core/run.ts';
+import { buildVariant, type MysteryVariant } from '../core/variant.ts';
 import { checkGoal, startCluster } from './mystery-run.ts';
 import type { OpenedMystery } from './open-mystery.ts';
 
 export interface GameState {
-  readonly attempt: Attempt;
+  readonly attempt: MysteryAttempt;
   readonly cluster: 'none' | 'starting' | 'running';
   /** The result of the latest check, or undefined until the first has finished. */
   readonly verdict?: MysteryVerdict | undefined;
@@ -32,19 +32,19 @@ export interface GameState {
   /** The mystery was solved or given up on this visit. */
   readonly hasJustEnded: boolean;
   /** An error message for the reader. */
-  readonly trouble?: string | undefined;
+  readonly error?: string | undefined;
   /** The attempt from before "Start over", until there are new commands. */
-  readonly undone?: Attempt | undefined;
+  readonly undone?: MysteryAttempt | undefined;
 }
 
 const NOT_SAVED =
   'Your browser isn’t saving this attempt. If you reload the page, you’ll have to start over.';
 const NOT_CHECKED = 'Couldn’t check the goal. Run any command to try again, or start over.';
-export const LOST = 'It’s too late for this goal. Start over to try again.';
+export const GOAL_LOST_MESSAGE = 'It’s too late for this goal. Start over to try again.';
 
 export class Game {
   readonly opened: OpenedMystery;
-  readonly variant: Variant;
+  readonly variant: MysteryVariant;
   readonly store: PageStore;
   readonly state: Signal<GameState>;
   /** The terminal, or undefined while no cluster is running. Each start creates a new one. */
@@ -60,13 +60,13 @@ export class Game {
    */
   #repeated: readonly TypedCommand[] = [];
   /** A cluster that's being set up before the reader has pressed Start. */
-  #prepared: Promise<Ran[]> | undefined;
+  #prepared: Promise<ExecutedCommand[]> | undefined;
 
   constructor(store: PageStore, opened: OpenedMystery, seed: number) {
     this.store = store;
     this.opened = opened;
-    this.variant = variantOf(opened.mystery, seed);
-    const attempt = readAttempt(opened.key, seed);
+    this.variant = buildVariant(opened.mystery, seed);
+    const attempt = loadAttempt(opened.key, seed);
     this.state = signal({ attempt, cluster: 'none', isChecking: false, hasJustEnded: false });
   }
 
@@ -89,7 +89,7 @@ export class Game {
     const { commands = [] } = this.state.value.attempt;
     const repeated = (this.#repeated = [...commands]);
     const isCurrent = (): boolean => this.#repeated === repeated && !this.#hasLeft;
-    this.#set({ cluster: 'starting', verdict: undefined, trouble: undefined });
+    this.#set({ cluster: 'starting', verdict: undefined, error: undefined });
     this.#closeTerminal();
     try {
       const prepared = this.#prepared;
@@ -104,7 +104,7 @@ export class Game {
       // then.
       this.store.runtimes.warmEngine().catch(console.warn);
     } catch (error) {
-      if (isCurrent()) this.#set({ cluster: 'none', trouble: (error as Error).message });
+      if (isCurrent()) this.#set({ cluster: 'none', error: (error as Error).message });
     }
   }
 
@@ -132,11 +132,11 @@ export class Game {
     this.#end('gave up');
   }
 
-  #variantForAttempt(): Variant {
+  #variantForAttempt(): MysteryVariant {
     return variantFor(this.state.value.attempt, this.variant);
   }
 
-  #openTerminal(transcript: readonly Ran[]): void {
+  #openTerminal(transcript: readonly ExecutedCommand[]): void {
     const { attempt } = this.state.value;
     const terminal = new Terminal(this.store, filesPrefix(this.opened.key, this.variant.seed, attempt));
     for (const { line, output, exitCode } of transcript) terminal.showEarlier(line, output, exitCode);
@@ -166,10 +166,10 @@ export class Game {
   }
 
   #note(message: string): void {
-    this.terminal.value?.log.note(message.replaceAll('`', ''));
+    this.terminal.value?.log.addNote(message.replaceAll('`', ''));
   }
 
-  #end(ending: NonNullable<Attempt['ending']>): void {
+  #end(ending: NonNullable<MysteryAttempt['ending']>): void {
     this.#set({ hasJustEnded: true });
     this.#save({ ending });
     this.isDrawerOpen.value = false;
@@ -196,7 +196,7 @@ export class Game {
   async #check(): Promise<void> {
     if (this.state.value.isChecking) return;
     this.#set({ isChecking: true });
-    let checked: Attempt['commands'];
+    let checked: MysteryAttempt['commands'];
     while (checked !== this.state.value.attempt.commands && !this.#hasLeft) {
       checked = this.state.value.attempt.commands;
       const repeated = this.#repeated;
@@ -212,15 +212,15 @@ export class Game {
    * @param isLatest whether no command has finished since the check began
    */
   async #applyVerdict(verdict: MysteryVerdict | undefined, isLatest: boolean): Promise<void> {
-    if (!verdict) return this.#set({ trouble: NOT_CHECKED });
+    if (!verdict) return this.#set({ error: NOT_CHECKED });
     const before = this.state.value.verdict;
     // Skip a stale verdict, because the next check is about to begin.
     if (before && !isLatest && !verdict.solved) return;
-    this.#set({ verdict, ...(this.state.value.trouble === NOT_CHECKED && { trouble: undefined }) });
+    this.#set({ verdict, ...(this.state.value.error === NOT_CHECKED && { error: undefined }) });
     for (const [index, { says, met, isLost }] of verdict.goals.entries()) {
       const was = before?.goals[index];
       if (!was || verdict.solved) continue;
-      if (isLost && !was.isLost) this.#note(`✕ No longer true: ${says} ${LOST}`);
+      if (isLost && !was.isLost) this.#note(`✕ No longer true: ${says} ${GOAL_LOST_MESSAGE}`);
       else if (was.met !== met) this.#note(`${met ? '✓ Reached' : '✕ No longer true'}: ${says}`);
     }
     if (!verdict.solved || this.state.value.attempt.ending === 'solved') return;
@@ -229,17 +229,17 @@ export class Game {
     const seconds = Math.ceil(verdict.waited / 1_000_000);
     this.#note(
       seconds > 0
-        ? `✓ Solved. The cluster needs about ${counted(seconds, 'second')} more to settle.`
+        ? `✓ Solved. The cluster needs about ${formatCount(seconds, 'second')} more to settle.`
         : '✓ Solved.',
     );
     // The check let time pass on a copy, so advance the reader's cluster by the same amount.
     if (seconds > 0 && isLatest) await this.store.command({ kind: 'sleep', span: `${seconds}s` });
   }
 
-  #save(change: Partial<Attempt>): void {
+  #save(change: Partial<MysteryAttempt>): void {
     const attempt = { ...this.state.value.attempt, ...change };
     const isSaved = saveAttempt(this.opened.key, this.variant.seed, attempt);
-    this.#set({ attempt, ...(!isSaved && { trouble: NOT_SAVED }) });
+    this.#set({ attempt, ...(!isSaved && { error: NOT_SAVED }) });
   }
 
   #set(change: Partial<GameState>): void {

@@ -7,16 +7,16 @@ import { type ComponentChildren, hydrate } from 'preact';
 import { unfinishedSeeds } from '../../../browser/state/saved-work/mystery-attempts.ts';
 import { pageProgress } from '../../../browser/state/saved-work/progress.ts';
 import { progressKey } from '../../../explain/mystery-keys.ts';
-import { followLesson } from '../../../workshop/client/lesson.ts';
-import type { Progress, Summary } from './card.tsx';
+import { subscribeToLesson } from '../../../workshop/client/lesson.ts';
+import type { MysteryProgress, MysterySummary } from './card.tsx';
 import { ListView } from './list-view.tsx';
 
 export class ListElement extends HTMLElement {
   connectedCallback(): void {
-    const all = JSON.parse(this.dataset['mysteries'] ?? '[]') as Summary[];
+    const all = JSON.parse(this.dataset['mysteries'] ?? '[]') as MysterySummary[];
     const book = signal(all);
-    const instructors = signal<Summary[]>([]);
-    const progress = signal<(id: string) => Progress>();
+    const instructors = signal<MysterySummary[]>([]);
+    const progress = signal<(id: string) => MysteryProgress>();
     const List = (): ComponentChildren => (
       <ListView book={book.value} instructors={instructors.value} progressOf={progress.value} />
     );
@@ -28,17 +28,17 @@ export class ListElement extends HTMLElement {
     update();
     // The reader may have played in another tab, or have come back with the Back button.
     for (const type of ['storage', 'pageshow']) addEventListener(type, update);
-    followLesson(async ({ hiddenMysteries, mysteries }) => {
+    subscribeToLesson(async ({ hiddenMysteries, mysteries }) => {
       book.value = all.filter(({ id }) => !hiddenMysteries.includes(id));
-      const { instructorsMysteries } = await import('./instructors-mysteries.ts');
-      instructors.value = await instructorsMysteries(
+      const { loadInstructorsMysteries } = await import('./instructors-mysteries.ts');
+      instructors.value = await loadInstructorsMysteries(
         mysteries.filter(({ id }) => !hiddenMysteries.includes(id)),
       );
     });
   }
 }
 
-function readProgress(): (id: string) => Progress {
+function readProgress(): (id: string) => MysteryProgress {
   const { marker, usedSolutions } = pageProgress();
   const [{ solved }, used, seeds] = [marker.peek(), usedSolutions.peek(), unfinishedSeeds()];
   return (id) => {

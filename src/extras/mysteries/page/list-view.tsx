@@ -2,8 +2,8 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { topics, topicTitles } from '../core/topics.ts';
-import { hashOf } from './address.ts';
-import { Card, type Progress, type Summary } from './card.tsx';
+import { formatMysteryHash } from './address.ts';
+import { MysteryCard, type MysteryProgress, type MysterySummary } from './card.tsx';
 
 const SURPRISE_SEEDS = 9_999;
 const groupTitles = {
@@ -14,16 +14,16 @@ const groupTitles = {
 };
 
 interface Props {
-  readonly book: readonly Summary[];
-  readonly instructors?: readonly Summary[];
-  readonly progressOf?: ((id: string) => Progress) | undefined;
+  readonly book: readonly MysterySummary[];
+  readonly instructors?: readonly MysterySummary[];
+  readonly progressOf?: ((id: string) => MysteryProgress) | undefined;
 }
 
 export function ListView({ book, instructors = [], progressOf }: Props): ComponentChildren {
   const [topic, setTopic] = useState('');
   const all = [...instructors, ...book];
-  const isShown = (mystery: Summary): boolean => topic === '' || mystery.topic === topic;
-  const isSolved = ({ id }: Summary): boolean => progressOf?.(id).isSolved ?? false;
+  const isShown = (mystery: MysterySummary): boolean => topic === '' || mystery.topic === topic;
+  const isSolved = ({ id }: MysterySummary): boolean => progressOf?.(id).isSolved ?? false;
   const groups = [
     { title: 'From your instructor', mysteries: instructors.filter(isShown) },
     ...Object.entries(groupTitles).map(([name, title]) => ({
@@ -69,7 +69,7 @@ export function ListView({ book, instructors = [], progressOf }: Props): Compone
           <h2>{title}</h2>
           <div class="cards">
             {mysteries.map((mystery) => (
-              <Card key={mystery.id} mystery={mystery} progress={progressOf?.(mystery.id)} />
+              <MysteryCard key={mystery.id} mystery={mystery} progress={progressOf?.(mystery.id)} />
             ))}
           </div>
         </div>
@@ -81,10 +81,13 @@ export function ListView({ book, instructors = [], progressOf }: Props): Compone
 /**
  * Returns the URL of a random variant. Prefers unsolved mysteries, and saves any marked `last` for the end.
  */
-function pickRandomUrl(mysteries: readonly Summary[], isSolved: (mystery: Summary) => boolean): string {
+function pickRandomUrl(
+  mysteries: readonly MysterySummary[],
+  isSolved: (mystery: MysterySummary) => boolean,
+): string {
   const unsolved = mysteries.filter((mystery) => !isSolved(mystery));
   const choices =
     [unsolved.filter(({ last }) => !last), unsolved].find(({ length }) => length > 0) ?? mysteries;
   const name = choices[Math.floor(Math.random() * choices.length)]?.id ?? '';
-  return `play/${hashOf({ name, seed: 1 + Math.floor(Math.random() * SURPRISE_SEEDS) })}`;
+  return `play/${formatMysteryHash({ name, seed: 1 + Math.floor(Math.random() * SURPRISE_SEEDS) })}`;
 }

@@ -7,7 +7,7 @@ const KEY = 'one-pod.own-mystery';
  * Saves the text for "Try it" in session storage. The editor's own draft isn't enough, because an unchanged
  * example isn't saved.
  */
-export function keepToTry(text: string): void {
+export function saveDraftToTry(text: string): void {
   try {
     sessionStorage.setItem(KEY, text);
   } catch {
@@ -15,7 +15,7 @@ export function keepToTry(text: string): void {
   }
 }
 
-export function draftToTry(): string | undefined {
+export function loadDraftToTry(): string | undefined {
   try {
     return sessionStorage.getItem(KEY) ?? mirrorOf(MYSTERY_KEY)?.read();
   } catch {

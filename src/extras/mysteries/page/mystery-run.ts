@@ -9,9 +9,9 @@ import type { Output, Program, RunningProgram } from '../../../runtime/protocol.
 import type { TypedCommand } from '../../../runtime/replay/typed-commands.ts';
 import type { MysteryVerdict } from '../core/check.ts';
 import { MYSTERY_TIMEOUT_MS, TOO_MUCH_WORK } from '../core/limits.ts';
-import { checkProgram, mysteryProgram, transcriptIn, verdictIn } from '../core/program.ts';
-import type { Ran } from '../core/run.ts';
-import type { Variant } from '../core/variant.ts';
+import { buildCheckProgram, buildMysteryProgram, parseTranscript, parseVerdict } from '../core/program.ts';
+import type { ExecutedCommand } from '../core/run.ts';
+import type { MysteryVariant } from '../core/variant.ts';
 
 /**
  * Sets the cluster up, replays the commands, and returns the transcript. Rejects with a message for the
@@ -19,18 +19,18 @@ import type { Variant } from '../core/variant.ts';
  */
 export async function startCluster(
   store: PageStore,
-  variant: Variant,
+  variant: MysteryVariant,
   commands: readonly TypedCommand[],
-): Promise<Ran[]> {
+): Promise<ExecutedCommand[]> {
   const { status, outputs } = await store.start({
-    program: mysteryProgram(variant, commands),
+    program: buildMysteryProgram(variant, commands),
     trigger: 'page',
     title: 'the mystery',
     // Passing a runtime stops the store from saving this run. The saved attempt already has the commands.
     runtime: store.runtimes.sandbox,
     timeoutMs: MYSTERY_TIMEOUT_MS,
   });
-  if (status === 'done') return transcriptIn(outputs);
+  if (status === 'done') return parseTranscript(outputs);
   const failure = outputs.find((output) => output.kind === 'error');
   if (['TimedOut', 'StillRunning'].includes(failure?.error.name ?? ''))
     throw new Error(`Setting up was stopped after ${MYSTERY_TIMEOUT_MS / 1000} seconds. ${TOO_MUCH_WORK}`);
@@ -40,22 +40,22 @@ export async function startCluster(
 /** Checks the goals in a background run. Returns undefined if the check didn't finish. */
 export async function checkGoal(
   store: PageStore,
-  variant: Variant,
+  variant: MysteryVariant,
   commands: readonly TypedCommand[],
 ): Promise<MysteryVerdict | undefined> {
   const outputs: Output[] = [];
-  const run = runInBackground(store, checkProgram(variant, commands), outputs);
+  const run = runInBackground(store, buildCheckProgram(variant, commands), outputs);
   await run.exit;
   run.kill();
-  return verdictIn(outputs);
+  return parseVerdict(outputs);
 }
 
 /**
  * Returns the trace up to the reader's first command, while the fault was still there. Runs are
  * deterministic, so it just runs the setup again.
  */
-export async function runUntilSymptom(store: PageStore, variant: Variant): Promise<Run | undefined> {
-  const run = runInBackground(store, mysteryProgram(variant), []);
+export async function runUntilSymptom(store: PageStore, variant: MysteryVariant): Promise<Run | undefined> {
+  const run = runInBackground(store, buildMysteryProgram(variant), []);
   const trace = await run.ask({ from: 0, to: Number.MAX_SAFE_INTEGER, untraced: true });
   run.kill();
   return trace && { events: trace.events, untraced: trace.untraced ?? [] };

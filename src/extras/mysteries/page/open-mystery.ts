@@ -4,10 +4,10 @@ import { shortHash } from '../../../browser/base/dom/short-hash.ts';
 import { hasStoragePerPage } from '../../../browser/base/dom/storage-per-page.ts';
 import { LinkError } from '../../../browser/widgets/permalink/packing.ts';
 import { linkedProgressKey, progressKey } from '../../../explain/mystery-keys.ts';
-import { folderMysteryText, hasClass } from '../../../workshop/client/lesson.ts';
+import { fetchInstructorMystery, isServedByClassServer } from '../../../workshop/client/lesson.ts';
 import type { Mystery } from '../core/format.ts';
 import { DRAFT, isPackedFile, unpackFile } from './address.ts';
-import { draftToTry } from './mystery-draft.ts';
+import { loadDraftToTry } from './mystery-draft.ts';
 
 export interface OpenedMystery {
   readonly mystery: Mystery;
@@ -16,7 +16,7 @@ export interface OpenedMystery {
   readonly key: string;
 }
 
-export interface Shelf {
+export interface MysteryCatalog {
   readonly ids: readonly string[];
   /** The URL of the list page. The book's mysteries are at `files/ID.json` below it. */
   readonly list: URL;
@@ -26,9 +26,9 @@ export interface Shelf {
  * Loads a mystery. Rejects with a LinkError if it's missing or invalid, or with another Error if a download
  * fails.
  */
-export async function openMystery(name: string, { ids, list }: Shelf): Promise<OpenedMystery> {
+export async function openMystery(name: string, { ids, list }: MysteryCatalog): Promise<OpenedMystery> {
   if (isPackedFile(name) || name === DRAFT) {
-    const text = name === DRAFT ? draftToTry() : await unpackFile(name);
+    const text = name === DRAFT ? loadDraftToTry() : await unpackFile(name);
     if (text === undefined)
       throw new LinkError(
         hasStoragePerPage()
@@ -42,7 +42,7 @@ export async function openMystery(name: string, { ids, list }: Shelf): Promise<O
     const response = await fetch(new URL(`files/${name}.json`, list));
     return { mystery: (await response.json()) as Mystery, origin: 'book', key };
   }
-  const text = name !== '' && hasClass() ? await folderMysteryText(name) : undefined;
+  const text = name !== '' && isServedByClassServer() ? await fetchInstructorMystery(name) : undefined;
   if (text === undefined) throw new LinkError('There’s no mystery at this address.');
   return { mystery: await parseOrThrow(text), origin: 'instructor', key };
 }

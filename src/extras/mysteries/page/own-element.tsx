@@ -7,14 +7,14 @@ import { download } from '../../../browser/base/dom/download.ts';
 import { whileOpening } from '../../../browser/base/dom/opening.ts';
 import { pageWork } from '../../../browser/state/saved-work/page-work.ts';
 import { OpenFileButton, YamlField } from '../../../browser/widgets/editor/yaml-field.tsx';
-import { DRAFT, hashOf } from './address.ts';
-import { keepToTry } from './mystery-draft.ts';
-import { OwnMystery } from './own-mystery.ts';
+import { DRAFT, formatMysteryHash } from './address.ts';
+import { saveDraftToTry } from './mystery-draft.ts';
+import { MysteryEditor } from './own-mystery.ts';
 
-export class OwnElement extends HTMLElement {
+export class MysteryEditorElement extends HTMLElement {
   connectedCallback(): void {
     // The build has put the example here, for readers without JavaScript.
-    const own = new OwnMystery(this.querySelector('pre')?.textContent ?? '');
+    const own = new MysteryEditor(this.querySelector('pre')?.textContent ?? '');
     void whileOpening(pageWork().then((work) => own.draft.open(work)));
     this.replaceChildren();
     render(<OwnView own={own} play={new URL(this.dataset['playUrl'] ?? '', location.href)} />, this);
@@ -22,7 +22,7 @@ export class OwnElement extends HTMLElement {
 }
 
 interface Props {
-  readonly own: OwnMystery;
+  readonly own: MysteryEditor;
   /** The page where mysteries are played. */
   readonly play: URL;
 }
@@ -61,7 +61,7 @@ function Link({ own, play }: Props): ComponentChildren {
   const [checked, text] = [own.checked.value, own.text.value];
   if (!checked?.isPlayable) return null;
   const copy = async (): Promise<string> => {
-    const pendingHref = own.link().then((hash) => {
+    const pendingHref = own.createLinkHash().then((hash) => {
       if (!hash) throw new Error('Nothing was copied.');
       return new URL(hash, play).href;
     });
@@ -81,8 +81,8 @@ function Link({ own, play }: Props): ComponentChildren {
     <p class="buttons" inert={checked.text !== text}>
       <a
         class="button main-button"
-        href={new URL(hashOf({ name: DRAFT, seed: 1 }), play).href}
-        onClick={() => keepToTry(text)}
+        href={new URL(formatMysteryHash({ name: DRAFT, seed: 1 }), play).href}
+        onClick={() => saveDraftToTry(text)}
       >
         Try it
       </a>

@@ -1,29 +1,29 @@
 /** The mystery that an instructor is writing: checks it as they type, and makes its link. Nothing in it runs. */
 import { type ReadonlySignal, type Signal, signal } from '@preact/signals';
-import { sendOut } from '../../../browser/base/dom/way-out.ts';
-import { counted } from '../../../browser/base/words/count-words.ts';
+import { confirmAndShare } from '../../../browser/base/dom/confirm-share.ts';
+import { formatCount } from '../../../browser/base/words/format-count.ts';
 import { Draft } from '../../../browser/state/saved-work/draft.ts';
 import { MYSTERY_KEY } from '../../../browser/state/saved-work/mirrors.ts';
 import { FROM_OUTSIDE } from '../../../browser/state/saved-work/origin.ts';
-import type { Problem } from '../../../explain/yaml-file/file-format.ts';
-import { textOfPickedFile } from '../../../explain/yaml-file/file-text.ts';
+import type { YamlProblem } from '../../../explain/yaml-file/file-format.ts';
+import { readPickedFile } from '../../../explain/yaml-file/file-text.ts';
 import { mysteryFormat, parseMystery } from '../core/parse.ts';
 import { seedsToCover } from '../core/variant.ts';
-import { hashOf, packFile } from './address.ts';
+import { formatMysteryHash, packFile } from './address.ts';
 
 const CHECK_AFTER_MS = 300;
 
-export interface Checked {
+export interface MysteryValidation {
   /** The text that was checked. */
   readonly text: string;
-  readonly problems: readonly Problem[];
+  readonly problems: readonly YamlProblem[];
   readonly isPlayable: boolean;
 }
 
-export class OwnMystery {
+export class MysteryEditor {
   readonly draft: Draft;
   readonly text: ReadonlySignal<string>;
-  readonly checked: Signal<Checked | undefined> = signal();
+  readonly checked: Signal<MysteryValidation | undefined> = signal();
   readonly status: Signal<string> = signal('');
   /** The text from before a file was opened. */
   readonly replaced: Signal<string | undefined> = signal();
@@ -48,7 +48,7 @@ export class OwnMystery {
 
   /** Loads a file into the editor. Like `one-pod mystery`, it refuses one that's too large or isn't text. */
   async open(file: File): Promise<void> {
-    const text = await textOfPickedFile(file, mysteryFormat);
+    const text = await readPickedFile(file, mysteryFormat);
     if (typeof text === 'string') this.replace(text);
     else this.status.value = `${file.name} wasn’t opened. ${text.error}`;
   }
@@ -57,10 +57,11 @@ export class OwnMystery {
    * Creates the URL hash for sharing this mystery, or returns undefined if the user cancels. Rejects with a
    * LinkError if it's too long.
    */
-  link(): Promise<string | undefined> {
+  createLinkHash(): Promise<string | undefined> {
     const text = this.text.value;
-    return sendOut({ way: 'link', files: { 'mystery.yaml': text }, known: [this.#example] }, async () =>
-      hashOf({ name: await packFile(text), seed: 1 }),
+    return confirmAndShare(
+      { way: 'link', files: { 'mystery.yaml': text }, known: [this.#example] },
+      async () => formatMysteryHash({ name: await packFile(text), seed: 1 }),
     );
   }
 
@@ -69,7 +70,7 @@ export class OwnMystery {
     const result = parseMystery(text);
     if (!('mystery' in result)) {
       this.checked.value = { text, problems: result.problems, isPlayable: false };
-      this.status.value = `This file has ${counted(result.problems.length, 'mistake')}.`;
+      this.status.value = `This file has ${formatCount(result.problems.length, 'mistake')}.`;
       return;
     }
     const variants = seedsToCover(result.mystery);
@@ -78,7 +79,7 @@ export class OwnMystery {
     const { length } = result.warnings;
     const verdict =
       length > 0
-        ? `The file can be played, but it has ${counted(length, 'warning')}.`
+        ? `The file can be played, but it has ${formatCount(length, 'warning')}.`
         : '✓ The file is valid.';
     this.status.value = verdict + advice;
   }

@@ -7,28 +7,28 @@ import { storeOf } from '../../../browser/state/run/store-of.ts';
 import { Drawer } from '../../../browser/widgets/terminal/drawer.tsx';
 import { TerminalView } from '../../../browser/widgets/terminal/terminal-view.tsx';
 import { site } from '../../../explain/site.ts';
-import { followLesson } from '../../../workshop/client/lesson.ts';
-import { addressIn, hashOf, SEED_MAX } from './address.ts';
+import { subscribeToLesson } from '../../../workshop/client/lesson.ts';
+import { formatMysteryHash, parseMysteryHash, SEED_MAX } from './address.ts';
 import type { Game } from './game.ts';
 import { GameView } from './game-view.tsx';
-import { Play } from './play.ts';
+import { MysteryPlayer } from './play.ts';
 import type { StepLinks } from './solution.tsx';
 
 export class PlayElement extends HTMLElement {
   connectedCallback(): void {
     const store = storeOf(this);
     const list = new URL(this.dataset['listUrl'] ?? '', location.href);
-    const play = new Play(store, { ids: JSON.parse(this.dataset['ids'] ?? '[]'), list });
+    const play = new MysteryPlayer(store, { ids: JSON.parse(this.dataset['ids'] ?? '[]'), list });
     render(<PlayView play={play} list={list} steps={JSON.parse(this.dataset['steps'] ?? '{}')} />, this);
     addEventListener('hashchange', () => {
       const address = play.address.value;
       // An in-page link, such as the skip link, has changed the hash. Restore the mystery's hash.
       if (address && document.getElementById(location.hash.slice(1)))
-        history.replaceState(null, '', hashOf(address));
-      else void whileOpening(play.open(addressIn(location.hash)));
+        history.replaceState(null, '', formatMysteryHash(address));
+      else void whileOpening(play.open(parseMysteryHash(location.hash)));
     });
-    followLesson(({ hiddenMysteries }) => play.hide(hiddenMysteries));
-    void whileOpening(play.open(addressIn(location.hash)));
+    subscribeToLesson(({ hiddenMysteries }) => play.setHidden(hiddenMysteries));
+    void whileOpening(play.open(parseMysteryHash(location.hash)));
     // Warm up the sandbox. A failure is ignored here, and reported when the reader presses Start.
     void Promise.allSettled([
       store.runtimes.sandbox.boot(new AbortController().signal),
@@ -38,16 +38,16 @@ export class PlayElement extends HTMLElement {
 }
 
 interface Props {
-  readonly play: Play;
+  readonly play: MysteryPlayer;
   readonly list: URL;
   readonly steps: StepLinks;
 }
 
 function PlayView({ play, list, steps }: Props): ComponentChildren {
-  const [game, address, error] = [play.game.value, play.address.value, play.trouble.value];
+  const [game, address, error] = [play.game.value, play.address.value, play.error.value];
   useLayoutEffect(() => {
     if (!game || !address) return;
-    history.replaceState(null, '', hashOf(address));
+    history.replaceState(null, '', formatMysteryHash(address));
     document.title = `${game.variant.title.replaceAll('`', '')} · Mysteries · ${site.name}`;
   }, [game]);
   return (
@@ -62,7 +62,7 @@ function PlayView({ play, list, steps }: Props): ComponentChildren {
             game={game}
             steps={steps}
             list={list}
-            nextVariant={hashOf({ ...address, seed: (address.seed % SEED_MAX) + 1 })}
+            nextVariant={formatMysteryHash({ ...address, seed: (address.seed % SEED_MAX) + 1 })}
             takesFocus={play.visits > 1}
           />
         )}

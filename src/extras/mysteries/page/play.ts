@@ -4,28 +4,28 @@
 import { type Signal, signal } from '@preact/signals';
 import type { PageStore } from '../../../browser/state/run/page-store.ts';
 import { LinkError } from '../../../browser/widgets/permalink/packing.ts';
-import type { Address } from './address.ts';
+import type { MysteryAddress } from './address.ts';
 import { Game } from './game.ts';
-import { openMystery, type Shelf } from './open-mystery.ts';
+import { type MysteryCatalog, openMystery } from './open-mystery.ts';
 
-export class Play {
-  readonly address: Signal<Address | undefined> = signal();
+export class MysteryPlayer {
+  readonly address: Signal<MysteryAddress | undefined> = signal();
   readonly game: Signal<Game | undefined> = signal();
   /** Why the mystery couldn't be opened. */
-  readonly trouble: Signal<string | undefined> = signal();
+  readonly error: Signal<string | undefined> = signal();
   /** How many addresses this page has opened. */
   visits = 0;
   readonly #store: PageStore;
-  readonly #catalog: Shelf;
+  readonly #catalog: MysteryCatalog;
   /** The IDs of the mysteries that the instructor has hidden. */
   #hidden: readonly string[] = [];
 
-  constructor(store: PageStore, catalog: Shelf) {
+  constructor(store: PageStore, catalog: MysteryCatalog) {
     this.#store = store;
     this.#catalog = catalog;
   }
 
-  async open(address: Address): Promise<void> {
+  async open(address: MysteryAddress): Promise<void> {
     const visit = ++this.visits;
     this.address.value = address;
     this.game.value?.leave();
@@ -35,7 +35,7 @@ export class Play {
       const opened = await openMystery(address.name, this.#catalog);
       if (visit !== this.visits) return;
       const game = new Game(this.#store, opened, address.seed);
-      this.trouble.value = undefined;
+      this.error.value = undefined;
       this.game.value = game;
       // Only the book's own mysteries start automatically. Someone else's commands wait for a click.
       if (opened.origin !== 'book') return;
@@ -44,7 +44,7 @@ export class Play {
     } catch (error) {
       if (visit !== this.visits) return;
       this.game.value = undefined;
-      this.trouble.value =
+      this.error.value =
         error instanceof LinkError
           ? error.message
           : 'Couldn’t load the mystery. Check your connection and reload.';
@@ -52,7 +52,7 @@ export class Play {
   }
 
   /** Sets which mysteries the instructor has hidden, and reopens the current one if that affects it. */
-  hide(ids: readonly string[]): void {
+  setHidden(ids: readonly string[]): void {
     const address = this.address.peek();
     const hasChanged = address && ids.includes(address.name) !== this.#hidden.includes(address.name);
     this.#hidden = ids;

@@ -5,9 +5,9 @@
 import type { ComponentChildren } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { CodeText } from '../../../browser/base/code/code-text.tsx';
-import { Words } from '../../../browser/base/code/words.tsx';
+import { TextWithCode } from '../../../browser/base/code/text-with-code.tsx';
 import type { PageStore } from '../../../browser/state/run/page-store.ts';
-import type { PickedCause, Variant } from '../core/variant.ts';
+import type { MysteryVariant, PickedCause } from '../core/variant.ts';
 import { FailedStep } from './failed-step.tsx';
 
 /** The book's steps by number. `path` is from the root of the book. */
@@ -20,7 +20,7 @@ export type StepLinks = Readonly<
 
 interface Props {
   readonly store: PageStore;
-  readonly variant: Variant;
+  readonly variant: MysteryVariant;
   readonly isSolved: boolean;
   readonly steps: StepLinks;
   /**
@@ -55,7 +55,7 @@ export function Solution({ store, variant, isSolved, steps, isStarted, isNew }: 
               </h3>
             )}
             <p class="story">
-              <Words of={cause.explanation} />
+              <TextWithCode of={cause.explanation} />
             </p>
             {step && (
               <h3>

@@ -3,7 +3,7 @@ import { isAbsolute, relative, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import manifest from '../../../../package.json' with { type: 'json' };
 import type { BadInput } from '../../../explain/manifest/bad-input.ts';
-import { type Finding, type Report, worstFirst } from '../core/report.ts';
+import { type Finding, type RehearsalReport, worstFirst } from '../core/report.ts';
 import { acceptHint, descriptionOf, ruleOf, rules } from '../core/rules.ts';
 import { BadFile, type FileLine } from '../core/sources/disk.ts';
 import type { Sources } from '../core/sources/sources.ts';
@@ -22,7 +22,7 @@ export interface Annotation {
 
 /** Converts a report's findings to annotations. Those for which `fails` is true get the level `error`. */
 export function annotationsOf(
-  report: Report,
+  report: RehearsalReport,
   { locate }: Sources,
   fails: (finding: Finding) => boolean,
 ): Annotation[] {
@@ -69,7 +69,7 @@ function uriOf(file: string): string {
     : path.split('/').map(encodeURIComponent).join('/');
 }
 
-export function sarifOf(annotations: readonly Annotation[], assumptions: readonly string[]): string {
+export function formatSarif(annotations: readonly Annotation[], assumptions: readonly string[]): string {
   // Escape brackets, which make a link in SARIF's plain text.
   const messageOf = (text: string): object => ({ text: text.trim().replace(/[[\]]/g, '\\$&') });
   // Omit accepted findings. GitHub ignores SARIF's `suppressions`, and only closes an alert whose result is
@@ -108,7 +108,7 @@ export function sarifOf(annotations: readonly Annotation[], assumptions: readonl
 /**
  * Formats annotations as GitHub workflow commands. Escapes line breaks, so a manifest can't inject a command.
  */
-export function workflowCommandsOf(
+export function formatWorkflowCommands(
   annotations: readonly Annotation[],
   assumptions: readonly string[],
 ): string {

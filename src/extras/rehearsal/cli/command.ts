@@ -1,31 +1,31 @@
 /** `one-pod rehearse`: rehearses a manifest, and prints the findings. */
 import { parseArgs } from 'node:util';
-import { oneOf, wholeNumber } from '../../../cli/arguments.ts';
-import { surroundings } from '../../../cli/surroundings.ts';
+import { parseChoice, parseWholeNumber } from '../../../cli/arguments.ts';
+import { projectUrls } from '../../../cli/project-urls.ts';
 import { UsageError } from '../../../cli/user-error.ts';
 import { APPLIED_FILE } from '../../../explain/manifest/apply.ts';
 import { BadInput } from '../../../explain/manifest/bad-input.ts';
-import { DifferentCopies } from '../core/copies.ts';
+import { DifferentCopiesError } from '../core/copies.ts';
 import { rehearse } from '../core/rehearse.ts';
 import {
+  defaultSetup,
   eventNames,
   type Finding,
   NODES_MAX,
-  type Report,
+  type RehearsalReport,
+  type RehearsalSetup,
   ranks,
-  type Setup,
   START_SECONDS_MAX,
   sigterms,
   urgencyOf,
-  usualSetup,
   worstFirst,
 } from '../core/report.ts';
-import { reportText } from '../core/report-text.ts';
+import { formatReport } from '../core/report-text.ts';
 import { ruleOf } from '../core/rules.ts';
 import type { Sources } from '../core/sources/sources.ts';
-import { annotationOfError, annotationsOf, sarifOf, workflowCommandsOf } from './annotations.ts';
+import { annotationOfError, annotationsOf, formatSarif, formatWorkflowCommands } from './annotations.ts';
 import { readArguments } from './files.ts';
-import { inertJson, inertText, printable, statusPrinter } from './output.ts';
+import { createStatusPrinter, printable, sanitizeJson, sanitizeText } from './output.ts';
 
 export const help = `Usage: one-pod rehearse FILE... [OPTIONS]
 
@@ -45,9 +45,9 @@ Options:
                      "outage", "depends" (on your app), or "quiet" for all
   --format FORMAT    "text" (default), "json", "sarif" or "github"
   --json             The same as --format json
-  --nodes COUNT      The number of workers, up to ${NODES_MAX}. Without it, we guess ${usualSetup.nodes},
+  --nodes COUNT      The number of workers, up to ${NODES_MAX}. Without it, we guess ${defaultSetup.nodes},
                      and only warn about what more nodes might avoid.
-  --start SECONDS    How long your app takes to start (default: ${usualSetup.startSeconds})
+  --start SECONDS    How long your app takes to start (default: ${defaultSetup.startSeconds})
   --sigterm WHAT     On SIGTERM, your app "stops" listening (default), "lingers"
                      for 5 seconds, or "ignores" it
   --quick            Don't try another app, or any fixes`;
@@ -59,8 +59,8 @@ const options = {
   'fail-on': { type: 'string', default: 'fatal' },
   quick: { type: 'boolean' },
   nodes: { type: 'string' },
-  start: { type: 'string', default: String(usualSetup.startSeconds) },
-  sigterm: { type: 'string', default: usualSetup.sigterm },
+  start: { type: 'string', default: String(defaultSetup.startSeconds) },
+  sigterm: { type: 'string', default: defaultSetup.sigterm },
 } as const;
 
 export async function run(args: string[]): Promise<number> {
@@ -69,37 +69,38 @@ export async function run(args: string[]): Promise<number> {
   const { namespace, json } = values;
   if (namespace && !/^[a-z\d](?:[a-z\d-]{0,61}[a-z\d])?$/.test(namespace))
     throw new UsageError(`--namespace must be a name like "my-team", not "${namespace}".`);
-  const format = oneOf('--format', values.format ?? (json ? 'json' : 'text'), [
+  const format = parseChoice('--format', values.format ?? (json ? 'json' : 'text'), [
     'text',
     'json',
     'sarif',
     'github',
   ]);
   if (json && format !== 'json') throw new UsageError('Use either --json or --format.');
-  const level = oneOf('--fail-on', values['fail-on'], ranks);
-  const setup: Setup = {
-    nodes: wholeNumber('--nodes', values.nodes ?? String(usualSetup.nodes), 1, NODES_MAX),
+  const level = parseChoice('--fail-on', values['fail-on'], ranks);
+  const setup: RehearsalSetup = {
+    nodes: parseWholeNumber('--nodes', values.nodes ?? String(defaultSetup.nodes), 1, NODES_MAX),
     guessesNodes: values.nodes === undefined,
-    startSeconds: wholeNumber('--start', values.start, 0, START_SECONDS_MAX),
-    sigterm: oneOf('--sigterm', values.sigterm, Object.keys(sigterms) as Setup['sigterm'][]),
+    startSeconds: parseWholeNumber('--start', values.start, 0, START_SECONDS_MAX),
+    sigterm: parseChoice('--sigterm', values.sigterm, Object.keys(sigterms) as RehearsalSetup['sigterm'][]),
     namespace,
   };
   const fails = (finding: Finding): boolean =>
     !finding.isAccepted && urgencyOf(finding) <= ranks.indexOf(level);
-  const annotate = format === 'sarif' ? sarifOf : format === 'github' ? workflowCommandsOf : undefined;
-  const sanitize = format === 'sarif' ? inertJson : printable;
+  const annotate =
+    format === 'sarif' ? formatSarif : format === 'github' ? formatWorkflowCommands : undefined;
+  const sanitize = format === 'sarif' ? sanitizeJson : printable;
   let sources: Sources | undefined;
   try {
     sources = await readArguments(positionals);
     const report = withOverlays(
-      await rehearse(sources.text, setup, { isQuick: values.quick, onStatus: statusPrinter() }),
+      await rehearse(sources.text, setup, { isQuick: values.quick, onStatus: createStatusPrinter() }),
       sources,
     );
     const nameLine = lineNamer(sources);
     if (annotate) console.log(sanitize(annotate(annotationsOf(report, sources, fails), caveatsOf(report))));
     else if (format === 'json')
-      console.log(inertJson(JSON.stringify(buildJsonOutput(report, nameLine), null, 2)));
-    else console.log(inertText(reportText(report, { site: surroundings.site, nameLine })));
+      console.log(sanitizeJson(JSON.stringify(buildJsonOutput(report, nameLine), null, 2)));
+    else console.log(sanitizeText(formatReport(report, { site: projectUrls.site, nameLine })));
     return report.workloads.some(({ findings }) => findings.some(fails)) ? 1 : 0;
   } catch (thrown) {
     const error = withFileNames(asBadInput(thrown), sources);
@@ -108,7 +109,7 @@ export async function run(args: string[]): Promise<number> {
     // Skip stderr for GitHub, which also reads workflow commands there. The error may quote the manifest.
     if (format !== 'github')
       console.error(
-        inertText(`one-pod rehearse: ${place}${error.message}${error.quote ? `\n${error.quote}` : ''}`),
+        sanitizeText(`one-pod rehearse: ${place}${error.message}${error.quote ? `\n${error.quote}` : ''}`),
       );
     return 2;
   }
@@ -128,7 +129,7 @@ function asBadInput(error: unknown): BadInput {
 function withFileNames(error: BadInput, sources: Sources | undefined): BadInput {
   const { message, quote, line } = error;
   if (!sources) return error;
-  if (error instanceof DifferentCopies)
+  if (error instanceof DifferentCopiesError)
     return new BadInput(message, `The other copy is at ${lineNamer(sources)(error.firstLine)}.`, line);
   if (!line || !quote) return error;
   const { file } = sources.locate(line);
@@ -142,7 +143,7 @@ const lineNamer =
     return `${file}:${line}`;
   };
 
-const withOverlays = (report: Report, { overlays }: Sources): Report => ({
+const withOverlays = (report: RehearsalReport, { overlays }: Sources): RehearsalReport => ({
   ...report,
   assumptions: [
     ...overlays.map(
@@ -153,7 +154,7 @@ const withOverlays = (report: Report, { overlays }: Sources): Report => ({
 });
 
 /** Lists the assumptions and each workload's unchecked parts, for the machine-readable formats. */
-const caveatsOf = ({ assumptions, workloads }: Report): string[] => [
+const caveatsOf = ({ assumptions, workloads }: RehearsalReport): string[] => [
   ...assumptions,
   ...workloads.flatMap(({ kind, name, unchecked }) => (unchecked ? `${kind} \`${name}\`: ${unchecked}` : [])),
 ];
@@ -161,7 +162,7 @@ const caveatsOf = ({ assumptions, workloads }: Report): string[] => [
 /**
  * Builds the `--json` output. The format is released, so each field is listed explicitly to keep it stable.
  */
-function buildJsonOutput(report: Report, nameLine: (number: number) => string): object {
+function buildJsonOutput(report: RehearsalReport, nameLine: (number: number) => string): object {
   const workloads = worstFirst(report).map(({ key, kind, name, results, findings }) => ({
     kind,
     namespace: key.split('/')[1],

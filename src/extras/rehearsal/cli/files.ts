@@ -4,7 +4,7 @@ import { readdir, stat } from 'node:fs/promises';
 import { isAbsolute, join, relative, resolve, sep } from 'node:path';
 import type { Readable } from 'node:stream';
 import { checkSize } from '../../../explain/manifest/bad-input.ts';
-import { textOfFiles } from '../../../explain/manifest/file-text.ts';
+import { readManifestFiles } from '../../../explain/manifest/file-text.ts';
 import type { Disk } from '../core/sources/disk.ts';
 import { filesOfFolder, readSources, type SourceFile, type Sources } from '../core/sources/sources.ts';
 
@@ -56,5 +56,5 @@ async function readText(stream: Readable): Promise<string> {
     checkSize((size += chunk.length) / 2);
     chunks.push(chunk);
   }
-  return textOfFiles([new Blob(chunks)]);
+  return readManifestFiles([new Blob(chunks)]);
 }

@@ -7,7 +7,7 @@ export const printable = (text: string): string => text.replace(/[^\P{Cc}\n\t]/g
  * Sanitizes text for a terminal and for GitHub's runner, which obeys lines that start with `::` or contain
  * `##[`.
  */
-export const inertText = (text: string): string =>
+export const sanitizeText = (text: string): string =>
   printable(text)
     .replace(/^([^\S\n]*)::/gm, '$1\\::')
     .replaceAll('##[', '##\\[');
@@ -16,14 +16,14 @@ export const inertText = (text: string): string =>
  * Sanitizes JSON with `\u` escapes, so its values don't change. Its strings have no line breaks, so `::` is
  * safe.
  */
-export const inertJson = (json: string): string =>
+export const sanitizeJson = (json: string): string =>
   json.replace(/[\x7f-\x9f]|(?<=##)\[/g, (each) => `\\u${each.charCodeAt(0).toString(16).padStart(4, '0')}`);
 
 const FIRST_STATUS_MS = 2_000;
 const NEXT_STATUS_MS = 5_000;
 
 /** Returns a function that prints a status to stderr every few seconds. A short rehearsal prints none. */
-export function statusPrinter(): (status: string) => void {
+export function createStatusPrinter(): (status: string) => void {
   const began = performance.now();
   let due = FIRST_STATUS_MS;
   return (status) => {

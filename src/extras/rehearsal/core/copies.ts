@@ -10,7 +10,7 @@ import type { Manifest } from '../../../explain/manifest/read.ts';
 import { isHelmHook } from '../../../explain/manifest/workloads.ts';
 import { code } from '../../../explain/words.ts';
 
-export class DifferentCopies extends BadInput {
+export class DifferentCopiesError extends BadInput {
   /** The line of the first copy. `line` is that of the second. */
   readonly firstLine: number;
 
@@ -40,7 +40,7 @@ export function checkCopies(manifest: Manifest, defaultNamespace: string): void 
     const [first, copy] = [seen.get(key), { ...object, metadata: { ...metadata, namespace } }];
     if (!first) seen.set(key, { document, copy });
     else if (!deepEqual(first.copy, copy))
-      throw new DifferentCopies(
+      throw new DifferentCopiesError(
         `the ${kind} ${code(metadata.name)}`,
         lineAt(first.document),
         lineAt(document),

@@ -1,10 +1,10 @@
 /** Changes one field of a manifest's text. Everything else stays as it is, including comments and layout. */
 import { isMap, isNode, isScalar, isSeq, type Pair, parseDocument, stringify, type YAMLMap } from 'yaml';
-import type { Place } from '../../../explain/manifest/lines.ts';
-import { type Path, readManifest } from '../../../explain/manifest/read.ts';
+import type { FieldPlace } from '../../../explain/manifest/lines.ts';
+import { type FieldPath, readManifest } from '../../../explain/manifest/read.ts';
 
 /** Sets a field to `value`, or removes the field if there's no value. */
-export interface Edit extends Place {
+export interface ManifestEdit extends FieldPlace {
   readonly value?: unknown;
 }
 
@@ -12,9 +12,9 @@ export interface Edit extends Place {
  * Applies edits, and returns the new text and a diff. Returns undefined if an edit isn't safe, such as behind
  * a YAML alias, where it would also change other places.
  */
-export function edited(
+export function applyEdits(
   original: string,
-  edits: readonly Edit[],
+  edits: readonly ManifestEdit[],
 ): { manifest: string; diff: string[] } | undefined {
   let text = original;
   const diff: string[] = [];
@@ -29,7 +29,7 @@ export function edited(
   return { manifest: text, diff };
 }
 
-function editDocument(text: string, path: Path, value: unknown): string | undefined {
+function editDocument(text: string, path: FieldPath, value: unknown): string | undefined {
   let node: unknown = parseDocument(text, { uniqueKeys: false }).contents;
   for (const [depth, step] of path.entries()) {
     if (isSeq(node)) {

@@ -1,26 +1,30 @@
-import { busiestNode, drainTurn, rolloutCommand } from '../../../explain/disruption-commands.ts';
+import { busiestNode, drainCommands, rolloutCommand } from '../../../explain/disruption-commands.ts';
 import type { Mismatch } from '../../../explain/manifest/mismatch.ts';
 import type { Cause } from '../../../explain/why/causes/cause.ts';
 import { hasDeadRoute, hasNoListener, hasOutage, microsWhile } from './measures.ts';
-import type { Subject } from './plan.ts';
-import type { Ending, EventName } from './report.ts';
-import { readyPods, type Stage, type Take } from './stage.ts';
+import type { RehearsedWorkload } from './plan.ts';
+import type { EventName, EventOutcome } from './report.ts';
+import { type FleetSnapshot, type RehearsalStage, readyPods } from './stage.ts';
 
 /**
  * How an event, such as a drain, ended for one workload. The cluster in `stage` is still in that final state.
  */
-export interface Played {
-  readonly stage: Stage;
-  readonly subject: Subject;
+export interface PlayedEvent {
+  readonly stage: RehearsalStage;
+  readonly subject: RehearsedWorkload;
   readonly event: EventName;
-  readonly ending: Ending;
-  readonly takes: readonly Take[];
+  readonly ending: EventOutcome;
+  readonly snapshots: readonly FleetSnapshot[];
   /** Why a Pod is waiting, if one is. */
   readonly cause: Cause | undefined;
 }
 
-type EndingHandler = (subject: Subject, ending: Ending) => Promise<void> | void;
-type EventPlayer = (stage: Stage, subjects: readonly Subject[], onEnding: EndingHandler) => Promise<void>;
+type EndingHandler = (subject: RehearsedWorkload, ending: EventOutcome) => Promise<void> | void;
+type EventPlayer = (
+  stage: RehearsalStage,
+  subjects: readonly RehearsedWorkload[],
+  onEnding: EndingHandler,
+) => Promise<void>;
 
 /**
  * Waits after a node dies, in seconds. Kubernetes notices after 50, evicts the Pods 300 later by default, and
@@ -30,25 +34,25 @@ const DETECTION_SECONDS = 60;
 const DEFAULT_TOLERATION_SECONDS = 300;
 const QUOTA_RELEASE_SECONDS = 480;
 
-export const start: EventPlayer = async (stage, subjects, onEnding) => {
+export const playStart: EventPlayer = async (stage, subjects, onEnding) => {
   await stage.apply();
-  await stage.until(() => subjects.every((each) => stage.isWhole(each)));
+  await stage.runUntil(() => subjects.every((each) => stage.isFullyReady(each)));
   // Wait for the first metrics. Only then does an autoscaler report problems, such as a missing CPU request.
   if (subjects.some(({ autoscaler }) => autoscaler)) await stage.cluster.sleep('45s');
   for (const subject of subjects)
     await onEnding(
       subject,
-      !stage.isWhole(subject) ? 'stuck' : deadEndOf(stage, subject) ? 'unreachable' : 'ok',
+      !stage.isFullyReady(subject) ? 'stuck' : deadEndOf(stage, subject) ? 'unreachable' : 'ok',
     );
 };
 
-export const deadEndOf = ({ plan }: Stage, { document }: Subject): Mismatch | undefined =>
+export const deadEndOf = ({ plan }: RehearsalStage, { document }: RehearsedWorkload): Mismatch | undefined =>
   plan.mismatches.find(({ isDeadEnd, workload }) => isDeadEnd && workload === document);
 
 /**
  * Explains why `rollout restart` wouldn't replace all of a workload's Pods, or returns undefined if it would.
  */
-export function withoutRollout({ kind, workload }: Subject): string | undefined {
+export function describeWhyNoRollout({ kind, workload }: RehearsedWorkload): string | undefined {
   const { paused, updateStrategy } = (workload.spec ?? {}) as {
     paused?: boolean;
     updateStrategy?: { type?: string; rollingUpdate?: { partition?: number } };
@@ -62,8 +66,8 @@ export function withoutRollout({ kind, workload }: Subject): string | undefined 
 }
 
 /** Rates a completed event by its effect on requests: `ok`, `loses-requests` or `outage`. */
-function rateAvailability(stage: Stage, subject: Subject): Ending {
-  const takes = stage.takesOf(subject);
+function rateAvailability(stage: RehearsalStage, subject: RehearsedWorkload): EventOutcome {
+  const takes = stage.snapshotsOf(subject);
   if (microsWhile(takes, hasOutage) > 0) return 'outage';
   // Don't blame this event for a Service that never worked. The `start` event has already reported that.
   const hasWorked = takes[0] && !hasDeadRoute(takes[0].fleet);
@@ -72,28 +76,28 @@ function rateAvailability(stage: Stage, subject: Subject): Ending {
   return hasWorked && microsWhile(takes, hasDeadRoute) > 0 ? 'loses-requests' : 'ok';
 }
 
-export const rollout: EventPlayer = async (stage, subjects, onEnding) => {
+export const playRollout: EventPlayer = async (stage, subjects, onEnding) => {
   const old = new Set(subjects.flatMap((each) => stage.fleetOf(each).pods.map(({ uid }) => uid)));
-  const isDone = (each: Subject): boolean =>
-    stage.isWhole(each) && !stage.fleetOf(each).pods.some(({ uid }) => old.has(uid));
+  const isDone = (each: RehearsedWorkload): boolean =>
+    stage.isFullyReady(each) && !stage.fleetOf(each).pods.some(({ uid }) => old.has(uid));
   for (const { workload } of subjects) await stage.cluster.kubectl(rolloutCommand(workload));
-  await stage.until(() => subjects.every(isDone));
+  await stage.runUntil(() => subjects.every(isDone));
   for (const subject of subjects)
     await onEnding(subject, isDone(subject) ? rateAvailability(stage, subject) : 'stuck');
 };
 
-export const drain: EventPlayer = async (stage, subjects, onEnding) => {
+export const playDrain: EventPlayer = async (stage, subjects, onEnding) => {
   const open = new Set(subjects);
   const [first] = subjects;
   for (const { name } of first ? stage.fleetOf(first).nodes : []) {
-    const commands = drainTurn(name);
+    const commands = drainCommands(name);
     // A replacement that tolerates the cordon may come back to this node, so only the first Pods count.
     const here = [...open].flatMap((each) => (each.kind === 'DaemonSet' ? [] : stage.fleetOf(each).pods));
     const toEvict = new Set(here.filter(({ node }) => node === name).map(({ uid }) => uid));
-    const left = (each: Subject): number =>
+    const left = (each: RehearsedWorkload): number =>
       stage.fleetOf(each).pods.filter(({ uid }) => toEvict.has(uid)).length;
     const allLeft = (): number => [...open].reduce((sum, each) => sum + left(each), 0);
-    const block = async (isBlocked: (subject: Subject) => boolean): Promise<void> => {
+    const block = async (isBlocked: (subject: RehearsedWorkload) => boolean): Promise<void> => {
       for (const subject of open)
         if (left(subject) > 0 && isBlocked(subject) && open.delete(subject))
           await onEnding(subject, 'blocked');
@@ -112,14 +116,14 @@ export const drain: EventPlayer = async (stage, subjects, onEnding) => {
     if (open.size === 0) return;
     await stage.cluster.kubectl(commands.reopen);
   }
-  await stage.until(() => [...open].every((each) => stage.isWhole(each)));
+  await stage.runUntil(() => [...open].every((each) => stage.isFullyReady(each)));
   for (const subject of open) await onEnding(subject, rateAvailability(stage, subject));
 };
 
 /**
  * Stops the node with the most Pods, and waits for recovery. That node must be the same for all `subjects`.
  */
-export const nodeLoss: EventPlayer = async (stage, subjects, onEnding) => {
+export const playNodeLoss: EventPlayer = async (stage, subjects, onEnding) => {
   const [first] = subjects;
   if (!first) return;
   const tolerated = subjects.flatMap(
@@ -129,13 +133,13 @@ export const nodeLoss: EventPlayer = async (stage, subjects, onEnding) => {
   await stage.cluster.sleep(`${DETECTION_SECONDS}s`);
   // Count unschedulable Pods as recovered while others are serving, because they only need a replacement
   // node.
-  const hasRecovered = (subject: Subject): boolean => {
+  const hasRecovered = (subject: RehearsedWorkload): boolean => {
     const fleet = stage.fleetOf(subject);
     const ready = readyPods(fleet).length;
     const waiting = fleet.pods.filter(({ state }) => state === 'unschedulable').length;
-    return ready > 0 && (subject.kind === 'DaemonSet' || ready + waiting >= stage.wanted(subject));
+    return ready > 0 && (subject.kind === 'DaemonSet' || ready + waiting >= stage.desiredReplicas(subject));
   };
-  await stage.until(
+  await stage.runUntil(
     () => subjects.every(hasRecovered),
     Math.min(3_600, Math.max(DEFAULT_TOLERATION_SECONDS, ...tolerated)) + QUOTA_RELEASE_SECONDS,
   );
@@ -144,7 +148,7 @@ export const nodeLoss: EventPlayer = async (stage, subjects, onEnding) => {
       subject,
       !hasRecovered(subject)
         ? 'never-recovers'
-        : microsWhile(stage.takesOf(subject), hasOutage) > 0
+        : microsWhile(stage.snapshotsOf(subject), hasOutage) > 0
           ? 'outage'
           : 'ok',
     );

@@ -1,5 +1,5 @@
 import type { PodDisruptionBudget } from '#engine';
-import type { Place } from '../../../explain/manifest/lines.ts';
+import type { FieldPlace } from '../../../explain/manifest/lines.ts';
 import type { Remedy } from './remedies.ts';
 import type { Finding } from './report.ts';
 
@@ -7,9 +7,9 @@ import type { Finding } from './report.ts';
  * A problem found in a rehearsal. It becomes a `Finding` once its lines are quoted and its remedies are
  * tested.
  */
-export interface Fault extends Pick<Finding, 'id' | 'rank' | 'title' | 'text' | 'step'> {
+export interface RehearsalFault extends Pick<Finding, 'id' | 'rank' | 'title' | 'text' | 'step'> {
   /** The manifest fields involved. The one that's most to blame comes last. */
-  readonly places: readonly Place[];
+  readonly places: readonly FieldPlace[];
   readonly remedies: readonly Remedy[];
   /** Set if more Pods might avoid the fault. If there's a `budget`, any Pods that it selects would do. */
   readonly needsMorePods?: { readonly budget?: PodDisruptionBudget } | undefined;

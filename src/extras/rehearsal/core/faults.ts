@@ -3,41 +3,41 @@
  */
 import type { PodDisruptionBudget } from '#engine';
 import { labelSelector } from '../../../engine/api/selectors.ts';
-import type { Place } from '../../../explain/manifest/lines.ts';
-import { namespaceOf, wellFormed } from '../../../explain/manifest/templates.ts';
+import type { FieldPlace } from '../../../explain/manifest/lines.ts';
+import { findWellFormed, namespaceOf } from '../../../explain/manifest/templates.ts';
 import { workloadKey } from '../../../explain/questions/fleet.ts';
-import { type Cause, cause, withBestFix } from '../../../explain/why/causes/cause.ts';
+import { type Cause, createCause, describeWithBestFix } from '../../../explain/why/causes/cause.ts';
 import { code, count } from '../../../explain/words.ts';
-import { timeWords } from '../../../runtime/time-words.ts';
-import { deadEndOf, type Played } from './events.ts';
-import type { Fault } from './fault.ts';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
+import { deadEndOf, type PlayedEvent } from './events.ts';
+import type { RehearsalFault } from './fault.ts';
 import { hasDeadRoute, hasEarlyPod, hasOutage, microsWhile } from './measures.ts';
-import { impatientProbe, readyTooEarly } from './probe-faults.ts';
+import { findImpatientProbe, readyTooEarlyFault } from './probe-faults.ts';
 import * as remedies from './remedies.ts';
-import { field, strategyOf } from './remedies.ts';
+import { field, strategyPathOf } from './remedies.ts';
 import { hasLastingVolume, sharesFolder } from './volumes.ts';
 
-const replicasOf = ({ subject }: Played): Place =>
+const replicasOf = ({ subject }: PlayedEvent): FieldPlace =>
   subject.autoscaler
     ? field(subject.autoscaler[1], 'spec.minReplicas')
     : field(subject.document, 'spec.replicas');
 
-export function faultOf(played: Played): Fault | undefined {
-  const { ending, event, stage, subject, takes } = played;
-  if (ending === 'stuck' && stage.killedByProbe(subject)) return impatientProbe(played);
+export function findFault(played: PlayedEvent): RehearsalFault | undefined {
+  const { ending, event, stage, subject, snapshots } = played;
+  if (ending === 'stuck' && stage.killedByProbe(subject)) return findImpatientProbe(played);
   if (ending === 'unreachable') return diagnoseUnreachable(played);
   if (ending === 'stuck') return diagnoseStuck(played);
   if (ending === 'blocked') return diagnoseBlockedDrain(played);
-  const isEarly = stage.plan.setup.startSeconds > 0 && microsWhile(takes, hasEarlyPod) > 0;
+  const isEarly = stage.plan.setup.startSeconds > 0 && microsWhile(snapshots, hasEarlyPod) > 0;
   if (
     isEarly &&
-    (ending === 'loses-requests' || (ending === 'outage' && microsWhile(takes, hasOutage) === 0))
+    (ending === 'loses-requests' || (ending === 'outage' && microsWhile(snapshots, hasOutage) === 0))
   )
-    return blameUnreadyAddresses(played, readyTooEarly(played));
+    return blameUnreadyAddresses(played, readyTooEarlyFault(played));
   if (ending === 'loses-requests')
     return blameUnreadyAddresses(
       played,
-      stage.wanted(subject) === 1
+      stage.desiredReplicas(subject) === 1
         ? quietFault('race', 'A rollout can lose a few requests.')
         : diagnoseShutdownRace(played),
     );
@@ -46,14 +46,14 @@ export function faultOf(played: Played): Fault | undefined {
     return quietFault('one node', 'With one node, its Pods have nowhere else to go.');
   if (ending === 'never-recovers') return diagnoseNoRecovery(played);
   if (ending !== 'outage') return undefined;
-  if (event === 'rollout' && (subject.kind === 'Deployment' || stage.wanted(subject) > 1))
+  if (event === 'rollout' && (subject.kind === 'Deployment' || stage.desiredReplicas(subject) > 1))
     return diagnoseRolloutOutage(played);
-  if (stage.wanted(subject) === 1)
+  if (stage.desiredReplicas(subject) === 1)
     return quietFault('one replica', 'With one replica, it has an outage whenever its Pod has to go.');
   return event === 'drain' ? diagnoseDrainOutage(played) : diagnoseColocatedPods(played);
 }
 
-const quietFault = (id: string, title: string): Fault => ({
+const quietFault = (id: string, title: string): RehearsalFault => ({
   id,
   rank: 'quiet',
   title,
@@ -67,10 +67,10 @@ const quietFault = (id: string, title: string): Fault => ({
  * Converts a diagnosed cause to a fault. Includes the suggested fix only for a mistake in the manifest,
  * because advice such as "add a node" is about our simulated cluster.
  */
-function faultFrom(cause: Cause, rank: Fault['rank']): Fault {
+function faultFrom(cause: Cause, rank: RehearsalFault['rank']): RehearsalFault {
   const { kind, title, step, places, blame, quote = '' } = cause;
   const serverMessage = step < 12 ? ` The API server says: ${code(quote.replace(/.*forbidden: /, ''))}.` : '';
-  const text = blame === 'mistake' && kind !== 'attached elsewhere' ? withBestFix(cause) : cause.text;
+  const text = blame === 'mistake' && kind !== 'attached elsewhere' ? describeWithBestFix(cause) : cause.text;
   return {
     id: kind,
     rank,
@@ -82,12 +82,12 @@ function faultFrom(cause: Cause, rank: Fault['rank']): Fault {
   };
 }
 
-function diagnoseUnreachable({ stage, subject }: Played): Fault | undefined {
+function diagnoseUnreachable({ stage, subject }: PlayedEvent): RehearsalFault | undefined {
   const end = deadEndOf(stage, subject);
   if (!end) return undefined;
   const [{ document }] = end.places;
   const [service] = subject.services.find(([, index]) => index === document) ?? [];
-  const ofPort = service ? remedies.probedPort(subject, service, document) : [];
+  const ofPort = service ? remedies.targetProbedPort(subject, service, document) : [];
   const candidates =
     end.kind === 'not selected'
       ? remedies.selectPods(stage.plan, subject, field(document, 'spec.selector'))
@@ -99,7 +99,13 @@ function diagnoseUnreachable({ stage, subject }: Played): Fault | undefined {
  * Returns warnings for mismatches between objects (such as a selector that matches no Pod) that didn't cause
  * the event's outcome. Those that belong to no workload go to the first one.
  */
-export function warningsOf({ stage, subject, event, ending, cause }: Played): Fault[] {
+export function findMismatchWarnings({
+  stage,
+  subject,
+  event,
+  ending,
+  cause,
+}: PlayedEvent): RehearsalFault[] {
   const { mismatches, allSubjects: subjects } = stage.plan;
   const blamed = ending === 'unreachable' ? deadEndOf(stage, subject) : cause;
   return mismatches.flatMap((each, index) => {
@@ -112,27 +118,27 @@ export function warningsOf({ stage, subject, event, ending, cause }: Played): Fa
   });
 }
 
-function diagnoseStuck(played: Played): Fault {
+function diagnoseStuck(played: PlayedEvent): RehearsalFault {
   const { subject, event } = played;
-  const diagnosis = played.cause ?? cause({ step: 23, title: "The Pods don't all get ready" });
+  const diagnosis = played.cause ?? createCause({ step: 23, title: "The Pods don't all get ready" });
   const { text, places, ...fault } = faultFrom(diagnosis, 'fatal');
   const isRollout = event === 'rollout';
   const canReorder = isRollout && subject.kind !== 'StatefulSet';
-  const isSingle = played.stage.wanted(subject) === 1;
+  const isSingle = played.stage.desiredReplicas(subject) === 1;
   return {
     ...fault,
     text: canReorder ? `An old Pod only goes once a new one is ready. ${text}` : text,
     step: isRollout ? 27 : fault.step,
     places: [
       replicasOf(played),
-      ...(isRollout ? [field(subject.document, strategyOf(subject))] : []),
+      ...(isRollout ? [field(subject.document, strategyPathOf(subject))] : []),
       ...places,
     ],
     remedies: !canReorder
       ? []
       : isSingle && subject.kind === 'Deployment'
-        ? [remedies.onlyPodFirst(subject)]
-        : [remedies.oldPodFirst(subject)],
+        ? [remedies.stopOnlyPodFirst(subject)]
+        : [remedies.removeOldPodFirst(subject)],
   };
 }
 
@@ -140,8 +146,8 @@ function diagnoseStuck(played: Played): Fault {
  * Returns the manifest's PodDisruptionBudgets in the workload's namespace, with their status from the
  * cluster.
  */
-function budgetsOf({ stage, subject }: Played) {
-  return wellFormed(stage.plan.manifest.objects, 'PodDisruptionBudget').flatMap(([written, document]) => {
+function budgetsOf({ stage, subject }: PlayedEvent) {
+  return findWellFormed(stage.plan.manifest.objects, 'PodDisruptionBudget').flatMap(([written, document]) => {
     const budget = stage.watch
       .list<PodDisruptionBudget>(written.kind)
       .find((each) => workloadKey(each) === workloadKey(written));
@@ -153,7 +159,7 @@ function budgetsOf({ stage, subject }: Played) {
   });
 }
 
-function diagnoseBlockedDrain(played: Played): Fault {
+function diagnoseBlockedDrain(played: PlayedEvent): RehearsalFault {
   const { subject, stage } = played;
   const common = { rank: 'fatal', step: 28 } as const;
   if (subject.kind === 'Pod')
@@ -180,9 +186,9 @@ function diagnoseBlockedDrain(played: Played): Fault {
   const { currentHealthy = 0, desiredHealthy = 0 } = first.budget.status ?? {};
   const { minAvailable } = first.budget.spec ?? {};
   const obstacle = played.cause && faultFrom(played.cause, 'fatal');
-  const isSingle = stage.wanted(subject) === 1;
-  const second = isSingle ? remedies.secondReplica(subject) : [];
-  const looser = remedies.oneAtATime(subject, first.document);
+  const isSingle = stage.desiredReplicas(subject) === 1;
+  const second = isSingle ? remedies.addSecondReplica(subject) : [];
+  const looser = remedies.allowOneDisruption(subject, first.document);
   return {
     ...common,
     id: 'budget',
@@ -196,11 +202,11 @@ function diagnoseBlockedDrain(played: Played): Fault {
   };
 }
 
-function diagnoseRolloutOutage(played: Played): Fault {
+function diagnoseRolloutOutage(played: PlayedEvent): RehearsalFault {
   const { subject } = played;
   const isRecreate =
     (subject.workload.spec as { strategy?: { type?: string } }).strategy?.type === 'Recreate';
-  const isSingle = played.stage.wanted(subject) === 1;
+  const isSingle = played.stage.desiredReplicas(subject) === 1;
   const hasPort =
     subject.services.length > 0 || subject.containers.some(({ container }) => container.ports?.length);
   // A Pod with a disk or a device has to stop first, and one without a port has no clients.
@@ -214,13 +220,13 @@ function diagnoseRolloutOutage(played: Played): Fault {
       : 'The strategy lets every Pod be unavailable at once.',
     text: `No old Pod is left by the time a new one is ready.${remedies.stopsFirst(subject) ? ` That's the right choice if two ${isSingle ? 'copies' : 'versions'} of your app must not run at once.` : ''}`,
     step: 27,
-    places: [replicasOf(played), field(subject.document, strategyOf(subject))],
-    remedies: remedies.newPodFirst(subject),
+    places: [replicasOf(played), field(subject.document, strategyPathOf(subject))],
+    remedies: remedies.startNewPodFirst(subject),
     needsMorePods: isRecreate ? undefined : {},
   };
 }
 
-function diagnoseDrainOutage(played: Played): Fault {
+function diagnoseDrainOutage(played: PlayedEvent): RehearsalFault {
   const { subject } = played;
   const budgets = budgetsOf(played);
   const ownBudget = budgets.find(({ selects }) => selects);
@@ -236,14 +242,14 @@ function diagnoseDrainOutage(played: Played): Fault {
       ...common,
       title: 'The budget lets every Pod go.',
       places: [replicasOf(played), ...ownBudget.limits],
-      remedies: remedies.oneAtATime(subject, ownBudget.document),
+      remedies: remedies.allowOneDisruption(subject, ownBudget.document),
     };
   if (!idle)
     return {
       ...common,
       title: 'No budget makes the drain wait.',
       places: [replicasOf(played)],
-      remedies: remedies.newBudget(played.stage.plan, subject),
+      remedies: remedies.addBudget(played.stage.plan, subject),
     };
   return {
     ...common,
@@ -258,7 +264,7 @@ function diagnoseDrainOutage(played: Played): Fault {
   };
 }
 
-function diagnoseColocatedPods(played: Played): Fault {
+function diagnoseColocatedPods(played: PlayedEvent): RehearsalFault {
   const { subject } = played;
   return {
     id: 'together',
@@ -277,7 +283,7 @@ function diagnoseColocatedPods(played: Played): Fault {
   };
 }
 
-function diagnoseNoRecovery(played: Played): Fault {
+function diagnoseNoRecovery(played: PlayedEvent): RehearsalFault {
   const { subject, stage } = played;
   const isDown = hasOutage(stage.fleetOf(subject));
   if (subject.kind === 'StatefulSet') {
@@ -307,8 +313,8 @@ function diagnoseNoRecovery(played: Played): Fault {
   };
 }
 
-function diagnoseShutdownRace({ subject, takes }: Played): Fault {
-  const window = `In this run, that added up to ${timeWords(microsWhile(takes, hasDeadRoute))}.`;
+function diagnoseShutdownRace({ subject, snapshots }: PlayedEvent): RehearsalFault {
+  const window = `In this run, that added up to ${formatClusterTime(microsWhile(snapshots, hasDeadRoute))}.`;
   const apps = subject.containers.filter(({ isInit }) => !isInit);
   const places = apps.flatMap(({ place }) =>
     [['name'], ['lifecycle', 'preStop']].map((path) => ({ ...place, path: [...place.path, ...path] })),
@@ -320,7 +326,7 @@ function diagnoseShutdownRace({ subject, takes }: Played): Fault {
     text: `SIGTERM gets there before every node has removed its rule for the Pod. ${window}`,
     step: 25,
     places: [...places, subject.at('terminationGracePeriodSeconds')],
-    remedies: [remedies.sleepFirst(subject)],
+    remedies: [remedies.addPreStopSleep(subject)],
   };
 }
 
@@ -328,7 +334,7 @@ function diagnoseShutdownRace({ subject, takes }: Played): Fault {
  * Replaces `fault` with one that blames `publishNotReadyAddresses`, if a Service sets it. Neither a probe nor
  * a hook can help then.
  */
-function blameUnreadyAddresses({ subject }: Played, fault: Fault): Fault {
+function blameUnreadyAddresses({ subject }: PlayedEvent, fault: RehearsalFault): RehearsalFault {
   const service = subject.services.find(
     ([{ spec }]) => spec?.publishNotReadyAddresses && spec.clusterIP !== 'None',
   );

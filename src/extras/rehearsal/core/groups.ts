@@ -6,13 +6,18 @@ import type { LabelSelector, PodDisruptionBudget } from '#engine';
 import type { PodAffinityTerm, Service } from '../../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
 import { labelSelector } from '../../../engine/api/selectors.ts';
-import { customPodOwner } from '../../../explain/manifest/custom-resources.ts';
-import { isCustom } from '../../../explain/manifest/kinds.ts';
+import { findCustomPodOwner } from '../../../explain/manifest/custom-resources.ts';
+import { isCustomResource } from '../../../explain/manifest/kinds.ts';
 import { referencesOf, refersTo } from '../../../explain/manifest/references.ts';
 import { ADDED_LABELS, selectedBy } from '../../../explain/manifest/service-mismatches.ts';
-import { namespaceOf, type Template, templatesOf, wellFormed } from '../../../explain/manifest/templates.ts';
+import {
+  findWellFormed,
+  namespaceOf,
+  templatesOf,
+  type WorkloadTemplate,
+} from '../../../explain/manifest/templates.ts';
 import { workloadKey } from '../../../explain/questions/fleet.ts';
-import { type Plan, refitted } from './plan.ts';
+import { type RehearsalPlan, refitNodes } from './plan.ts';
 import { claimsOf } from './unlucky-node.ts';
 
 /**
@@ -21,7 +26,7 @@ import { claimsOf } from './unlucky-node.ts';
 const INERT_KINDS = /^(?:CustomResourceDefinition|(?:Cluster)?Role(?:Binding)?|Ingress)$/;
 
 /** A plan for each group, in the manifest's order. The API server must have accepted the manifest. */
-export function groupsOf(plan: Plan): Plan[] {
+export function splitIntoGroups(plan: RehearsalPlan): RehearsalPlan[] {
   const { objects } = plan.manifest;
   const templates = templatesOf(objects);
   const covered = coveredWorkloads(plan, templates);
@@ -39,9 +44,9 @@ export function groupsOf(plan: Plan): Plan[] {
   // An admission policy can have any object as its parameter, so with one, `usersOf` excludes nothing.
   const hasPolicy = objects.some(({ kind }) => /AdmissionPolicy$/.test(kind));
   /** The workloads that need an object. Undefined if every group gets it. */
-  const usersOf = (object: KubeObject): readonly Template[] | undefined => {
+  const usersOf = (object: KubeObject): readonly WorkloadTemplate[] | undefined => {
     if (hasPolicy) return undefined;
-    if (isCustom(object) || INERT_KINDS.test(object.kind)) return [];
+    if (isCustomResource(object) || INERT_KINDS.test(object.kind)) return [];
     const users = templates.filter((_, index) => references[index]?.some((each) => refersTo(each, object)));
     // A PriorityClass and the ServiceAccount `default` can also apply to Pods that don't name them.
     const isImplied = object.kind === 'PriorityClass' || object.metadata.name === 'default';
@@ -54,7 +59,7 @@ export function groupsOf(plan: Plan): Plan[] {
       all.filter((_, index) => users[index]?.some(({ document }) => group.has(document)) ?? true);
     const groupObjects = filterForGroup(objects, ofManifest);
     const applied = groupObjects.map((object) => JSON.stringify(object)).join('\n');
-    return refitted({
+    return refitNodes({
       ...plan,
       subjects: plan.subjects.filter(({ document }) => group.has(document)),
       applied: {
@@ -70,7 +75,7 @@ export function groupsOf(plan: Plan): Plan[] {
 }
 
 /** Whether a selector can match a workload's Pods, once their controller has added its labels. */
-function maySelect(selector: LabelSelector | undefined, { labels }: Template): boolean {
+function maySelect(selector: LabelSelector | undefined, { labels }: WorkloadTemplate): boolean {
   if (!selector) return false;
   return labelSelector({
     matchLabels: Object.fromEntries(
@@ -85,24 +90,26 @@ function maySelect(selector: LabelSelector | undefined, { labels }: Template): b
  * applies to.
  */
 function coveredWorkloads(
-  { manifest: { objects }, subjects, mismatches }: Plan,
-  templates: readonly Template[],
-): Map<number, readonly Template[]> {
-  const covered = new Map<number, readonly Template[]>(templates.map((each) => [each.document, [each]]));
-  const inSameNamespace = (object: KubeObject): Template[] =>
+  { manifest: { objects }, subjects, mismatches }: RehearsalPlan,
+  templates: readonly WorkloadTemplate[],
+): Map<number, readonly WorkloadTemplate[]> {
+  const covered = new Map<number, readonly WorkloadTemplate[]>(
+    templates.map((each) => [each.document, [each]]),
+  );
+  const inSameNamespace = (object: KubeObject): WorkloadTemplate[] =>
     templates.filter(({ namespace }) => namespace === namespaceOf(object));
   for (const subject of subjects) if (subject.autoscaler) covered.set(subject.autoscaler[1], [subject]);
-  for (const [quota, document] of wellFormed(objects, 'ResourceQuota'))
+  for (const [quota, document] of findWellFormed(objects, 'ResourceQuota'))
     covered.set(document, inSameNamespace(quota));
-  for (const [service, document] of wellFormed<Service>(objects, 'Service')) {
+  for (const [service, document] of findWellFormed<Service>(objects, 'Service')) {
     const { selector = {} } = service.spec ?? {};
     if (Object.keys(selector).length > 0) covered.set(document, selectedBy(service, selector, templates));
   }
-  for (const [budget, document] of wellFormed<PodDisruptionBudget>(objects, 'PodDisruptionBudget')) {
+  for (const [budget, document] of findWellFormed<PodDisruptionBudget>(objects, 'PodDisruptionBudget')) {
     const { selector } = budget.spec ?? {};
     const selected = inSameNamespace(budget).filter((each) => maySelect(selector, each));
     // A budget that selects nothing may be meant for any group.
-    if (selected.length > 0 || customPodOwner(budget, selector?.matchLabels ?? {}, objects))
+    if (selected.length > 0 || findCustomPodOwner(budget, selector?.matchLabels ?? {}, objects))
       covered.set(document, selected);
   }
   for (const { kind, workload, places } of mismatches)
@@ -112,8 +119,8 @@ function coveredWorkloads(
 }
 
 /** The sets of workloads that have the same claim, host port or name. */
-function groupBySharedResource(templates: readonly Template[]): Template[][] {
-  const users = new Map<string, Template[]>();
+function groupBySharedResource(templates: readonly WorkloadTemplate[]): WorkloadTemplate[][] {
+  const users = new Map<string, WorkloadTemplate[]>();
   const claims = templates.flatMap(claimsOf);
   for (const template of templates) {
     const { workload, namespace, spec, containers } = template;
@@ -136,7 +143,10 @@ function groupBySharedResource(templates: readonly Template[]): Template[][] {
 /**
  * Returns a workload together with those that its affinity, anti-affinity or topology spread rules select.
  */
-function findPlacementPeers(template: Template, templates: readonly Template[]): Template[] {
+function findPlacementPeers(
+  template: WorkloadTemplate,
+  templates: readonly WorkloadTemplate[],
+): WorkloadTemplate[] {
   const { affinity, topologySpreadConstraints = [] } = template.spec;
   const terms: PodAffinityTerm[] = [affinity?.podAffinity, affinity?.podAntiAffinity].flatMap((rules) => [
     ...(rules?.requiredDuringSchedulingIgnoredDuringExecution ?? []),
@@ -145,7 +155,7 @@ function findPlacementPeers(template: Template, templates: readonly Template[]):
   terms.push(...topologySpreadConstraints);
   const counts = (
     { labelSelector: selector, namespaces, namespaceSelector }: PodAffinityTerm,
-    other: Template,
+    other: WorkloadTemplate,
   ): boolean =>
     maySelect(selector, other) &&
     (namespaceSelector !== undefined ||

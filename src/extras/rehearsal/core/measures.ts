@@ -3,9 +3,12 @@
  * of failed requests would depend on chance.
  */
 import type { Fleet } from '../../../explain/questions/fleet.ts';
-import { readyPods, type Take } from './stage.ts';
+import { type FleetSnapshot, readyPods } from './stage.ts';
 
-export const microsWhile = (snapshots: readonly Take[], condition: (fleet: Fleet) => boolean): number =>
+export const microsWhile = (
+  snapshots: readonly FleetSnapshot[],
+  condition: (fleet: Fleet) => boolean,
+): number =>
   snapshots.reduce(
     (sum, { micros, fleet }, index) =>
       sum + (condition(fleet) ? (snapshots[index + 1]?.micros ?? micros) - micros : 0),

@@ -3,28 +3,33 @@ import type { Service } from '../../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
 import { nodeOptions } from '../../../engine/cluster/initial-objects.ts';
 import { resourceTypes } from '../../../engine/kubectl/resource/resources.ts';
-import { type AdaptedManifest, adapted } from '../../../explain/manifest/adapt.ts';
+import { type AdaptedManifest, adaptManifest } from '../../../explain/manifest/adapt.ts';
 import { BadInput, REPLICAS_MAX } from '../../../explain/manifest/bad-input.ts';
-import { type Fit, fitCluster } from '../../../explain/manifest/fit.ts';
-import { lateLabels } from '../../../explain/manifest/late-labels.ts';
+import { type ClusterFit, fitCluster } from '../../../explain/manifest/fit.ts';
+import { findLateLabels } from '../../../explain/manifest/late-labels.ts';
 import type { Mismatch } from '../../../explain/manifest/mismatch.ts';
-import { mismatchesOf } from '../../../explain/manifest/mismatches.ts';
+import { findMismatches } from '../../../explain/manifest/mismatches.ts';
 import { isWorker } from '../../../explain/manifest/node-labels.ts';
-import { readManifest, unseparated } from '../../../explain/manifest/read.ts';
+import { findUnseparatedParts, readManifest } from '../../../explain/manifest/read.ts';
 import {
   type Budget,
-  labelText,
-  meantWorkload,
+  findIntendedWorkload,
+  formatLabels,
   selectedBy,
 } from '../../../explain/manifest/service-mismatches.ts';
-import { namespaceOf, type Template, templatesOf, wellFormed } from '../../../explain/manifest/templates.ts';
-import { portsByContainer, undeclaredPorts } from '../../../explain/manifest/undeclared-ports.ts';
-import { isHelmHook, wantedBy } from '../../../explain/manifest/workloads.ts';
+import {
+  findWellFormed,
+  namespaceOf,
+  templatesOf,
+  type WorkloadTemplate,
+} from '../../../explain/manifest/templates.ts';
+import { findUndeclaredPorts, portsByContainer } from '../../../explain/manifest/undeclared-ports.ts';
+import { desiredPodCount, isHelmHook } from '../../../explain/manifest/workloads.ts';
 import { workloadKey } from '../../../explain/questions/fleet.ts';
 import { code, count } from '../../../explain/words.ts';
 import { checkCopies } from './copies.ts';
-import type { EventName, Setup } from './report.ts';
-import { uncheckedWorkloads } from './unchecked.ts';
+import type { EventName, RehearsalSetup } from './report.ts';
+import { describeSkippedWorkloads } from './unchecked.ts';
 import { claimsOf } from './unlucky-node.ts';
 import { type NodeData, nodeDataOf } from './volumes.ts';
 
@@ -38,7 +43,7 @@ export interface Autoscaler extends KubeObject {
 }
 
 /** A workload whose Pods are meant to keep running. */
-export interface Subject extends Template {
+export interface RehearsedWorkload extends WorkloadTemplate {
   readonly key: string;
   readonly kind: string;
   readonly name: string;
@@ -55,17 +60,17 @@ export interface Subject extends Template {
   readonly unknowns: Readonly<Partial<Record<EventName, string | undefined>>>;
 }
 
-export interface Plan {
+export interface RehearsalPlan {
   readonly manifest: AdaptedManifest;
-  readonly setup: Setup;
+  readonly setup: RehearsalSetup;
   /**
    * The workloads to rehearse. groups.ts narrows these down to one group, along with the objects in
    * `applied`.
    */
-  readonly subjects: readonly Subject[];
+  readonly subjects: readonly RehearsedWorkload[];
   readonly applied: AdaptedManifest;
-  readonly allSubjects: readonly Subject[];
-  readonly fit: Fit;
+  readonly allSubjects: readonly RehearsedWorkload[];
+  readonly fit: ClusterFit;
   readonly mismatches: readonly Mismatch[];
   /**
    * Whether to simulate the worst disk placement: one zone, and a scheduler that separates Pods that share a
@@ -77,7 +82,7 @@ export interface Plan {
 
 const ZONAL_DISKS = 'ebs.csi.aws.com';
 
-const keepsRunning = ({ workload, spec, containers, replicas }: Template): boolean =>
+const keepsRunning = ({ workload, spec, containers, replicas }: WorkloadTemplate): boolean =>
   !/Job$/.test(workload.kind) &&
   !isHelmHook(workload) &&
   replicas > 0 &&
@@ -88,10 +93,10 @@ const keepsRunning = ({ workload, spec, containers, replicas }: Template): boole
  * Builds the plan for a manifest. Throws BadInput if the text can't be read, has two different copies of an
  * object, or asks for too many Pods.
  */
-export function planOf(text: string, setup: Setup): Plan {
+export function buildPlan(text: string, setup: RehearsalSetup): RehearsalPlan {
   const written = readManifest(text);
   // Require `---` between YAML objects. kubectl only reads consecutive objects without it if they're JSON.
-  const line = unseparated(written).find((part) => !part.text.startsWith('{'))?.firstLine;
+  const line = findUnseparatedParts(written).find((part) => !part.text.startsWith('{'))?.firstLine;
   if (line)
     throw new BadInput(
       `Line ${line} starts another object, so kubectl would lose the one above it. Add a line with \`---\` between them.`,
@@ -99,10 +104,10 @@ export function planOf(text: string, setup: Setup): Plan {
       line,
     );
   checkCopies(written, setup.namespace || 'default');
-  const manifest = inNamespace(adapted(written, { namespace: setup.namespace }), setup.namespace);
+  const manifest = inNamespace(adaptManifest(written, { namespace: setup.namespace }), setup.namespace);
   const { objects } = manifest;
   const templates = templatesOf(objects);
-  const copyKey = ({ workload, document }: Template): unknown =>
+  const copyKey = ({ workload, document }: WorkloadTemplate): unknown =>
     isHelmHook(workload) ? document : workloadKey(workload);
   const distinct = [...new Map(templates.map((each) => [copyKey(each), each])).values()];
   const pods = distinct.reduce((sum, each) => sum + countPods(each, objects, setup), 0);
@@ -115,7 +120,7 @@ export function planOf(text: string, setup: Setup): Plan {
   const standIns = {
     ...fit.options.standIns,
     healthy: true,
-    ports: portsByContainer(undeclaredPorts(objects, templates)),
+    ports: portsByContainer(findUndeclaredPorts(objects, templates)),
     replaced: templates.flatMap(({ containers }) =>
       containers.map(({ container }) => `${container.name}=${container.image}`),
     ),
@@ -133,14 +138,14 @@ export function planOf(text: string, setup: Setup): Plan {
           "A zone can have several nodes. So we also tried the start and the rollout in one zone, with the scheduler's unluckiest pick for each disk.",
         ]
       : []),
-    ...uncheckedWorkloads(distinct.filter((each) => !keepsRunning(each))),
+    ...describeSkippedWorkloads(distinct.filter((each) => !keepsRunning(each))),
     ...(needsControlPlane(templates) ? ["Besides the workers, there's one control-plane node."] : []),
   ];
   return {
     manifest,
     setup,
     subjects,
-    mismatches: mismatchesOf(objects, manifest.guesses),
+    mismatches: findMismatches(objects, manifest.guesses),
     assumptions,
     allSubjects: subjects,
     applied: manifest,
@@ -150,21 +155,27 @@ export function planOf(text: string, setup: Setup): Plan {
 }
 
 /** How many Pods a workload asks for at a time. */
-function countPods(template: Template, objects: readonly KubeObject[], setup: Setup): number {
+function countPods(
+  template: WorkloadTemplate,
+  objects: readonly KubeObject[],
+  setup: RehearsalSetup,
+): number {
   const { kind, spec } = template.workload;
   if (kind === 'DaemonSet') return setup.nodes;
-  const wanted = spec?.jobTemplate ? wantedBy({ ...spec.jobTemplate, kind: 'Job' }) : template.replicas;
+  const wanted = spec?.jobTemplate
+    ? desiredPodCount({ ...spec.jobTemplate, kind: 'Job' })
+    : template.replicas;
   return Math.max(0, wanted ?? 1, autoscalerOf(template, objects)?.[0].spec?.minReplicas ?? 0) || 0;
 }
 
-const needsControlPlane = (templates: readonly Template[]): boolean =>
+const needsControlPlane = (templates: readonly WorkloadTemplate[]): boolean =>
   templates.some(({ spec: { nodeSelector, affinity } }) =>
     /node-role\.kubernetes\.io\/(?:control-plane|master)"(?!,"operator":"DoesNot)/.test(
       JSON.stringify([nodeSelector, affinity?.nodeAffinity?.requiredDuringSchedulingIgnoredDuringExecution]),
     ),
   );
 
-function fitFor(objects: readonly KubeObject[], setup: Setup, zones = 3): Fit {
+function fitFor(objects: readonly KubeObject[], setup: RehearsalSetup, zones = 3): ClusterFit {
   const fit = fitCluster(objects, { workers: setup.nodes, zones, provisioner: ZONAL_DISKS });
   // Keep only the workers, as on a managed cluster, unless a Pod needs the control plane. That node would
   // count as a domain for topology spreading.
@@ -174,17 +185,17 @@ function fitFor(objects: readonly KubeObject[], setup: Setup, zones = 3): Fit {
 }
 
 /** Recomputes the plan's nodes after a change to `applied` or `isUnlucky`. */
-export function refitted(plan: Plan): Plan {
+export function refitNodes(plan: RehearsalPlan): RehearsalPlan {
   const { applied, setup, isUnlucky, fit } = plan;
   const { nodes = setup.nodes } = fitFor(applied.objects, setup, isUnlucky ? 1 : 3).options;
   return { ...plan, fit: { ...fit, options: { ...fit.options, nodes } } };
 }
 
 const autoscalerOf = (
-  { workload, namespace }: Template,
+  { workload, namespace }: WorkloadTemplate,
   objects: readonly KubeObject[],
-): Subject['autoscaler'] =>
-  wellFormed<Autoscaler>(objects, 'HorizontalPodAutoscaler').find(([each]) => {
+): RehearsedWorkload['autoscaler'] =>
+  findWellFormed<Autoscaler>(objects, 'HorizontalPodAutoscaler').find(([each]) => {
     const { kind, name } = each.spec?.scaleTargetRef ?? {};
     return namespaceOf(each) === namespace && kind === workload.kind && name === workload.metadata.name;
   });
@@ -206,11 +217,11 @@ function inNamespace(manifest: AdaptedManifest, namespace: string | undefined): 
  * (unlike a background worker), and at least as many replicas in total (unlike a canary).
  */
 function findPeers(
-  template: Template,
-  services: Subject['services'],
-  templates: readonly Template[],
+  template: WorkloadTemplate,
+  services: RehearsedWorkload['services'],
+  templates: readonly WorkloadTemplate[],
 ): string[] {
-  const portsOf = ({ containers }: Template): number[] =>
+  const portsOf = ({ containers }: WorkloadTemplate): number[] =>
     containers.flatMap(({ container }) => container.ports?.map((port) => port.containerPort) ?? []);
   const ports = portsOf(template);
   const peers = templates.filter(
@@ -226,22 +237,22 @@ function findPeers(
 }
 
 function buildSubject(
-  template: Template,
+  template: WorkloadTemplate,
   objects: readonly KubeObject[],
-  templates: readonly Template[],
-): Subject {
+  templates: readonly WorkloadTemplate[],
+): RehearsedWorkload {
   const { workload } = template;
   const { kind, metadata } = workload;
   const unknownIn = (owner: KubeObject, selector: Record<string, string> = {}): string | undefined => {
-    const late = lateLabels(owner, selector, template, objects);
+    const late = findLateLabels(owner, selector, template, objects);
     return late.length > 0 && selectedBy(owner, selector, templates).length === 0
-      ? `The ${owner.kind} ${code(owner.metadata.name)} only selects Pods if your app adds ${labelText(late)} while it runs.`
+      ? `The ${owner.kind} ${code(owner.metadata.name)} only selects Pods if your app adds ${formatLabels(late)} while it runs.`
       : undefined;
   };
-  const all = wellFormed<Service>(objects, 'Service');
+  const all = findWellFormed<Service>(objects, 'Service');
   const unknowns = {
     start: all.map(([each]) => unknownIn(each, each.spec?.selector)).find(Boolean),
-    drain: wellFormed<Budget>(objects, 'PodDisruptionBudget')
+    drain: findWellFormed<Budget>(objects, 'PodDisruptionBudget')
       .map(([each]) => unknownIn(each, each.spec?.selector?.matchLabels))
       .find(Boolean),
   };
@@ -252,7 +263,7 @@ function buildSubject(
     const selected = selectedBy(service, selector, templates);
     return selected.length > 0
       ? selected.includes(template)
-      : meantWorkload(service, selector, templates, objects) === template;
+      : findIntendedWorkload(service, selector, templates, objects) === template;
   });
   return {
     ...template,

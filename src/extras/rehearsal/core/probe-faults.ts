@@ -1,16 +1,16 @@
 /** Finds faults where a container's probes don't match the time that its app takes to start. */
 
 import { code } from '../../../explain/words.ts';
-import { timeWords } from '../../../runtime/time-words.ts';
-import type { Played } from './events.ts';
-import type { Fault } from './fault.ts';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
+import type { PlayedEvent } from './events.ts';
+import type { RehearsalFault } from './fault.ts';
 import { hasDeadRoute, microsWhile } from './measures.ts';
 
 /**
  * Finds a liveness or startup probe that gives up before the app has started, or before the first readiness
  * probe.
  */
-export function impatientProbe({ stage, subject }: Played): Fault | undefined {
+export function findImpatientProbe({ stage, subject }: PlayedEvent): RehearsalFault | undefined {
   const { startSeconds } = stage.plan.setup;
   const killed = stage.killedByProbe(subject);
   for (const { container, place } of subject.containers) {
@@ -38,11 +38,11 @@ export function impatientProbe({ stage, subject }: Played): Fault | undefined {
   return undefined;
 }
 
-export const readyTooEarly = ({ subject, takes, ending }: Played): Fault => ({
+export const readyTooEarlyFault = ({ subject, snapshots, ending }: PlayedEvent): RehearsalFault => ({
   id: 'early',
   rank: ending === 'outage' ? 'outage' : 'depends',
   title: 'A Pod gets requests before its app listens.',
-  text: `Without a readiness probe, it counts as ready once its container runs. In this run, requests failed for ${timeWords(microsWhile(takes, hasDeadRoute))}.`,
+  text: `Without a readiness probe, it counts as ready once its container runs. In this run, requests failed for ${formatClusterTime(microsWhile(snapshots, hasDeadRoute))}.`,
   step: 23,
   places: subject.containers
     .filter(({ isInit, container }) => !isInit && !container.readinessProbe)

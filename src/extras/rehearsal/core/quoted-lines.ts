@@ -1,18 +1,18 @@
 /** Picks the lines of the manifest to quote in a finding. */
-import { lineOf, type Place, valueAt } from '../../../explain/manifest/lines.ts';
+import { type FieldPlace, lineOf, valueAt } from '../../../explain/manifest/lines.ts';
 import type { Manifest } from '../../../explain/manifest/read.ts';
-import type { Line } from './report.ts';
+import type { ManifestLine } from './report.ts';
 
 const LINES_PER_FIELD_MAX = 6;
 
 /** Returns the line number of the last field in `places` that exists in the manifest, or 1. */
-export function blamedLine(manifest: Manifest, places: readonly Place[]): number {
+export function blamedLine(manifest: Manifest, places: readonly FieldPlace[]): number {
   const place = places.findLast((each) => valueAt(manifest.objects, each) !== undefined);
   return (place && lineOf(manifest, place)) ?? 1;
 }
 
 /** Returns the first few lines of each field in `places` that exists in the manifest. */
-export function quotedLines(manifest: Manifest, places: readonly Place[]): Line[] {
+export function quotedLines(manifest: Manifest, places: readonly FieldPlace[]): ManifestLine[] {
   const lines = manifest.text.split('\n');
   const numbers = places.flatMap((place) => {
     const first = valueAt(manifest.objects, place) === undefined ? undefined : lineOf(manifest, place);

@@ -10,30 +10,30 @@ import { stringify } from 'yaml';
 import { host } from '#engine';
 import { BadInput } from '../../../explain/manifest/bad-input.ts';
 import { count } from '../../../explain/words.ts';
-import { type Day, type DayListener, type Entry, playDay } from './day.ts';
-import { edited } from './edit.ts';
-import { groupsOf } from './groups.ts';
-import { type Plan, planOf, type Subject } from './plan.ts';
+import { type DayEntry, type DayListener, playDay, type RehearsalDay } from './day.ts';
+import { applyEdits } from './edit.ts';
+import { splitIntoGroups } from './groups.ts';
+import { buildPlan, type RehearsalPlan, type RehearsedWorkload } from './plan.ts';
 import { blamedLine, quotedLines } from './quoted-lines.ts';
 import type { Remedy } from './remedies.ts';
 import {
-  appWords,
-  badness,
+  describeApp,
   type EventResult,
   eventNames,
   eventTitles,
   type Finding,
   type Fix,
   isFatal,
-  type Report,
-  type Setup,
+  type RehearsalReport,
+  type RehearsalSetup,
+  severityOf,
   urgencyOf,
   type WorkloadReport,
 } from './report.ts';
 import { ACCEPT_ANNOTATION, accepts } from './rules.ts';
-import { uncheckedWords } from './unchecked.ts';
+import { describeUnchecked } from './unchecked.ts';
 import { touchesGuess } from './unknowns.ts';
-import { checkWhole } from './whole-manifest.ts';
+import { checkWholeManifest } from './whole-manifest.ts';
 
 /** The startup time of a slow app. It's within the 20 seconds that a default liveness probe allows. */
 const SLOW_START_SECONDS = 15;
@@ -46,18 +46,22 @@ const REMEDIES_MAX = 20;
 export interface RehearsalOptions {
   /** Skips the run with the other app, and the search for fixes. */
   readonly isQuick?: boolean | undefined;
-  onProgress?(report: Report): void;
+  onProgress?(report: RehearsalReport): void;
   /** Called many times a second, with a status such as "Trying a fix: a rollout". */
   onStatus?(status: string): void;
 }
 
 /** Rehearses a manifest, and returns the final report. Throws BadInput if the text can't be used. */
-export async function rehearse(text: string, setup: Setup, options: RehearsalOptions = {}): Promise<Report> {
+export async function rehearse(
+  text: string,
+  setup: RehearsalSetup,
+  options: RehearsalOptions = {},
+): Promise<RehearsalReport> {
   const { note = () => {} } = host;
   const gaps = new Set<string>();
   host.note = (gap) => void gaps.add(gap);
   try {
-    return await run(planOf(text, setup), gaps, options);
+    return await run(buildPlan(text, setup), gaps, options);
   } finally {
     host.note = note;
   }
@@ -65,13 +69,15 @@ export async function rehearse(text: string, setup: Setup, options: RehearsalOpt
 
 /** @param gaps grows whenever the engine meets something that it doesn't simulate */
 async function run(
-  plan: Plan,
+  plan: RehearsalPlan,
   gaps: ReadonlySet<string>,
   { isQuick, onProgress, onStatus }: RehearsalOptions,
-): Promise<Report> {
-  const { groups, assumptions, amend } = await checkWhole(plan, () => onStatus?.('Applying the manifest'));
+): Promise<RehearsalReport> {
+  const { groups, assumptions, amend } = await checkWholeManifest(plan, () =>
+    onStatus?.('Applying the manifest'),
+  );
   const runs = groups.map((group): GroupRun => ({ plan: group, day: { entries: [] }, fixes: new Map() }));
-  const report = (stage: Report['stage']): Report => ({
+  const report = (stage: RehearsalReport['stage']): RehearsalReport => ({
     setup: plan.setup,
     workloads: plan.subjects.flatMap((subject) =>
       runs
@@ -83,7 +89,7 @@ async function run(
   });
   const listener = (task: string, group: GroupRun): DayListener => {
     const which = runs.length > 1 ? ` for group ${runs.indexOf(group) + 1} of ${runs.length}` : '';
-    return { onNews: (event) => onStatus?.(`${task}${which}: ${eventTitles[event].toLowerCase()}`) };
+    return { onPodChange: (event) => onStatus?.(`${task}${which}: ${eventTitles[event].toLowerCase()}`) };
   };
 
   for (const group of runs)
@@ -122,18 +128,18 @@ async function run(
 
 /** What we know so far about a group of workloads. */
 interface GroupRun {
-  readonly plan: Plan;
-  day: Day;
+  readonly plan: RehearsalPlan;
+  day: RehearsalDay;
   /** The results with the other app (see `otherAppSetup`). */
-  other?: Day;
+  other?: RehearsalDay;
   /** The fixes that passed, keyed by the workload's key and the finding's id. */
   readonly fixes: Map<string, Fix>;
 }
 
 function buildWorkloadReport(
   { plan, day, other, fixes }: GroupRun,
-  subject: Subject,
-  amend: (entry: Entry) => Entry,
+  subject: RehearsedWorkload,
+  amend: (entry: DayEntry) => DayEntry,
 ): WorkloadReport {
   const { key, kind, name, services } = subject;
   const entries = entriesOf(day, key).map(amend);
@@ -148,7 +154,7 @@ function buildWorkloadReport(
     return fix ? { ...finding, fix } : finding;
   });
   const service = services.find(([{ spec }]) => spec?.clusterIP !== 'None')?.[0].metadata.name;
-  const unchecked = uncheckedWords(
+  const unchecked = describeUnchecked(
     subject,
     services.map(([each]) => each),
     plan.manifest.objects,
@@ -177,30 +183,34 @@ const candidatesOf = (group: GroupRun): Candidate[] =>
       });
   });
 
-const entriesOf = (day: Day, key: string): Entry[] =>
+const entriesOf = (day: RehearsalDay, key: string): DayEntry[] =>
   eventNames.flatMap((event) => entryIn(day, key, event) ?? []);
 
-const entryIn = ({ entries }: Day, key: string, event: string): Entry | undefined =>
+const entryIn = ({ entries }: RehearsalDay, key: string, event: string): DayEntry | undefined =>
   entries.find((entry) => entry.key === key && entry.result.event === event);
 
-const otherAppSetup = ({ startSeconds, sigterm, ...cluster }: Setup): Setup => ({
+const otherAppSetup = ({ startSeconds, sigterm, ...cluster }: RehearsalSetup): RehearsalSetup => ({
   ...cluster,
   startSeconds: startSeconds > 0 ? 0 : SLOW_START_SECONDS,
   sigterm: sigterm === 'stops' ? 'lingers' : 'stops',
 });
 
 /** Adds a sentence to a result that says whether the other app's outcome was the same. */
-function compareWithOtherApp(result: EventResult, other: EventResult | undefined, setup: Setup): EventResult {
+function compareWithOtherApp(
+  result: EventResult,
+  other: EventResult | undefined,
+  setup: RehearsalSetup,
+): EventResult {
   if (!result.ending || !other?.ending) return result;
   const scope =
     other.ending === result.ending
       ? `It ends the same way for a fast and a slow app, on ${count(setup.nodes, 'node')}.`
-      : `It depends on your app. If it ${appWords(setup)}: ${other.sentence}`;
+      : `It depends on your app. If it ${describeApp(setup)}: ${other.sentence}`;
   return {
     ...result,
     scope,
     dependsOnApp: other.ending !== result.ending,
-    isWorseForOtherApp: badness(other.ending) > badness(result.ending),
+    isWorseForOtherApp: severityOf(other.ending) > severityOf(result.ending),
   };
 }
 
@@ -209,10 +219,10 @@ function compareWithOtherApp(result: EventResult, other: EventResult | undefined
  * the text of the most urgent.
  */
 function buildFindings(
-  { manifest, setup }: Plan,
-  subject: Subject,
-  entries: readonly Entry[],
-  other: Day | undefined,
+  { manifest, setup }: RehearsalPlan,
+  subject: RehearsedWorkload,
+  entries: readonly DayEntry[],
+  other: RehearsalDay | undefined,
 ): Finding[] {
   const sightings = entries.flatMap(({ key, result: { event, ending }, faults }) => {
     const second = other && entryIn(other, key, event);
@@ -221,10 +231,10 @@ function buildFindings(
       setup.startSeconds === 0 &&
       ending === 'outage' &&
       second?.result.ending &&
-      badness(second.result.ending) < badness(ending);
+      severityOf(second.result.ending) < severityOf(ending);
     // What only hurts the other app, such as an impatient liveness probe, is a warning too.
     const risks =
-      ending && !isFatal(ending) && second && badness(second.result.ending) > badness(ending)
+      ending && !isFatal(ending) && second && severityOf(second.result.ending) > severityOf(ending)
         ? second.faults.filter(({ rank }) => rank === 'fatal' || rank === 'outage')
         : [];
     return [...faults, ...risks].map((fault): Finding => {
@@ -265,11 +275,11 @@ async function testRemedy(
   const { title, cost, edits, adds, settlesFor = 'loses-requests' } = remedy;
   if (touchesGuess(remedy, plan.manifest.guesses)) return undefined;
   try {
-    const change = edited(plan.manifest.text, edits);
+    const change = applyEdits(plan.manifest.text, edits);
     const added = adds ? `---\n${stringify(adds, { version: '1.1' })}` : '';
     if (!change || change.diff.length + added.length === 0) return undefined;
     const manifest = added ? `${change.manifest.trimEnd()}\n${added}` : change.manifest;
-    const changed = groupsOf(planOf(manifest, plan.setup)).find(({ subjects }) =>
+    const changed = splitIntoGroups(buildPlan(manifest, plan.setup)).find(({ subjects }) =>
       subjects.some((each) => each.key === key),
     );
     if (!changed) return undefined;
@@ -279,10 +289,14 @@ async function testRemedy(
       const ending = result?.ending;
       if (was.key === key && finding.events.includes(was.result.event))
         return (
-          observed && badness(observed) <= badness(settlesFor) && !faults.some(({ id }) => id === finding.id)
+          observed &&
+          severityOf(observed) <= severityOf(settlesFor) &&
+          !faults.some(({ id }) => id === finding.id)
         );
       if (was.result.ending === null) return !isFatal(ending);
-      return ending && badness(ending) <= Math.max(badness(was.result.ending), badness('loses-requests'));
+      return (
+        ending && severityOf(ending) <= Math.max(severityOf(was.result.ending), severityOf('loses-requests'))
+      );
     });
     const diff = [
       ...change.diff,

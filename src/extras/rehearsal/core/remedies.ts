@@ -4,29 +4,35 @@
  */
 import type { Service } from '../../../engine/api/generated/core-v1.ts';
 import { labelSelector } from '../../../engine/api/selectors.ts';
-import type { Place } from '../../../explain/manifest/lines.ts';
-import { pathOf, valueAt } from '../../../explain/manifest/lines.ts';
-import { isNear } from '../../../explain/manifest/near-names.ts';
-import { type Template, templatesOf } from '../../../explain/manifest/templates.ts';
-import type { Edit } from './edit.ts';
-import type { Plan, Subject } from './plan.ts';
-import type { Ending } from './report.ts';
+import type { FieldPlace } from '../../../explain/manifest/lines.ts';
+import { parseFieldPath, valueAt } from '../../../explain/manifest/lines.ts';
+import { isLikelyTypo } from '../../../explain/manifest/near-names.ts';
+import { templatesOf, type WorkloadTemplate } from '../../../explain/manifest/templates.ts';
+import type { ManifestEdit } from './edit.ts';
+import type { RehearsalPlan, RehearsedWorkload } from './plan.ts';
+import type { EventOutcome } from './report.ts';
 import { sharesFolder } from './volumes.ts';
 
 export interface Remedy {
   readonly title: string;
   readonly cost: string;
-  readonly edits: readonly Edit[];
+  readonly edits: readonly ManifestEdit[];
   /** An object to append to the manifest as a new document. */
   readonly adds?: object;
   /** The worst ending that counts as fixed. By default, it's `loses-requests`, which is a finding of its own. */
-  readonly settlesFor?: Ending;
+  readonly settlesFor?: EventOutcome;
 }
 
-export const field = (document: number, path: string): Place => ({ document, path: pathOf(path) });
-const set = (document: number, path: string, value?: unknown): Edit => ({ ...field(document, path), value });
+export const field = (document: number, path: string): FieldPlace => ({
+  document,
+  path: parseFieldPath(path),
+});
+const set = (document: number, path: string, value?: unknown): ManifestEdit => ({
+  ...field(document, path),
+  value,
+});
 
-export const strategyOf = ({ kind }: Subject): string =>
+export const strategyPathOf = ({ kind }: RehearsedWorkload): string =>
   kind === 'Deployment' ? 'spec.strategy' : 'spec.updateStrategy';
 
 type Labels = Readonly<Record<string, string>>;
@@ -37,19 +43,19 @@ const VARIANT_LABELS = /version|revision|track|colou?r|slot|role|component|tier|
 const SLEEP_SECONDS = 5;
 
 /** A device that the Pod asks for, such as `nvidia.com/gpu`. Our nodes have a spare one, but few real clusters do. */
-export const deviceOf = ({ containers }: Template): string | undefined =>
+export const deviceOf = ({ containers }: WorkloadTemplate): string | undefined =>
   containers
     .flatMap(({ container }) => Object.entries(container.resources?.limits ?? {}))
     .find(([resource, amount]) => resource.includes('/') && Number(amount) !== 0)?.[0];
 
-const fewestReplicas = ({ autoscaler, replicas }: Subject): number =>
+const fewestReplicas = ({ autoscaler, replicas }: RehearsedWorkload): number =>
   autoscaler?.[0].spec?.minReplicas ?? replicas;
 
 /**
  * Whether the strategy is `Recreate` or has no surge. The author may be keeping two Pods or versions apart on
  * purpose.
  */
-export function stopsFirst({ workload }: Subject): boolean {
+export function stopsFirst({ workload }: RehearsedWorkload): boolean {
   const { strategy } = workload.spec as {
     strategy?: { type?: string; rollingUpdate?: { maxSurge?: unknown } };
   };
@@ -57,7 +63,7 @@ export function stopsFirst({ workload }: Subject): boolean {
 }
 
 /** Whether the Deployment already starts a new Pod next to an old one, and the two compete for nothing. */
-const hasRoomForAnother = (subject: Subject): boolean =>
+const hasRoomForAnother = (subject: RehearsedWorkload): boolean =>
   subject.kind === 'Deployment' &&
   !stopsFirst(subject) &&
   !sharesFolder(subject) &&
@@ -69,14 +75,14 @@ const hasRoomForAnother = (subject: Subject): boolean =>
  * Returns a selector for the workload's Pods. Prefers `spec.selector`, which is immutable, because a
  * template's label such as `version: v1.4.2` changes with each release.
  */
-function selectorOf({ kind, workload, labels }: Subject): { readonly matchLabels?: Labels } {
+function selectorOf({ kind, workload, labels }: RehearsedWorkload): { readonly matchLabels?: Labels } {
   const selector = (workload.spec as { selector?: Labels }).selector;
   return selector && kind !== 'ReplicationController' ? selector : { matchLabels: selector ?? labels };
 }
 
 const selectsOthers = (
-  { manifest }: Plan,
-  subject: Subject,
+  { manifest }: RehearsalPlan,
+  subject: RehearsedWorkload,
   selector: ReturnType<typeof selectorOf>,
 ): boolean =>
   templatesOf(manifest.objects).some(
@@ -86,12 +92,12 @@ const selectsOthers = (
       labelSelector(selector).matches(labels),
   );
 
-export const oldPodFirst = (subject: Subject): Remedy => ({
+export const removeOldPodFirst = (subject: RehearsedWorkload): Remedy => ({
   title: 'Remove an old Pod first',
   cost: "You'll have one Pod fewer during a rollout.",
   edits: [
-    set(subject.document, `${strategyOf(subject)}.rollingUpdate.maxSurge`, 0),
-    set(subject.document, `${strategyOf(subject)}.rollingUpdate.maxUnavailable`, 1),
+    set(subject.document, `${strategyPathOf(subject)}.rollingUpdate.maxSurge`, 0),
+    set(subject.document, `${strategyPathOf(subject)}.rollingUpdate.maxUnavailable`, 1),
   ],
 });
 
@@ -99,14 +105,14 @@ export const oldPodFirst = (subject: Subject): Remedy => ({
  * Stops a single replica before its replacement starts. It avoids `Recreate`, which server-side apply would
  * refuse because the live Deployment keeps its default `rollingUpdate`.
  */
-export const onlyPodFirst = (subject: Subject): Remedy => ({
-  ...oldPodFirst(subject),
+export const stopOnlyPodFirst = (subject: RehearsedWorkload): Remedy => ({
+  ...removeOldPodFirst(subject),
   title: 'Stop the old Pod first',
   cost: 'With one Pod, each rollout has an outage. On the same node, the new Pod can start while the old one is still shutting down.',
   settlesFor: 'outage',
 });
 
-export function newPodFirst(subject: Subject): Remedy[] {
+export function startNewPodFirst(subject: RehearsedWorkload): Remedy[] {
   if (!hasRoomForAnother(subject)) return [];
   return [
     {
@@ -121,14 +127,14 @@ export function newPodFirst(subject: Subject): Remedy[] {
  * Raises an autoscaler's `minReplicas` to 2. Only offered if it may already run two Pods, which shows that
  * the app supports that.
  */
-export function secondReplica(subject: Subject): Remedy[] {
+export function addSecondReplica(subject: RehearsedWorkload): Remedy[] {
   const { autoscaler } = subject;
   if (!autoscaler || (autoscaler[0].spec?.maxReplicas ?? 1) < 2 || !hasRoomForAnother(subject)) return [];
   const edits = [set(autoscaler[1], 'spec.minReplicas', 2)];
   return [{ title: 'Run a second Pod', cost: 'Two Pods then run even when the app is idle.', edits }];
 }
 
-export function oneAtATime(subject: Subject, budget: number): Remedy[] {
+export function allowOneDisruption(subject: RehearsedWorkload, budget: number): Remedy[] {
   // The budget may be all that protects an only Pod, a Pod's data on its node, or a quorum of two.
   if (subject.nodeData || fewestReplicas(subject) < (subject.kind === 'StatefulSet' ? 3 : 2)) return [];
   return [
@@ -140,7 +146,7 @@ export function oneAtATime(subject: Subject, budget: number): Remedy[] {
   ];
 }
 
-export function newBudget(plan: Plan, subject: Subject): Remedy[] {
+export function addBudget(plan: RehearsalPlan, subject: RehearsedWorkload): Remedy[] {
   const {
     name,
     workload: {
@@ -171,7 +177,7 @@ export function newBudget(plan: Plan, subject: Subject): Remedy[] {
  * Corrects a selector to match the workload's Pods. Only offered for a likely typo, such as `app: biling`.
  * With `version: v2`, a Service may be meant for Pods in another file.
  */
-export function selectPods(plan: Plan, subject: Subject, place: Place): Remedy[] {
+export function selectPods(plan: RehearsalPlan, subject: RehearsedWorkload, place: FieldPlace): Remedy[] {
   const owner = plan.manifest.objects[place.document];
   const withoutDigits = (label: readonly unknown[]): string => label.join('=').replace(/\d/g, '');
   const isTypo = Object.entries(valueAt(plan.manifest.objects, place) ?? {}).every(
@@ -180,7 +186,7 @@ export function selectPods(plan: Plan, subject: Subject, place: Place): Remedy[]
       (!VARIANT_LABELS.test(key) &&
         (owner?.metadata.name === subject.name ||
           Object.entries(subject.labels).some((label) =>
-            isNear(withoutDigits(label), withoutDigits([key, value])),
+            isLikelyTypo(withoutDigits(label), withoutDigits([key, value])),
           ))),
   );
   const { matchLabels } = selectorOf(subject);
@@ -198,7 +204,11 @@ export function selectPods(plan: Plan, subject: Subject, place: Place): Remedy[]
  * Points a Service at the Pod's only port. The readiness probe has to use that port too, because a
  * `containerPort` alone doesn't prove that the app listens there.
  */
-export function probedPort({ containers }: Subject, service: Service, document: number): Remedy[] {
+export function targetProbedPort(
+  { containers }: RehearsedWorkload,
+  service: Service,
+  document: number,
+): Remedy[] {
   const [port, ...others] = containers.flatMap(({ container }) => container.ports ?? []);
   // With several ports, a run can't tell which one is meant.
   if (!port || others.length > 0 || service.spec?.ports?.length !== 1) return [];
@@ -218,7 +228,7 @@ export function probedPort({ containers }: Subject, service: Service, document: 
   ];
 }
 
-export function sleepFirst({ containers, spec, at }: Subject): Remedy {
+export function addPreStopSleep({ containers, spec, at }: RehearsedWorkload): Remedy {
   // Every container waits, or a database proxy would be gone while the app still answers.
   const hooks = containers
     .filter(({ isInit, container }) => !isInit && !container.lifecycle?.preStop)
@@ -240,13 +250,13 @@ export function sleepFirst({ containers, spec, at }: Subject): Remedy {
   };
 }
 
-export const longerGrace = ({ at }: Subject, seconds: number): Remedy => ({
+export const extendGracePeriod = ({ at }: RehearsedWorkload, seconds: number): Remedy => ({
   title: 'Allow more time to stop',
   cost: 'Rollouts and drains take longer.',
   edits: [{ ...at('terminationGracePeriodSeconds'), value: seconds }],
 });
 
-export function spreadOut(subject: Subject): Remedy[] {
+export function spreadOut(subject: RehearsedWorkload): Remedy[] {
   const { spec, at } = subject;
   // Pods with a shared folder or with Pod affinity are together on purpose.
   if (spec.topologySpreadConstraints || spec.affinity?.podAffinity || sharesFolder(subject)) return [];

@@ -4,11 +4,11 @@ import { groupBy } from '../../../explain/why/group-by.ts';
 import { stepPaths } from '../../../explain/why/steps.ts';
 import { code, count } from '../../../explain/words.ts';
 import {
-  appWords,
+  describeApp,
   eventTitles,
   type Finding,
-  quietLine,
-  type Report,
+  formatFootnote,
+  type RehearsalReport,
   urgencyOf,
   type WorkloadReport,
   worstFirst,
@@ -31,11 +31,11 @@ function formatCodeBlock(language: string, lines: readonly string[]): string[] {
   return lines.length > 0 ? [[fence + language, ...lines, fence].join('\n')] : [];
 }
 
-export function reportText(report: Report, options: TextOptions = {}): string {
+export function formatReport(report: RehearsalReport, options: TextOptions = {}): string {
   const { setup, assumptions } = report;
   if (report.workloads.length === 0) return assumptions.join('\n\n');
   const assumed = [
-    `We don't run your image. We assume an app that ${appWords(setup)}, on ${count(setup.nodes, 'node')}.`,
+    `We don't run your image. We assume an app that ${describeApp(setup)}, on ${count(setup.nodes, 'node')}.`,
     ...assumptions,
   ];
   return [
@@ -51,7 +51,7 @@ function formatWorkload(workload: WorkloadReport): string[] {
     ({ event, ending, sentence, scope, isWorseForOtherApp }) =>
       `- ${eventTitles[event]} (${ending ?? 'no verdict'}): ${sentence}${isWorseForOtherApp ? ` ${scope}` : ''}`,
   );
-  return [`## ${formatWorkloadName(workload)}`, rows.join('\n'), quietLine(workload)];
+  return [`## ${formatWorkloadName(workload)}`, rows.join('\n'), formatFootnote(workload)];
 }
 
 function formatWorkloadName({ key, kind, name }: WorkloadReport): string {

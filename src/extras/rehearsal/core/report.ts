@@ -4,7 +4,7 @@
  */
 import type { Fleet, OutageEvidence } from '../../../explain/questions/fleet.ts';
 import type { ExplainingStep } from '../../../explain/why/steps.ts';
-import { series } from '../../../explain/words.ts';
+import { formatList } from '../../../explain/words.ts';
 
 export const eventTitles = {
   start: 'First start',
@@ -28,10 +28,12 @@ const endings = [
 ] as const;
 
 /** An event's outcome. It's null if the event doesn't apply, or if we can't tell. */
-export type Ending = (typeof endings)[number] | null;
+export type EventOutcome = (typeof endings)[number] | null;
 
-export const badness = (ending: Ending | undefined): number => (ending ? endings.indexOf(ending) : 0);
-export const isFatal = (ending: Ending | undefined): boolean => badness(ending) >= badness('blocked');
+export const severityOf = (ending: EventOutcome | undefined): number =>
+  ending ? endings.indexOf(ending) : 0;
+export const isFatal = (ending: EventOutcome | undefined): boolean =>
+  severityOf(ending) >= severityOf('blocked');
 
 /** What an app can do on SIGTERM, and for how many more seconds it then listens. */
 export const sigterms = {
@@ -40,7 +42,7 @@ export const sigterms = {
   ignores: { words: 'keeps running', seconds: 86_400 },
 } as const;
 
-export interface Setup {
+export interface RehearsalSetup {
   readonly nodes: number;
   /**
    * Whether `nodes` is a default, because the CLI got no `--nodes`. A failure that more nodes might avoid is
@@ -54,11 +56,11 @@ export interface Setup {
   readonly namespace?: string | undefined;
 }
 
-export const usualSetup: Setup = { nodes: 3, startSeconds: 0, sigterm: 'stops' };
+export const defaultSetup: RehearsalSetup = { nodes: 3, startSeconds: 0, sigterm: 'stops' };
 export const NODES_MAX = 12;
 export const START_SECONDS_MAX = 600;
 
-export const appWords = ({ startSeconds, sigterm }: Setup): string =>
+export const describeApp = ({ startSeconds, sigterm }: RehearsalSetup): string =>
   `${startSeconds > 0 ? `takes ${startSeconds} s to start` : 'starts at once'} and ${sigterms[sigterm].words} on SIGTERM`;
 
 /** One stop (keyframe) in the animation of an event. */
@@ -82,7 +84,7 @@ export interface Shot {
 
 export interface EventResult {
   readonly event: EventName;
-  readonly ending: Ending;
+  readonly ending: EventOutcome;
   readonly sentence: string;
   /** The animation's keyframes. Empty if the event didn't run. */
   readonly shots: readonly Shot[];
@@ -93,7 +95,7 @@ export interface EventResult {
 }
 
 /** A line of the manifest, counted from 1. */
-export interface Line {
+export interface ManifestLine {
   readonly number: number;
   readonly text: string;
 }
@@ -117,7 +119,7 @@ export interface Finding {
   readonly rank: (typeof ranks)[number];
   readonly title: string;
   readonly text: string;
-  readonly lines: readonly Line[];
+  readonly lines: readonly ManifestLine[];
   /** The line of the manifest to annotate in a pull request. */
   readonly line: number;
   /**
@@ -141,8 +143,8 @@ export interface WorkloadReport {
   readonly unchecked: string;
 }
 
-export interface Report {
-  readonly setup: Setup;
+export interface RehearsalReport {
+  readonly setup: RehearsalSetup;
   /** In the manifest's order. */
   readonly workloads: readonly WorkloadReport[];
   readonly assumptions: readonly string[];
@@ -154,9 +156,9 @@ export interface Report {
 export const urgencyOf = (finding: Finding | undefined): number =>
   finding ? ranks.indexOf(finding.rank) : ranks.length;
 
-export function worstFirst({ workloads }: Report): WorkloadReport[] {
+export function worstFirst({ workloads }: RehearsalReport): WorkloadReport[] {
   const worstOf = ({ results }: WorkloadReport): number =>
-    Math.max(0, ...results.map(({ ending }) => badness(ending)));
+    Math.max(0, ...results.map(({ ending }) => severityOf(ending)));
   return workloads.toSorted(
     (a, b) => urgencyOf(a.findings[0]) - urgencyOf(b.findings[0]) || worstOf(b) - worstOf(a),
   );
@@ -165,7 +167,7 @@ export function worstFirst({ workloads }: Report): WorkloadReport[] {
 /**
  * Returns a workload's footnote: its minor and accepted findings, the events that ran, and the assumptions.
  */
-export function quietLine(workload: WorkloadReport): string {
+export function formatFootnote(workload: WorkloadReport): string {
   const quiet = workload.findings
     .filter(({ rank }) => rank === 'quiet')
     .map(({ title, isAccepted }) => (isAccepted ? `Accepted: ${title}` : title));
@@ -184,7 +186,7 @@ function describePlayedEvents({ findings, results }: WorkloadReport): string {
   const isWorse =
     findings.every(({ rank }) => rank === 'quiet') &&
     results.some(({ isWorseForOtherApp }) => isWorseForOtherApp);
-  return `We played ${series(played)} with a stand-in for your app.${isWorse ? ' An app that starts or stops differently does worse.' : ''}`;
+  return `We played ${formatList(played)} with a stand-in for your app.${isWorse ? ' An app that starts or stops differently does worse.' : ''}`;
 }
 
 export const NOTHING_PLAYED =

@@ -1,16 +1,16 @@
 /** Each event's verdict, in one sentence. */
 
 import { count } from '../../../explain/words.ts';
-import { timeWords } from '../../../runtime/time-words.ts';
-import type { Played } from './events.ts';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
+import type { PlayedEvent } from './events.ts';
 import { hasDeadRoute, hasNoListener, hasOutage, microsWhile } from './measures.ts';
 import { readyPods } from './stage.ts';
 import { waitsForDisk } from './unlucky-node.ts';
 
-export function sentenceOf({ event, ending, takes, stage, subject }: Played): string {
+export function describeOutcome({ event, ending, snapshots, stage, subject }: PlayedEvent): string {
   const fleet = stage.fleetOf(subject);
-  const [ready, wanted] = [readyPods(fleet).length, stage.wanted(subject)];
-  const failing = microsWhile(takes, hasDeadRoute);
+  const [ready, wanted] = [readyPods(fleet).length, stage.desiredReplicas(subject)];
+  const failing = microsWhile(snapshots, hasDeadRoute);
   switch (ending) {
     case 'unreachable':
       return wanted === 1
@@ -27,9 +27,13 @@ export function sentenceOf({ event, ending, takes, stage, subject }: Played): st
     case 'blocked':
       return 'The drain never finishes.';
     case 'outage':
-      if (stage.plan.setup.startSeconds > 0 && !hasDeadRoute(fleet) && microsWhile(takes, hasNoListener) > 0)
-        return `No Pod listens for at least ${timeWords(microsWhile(takes, (each) => hasOutage(each) || hasNoListener(each)))}.`;
-      return `No Pod is ready for at least ${timeWords(microsWhile(takes, hasOutage))}.`;
+      if (
+        stage.plan.setup.startSeconds > 0 &&
+        !hasDeadRoute(fleet) &&
+        microsWhile(snapshots, hasNoListener) > 0
+      )
+        return `No Pod listens for at least ${formatClusterTime(microsWhile(snapshots, (each) => hasOutage(each) || hasNoListener(each)))}.`;
+      return `No Pod is ready for at least ${formatClusterTime(microsWhile(snapshots, hasOutage))}.`;
     case 'loses-requests':
       return `It finishes, but some requests fail.`;
     case 'never-recovers':
@@ -40,8 +44,8 @@ export function sentenceOf({ event, ending, takes, stage, subject }: Played): st
     default:
   }
   if (event === 'start') {
-    const { micros = 0 } = takes.find((take) => readyPods(take.fleet).length >= wanted) ?? {};
-    return `${['The Pod is', 'Both Pods are'][wanted - 1] ?? `All ${wanted} Pods are`} ready in ${timeWords(micros)}.`;
+    const { micros = 0 } = snapshots.find((take) => readyPods(take.fleet).length >= wanted) ?? {};
+    return `${['The Pod is', 'Both Pods are'][wanted - 1] ?? `All ${wanted} Pods are`} ready in ${formatClusterTime(micros)}.`;
   }
   if (event === 'node-loss') {
     const end =
@@ -49,11 +53,11 @@ export function sentenceOf({ event, ending, takes, stage, subject }: Played): st
         ? `${count(ready, 'Pod')} ${ready === 1 ? 'carries' : 'carry'} on`
         : 'it recovers';
     return failing > 0
-      ? `Some requests fail for ${timeWords(failing)}, then ${end}.`
+      ? `Some requests fail for ${formatClusterTime(failing)}, then ${end}.`
       : `Other Pods stay ready, and ${end}.`;
   }
   if (event === 'drain' && subject.kind === 'DaemonSet') return "A drain leaves a DaemonSet's Pods alone.";
-  const fewest = Math.min(...takes.map((take) => readyPods(take.fleet).length));
+  const fewest = Math.min(...snapshots.map((take) => readyPods(take.fleet).length));
   if (fewest === 0 && subject.peers.length > 0)
     return "It finishes, and the Service's other Pods answer meanwhile.";
   return `It finishes, with at least ${count(fewest, 'Pod')} ready throughout.`;

@@ -3,8 +3,8 @@
  * plays slowly, and repeats play quickly.
  */
 import type { Fleet, FleetPod } from '../../../explain/questions/fleet.ts';
-import type { Played } from './events.ts';
-import type { Fault } from './fault.ts';
+import type { PlayedEvent } from './events.ts';
+import type { RehearsalFault } from './fault.ts';
 import { hasNoListener, hasOutage, losesRequests, microsWhile } from './measures.ts';
 import type { EventName, Shot } from './report.ts';
 
@@ -61,11 +61,12 @@ function describePodChange(
  * Returns the state at the start of an outage, for the last shot to show. By then, the Pods are usually back.
  */
 function evidenceOf(
-  { event, ending, takes }: Played,
+  { event, ending, snapshots }: PlayedEvent,
   idleBudget: string | undefined,
 ): Pick<Shot, 'evidence'> {
   if (ending !== 'outage') return {};
-  const take = takes.find(({ fleet }) => hasOutage(fleet)) ?? takes.find(({ fleet }) => hasNoListener(fleet));
+  const take =
+    snapshots.find(({ fleet }) => hasOutage(fleet)) ?? snapshots.find(({ fleet }) => hasNoListener(fleet));
   if (!take) return {};
   if (!hasOutage(take.fleet))
     return { evidence: { fleet: take.fleet, words: 'Ready, but not listening yet' } };
@@ -80,10 +81,10 @@ function evidenceOf(
   return { evidence: { fleet: take.fleet, words, idleBudget } };
 }
 
-export function shotsOf(played: Played, sentence: string, fault: Fault | undefined): Shot[] {
-  const { event, takes } = played;
-  const changes = takes.flatMap(({ fleet }, index) => {
-    const before = takes[index - 1];
+export function buildShots(played: PlayedEvent, sentence: string, fault: RehearsalFault | undefined): Shot[] {
+  const { event, snapshots } = played;
+  const changes = snapshots.flatMap(({ fleet }, index) => {
+    const before = snapshots[index - 1];
     const change = before && describeFleetChange(before.fleet, fleet);
     return change ? [{ index, name: change[0], caption: change[1] }] : [];
   });
@@ -93,7 +94,7 @@ export function shotsOf(played: Played, sentence: string, fault: Fault | undefin
   const selected = changes.filter(
     (change) => firsts.includes(change) || others.indexOf(change) % stride === 0,
   );
-  const hasRequests = event !== 'start' && takes[0]?.fleet.pods.some(({ requests }) => requests);
+  const hasRequests = event !== 'start' && snapshots[0]?.fleet.pods.some(({ requests }) => requests);
   return [
     { index: 0, name: 'Before', caption: openings[event], seconds: 0 },
     ...selected.map((change) => ({
@@ -101,7 +102,7 @@ export function shotsOf(played: Played, sentence: string, fault: Fault | undefin
       seconds: firsts.includes(change) ? SLOW_SECONDS : QUICK_SECONDS,
     })),
     {
-      index: takes.length - 1,
+      index: snapshots.length - 1,
       name: 'The end',
       caption: sentence,
       seconds: 1,
@@ -109,7 +110,7 @@ export function shotsOf(played: Played, sentence: string, fault: Fault | undefin
       deadEnd: played.ending === 'unreachable' ? fault?.title.replace(/`|\.$/g, '') : undefined,
     },
   ].flatMap(({ index, ...shot }) => {
-    const [take, past] = [takes[index], takes.slice(0, index + 1)];
+    const [take, past] = [snapshots[index], snapshots.slice(0, index + 1)];
     const failedMicros = hasRequests ? microsWhile(past, losesRequests) : undefined;
     const outageMicros = event === 'start' ? 0 : microsWhile(past, hasOutage);
     return take ? [{ ...shot, ...take, failedMicros, outageMicros }] : [];

@@ -1,21 +1,21 @@
 /** The entry of rehearsal.js, which rehearses a manifest in the sandbox and sends the page each report. */
 import { host } from '#engine';
-import { BadInput, type Problem } from '../../../explain/manifest/bad-input.ts';
+import { BadInput, type InputProblem } from '../../../explain/manifest/bad-input.ts';
 import { rehearse } from './rehearse.ts';
-import { NOTHING_PLAYED, type Report, type Setup } from './report.ts';
+import { NOTHING_PLAYED, type RehearsalReport, type RehearsalSetup } from './report.ts';
 import type { Disk } from './sources/disk.ts';
-import { SeveralOverlays } from './sources/kustomize.ts';
+import { SeveralOverlaysError } from './sources/kustomize.ts';
 import { filesOfFolder, readSources } from './sources/sources.ts';
 
-export type Rehearsed = { readonly report: Report } | { readonly problem: Problem };
+export type RehearsalMessage = { readonly report: RehearsalReport } | { readonly problem: InputProblem };
 
 /**
  * The result of combining a reader's files into one manifest. If several Kustomize overlays conflict,
  * `overlays` lists them for the reader to pick from.
  */
-export interface Built {
+export interface BuiltManifest {
   readonly manifest?: string;
-  readonly problem?: Problem | undefined;
+  readonly problem?: InputProblem | undefined;
   readonly overlays?: readonly string[];
 }
 
@@ -25,7 +25,7 @@ export interface Built {
  * @param folder the overlay to build, such as `shop/prod`, or empty for all files
  */
 export async function showBuilt(texts: Readonly<Record<string, string>>, folder: string): Promise<void> {
-  const send = (built: Built): void => host.output({ kind: 'object', value: { built } }, '');
+  const send = (built: BuiltManifest): void => host.output({ kind: 'object', value: { built } }, '');
   const disk: Disk = { read: async (path) => texts[path], nameOf: (path) => path.slice(1) };
   const paths = Object.keys(texts)
     .filter((path) => !/\/\.[^/]*$/.test(path))
@@ -35,13 +35,14 @@ export async function showBuilt(texts: Readonly<Record<string, string>>, folder:
     send({ manifest: (await readSources(disk, filesOfFolder(folder && `/${folder}`, paths))).text });
   } catch (error) {
     if (!(error instanceof BadInput)) throw error;
-    const overlays = error instanceof SeveralOverlays ? error.folders : [];
+    const overlays = error instanceof SeveralOverlaysError ? error.folders : [];
     send({ problem: { message: error.message, quote: error.quote }, overlays });
   }
 }
 
-export async function showRehearsal(manifest: string, setup: Setup): Promise<void> {
-  const send = (rehearsed: Rehearsed): void => host.output({ kind: 'object', value: { rehearsed } }, '');
+export async function showRehearsal(manifest: string, setup: RehearsalSetup): Promise<void> {
+  const send = (rehearsed: RehearsalMessage): void =>
+    host.output({ kind: 'object', value: { rehearsed } }, '');
   // Don't register clusters with the host. The page doesn't need their traces, and they'd all stay in memory.
   host.clusterCreated = () => {};
   try {

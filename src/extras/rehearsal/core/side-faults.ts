@@ -2,12 +2,12 @@
 import { workloadKey } from '../../../explain/questions/fleet.ts';
 import { missingRequestIn } from '../../../explain/why/messages/clues.ts';
 import { code } from '../../../explain/words.ts';
-import type { Played } from './events.ts';
-import type { Fault } from './fault.ts';
+import type { PlayedEvent } from './events.ts';
+import type { RehearsalFault } from './fault.ts';
 import type { Autoscaler } from './plan.ts';
-import { field, longerGrace } from './remedies.ts';
+import { extendGracePeriod, field } from './remedies.ts';
 
-export function sideFaultOf(played: Played): Fault | undefined {
+export function findSideFault(played: PlayedEvent): RehearsalFault | undefined {
   if (played.event === 'start') return findAutoscalerWithoutRequests(played);
   return played.event === 'rollout' ? findSlowHook(played) : undefined;
 }
@@ -15,7 +15,7 @@ export function sideFaultOf(played: Played): Fault | undefined {
 function findAutoscalerWithoutRequests({
   stage,
   subject: { autoscaler, containers },
-}: Played): Fault | undefined {
+}: PlayedEvent): RehearsalFault | undefined {
   if (!autoscaler) return undefined;
   const stored = stage.watch
     .list<Autoscaler>('HorizontalPodAutoscaler')
@@ -40,12 +40,12 @@ function findAutoscalerWithoutRequests({
  * Finds a preStop hook that uses up the grace period. The sign is that SIGTERM, which normally follows the
  * hook, only came when that period was over.
  */
-function findSlowHook({ stage, subject, takes }: Played): Fault | undefined {
+function findSlowHook({ stage, subject, snapshots }: PlayedEvent): RehearsalFault | undefined {
   const grace = subject.spec.terminationGracePeriodSeconds ?? 30;
   const hooked = subject.containers.filter(({ container }) => container.lifecycle?.preStop);
-  const take = takes.find(({ fleet }) => fleet.pods.some(({ state }) => state === 'stopping'));
+  const take = snapshots.find(({ fleet }) => fleet.pods.some(({ state }) => state === 'stopping'));
   const pod = take?.fleet.pods.find(({ state }) => state === 'stopping');
-  const began = stage.cluster.now - (takes.at(-1)?.micros ?? 0);
+  const began = stage.cluster.now - (snapshots.at(-1)?.micros ?? 0);
   const late = hooked.find(({ container }) => {
     const signal = stage.cluster.trace
       .ofKind('container.signaled')
@@ -66,6 +66,6 @@ function findSlowHook({ stage, subject, takes }: Played): Fault | undefined {
       subject.at('terminationGracePeriodSeconds'),
       { ...late.place, path: [...late.place.path, 'lifecycle', 'preStop'] },
     ],
-    remedies: [longerGrace(subject, sleep + 30)],
+    remedies: [extendGracePeriod(subject, sleep + 30)],
   };
 }

@@ -5,19 +5,24 @@
 import { Cluster, type Pod } from '#engine';
 import type { Event } from '../../../engine/api/generated/core-v1.ts';
 import { readKinds } from '../../../engine/workbench/export/fields.ts';
-import { type Applied, applyValid } from '../../../explain/manifest/apply.ts';
-import { causeOfPod, causeOfRejection, exportOf, inManifest } from '../../../explain/manifest/diagnosis.ts';
-import { prepare } from '../../../explain/manifest/fit.ts';
-import { type Workload, wantedBy } from '../../../explain/manifest/workloads.ts';
+import { type ApplyResult, applyOrThrow } from '../../../explain/manifest/apply.ts';
+import {
+  buildClusterExport,
+  causeOfRejection,
+  diagnosePod,
+  locateInManifest,
+} from '../../../explain/manifest/diagnosis.ts';
+import { createAssumedObjects } from '../../../explain/manifest/fit.ts';
+import { desiredPodCount, type Workload } from '../../../explain/manifest/workloads.ts';
 import { type Fleet, type FleetPod, FleetWatch, workloadKey } from '../../../explain/questions/fleet.ts';
 import { stateOf } from '../../../explain/questions/pod-state.ts';
 import type { Cause } from '../../../explain/why/causes/cause.ts';
 import { clueIn } from '../../../explain/why/messages/clues.ts';
-import type { Plan, Subject } from './plan.ts';
+import type { RehearsalPlan, RehearsedWorkload } from './plan.ts';
 import { sigterms } from './report.ts';
 import { UnluckyNode } from './unlucky-node.ts';
 
-export interface Take {
+export interface FleetSnapshot {
   /** The simulated time since the event began. */
   readonly micros: number;
   readonly fleet: Fleet;
@@ -35,13 +40,13 @@ export const readyPods = ({ pods, nodes }: Fleet): FleetPod[] =>
     ({ state, node }) => state === 'ready' && !nodes.some(({ name, isDown }) => isDown && name === node),
   );
 
-export class Stage {
+export class RehearsalStage {
   readonly cluster: Cluster;
   readonly watch = new FleetWatch();
-  readonly plan: Plan;
+  readonly plan: RehearsalPlan;
   readonly #onPodChange: (() => void) | undefined;
-  readonly #snapshots = new Map<Subject, Take[]>();
-  readonly #lastJson = new Map<Subject, string>();
+  readonly #snapshots = new Map<RehearsedWorkload, FleetSnapshot[]>();
+  readonly #lastJson = new Map<RehearsedWorkload, string>();
   /**
    * The states that each Pod has been in. A crashing Pod repeats the same ones, which doesn't count as
    * progress.
@@ -51,12 +56,12 @@ export class Stage {
    * The first Pod of each workload whose `nodeName` doesn't exist. It's saved for the diagnosis, because
    * Kubernetes deletes it and every replacement.
    */
-  readonly #orphans = new Map<Subject, Pod>();
+  readonly #orphans = new Map<RehearsedWorkload, Pod>();
   #lastProgressAt = 0;
   #began = 0;
 
   /** @param onPodChange called whenever a Pod reaches a new state */
-  constructor(plan: Plan, onPodChange?: () => void) {
+  constructor(plan: RehearsalPlan, onPodChange?: () => void) {
     this.plan = plan;
     this.#onPodChange = onPodChange;
     const server = {
@@ -72,19 +77,19 @@ export class Stage {
   }
 
   /** Prepares the cluster and applies the manifest. Throws BadInput if kubectl rejects an object. */
-  async apply(): Promise<Applied> {
+  async apply(): Promise<ApplyResult> {
     const { cluster, watch, plan } = this;
     await cluster.sleep('0s');
     for (const { kv } of cluster.trace.untraced) watch.store(kv.key, kv.value);
-    for (const event of cluster.trace.events) watch.take(event);
-    cluster.trace.subscribe((event) => watch.take(event) && this.#record());
-    await prepare(cluster, plan.fit);
-    this.begin();
-    return applyValid(cluster, plan.applied, plan.setup.namespace);
+    for (const event of cluster.trace.events) watch.handleEvent(event);
+    cluster.trace.subscribe((event) => watch.handleEvent(event) && this.#record());
+    await createAssumedObjects(cluster, plan.fit);
+    this.startRecording();
+    return applyOrThrow(cluster, plan.applied, plan.setup.namespace);
   }
 
   /** Discards the snapshots so far, and starts recording a new event. */
-  begin(): void {
+  startRecording(): void {
     this.#began = this.#lastProgressAt = this.cluster.now;
     this.#snapshots.clear();
     this.#lastJson.clear();
@@ -92,14 +97,14 @@ export class Stage {
   }
 
   /** Returns a workload's snapshots so far, ending with its current state. */
-  takesOf(subject: Subject): Take[] {
+  snapshotsOf(subject: RehearsedWorkload): FleetSnapshot[] {
     return [
       ...(this.#snapshots.get(subject) ?? []),
       { micros: this.cluster.now - this.#began, fleet: this.fleetOf(subject) },
     ];
   }
 
-  fleetOf({ key, peers }: Subject): Fleet {
+  fleetOf({ key, peers }: RehearsedWorkload): Fleet {
     const hasReadyPeers = peers.some((peer) =>
       readyPods(this.watch.fleet(peer)).some(({ requests }) => requests !== 'failed'),
     );
@@ -107,7 +112,7 @@ export class Stage {
   }
 
   /** The name of a container that a probe has killed while it was starting. Without a readiness probe, it looks ready. */
-  killedByProbe(subject: Subject): string | undefined {
+  killedByProbe(subject: RehearsedWorkload): string | undefined {
     if (this.plan.setup.startSeconds === 0) return undefined;
     const uids = this.podsOf(subject).map(({ metadata }) => metadata.uid);
     return this.watch
@@ -117,37 +122,41 @@ export class Stage {
       .find((clue) => clue?.kind === 'killed by probe')?.value;
   }
 
-  podsOf({ key }: Subject): Pod[] {
+  podsOf({ key }: RehearsedWorkload): Pod[] {
     return this.watch.list<Pod>('Pod').filter((pod) => this.watch.workloadOf(pod) === key);
   }
 
   /** What keeps the workload's next Pod from getting ready, going by the cluster's present state. */
-  async causeOf(subject: Subject): Promise<Cause | undefined> {
+  async causeOf(subject: RehearsedWorkload): Promise<Cause | undefined> {
     const { rejection } = this.fleetOf(subject);
     const orphan = this.#orphans.get(subject);
     const pod = orphan ?? this.podsOf(subject).find((each) => !['ready', 'stopping'].includes(stateOf(each)));
     const stored = [...readKinds.keys()].flatMap((kind) => this.watch.list(kind));
     const cause = pod
-      ? await causeOfPod(exportOf(orphan ? [...stored, orphan] : stored), pod)
+      ? await diagnosePod(buildClusterExport(orphan ? [...stored, orphan] : stored), pod)
       : rejection && causeOfRejection(rejection);
     const { manifest, mismatches } = this.plan;
-    return cause ? inManifest(cause, manifest.objects, subject.document, mismatches) : undefined;
+    return cause ? locateInManifest(cause, manifest.objects, subject.document, mismatches) : undefined;
   }
 
-  stored<T extends Workload = Workload>({ kind, key }: Subject): T | undefined {
+  stored<T extends Workload = Workload>({ kind, key }: RehearsedWorkload): T | undefined {
     return this.watch.list<T>(kind).find((each) => workloadKey(each) === key);
   }
 
-  wanted(subject: Subject): number {
+  desiredReplicas(subject: RehearsedWorkload): number {
     const stored = this.stored(subject);
-    return Math.max(1, (stored && wantedBy(stored)) ?? 1, subject.autoscaler?.[0].spec?.minReplicas ?? 1);
+    return Math.max(
+      1,
+      (stored && desiredPodCount(stored)) ?? 1,
+      subject.autoscaler?.[0].spec?.minReplicas ?? 1,
+    );
   }
 
   /** Whether a workload has all its Pods, all are ready, and none is terminating. */
-  isWhole(subject: Subject): boolean {
+  isFullyReady(subject: RehearsedWorkload): boolean {
     const fleet = this.fleetOf(subject);
     return (
-      fleet.pods.length >= this.wanted(subject) &&
+      fleet.pods.length >= this.desiredReplicas(subject) &&
       readyPods(fleet).length === fleet.pods.length &&
       !this.killedByProbe(subject)
     );
@@ -179,13 +188,13 @@ export class Stage {
   }
 
   /** Lets time pass until `isDone`, or until nothing new has happened for a while. */
-  async until(isDone: () => boolean, atLeastSeconds = 0): Promise<void> {
+  async runUntil(isDone: () => boolean, atLeastSeconds = 0): Promise<void> {
     const { cluster, plan } = this;
     const from = cluster.now;
     // Limit the number of state changes, because a controller whose Pods fail at once makes new ones forever.
     const seenMax =
       this.#seen.size +
-      20 * plan.subjects.reduce((sum, each) => sum + this.wanted(each) + plan.setup.nodes, 0);
+      20 * plan.subjects.reduce((sum, each) => sum + this.desiredReplicas(each) + plan.setup.nodes, 0);
     while (!isDone() && this.#seen.size < seenMax) {
       const quiet = (cluster.now - Math.max(from, this.#lastProgressAt)) / 1e6;
       if (quiet > this.patience && cluster.now - from > atLeastSeconds * 1e6) return;
@@ -196,7 +205,7 @@ export class Stage {
     await cluster.sleep(`${2 + plan.setup.startSeconds}s`);
   }
 
-  #noteOrphan(subject: Subject): void {
+  #noteOrphan(subject: RehearsedWorkload): void {
     const { nodeName } = subject.spec;
     if (!nodeName || this.watch.list('Node').some(({ metadata }) => metadata.name === nodeName)) return;
     const pod = this.podsOf(subject).find(({ spec }) => spec.nodeName === nodeName);

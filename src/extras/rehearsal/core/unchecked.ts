@@ -4,13 +4,13 @@ import type { Container, Service } from '../../../engine/api/generated/core-v1.t
 import type { NetworkPolicy } from '../../../engine/api/generated/networking-v1.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
 import { labelSelector } from '../../../engine/api/selectors.ts';
-import { customScaler } from '../../../explain/manifest/custom-resources.ts';
-import { namespaceOf, type Template, wellFormed } from '../../../explain/manifest/templates.ts';
-import { code, count, named, series } from '../../../explain/words.ts';
+import { findCustomScaler } from '../../../explain/manifest/custom-resources.ts';
+import { findWellFormed, namespaceOf, type WorkloadTemplate } from '../../../explain/manifest/templates.ts';
+import { code, count, formatList, formatNamed } from '../../../explain/words.ts';
 import { hasLastingVolume, outsideClaimOf } from './volumes.ts';
 
-export const uncheckedWords = (
-  template: Template,
+export const describeUnchecked = (
+  template: WorkloadTemplate,
   services: readonly Service[],
   objects: readonly KubeObject[],
 ): string =>
@@ -38,21 +38,21 @@ function assumedProbes({
     .map((port) => String(ports.find((each) => each.name === port)?.containerPort ?? port));
   if (asked.length === 0) return undefined;
   const declared = ports.map(({ containerPort }) => String(containerPort));
-  const assumed = `We assumed that ${code(name)} answers its probes on ${named('port', [...new Set(asked)])}`;
+  const assumed = `We assumed that ${code(name)} answers its probes on ${formatNamed('port', [...new Set(asked)])}`;
   return declared.length > 0 && asked.some((port) => !declared.includes(port))
-    ? `${assumed}, although it only declares ${series(declared.map(code))}. If it doesn't, the Pod never gets ready, or keeps restarting.`
+    ? `${assumed}, although it only declares ${formatList(declared.map(code))}. If it doesn't, the Pod never gets ready, or keeps restarting.`
     : `${assumed}.`;
 }
 
-function assumedReplicas(template: Template, objects: readonly KubeObject[]): string | undefined {
-  const scaler = customScaler(template, objects);
+function assumedReplicas(template: WorkloadTemplate, objects: readonly KubeObject[]): string | undefined {
+  const scaler = findCustomScaler(template, objects);
   return (
     scaler &&
     `We assumed ${count(template.replicas, 'replica')}, but the ${scaler.kind} ${code(scaler.metadata.name)} may set another number.`
   );
 }
 
-function uncheckedRequests({ spec }: Template, services: readonly Service[]): string | undefined {
+function uncheckedRequests({ spec }: WorkloadTemplate, services: readonly Service[]): string | undefined {
   const because = (reason: string): string => `We didn't check requests, because ${reason}.`;
   const proxied = services.filter((service) => service.spec?.clusterIP !== 'None');
   const ports = proxied.flatMap((service) => service.spec?.ports ?? []);
@@ -68,11 +68,11 @@ function uncheckedRequests({ spec }: Template, services: readonly Service[]): st
  * which we don't know.
  */
 function uncheckedPolicy(
-  { namespace, labels }: Template,
+  { namespace, labels }: WorkloadTemplate,
   objects: readonly KubeObject[],
 ): string | undefined {
   const [policy] =
-    wellFormed<NetworkPolicy>(objects, 'NetworkPolicy').find(
+    findWellFormed<NetworkPolicy>(objects, 'NetworkPolicy').find(
       ([each]) =>
         namespaceOf(each) === namespace && labelSelector(each.spec?.podSelector ?? {}).matches(labels),
     ) ?? [];
@@ -81,7 +81,7 @@ function uncheckedPolicy(
   );
 }
 
-function uncheckedDisk(template: Template, objects: readonly KubeObject[]): string | undefined {
+function uncheckedDisk(template: WorkloadTemplate, objects: readonly KubeObject[]): string | undefined {
   const unknown = outsideClaimOf(template, objects);
   return (
     unknown &&
@@ -90,9 +90,9 @@ function uncheckedDisk(template: Template, objects: readonly KubeObject[]): stri
 }
 
 /** Sentences about the workloads that get no verdict, such as Jobs. */
-export function uncheckedWorkloads(skipped: readonly Template[]): string[] {
-  const names = (templates: readonly Template[]): string =>
-    series(templates.map(({ workload: { kind, metadata } }) => `the ${kind} ${code(metadata.name)}`));
+export function describeSkippedWorkloads(skipped: readonly WorkloadTemplate[]): string[] {
+  const names = (templates: readonly WorkloadTemplate[]): string =>
+    formatList(templates.map(({ workload: { kind, metadata } }) => `the ${kind} ${code(metadata.name)}`));
   const idle = skipped.filter(({ replicas }) => replicas === 0);
   const others = skipped.filter((each) => !idle.includes(each));
   return [

@@ -4,15 +4,15 @@
  */
 import type { KubeObject } from '../../../engine/api/object.ts';
 import {
-  customPodOwner,
   customResourcesIn,
-  customScaler,
+  findCustomPodOwner,
+  findCustomScaler,
 } from '../../../explain/manifest/custom-resources.ts';
-import { type Guess, guessesIn } from '../../../explain/manifest/placeholders.ts';
+import { guessesIn, type PlaceholderGuess } from '../../../explain/manifest/placeholders.ts';
 import type { Cause } from '../../../explain/why/causes/cause.ts';
-import { code, count, named } from '../../../explain/words.ts';
-import type { Played } from './events.ts';
-import type { Fault } from './fault.ts';
+import { code, count, formatNamed } from '../../../explain/words.ts';
+import type { PlayedEvent } from './events.ts';
+import type { RehearsalFault } from './fault.ts';
 import type { Remedy } from './remedies.ts';
 
 /**
@@ -29,13 +29,13 @@ const placementCauses: readonly Cause['kind'][] = [
 const referenceCauses: readonly Cause['kind'][] = ['no object', 'no key', 'not admitted', 'claim'];
 
 /** A sentence about what a failure depends on, if we can't know it. */
-export function unknownBehind(played: Played, fault: Fault): string | undefined {
+export function describeUnknownFactor(played: PlayedEvent, fault: RehearsalFault): string | undefined {
   const custom = customResourceBehind(played, fault);
   if (custom)
     return `It depends on the ${custom.kind} ${code(custom.metadata.name)}, whose operator we don't run.`;
   if (fault.rank !== 'fatal') return undefined;
   const variables = [...new Set(guessesBehind(played, fault).flatMap((guess) => guess.variables))];
-  if (variables.length > 0) return `It depends on ${named('placeholder', variables)}.`;
+  if (variables.length > 0) return `It depends on ${formatNamed('placeholder', variables)}.`;
   const { cause, event, ending } = played;
   const namespace = namespaceBehind(played, fault);
   if (namespace) return `It depends on whether you apply the manifest in ${code(namespace)}.`;
@@ -51,13 +51,18 @@ export function unknownBehind(played: Played, fault: Fault): string | undefined 
 }
 
 /** A custom resource that may add Pods, or create what a Pod is waiting for. */
-function customResourceBehind({ stage, subject, cause }: Played, fault: Fault): KubeObject | undefined {
+function customResourceBehind(
+  { stage, subject, cause }: PlayedEvent,
+  fault: RehearsalFault,
+): KubeObject | undefined {
   const { objects } = stage.plan.manifest;
   if (fault.rank === 'quiet') return undefined;
   if (fault.needsMorePods) {
     const { budget } = fault.needsMorePods;
     const labels = budget?.spec?.selector?.matchLabels;
-    return customScaler(subject, objects) ?? (budget && labels && customPodOwner(budget, labels, objects));
+    return (
+      findCustomScaler(subject, objects) ?? (budget && labels && findCustomPodOwner(budget, labels, objects))
+    );
   }
   const { object, name } = (cause && referenceCauses.includes(cause.kind) && cause.clues[0]) || {};
   if (!object || !name) return undefined;
@@ -71,7 +76,10 @@ function customResourceBehind({ stage, subject, cause }: Played, fault: Fault): 
  * Adds a note to a fault that more nodes might avoid. Also makes it a warning, unless the user chose the node
  * count.
  */
-export function withNodeCount({ stage, subject, cause, event }: Played, fault: Fault): Fault {
+export function withNodeCount(
+  { stage, subject, cause, event }: PlayedEvent,
+  fault: RehearsalFault,
+): RehearsalFault {
   const { setup, subjects } = stage.plan;
   // A DaemonSet grows with the cluster, and a Pod that names its nodes has no use for others.
   const { nodeName, nodeSelector, affinity } = subject.spec;
@@ -87,7 +95,7 @@ export function withNodeCount({ stage, subject, cause, event }: Played, fault: F
       : cause && [...placementCauses, 'podCount'].includes(cause.kind);
   if (!lacksNode || isPinned || (fault.rank !== 'fatal' && fault.id !== 'stranded')) return fault;
   const isOnePerNode = subjects.length === 1 && (fault.id === 'ports' || fault.id === 'antiAffinity');
-  const needed = stage.wanted(subject) + (event === 'start' ? 0 : 1);
+  const needed = stage.desiredReplicas(subject) + (event === 'start' ? 0 : 1);
   const need =
     isOnePerNode && needed > setup.nodes
       ? `It needs at least ${count(needed, 'node')}`
@@ -105,7 +113,10 @@ export function withNodeCount({ stage, subject, cause, event }: Played, fault: F
  * Returns the `--namespace` that would avoid a failure. Ignores a namespace that the manifest creates, since
  * it's then meant to work without the flag.
  */
-function namespaceBehind({ stage: { plan }, subject }: Played, fault: Fault): string | undefined {
+function namespaceBehind(
+  { stage: { plan }, subject }: PlayedEvent,
+  fault: RehearsalFault,
+): string | undefined {
   const obstacles = plan.mismatches.filter(
     ({ workload, isDeadEnd, blocks }) => workload === subject.document && (isDeadEnd || blocks),
   );
@@ -117,7 +128,10 @@ function namespaceBehind({ stage: { plan }, subject }: Played, fault: Fault): st
 }
 
 /** Returns the values that we made up for the manifest's placeholders, and that may have caused the fault. */
-function guessesBehind({ stage, cause, ending }: Played, { places }: Fault): Guess[] {
+function guessesBehind(
+  { stage, cause, ending }: PlayedEvent,
+  { places }: RehearsalFault,
+): PlaceholderGuess[] {
   const { guesses } = stage.plan.manifest;
   // A workload is never reported as unreachable because of a guessed value.
   if (ending === 'unreachable') return [];
@@ -133,7 +147,7 @@ function guessesBehind({ stage, cause, ending }: Played, { places }: Fault): Gue
   return guessesIn(guesses, places).filter(({ value }) => typeof value !== 'string');
 }
 
-export const asWarning = (fault: Fault, unknown: string): Fault => ({
+export const asWarning = (fault: RehearsalFault, unknown: string): RehearsalFault => ({
   ...fault,
   rank: 'depends',
   text: `${fault.text} ${unknown}`,
@@ -141,9 +155,9 @@ export const asWarning = (fault: Fault, unknown: string): Fault => ({
 });
 
 /** Whether a fix would overwrite a placeholder, or copy our made-up name or port into the reader's file. */
-export function touchesGuess({ edits, adds }: Remedy, guesses: readonly Guess[]): boolean {
+export function touchesGuess({ edits, adds }: Remedy, guesses: readonly PlaceholderGuess[]): boolean {
   const written = JSON.stringify([edits.map(({ value }) => value), adds]);
-  const isCopied = ({ value, place }: Guess): boolean =>
+  const isCopied = ({ value, place }: PlaceholderGuess): boolean =>
     (typeof value === 'string' || place.path.at(-1) === 'containerPort') &&
     written.includes(JSON.stringify(value));
   return guessesIn(guesses, edits).length > 0 || guesses.some(isCopied);

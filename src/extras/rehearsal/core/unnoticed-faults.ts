@@ -3,10 +3,10 @@
  * and its cluster has spare capacity.
  */
 import { code } from '../../../explain/words.ts';
-import type { Played } from './events.ts';
-import type { Fault } from './fault.ts';
-import { impatientProbe } from './probe-faults.ts';
-import { deviceOf, field, strategyOf } from './remedies.ts';
+import type { PlayedEvent } from './events.ts';
+import type { RehearsalFault } from './fault.ts';
+import { findImpatientProbe } from './probe-faults.ts';
+import { deviceOf, field, strategyPathOf } from './remedies.ts';
 import { isFatal } from './report.ts';
 import { readyPods } from './stage.ts';
 import { hasLastingVolume, outsideClaimOf } from './volumes.ts';
@@ -14,18 +14,21 @@ import { hasLastingVolume, outsideClaimOf } from './volumes.ts';
 /** Matches the images of databases whose data matters. Redis is left out, because it's often just a cache. */
 const DURABLE_DATABASES = /(?:^|\/)(?:postgres(?:ql)?|postgis|mysql|mariadb|mongo(?:db)?)(?:[:@]|$)/;
 
-export function unnoticedFaultOf(played: Played): Fault | undefined {
+export function findUnnoticedFault(played: PlayedEvent): RehearsalFault | undefined {
   const { event, ending } = played;
   if (event === 'drain') return findHostPathFault(played) ?? findEmptyDatabaseFault(played);
   if (event === 'rollout')
     return !isFatal(ending) && waitsForNewPod(played)
       ? (findHeldDiskFault(played) ?? findHeldDeviceFault(played))
       : undefined;
-  return event === 'start' && ending !== 'stuck' ? impatientProbe(played) : undefined;
+  return event === 'start' && ending !== 'stuck' ? findImpatientProbe(played) : undefined;
 }
 
-function findHostPathFault({ subject: { nodeData, spec }, takes }: Played): Fault | undefined {
-  const nodes = new Set(takes.flatMap(({ fleet }) => fleet.pods.flatMap(({ node }) => node ?? [])));
+function findHostPathFault({
+  subject: { nodeData, spec },
+  snapshots,
+}: PlayedEvent): RehearsalFault | undefined {
+  const nodes = new Set(snapshots.flatMap(({ fleet }) => fleet.pods.flatMap(({ node }) => node ?? [])));
   if (!nodeData || nodes.size < 2) return undefined;
   // All our nodes get the labels that a Pod asks for, but only one of the reader's may have them.
   const picksNodes =
@@ -42,7 +45,7 @@ function findHostPathFault({ subject: { nodeData, spec }, takes }: Played): Faul
   };
 }
 
-function findEmptyDatabaseFault({ subject }: Played): Fault | undefined {
+function findEmptyDatabaseFault({ subject }: PlayedEvent): RehearsalFault | undefined {
   // With a `command`, the image is often only there for a client such as `psql`.
   const database = subject.containers.find(
     ({ container: { image = '', command }, isInit }) => !isInit && !command && DURABLE_DATABASES.test(image),
@@ -60,19 +63,19 @@ function findEmptyDatabaseFault({ subject }: Played): Fault | undefined {
 }
 
 /** Whether the rollout kept all its old Pods until a new one was ready. */
-const waitsForNewPod = ({ takes, stage, subject }: Played): boolean =>
-  takes.every(({ fleet }) => readyPods(fleet).length >= stage.wanted(subject));
+const waitsForNewPod = ({ snapshots, stage, subject }: PlayedEvent): boolean =>
+  snapshots.every(({ fleet }) => readyPods(fleet).length >= stage.desiredReplicas(subject));
 
 /**
  * Warns that a rollout can get stuck on a ReadWriteOnce disk from outside the manifest. Only applies to one
  * replica, because several replicas evidently can share the claim.
  */
-function findHeldDiskFault({ stage, subject }: Played): Fault | undefined {
+function findHeldDiskFault({ stage, subject }: PlayedEvent): RehearsalFault | undefined {
   const { manifest, setup } = stage.plan;
   const claim = outsideClaimOf(subject, manifest.objects);
   const { nodeName, nodeSelector, volumes = [] } = subject.spec;
   const hasOneNode = setup.nodes === 1 || nodeName || nodeSelector?.['kubernetes.io/hostname'];
-  if (!claim || hasOneNode || stage.wanted(subject) > 1) return undefined;
+  if (!claim || hasOneNode || stage.desiredReplicas(subject) > 1) return undefined;
   const volume = volumes.findIndex((each) => each.persistentVolumeClaim?.claimName === claim);
   return {
     id: 'attached elsewhere',
@@ -80,12 +83,12 @@ function findHeldDiskFault({ stage, subject }: Played): Fault | undefined {
     title: `A rollout can get stuck if ${code(claim)} is a ReadWriteOnce disk.`,
     text: "The old Pod keeps the disk until the new one is ready, and the new one can't get it on another node. That's fine if several nodes can mount that volume.",
     step: 27,
-    places: [field(subject.document, strategyOf(subject)), subject.at('volumes', volume)],
+    places: [field(subject.document, strategyPathOf(subject)), subject.at('volumes', volume)],
     remedies: [],
   };
 }
 
-function findHeldDeviceFault({ subject }: Played): Fault | undefined {
+function findHeldDeviceFault({ subject }: PlayedEvent): RehearsalFault | undefined {
   const device = deviceOf(subject);
   if (!device) return undefined;
   return {
@@ -95,7 +98,7 @@ function findHeldDeviceFault({ subject }: Played): Fault | undefined {
     text: 'An old Pod keeps its device until a new one is ready. If no node has a free one, the rollout never finishes.',
     step: 27,
     places: [
-      field(subject.document, strategyOf(subject)),
+      field(subject.document, strategyPathOf(subject)),
       ...subject.containers.map(({ place }) => ({
         ...place,
         path: [...place.path, 'resources', 'limits', device],

@@ -3,8 +3,8 @@
 import { isDiskDriver } from '../../../engine/api/attachable-volumes.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from '../../../engine/api/generated/core-v1.ts';
 import type { KubeObject } from '../../../engine/api/object.ts';
-import type { Place } from '../../../explain/manifest/lines.ts';
-import { namespaceOf, type Template, wellFormed } from '../../../explain/manifest/templates.ts';
+import type { FieldPlace } from '../../../explain/manifest/lines.ts';
+import { findWellFormed, namespaceOf, type WorkloadTemplate } from '../../../explain/manifest/templates.ts';
 import { claimsOf } from './unlucky-node.ts';
 
 /** The volume types of which each Pod gets its own copy. */
@@ -17,7 +17,7 @@ const PRIVATE_VOLUMES = ['emptyDir', 'ephemeral', 'configMap', 'secret', 'projec
 const NODE_PATHS =
   /^\/(?:$|(?:dev|proc|sys|run|etc|boot|lib|lib64|s?bin|usr\/(?:s?bin|lib|src|share)|opt\/cni|var\/(?:run|log|cache|lib\/(?:kubelet|docker|containerd)))(?:\/|$)|tmp\/?$)|\.sock$/;
 
-const isWritten = ({ containers }: Template, volume: string): boolean =>
+const isWritten = ({ containers }: WorkloadTemplate, volume: string): boolean =>
   containers.some(({ container }) =>
     container.volumeMounts?.some(({ name, readOnly }) => name === volume && !readOnly),
   );
@@ -26,7 +26,7 @@ const isWritten = ({ containers }: Template, volume: string): boolean =>
  * Whether the Pods have a claim, or write to another shared volume. Two such Pods can pass the rehearsal and
  * still corrupt their data.
  */
-export const sharesFolder = (template: Template): boolean =>
+export const sharesFolder = (template: WorkloadTemplate): boolean =>
   (template.spec.volumes ?? []).some(
     (volume) =>
       volume.persistentVolumeClaim ||
@@ -34,24 +34,24 @@ export const sharesFolder = (template: Template): boolean =>
   );
 
 /** Whether one of a Pod's volumes is still there after the Pod is deleted. */
-export const hasLastingVolume = (template: Template): boolean =>
+export const hasLastingVolume = (template: WorkloadTemplate): boolean =>
   sharesFolder(template) || Boolean(template.workload.spec?.volumeClaimTemplates?.length);
 
 export interface NodeData {
   /** The path on the node, such as `/srv/ledger`. */
   readonly path: string;
-  readonly place: Place;
+  readonly place: FieldPlace;
 }
 
 /** A `hostPath` that the app writes to: its own, or that of a PersistentVolume that isn't tied to a node. */
-export function nodeDataOf(template: Template, objects: readonly KubeObject[]): NodeData | undefined {
+export function nodeDataOf(template: WorkloadTemplate, objects: readonly KubeObject[]): NodeData | undefined {
   const { spec, workload, namespace, at } = template;
   const written = (spec.volumes ?? [])
     .map((volume, index) => ({ ...volume, place: at('volumes', index) }))
     .filter(({ name }) => isWritten(template, name));
   const claims = [
     ...(workload.spec?.volumeClaimTemplates ?? []),
-    ...wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim')
+    ...findWellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim')
       .map(([claim]) => claim)
       .filter(
         (claim) =>
@@ -59,7 +59,7 @@ export function nodeDataOf(template: Template, objects: readonly KubeObject[]): 
           written.some((each) => each.persistentVolumeClaim?.claimName === claim.metadata.name),
       ),
   ];
-  const claimed = wellFormed<PersistentVolume>(objects, 'PersistentVolume')
+  const claimed = findWellFormed<PersistentVolume>(objects, 'PersistentVolume')
     .filter(([volume]) => !volume.spec?.nodeAffinity && claims.some((claim) => canBind(claim, volume)))
     .map(([volume, document]) => ({
       hostPath: volume.spec?.hostPath,
@@ -76,9 +76,12 @@ export function nodeDataOf(template: Template, objects: readonly KubeObject[]): 
  * Returns the name of a claim whose disk exists outside the manifest. The engine can't simulate attaching
  * such a disk.
  */
-export function outsideClaimOf(template: Template, objects: readonly KubeObject[]): string | undefined {
-  const claims = wellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
-  const disks = wellFormed<PersistentVolume>(objects, 'PersistentVolume').filter(([{ spec = {} }]) =>
+export function outsideClaimOf(
+  template: WorkloadTemplate,
+  objects: readonly KubeObject[],
+): string | undefined {
+  const claims = findWellFormed<PersistentVolumeClaim>(objects, 'PersistentVolumeClaim');
+  const disks = findWellFormed<PersistentVolume>(objects, 'PersistentVolume').filter(([{ spec = {} }]) =>
     spec.csi ? isDiskDriver(spec.csi.driver) : !(spec.hostPath || spec.local || spec.nfs),
   );
   return claimsOf(template).find((name) => {

@@ -1,57 +1,60 @@
 /** Applies the whole manifest once, to see that it's valid, and that its groups fit into one cluster. */
 import { BadInput } from '../../../explain/manifest/bad-input.ts';
-import { isCustom, skippedWords } from '../../../explain/manifest/kinds.ts';
+import { describeSkipped, isCustomResource } from '../../../explain/manifest/kinds.ts';
 import { templatesOf } from '../../../explain/manifest/templates.ts';
 import { makesPods } from '../../../explain/manifest/workloads.ts';
 import { code } from '../../../explain/words.ts';
-import { type Entry, entryOf } from './day.ts';
-import type { Fault } from './fault.ts';
-import { groupsOf } from './groups.ts';
-import type { Plan } from './plan.ts';
+import { buildDayEntry, type DayEntry } from './day.ts';
+import type { RehearsalFault } from './fault.ts';
+import { splitIntoGroups } from './groups.ts';
+import type { RehearsalPlan } from './plan.ts';
 import { isFatal, NOTHING_PLAYED } from './report.ts';
-import { Stage } from './stage.ts';
-import { uncheckedWorkloads } from './unchecked.ts';
+import { RehearsalStage } from './stage.ts';
+import { describeSkippedWorkloads } from './unchecked.ts';
 
 export interface WholeManifest {
-  readonly groups: readonly Plan[];
+  readonly groups: readonly RehearsalPlan[];
   readonly assumptions: readonly string[];
   /** Adds the problems that only show with the whole manifest to a result from a single group's run. */
-  amend(entry: Entry): Entry;
+  amend(entry: DayEntry): DayEntry;
 }
 
 /**
  * Applies the manifest and splits it into groups. Throws BadInput if kubectl rejects an object, or if nothing
  * in the manifest could lead to a Pod.
  */
-export async function checkWhole(plan: Plan, onPodChange: () => void): Promise<WholeManifest> {
+export async function checkWholeManifest(
+  plan: RehearsalPlan,
+  onPodChange: () => void,
+): Promise<WholeManifest> {
   const { subjects, manifest } = plan;
-  const stage = new Stage(plan, onPodChange);
+  const stage = new RehearsalStage(plan, onPodChange);
   const { skipped, tooLarge } = await stage.apply();
-  if (!manifest.objects.some((object) => makesPods(object) || isCustom(object)))
+  if (!manifest.objects.some((object) => makesPods(object) || isCustomResource(object)))
     throw new BadInput(
       "There's nothing to rehearse. Add a Deployment, StatefulSet, DaemonSet or Pod that keeps running.",
     );
-  const groups = groupsOf(plan);
+  const groups = splitIntoGroups(plan);
   const warnings = tooLarge.map((document) => tooLargeFault(plan, document));
   const assumptions =
     subjects.length === 0
       ? [
           NOTHING_PLAYED,
-          ...uncheckedWorkloads(templatesOf(manifest.objects)),
+          ...describeSkippedWorkloads(templatesOf(manifest.objects)),
           ...warnings.map(({ title }) => title),
         ]
       : [...plan.assumptions];
-  if (skipped.length > 0) assumptions.push(skippedWords(skipped));
-  const stuck: Entry[] = [];
+  if (skipped.length > 0) assumptions.push(describeSkipped(skipped));
+  const stuck: DayEntry[] = [];
   if (groups.length > 1) {
     assumptions.push(
       'Workloads that share no Service, budget, claim, quota, host port or affinity each had a cluster of their own. We also started all of them on one cluster.',
     );
-    await stage.until(() => subjects.every((each) => stage.isWhole(each)));
+    await stage.runUntil(() => subjects.every((each) => stage.isFullyReady(each)));
     for (const subject of subjects)
-      if (!stage.isWhole(subject)) stuck.push(await entryOf(stage, subject, 'start', 'stuck'));
+      if (!stage.isFullyReady(subject)) stuck.push(await buildDayEntry(stage, subject, 'start', 'stuck'));
   }
-  const amend = (alone: Entry): Entry => {
+  const amend = (alone: DayEntry): DayEntry => {
     if (alone.result.event !== 'start') return alone;
     const entry = (!isFatal(alone.observed) && stuck.find(({ key }) => key === alone.key)) || alone;
     return entry.key === subjects[0]?.key ? { ...entry, faults: [...entry.faults, ...warnings] } : entry;
@@ -59,7 +62,7 @@ export async function checkWhole(plan: Plan, onPodChange: () => void): Promise<W
   return { groups, assumptions, amend };
 }
 
-function tooLargeFault({ manifest }: Plan, document: number): Fault {
+function tooLargeFault({ manifest }: RehearsalPlan, document: number): RehearsalFault {
   const { kind, metadata } = manifest.objects[document] ?? {};
   return {
     id: `too large to apply ${code(document)}`,

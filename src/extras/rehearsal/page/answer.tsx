@@ -8,7 +8,7 @@ import {
   eventNames,
   eventTitles,
   type Finding,
-  quietLine,
+  formatFootnote,
   type WorkloadReport,
 } from '../core/report.ts';
 import { acceptHint } from '../core/rules.ts';
@@ -25,9 +25,9 @@ function badgeOf({ results, findings }: WorkloadReport, event: EventName): Compo
     : { tone: rank === 'depends' ? 'kubelet' : 'bad', mark: 'cross' };
 }
 
-export function Rows({ store }: StoreProps): ComponentChildren {
+export function EventRows({ store }: StoreProps): ComponentChildren {
   const workload = store.workload.value;
-  const before = store.earlier.value.at(-1)?.workload;
+  const before = store.undoStack.value.at(-1)?.workload;
   return (
     <fieldset class="rows" aria-label="Four events">
       {eventNames.map((event) => {
@@ -74,7 +74,7 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
   const findings =
     workload?.findings.filter(({ events, rank }) => rank !== 'quiet' && events.includes(event)) ?? [];
   const result = workload?.results.find((each) => each.event === event);
-  const applied = store.earlier.value.at(-1);
+  const applied = store.undoStack.value.at(-1);
   const isChecking = store.isRunning.value && stage !== 'done';
   const scope =
     result?.scope ?? (isChecking && result?.ending && stage !== 'fixes' ? 'Trying another app…' : '');
@@ -139,7 +139,7 @@ export function Findings({ store, root }: StoreProps & { readonly root: string }
       )}
       {workload && (stage === 'fixes' || stage === 'done') && (
         <p class="quiet">
-          <Sentence text={quietLine(workload)} />
+          <Sentence text={formatFootnote(workload)} />
         </p>
       )}
     </section>

@@ -1,6 +1,6 @@
 /** Reads the files and folders that a reader has chosen or dropped. */
 import { BadInput, checkSize } from '../../../explain/manifest/bad-input.ts';
-import { textOfFiles } from '../../../explain/manifest/file-text.ts';
+import { readManifestFiles } from '../../../explain/manifest/file-text.ts';
 
 export type ChosenFile = readonly [path: string, file: File];
 
@@ -47,13 +47,13 @@ export const isProject = (files: readonly ChosenFile[]): boolean =>
  * Reads the files' texts, keyed by path. A large or binary file that isn't a manifest is left empty, because
  * only a Kustomize generator would use it.
  */
-export async function textsOf(files: readonly ChosenFile[]): Promise<Record<string, string>> {
+export async function readFileTexts(files: readonly ChosenFile[]): Promise<Record<string, string>> {
   const texts: Record<string, string> = {};
   let size = 0;
   for (const [path, file] of files) {
     if (SKIPPED_FOLDERS.test(path)) continue;
     const isManifest = /\/[^./][^/]*\.(?:ya?ml|json)$/i.test(path);
-    const text = await textOfFiles(isManifest || file.size <= OTHER_FILE_BYTES_MAX ? [file] : []).catch(
+    const text = await readManifestFiles(isManifest || file.size <= OTHER_FILE_BYTES_MAX ? [file] : []).catch(
       ({ message }: Error) => {
         if (isManifest) throw new BadInput(`${path.slice(1)}: ${message}`);
         return '';

@@ -2,11 +2,11 @@
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import { Sentence } from '../../../browser/pages/why/sentence.tsx';
-import { keepForRehearsal } from '../../../browser/state/saved-work/rehearsed-manifest.ts';
-import { textOfFiles } from '../../../explain/manifest/file-text.ts';
-import { NODES_MAX, type Setup, sigterms } from '../core/report.ts';
-import type { Built } from '../core/show.ts';
-import { type ChosenFile, droppedFiles, isProject, pickedFiles, textsOf } from './chosen-files.ts';
+import { saveRehearsalManifest } from '../../../browser/state/saved-work/rehearsed-manifest.ts';
+import { readManifestFiles } from '../../../explain/manifest/file-text.ts';
+import { NODES_MAX, type RehearsalSetup, sigterms } from '../core/report.ts';
+import type { BuiltManifest } from '../core/show.ts';
+import { type ChosenFile, droppedFiles, isProject, pickedFiles, readFileTexts } from './chosen-files.ts';
 import { rehearsalExamples } from './examples.ts';
 import type { StoreProps } from './rehearsal-store.ts';
 
@@ -19,7 +19,7 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
   const dialog = useRef<HTMLDialogElement>(null);
   const area = useRef<HTMLTextAreaElement>(null);
   const chosen = useRef<readonly ChosenFile[]>([]);
-  const [{ problem, overlays = [] }, setBuilt] = useState<Built>({});
+  const [{ problem, overlays = [] }, setBuilt] = useState<BuiltManifest>({});
   const [isReading, setIsReading] = useState(false);
   const write = (text: string): void => {
     if (area.current) area.current.value = text;
@@ -33,9 +33,9 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
     try {
       const files = (chosen.current = await selection);
       if (files.length === 0) return;
-      const built: Built = isProject(files)
-        ? await store.build(await textsOf(files), overlay)
-        : { manifest: await textOfFiles(files.map(([, file]) => file)) };
+      const built: BuiltManifest = isProject(files)
+        ? await store.build(await readFileTexts(files), overlay)
+        : { manifest: await readManifestFiles(files.map(([, file]) => file)) };
       if (built.manifest === undefined) setBuilt(built);
       else write(built.manifest);
     } catch (error) {
@@ -61,7 +61,7 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
     if (isExample) area.current?.select();
   };
   const submit = (): void => {
-    keepForRehearsal(area.current?.value);
+    saveRehearsalManifest(area.current?.value);
     open(area.current?.value ?? '');
   };
   return (
@@ -100,7 +100,7 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
             autoCorrect="off"
             autocapitalize="off"
             wrap="off"
-            onInput={({ currentTarget }) => keepForRehearsal(currentTarget.value)}
+            onInput={({ currentTarget }) => saveRehearsalManifest(currentTarget.value)}
           />
           <div class="problem" role="alert">
             {problem && <Sentence text={problem.message} />}
@@ -141,10 +141,10 @@ export function ManifestChoice({ store }: StoreProps): ComponentChildren {
 
 export function Assumptions({ store }: StoreProps): ComponentChildren {
   const setup = store.setup.value;
-  const choice = <Key extends keyof Setup>(
+  const choice = <Key extends keyof RehearsalSetup>(
     key: Key,
     label: string,
-    options: readonly (readonly [Setup[Key], string])[],
+    options: readonly (readonly [RehearsalSetup[Key], string])[],
   ) => (
     <select
       data-tone="reader"
@@ -152,7 +152,7 @@ export function Assumptions({ store }: StoreProps): ComponentChildren {
       value={String(setup[key])}
       onChange={({ currentTarget: { selectedIndex } }) => {
         clearLinkHash();
-        store.assume({ ...setup, [key]: options[selectedIndex]?.[0] });
+        store.changeSetup({ ...setup, [key]: options[selectedIndex]?.[0] });
       }}
     >
       {options.map(([value, words]) => (
@@ -165,7 +165,9 @@ export function Assumptions({ store }: StoreProps): ComponentChildren {
   const starts = [...new Set([...START_CHOICES, setup.startSeconds])].map(
     (seconds) => [seconds, seconds ? `in ${seconds} s` : 'at once'] as const,
   );
-  const stops = Object.entries(sigterms).map(([key, { words }]) => [key as Setup['sigterm'], words] as const);
+  const stops = Object.entries(sigterms).map(
+    ([key, { words }]) => [key as RehearsalSetup['sigterm'], words] as const,
+  );
   const nodes = Array.from(
     { length: NODES_MAX },
     (_, index) => [index + 1, index ? `${index + 1} nodes` : '1 node'] as const,

@@ -1,14 +1,14 @@
 /** A link to a rehearsal: `#rehearsal1.`, and then packed JSON with the manifest and the setup. The number is the version. */
 
 import {
-  broken,
+  BROKEN_LINK_MESSAGE,
   LINK_CHARS_MAX,
   LinkError,
   pack,
   unpack,
 } from '../../../browser/widgets/permalink/packing.ts';
-import type { Cleaned } from '../../../explain/story/without-secrets.ts';
-import { NODES_MAX, type Setup, START_SECONDS_MAX, sigterms, usualSetup } from '../core/report.ts';
+import type { RedactedInput } from '../../../explain/story/without-secrets.ts';
+import { defaultSetup, NODES_MAX, type RehearsalSetup, START_SECONDS_MAX, sigterms } from '../core/report.ts';
 import { rehearsalExamples } from './examples.ts';
 
 const VERSION = 1;
@@ -18,7 +18,7 @@ const TOO_LARGE = 'This manifest is too large for a link. Send the file instead.
 
 export interface RehearsalLink {
   readonly manifest: string;
-  readonly setup: Setup;
+  readonly setup: RehearsalSetup;
 }
 
 interface EncodedLink {
@@ -30,9 +30,9 @@ interface EncodedLink {
  * Creates a link after the usual check before sharing. Returns undefined if the reader cancels, and rejects
  * with a LinkError if the link would be too long.
  */
-export async function sendRehearsal(link: RehearsalLink): Promise<EncodedLink | undefined> {
-  const [{ sendOut }, { input }] = await Promise.all([
-    import('../../../browser/base/dom/way-out.ts'),
+export async function shareRehearsal(link: RehearsalLink): Promise<EncodedLink | undefined> {
+  const [{ confirmAndShare }, { input }] = await Promise.all([
+    import('../../../browser/base/dom/confirm-share.ts'),
     cleanManifest(link.manifest),
   ]);
   const examples = rehearsalExamples.map(({ manifest }) => manifest);
@@ -41,13 +41,13 @@ export async function sendRehearsal(link: RehearsalLink): Promise<EncodedLink | 
     ? examples
     : (await Promise.all(examples.map(stripSecrets))).map((each) => each.input.manifest ?? '');
   const files = { 'manifest.yaml': input.manifest ?? '' };
-  return sendOut({ way: 'link', files, known, isCleaned: true }, () => rehearsalFragment(link));
+  return confirmAndShare({ way: 'link', files, known, isCleaned: true }, () => encodeRehearsalLink(link));
 }
 
-const stripSecrets = async (manifest: string): Promise<Cleaned> =>
+const stripSecrets = async (manifest: string): Promise<RedactedInput> =>
   (await import('../../../explain/story/without-secrets.ts')).withoutSecrets({ command: '', manifest });
 
-async function cleanManifest(manifest: string): Promise<Cleaned> {
+async function cleanManifest(manifest: string): Promise<RedactedInput> {
   if (manifest.length > MANIFEST_CHARS_MAX) throw new LinkError(TOO_LARGE);
   return rehearsalExamples.some((example) => example.manifest === manifest)
     ? { input: { command: '', manifest }, hadSecrets: false }
@@ -58,7 +58,7 @@ async function cleanManifest(manifest: string): Promise<Cleaned> {
  * Encodes the manifest, without its secrets, and the setup as a URL fragment. Rejects with a LinkError if
  * it's too long.
  */
-export async function rehearsalFragment({ manifest, setup }: RehearsalLink): Promise<EncodedLink> {
+export async function encodeRehearsalLink({ manifest, setup }: RehearsalLink): Promise<EncodedLink> {
   const { input, hadSecrets } = await cleanManifest(manifest);
   const json = JSON.stringify({ manifest: input.manifest, ...setup });
   const fragment = `#rehearsal${VERSION}.${await pack(json)}`;
@@ -68,7 +68,7 @@ export async function rehearsalFragment({ manifest, setup }: RehearsalLink): Pro
 }
 
 /** Decodes a link's fragment. Rejects with a LinkError if it's damaged or from a newer version. */
-export async function rehearsalIn(fragment: string): Promise<RehearsalLink> {
+export async function decodeRehearsalLink(fragment: string): Promise<RehearsalLink> {
   const [, version, packed = ''] = /^#rehearsal(\d+)\.(.*)$/.exec(fragment) ?? [];
   if (Number(version) > VERSION)
     throw new LinkError('This link is from a newer version of the book. Reload the page.');
@@ -78,8 +78,10 @@ export async function rehearsalIn(fragment: string): Promise<RehearsalLink> {
   const isIn = (value: unknown, min: number, max: number): value is number =>
     Number.isInteger(value) && Number(value) >= min && Number(value) <= max;
   if (typeof manifest !== 'string' || !isIn(nodes, 1, NODES_MAX) || !isIn(startSeconds, 0, START_SECONDS_MAX))
-    throw new LinkError(broken);
-  const known = Object.hasOwn(sigterms, String(sigterm)) ? (sigterm as Setup['sigterm']) : usualSetup.sigterm;
+    throw new LinkError(BROKEN_LINK_MESSAGE);
+  const known = Object.hasOwn(sigterms, String(sigterm))
+    ? (sigterm as RehearsalSetup['sigterm'])
+    : defaultSetup.sigterm;
   return { manifest, setup: { nodes, startSeconds, sigterm: known } };
 }
 
@@ -87,6 +89,6 @@ function parseLinkJson(json: string): Record<string, unknown> {
   try {
     return { ...JSON.parse(json) };
   } catch {
-    throw new LinkError(broken);
+    throw new LinkError(BROKEN_LINK_MESSAGE);
   }
 }

@@ -8,23 +8,26 @@ import { useLayoutEffect, useRef } from 'preact/hooks';
 import { whileOpening } from '../../../browser/base/dom/opening.ts';
 import { Sentence } from '../../../browser/pages/why/sentence.tsx';
 import { storeOf } from '../../../browser/state/run/store-of.ts';
-import { keptForRehearsal, WITHOUT_MANIFEST } from '../../../browser/state/saved-work/rehearsed-manifest.ts';
+import {
+  loadRehearsalManifest,
+  WITHOUT_MANIFEST,
+} from '../../../browser/state/saved-work/rehearsed-manifest.ts';
 import { worstFirst } from '../core/report.ts';
-import { reportText } from '../core/report-text.ts';
-import { Findings, Rows } from './answer.tsx';
+import { formatReport } from '../core/report-text.ts';
+import { EventRows, Findings } from './answer.tsx';
 import { CopyButton } from './copy-button.tsx';
 import { rehearsalExamples } from './examples.ts';
 import { Assumptions, ManifestChoice } from './inputs.tsx';
 import { INTRODUCTION } from './introduction.ts';
-import { rehearsalIn, sendRehearsal } from './link.ts';
+import { decodeRehearsalLink, shareRehearsal } from './link.ts';
 import { RehearsalStore, type StoreProps } from './rehearsal-store.ts';
-import { Screen } from './screen.tsx';
+import { EventAnimation } from './screen.tsx';
 
 export function startRehearsalPage(place: HTMLElement): void {
   const store = new RehearsalStore(storeOf(place).runtimes);
   const followLink = (): boolean => {
     if (!/^#rehearsal\d/.test(location.hash)) return false;
-    const opening = rehearsalIn(location.hash).then(
+    const opening = decodeRehearsalLink(location.hash).then(
       ({ manifest, setup }) => store.open(manifest, setup),
       ({ message }: Error) => (store.problem.value = { message }),
     );
@@ -38,7 +41,7 @@ export function startRehearsalPage(place: HTMLElement): void {
       message: 'Your browser didn’t keep your manifest. Paste it under “Your own YAML”.',
     };
   } else if (!followLink())
-    void whileOpening(store.open(keptForRehearsal() || (rehearsalExamples[0]?.manifest ?? '')));
+    void whileOpening(store.open(loadRehearsalManifest() || (rehearsalExamples[0]?.manifest ?? '')));
   place.replaceChildren();
   render(
     <RehearsalPage store={store} root={new URL(place.dataset['rootUrl'] ?? '', document.baseURI).href} />,
@@ -74,10 +77,14 @@ function RehearsalPage({ store, root }: StoreProps & { readonly root: string }):
           </div>
         )}
         <Workloads store={store} />
-        <Rows store={store} />
+        <EventRows store={store} />
       </div>
       <section class="screen" aria-label="The event, played">
-        <Screen key={`${workload?.key} ${event} ${shots.length}`} shots={shots} service={workload?.service} />
+        <EventAnimation
+          key={`${workload?.key} ${event} ${shots.length}`}
+          shots={shots}
+          service={workload?.service}
+        />
       </section>
       <Findings store={store} root={root} />
       <Assumptions store={store} />
@@ -127,14 +134,14 @@ function Workloads({ store }: StoreProps): ComponentChildren {
 function Sharing({ store, root }: StoreProps & { readonly root: string }): ComponentChildren {
   const report = store.report.value;
   const link = async () => {
-    const encoded = await sendRehearsal({ manifest: store.manifest.value, setup: store.setup.value });
+    const encoded = await shareRehearsal({ manifest: store.manifest.value, setup: store.setup.value });
     if (!encoded) throw new Error('Nothing was copied.');
     const { fragment, hadSecrets } = encoded;
     const words = `The link holds your settings and the manifest${hadSecrets ? ', without the values of Secrets' : ''}. Nothing was sent to a server.`;
     return { text: location.href.replace(/#.*|$/, fragment), words };
   };
   const markdown = async () => ({
-    text: report ? `${reportText(report, { site: root.startsWith('http') ? root : undefined })}\n` : '',
+    text: report ? `${formatReport(report, { site: root.startsWith('http') ? root : undefined })}\n` : '',
     words: 'It has the findings and their lines, but not the rest of the manifest.',
   });
   return (

@@ -1,22 +1,22 @@
 /** What the page shows: a manifest, the assumptions, and the report so far. */
 import { batch, computed, type ReadonlySignal, signal } from '@preact/signals';
 import type { Runtimes } from '../../../browser/state/run/runtimes.ts';
-import { keepForRehearsal } from '../../../browser/state/saved-work/rehearsed-manifest.ts';
-import type { Problem } from '../../../explain/manifest/bad-input.ts';
+import { saveRehearsalManifest } from '../../../browser/state/saved-work/rehearsed-manifest.ts';
+import type { InputProblem } from '../../../explain/manifest/bad-input.ts';
 import { REHEARSAL } from '../../../runtime/assets.ts';
 import { exitCodes, type RunningProgram } from '../../../runtime/protocol.ts';
 import { CHUNK_LOADER } from '../../../runtime/sandbox/messages.ts';
 import {
-  badness,
+  defaultSetup,
   type EventName,
   type Finding,
-  type Report,
-  type Setup,
-  usualSetup,
+  type RehearsalReport,
+  type RehearsalSetup,
+  severityOf,
   type WorkloadReport,
   worstFirst,
 } from '../core/report.ts';
-import type { Built, Rehearsed } from '../core/show.ts';
+import type { BuiltManifest, RehearsalMessage } from '../core/show.ts';
 
 const TIMEOUT_MINUTES = 5;
 
@@ -30,11 +30,11 @@ interface UndoEntry {
 
 export class RehearsalStore {
   readonly manifest = signal('');
-  readonly setup = signal<Setup>(usualSetup);
-  readonly report = signal<Report | undefined>(undefined);
-  readonly problem = signal<Problem | undefined>(undefined);
+  readonly setup = signal<RehearsalSetup>(defaultSetup);
+  readonly report = signal<RehearsalReport | undefined>(undefined);
+  readonly problem = signal<InputProblem | undefined>(undefined);
   readonly isRunning = signal(false);
-  readonly earlier = signal<readonly UndoEntry[]>([]);
+  readonly undoStack = signal<readonly UndoEntry[]>([]);
   /**
    * The workload and the event that the reader has selected. While they're undefined, the page shows the
    * worst ones.
@@ -52,7 +52,7 @@ export class RehearsalStore {
 
   readonly event: ReadonlySignal<EventName> = computed(() => {
     const { findings = [], results = [] } = this.workload.value ?? {};
-    const [worst] = results.toSorted((a, b) => badness(b.ending) - badness(a.ending));
+    const [worst] = results.toSorted((a, b) => severityOf(b.ending) - severityOf(a.ending));
     return this.pickedEvent.value ?? findings[0]?.events[0] ?? worst?.event ?? 'start';
   });
 
@@ -61,7 +61,7 @@ export class RehearsalStore {
   }
 
   open(manifest: string, setup = this.setup.peek()): Promise<void> {
-    this.earlier.value = [];
+    this.undoStack.value = [];
     this.pickedKey.value = this.pickedEvent.value = undefined;
     return this.run(manifest, setup);
   }
@@ -70,7 +70,7 @@ export class RehearsalStore {
    * Runs again with new assumptions. Keeps the current workload and event selected, so that the reader sees
    * the effect.
    */
-  assume(setup: Setup): void {
+  changeSetup(setup: RehearsalSetup): void {
     const workload = this.workload.peek();
     if (workload) [this.pickedKey.value, this.pickedEvent.value] = [workload.key, this.event.peek()];
     void this.run(this.manifest.peek(), setup);
@@ -79,21 +79,21 @@ export class RehearsalStore {
   tryFix({ fix }: Finding): void {
     const workload = this.workload.peek();
     if (!fix || !workload) return;
-    this.earlier.value = [
-      ...this.earlier.value,
+    this.undoStack.value = [
+      ...this.undoStack.value,
       { manifest: this.manifest.peek(), workload, title: fix.title, cost: fix.cost },
     ];
     this.pickedEvent.value = this.event.peek();
     this.pickedKey.value = workload.key;
-    keepForRehearsal(fix.manifest);
+    saveRehearsalManifest(fix.manifest);
     void this.run(fix.manifest);
   }
 
   undoFix(): void {
-    const last = this.earlier.value.at(-1);
-    this.earlier.value = this.earlier.value.slice(0, -1);
+    const last = this.undoStack.value.at(-1);
+    this.undoStack.value = this.undoStack.value.slice(0, -1);
     if (!last) return;
-    keepForRehearsal(last.manifest);
+    saveRehearsalManifest(last.manifest);
     void this.run(last.manifest);
   }
 
@@ -121,8 +121,8 @@ export class RehearsalStore {
   }
 
   /** Makes one manifest out of a folder's files. Kustomize is part of the engine, so this runs in the sandbox. */
-  async build(texts: Readonly<Record<string, string>>, folder: string): Promise<Built> {
-    let result: Built | undefined;
+  async build(texts: Readonly<Record<string, string>>, folder: string): Promise<BuiltManifest> {
+    let result: BuiltManifest | undefined;
     const problem = await this.#call(
       'showBuilt',
       [texts, folder],
@@ -137,8 +137,8 @@ export class RehearsalStore {
     name: 'showRehearsal' | 'showBuilt',
     args: readonly unknown[],
     isCurrent: () => boolean,
-    onValue: (value: { rehearsed?: Rehearsed; built?: Built }) => void,
-  ): Promise<Problem | undefined> {
+    onValue: (value: { rehearsed?: RehearsalMessage; built?: BuiltManifest }) => void,
+  ): Promise<InputProblem | undefined> {
     const runtimes = this.#runtimes;
     await Promise.all([runtimes.load(REHEARSAL), runtimes.warmEngine()]);
     if (!isCurrent()) return undefined;

@@ -6,7 +6,7 @@ import { Sentence } from '../../../browser/pages/why/sentence.tsx';
 import { browserDisplay, createClock } from '../../../browser/pictures/clock/clock.ts';
 import { ClockBar } from '../../../browser/pictures/clock/clock-bar.tsx';
 import { FleetPicture } from '../../../browser/pictures/fleet/fleet-picture.tsx';
-import { timeWords } from '../../../runtime/time-words.ts';
+import { formatClusterTime } from '../../../runtime/format-time.ts';
 import type { Shot } from '../core/report.ts';
 
 /** If more simulated time than this passes between two shots, the caption says "skips …". */
@@ -16,7 +16,7 @@ const SKIP_MICROS = 10e6;
  * Plays an event's shots (keyframes). It ignores changes to `shots`, because every progress report has a new
  * copy of them. Change its `key` to play others.
  */
-export function Screen(props: {
+export function EventAnimation(props: {
   readonly shots: readonly Shot[];
   readonly service: string | undefined;
 }): ComponentChildren {
@@ -39,8 +39,8 @@ export function Screen(props: {
           <Sentence text={caption} />
         </span>
         <time>
-          {micros > 0 ? timeWords(micros) : '0 s'}
-          {skipped > SKIP_MICROS && <small>skips {timeWords(skipped)}</small>}
+          {micros > 0 ? formatClusterTime(micros) : '0 s'}
+          {skipped > SKIP_MICROS && <small>skips {formatClusterTime(skipped)}</small>}
         </time>
       </p>
       <div class="fleet-box" ref={box}>

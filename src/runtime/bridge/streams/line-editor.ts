@@ -7,7 +7,7 @@ import { stripVTControlCharacters } from 'node:util';
 const [CTRL_C, CTRL_D, CTRL_U, DELETE] = ['\x03', '\x04', '\x15', '\x7f'];
 const LINE_MAX = 4_095;
 
-export interface TerminalEnds {
+export interface LineEditorCallbacks {
   show(text: string): void;
   enter(text: string): void;
   interrupt(): void;
@@ -16,7 +16,7 @@ export interface TerminalEnds {
 /**
  * Returns a function that handles keystrokes. It echoes them to `show`, and passes finished lines to `enter`.
  */
-export function lineEditor({ show, enter, interrupt }: TerminalEnds): (keys: string) => void {
+export function createLineEditor({ show, enter, interrupt }: LineEditorCallbacks): (keys: string) => void {
   const line: string[] = [];
   const erase = (count: number): void => show('\b \b'.repeat(line.splice(-count).length));
   const press = (key: string): void => {

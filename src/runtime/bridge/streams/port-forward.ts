@@ -7,9 +7,9 @@ import { createInterface } from 'node:readline';
 import { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
 import type { PortCall, PortReply } from '../../../engine/wire/http/outside-streams.ts';
-import { readBody, requestOf } from '../request.ts';
+import { readBody, toApiRequest } from '../request.ts';
 import { messageOn } from './channels.ts';
-import type { Session } from './session.ts';
+import type { StreamSession } from './session.ts';
 import { acceptSpdy } from './spdy.ts';
 
 type Call = (call: PortCall) => Promise<PortReply>;
@@ -17,7 +17,7 @@ type Call = (call: PortCall) => Promise<PortReply>;
 /**
  * Serves port-forward for kubectl, which opens an error stream and then a data stream for each connection.
  */
-export function forwardOverSpdy(socket: Duplex, session: Session): void {
+export function forwardOverSpdy(socket: Duplex, session: StreamSession): void {
   const call = createPortCaller(session);
   const errorStreams = new Map<string | undefined, Duplex>();
   acceptSpdy(socket, (stream, headers) => {
@@ -39,7 +39,7 @@ export function forwardOverSpdy(socket: Duplex, session: Session): void {
  * Serves port-forward for the JavaScript and Python clients. Each port gets one connection, with a data and
  * an error channel.
  */
-export function forwardOverWebSocket(socket: WebSocket, session: Session): void {
+export function forwardOverWebSocket(socket: WebSocket, session: StreamSession): void {
   const call = createPortCaller(session);
   const send = (channel: number, bytes: Buffer): void => socket.send(messageOn(channel, bytes));
   const ports = session.query['ports']?.split(',', 127).map(Number) ?? [];
@@ -61,7 +61,7 @@ export function forwardOverWebSocket(socket: WebSocket, session: Session): void 
   socket.on('message', (message: Buffer) => streams[(message[0] ?? 0) / 2]?.push(message.subarray(1)));
 }
 
-function createPortCaller(session: Session): Call {
+function createPortCaller(session: StreamSession): Call {
   const waiting = new Map<number, (reply: PortReply) => void>();
   let calls = 0;
   session.listen((output) => {
@@ -102,7 +102,7 @@ async function forwardRequest(
   port: number,
   call: Call,
 ): Promise<void> {
-  const { method, headers = {} } = requestOf(incoming);
+  const { method, headers = {} } = toApiRequest(incoming);
   const body = String((await readBody(incoming)) ?? '');
   const { response } = await call({ port, request: { method, path: incoming.url ?? '/', headers, body } });
   if (!response) return void outgoing.destroy();

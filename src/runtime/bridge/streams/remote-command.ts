@@ -3,8 +3,8 @@ import type { Duplex } from 'node:stream';
 import { StringDecoder } from 'node:string_decoder';
 import type { WebSocket } from 'ws';
 import { channels, messageOn } from './channels.ts';
-import { lineEditor } from './line-editor.ts';
-import type { Session } from './session.ts';
+import { createLineEditor } from './line-editor.ts';
+import type { StreamSession } from './session.ts';
 import { acceptSpdy } from './spdy.ts';
 
 interface Client {
@@ -12,7 +12,7 @@ interface Client {
   close(): void;
 }
 
-export function commandOverWebSocket(socket: WebSocket, session: Session, isAttach: boolean): void {
+export function commandOverWebSocket(socket: WebSocket, session: StreamSession, isAttach: boolean): void {
   const send: Client['send'] = (stream, text) => socket.send(messageOn(channels[stream], text));
   // An empty message tells the client that the streams are ready.
   send((['stdout', 'stderr'] as const).find((stream) => session.has(stream)) ?? 'error', '');
@@ -28,7 +28,7 @@ export function commandOverWebSocket(socket: WebSocket, session: Session, isAtta
  * Serves exec or attach over SPDY. Starts once the client has opened all its streams, such as stdin and
  * stdout.
  */
-export function commandOverSpdy(socket: Duplex, session: Session, isAttach: boolean): void {
+export function commandOverSpdy(socket: Duplex, session: StreamSession, isAttach: boolean): void {
   const asked = ['stdin', 'stdout', ...(session.has('tty') ? [] : ['stderr'])].filter((name) =>
     session.has(name),
   );
@@ -55,7 +55,7 @@ export function commandOverSpdy(socket: Duplex, session: Session, isAttach: bool
 }
 
 /** Sends the process's output and its exit code to the client. Returns the function that takes its input. */
-function connect(session: Session, client: Client, isAttach: boolean): (bytes: Buffer) => void {
+function connect(session: StreamSession, client: Client, isAttach: boolean): (bytes: Buffer) => void {
   const tty = session.has('tty');
   let awaitsInput = false;
   const show = (text: string): void => client.send('stdout', text.replace(/\r?\n/g, '\r\n'));
@@ -75,7 +75,7 @@ function connect(session: Session, client: Client, isAttach: boolean): (bytes: B
   });
   // The engine's shells have no job control, so interrupting a command ends the session.
   const interrupt = (): void => (awaitsInput ? enter('\n') : exit(130));
-  const handleInput = tty ? lineEditor({ show, enter, interrupt }) : enter;
+  const handleInput = tty ? createLineEditor({ show, enter, interrupt }) : enter;
   const decoder = new StringDecoder();
   return (bytes) => handleInput(decoder.write(bytes));
 }

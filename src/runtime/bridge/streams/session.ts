@@ -2,13 +2,13 @@
 import type { StreamInput, StreamOutput } from '../../../engine/wire/http/outside-streams.ts';
 
 /** Buffers the engine's output until `listen` is called. */
-export class Session {
+export class StreamSession {
   readonly query: Readonly<Record<string, string>>;
   readonly write: (input: StreamInput) => void;
   readonly #buffered: StreamOutput[] = [];
   #listener: ((output: StreamOutput) => void) | undefined;
 
-  constructor(query: Session['query'], write: Session['write']) {
+  constructor(query: StreamSession['query'], write: StreamSession['write']) {
     this.query = query;
     this.write = write;
   }

@@ -3,12 +3,12 @@ import { type IncomingMessage, STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import { createWebSocketStream, WebSocketServer } from 'ws';
 import type { ApiResponse } from '#engine';
-import { type Backend, bodyOf, failure, UNREAD_BYTES_MAX } from '../answer.ts';
-import { messageOf, requestOf } from '../request.ts';
+import { type Backend, failureResponse, serializeBody, UNREAD_BYTES_MAX } from '../answer.ts';
+import { toApiRequest, toOutsideRequest } from '../request.ts';
 import { V4, V5 } from './channels.ts';
 import { forwardOverSpdy, forwardOverWebSocket } from './port-forward.ts';
 import { commandOverSpdy, commandOverWebSocket } from './remote-command.ts';
-import { Session } from './session.ts';
+import { StreamSession } from './session.ts';
 
 /** kubectl port-forward speaks SPDY inside a WebSocket. */
 const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
@@ -26,13 +26,13 @@ interface Upgrade {
 export function upgrade(incoming: IncomingMessage, socket: Duplex, head: Buffer, backend: Backend): void {
   socket.on('error', () => socket.destroy()).unshift(head);
   const caller = backend.identify(incoming);
-  if (!caller.allowed) return refuse(socket, failure(403, 'Forbidden', `forbidden: ${caller.why}`));
-  const request = requestOf(incoming);
+  if (!caller.allowed) return refuse(socket, failureResponse(403, 'Forbidden', `forbidden: ${caller.why}`));
+  const request = toApiRequest(incoming);
   const wanted = negotiate(incoming, request.path);
-  if (typeof wanted === 'string') return refuse(socket, failure(400, 'BadRequest', wanted));
+  if (typeof wanted === 'string') return refuse(socket, failureResponse(400, 'BadRequest', wanted));
   const { certificate } = caller;
   const sent = backend.clients.send(
-    { ...messageOf(request), ...(certificate && { certificate }) },
+    { ...toOutsideRequest(request), ...(certificate && { certificate }) },
     (part) => {
       if (socket.writableLength > UNREAD_BYTES_MAX) socket.destroy();
       else if (part.type === 'response') refuse(socket, part.response);
@@ -44,7 +44,7 @@ export function upgrade(incoming: IncomingMessage, socket: Duplex, head: Buffer,
   );
   // Some clients repeat `ports` instead of using commas.
   const ports = request.repeatedQuery?.['ports']?.join();
-  const session = new Session({ ...request.query, ...(ports && { ports }) }, sent.write);
+  const session = new StreamSession({ ...request.query, ...(ports && { ports }) }, sent.write);
   socket.once('close', sent.gone);
 }
 
@@ -67,7 +67,7 @@ function negotiate({ headers }: IncomingMessage, path: string): Upgrade | string
 
 function toWebSocket(
   socket: Duplex,
-  session: Session,
+  session: StreamSession,
   { action, protocol }: Upgrade,
   incoming: IncomingMessage,
 ): void {
@@ -90,7 +90,7 @@ function toWebSocket(
   });
 }
 
-function toSpdy(socket: Duplex, session: Session, { action, protocol }: Upgrade): void {
+function toSpdy(socket: Duplex, session: StreamSession, { action, protocol }: Upgrade): void {
   socket.write(
     headOf(101, ['Connection: Upgrade', 'Upgrade: SPDY/3.1', `X-Stream-Protocol-Version: ${protocol}`]),
   );
@@ -99,7 +99,7 @@ function toSpdy(socket: Duplex, session: Session, { action, protocol }: Upgrade)
 }
 
 function refuse(socket: Duplex, { status, headers, body }: ApiResponse): void {
-  const content = bodyOf(body);
+  const content = serializeBody(body);
   const length = Buffer.byteLength(content);
   socket.write(
     headOf(status, [

@@ -25,7 +25,7 @@ export function connectToPage(receive: (message: PageToFrame) => void): Promise<
   });
 }
 
-export function tellPage(message: FrameToPage): void {
+export function postToPage(message: FrameToPage): void {
   port.postMessage(message);
 }
 
@@ -37,7 +37,7 @@ export function assetCache<T>(prepare: (text: string) => Promise<T>): (name: str
     if (cached) return cached;
     const prepared = new Promise<string>((resolve, reject) => {
       downloads.set(name, { resolve, reject });
-      tellPage({ type: 'need', name });
+      postToPage({ type: 'need', name });
     }).then(prepare);
     cache.set(name, prepared);
     prepared.catch(() => cache.delete(name));

@@ -1,7 +1,13 @@
 /** Turns a program's files into blobs that a worker can load. */
 import { type LinkedModule, relink } from '../../link/linked-module.ts';
 import { linkWithoutTypes } from '../../link/without-types.ts';
-import { CELL_SCHEME, FORK_CLUSTERS, type Past, type ProgramUrls, type SentProgram } from '../messages.ts';
+import {
+  CELL_SCHEME,
+  FORK_CLUSTERS,
+  type ProgramUrls,
+  type RunHistory,
+  type SentProgram,
+} from '../messages.ts';
 import { chunkUrl, codeFormat, loadParser } from './chunks.ts';
 
 /**
@@ -13,9 +19,9 @@ export async function linkProgram(program: SentProgram): Promise<LinkedModule[]>
     : (await loadParser()).link(program, chunkUrl);
 }
 
-export async function programUrls(
+export async function createProgramUrls(
   modules: readonly LinkedModule[],
-  { fork, rewound }: Past,
+  { fork, rewound }: RunHistory,
 ): Promise<ProgramUrls> {
   const engine = await chunkUrl('engine.js');
   const { programFileUrl } = await codeFormat();

@@ -7,9 +7,9 @@ import { type CellError, CHECKPOINTS_MAX, exitCodes, type RunMessage } from '../
 import type { Activity } from '../../run/run-state.ts';
 import type { PageToFrame, WorkerToFrame } from '../messages.ts';
 import { codeFormat, loadParser } from './chunks.ts';
-import { tellPage } from './page.ts';
-import { linkProgram, programUrls } from './program.ts';
-import { releaseWorker, sendChunk, takeWorker, tellWorker, warmSpare } from './workers.ts';
+import { postToPage } from './page.ts';
+import { createProgramUrls, linkProgram } from './program.ts';
+import { acquireWorker, postToWorker, releaseWorker, sendChunk, warmSpare } from './workers.ts';
 
 /**
  * A run that posts more messages than this is stopped. No normal program does, because the worker limits
@@ -54,9 +54,9 @@ export async function startRun(request: PageToFrame & { type: 'run' }): Promise<
   starting.add(id);
   try {
     const modules = await linkProgram(program);
-    const urls = await programUrls(modules, past);
+    const urls = await createProgramUrls(modules, past);
     if (!starting.has(id)) return;
-    const worker = await takeWorker(reusesWorker);
+    const worker = await acquireWorker(reusesWorker);
     if (!starting.delete(id)) return worker.terminate();
     const run: WorkerRun = {
       id,
@@ -69,12 +69,12 @@ export async function startRun(request: PageToFrame & { type: 'run' }): Promise<
     };
     runs.set(id, run);
     worker.onmessage = ({ data }: MessageEvent<WorkerToFrame>) => receive(run, data);
-    tellWorker(worker, { type: 'run', yaml: yamlFilesOf(program.files), ...urls, reusesWorker });
+    postToWorker(worker, { type: 'run', yaml: yamlFilesOf(program.files), ...urls, reusesWorker });
   } catch (thrown) {
     if (!starting.delete(id)) return;
     // Don't use `instanceof CellException`, because that class is only in the parser's bundle.
     const { cellError } = thrown as Partial<CellException>;
-    if (!cellError) return tellPage({ type: 'failed', run: id, failure: failureOf(thrown) });
+    if (!cellError) return postToPage({ type: 'failed', run: id, failure: failureOf(thrown) });
     postError(id, cellError);
     postRunMessage(id, { type: 'ended', exitCode: exitCodes.failed });
   }
@@ -85,18 +85,18 @@ function receive(run: WorkerRun, message: WorkerToFrame): void {
   if (!runs.has(id)) return;
   if (++run.messages > MESSAGES_MAX) {
     endRun(id);
-    tellPage({ type: 'flooded', run: id });
+    postToPage({ type: 'flooded', run: id });
     return;
   }
   switch (message.type) {
     case 'started':
-      tellPage({ type: 'started', run: id });
+      postToPage({ type: 'started', run: id });
       return;
     case 'message':
       inOrder(run, () => relay(run, message.message));
       return;
     case 'trace':
-      inOrder(run, () => tellPage({ type: 'trace', run: id, json: message.json }));
+      inOrder(run, () => postToPage({ type: 'trace', run: id, json: message.json }));
       return;
     case 'need':
       loadChunk(run, message.name);
@@ -116,7 +116,7 @@ function relay(run: WorkerRun, message: RunMessage): void {
   const error = message.type === 'output' && message.output.kind === 'error' && message.output.error;
   if (error && failure && !run.hasEnded) {
     endRun(id);
-    tellPage({ type: 'failed', run: id, failure });
+    postToPage({ type: 'failed', run: id, failure });
   } else if (error && error.name === 'SyntaxError' && error.line === undefined) {
     run.held = loadParser()
       .then(async ({ placeSyntaxError }) => placeSyntaxError(error, modules, await codeFormat()))
@@ -132,7 +132,7 @@ function relay(run: WorkerRun, message: RunMessage): void {
 }
 
 function postRunMessage(run: number, message: RunMessage): void {
-  tellPage({ type: 'message', run, message });
+  postToPage({ type: 'message', run, message });
 }
 
 function postError(run: number, error: CellError): void {
@@ -140,10 +140,10 @@ function postError(run: number, error: CellError): void {
 }
 
 async function loadChunk(run: WorkerRun, name: string): Promise<void> {
-  if (run.loading++ === 0) tellPage({ type: 'loading', run: run.id });
+  if (run.loading++ === 0) postToPage({ type: 'loading', run: run.id });
   const failure = await sendChunk(run.worker, name);
   if (failure) run.failure = failure;
-  if (--run.loading === 0) tellPage({ type: 'loaded', run: run.id });
+  if (--run.loading === 0) postToPage({ type: 'loaded', run: run.id });
 }
 
 export function sendCommand(command: PageToFrame & { type: 'command' }): void {
@@ -152,7 +152,7 @@ export function sendCommand(command: PageToFrame & { type: 'command' }): void {
   run.messages = 0;
   // Don't reuse a worker that got a terminal command, because the command may outlast the run.
   if (command.request.kind !== 'trace') run.isReusable = false;
-  tellWorker(run.worker, command);
+  postToWorker(run.worker, command);
 }
 
 /** Ends a run, and tells the page what it was doing. */
@@ -166,12 +166,12 @@ export async function stopRun(id: number, isTimedOut: boolean): Promise<void> {
     activity = await new Promise<Activity>((resolve) => {
       run.pong = resolve;
       setTimeout(() => resolve('looping'), PING_MS);
-      tellWorker(run.worker, { type: 'ping' });
+      postToWorker(run.worker, { type: 'ping' });
     });
     warmWhenIdle();
   }
   endRun(id);
-  tellPage({ type: 'stopped', run: id, activity });
+  postToPage({ type: 'stopped', run: id, activity });
 }
 
 export function endRun(id: number): void {

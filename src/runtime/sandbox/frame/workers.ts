@@ -21,7 +21,7 @@ let spare: Promise<Worker> | undefined;
 /** Tells the spare worker to stop warming up. */
 let hurrySpare: (() => void) | undefined;
 
-export async function takeWorker(reusesWorker: boolean): Promise<Worker> {
+export async function acquireWorker(reusesWorker: boolean): Promise<Worker> {
   const used = reusesWorker && (await reusable.pop());
   if (used) return used;
   const worker = warmSpare();
@@ -45,7 +45,7 @@ async function reset(worker: Worker): Promise<Worker | undefined> {
       // Nothing answers this request for a part of the engine, so the worker's next program could hang on it.
       else if (data.type === 'need') resolve(false);
     };
-    tellWorker(worker, { type: 'reset' });
+    postToWorker(worker, { type: 'reset' });
   });
   if (isClean) return worker;
   worker.terminate();
@@ -69,7 +69,7 @@ async function startWorker(): Promise<Worker> {
   });
   const engine = chunkUrl('engine.js');
   const worker = (await codeFormat()).startWorker(WORKER_SCRIPT);
-  wanted.then(() => tellWorker(worker, { type: 'wanted' }));
+  wanted.then(() => postToWorker(worker, { type: 'wanted' }));
   try {
     await new Promise<void>((resolve, reject) => {
       const fail = (failure: SandboxFailure): void => reject({ failure });
@@ -80,7 +80,7 @@ async function startWorker(): Promise<Worker> {
         else if (data.type === 'broken') fail({ reason: 'unexpected', detail: data.message });
         else if (data.type === 'need') sendChunk(worker, data.name);
       };
-      engine.then((url) => tellWorker(worker, { type: 'engine', url }), reject);
+      engine.then((url) => postToWorker(worker, { type: 'engine', url }), reject);
     });
     worker.onerror = null;
     return worker;
@@ -90,18 +90,18 @@ async function startWorker(): Promise<Worker> {
   }
 }
 
-export function tellWorker(worker: Worker, message: FrameToWorker): void {
+export function postToWorker(worker: Worker, message: FrameToWorker): void {
   worker.postMessage(message);
 }
 
 /** Answers a worker's request for a part of the engine. Returns the failure, if it couldn't be loaded. */
 export async function sendChunk(worker: Worker, name: string): Promise<SandboxFailure | undefined> {
   try {
-    tellWorker(worker, { type: 'chunk', name, url: await chunkUrl(name) });
+    postToWorker(worker, { type: 'chunk', name, url: await chunkUrl(name) });
     return undefined;
   } catch (error) {
     const { message, failure } = error as DownloadError;
-    tellWorker(worker, { type: 'no-chunk', name, message });
+    postToWorker(worker, { type: 'no-chunk', name, message });
     return failure;
   }
 }

@@ -2,7 +2,7 @@
 import { type EngineNames, link, readSource } from '../../link/link.ts';
 import type { LinkedModule } from '../../link/linked-module.ts';
 import type { Program } from '../../protocol.ts';
-import { missingWords } from './missing.ts';
+import { describeMissing } from './missing.ts';
 import { simulatedExports, simulatedModule } from './module-names.ts';
 
 /**
@@ -50,9 +50,9 @@ function moduleFor(specifier: string): LinkedModule | [] {
 function whyMissing(
   specifier: string,
   names: readonly string[],
-): ReturnType<typeof missingWords> | undefined {
+): ReturnType<typeof describeMissing> | undefined {
   const module = simulatedModule(specifier);
-  if (!module) return specifier.startsWith('node:') ? missingWords(`'${specifier}'`) : undefined;
+  if (!module) return specifier.startsWith('node:') ? describeMissing(`'${specifier}'`) : undefined;
   const missing = names.find((name) => !['default', ...simulatedExports[module]].includes(name));
-  return missing ? missingWords(`\`${missing}\` from '${specifier}'`) : undefined;
+  return missing ? describeMissing(`\`${missing}\` from '${specifier}'`) : undefined;
 }

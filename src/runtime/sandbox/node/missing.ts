@@ -1,6 +1,6 @@
 /** Errors for what Node.js has, and the sandbox doesn't. */
 
-export const missingWords = (what: string): { message: string; hint: string } => ({
+export const describeMissing = (what: string): { message: string; hint: string } => ({
   message: `The sandbox doesn't have ${what}.`,
   hint: 'It only simulates enough of Node.js for a small HTTP server. The rest needs a WebContainer, or Node.js on your machine.',
 });
@@ -10,7 +10,7 @@ export function markMissing<Owner extends object>(owner: Owner, title: string, n
   for (const name of names.split(' '))
     Object.defineProperty(owner, name, {
       get() {
-        throw Object.assign(new Error(), { name: 'NotAvailable' }, missingWords(`\`${title}.${name}\``));
+        throw Object.assign(new Error(), { name: 'NotAvailable' }, describeMissing(`\`${title}.${name}\``));
       },
     });
   return owner;

@@ -1,5 +1,5 @@
 /** Converts ES modules to the classic scripts that load-script.ts loads. */
-import { moduleBody } from '../../link/module-body.ts';
+import { toModuleBody } from '../../link/module-body.ts';
 import { PROGRAM_PREFIX, SCRIPT_MODULE } from './load-script.ts';
 
 const builtImport = /\bimport\s*(?:\{([^{}]*)\}\s*from\s*)?("blob:[^"]+")/g;
@@ -11,7 +11,7 @@ const renaming = /([\w$]+) as ([\w$]+)/g;
  * bundler only writes `import{a as b}from"…"` at the top, and one `export{b as c}` at the end. Imports become
  * constants, so the engine must not export a variable that changes.
  */
-export function builtScript(js: string): string {
+export function convertBuiltModule(js: string): string {
   const body = js
     .replace(
       builtImport,
@@ -25,8 +25,8 @@ export function builtScript(js: string): string {
  * Converts one of the program's modules. Imports become getters in a `with` scope, so they stay hoisted and
  * live, and no line moves.
  */
-export function programScript(js: string): string {
-  const { body, specifiers, imports, exports, reExported } = moduleBody(js);
+export function convertProgramModule(js: string): string {
+  const { body, specifiers, imports, exports, reExported } = toModuleBody(js);
   const getters = (bindings: ReadonlyMap<string, string>): string =>
     [...bindings].map(([name, value]) => `get ${JSON.stringify(name)}(){return ${value}},`).join('');
   const modules = specifiers.map((url) => `await $$load(${JSON.stringify(url)})`);

@@ -14,7 +14,10 @@ export interface ScriptScope {
 }
 
 /** Creates the replacement for `import()`. `urlOf` asks the frame for a fresh URL for a module. */
-export function scriptLoader(scope: ScriptScope, urlOf: (name: string) => Promise<string>): ImportModule {
+export function createScriptLoader(
+  scope: ScriptScope,
+  urlOf: (name: string) => Promise<string>,
+): ImportModule {
   // Save the real `importScripts`, because `forbidGlobals` replaces it before a program runs.
   const importScripts = scope.importScripts.bind(scope);
   const modules = new Map<string, Promise<unknown>>();

@@ -5,7 +5,7 @@
  */
 import type { CodeFormat } from '../frame/code-format.ts';
 import type { FrameToWorker, WorkerToFrame } from '../messages.ts';
-import { builtScript, programScript } from './convert.ts';
+import { convertBuiltModule, convertProgramModule } from './convert.ts';
 
 const blobs = new Map<string, Blob>();
 
@@ -29,6 +29,6 @@ export const scriptFormat: CodeFormat = {
     });
     return worker;
   },
-  builtFileUrl: (js) => store(builtScript(js)),
-  programFileUrl: (js) => store(programScript(js)),
+  builtFileUrl: (js) => store(convertBuiltModule(js)),
+  programFileUrl: (js) => store(convertProgramModule(js)),
 };

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest';
-import { lessonWork } from '../../../../src/browser/pages/links/lesson-work.ts';
+import { mergeLessonWork } from '../../../../src/browser/pages/links/lesson-work.ts';
 import { withoutBusyDay } from '../../../../src/browser/pages/workbench/files/one-file-program.ts';
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
-import { homeOf } from '../../../../src/browser/state/saved-work/home.ts';
+import { owningCardOf } from '../../../../src/browser/state/saved-work/owning-card.ts';
 import { readWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { lessonKey, type Workbench, workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
@@ -18,7 +18,7 @@ async function open(name: Workbench['name']) {
   const set = (settings: Settings, text = book): string =>
     withSettings(text, settings, { ...lesson?.settings, ...own?.settings });
   const bring = (lesson: string, current = original): string => {
-    const work = lessonWork(workbench, { original, places: own?.settings }, { lesson, current });
+    const work = mergeLessonWork(workbench, { original, places: own?.settings }, { lesson, current });
     return typeof work === 'string' ? work : work.text;
   };
   return { book, original, set, bring };
@@ -127,8 +127,9 @@ describe.each(releases)('from release $name', ({ workFile }) => {
     const { bring } = await open(workbench.name);
     const key = lessonKey(workbench);
     const { text = '' } =
-      readWorkFile(workFile).revisions.find(({ cell, text }) => cell === key && homeOf(cell, text) === key) ??
-      {};
+      readWorkFile(workFile).revisions.find(
+        ({ cell, text }) => cell === key && owningCardOf(cell, text) === key,
+      ) ?? {};
     const edited = text.replace(/(?:return|100 :) 0;|return undefined;|team: 'web'|No privileged/, (found) =>
       found.replace(
         /\b0|undefined|web|No/,

@@ -1,31 +1,31 @@
 import { expect, test } from 'vitest';
-import { offeredAnswers, whose } from '../../../../src/browser/pages/small/answers.ts';
+import { findTabsWithOfferedAnswers, tabOriginOf } from '../../../../src/browser/pages/small/answers.ts';
 import { bookCluster } from '../../../../src/browser/pages/small/book-cluster.ts';
 import {
-  commandLines,
   commandsIn,
+  parseCommandLines,
   tabsIn,
   withCommands,
   withTabs,
 } from '../../../../src/browser/pages/small/cluster-text.ts';
 import { ClusterWork } from '../../../../src/browser/pages/small/cluster-work.ts';
-import type { Marks, Revision } from '../../../../src/browser/state/saved-work/revision.ts';
+import type { OriginMarks, Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 
 const TAB = 'schedule.ts';
 const BOOK = tabsIn(bookCluster)[TAB] ?? '';
 const clusterWith = (text: string): string => withTabs(bookCluster, { [TAB]: text });
 
 /** Saved work with these texts, by their keys. */
-async function workWith(texts: Record<string, string | undefined>, marks: Marks = {}) {
+async function workWith(texts: Record<string, string | undefined>, marks: OriginMarks = {}) {
   const revisions = Object.entries(texts).flatMap(([cell, text]): Revision[] =>
     text === undefined ? [] : [{ cell, text, began: 0, at: 0, tab: 'earlier', reason: 'typed', ...marks }],
   );
   const history = async (key: string) => revisions.filter(({ cell }) => cell === key);
   const work = new ClusterWork(
-    { tab: 'this', history, keep: async (one) => void revisions.push(one) },
+    { tab: 'this', history, saveRevision: async (one) => void revisions.push(one) },
     bookCluster,
   );
-  await work.read();
+  await work.load();
   return { work, history };
 }
 
@@ -46,9 +46,9 @@ test.for([
     'Notes: small/cluster.ts': JSON.stringify({ taken: { [TAB]: taken } }),
     'small/cluster.ts': saved && clusterWith(saved),
   });
-  expect(work.ownText).toBe(clusterWith(text));
-  expect(whose(work.ownText, TAB, work.sources)).toBe(owner);
-  expect(offeredAnswers(work.ownText, work.sources)).toEqual(isOffered ? [TAB] : []);
+  expect(work.trustedText).toBe(clusterWith(text));
+  expect(tabOriginOf(work.trustedText, TAB, work.sources)).toBe(owner);
+  expect(findTabsWithOfferedAnswers(work.trustedText, work.sources)).toEqual(isOffered ? [TAB] : []);
 });
 
 test('taking an offered answer keeps the edit in the history, even if the notes are damaged', async () => {
@@ -57,16 +57,16 @@ test('taking an offered answer keeps the edit in the history, even if the notes 
     'Notes: small/cluster.ts': '{"tak',
     'small/cluster.ts': clusterWith('edit'),
   });
-  await work.takeAnswer(TAB);
+  await work.importAnswer(TAB);
   expect((await history('small/cluster.ts')).map(({ text }) => tabsIn(text)[TAB])).toEqual(['edit', 'one']);
   expect(work.notes.taken).toEqual({ [TAB]: 'one' });
 });
 
 test('a saved link that hasn’t run isn’t the reader’s own text', async () => {
   const { work } = await workWith({ 'small/cluster.ts': clusterWith('linked') });
-  work.note({ beforeLink: clusterWith('edit') });
-  await work.read();
-  expect(work.ownText).toBe(clusterWith('edit'));
+  work.updateNotes({ beforeLink: clusterWith('edit') });
+  await work.load();
+  expect(work.trustedText).toBe(clusterWith('edit'));
 });
 
 test.each(['small/cluster.ts', 'Passed: small/schedule.ts'])(
@@ -75,7 +75,7 @@ test.each(['small/cluster.ts', 'Passed: small/schedule.ts'])(
     const texts = { [key]: key.startsWith('Passed') ? 'theirs' : clusterWith('theirs') };
     for (const waitsForRun of [true, false]) {
       const { work } = await workWith(texts, { isFromOutside: true, waitsForRun });
-      expect([tabsIn(work.ownText)[TAB], work.hasWaitingCode]).toEqual([
+      expect([tabsIn(work.trustedText)[TAB], work.hasWaitingCode]).toEqual([
         waitsForRun ? BOOK : 'theirs',
         waitsForRun,
       ]);
@@ -84,7 +84,7 @@ test.each(['small/cluster.ts', 'Passed: small/schedule.ts'])(
 );
 
 test('pasted lines become commands, which are saved as they are', () => {
-  const lines = commandLines(
+  const lines = parseCommandLines(
     '\uFEFF$ kubectl run a \\\r\n  --image b\r\n\r\n# why\n- kubectl get "a: #b"\n//# file=custom.ts',
   );
   expect(lines).toEqual(['kubectl run a --image b', 'kubectl get "a: #b"', '//# file=custom.ts']);

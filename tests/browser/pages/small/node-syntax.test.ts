@@ -1,6 +1,6 @@
 import { stripTypeScriptTypes } from 'node:module';
 import { expect, test } from 'vitest';
-import { syntaxWarning } from '../../../../src/browser/pages/small/node-syntax.ts';
+import { describeUnsupportedSyntax } from '../../../../src/browser/pages/small/node-syntax.ts';
 import { smallFiles } from '../../../../src/build/book/small.ts';
 
 test.each([
@@ -10,10 +10,14 @@ test.each([
   'const set = <ReplicaSet>object;',
 ])('Node.js refuses %s, and the download says so', (code) => {
   expect(() => stripTypeScriptTypes(code)).toThrow();
-  expect(syntaxWarning({ 'custom.ts': `/* One\r\ntwo */\r\n${code}` })).toContain('custom.ts, line 3:');
+  expect(describeUnsupportedSyntax({ 'custom.ts': `/* One\r\ntwo */\r\n${code}` })).toContain(
+    'custom.ts, line 3:',
+  );
 });
 
 test('comments, strings, generics and the book’s files get no warning', () => {
   const code = "// enum A {\nconst a = 'enum B {';\ndeclare enum C {}\nconst same = <T>(value: T) => value;";
-  expect(syntaxWarning({ ...smallFiles(), 'custom.ts': code, 'web.yaml': '# enum D {' })).toBeUndefined();
+  expect(
+    describeUnsupportedSyntax({ ...smallFiles(), 'custom.ts': code, 'web.yaml': '# enum D {' }),
+  ).toBeUndefined();
 });

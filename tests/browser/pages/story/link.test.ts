@@ -1,14 +1,18 @@
 /** Links to a story, and the files that a story can come from. */
 import { expect, test } from 'vitest';
-import { fragmentOf, linkIn, type StoryLink } from '../../../../src/browser/pages/story/link.ts';
+import {
+  decodeStoryLink,
+  encodeStoryLink,
+  type StoryLink,
+} from '../../../../src/browser/pages/story/link.ts';
 import { pack } from '../../../../src/browser/widgets/permalink/packing.ts';
-import { textOfFiles } from '../../../../src/explain/manifest/file-text.ts';
+import { readManifestFiles } from '../../../../src/explain/manifest/file-text.ts';
 import { readManifest } from '../../../../src/explain/manifest/read.ts';
 import type { StoryInput } from '../../../../src/explain/story/input.ts';
 
 const originals = { webhook: 'the webhook', plugin: 'the plugin' };
 const shared = async (link: StoryLink): Promise<StoryLink> =>
-  linkIn((await fragmentOf(link, originals)).fragment, originals);
+  decodeStoryLink((await encodeStoryLink(link, originals)).fragment, originals);
 const sharedInput = async (input: StoryInput): Promise<StoryInput> =>
   (await shared({ input, programs: {}, scene: 'send' })).input;
 
@@ -24,26 +28,30 @@ test('a link has the input, the programs and the scene', async () => {
 test('only a link with interventions needs version 2, and their targets are plain names', async () => {
   const plain = { input: { command: 'run a --image b' }, programs: {}, scene: 'watch' };
   const touched: StoryLink = { ...plain, interventions: ['cordon node-1', 'stop kube-scheduler'] };
-  expect((await fragmentOf(plain, originals)).fragment).toMatch(/^#story1\./);
-  expect((await fragmentOf(touched, originals)).fragment).toMatch(/^#story2\./);
+  expect((await encodeStoryLink(plain, originals)).fragment).toMatch(/^#story1\./);
+  expect((await encodeStoryLink(touched, originals)).fragment).toMatch(/^#story2\./);
   expect(await shared(touched)).toEqual(touched);
   await expect(shared({ ...plain, interventions: ['as jane; ls'] })).rejects.toThrow();
 });
 
 test('a link of version 1 opens', async () => {
   const fragment = `#story1.${await pack('{"command":"","manifest":"kind: Pod","follow":0,"plugin":true,"scene":"check"}')}`;
-  expect(await linkIn(fragment, originals)).toEqual({
+  expect(await decodeStoryLink(fragment, originals)).toEqual({
     input: { command: '', manifest: 'kind: Pod', follow: 0 },
     programs: { plugin: 'the plugin' },
     scene: 'check',
   });
-  await expect(linkIn(fragment.replace('story1', 'story3'), originals)).rejects.toThrow('newer version');
-  await expect(linkIn(fragment.slice(0, -9), originals)).rejects.toThrow('missing');
+  await expect(decodeStoryLink(fragment.replace('story1', 'story3'), originals)).rejects.toThrow(
+    'newer version',
+  );
+  await expect(decodeStoryLink(fragment.slice(0, -9), originals)).rejects.toThrow('missing');
 });
 
 test('a link of version 2 opens', async () => {
   const json = '{"command":"run a --image b","scene":"watch","interventions":["cordon node-1"]}';
-  expect((await linkIn(`#story2.${await pack(json)}`, originals)).interventions).toEqual(['cordon node-1']);
+  expect((await decodeStoryLink(`#story2.${await pack(json)}`, originals)).interventions).toEqual([
+    'cordon node-1',
+  ]);
 });
 
 test('a link has the keys of Secrets, but not their values', async () => {
@@ -100,7 +108,7 @@ test('a file gives the same text in every encoding', async () => {
     Buffer.from(text, 'latin1'),
   ];
   for (const bytes of files)
-    expect(await textOfFiles([new Blob([new Uint8Array(bytes)])])).toBe('kind: Pod\n# Zoë\n');
+    expect(await readManifestFiles([new Blob([new Uint8Array(bytes)])])).toBe('kind: Pod\n# Zoë\n');
 });
 
 test('a link has the assumptions that were taken away', async () => {

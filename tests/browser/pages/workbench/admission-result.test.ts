@@ -3,17 +3,17 @@ import { h } from 'preact';
 import { render } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import { AdmissionFinding } from '../../../../src/browser/pages/workbench/admission-result.tsx';
-import type { Table } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import type { TrialTable } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
 import { StartupsContext } from '../../../../src/browser/pictures/close-ups/steps/admission/startups.ts';
 import { TablePanel } from '../../../../src/browser/pictures/close-ups/steps/admission/table.tsx';
 import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
-import { checkStartup, type Startup } from '../../../../src/explain/admission/startup/check.ts';
+import { checkStartup, type StartupResult } from '../../../../src/explain/admission/startup/check.ts';
 import { play } from '../../pictures/close-ups/play.ts';
 
 async function wordsFor(line: string): Promise<string> {
   const { facts } = await play(mutate, (card) => card.replace(/metadata.labels = .*/, line));
-  const table = facts.table as Table;
-  const results = new Map<string, Startup>();
+  const table = facts.table as TrialTable;
+  const results = new Map<string, StartupResult>();
   for (const { title, pod } of table.rows)
     if (pod) results.set(title, await checkStartup(pod, table.provided));
   const parts = [h(AdmissionFinding, { table, paste: '' }), h(TablePanel, { table, time: 1 })];

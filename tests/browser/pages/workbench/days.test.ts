@@ -2,10 +2,14 @@
 import { signal } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
 import { withReport } from '../../../../src/browser/pages/workbench/days/with-report.ts';
-import { goodScene, SLOW_DAYS_MS } from '../../../../src/browser/pages/workbench/good-scene.ts';
-import { busyDayIn } from '../../../../src/browser/pages/workbench/words.ts';
-import { BUSY_DAY, type CloseUp, VIEW } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { type Scene, sceneOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { SLOW_DAYS_MS, trackLastGoodScene } from '../../../../src/browser/pages/workbench/good-scene.ts';
+import { workbenchFactsOf } from '../../../../src/browser/pages/workbench/workbench-facts.ts';
+import {
+  BUSY_DAY,
+  type CloseUp,
+  VIEW_SEPARATOR,
+} from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import { buildScene, type Scene } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
 import { host } from '../../../../src/engine/sim/host.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
@@ -23,8 +27,12 @@ async function resultOf(
     .replace(/price: "[24]"/g, `$&\n    ${label}`)
     .replace('name: node-1', `$&\n  ${metadata}`);
   const run = await runText(withFile(program, 'plugin.ts', plugin));
-  const scene = sceneOf(withReport(closeUp as CloseUp), run, view ? BUSY_DAY + VIEW + view : undefined);
-  const { day, report = expect.unreachable() } = busyDayIn(scene);
+  const scene = buildScene(
+    withReport(closeUp as CloseUp),
+    run,
+    view ? BUSY_DAY + VIEW_SEPARATOR + view : undefined,
+  );
+  const { day, report = expect.unreachable() } = workbenchFactsOf(scene);
   const sentences = report.lines.map(({ phrases }) =>
     phrases.map((phrase) => (typeof phrase === 'string' ? phrase : phrase.words)).join(''),
   );
@@ -148,7 +156,7 @@ test('a failed run keeps the last good scene, and so do a quick run’s first da
   const sceneWith = (day: object): Scene => ({ subjects: [], facts: { day } });
   const first = sceneWith({});
   const state = { scene: signal(first), isFillingIn: signal(false) };
-  const drawn = goodScene(state, () => false);
+  const drawn = trackLastGoodScene(state, () => false);
   state.scene.value = sceneWith({ error: 'NaN' });
   expect(drawn.value).toBe(first);
   state.isFillingIn.value = true;
@@ -162,7 +170,7 @@ test('a run that fails before its first answer shows the last table without an e
   const sceneWith = (rows: object[]): Scene => ({ subjects: [], facts: { table: { rows } } });
   const first = sceneWith([{ title: 'Pod plain' }]);
   const state = { scene: signal(first), isFillingIn: signal(false) };
-  const drawn = goodScene(state, () => true);
+  const drawn = trackLastGoodScene(state, () => true);
   state.scene.value = sceneWith([{ title: 'Pod that the hook failed on' }]);
   expect(drawn.value).toBe(state.scene.value);
   state.scene.value = sceneWith([]);

@@ -1,7 +1,7 @@
 /** The extender's command has the run's weight, and the page knows which plugins the extender refuses. */
 import { globSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { settingsIn } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { pluginSettings } from '../../../../src/browser/pictures/close-ups/steps/score/settings.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { ofKind } from '../../../../src/explain/questions/run.ts';
@@ -22,7 +22,7 @@ test.for([
   const lesson = withFile(readCardText(`steps/${name}.ts`), 'plugin.ts', SCORES);
   const [scored] = ofKind((await runText(lesson)).events, 'nodes.scored');
   expect(scored?.data.plugins.find(({ plugin }) => plugin === 'Yours')?.weight).toBe(weight);
-  if (name === 'score') expect(settingsIn(lesson, pluginSettings)['yourWeight']).toBe(weight);
+  if (name === 'score') expect(readSettings(lesson, pluginSettings)['yourWeight']).toBe(weight);
 });
 
 test.for<[string, (string | undefined)?, string?]>([
@@ -55,7 +55,7 @@ test.for([
 test('a method that never runs is no reason to refuse, and code without a result gets no promise', async () => {
   const off = configWith('postBind: { disabled: [{ name: "*" }] }');
   expect(await adviceFor('filter', pluginWith('filter() {}, postBind() {}'), off)).toEqual({});
-  expect((await adviceFor('score', `${SCORES}throw new Error();`)).words).toContain('no result');
+  expect((await adviceFor('score', `${SCORES}throw new Error();`)).message).toContain('no result');
 });
 
 test('every scoring sample exports its weight', () => {

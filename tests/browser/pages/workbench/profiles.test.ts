@@ -4,7 +4,7 @@ import { parse } from 'yaml';
 import { configurationOf } from '../../../../src/browser/pages/workbench/files/download-configuration.ts';
 import { withProfile } from '../../../../src/browser/pages/workbench/profiles.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { schedulerConfiguration } from '../../../../src/cli/extender/configuration.ts';
+import { buildSchedulerConfiguration } from '../../../../src/cli/extender/configuration.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 
 test('the profile that was tried goes into the download, and from there into the extender’s scheduler', () => {
@@ -18,7 +18,7 @@ test('the profile that was tried goes into the download, and from there into the
   const kept = parse(configurationOf(text, original, false) ?? '');
   expect(kept.profiles).toEqual([{ schedulerName: 'default-scheduler', plugins: { score: { enabled } } }]);
   const settings = { filters: false, weight: 3, replaces: [], configured: false, kept };
-  expect(schedulerConfiguration(settings, 'yours', { url: '', watches: true })).toMatchObject({
+  expect(buildSchedulerConfiguration(settings, 'yours', { url: '', watches: true })).toMatchObject({
     profiles: [{ schedulerName: 'yours', plugins: { score: { enabled } } }],
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { ruleFiles } from '../../../../src/browser/pages/workbench/files/rule-files.ts';
+import { collectRuleFiles } from '../../../../src/browser/pages/workbench/files/rule-files.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { parseCard } from '../../../../src/runtime/parse-card.ts';
@@ -12,7 +12,8 @@ const IMPORT = "import { points } from './figures.ts';";
 const FIGURES = "import '#engine';\nexport const figures = {};\nexport const points = 70;";
 const inProgram = book.replace("import { plugin } from './plugin.ts';", `${IMPORT}\n${PLUGIN}`);
 
-const filesOf = (text: string) => ruleFiles(parseCard(withFile(text, 'figures.ts', FIGURES)), 'plugin.ts');
+const filesOf = (text: string) =>
+  collectRuleFiles(parseCard(withFile(text, 'figures.ts', FIGURES)), 'plugin.ts');
 
 test.each([
   ['its tab', withFile(book, 'plugin.ts', `${IMPORT}\nexport ${PLUGIN}`), []],

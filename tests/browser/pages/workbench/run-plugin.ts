@@ -1,7 +1,7 @@
 /** Runs a plugin.ts on a workbench for one day, and returns what "Use it on your cluster" makes of that. */
 import {
+  buildExtenderAdvice,
   type ExtenderAdvice,
-  extenderAdvice,
 } from '../../../../src/browser/pages/workbench/extender/advice.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
@@ -14,5 +14,5 @@ export async function adviceFor(
 ): Promise<ExtenderAdvice> {
   const program = readCardText(`workbench/${name}.ts`).replace('  figures,', '$& days: 1,');
   const text = withFile(config ? withFile(program, 'scheduler.yaml', config) : program, 'plugin.ts', plugin);
-  return extenderAdvice(text, await runText(text));
+  return buildExtenderAdvice(text, await runText(text));
 }

@@ -2,7 +2,7 @@
 import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import { connectSampleWebhook } from '../../../../src/browser/pages/workbench/sample-webhook.ts';
-import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
 import { Extensions } from '../../../../src/browser/widgets/cell/extensions.ts';
@@ -25,7 +25,7 @@ function open({ program: key, settings }: typeof mutate | typeof validate, saved
     /** Returns whether the webhook is on afterward. */
     type(file: string, content: string) {
       text.value = cell.extensions.get('amendEdit')?.(withFile(text.value, file, content)) ?? '';
-      return settingsIn(text.value, settings)['hasWebhook'];
+      return readSettings(text.value, settings)['hasWebhook'];
     },
   };
 }
@@ -37,7 +37,7 @@ test.for(['policy.yaml', 'objects.yaml'])('only the first policy in %s switches 
     true,
     false,
   ]);
-  expect(notice()?.words).toContain('switched off our sample');
+  expect(notice()?.message).toContain('switched off our sample');
   notice()?.actions?.[0]?.press();
   expect([notice(), type(file, ''), type(file, POLICY)]).toEqual([undefined, true, true]);
 });
@@ -53,7 +53,10 @@ test.for([
 test('editing the sample switches it on, and a webhook that the reader switched off stays off', () => {
   expect(open(validate).type('webhook.ts', '// Mine')).toBe(true);
   const { type, notice } = open(validate, (text) => withFile(text, 'webhook.ts', '// Mine'));
-  expect([type('webhook.ts', '// Ours'), notice()?.words]).toEqual([false, 'Your webhook is switched off.']);
+  expect([type('webhook.ts', '// Ours'), notice()?.message]).toEqual([
+    false,
+    'Your webhook is switched off.',
+  ]);
 });
 
 test('the first edit of the webhook comments out the sample policy, and a button brings it back', () => {

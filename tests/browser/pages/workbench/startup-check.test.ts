@@ -1,15 +1,15 @@
 /** When the page checks the changed Pods, and when it stops. */
 import { signal } from '@preact/signals';
 import { expect, test, vi } from 'vitest';
-import { alarmsOf } from '../../../../src/browser/pages/workbench/pod-words.ts';
+import { describePodProblems } from '../../../../src/browser/pages/workbench/describe-pods.ts';
 import { type CheckPods, checkStartups } from '../../../../src/browser/pages/workbench/startup-check.ts';
-import type { Table } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import type { TrialTable } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
 
-const tableWith = (length: number, image = 'nginx'): Table =>
+const tableWith = (length: number, image = 'nginx'): TrialTable =>
   ({
     rows: Array.from({ length }, (_, index) => ({ title: `Pod ${index}`, pod: { image } })),
     outcome: { ruleNoun: 'hook' },
-  }) as unknown as Table;
+  }) as unknown as TrialTable;
 
 function open(pods: number) {
   const table = signal(tableWith(pods));
@@ -18,7 +18,13 @@ function open(pods: number) {
     pods.map(() => ({ kind: 'fails', reason: 'Error', message: '' })),
   );
   const startups = checkStartups(table, isCurrent, check);
-  return { table, isCurrent, check, startups, headline: () => alarmsOf(table.value, startups.value)[0] };
+  return {
+    table,
+    isCurrent,
+    check,
+    startups,
+    headline: () => describePodProblems(table.value, startups.value)[0],
+  };
 }
 
 test('ten Pods are checked unasked, and the others on request', async () => {

@@ -5,15 +5,15 @@ import { withStarter } from '../../../../src/browser/pages/workbench/files/with-
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { type Settings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { digestOf } from '../../../../src/browser/pictures/close-ups/steps/admission/book-objects.ts';
-import { byTitle } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
-import { day as hookDay } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/limits-goal.ts';
+import { indexByTitle } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
+import { limitsGoalPods as hookDay } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/limits-goal.ts';
 import { day, twoPods } from '../../../../src/browser/pictures/close-ups/steps/validating-admission/goals.ts';
 import { closeUp as step9 } from '../../../../src/browser/pictures/close-ups/steps/validating-admission.tsx';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validating } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
 import { startersOf } from '../../../../src/build/book/starters.ts';
-import { policyFileOf } from '../../../../src/explain/admission/policy-file.ts';
-import { admissionsOf } from '../../../../src/explain/questions/admission.ts';
+import { buildPolicyFile } from '../../../../src/explain/admission/policy-file.ts';
+import { readAdmissions } from '../../../../src/explain/questions/admission.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../../../released/recordings.ts';
 import { draw, play, programOf, runText } from './play.ts';
@@ -115,7 +115,7 @@ test('the goals know the book’s objects', async () => {
     [step9, twoPods],
   ] as const) {
     const { run } = await busyDay(closeUp as CloseUp, undefined, { sendsRisky: true });
-    digests.push(digestOf(byTitle(admissionsOf(run)), titles));
+    digests.push(digestOf(indexByTitle(readAdmissions(run)), titles));
   }
   expect(digests).toEqual([hookDay, day, twoPods].map(({ digests }) => digests[0]));
 });
@@ -192,7 +192,7 @@ spec:
     );
     const rule = policy("object.spec.containers[0].image == 'v0'").replace('services', 'pods');
     const { run } = await pasted(rule, deployments.join('\n---\n'));
-    expect(admissionsOf(run).map(({ dependent }) => dependent?.isAccepted)).toEqual(
+    expect(readAdmissions(run).map(({ dependent }) => dependent?.isAccepted)).toEqual(
       deployments.map((_, index) => index % 2 === 0),
     );
   });
@@ -222,7 +222,7 @@ spec:
       );
       expect(text).toContain('Denied by p: No. Service web');
       expect(text).not.toContain('Type check');
-      const file = policyFileOf(run);
+      const file = buildPolicyFile(run);
       if (kind.includes('Limit'))
         return expect(file?.warning).toContain('CustomResourceDefinition limits.example.com');
       const { stderr } = await new Cluster().kubectl('create -f -', {
@@ -365,12 +365,15 @@ const cluster = new Cluster();
 await cluster.kubectl('apply --server-side -f web.yaml');
 await cluster.kubectl('apply --server-side -f web.yaml');`;
   const run = await runText(withFile(program, 'web.yaml', service()));
-  expect(admissionsOf(run).map(({ operation }) => operation)).toEqual(['create', 'update']);
+  expect(readAdmissions(run).map(({ operation }) => operation)).toEqual(['create', 'update']);
 });
 
 test('a repeated request gets a row of its own', async () => {
   const { run } = await pasted(policy('false'), service(80) + service(81));
-  expect([...byTitle(admissionsOf(run)).keys()].slice(-2)).toEqual(['Service web', 'Service web, request 2']);
+  expect([...indexByTitle(readAdmissions(run)).keys()].slice(-2)).toEqual([
+    'Service web',
+    'Service web, request 2',
+  ]);
 });
 
 test('a row says that a hook’s failure was ignored', async () => {
@@ -379,6 +382,6 @@ test('a row says that a hook’s failure was ignored', async () => {
       .replace(/metadata.labels = .*/, "throw new Error('down');")
       .replace('MutatingHook = {', "$& failurePolicy: 'Ignore',"),
   );
-  const [plain] = admissionsOf(run);
+  const [plain] = readAdmissions(run);
   expect([plain?.isAccepted, plain?.verdicts[0]?.result]).toEqual([true, 'ignored']);
 });

@@ -2,11 +2,11 @@
 import { isDeepStrictEqual } from 'node:util';
 import { expect, test } from 'vitest';
 import { type MutatingHook, type Pod, patched } from '#engine';
-import { answerGroups } from '../../../../src/browser/pictures/close-ups/steps/admission/answer-groups.ts';
+import { groupRowsByAnswer } from '../../../../src/browser/pictures/close-ups/steps/admission/answer-groups.ts';
 import {
-  byTitle,
-  type Table,
-  tableOf,
+  buildTrialTable,
+  indexByTitle,
+  type TrialTable,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
 import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
@@ -16,9 +16,9 @@ import { fileOf, pod, policy, rule, trial } from '../../../engine/workbench/tria
 import { recordedProgram, releases } from '../../../released/recordings.ts';
 import { play } from './play.ts';
 
-async function table(...args: Parameters<typeof trial>): Promise<Table> {
+async function table(...args: Parameters<typeof trial>): Promise<TrialTable> {
   const { cluster, admissions } = await trial(...args);
-  return tableOf(cluster.trace, byTitle(admissions), '');
+  return buildTrialTable(cluster.trace, indexByTitle(admissions), '');
 }
 
 const pods = [
@@ -27,7 +27,7 @@ const pods = [
   pod('c', { hostPID: true }),
 ];
 
-function reviewed(review: MutatingHook['review']): Promise<Table> {
+function reviewed(review: MutatingHook['review']): Promise<TrialTable> {
   const hook: MutatingHook = {
     name: 'own.example.com',
     rules: [{ operations: ['CREATE'], resources: ['pods'] }],
@@ -36,7 +36,7 @@ function reviewed(review: MutatingHook['review']): Promise<Table> {
   return table([], pods, { cluster: { admission: { mutating: [hook] } } });
 }
 
-const edited = (edit: (pod: Pod) => unknown): Promise<Table> =>
+const edited = (edit: (pod: Pod) => unknown): Promise<TrialTable> =>
   reviewed(({ object }) => ({ allowed: true, patch: patched(object, (draft) => edit(draft as Pod)) }));
 
 test('each change is listed once, with the Pods and containers that got it', async () => {
@@ -77,7 +77,7 @@ test('only the reader’s own denials are red', async () => {
   const { rows } = await table(policy('false', rule('pods', 'CREATE')), pods, {
     cluster: { admission: { podSecurity: 'baseline' } },
   });
-  expect(answerGroups(rows, new Map())).toMatchObject([
+  expect(groupRowsByAnswer(rows, new Map())).toMatchObject([
     { rows: [{ name: 'a' }, { name: 'b' }], isHarm: true },
     { rows: [{ name: 'c' }], isHarm: false },
   ]);
@@ -88,7 +88,7 @@ test('messages that only differ in an object’s name share a group', async () =
     allowed: false,
     status: { message: `Pod ${name}: ${object.spec.hostPID ? 'no hostPID' : 'no team'}.` },
   }));
-  expect(answerGroups(rows, new Map())).toMatchObject([
+  expect(groupRowsByAnswer(rows, new Map())).toMatchObject([
     { rows: [{ name: 'a' }, { name: 'b' }], isExample: true },
     { rows: [{ name: 'c' }], isExample: false },
   ]);

@@ -3,21 +3,21 @@ import { expect, test } from 'vitest';
 import type { MutatingHook, SendOptions } from '#engine';
 import {
   changesIn,
-  changeWords,
+  describeChange,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/changes.ts';
 import {
-  busyWarnings,
-  triedWords,
-} from '../../../../src/browser/pictures/close-ups/steps/admission/coverage-words.ts';
-import { markedLines } from '../../../../src/browser/pictures/close-ups/steps/admission/marked-lines.ts';
+  describeBroadRules,
+  describeCoverage,
+} from '../../../../src/browser/pictures/close-ups/steps/admission/coverage-messages.ts';
+import { buildMarkedLines } from '../../../../src/browser/pictures/close-ups/steps/admission/marked-lines.ts';
 import {
-  countsOf,
-  headlineFor,
-} from '../../../../src/browser/pictures/close-ups/steps/admission/outcome-words.ts';
+  describeTrialOutcome,
+  formatResultCounts,
+} from '../../../../src/browser/pictures/close-ups/steps/admission/outcome-messages.ts';
 import {
-  byTitle,
-  type Table,
-  tableOf,
+  buildTrialTable,
+  indexByTitle,
+  type TrialTable,
 } from '../../../../src/browser/pictures/close-ups/steps/admission/rows.ts';
 import {
   binding,
@@ -29,9 +29,9 @@ import {
   workload,
 } from '../../../engine/workbench/trial/trial.ts';
 
-async function table(...args: Parameters<typeof trial>): Promise<Table> {
+async function table(...args: Parameters<typeof trial>): Promise<TrialTable> {
   const { cluster, admissions } = await trial(...args);
-  return tableOf(cluster.trace, byTitle(admissions), '');
+  return buildTrialTable(cluster.trace, indexByTitle(admissions), '');
 }
 
 const invalid = (name: string): object => pod(name, { containers: [] });
@@ -48,7 +48,7 @@ test.each([
   [[service('a')], 'Your policy ran on none of the objects.'],
   [[pod('own'), invalid('b')], 'The answer for 1 of 2 objects depends on a guess. Another 1 wasn’t tested.'],
 ])('only a pass counts as a pass (%#)', async (objects, headline) => {
-  expect(headlineFor((await table(notBad, objects)).outcome)).toBe(headline);
+  expect(describeTrialOutcome((await table(notBad, objects)).outcome)).toBe(headline);
 });
 
 test('the rows that need attention come first, and the headline and the caption count them alike', async () => {
@@ -60,10 +60,10 @@ test('the rows that need attention come first, and the headline and the caption 
     pod('bad'),
   ]);
   expect(rows.map(({ title }) => title)).toEqual(['Pod bad', 'Pod own', 'Pod b', 'Pod a', 'Service s']);
-  expect(headlineFor(outcome)).toBe(
+  expect(describeTrialOutcome(outcome)).toBe(
     'Your policy denies 1 of 5 objects. Another 1 depends on a guess, and 1 wasn’t tested.',
   );
-  expect(countsOf(outcome)).toBe('1 denied, 1 depends, 1 not tested, 1 allowed, 1 not matched');
+  expect(formatResultCounts(outcome)).toBe('1 denied, 1 depends, 1 not tested, 1 allowed, 1 not matched');
 });
 
 test('a warning belongs to whoever gave it', async () => {
@@ -76,7 +76,7 @@ test('a warning belongs to whoever gave it', async () => {
     ['warned by p'],
     ['warned by PodSecurity'],
   ]);
-  expect(headlineFor(outcome)).toBe('Admission warns about 2 of 2 objects.');
+  expect(describeTrialOutcome(outcome)).toBe('Admission warns about 2 of 2 objects.');
 });
 
 test('the details tell what a hook added from what it changed', async () => {
@@ -97,14 +97,14 @@ test('the details tell what a hook added from what it changed', async () => {
     cluster: { admission: { mutating: [hook] } },
   });
   const own = admissions.flatMap(({ events }) => events).filter(({ data }) => Object(data).hook);
-  expect(changesIn(own).map(changeWords).sort()).toEqual([
+  expect(changesIn(own).map(describeChange).sort()).toEqual([
     'added dnsConfig',
     'added the label team=web',
     'changed hostAliases',
     'removed the label gone',
     'set the label app to new',
   ]);
-  const marked = admissions.flatMap(markedLines).map(({ text, mark }) => `${mark} ${text.trim()}`);
+  const marked = admissions.flatMap(buildMarkedLines).map(({ text, mark }) => `${mark} ${text.trim()}`);
   expect(marked).toEqual(expect.arrayContaining(['removed app: old', 'added app: new', 'added team: web']));
 });
 
@@ -114,7 +114,9 @@ test('a denial names its guess in the headline and in its row', async () => {
     [notBad, binding({ matchResources: { namespaceSelector } })],
     [pod('bad')],
   );
-  expect(headlineFor(outcome)).toBe('Your policy denies 1 of 1 object, unless the namespace has “trusted”.');
+  expect(describeTrialOutcome(outcome)).toBe(
+    'Your policy denies 1 of 1 object, unless the namespace has “trusted”.',
+  );
   expect(rows[0]?.answers).toMatchObject([{ result: 'denied', unless: ['the namespace has `trusted`'] }]);
 });
 
@@ -135,8 +137,8 @@ test.for<[object, object, SendOptions, string, string?]>([
 ])('the table says what wasn’t tried (%#)', async ([named, bound, options, words, warning]) => {
   const objects = [pod('a'), workload('Deployment', 'd'), workload('Deployment', 'd', { replicas: 2 })];
   const { coverage } = await table([policy('true', named), binding(bound)], objects, options);
-  expect(coverage && triedWords(coverage)).toBe(words);
-  expect(coverage && busyWarnings(coverage)).toEqual(
+  expect(coverage && describeCoverage(coverage)).toBe(words);
+  expect(coverage && describeBroadRules(coverage)).toEqual(
     warning ? [expect.stringContaining(`p matches ${warning}`)] : [],
   );
 });
@@ -161,8 +163,8 @@ test('a warning doesn’t hide a change, and a rejected request isn’t changed'
   const { rows, outcome, changes } = await table([], objects, {
     cluster: { admission: { mutating: [hook] } },
   });
-  expect(headlineFor(outcome)).toMatch(/denies 1 of 4 objects, warns about 2,? and changes 2\.$/);
+  expect(describeTrialOutcome(outcome)).toMatch(/denies 1 of 4 objects, warns about 2,? and changes 2\.$/);
   expect(changes).toMatchObject([{ titles: ['Pod quiet', 'Pod both'] }]);
-  expect(countsOf(outcome)).toBe('1 denied, 2 warned, 2 changed');
+  expect(formatResultCounts(outcome)).toBe('1 denied, 2 warned, 2 changed');
   expect(rows).toHaveLength(4);
 });

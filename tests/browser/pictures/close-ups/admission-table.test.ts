@@ -1,8 +1,8 @@
 /** The table of steps 7 and 9 never looks like a pass unless it is one, and offers the request that a rule is about. */
 import { expect, test } from 'vitest';
 import {
+  readSettings,
   type Settings,
-  settingsIn,
   withSettings,
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import {
@@ -205,11 +205,11 @@ test.each([validating, mutating])(
     expect(fileIn(changed)).toContain(
       `sendEach('objects.yaml', {\n  request: 'exec',\n  user: 'j\\'}));\\\\ $&',\n  groups: ['a', 'b]'],\n}));`,
     );
-    expect(settingsIn(changed, settings)).toMatchObject(chosen);
+    expect(readSettings(changed, settings)).toMatchObject(chosen);
     const extra = ['a.io/b=c', 'a.io/b=d=e', 'user=f'];
     const withExtra = withSettings(changed, { extra }, settings);
     expect(fileIn(withExtra)).toContain("  extra: { 'a.io/b': ['c', 'd=e'], 'user': ['f'] },\n");
-    expect(settingsIn(withExtra, settings)).toMatchObject({ ...chosen, extra });
+    expect(readSettings(withExtra, settings)).toMatchObject({ ...chosen, extra });
     expect(withSettings(withExtra, { extra: [] }, settings)).toBe(changed);
     expect(withSettings(changed, { request: 'create', user: '', groups: [] }, settings)).toBe(original);
   },
@@ -217,7 +217,7 @@ test.each([validating, mutating])(
 
 test('the switches know how saved programs spell their settings', () => {
   const flag = String.raw`kubectl('run nginx --image nginx --overrides \'{"spec":{"automountServiceAccountToken":false}}\'')`;
-  expect(settingsIn(flag, step7.settings)['automount']).toBe(false);
+  expect(readSettings(flag, step7.settings)['automount']).toBe(false);
   const saved = `spec:
   validations:
   - expression: 'true'
@@ -225,7 +225,7 @@ test('the switches know how saved programs spell their settings', () => {
       object.spec.?initContainers.orValue([]).all(c,
         !c.?securityContext.?privileged.orValue(false))
     message: No privileged init containers.`;
-  expect(settingsIn(withFile('', 'policy.yaml', saved), step9.settings)['readsInit']).toBe(true);
+  expect(readSettings(withFile('', 'policy.yaml', saved), step9.settings)['readsInit']).toBe(true);
 });
 
 test('an open row names the namespace that we chose for it', async () => {

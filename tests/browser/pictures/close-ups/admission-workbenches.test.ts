@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as mutate } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import { closeUp as validate } from '../../../../src/browser/pictures/close-ups/workbench/validate.tsx';
-import { rulesThatRan } from '../../../../src/explain/admission/policy-file.ts';
+import { readDownloadableRules } from '../../../../src/explain/admission/policy-file.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { fileOf, labeling, pod } from '../../../engine/workbench/trial/trial.ts';
 import { draw, programOf, runText } from './play.ts';
@@ -30,6 +30,6 @@ test.for<[string, boolean, string[]]>([
   [fileOf(labeling('1 +')), true, []],
 ])('a download has only what ran (%#)', async ([yaml, hasWebhook, wanted]) => {
   const text = withFile(withFile(programOf(mutate), 'objects.yaml', objects), 'policy.yaml', yaml);
-  const ran = rulesThatRan(await runText(withSettings(text, { hasWebhook }, mutate.settings)));
+  const ran = readDownloadableRules(await runText(withSettings(text, { hasWebhook }, mutate.settings)));
   expect([ran.policy && 'policy', ran.hasWebhook && 'webhook'].filter(Boolean)).toEqual(wanted);
 });

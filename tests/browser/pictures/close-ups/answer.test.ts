@@ -1,10 +1,10 @@
 /** What a step's card says about an edit of the reader's own, as soon as typing pauses. */
 import { expect, test } from 'vitest';
-import { answerOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
+import { describeEditResult } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { closeUp as mutating } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
-import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { runText as runProgram } from '../../../content/run-cell.ts';
 import { type Drawn, draw, play, programOf, runText } from './play.ts';
 
@@ -17,10 +17,10 @@ async function outcomeOf(
   const { closeUp }: { closeUp: CloseUp } = await import(
     `../../../../src/browser/pictures/close-ups/steps/${step}.tsx`
   );
-  const program = code({}, edit)(programOf(closeUp), closeUp.settings);
+  const program = codeSolution({}, edit)(programOf(closeUp), closeUp.settings);
   const run = await runText(program);
   const drawn = draw(closeUp, run, { program });
-  const answer = answerOf(closeUp, (await play(closeUp)).scene, drawn.scene, run)
+  const answer = describeEditResult(closeUp, (await play(closeUp)).scene, drawn.scene, run)
     ?.sentence.map((part) => (typeof part === 'string' ? part : part.mark))
     .join('')
     .replaceAll('\u00a0', ' ');
@@ -232,7 +232,7 @@ test.each<[string, Edit, RegExp]>([
 });
 
 test('step 7 has no tick for a Pod that fails later', async () => {
-  const [book, failed] = [await play(mutating), await play(mutating, code({}, goldDisk))];
+  const [book, failed] = [await play(mutating), await play(mutating, codeSolution({}, goldDisk))];
   const ticksIn = ({ html }: typeof book): number => html.split('<g data-tone="good"').length - 1;
   // Each of the two drawings has a tick and a running process.
   expect([ticksIn(book), ticksIn(failed)]).toEqual([4, 0]);

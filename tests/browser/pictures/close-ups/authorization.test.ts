@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
-import type { Question } from '../../../../src/browser/pictures/close-ups/steps/authorization/facts.ts';
+import type { AccessCheck } from '../../../../src/browser/pictures/close-ups/steps/authorization/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/authorization.tsx';
-import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 const janesPod = { creator: 'jane', usesSecret: true, question: 'get secret db --as jane' };
-const decisionsOf = (question: Question | undefined): string[] =>
+const decisionsOf = (question: AccessCheck | undefined): string[] =>
   question?.answers.map(({ authorizer, decision }) => `${authorizer} ${decision}`) ?? [];
 
 test('jane can’t read the Secret, but she can create a Pod whose kubelet can', async () => {
@@ -79,7 +79,7 @@ test.each<[string, string, [string, string], (string | undefined)[], boolean]>([
 ])(
   'all three words match only if RBAC allows the request: %s',
   async (_, command, edit, matches, isAllowed) => {
-    const { asked } = (await play(closeUp, code({ question: `${command} --as jane` }, edit))).facts;
+    const { asked } = (await play(closeUp, codeSolution({ question: `${command} --as jane` }, edit))).facts;
     const { subjects, verbs, resources } = asked.bound ?? {};
     expect([subjects?.match, verbs?.match, resources?.match]).toEqual(matches);
     expect(asked.isAllowed).toBe(isAllowed);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/bind.tsx';
-import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { type Drawn, draw, play, runWith } from './play.ts';
 
 /** The wide drawing's blocks in the scheduler's list, and its filled nodeNames, which have the server's tone. */
@@ -87,7 +87,7 @@ test.each<[string, [string, string], string, string]>([
     'The binding puts',
   ],
 ])('the Pod only reaches a node whose watch gets it: %s', async (_, edit, lastStop, words) => {
-  const { stops, caption } = await play(closeUp, code({}, edit));
+  const { stops, caption } = await play(closeUp, codeSolution({}, edit));
   expect(stops.at(-1)).toBe(lastStop);
   expect(caption).toContain(words);
 });
@@ -101,7 +101,7 @@ test('a Pod that doesn’t fit sticks out of its node by the CPU that’s missin
 
 test('the controls still edit a saved program that starts redis with &', () => {
   const saved = "await cluster.kubectl('apply -f nginx.yaml & sleep 0.008; kubectl apply -f redis.yaml');";
-  expect(settingsIn(saved, closeUp.settings)['redisAfter']).toBe('8ms');
+  expect(readSettings(saved, closeUp.settings)['redisAfter']).toBe('8ms');
   expect(withSettings(saved, { redisAfter: '4ms' }, closeUp.settings)).toBe(saved.replace('0.008', '0.004'));
 });
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/deleting/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/deleting.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/deleting.tsx';
-import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
 
 const saves = 'sleep 10; exit 0';
@@ -77,14 +77,14 @@ await cluster.kubectl('delete pod app --force');`);
 });
 
 test('deleting a Pod that doesn’t exist shows kubectl’s error', async () => {
-  const { scene } = await play(closeUp, code({}, ['delete -f pod.yaml', 'delete pod shop']));
+  const { scene } = await play(closeUp, codeSolution({}, ['delete -f pod.yaml', 'delete pod shop']));
   expect(scene.stopped).toContain('pods "shop" not found');
 });
 
 test('a trap doesn’t start while the shell waits for its command, so it earns no tick', async () => {
   const { caption, isGoalMet, hint } = await play(
     closeUp,
-    code({}, ['- sleep 1h & wait', "- trap 'exit 0' TERM; sleep 1h"]),
+    codeSolution({}, ['- sleep 1h & wait', "- trap 'exit 0' TERM; sleep 1h"]),
   );
   expect(caption).toMatch(/^The handler never started/);
   expect(isGoalMet).toBe(false);

@@ -11,10 +11,10 @@ import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-u
 import { ControlsContext } from '../../../../src/browser/pictures/close-ups/kit/controls.tsx';
 import { loadCloseUpOf } from '../../../../src/browser/pictures/close-ups/load-close-up.ts';
 import {
-  doubtsIn,
+  describeMissingSettings,
+  readSettings,
   type Setting,
   type Settings,
-  settingsIn,
   withSettings,
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
@@ -110,7 +110,7 @@ describe.each([...steps, ...workbenches])('%s', async (name) => {
       renderToString(h(ControlsContext.Provider, { value: { settings } }, h(closeUp.Controls, {}))),
       settings,
     );
-  const moves = movesIn(settingsIn(book, places));
+  const moves = movesIn(readSettings(book, places));
   const move = fc.constantFrom(...moves);
 
   test('each control changes only its own value, or is gray', { tags: ['slow'] }, () => {
@@ -126,10 +126,10 @@ describe.each([...steps, ...workbenches])('%s', async (name) => {
       const edited = joinFiles({ first: program, others: { ...others, ...Object.fromEntries(tabs) } });
       const changed = withSettings(edited, { [name]: value }, places);
       const withoutOwn = edited.replace(own, '');
-      expect(settingsIn(withoutOwn, places), 'no format grays a control').toEqual(
-        settingsIn(original, places),
+      expect(readSettings(withoutOwn, places), 'no format grays a control').toEqual(
+        readSettings(original, places),
       );
-      if (name in doubtsIn(edited, places)) return void expect(changed).toBe(edited);
+      if (name in describeMissingSettings(edited, places)) return void expect(changed).toBe(edited);
 
       const [got, wanted] = [
         splitFiles(changed),

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import {
+  buildEmbedProgram,
   embedAddress,
   iframeFor,
-  programOfFragment,
-  settingsOfFragment,
+  parseFragmentSettings,
 } from '../../../../src/browser/pictures/close-ups/share/embed-link.ts';
 import { version2 } from '../../../../src/browser/pictures/close-ups/share/version-2.ts';
 import { play } from './play.ts';
@@ -12,9 +12,9 @@ import { play } from './play.ts';
 const page = 'https://example.org/embed/score/';
 const original = "const weight = 3;\nconst image = 'nginx';\nconst flags = ['-a'];\nconst probe = false;\n";
 const read = (settings: unknown) =>
-  settingsOfFragment(
+  parseFragmentSettings(
     `#v=1&settings=${encodeURIComponent(JSON.stringify(settings))}`,
-    settingsIn(original),
+    readSettings(original),
     1,
   );
 
@@ -22,11 +22,11 @@ test('an address has the changed settings, and gives them back', () => {
   expect(embedAddress(page, original, original)).toBe(page);
   const changed = { weight: 0.5, image: "a'b\\&#ü", flags: [], probe: true };
   const address = embedAddress(page, original, `${withSettings(original, changed)}const other = 1;`);
-  expect(settingsOfFragment(new URL(address).hash, settingsIn(original), 3)).toEqual(changed);
+  expect(parseFragmentSettings(new URL(address).hash, readSettings(original), 3)).toEqual(changed);
 });
 
 test('version 1 still opens', () => {
-  expect(settingsOfFragment('#v=1&settings=%7B%22weight%22%3A1%7D', settingsIn(original), 1)).toEqual({
+  expect(parseFragmentSettings('#v=1&settings=%7B%22weight%22%3A1%7D', readSettings(original), 1)).toEqual({
     weight: 1,
   });
 });
@@ -36,9 +36,9 @@ test('a fragment can only give values of the types that the book has', () => {
   expect(read({ weight: 1e21, image: 'a\nb', flags: ['x'.repeat(500)] })).toEqual({});
   for (const json of [null, 1, 'text', []]) expect(read(json)).toEqual({});
   for (const fragment of ['', '#v=1&settings={', '#v=2&settings={"weight":1}', '#%'])
-    expect(settingsOfFragment(fragment, settingsIn(original), 1)).toEqual({});
+    expect(parseFragmentSettings(fragment, readSettings(original), 1)).toEqual({});
   const image = "'; loop(); '$&";
-  expect(settingsIn(withSettings(original, read({ image })))).toEqual({ ...settingsIn(original), image });
+  expect(readSettings(withSettings(original, read({ image })))).toEqual({ ...readSettings(original), image });
 });
 
 test.each([
@@ -47,7 +47,7 @@ test.each([
 ])('the retired settings of %s still work', async (step, json, finding) => {
   const { closeUp } = await import(`../../../../src/browser/pictures/close-ups/steps/${step}.tsx`);
   const open = (text: string): string =>
-    programOfFragment(`#v=2&settings=${json}`, text, 2, closeUp.settings, version2[step]);
+    buildEmbedProgram(`#v=2&settings=${json}`, text, 2, closeUp.settings, version2[step]);
   expect((await play(closeUp, open)).finding).toBe(finding);
 });
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/etcd-and-raft.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/etcd-and-raft.tsx';
-import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, runText, runWith } from './play.ts';
 
 const two = ['etcd-3', 'etcd-2'];
@@ -83,7 +83,7 @@ test('the picture follows a renamed Pod, and not the dry run before it', async (
 test('a leader that stops after the write loses its crown', async () => {
   const { at, text, caption } = await play(
     closeUp,
-    code({}, ['await answer);', "await answer);\nawait cluster.stop('etcd-1');"]),
+    codeSolution({}, ['await answer);', "await answer);\nawait cluster.stop('etcd-1');"]),
   );
   expect(at('Answer').text).toContain('etcd-1, leader');
   expect(at('Answer').caption).toContain('at least 2 of 3 disks');

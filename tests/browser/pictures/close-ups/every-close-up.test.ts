@@ -4,10 +4,10 @@ import { readFileSync } from 'node:fs';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { lastCaptionOf } from '../../../../src/browser/pictures/close-ups/answer.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { ruleFileOf } from '../../../../src/browser/widgets/cell/source.ts';
 import { solutions } from '../../../../src/build/book/goal-solutions.ts';
-import { cellsIn, withEdits } from '../../../../src/build/book/placed-cells.ts';
+import { cellsIn, withEdits } from '../../../../src/build/book/mdx-cells.ts';
 import { retiredPrograms } from '../../../../src/build/book/retired.ts';
 import { partOneSteps } from '../../../../src/build/book/steps.ts';
 import { whatIfsIn } from '../../../../src/build/book/what-ifs.ts';
@@ -64,17 +64,17 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     const [, first = 1, last = opened.split('\n').length] =
       /<Cell file="steps\/[^>]*? lines=\{\[(\d+), (\d+)\]\}/.exec(main)?.map(Number) ?? [];
     expect(last - first + 1, 'lines in view').toBeLessThanOrEqual(MOST_LINES);
-    expect(Object.keys(settingsIn(programOf(closeUp), closeUp.settings ?? {}))).toEqual(
+    expect(Object.keys(readSettings(programOf(closeUp), closeUp.settings ?? {}))).toEqual(
       Object.keys(closeUp.settings ?? {}),
     );
   });
 
   test('each value of each control is read back, and the book’s value restores the book’s files', async () => {
     const [original, places] = [programOf(closeUp), closeUp.settings];
-    const settings = settingsIn(original, places);
+    const settings = readSettings(original, places);
     for (const [name, value] of controlValues((await play(closeUp)).html, settings)) {
       const changed = withSettings(original, { [name]: value }, places);
-      expect(settingsIn(changed, places)[name]).toEqual(value);
+      expect(readSettings(changed, places)[name]).toEqual(value);
       expect(withSettings(changed, settings, places)).toBe(original);
     }
   });
@@ -82,7 +82,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
   test('each button in its text sets controls that it has, changes the picture, and wins no goal', async () => {
     for (const { button, set } of whatIfsIn(text)) {
       expect(
-        settingsIn(withSettings(programOf(closeUp), set, closeUp.settings), closeUp.settings),
+        readSettings(withSettings(programOf(closeUp), set, closeUp.settings), closeUp.settings),
       ).toMatchObject(set);
       const { facts, html } = await play(closeUp, set);
       expect(facts, button).toBeDefined();
@@ -179,7 +179,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
       `../../../../src/browser/pictures/close-ups/version-1/${step}.tsx`
     )) as { closeUp: CloseUp };
     const { program, types } = released[step as keyof typeof released];
-    const settings = Object.entries(settingsIn(programOf(version1)));
+    const settings = Object.entries(readSettings(programOf(version1)));
     expect(version1.program).toBe(program);
     expect(Object.fromEntries(settings.map(([name, value]) => [name, typeof value]))).toMatchObject(types);
     expect(
@@ -195,7 +195,7 @@ async function testCloseUp(step: string, solved: (typeof solutions)[string]): Pr
     tags: ['slow'],
   }, async () => {
     const { html } = await play(closeUp);
-    const settings = settingsIn(programOf(closeUp), closeUp.settings);
+    const settings = readSettings(programOf(closeUp), closeUp.settings);
     const changes = controlValues(html, settings);
     expect(changes.length).toBeGreaterThan(1);
     const hints: (string | undefined)[] = [];

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import { NARROW, WIDE } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { wrapped } from '../../../../src/browser/pictures/close-ups/kit/text.tsx';
+import { wrapText } from '../../../../src/browser/pictures/close-ups/kit/text.tsx';
 import {
-  layoutOf,
+  layOutFigures,
   PADDING,
 } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/figure-layout.ts';
 import type { Row } from '../../../../src/engine/workbench/comparison/result.ts';
@@ -22,8 +22,8 @@ test.for([NARROW, WIDE])('at a width of %i, every name is whole, and what got wo
     'nvidia.com/gpu on the fullest node',
   ];
   const all = [...[...'abcde'].map((name) => row(name)), ...changed.map((name) => row(name, 'worse'))];
-  const { rows, label, height } = layoutOf({ series: all, leading: -1 }, width);
-  const drawn = rows.map(({ row, lines }) => wrapped(row.name, label - PADDING, lines).join(''));
+  const { rows, label, height } = layOutFigures({ series: all, leading: -1 }, width);
+  const drawn = rows.map(({ row, lines }) => wrapText(row.name, label - PADDING, lines).join(''));
   expect(drawn.slice(-3).map((name) => name.replaceAll(' ', ''))).toEqual(
     changed.map((name) => name.replaceAll(' ', '')),
   );
@@ -39,17 +39,17 @@ test('five rows are in view, with the reader’s first, and they take the same r
     row('x', 'rises', 'spread'),
     row('y', 'rises', 'stack'),
   ];
-  const { rows, height } = layoutOf({ series, leading: 6 }, WIDE);
+  const { rows, height } = layOutFigures({ series, leading: 6 }, WIDE);
   expect(rows.map(({ row }) => row.name)).toEqual(['mine', 'a', 'c', 'd', 'y']);
-  expect(height).toBe(layoutOf({ series: usual, leading: -1 }, WIDE).height);
+  expect(height).toBe(layOutFigures({ series: usual, leading: -1 }, WIDE).height);
 });
 
 test('the reader’s figures never push out a row that got worse', () => {
   const series = [row('cost', 'worse'), ...[...'abcdefgh'].map((name) => row(name, 'falls', 'own'))];
-  expect(layoutOf({ series, leading: 1 }, WIDE).rows.at(-1)?.row.name).toBe('cost');
+  expect(layOutFigures({ series, leading: 1 }, WIDE).rows.at(-1)?.row.name).toBe('cost');
 });
 
 test('a row with a rare harm is never folded', () => {
   const series = [...[...'abcdefgh'].map((name) => row(name, 'worse')), { ...row('zones'), hasHarm: true }];
-  expect(layoutOf({ series, leading: -1 }, NARROW).rows.at(-1)?.row.name).toBe('zones');
+  expect(layOutFigures({ series, leading: -1 }, NARROW).rows.at(-1)?.row.name).toBe('zones');
 });

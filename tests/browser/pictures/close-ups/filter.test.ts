@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
-import { failureWords } from '../../../../src/browser/base/words/refusal-words.ts';
+import { describeCycleFailure } from '../../../../src/browser/base/words/describe-refusals.ts';
 import { withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import {
   type Facts,
@@ -166,5 +166,5 @@ await cluster.until({ pod: 'nginx', condition: 'PodScheduled' });`,
 test('the output says that a Filter plugin that throws has failed', async () => {
   const plugin = "{ name: 'Mine', filter() { throw new Error('oops'); } }";
   const { events } = await runWith(`{ scheduler: { plugins: [{ plugin: ${plugin} }] } }`);
-  expect(ofKind(events, 'cycle.failed').map(({ data }) => failureWords(data))[0]).toBe('Mine failed');
+  expect(ofKind(events, 'cycle.failed').map(({ data }) => describeCycleFailure(data))[0]).toBe('Mine failed');
 });

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { failedIn } from '../../../../src/browser/pictures/close-ups/steps/first-request/facts.ts';
+import { failedRequestCount } from '../../../../src/browser/pictures/close-ups/steps/first-request/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/first-request.tsx';
-import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, runText } from './play.ts';
 
 test('the book’s run has the numbers in the text', async () => {
@@ -42,14 +42,14 @@ test.each([
 ])('%j misses the goal', async (settings, answered, words) => {
   const { facts, caption, isGoalMet } = await play(closeUp, settings, 1);
   expect(facts.requests).toHaveLength(12);
-  expect(failedIn(facts)).toBe(12 - answered);
+  expect(failedRequestCount(facts)).toBe(12 - answered);
   expect(caption).toContain(words);
   expect(isGoalMet).toBe(false);
 });
 
 test('requests that followed older rules are left out', async () => {
   const relabel = "await cluster.kubectl('label pod web-3 app-'); await cluster.sleep('2s');\n";
-  expect((await play(closeUp, code({}, [/(?=for \(const pod)/, relabel]))).facts).toMatchObject({
+  expect((await play(closeUp, codeSolution({}, [/(?=for \(const pod)/, relabel]))).facts).toMatchObject({
     backends: [{ isInRules: true }, { isInRules: true }],
     requests: [],
   });

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/logs-and-exec.tsx';
 import type { Solution } from '../../../../src/build/book/goal-solutions.ts';
 import { play, programOf } from './play.ts';
@@ -129,6 +129,6 @@ test('the stop comes before the deletion, whichever control is used first', () =
       programOf(closeUp),
     );
     expect(text).toMatch(/until.*\n.*stop\(.*\n.*delete pod/);
-    expect(settingsIn(text, closeUp.settings)).toEqual({ stopped: 'kubelet/node-1', isDeleted: true });
+    expect(readSettings(text, closeUp.settings)).toEqual({ stopped: 'kubelet/node-1', isDeleted: true });
   }
 });

@@ -4,7 +4,7 @@ import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-u
 import type { Facts } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission/facts.ts';
 import { closeUp as withTable } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/mutating-admission.tsx';
-import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, runWith } from './play.ts';
 
 /** These runs are all drawn as one Pod. */
@@ -29,7 +29,7 @@ test('a sidecar gets its token in the second round', async () => {
 test('each stop shows the Pod as it was then', async () => {
   const { at, stops, hint } = await play(
     closeUp,
-    code({}, ["'web' };", "'web' }; delete spec.containers[0].volumeMounts;"]),
+    codeSolution({}, ["'web' };", "'web' }; delete spec.containers[0].volumeMounts;"]),
   );
   expect(stops.map((stop) => /Pod nginx, (\d+) lines/.exec(at(stop).text)?.[1])).toEqual([
     '14',
@@ -126,7 +126,7 @@ test('the plugins after one that throws are never reached', async () => {
   ]);
 });
 
-const adding = (line: string) => play(closeUp, code({}, ["'web' };", `'web' }; ${line}`]));
+const adding = (line: string) => play(closeUp, codeSolution({}, ["'web' };", `'web' }; ${line}`]));
 
 test('an emptyDir in place of the token’s volume meets the goal', async () => {
   const { isGoalMet, caption } = await adding(

@@ -4,8 +4,8 @@ import { signal } from '@preact/signals';
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { CloseUpState } from '../../../../src/browser/pictures/close-ups/close-up-state.ts';
-import { meetsGoal, sceneOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
-import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { buildScene, meetsGoal } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/steps/filter.tsx';
 import { closeUp as step7 } from '../../../../src/browser/pictures/close-ups/steps/mutating-admission.tsx';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
@@ -13,8 +13,8 @@ import { closeUp as watches } from '../../../../src/browser/pictures/close-ups/s
 import { closeUp as admission } from '../../../../src/browser/pictures/close-ups/workbench/mutate.tsx';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
 import { OWN } from '../../../../src/browser/state/saved-work/origin.ts';
-import { stillShownWords } from '../../../../src/browser/widgets/cell/explain.ts';
-import { watchForObstacle } from '../../../../src/browser/widgets/close-up/in-the-way.ts';
+import { describeStaleRun } from '../../../../src/browser/widgets/cell/explain.ts';
+import { watchForBlockedGoal } from '../../../../src/browser/widgets/close-up/blocked-goal.ts';
 import { solutions } from '../../../../src/build/book/goal-solutions.ts';
 import { fileIn, programOfText, withFile } from '../../../../src/runtime/card-text.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
@@ -30,8 +30,8 @@ async function stepWith(closeUp: CloseUp) {
     title: code === original ? 'a.ts' : 'your edited a.ts',
     cell: { key: closeUp.program, code },
   });
-  store.startWith({ firstRun: () => request(original) });
-  const bookScene = sceneOf(closeUp, await runText(original));
+  store.setClusterSource({ firstRun: () => request(original) });
+  const bookScene = buildScene(closeUp, await runText(original));
   const state = new CloseUpState(closeUp, bookScene, store, {
     original,
     change: async (change) => void (text = change(text)),
@@ -51,7 +51,7 @@ test('while the controls are ahead of the picture, it’s pending, and the goal 
   expect([state.isPending.value, state.metGoals.value[0]]).toEqual([false, true]);
   const solved = state.scene.value;
   const running = state.set({ taintWeight: 9 });
-  expect(settingsIn(state.program.value, score.settings)['taintWeight']).toBe(9);
+  expect(readSettings(state.program.value, score.settings)['taintWeight']).toBe(9);
   expect([state.isPending.value, state.metGoals.value[0], state.scene.value]).toEqual([true, false, solved]);
   await running;
   expect(state.isPending.value).toBe(false);
@@ -107,7 +107,7 @@ test('a program that fails earns no tick, even if its picture meets the goal', a
 test('a change is only in a goal’s way if the goal’s answer fails on top of it', async () => {
   const { store, state, edit } = await stepWith(filter as CloseUp);
   const cell = { source: { key: filter.program, original: state.original }, store, origin: signal(OWN) };
-  const blocked = watchForObstacle(cell, state, signal(0), [solutions['filter']?.[0] ?? {}], 0);
+  const blocked = watchForBlockedGoal(cell, state, signal(0), [solutions['filter']?.[0] ?? {}], 0);
   const finding = () => expect.poll(() => blocked.value);
   await edit(state.original.replace("'broken'", "'hdd'"));
   await finding().toBe(0);
@@ -125,7 +125,7 @@ test('after a syntax error, the label says that the picture is from the run befo
   const { state, bookScene, edit } = await stepWith(score as CloseUp);
   const broken = `const = ;\n${withSettings(state.original, { taintWeight: 9 }, score.settings)}`;
   await edit(broken);
-  expect(state.label.value?.words).toBe(stillShown);
+  expect(state.label.value?.text).toBe(stillShown);
   expect([state.scene.value, state.program.value]).toEqual([bookScene, state.original]);
 
   await edit(`// A note.\n${state.original}`);
@@ -138,7 +138,7 @@ test('a half-typed plugin keeps the last good picture and its cluster, until the
   const good = state.scene.value;
   const halfTyped = state.original.replace(': 0;', ': nod;');
   await edit(halfTyped, { trigger: 'typing' });
-  expect([state.scene.value, state.label.value?.words]).toEqual([good, stillShown]);
+  expect([state.scene.value, state.label.value?.text]).toEqual([good, stillShown]);
   expect((await store.command({ kind: 'kubectl', line: 'get pods -o wide' })).stdout).toContain('node-2');
   await edit(halfTyped);
   expect(state.scene.value.facts).toMatchObject({ failure: { plugin: 'Yours' } });
@@ -151,8 +151,8 @@ test('after two errors in a row, the picture shows the run from before both', as
   await edit(state.original.replace(': 0;', ': nod;'));
   await edit(`const = ;\n${state.original}`);
   await store.command({ kind: 'kubectl', line: 'get pods' });
-  expect([state.scene.value, state.label.value?.words]).toEqual([good, stillShown]);
-  expect(stillShownWords(store.run.value)).toBe(
+  expect([state.scene.value, state.label.value?.text]).toEqual([good, stillShown]);
+  expect(describeStaleRun(store.run.value)).toBe(
     'kubectl still shows an earlier run, which also had an error.',
   );
 });
@@ -169,7 +169,7 @@ test.each([
 ])('a typed webhook is drawn if it only fails for some Pods: %s', async (line, label) => {
   const { state, edit } = await stepWith(admission as CloseUp);
   await edit(state.original.replace(/metadata.labels = .*/, line), { trigger: 'typing' });
-  expect(state.label.value?.words).toBe(label);
+  expect(state.label.value?.text).toBe(label);
 });
 
 test('a pasted file that can’t be read takes the last run’s place', async () => {

@@ -1,5 +1,8 @@
 import { expect, test } from 'vitest';
-import { clock, lastIn } from '../../../../src/browser/pictures/close-ups/steps/node-dies/facts.ts';
+import {
+  formatMinutesAndSeconds,
+  lastSnapshotOf,
+} from '../../../../src/browser/pictures/close-ups/steps/node-dies/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/node-dies.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/node-dies.tsx';
 import { play } from './play.ts';
@@ -7,7 +10,7 @@ import { play } from './play.ts';
 test('the Pod says Running until it’s evicted, and is then replaced', async () => {
   const { facts, at } = await play(closeUp);
   const story = facts.snapshots.map(({ name, at, nodes: [{ isReady, isTainted, pods, running }] }) => [
-    `${name} ${clock(at)}`,
+    `${name} ${formatMinutesAndSeconds(at)}`,
     isReady,
     isTainted,
     pods[0]?.status,
@@ -21,7 +24,7 @@ test('the Pod says Running until it’s evicted, and is then replaced', async ()
     ['Evict 5:55', false, true, 'Terminating', 0],
     ['Replace 6:00', false, true, 'Terminating', 0],
   ]);
-  expect(lastIn(facts).nodes[1]).toMatchObject({
+  expect(lastSnapshotOf(facts).nodes[1]).toMatchObject({
     pods: [{ status: 'Running' }, { status: 'Running' }],
     running: [2, 3],
   });
@@ -38,7 +41,7 @@ test.each([
   ['kubelet', 3, 'Three run for good. Who could stop one?'],
 ])('after the eviction from a node without its %s, %i copies run', async (failure, running, hint) => {
   const drawn = await play(closeUp, { failure }, 1);
-  expect(lastIn(drawn.facts).running).toBe(running);
+  expect(lastSnapshotOf(drawn.facts).running).toBe(running);
   expect(drawn).toMatchObject({ hint, isGoalMet: false });
 });
 
@@ -47,7 +50,7 @@ test.each(['power', 'network', 'kubelet'])(
   async (failure) => {
     const { facts, caption } = await play(closeUp, { failure, downSeconds: 240, isRepaired: true });
     expect(caption).toBe('node-1 is back before the toleration ends, and keeps its Pod.');
-    expect(lastIn(facts).nodes[0]).toMatchObject({
+    expect(lastSnapshotOf(facts).nodes[0]).toMatchObject({
       isReady: true,
       pods: [{ number: 1, status: 'Running' }],
       running: [1],

@@ -9,7 +9,7 @@ import { Stage } from '../../../../src/browser/pictures/close-ups/stage.tsx';
 import { closeUp as cniAdd } from '../../../../src/browser/pictures/close-ups/steps/cni-add.tsx';
 import { closeUp as imagePull } from '../../../../src/browser/pictures/close-ups/steps/image-pull.tsx';
 import { closeUp as pleg } from '../../../../src/browser/pictures/close-ups/steps/pleg.tsx';
-import { typesOf } from '../../../../src/browser/pictures/close-ups/steps/run-pod-sandbox/facts.ts';
+import { namespacesOwnedBy } from '../../../../src/browser/pictures/close-ups/steps/run-pod-sandbox/facts.ts';
 import { closeUp as sandbox } from '../../../../src/browser/pictures/close-ups/steps/run-pod-sandbox.tsx';
 import { closeUp as runc } from '../../../../src/browser/pictures/close-ups/steps/runc.tsx';
 import { closeUp as syncPod } from '../../../../src/browser/pictures/close-ups/steps/sync-pod.tsx';
@@ -38,7 +38,7 @@ test.each(['hostNetwork', 'hostIPC', 'shareProcessNamespace'])(
   'with %s, the background has the trays that step 17 builds',
   async (field) => {
     const { facts } = await play(sandbox, withSpec(`${field}: true`));
-    expect(facts.backdrop.trays).toBe(typesOf(facts.sandbox, 'pod').length);
+    expect(facts.backdrop.trays).toBe(namespacesOwnedBy(facts.sandbox, 'pod').length);
   },
 );
 

@@ -2,8 +2,8 @@
 import { expect, test } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import {
+  readSettings,
   type Setting,
-  settingsIn,
   withSettings,
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { play, programOf } from './play.ts';
@@ -23,7 +23,7 @@ test.each<[string, string, Setting[]]>([
   let text = programOf(closeUp);
   for (const value of values) {
     text = withSettings(text, { [name]: value }, closeUp.settings);
-    expect(settingsIn(text, closeUp.settings)[name]).toBe(value);
+    expect(readSettings(text, closeUp.settings)[name]).toBe(value);
   }
   expect(text).toBe(programOf(closeUp));
 });

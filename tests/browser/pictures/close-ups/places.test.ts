@@ -9,9 +9,9 @@ import { literal, property } from '../../../../src/browser/pictures/close-ups/pl
 import { CUSTOM, type Place, type Setting } from '../../../../src/browser/pictures/close-ups/places/place.ts';
 import { loadParser } from '../../../../src/browser/pictures/close-ups/places/tokens.ts';
 import {
+  describeMissingSettings,
   differsOnlyInSettings,
-  doubtsIn,
-  spansIn,
+  findSettingSpans,
   withSettings,
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { joinFiles, splitFiles } from '../../../../src/runtime/card-text.ts';
@@ -38,7 +38,7 @@ describe('a field', () => {
     expect(write(preStop, pod(), 5)).toBe(pod(hook));
     expect(write(preStop, pod(hook), 0)).toBe(pod());
     const card = joinFiles({ first: '', others: { 'a.yaml': pod(hook) } });
-    expect(spansIn(card, 'a.yaml', { preStop }).map(({ line }) => line)).toEqual([5, 6, 7, 8]);
+    expect(findSettingSpans(card, 'a.yaml', { preStop }).map(({ line }) => line)).toEqual([5, 6, 7, 8]);
   });
 
   test('keeps the comments in what it removes', () => {
@@ -129,11 +129,11 @@ describe('in the program', () => {
   test('a value that the reader has a second of is gray, and says why', () => {
     const places = { favorite: literal('node.name === ') };
     const text = "if (node.name === 'node-1') return 0;\nif (node.name === 'none') return 100;";
-    expect(doubtsIn(text, places)).toEqual({
+    expect(describeMissingSettings(text, places)).toEqual({
       favorite: 'can’t tell which value to change, so edit line 1 or 2 yourself',
     });
     expect(withSettings(text, { favorite: 'node-2' }, places)).toBe(text);
-    expect(doubtsIn('return 0;', places)).toEqual({ favorite: 'isn’t in your code' });
+    expect(describeMissingSettings('return 0;', places)).toEqual({ favorite: 'isn’t in your code' });
   });
 
   test('a property is found in its object, under any name and in any order', () => {

@@ -6,7 +6,7 @@ import { host } from '#engine';
 import { createClock } from '../../../../src/browser/pictures/clock/clock.ts';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import { Frame } from '../../../../src/browser/pictures/close-ups/frame.tsx';
-import { type Scene, sceneOf, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
+import { buildScene, type Scene, stopsOf } from '../../../../src/browser/pictures/close-ups/scene.ts';
 import { hasEditedCode, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import type { Solution } from '../../../../src/build/book/goal-solutions.ts';
@@ -73,7 +73,13 @@ const seenText = (html: string): string =>
 /** The build sends the scene to the page as JSON. */
 const sceneJsonOf = (closeUp: CloseUp, run: Run, program: string, subject?: string): string =>
   JSON.stringify(
-    sceneOf(closeUp, run, subject, undefined, hasEditedCode(program, programOf(closeUp), closeUp.settings)),
+    buildScene(
+      closeUp,
+      run,
+      subject,
+      undefined,
+      hasEditedCode(program, programOf(closeUp), closeUp.settings),
+    ),
   );
 
 /** The close-up at the end of a run. */

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { wrongFor } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
+import { statusLagOf } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/pleg.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/pleg.tsx';
 import { draw, play, runWith } from './play.ts';
@@ -41,8 +41,8 @@ test('PLEG notices a kill at its next check', async () => {
 
 test('a kill just before a check is noticed quickly, and one just after it slowly', async () => {
   const killedAt = async (killAtMs: number) => (await play(version1, { killAtMs, restart: false })).facts;
-  expect(wrongFor(await killedAt(2500))).toBe(85);
-  expect(wrongFor(await killedAt(1600))).toBe(985);
+  expect(statusLagOf(await killedAt(2500))).toBe(85);
+  expect(statusLagOf(await killedAt(1600))).toBe(985);
   expect((await killedAt(1600)).lives).toHaveLength(1);
 });
 

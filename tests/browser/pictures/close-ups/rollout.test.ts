@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
-import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { BELT_Y } from '../../../../src/browser/pictures/close-ups/steps/rollout/column.tsx';
-import { gapsOf, lostIn } from '../../../../src/browser/pictures/close-ups/steps/rollout/facts.ts';
+import { countLostRequests, gapsOf } from '../../../../src/browser/pictures/close-ups/steps/rollout/facts.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/rollout.tsx';
-import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
 test.each([{}, { hasProbe: true }])('with %j, only the old Pod loses requests', async (settings) => {
   const { facts, caption } = await play(closeUp, settings);
   expect(facts.backends.map(({ label }) => label)).toEqual(['old', 'new']);
   expect(facts.lost.stopped).toBeGreaterThan(0);
-  expect(facts.lost.stopped).toBe(lostIn(facts));
+  expect(facts.lost.stopped).toBe(countLostRequests(facts));
   expect(caption).toContain('still led to a stopped Pod');
 });
 
@@ -32,7 +32,7 @@ test('with more replicas, the Pods are numbered, and the old ones still lose req
 test('each lost request is drawn where its Pod has a rule and doesn’t listen', async () => {
   const { facts } = await play(closeUp, { startSeconds: 2 });
   const lost = facts.requests.filter(([, , isAnswered]) => !isAnswered);
-  expect(lost).toHaveLength(lostIn(facts));
+  expect(lost).toHaveLength(countLostRequests(facts));
   expect(Math.min(facts.lost.early, facts.lost.stopped)).toBeGreaterThan(0);
   for (const [at, index] of lost) {
     const backend = facts.backends[index];
@@ -78,14 +78,14 @@ test('the preStop control writes the block that a reader would type, and reads i
               seconds: 3`,
   );
   expect(withSettings(programOf(closeUp), { preStopSeconds: 3 }, closeUp.settings)).toBe(typed);
-  expect(settingsIn(typed, closeUp.settings)).toMatchObject({ preStopSeconds: 3 });
+  expect(readSettings(typed, closeUp.settings)).toMatchObject({ preStopSeconds: 3 });
 });
 
 test.each([
   ['delete pod -l app=web', 'New', 'Only now is a new Pod created.'],
   ['rollout restart deployment shop', 'End', 'No Pod is replaced in this run, and no request is lost.'],
 ])('%s isn’t described as a rollout', async (command, stop, caption) => {
-  const { at } = await play(closeUp, code({}, ['rollout restart deployment web', command]));
+  const { at } = await play(closeUp, codeSolution({}, ['rollout restart deployment web', command]));
   expect(at(stop).caption).toBe(caption);
 });
 

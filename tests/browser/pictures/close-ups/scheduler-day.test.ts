@@ -2,33 +2,37 @@
 
 import { describe, expect, test } from 'vitest';
 import { withStarter } from '../../../../src/browser/pages/workbench/files/with-rule.ts';
-import { BUSY_DAY, type CloseUp, VIEW } from '../../../../src/browser/pictures/close-ups/close-up.ts';
+import {
+  BUSY_DAY,
+  type CloseUp,
+  VIEW_SEPARATOR,
+} from '../../../../src/browser/pictures/close-ups/close-up.ts';
 import {
   attemptsOf,
-  runOfDay,
+  buildDayRun,
 } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/attempts.ts';
-import { shortened } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/columns.ts';
-import type { Day } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/facts.ts';
+import { shortenNames } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/columns.ts';
+import type { DayFacts } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/facts.ts';
 import { BOOK_DIGEST } from '../../../../src/browser/pictures/close-ups/steps/scheduling/day/goal.ts';
 import { closeUp as lesson } from '../../../../src/browser/pictures/close-ups/steps/score.tsx';
 import { closeUp as filter } from '../../../../src/browser/pictures/close-ups/workbench/filter.tsx';
 import { closeUp as score } from '../../../../src/browser/pictures/close-ups/workbench/score.tsx';
-import { code, withPlugin } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution, withPlugin } from '../../../../src/build/book/goal-solutions.ts';
 import { filterAnswers, scoreAnswers } from '../../../../src/build/book/scheduler-answers.ts';
 import { startersOf } from '../../../../src/build/book/starters.ts';
-import { comparisonOf } from '../../../../src/explain/questions/comparison.ts';
-import { cyclesOf } from '../../../../src/explain/questions/scheduling.ts';
+import { readComparison } from '../../../../src/explain/questions/comparison.ts';
+import { readCycles } from '../../../../src/explain/questions/scheduling.ts';
 import { withFile } from '../../../../src/runtime/card-text.ts';
 import { cloudExport } from '../../../engine/workbench/comparison/clusters.ts';
 import { fewUnlessSoak, isSoak } from '../../../soak.ts';
 import { draw, play, programOf, runText } from './play.ts';
 
-const steps = { filter, score } as unknown as Record<'filter' | 'score', CloseUp<{ day: Day }>>;
+const steps = { filter, score } as unknown as Record<'filter' | 'score', CloseUp<{ day: DayFacts }>>;
 const RETURN = 'return node.name === favorite ? 100 : 0;';
 const threeDays = ['  figures,', 'figures, days: 3,'] as const;
 const scoring = (points: string, isOnDays = true) =>
-  code({ yourWeight: 1 }, [RETURN, `return ${points};`], ...(isOnDays ? [threeDays] : []));
-const textOf = (change: ReturnType<typeof code>): string => change(programOf(score), score.settings);
+  codeSolution({ yourWeight: 1 }, [RETURN, `return ${points};`], ...(isOnDays ? [threeDays] : []));
+const textOf = (change: ReturnType<typeof codeSolution>): string => change(programOf(score), score.settings);
 const share = 'node.requested.milliCpu / node.allocatable.milliCpu';
 /** Source text for a number below `bound` that only depends on the Pod, the node, its Pods and the seed. */
 const lot = (seed: number, bound: number): string =>
@@ -47,7 +51,7 @@ test.each([
 });
 
 test.each(Object.values(steps))('$program has the cluster that the goals count on', async (step) => {
-  const { facts, html } = await play(step, code({}, threeDays));
+  const { facts, html } = await play(step, codeSolution({}, threeDays));
   expect(facts.day).toMatchObject({ digest: BOOK_DIGEST, hasMovedPods: false, arrivals: 20 });
   expect(html).not.toMatch(/data-setting="(?:taintWeight|favorite|cpu)"/);
 });
@@ -64,21 +68,24 @@ test.each([
 ])('a filter’s caption says that it %s', async (words, methods, subject, day) => {
   const plugin = `import { Status } from '#engine';\nexport const plugin = { name: 'Yours', ${methods} };\n`;
   const program = withFile(programOf(filter), 'plugin.ts', plugin).replace('  figures,', `days: ${day},`);
-  const { caption } = draw(filter, await runText(program), { subject: subject + VIEW + day, program });
+  const { caption } = draw(filter, await runText(program), {
+    subject: subject + VIEW_SEPARATOR + day,
+    program,
+  });
   expect(caption).toContain(`Your plugin ${words}`);
 });
 
 test('a picked day is drawn, and its Pods open with that day’s reasons', async () => {
-  const run = await runText(textOf(code({}, threeDays)));
+  const run = await runText(textOf(codeSolution({}, threeDays)));
   const [first, third] = ['1 cpu', '3 memory'].map(
-    (view) => draw(score, run, { subject: BUSY_DAY + VIEW + view }).facts.day,
+    (view) => draw(score, run, { subject: BUSY_DAY + VIEW_SEPARATOR + view }).facts.day,
   );
   expect(third).toMatchObject({ number: 3, resource: 'memory' });
   expect(third?.blocks.with.map(({ title }) => title)).not.toEqual(
     first?.blocks.with.map(({ title }) => title),
   );
   for (const { pod, title, column } of third?.blocks.with ?? []) {
-    const { facts, text } = draw(score, run, { subject: `${pod}${VIEW}3` });
+    const { facts, text } = draw(score, run, { subject: `${pod}${VIEW_SEPARATOR}3` });
     if (column === 'pending') expect(text).toContain('6 Insufficient cpu');
     else expect(title).toBe(`${facts.pod}: ${facts.winner}`);
   }
@@ -104,8 +111,8 @@ test.each([
 });
 
 test('a figure opens its Pods, with the scheduler’s reason', async () => {
-  const run = await runText(textOf(code({}, threeDays)));
-  const { facts, text } = draw(score, run, { subject: `${BUSY_DAY}${VIEW}1 cpu 0` });
+  const run = await runText(textOf(codeSolution({}, threeDays)));
+  const { facts, text } = draw(score, run, { subject: `${BUSY_DAY}${VIEW_SEPARATOR}1 cpu 0` });
   expect(facts.day?.open?.members).toMatchObject([{ name: 'ml', without: 3, with: 3 }]);
   expect(text).toContain('6 Insufficient cpu');
 });
@@ -119,7 +126,7 @@ test('GPUs come second if most nodes have none', async () => {
   const run = await runText(withFile(textOf(scoring('1')), 'cluster.yaml', objects.join('\n---\n')));
   const { facts } = draw(score, run);
   expect(facts.day?.resources).toEqual(['cpu', 'nvidia.com/gpu']);
-  const { facts: gpus, text } = draw(score, run, { subject: `${BUSY_DAY}${VIEW}1 nvidia.com/gpu` });
+  const { facts: gpus, text } = draw(score, run, { subject: `${BUSY_DAY}${VIEW_SEPARATOR}1 nvidia.com/gpu` });
   const drawn = gpus.day?.blocks.with.map(({ title, amount }) => `${title}, ${amount}`);
   expect(drawn?.toSorted()).toEqual(['serve: gpu, 1', 'train: gpu, 3']);
   expect(text).toContain('GPU');
@@ -131,7 +138,7 @@ test.each([
   ['gke-shop-pool-1a2b3c4d-x7k2 gke-shop-pool-1a2b3c4d-9fqz', 'x7k2 9fqz'],
   ['aks-main-12345678-vmss000000 aks-main-12345678-vmss00000a', '0 a'],
 ])('%s are called %s', (names, short) => {
-  expect(shortened(names.split(' ')).join(' ')).toBe(short);
+  expect(shortenNames(names.split(' ')).join(' ')).toBe(short);
 });
 
 describe('on all 30 days', { tags: ['slow'] }, () => {
@@ -145,8 +152,8 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
 
   test('a goal needs 27 of the book’s days, all of which have run', async () => {
     const { day } = (await play(steps.score, withPlugin(scoreAnswers[1]))).facts;
-    const isMet = (change: Partial<Day>) => steps.score.goals[1]?.isMet({ day: { ...day, ...change } });
-    const spoiled = (count: number): Partial<Day> => ({
+    const isMet = (change: Partial<DayFacts>) => steps.score.goals[1]?.isMet({ day: { ...day, ...change } });
+    const spoiled = (count: number): Partial<DayFacts> => ({
       figures: {
         ...day.figures,
         with: day.figures.with.map((each, at) => ({ ...each, pending: Number(at < count) })),
@@ -166,10 +173,10 @@ describe('on all 30 days', { tags: ['slow'] }, () => {
   const weights = fewUnlessSoak([4, 3, 2, 1], 1);
   test.each(weights)('random answers and a constant meet no goal, at weight %i', async (seed) => {
     for (const points of [lot(seed, 101), '100']) {
-      const change = code({ yourWeight: seed }, [RETURN, `return ${points};`]);
+      const change = codeSolution({ yourWeight: seed }, [RETURN, `return ${points};`]);
       for (const goal of [0, 1]) expect((await play(score, change, goal)).isGoalMet).toBe(false);
     }
-    const change = code({}, ["node.labels['disk'] === 'broken'", `${lot(seed, 1 + seed)} === 0`]);
+    const change = codeSolution({}, ["node.labels['disk'] === 'broken'", `${lot(seed, 1 + seed)} === 0`]);
     expect((await play(filter, change)).isGoalMet).toBe(false);
   });
 
@@ -203,15 +210,15 @@ test('captions agree with the points, for random plugins', { tags: ['slow'] }, a
   for (let seed = 1; seed <= 24; seed++) {
     const points = lot(seed, [1, 2, 3, 10, 101][seed % 5] ?? 1);
     const program = textOf(
-      code(
+      codeSolution(
         { yourWeight: 1 + (seed % 4) },
         [RETURN, `return ${points};`],
         ['  figures,', `days: 1, seed: ${seed},`],
       ),
     );
     const run = await runText(program);
-    const day = runOfDay(comparisonOf(run) ?? expect.unreachable(), attemptsOf(run, 1));
-    for (const { pod, scored, selected } of cyclesOf(day)) {
+    const day = buildDayRun(readComparison(run) ?? expect.unreachable(), attemptsOf(run, 1));
+    for (const { pod, scored, selected } of readCycles(day)) {
       if (!scored || !selected) continue;
       const { nodes, totals, plugins } = scored.data;
       const { normalized = [], weight = 0 } = plugins.find(({ plugin }) => plugin === 'Yours') ?? {};

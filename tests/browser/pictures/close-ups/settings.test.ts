@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
 import {
   differsOnlyInSettings,
-  settingsIn,
-  spansIn,
+  findSettingSpans,
+  readSettings,
   withSettings,
 } from '../../../../src/browser/pictures/close-ups/settings.ts';
 
@@ -15,16 +15,18 @@ const sum = 1 + 2;
 `;
 
 test('the settings are the top-level constants with a literal value', () => {
-  expect(settingsIn(program)).toEqual({ weight: 3, hook: "it's", off: [], isDown: false });
+  expect(readSettings(program)).toEqual({ weight: 3, hook: "it's", off: [], isDown: false });
   expect(
-    spansIn(program, undefined).map(({ line, from, to }) => program.split('\n')[line - 1]?.slice(from, to)),
+    findSettingSpans(program, undefined).map(({ line, from, to }) =>
+      program.split('\n')[line - 1]?.slice(from, to),
+    ),
   ).toEqual(['3', "'it\\'s'", '[]', 'false']);
 });
 
 test('a changed value reads back the same, and the rest of the program stays', () => {
   const settings = { weight: -0.5, hook: "'; run(); '\\ $&", off: ['a, b', "c'"], isDown: true };
   const changed = withSettings(program, { ...settings, sum: 9, missing: 1 });
-  expect(settingsIn(changed)).toEqual(settings);
+  expect(readSettings(changed)).toEqual(settings);
   expect(changed).toContain('const weight = -0.5; // a comment');
   expect(differsOnlyInSettings(changed, program)).toBe(true);
 });

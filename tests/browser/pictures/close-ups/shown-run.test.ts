@@ -2,42 +2,42 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
-  type Action,
-  AT_THE_START,
-  type Cluster,
-  commandsStay,
-  controlsChange,
-  type Part,
+  controlledPart,
+  INITIAL_SHOWN_RUN,
+  type PagePart,
   reduce,
+  type ShownRunAction,
+  shouldKeepCluster,
   shownPart,
   showsCommandsOf,
+  type TerminalCluster,
   whatIfPart,
 } from '../../../../src/browser/pictures/close-ups/shown-run.ts';
 
 const WHAT_IFS = [whatIfPart(0), whatIfPart(1)];
-const PARTS: readonly Part[] = ['#opening', ...WHAT_IFS, 'card', '#ending'];
+const PARTS: readonly PagePart[] = ['#opening', ...WHAT_IFS, 'card', '#ending'];
 
 /** What the reader knows about the page, without knowing the reducer's state. */
 class Reader {
-  shown = AT_THE_START;
+  shown = INITIAL_SHOWN_RUN;
   isAtProjector = false;
   /** The part whose text they last scrolled to or pressed in. */
-  textInView: Part[] = ['#opening'];
-  cluster: Cluster | undefined;
+  textInView: PagePart[] = ['#opening'];
+  cluster: TerminalCluster | undefined;
 
-  get picture(): Part {
+  get picture(): PagePart {
     return shownPart(this.shown);
   }
 
-  get partsWithCommands(): Part[] {
+  get partsWithCommands(): PagePart[] {
     return PARTS.filter((part) => showsCommandsOf(this.shown, part));
   }
 
-  do(action: Action): void {
+  do(action: ShownRunAction): void {
     this.shown = reduce(Object.freeze(this.shown), action);
   }
 
-  run(part: Part | undefined): void {
+  run(part: PagePart | undefined): void {
     this.cluster = { part, isChanged: false, isReaders: true };
   }
 }
@@ -58,12 +58,12 @@ const moves: Readonly<Record<string, (reader: Reader, pick: Pick) => void>> = {
     reader.do({ type: 'used', part });
     reader.textInView.push(part);
     expect([reader.picture, reader.partsWithCommands]).toEqual([part, []]);
-    expect(controlsChange(reader.shown)).toBe(reader.isAtProjector ? 'card' : part);
+    expect(controlledPart(reader.shown)).toBe(reader.isAtProjector ? 'card' : part);
   },
   'edits the card'(reader) {
     reader.do({ type: 'used', part: 'card' });
     reader.run('card');
-    expect([reader.picture, controlsChange(reader.shown)]).toEqual(['card', 'card']);
+    expect([reader.picture, controlledPart(reader.shown)]).toEqual(['card', 'card']);
   },
   'edits the card, and slips or scrolls down to it'(reader, pick) {
     reader.do({ type: 'used', part: 'card' });
@@ -74,7 +74,7 @@ const moves: Readonly<Record<string, (reader: Reader, pick: Pick) => void>> = {
     expect(reader.picture, 'their change stays in the picture').toBe('card');
   },
   'moves a control'(reader) {
-    const [before, edited] = [reader.picture, controlsChange(reader.shown)];
+    const [before, edited] = [reader.picture, controlledPart(reader.shown)];
     reader.do({ type: 'moved a control' });
     reader.run(edited);
     expect(reader.picture, 'they see what the control did').toBe(edited);
@@ -85,8 +85,8 @@ const moves: Readonly<Record<string, (reader: Reader, pick: Pick) => void>> = {
   },
   'runs an exercise': (reader) => reader.run(undefined),
   'types a command'(reader, pick) {
-    const [{ cluster, picture }, edited] = [reader, controlsChange(reader.shown)];
-    const stays = cluster !== undefined && commandsStay(reader.shown, cluster);
+    const [{ cluster, picture }, edited] = [reader, controlledPart(reader.shown)];
+    const stays = cluster !== undefined && shouldKeepCluster(reader.shown, cluster);
     if (cluster?.isChanged) expect(stays, 'what they created is still there').toBe(true);
     else if (cluster && !cluster.part) expect(stays, 'the exercise gets its commands').toBe(true);
     else if (cluster?.part === 'card' && cluster.isReaders)
@@ -98,7 +98,7 @@ const moves: Readonly<Record<string, (reader: Reader, pick: Pick) => void>> = {
     if (!answering.part) return;
     reader.do({ type: 'answered', part: answering.part });
     expect([reader.picture, reader.partsWithCommands]).toEqual([answering.part, [answering.part]]);
-    expect(controlsChange(reader.shown)).toBe(answering.part === picture ? edited : 'card');
+    expect(controlledPart(reader.shown)).toBe(answering.part === picture ? edited : 'card');
   },
   'opens or leaves the projector'(reader, pick) {
     const part = reader.isAtProjector ? undefined : pick(['card', '#ending'] as const);
@@ -124,7 +124,7 @@ test('a reader’s random moves', () => {
 });
 
 test('after any number of commands to a what-if that’s out of view, a control edits the card', () => {
-  const answered: Action = { type: 'answered', part: whatIfPart(0) };
-  const shown = [answered, answered].reduce(reduce, AT_THE_START);
-  expect([shownPart(shown), controlsChange(shown)]).toEqual([whatIfPart(0), 'card']);
+  const answered: ShownRunAction = { type: 'answered', part: whatIfPart(0) };
+  const shown = [answered, answered].reduce(reduce, INITIAL_SHOWN_RUN);
+  expect([shownPart(shown), controlledPart(shown)]).toEqual([whatIfPart(0), 'card']);
 });

@@ -65,7 +65,7 @@ test.each([
   realms[0]?.message({ type: 'trace', events: [], reset: true });
   realms[0]?.stopped('looping');
   await ended;
-  expect(state.label.value?.words).toBe(`Your program took too long. This is ${shown}.`);
+  expect(state.label.value?.text).toBe(`Your program took too long. This is ${shown}.`);
   state.label.value?.action?.press();
   expect(store.latest.value).toMatchObject({ status: 'pending', timeoutMs: 30_000 });
 });

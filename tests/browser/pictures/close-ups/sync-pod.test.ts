@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { millisOf } from '../../../../src/browser/pictures/close-ups/steps/sync-pod/phases.ts';
+import { totalMillis } from '../../../../src/browser/pictures/close-ups/steps/sync-pod/phases.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/sync-pod.tsx';
 import { closeUp as version1 } from '../../../../src/browser/pictures/close-ups/version-1/sync-pod.tsx';
 import { draw, play, runWith } from './play.ts';
@@ -41,7 +41,7 @@ test.each([
   [{ automount: false }, 655, undefined],
 ])('%j takes %d ms', async (settings, millis, expected) => {
   const { facts, hint } = await play(closeUp, settings);
-  expect([millisOf(facts.phases), hint]).toEqual([millis, expected]);
+  expect([totalMillis(facts.phases), hint]).toEqual([millis, expected]);
 });
 
 test.each([

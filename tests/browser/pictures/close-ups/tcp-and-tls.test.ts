@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { readSettings, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/tcp-and-tls.tsx';
 import { play, programOf } from './play.ts';
 
@@ -41,5 +41,5 @@ test('removing an impostor keeps the reader’s changes to it, as comments', () 
   const set = (text: string, impostor: string): string => withSettings(text, { impostor }, closeUp.settings);
   const edited = set(programOf(closeUp), 'expired.crt').replace('The impostor reads', 'Mine');
   expect(set(edited, '')).toContain("//     display('Mine'");
-  expect(settingsIn(set(edited, ''), closeUp.settings)['impostor']).toBe('');
+  expect(readSettings(set(edited, ''), closeUp.settings)['impostor']).toBe('');
 });

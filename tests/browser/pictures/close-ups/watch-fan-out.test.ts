@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Settings } from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/watch-fan-out.tsx';
-import { code } from '../../../../src/build/book/goal-solutions.ts';
+import { codeSolution } from '../../../../src/build/book/goal-solutions.ts';
 import { play } from './play.ts';
 
 /** For each watcher, the first letter of each message. It's in brackets if the watch was closed at the time. */
@@ -50,7 +50,7 @@ test.each(['delete pod nginx', 'delete pod nginx --force'])(
   async (command) => {
     const { facts, caption, isGoalMet } = await play(
       closeUp,
-      code({}, ['display(watch);', `await cluster.kubectl('${command}');`]),
+      codeSolution({}, ['display(watch);', `await cluster.kubectl('${command}');`]),
     );
     expect(caption).toBe('nginx is gone. Your watch gets DELETED.');
     expect(facts.watchers.map(({ role }) => role)).toEqual(['scheduler', 'kubelet', 'kubelet', 'reader']);
@@ -60,7 +60,7 @@ test.each(['delete pod nginx', 'delete pod nginx --force'])(
 
 test('kubectl’s own watch isn’t drawn as the reader’s', async () => {
   const wait = "await cluster.kubectl('wait pod/nginx --for condition=Ready');";
-  const { facts } = await play(closeUp, code({}, [/await cluster.until.*/, wait]));
+  const { facts } = await play(closeUp, codeSolution({}, [/await cluster.until.*/, wait]));
   expect(facts.watchers.flatMap(({ selector }) => selector ?? [])).toEqual(['']);
 });
 

@@ -2,8 +2,11 @@
 import { describe, expect, test } from 'vitest';
 import { withoutBusyDay } from '../../../../src/browser/pages/workbench/files/one-file-program.ts';
 import { hasBooksInput } from '../../../../src/browser/pages/workbench/input-file.ts';
-import { settingsIn } from '../../../../src/browser/pictures/close-ups/settings.ts';
-import { unlistedIn, withListed } from '../../../../src/browser/widgets/close-up/unlisted-functions.ts';
+import { readSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import {
+  addFunctionToPlugin,
+  findUnlistedFunction,
+} from '../../../../src/browser/widgets/close-up/unlisted-functions.ts';
 import { readCardText } from '../../../../src/build/book/card-files.ts';
 import { workbenchSolutions } from '../../../../src/build/book/goal-solutions.ts';
 import { workbenches, workbenchKey } from '../../../../src/explain/workbenches.ts';
@@ -23,9 +26,9 @@ describe.each(workbenches)('$name', async (workbench) => {
 
   test('each control has its place, also in saved work', () => {
     const names = Object.keys(closeUp.settings ?? {});
-    expect(Object.keys(settingsIn(original, closeUp.settings))).toEqual(names);
+    expect(Object.keys(readSettings(original, closeUp.settings))).toEqual(names);
     // Validate's program in one file has no webhook to switch.
-    expect(Object.keys(settingsIn(released, closeUp.settings))).toEqual(
+    expect(Object.keys(readSettings(released, closeUp.settings))).toEqual(
       names.filter((name) => workbench.name !== 'validate' || name !== 'hasWebhook'),
     );
   });
@@ -68,15 +71,15 @@ describe.each([
   test.each([`function normalizeScore(scores) ${body}`, `const normalizeScore = (scores) => ${body};`])(
     'a function next to the plugin is found, and works once it’s added (%#)',
     async (declaration) => {
-      expect(unlistedIn(book)).toBeUndefined();
+      expect(findUnlistedFunction(book)).toBeUndefined();
       const text = book
         .replace(/(return|:) 0;/, '$1 2000;')
         .replace(/let handle|export const weight/, `${declaration}\n$&`)
         .replace('  figures,', '$& days: 1,');
-      expect(unlistedIn(text)).toBe('normalizeScore');
+      expect(findUnlistedFunction(text)).toBe('normalizeScore');
       expect((await runText(text)).readerErrors?.[0]?.message).toContain('normalizeScore');
-      const listed = withListed(text, 'normalizeScore');
-      expect(unlistedIn(listed)).toBeUndefined();
+      const listed = addFunctionToPlugin(text, 'normalizeScore');
+      expect(findUnlistedFunction(listed)).toBeUndefined();
       expect(await runText(listed)).toMatchObject({ error: undefined, readerErrors: [] });
     },
   );
@@ -84,7 +87,7 @@ describe.each([
   test('a helper that the reader calls is left alone', () => {
     const helper = 'function filter(node) { return node.pods.length; }';
     expect(
-      unlistedIn(
+      findUnlistedFunction(
         book
           .replace(/(return|:) 0;/, '$1 filter(node);')
           .replace(/let handle|export const weight/, `${helper}\n$&`),

@@ -1,10 +1,10 @@
 /** "What did my change do?": the sentence for each kind of difference, computed from two runs. */
 import { expect, test } from 'vitest';
-import { filmOf } from '../../../../src/browser/pictures/world/run/film.ts';
+import { buildFilm } from '../../../../src/browser/pictures/world/run/film.ts';
 import {
+  type ComparableRun,
   compareRuns,
-  type Part,
-  type Ran,
+  type SentencePart,
   summarizeChange,
 } from '../../../../src/browser/state/change/change-summary.ts';
 import {
@@ -28,7 +28,7 @@ async function ran({
   commands = ['run nginx --image nginx'],
   prints,
   wait = '2s',
-}: Program): Promise<Ran> {
+}: Program): Promise<ComparableRun> {
   const cluster = new Cluster(options);
   for (const command of commands) await cluster.kubectl(command);
   await cluster.sleep(wait);
@@ -36,7 +36,7 @@ async function ran({
   return { events: cluster.trace.events, outputs };
 }
 
-const wordsOf = (parts: readonly Part[]): string =>
+const wordsOf = (parts: readonly SentencePart[]): string =>
   parts.map((part) => (typeof part === 'string' ? part : `[${part.mark}]`)).join('');
 
 const summary = async (before: Program, after: Program): Promise<string> =>
@@ -224,7 +224,7 @@ test('a new command that is rejected', async () => {
 
 test('the map says why a Pod is not starting', async () => {
   const { events } = await ran(pod({ envFrom: [{ configMapRef: { name: 'none' } }] }));
-  expect(filmOf({ events, untraced: [] }).stops.at(-1)?.caption).toBe(
+  expect(buildFilm({ events, untraced: [] }).stops.at(-1)?.caption).toBe(
     'The kubelet reports CreateContainerConfigError.',
   );
 });
@@ -258,7 +258,7 @@ test('another image has another command line', async () => {
 
 test('a command that only fails with the change is named, if the program shows its error', async () => {
   const error = 'timed out waiting for the condition on pods/nginx';
-  const waiting = (timeout: string, prints: string): Promise<Ran> =>
+  const waiting = (timeout: string, prints: string): Promise<ComparableRun> =>
     ran({
       commands: ['run nginx --image nginx', `wait pod/nginx --for=condition=Ready --timeout=${timeout}`],
       prints,
@@ -273,7 +273,7 @@ test('a command that only fails with the change is named, if the program shows i
 });
 
 test('an exec that can’t start is told by its cause', async () => {
-  const executing = async (command: string): Promise<Ran> => {
+  const executing = async (command: string): Promise<ComparableRun> => {
     const cluster = new Cluster();
     await cluster.kubectl('run nginx --image nginx');
     await cluster.until({ pod: 'nginx', settled: true });

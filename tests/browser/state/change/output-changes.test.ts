@@ -3,15 +3,15 @@ import { h } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { expect, test } from 'vitest';
 import { MarkedOutput } from '../../../../src/browser/pictures/output/marked-output.tsx';
-import { markLines, sameOutputWords } from '../../../../src/browser/state/change/output-changes.ts';
-import { type OutputLine, outputLinesOf } from '../../../../src/browser/state/change/output-lines.ts';
+import { describeSameOutput, diffLines } from '../../../../src/browser/state/change/output-changes.ts';
+import { type OutputLine, readOutputLines } from '../../../../src/browser/state/change/output-lines.ts';
 import { Cluster, type TraceEvent, type View } from '../../../../src/engine/index.ts';
 
 const linesOf = (text: string, events: readonly TraceEvent[] = []): OutputLine[] =>
-  outputLinesOf({ events, outputs: [{ kind: 'log', level: 'log', text }] });
+  readOutputLines({ events, outputs: [{ kind: 'log', level: 'log', text }] });
 
 const marks = (before: OutputLine[], after: OutputLine[]): string[] =>
-  markLines(before, after).flatMap(({ change, key }) => (change ? `${change} ${key}` : []));
+  diffLines(before, after).flatMap(({ change, key }) => (change ? `${change} ${key}` : []));
 
 test.each([
   ['a\nb\nc', 'a\nx\nc\nc', ['added x', 'gone b', 'added c']],
@@ -45,13 +45,13 @@ test('generated names and their order aren’t marked, but the sentence admits t
   expect(one.map(({ key }) => key)).toContain('web-… node-2');
   expect(marks(one.slice(1), other.slice(1).reverse())).toEqual([]);
   expect(marks(one, other)).toEqual([]);
-  expect(sameOutputWords(one, other)).toBe('The output is the same, apart from times or generated names.');
+  expect(describeSameOutput(one, other)).toBe('The output is the same, apart from times or generated names.');
 });
 
 test('an extra Pod is marked, and not the one that sorts last', () => {
   const rows = (...names: string[]): OutputLine[] =>
     names.map((name) => ({ key: 'web-… Running', cells: [name, 'Running'] }));
-  const lines = markLines(rows('web-n87hz', 'web-rpshk'), rows('web-b9mzc', 'web-n87hz', 'web-rpshk'));
+  const lines = diffLines(rows('web-n87hz', 'web-rpshk'), rows('web-b9mzc', 'web-n87hz', 'web-rpshk'));
   expect(lines.map(({ change }) => change)).toEqual(['added', undefined, undefined]);
 });
 
@@ -66,12 +66,12 @@ test.each([
   ],
 ])('a Pod in both outputs is compared with itself: %j becomes %j', (before, after, expected) => {
   const row = (text: string): OutputLine => ({ key: text.replace(/web-\w/, 'web-…'), cells: [text] });
-  const lines = markLines(before.map(row), after.map(row));
+  const lines = diffLines(before.map(row), after.map(row));
   expect(lines.flatMap(({ change, cells }) => (change ? `${change} ${cells}` : []))).toEqual(expected);
 });
 
 test('a malformed view is compared by its text', () => {
-  const lines = outputLinesOf({
+  const lines = readOutputLines({
     events: [],
     outputs: [{ kind: 'view', view: { kind: 'table' } as View, text: 'b' }],
   });
@@ -81,7 +81,7 @@ test('a malformed view is compared by its text', () => {
 test('while typing, only the marked lines and their table’s titles are in view', () => {
   const output = (status: string): OutputLine[] =>
     linesOf(`1\n2\n3\nNAME   STATUS\na      Running\nb      ${status}`);
-  const lines = markLines(output('Running'), output('Error'));
+  const lines = diffLines(output('Running'), output('Error'));
   const shown = (isBrief: boolean): string =>
     renderToString(h(MarkedOutput, { lines, isBrief }))
       .replace(/<(div|tr)[^>]* hidden.*?<\/\1>/gs, '')

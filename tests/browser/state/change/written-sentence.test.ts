@@ -1,6 +1,9 @@
 /** A written sentence is shown only for the run that it was written for. */
 import { expect, test } from 'vitest';
-import { changeSentence, exerciseSentence } from '../../../../src/browser/state/change/written-sentence.ts';
+import {
+  describeExerciseResult,
+  describeSuggestedChange,
+} from '../../../../src/browser/state/change/written-sentence.ts';
 
 const outcome = { words: 'nginx goes to **node-3**.', evidence: ['+ nginx … node-3', '- node-1'] };
 const suggested = "run({ node: 'node-3' }); // Why not?";
@@ -8,7 +11,7 @@ const output = 'nginx   Running   node-3';
 
 test('the suggested change gets its sentence, however it was typed', () => {
   for (const code of [suggested, 'run({node:"node-3"});\n'])
-    expect(changeSentence(outcome, suggested, { code, output })).toEqual([
+    expect(describeSuggestedChange(outcome, suggested, { code, output })).toEqual([
       'With your change, ',
       'nginx goes to ',
       { mark: 'node-3' },
@@ -22,13 +25,13 @@ test.each([
   ['output without the evidence', { code: suggested, output: 'nginx Pending\nnode-3' }],
   ['output against the evidence', { code: suggested, output: `${output}\nweb node-1` }],
 ])('%s gets none', (_name, ran) => {
-  expect(changeSentence(outcome, suggested, ran)).toBeUndefined();
+  expect(describeSuggestedChange(outcome, suggested, ran)).toBeUndefined();
 });
 
 test('an exercise gets its outcome only if every check has passed', () => {
   const first = { passed: true, words: 'Fine.', outcome: 'it **works**.' };
-  expect(exerciseSentence([first])).toEqual(['Solved: ', 'it ', { mark: 'works' }, '.']);
-  expect(exerciseSentence([first, { passed: false, words: 'web is Pending. Find out why.' }])).toEqual([
+  expect(describeExerciseResult([first])).toEqual(['Solved: ', 'it ', { mark: 'works' }, '.']);
+  expect(describeExerciseResult([first, { passed: false, words: 'web is Pending. Find out why.' }])).toEqual([
     'Not solved yet. ',
     'web is Pending.',
   ]);

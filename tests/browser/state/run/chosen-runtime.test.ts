@@ -67,5 +67,5 @@ test.each<[Visit, boolean]>([
   [{ onLine: false }, false],
   [{ failedHoursAgo: 23 }, false],
 ])('with %j, Automatic tries a WebContainer: %s', async (visit, expected) => {
-  expect((await pageOf(visit)).isWorthTrying()).toBe(expected);
+  expect((await pageOf(visit)).shouldTryWebContainer()).toBe(expected);
 });

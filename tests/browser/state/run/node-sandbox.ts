@@ -1,15 +1,15 @@
 /** A store whose programs run in this process, on the real engine. */
 
-import type { ClusterShelf } from '../../../../src/browser/state/run/left-cluster.ts';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
+import type { ClusterStorage } from '../../../../src/browser/state/run/saved-cluster.ts';
 import { TraceSender } from '../../../../src/runtime/host/trace-sender.ts';
 import type { CellRuntime, RunOptions } from '../../../../src/runtime/protocol.ts';
 import { createRunState } from '../../../../src/runtime/run/run-state.ts';
 import { type CellRun, runText, textOf } from '../../../content/run-cell.ts';
 
 /** @returns the store, and the options of each run that it has started */
-export function nodeStore(shelf?: ClusterShelf): { store: PageStore; started: RunOptions[] } {
+export function nodeStore(shelf?: ClusterStorage): { store: PageStore; started: RunOptions[] } {
   const started: RunOptions[] = [];
   /** The programs share the engine's host, so they take turns. */
   let turn: Promise<unknown> = Promise.resolve();

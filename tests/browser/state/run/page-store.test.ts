@@ -1,15 +1,15 @@
 import { effect } from '@preact/signals';
 import { afterEach, expect, test, vi } from 'vitest';
-import { type LeftCluster, sessionShelf } from '../../../../src/browser/state/run/left-cluster.ts';
 import type { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import type { RunRequest } from '../../../../src/browser/state/run/run.ts';
+import { createClusterStorage, type SavedCluster } from '../../../../src/browser/state/run/saved-cluster.ts';
 import { failureMessage, SandboxError } from '../../../../src/runtime/failure.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../../src/runtime/protocol.ts';
 import { createSandbox } from '../../../../src/runtime/sandbox/sandbox.ts';
 import { nodeStore } from './node-sandbox.ts';
 
-vi.mock('../../../../src/runtime/sandbox/policy-in-the-way.ts', () => ({
-  policyInTheWay: async () => undefined,
+vi.mock('../../../../src/runtime/sandbox/blocking-directive.ts', () => ({
+  findBlockingDirective: async () => undefined,
 }));
 
 const programOf = (text: string) => ({ files: { 'a.ts': text }, entry: 'a.ts' });
@@ -56,7 +56,7 @@ test('a run that the next one replaces never reaches the screen', async () => {
 
 test('the first commands share the page’s first run, and add to its trace', async () => {
   const { store, started } = nodeStore();
-  store.startWith({ firstRun: () => request(creating('ann')) });
+  store.setClusterSource({ firstRun: () => request(creating('ann')) });
   expect(await Promise.all([pods(store), pods(store)])).toEqual(['pod/ann\n', 'pod/ann\n']);
   expect(started).toHaveLength(1);
   const { events = [], programEvents = 0, typed = [] } = store.run.value ?? {};
@@ -95,29 +95,29 @@ test('a cluster comes back after a reload, but doesn’t follow the reader to an
     setItem: (key: string, value: string) => items.set(key, value),
     removeItem: (key: string) => items.delete(key),
   });
-  const step = nodeStore(sessionShelf('/7-life/coming-back/')).store;
+  const step = nodeStore(createClusterStorage('/7-life/coming-back/')).store;
   await step.start(request(creating('ann')));
   await pods(step);
 
-  const playground = nodeStore(sessionShelf('/playground/')).store;
+  const playground = nodeStore(createClusterStorage('/playground/')).store;
   expect(await pods(playground)).toBe('');
   expect(playground.run.value?.title).toBe('a new cluster');
-  const reloaded = nodeStore(sessionShelf('/7-life/coming-back/'));
+  const reloaded = nodeStore(createClusterStorage('/7-life/coming-back/'));
   expect(await pods(reloaded.store)).toBe('pod/ann\n');
   expect(reloaded.started[0]?.rewound?.stretches[0]?.commands).toMatchObject([{ line: 'get pods -o name' }]);
 });
 
 test('a cluster that can’t be brought back is replaced, and the store says so', async () => {
   const program = programOf("throw new Error('an older book');");
-  const left: LeftCluster = { program, title: '', clusters: 1, programEvents: 0, stretches: [], leftAt: 0 };
+  const left: SavedCluster = { program, title: '', clusters: 1, programEvents: 0, stretches: [], leftAt: 0 };
   const { store } = nodeStore({ read: () => left, write() {} });
   expect(await pods(store)).toBe('');
   expect(store.hasLostCluster.value).toBe(true);
 });
 
 test('a new cluster has the time limit of the book’s programs, also after a reload', async () => {
-  let left: LeftCluster | undefined;
-  const shelf = { read: () => left, write: (cluster?: LeftCluster) => void (left = cluster) };
+  let left: SavedCluster | undefined;
+  const shelf = { read: () => left, write: (cluster?: SavedCluster) => void (left = cluster) };
   const first = nodeStore(shelf);
   await kubectl(first.store, 'run ann --image nginx');
   expect(first.started[0]?.timeoutMs).toBe(BOOK_RUN_TIMEOUT_MS);
@@ -132,6 +132,6 @@ test('if the sandbox can’t start, a command says why', async () => {
   const { store } = nodeStore();
   const failure = { reason: 'download', path: '/first-run.json', status: 503 } as const;
   const runtime = createSandbox({ load: () => Promise.reject(new SandboxError(failure)) });
-  store.startWith({ firstRun: () => ({ ...request(creating('ann')), runtime }) });
+  store.setClusterSource({ firstRun: () => ({ ...request(creating('ann')), runtime }) });
   expect((await kubectl(store, 'get pods')).stderr).toBe(`${failureMessage(failure)}\n`);
 });

@@ -1,23 +1,23 @@
 /** The contract for every place that saves a reader's code or YAML. If you add such a place, add it to `places`. */
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest';
 import { LabSession } from '../../../../src/browser/pages/lab/lab-session.ts';
-import { pageOf, type StoryPage } from '../../../../src/browser/pages/story/page.ts';
-import type { Telling } from '../../../../src/browser/pages/story/telling.ts';
+import { createStoryPage, type StoryPage } from '../../../../src/browser/pages/story/page.ts';
+import type { StoryStore } from '../../../../src/browser/pages/story/story-store.ts';
 import { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import { Runtimes } from '../../../../src/browser/state/run/runtimes.ts';
 import { deleteWork } from '../../../../src/browser/state/saved-work/all-work.ts';
 import { Draft } from '../../../../src/browser/state/saved-work/draft.ts';
 import { filesPrefix, newAttempt } from '../../../../src/browser/state/saved-work/mystery-attempts.ts';
 import { FROM_LINK, FROM_OUTSIDE, OWN, SUBMITTED } from '../../../../src/browser/state/saved-work/origin.ts';
-import { keepPassedText, passedRevision } from '../../../../src/browser/state/saved-work/passed-texts.ts';
-import { keepForRehearsal } from '../../../../src/browser/state/saved-work/rehearsed-manifest.ts';
+import { loadPassedRevision, savePassedText } from '../../../../src/browser/state/saved-work/passed-texts.ts';
+import { saveRehearsalManifest } from '../../../../src/browser/state/saved-work/rehearsed-manifest.ts';
 import { readWorkFile, writeWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
 import { PageFiles } from '../../../../src/browser/state/terminal/page-files.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
 import { YOUR_CLUSTER } from '../../../../src/explain/course.ts';
-import { OwnMystery } from '../../../../src/extras/mysteries/page/own-mystery.ts';
-import { OwnAgenda } from '../../../../src/workshop/presenter/own-agenda.ts';
-import type { Show } from '../../../../src/workshop/presenter/show.ts';
+import { MysteryEditor } from '../../../../src/extras/mysteries/page/own-mystery.ts';
+import { EditableAgenda } from '../../../../src/workshop/presenter/editable-agenda.ts';
+import type { Slideshow } from '../../../../src/workshop/presenter/show.ts';
 import { allSaved, openBrowser, openFile, openTab, saveAsFile } from './fake-browser.ts';
 
 interface Place {
@@ -34,12 +34,15 @@ async function openCard(key: string): Promise<Draft> {
     new PageStore(new Runtimes(async () => '')),
     async () => {},
   );
-  await cell.keep();
+  await cell.loadSavedDraft();
   return cell.draft;
 }
 
 const storyPage = (): StoryPage =>
-  pageOf({ originals: { webhook: '// book\n', plugin: '// book\n' } } as Telling, {} as StoryPage);
+  createStoryPage(
+    { originals: { webhook: '// book\n', plugin: '// book\n' } } as StoryStore,
+    {} as StoryPage,
+  );
 
 /** Each page's own way to get its draft. */
 const drafts = {
@@ -50,8 +53,9 @@ const drafts = {
   'the story’s webhook': () => storyPage().drafts.webhook,
   'the story’s plugin': () => storyPage().drafts.plugin,
   'the Lab': () => new LabSession().drafts.get('cluster.ts') as Draft,
-  'a mystery’s editor': () => new OwnMystery('# book').draft,
-  'an agenda’s editor': () => new OwnAgenda({} as Show, { id: 'hands-on', title: '', text: '# book' }).draft,
+  'a mystery’s editor': () => new MysteryEditor('# book').draft,
+  'an agenda’s editor': () =>
+    new EditableAgenda({} as Slideshow, { id: 'hands-on', title: '', text: '# book' }).draft,
 };
 const draftNames = Object.keys(drafts) as (keyof typeof drafts)[];
 
@@ -76,8 +80,8 @@ const places: Record<string, () => Promise<Place>> = {
   ...Object.fromEntries(draftNames.map((name) => [name, async () => draftPlace(await openDraft(name))])),
   'a passing answer': async () => {
     const work = await openTab();
-    const passed = await passedRevision(work, 'small/schedule.ts');
-    return { read: () => passed?.text, type: (text) => keepPassedText(work, 'small/schedule.ts', text, OWN) };
+    const passed = await loadPassedRevision(work, 'small/schedule.ts');
+    return { read: () => passed?.text, type: (text) => savePassedText(work, 'small/schedule.ts', text, OWN) };
   },
   'the terminal and the Playground': async () => filePlace(new PageFiles(localStorage)),
   'a mystery’s terminal': async () =>
@@ -227,9 +231,9 @@ describe.each([
 test('a Lab program that 990543a0 imported, and then saved again without its marks, gets no network', async () => {
   const work = await openTab();
   const revision = { cell: 'Lab: cluster.ts', tab: 'old', reason: 'restored', text: THEIRS } as const;
-  await work.keep({ ...revision, began: 1, at: 1, isFromOutside: true, waitsForRun: true });
-  await work.keep({ ...revision, began: 2, at: 2, text: MINE });
-  await work.keep({ ...revision, began: 3, at: 3 });
+  await work.saveRevision({ ...revision, began: 1, at: 1, isFromOutside: true, waitsForRun: true });
+  await work.saveRevision({ ...revision, began: 2, at: 2, text: MINE });
+  await work.saveRevision({ ...revision, began: 3, at: 3 });
   localStorage.setItem('one-pod.lab.programs', JSON.stringify({ 'cluster.ts': THEIRS }));
   const draft = await openDraft('the Lab');
   expect([draft.origin.value.mayUseNetwork, draft.originOf(MINE)]).toEqual([false, OWN]);
@@ -247,7 +251,7 @@ test('the terminal’s files get no history, and an imported one gets a free nam
 
 test('texts that only last as long as the tab stay out of the work file', async () => {
   storyPage().manifest.set('hunter2');
-  keepForRehearsal('hunter2');
+  saveRehearsalManifest('hunter2');
   new PageFiles(localStorage).write('~/.kube/config', 'hunter2');
   expect(JSON.stringify(localStorage) + (await saveAsFile())).not.toContain('hunter2');
 });

@@ -17,8 +17,8 @@ test('goals and questions don’t count as exercises', () => {
 });
 
 test('a solved question joins the goals, and each is stored once', async () => {
-  const [items, store] = [new Map<string, string>(), vi.fn()];
-  vi.doMock(PAGE_WORK, () => ({ pageWork: async () => ({ store }) }));
+  const [items, saveProgress] = [new Map<string, string>(), vi.fn()];
+  vi.doMock(PAGE_WORK, () => ({ pageWork: async () => ({ saveProgress }) }));
   vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
   vi.stubGlobal('document', {});
   vi.stubGlobal('addEventListener', () => {});
@@ -27,7 +27,7 @@ test('a solved question joins the goals, and each is stored once', async () => {
     await vi.dynamicImportSettled();
   }
   expect(readMarker().solved).toEqual({ [goal]: 14, [question]: 0 });
-  expect(store).toHaveBeenCalledTimes(2);
+  expect(saveProgress).toHaveBeenCalledTimes(2);
 });
 
 test('a released marker keeps its progress and its warm-ups', () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import { outsideTexts } from '../../../../src/browser/state/saved-work/outside-text.ts';
-import type { Reason } from '../../../../src/browser/state/saved-work/revision.ts';
+import { inferOutsideFlags } from '../../../../src/browser/state/saved-work/outside-text.ts';
+import type { RevisionReason } from '../../../../src/browser/state/saved-work/revision.ts';
 
 test.each([
   ['typed a, solution b, undone a', false],
@@ -17,8 +17,8 @@ test.each([
 ])('after %s, the card has text from outside: %s', (changes, expected) => {
   const history = changes.split(', ').map((change, at) => {
     const [reason, text = '', imported] = change.split(' ');
-    const revision = { cell: 'a.ts', tab: '', began: at, at, reason: reason as Reason, text };
+    const revision = { cell: 'a.ts', tab: '', began: at, at, reason: reason as RevisionReason, text };
     return imported ? { ...revision, isFromOutside: true as const } : revision;
   });
-  expect(outsideTexts(history, 'book').at(-1)).toBe(expected);
+  expect(inferOutsideFlags(history, 'book').at(-1)).toBe(expected);
 });

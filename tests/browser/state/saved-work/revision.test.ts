@@ -2,10 +2,10 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import {
   compareRevisions,
-  keyOf,
   mergeHistories,
   type Revision,
   revise,
+  revisionKeyOf,
 } from '../../../../src/browser/state/saved-work/revision.ts';
 
 const typed = (text: string, tab = 'a') => ({ cell: 'c.ts', tab, reason: 'typed', text }) as const;
@@ -57,16 +57,16 @@ const revisions = fc.array(
 );
 /** As a tab writes them: of one revision no two states are of the same time. */
 const histories = revisions.map((list) => [
-  ...new Map(list.map((one): [string, Revision] => [`${keyOf(one)}\n${one.at}`, one])).values(),
+  ...new Map(list.map((one): [string, Revision] => [`${revisionKeyOf(one)}\n${one.at}`, one])).values(),
 ]);
 
 test('merging loses no revision, and neither order nor repetition matters', () => {
   fc.assert(
     fc.property(histories, histories, (a, b) => {
-      const known = new Set(a.map((one) => `${keyOf(one)}\n${one.at}`));
-      const others = b.filter((one) => !known.has(`${keyOf(one)}\n${one.at}`));
+      const known = new Set(a.map((one) => `${revisionKeyOf(one)}\n${one.at}`));
+      const others = b.filter((one) => !known.has(`${revisionKeyOf(one)}\n${one.at}`));
       const merged = mergeHistories(a, others);
-      expect(new Set(merged.map(keyOf))).toEqual(new Set([...a, ...others].map(keyOf)));
+      expect(new Set(merged.map(revisionKeyOf))).toEqual(new Set([...a, ...others].map(revisionKeyOf)));
       expect(mergeHistories(others, a)).toEqual(merged);
       expect(mergeHistories(merged, a)).toEqual(merged);
       expect([...merged].sort(compareRevisions)).toEqual(merged);

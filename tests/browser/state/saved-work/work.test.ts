@@ -4,7 +4,7 @@ import { IDBFactory, IDBObjectStore } from 'fake-indexeddb';
 import { openDB } from 'idb';
 import { beforeEach, describe, expect, test, vi } from 'vitest';
 import type { Revision } from '../../../../src/browser/state/saved-work/revision.ts';
-import { DATABASE, type KeptRun, VERSION } from '../../../../src/browser/state/saved-work/schema.ts';
+import { DATABASE, type SavedRun, VERSION } from '../../../../src/browser/state/saved-work/schema.ts';
 import { Work } from '../../../../src/browser/state/saved-work/work.ts';
 
 const revision = (text: string, at: number, cell = 'a.ts', tab = 'tab'): Revision => ({
@@ -23,15 +23,15 @@ beforeEach(() => {
 test('what is kept is there when the work is opened again, cell by cell, in the order of time', async () => {
   const work = await Work.open();
   await Promise.all([
-    work.keep(revision('two', 20)),
-    work.keep(revision('one', 10)),
-    work.keep(revision('else', 15, 'a.tsx')),
-    work.solve({ cell: 'a.ts', at: 30, step: 14 }),
-    work.read({ step: 13, at: 25 }),
+    work.saveRevision(revision('two', 20)),
+    work.saveRevision(revision('one', 10)),
+    work.saveRevision(revision('else', 15, 'a.tsx')),
+    work.markSolved({ cell: 'a.ts', at: 30, step: 14 }),
+    work.markRead({ step: 13, at: 25 }),
   ]);
   work.close();
   const again = await Work.open();
-  expect(again.trouble).toBeUndefined();
+  expect(again.saveError).toBeUndefined();
   expect((await again.history('a.ts')).map(({ text }) => text)).toEqual(['one', 'two']);
   expect((await again.contents()).solved).toEqual([{ cell: 'a.ts', at: 30, step: 14 }]);
   expect((await again.contents()).read).toEqual([{ step: 13, at: 25 }]);
@@ -44,13 +44,13 @@ test('a lesson’s texts with Busy day on are the workbench’s, and stay stored
     (await work.history(cell)).map(({ text }) => text);
   const revisions = [revision('await onePod();', 10, lesson), revision('await busyDay();', 20, lesson)];
   await work.merge({ revisions, solved: [], read: [] });
-  await work.keepRun({ cell: lesson, at: 20, code: 'await busyDay();', exitCode: 0, outputs: [] });
+  await work.saveRun({ cell: lesson, at: 20, code: 'await busyDay();', exitCode: 0, outputs: [] });
   expect((await work.contents()).revisions).toEqual(revisions);
   expect(await work.hasMoved(lesson)).toBe(true);
   expect(await work.lastRun(lesson)).toBeUndefined();
 
-  await work.keep(revision('on the workbench', 30, workbench));
-  await work.keep(revision('in the lesson', 40, lesson));
+  await work.saveRevision(revision('on the workbench', 30, workbench));
+  await work.saveRevision(revision('in the lesson', 40, lesson));
   expect(await textsOf(lesson)).toEqual(['await onePod();', 'in the lesson']);
   expect(await textsOf(workbench)).toEqual(['await busyDay();', 'on the workbench']);
   expect(await work.hasMoved(lesson)).toBe(false);
@@ -58,9 +58,9 @@ test('a lesson’s texts with Busy day on are the workbench’s, and stay stored
 
 test('a revision that grows is one in the history', async () => {
   const work = await Work.open();
-  await work.keep(revision('o', 10));
-  void work.keep({ ...revision('on', 10), at: 11 });
-  await work.keep({ ...revision('one', 10), at: 12 });
+  await work.saveRevision(revision('o', 10));
+  void work.saveRevision({ ...revision('on', 10), at: 11 });
+  await work.saveRevision({ ...revision('one', 10), at: 12 });
   expect((await work.history('a.ts')).map(({ text }) => text)).toEqual(['one']);
 });
 
@@ -78,8 +78,8 @@ test.each([
 ])('%s the page keeps what it can, and says so', async (_where, refuse) => {
   refuse();
   const work = await Work.open();
-  expect(work.trouble).toContain('doesn’t let this page save anything');
-  await work.keep(revision('one', 10));
+  expect(work.saveError).toContain('doesn’t let this page save anything');
+  await work.saveRevision(revision('one', 10));
   expect((await work.history('a.ts')).map(({ text }) => text)).toEqual(['one']);
   expect((await work.contents()).revisions).toHaveLength(1);
 });
@@ -89,19 +89,19 @@ test('a full disk is told in words; when there is room again, what was refused i
   const put = vi.spyOn(IDBObjectStore.prototype, 'put').mockImplementation(() => {
     throw new DOMException('full', 'QuotaExceededError');
   });
-  await work.keep(revision('one', 10));
-  expect(work.trouble).toContain('has no more room');
+  await work.saveRevision(revision('one', 10));
+  expect(work.saveError).toContain('has no more room');
   expect(await work.history('a.ts')).toHaveLength(1);
   put.mockRestore();
-  await work.keep(revision('two', 20));
-  expect(work.trouble).toBeUndefined();
+  await work.saveRevision(revision('two', 20));
+  expect(work.saveError).toBeUndefined();
   work.close();
   expect((await (await Work.open()).history('a.ts')).map(({ text }) => text)).toEqual(['one', 'two']);
 });
 
 test('merging adds what is not there, keeps what is, and deleting leaves nothing', async () => {
   const work = await Work.open();
-  await work.keep(revision('mine', 10));
+  await work.saveRevision(revision('mine', 10));
   const more = {
     revisions: [revision('theirs', 5, 'a.ts', 'elsewhere')],
     solved: [{ cell: 'a.ts', at: 1, step: 14 }],
@@ -116,15 +116,15 @@ test('merging adds what is not there, keeps what is, and deleting leaves nothing
 
 test('the last run of a program is kept beside its text, until all is deleted', async () => {
   const work = await Work.open();
-  const run = (text: string, at: number): KeptRun => ({
+  const run = (text: string, at: number): SavedRun => ({
     cell: 'a.ts',
     at,
     code: text,
     exitCode: 0,
     outputs: [{ kind: 'log', level: 'log', text }],
   });
-  await work.keepRun(run('one', 10));
-  await work.keepRun(run('two', 20));
+  await work.saveRun(run('one', 10));
+  await work.saveRun(run('two', 20));
   work.close();
   const again = await Work.open();
   expect(await again.lastRun('a.ts')).toEqual(run('two', 20));
@@ -147,13 +147,13 @@ describe('migrations', () => {
     await old.put('read', { step: 13, at: 20 });
     old.close();
     const work = await Work.open();
-    expect(work.trouble).toBeUndefined();
+    expect(work.saveError).toBeUndefined();
     expect(await work.contents()).toEqual({
       revisions: [revision('old', 10)],
       solved: [{ cell: 'a.ts', at: 20, step: 14 }],
       read: [{ step: 13, at: 20 }],
     });
-    await work.keepRun({ cell: 'a.ts', at: 30, code: '', exitCode: 0, outputs: [] });
+    await work.saveRun({ cell: 'a.ts', at: 30, code: '', exitCode: 0, outputs: [] });
     expect((await work.lastRun('a.ts'))?.at).toBe(30);
   });
 
@@ -166,32 +166,32 @@ describe('migrations', () => {
     await old.put('revisions', revision('old', 10));
     old.close();
     const work = await Work.open();
-    expect(work.trouble).toBeUndefined();
+    expect(work.saveError).toBeUndefined();
     expect((await work.history('a.ts')).map(({ text }) => text)).toEqual(['old']);
-    await work.solve({ cell: 'a.ts', at: 20, step: 14 });
-    await work.read({ step: 13, at: 20 });
+    await work.markSolved({ cell: 'a.ts', at: 20, step: 14 });
+    await work.markRead({ step: 13, at: 20 });
     const { solved, read } = await work.contents();
     expect([solved, read].map(({ length }) => length)).toEqual([1, 1]);
   });
 
   test('the first release can still open the database', async () => {
     const work = await Work.open();
-    await work.keep(revision('one', 10));
-    await work.keepRun({ cell: 'a.ts', at: 30, code: '', exitCode: 0, outputs: [] });
+    await work.saveRevision(revision('one', 10));
+    await work.saveRun({ cell: 'a.ts', at: 30, code: '', exitCode: 0, outputs: [] });
     expect(await (await openDB(DATABASE, 3)).getAll('revisions')).toEqual([revision('one', 10)]);
   });
 
   test('pages keep saving after a newer book has upgraded the database', async () => {
     const before = await Work.open();
-    await before.keep(revision('one', 10));
+    await before.saveRevision(revision('one', 10));
     const newer = await openDB(DATABASE, VERSION + 1, {
       upgrade: (database) => void database.createObjectStore('runs', { keyPath: 'cell' }),
     });
     await newer.put('runs', { cell: 'a.ts', at: 15 });
-    await before.keep(revision('two', 20));
+    await before.saveRevision(revision('two', 20));
     const after = await Work.open();
-    await after.keep(revision('three', 30));
-    expect([before.trouble, after.trouble]).toEqual([undefined, undefined]);
+    await after.saveRevision(revision('three', 30));
+    expect([before.saveError, after.saveError]).toEqual([undefined, undefined]);
     expect((await newer.getAll('revisions')).map(({ text }) => text)).toEqual(['one', 'two', 'three']);
     expect((await after.lastRun('a.ts'))?.at).toBe(15);
   });

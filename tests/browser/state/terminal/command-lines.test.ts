@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { isManifest, whatThereIs } from '../../../../src/browser/state/terminal/command-lines.ts';
+import { availableCommandsHint, isManifest } from '../../../../src/browser/state/terminal/command-lines.ts';
 import { readPasted } from './read-pasted.ts';
 
 test.each([
@@ -108,7 +108,7 @@ test.each([
   ['get pods -o yaml | yq .', "yq isn't simulated on this page."],
 ])('%s gets words', (text, words) => {
   const [typed] = readPasted(text) ?? [];
-  expect(typed).toEqual({ kind: 'refused', words: `${words} ${whatThereIs}` });
+  expect(typed).toEqual({ kind: 'refused', words: `${words} ${availableCommandsHint}` });
 });
 
 test('the lines after cd are left out, because they would use the wrong files', () => {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { insertion } from '../../../../src/browser/state/terminal/insertion.ts';
+import { applyCompletions } from '../../../../src/browser/state/terminal/insertion.ts';
 
 const completions = (from: number, ...texts: string[]) => ({
   from,
@@ -14,7 +14,7 @@ test.each([
   ['get pods -o js', completions(12, 'jsonpath='), 'get pods -o jsonpath=', []],
   ['get zzz', completions(4), 'get zzz', []],
 ] as const)('%j', (line, found, expected, choices) => {
-  const result = insertion(line, found);
+  const result = applyCompletions(line, found);
   expect(result.line).toBe(expected);
   expect(result.choices).toHaveLength(typeof choices === 'number' ? choices : 0);
 });

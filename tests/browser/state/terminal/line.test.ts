@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
-import { History } from '../../../../src/browser/state/terminal/history.ts';
-import { Line } from '../../../../src/browser/state/terminal/line.ts';
+import { CommandHistory } from '../../../../src/browser/state/terminal/history.ts';
+import { InputLine } from '../../../../src/browser/state/terminal/line.ts';
 import { OpenFile } from '../../../../src/browser/state/terminal/open-file.ts';
 
-function lineAfter(...commands: string[]): Line {
-  const line = new Line(new History(undefined));
+function lineAfter(...commands: string[]): InputLine {
+  const line = new InputLine(new CommandHistory(undefined));
   for (const command of commands) line.history.add(command);
   return line;
 }
@@ -13,33 +13,38 @@ test('Ctrl+R searches as you type, skips the same command, and Enter takes the m
   const line = lineAfter('get pods -A', 'get pods', 'top pods', 'get pods', 'get nodes');
   line.searchBack();
   expect(line.search.value?.found).toBeUndefined();
-  line.edited('get');
+  line.handleInput('get');
   expect(line.search.value?.found?.line).toBe('get nodes');
-  line.edited('get p');
+  line.handleInput('get p');
   expect(line.search.value?.found?.line).toBe('get pods');
   line.searchBack();
   line.searchBack();
   expect(line.search.value).toMatchObject({ found: { line: 'get pods -A' }, hasFailed: true });
-  expect(line.take()).toBe('get pods -A');
+  expect(line.consume()).toBe('get pods -A');
   expect([line.text, line.search.value]).toEqual(['', undefined]);
 });
 
 test('Ctrl+U cuts what is before the caret, and Ctrl+Y brings it back', () => {
   const line = lineAfter();
-  line.edited('delete pod web');
+  line.handleInput('delete pod web');
   line.cut(7);
   expect(line.draft.value).toEqual({ text: 'pod web', caret: 0 });
   line.cut(0);
-  line.uncut(0);
+  line.yank(0);
   expect(line.draft.value).toEqual({ text: 'delete pod web', caret: 7 });
 });
 
 test('a file that is closed without saving goes back to the text that was saved last', async () => {
   const kept: string[] = [];
-  const file = new OpenFile({ name: 'a.yaml', text: 'a', hasViKeys: true, keep: (text) => kept.push(text) });
-  file.edited('ab');
+  const file = new OpenFile({
+    name: 'a.yaml',
+    text: 'a',
+    hasViKeys: true,
+    autosave: (text) => kept.push(text),
+  });
+  file.handleInput('ab');
   file.save();
-  file.edited('abc');
+  file.handleInput('abc');
   file.discard();
   expect(await file.closed).toEqual({ saved: 'ab' });
   expect(kept).toEqual(['ab', 'ab', 'abc', 'ab']);

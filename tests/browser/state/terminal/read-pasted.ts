@@ -1,12 +1,12 @@
 import {
-  commandLinesIn,
-  readTyped,
-  type Typed,
+  parseTerminalCommand,
+  splitCommandLines,
+  type TerminalCommand,
 } from '../../../../src/browser/state/terminal/command-lines.ts';
 
 /** The commands that the terminal runs for a pasted text. Undefined if it waits for more lines. */
-export function readPasted(text: string): Typed[] | undefined {
-  const typed = commandLinesIn(text)?.map((line) => readTyped(line));
+export function readPasted(text: string): TerminalCommand[] | undefined {
+  const typed = splitCommandLines(text)?.map((line) => parseTerminalCommand(line));
   const last = typed?.findIndex((each) => each.kind === 'refused' && each.stops) ?? -1;
   return last < 0 ? typed : typed?.slice(0, last + 1);
 }

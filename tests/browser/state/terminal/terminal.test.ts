@@ -55,7 +55,7 @@ test('Tab’s answer is dropped if the reader has typed on', async () => {
   const terminal = newTerminal();
   terminal.line.write('kubectl desc');
   const completing = terminal.complete(12);
-  terminal.line.edited('kubectl get');
+  terminal.line.handleInput('kubectl get');
   expect([await completing, terminal.line.text]).toEqual([true, 'kubectl get']);
 });
 

@@ -11,7 +11,7 @@ afterEach(() => {
 async function tryingPage() {
   const [client, setItem] = [new FakeClient(), vi.fn()];
   await pageWith(client);
-  vi.doMock(PROOF, () => ({ prove: async () => {} }));
+  vi.doMock(PROOF, () => ({ verifyContainer: async () => {} }));
   vi.stubGlobal('localStorage', { setItem });
   vi.stubGlobal('console', { ...console, info() {} });
   Object.assign(document, { cookie: '' });

@@ -51,5 +51,5 @@ test('if the container doesn’t run programs, the card says so and goes back to
   });
   await vi.advanceTimersByTimeAsync(40_000);
   expect([await place, kind.value]).toEqual(['sandbox', 'sandbox']);
-  expect(notice()?.words).toMatch(/doesn’t run programs\..* Your program runs in the sandbox instead\.$/);
+  expect(notice()?.message).toMatch(/doesn’t run programs\..* Your program runs in the sandbox instead\.$/);
 });

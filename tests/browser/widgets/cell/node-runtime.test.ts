@@ -10,7 +10,7 @@ let wanted: AbortController;
 let start: (imported: string) => Promise<boolean>;
 
 const notice = () => cell.notices.byName.value['node'] ?? cell.notices.byName.value['runtime'];
-const wordsOf = (): string | undefined => notice()?.words;
+const wordsOf = (): string | undefined => notice()?.message;
 
 beforeEach(async () => {
   client = new FakeClient();
@@ -74,7 +74,7 @@ test('Stop ends the installation of packages', async () => {
   expect(wordsOf()).toContain('Installing yaml from npm.');
   wanted.abort();
   expect(await started).toBe(false);
-  expect(cell.status.value?.words).toBe('Stopped');
+  expect(cell.status.value?.text).toBe('Stopped');
   expect(client.booted[0]?.spawned.find(({ command }) => command.startsWith('npm'))?.isKilled).toBe(true);
 });
 

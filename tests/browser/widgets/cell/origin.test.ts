@@ -11,7 +11,7 @@ import {
 } from '../../../../src/browser/state/saved-work/origin.ts';
 import { mergeHistories, type Revision } from '../../../../src/browser/state/saved-work/revision.ts';
 import { Cell } from '../../../../src/browser/widgets/cell/cell.ts';
-import { choiceFor } from '../../../../src/browser/widgets/cell/node/card-runtime.ts';
+import { runtimeChoiceFor } from '../../../../src/browser/widgets/cell/node/card-runtime.ts';
 import { resetActionOf } from '../../../../src/browser/widgets/cell/reset.ts';
 import type { CellSource } from '../../../../src/browser/widgets/cell/source.ts';
 import { readCard } from '../../../../src/build/book/card-files.ts';
@@ -38,7 +38,7 @@ async function openPage(source: CellSource = { key: 'a.ts', original: textBy('bo
   const runtimes = new Runtimes(async () => '');
   runtimes.choose('webcontainer');
   cell = new Cell(source, new PageStore(runtimes), async () => void runs++);
-  await cell.keep();
+  await cell.loadSavedDraft();
 }
 
 beforeEach(() => {
@@ -59,8 +59,8 @@ const actions: Record<string, (who: string) => unknown> = {
   handout: (who) => cell.write(textBy(who), 'restored', FROM_OUTSIDE),
   drop: (who) => cell.write(textBy(who), 'restored', afterRun(FROM_OUTSIDE)),
   // Ctrl+Z does the same: it brings back one file.
-  type: (who) => cell.type(`${who}();`),
-  space: () => cell.type(`${cell.tabs.openText.value} `),
+  type: (who) => cell.applyTypedText(`${who}();`),
+  space: () => cell.applyTypedText(`${cell.tabs.openText.value} `),
   reset: () => cell.write(cell.source.original, 'reset'),
   undo: () => resetActionOf(cell)?.press(),
   back: () => cell.draft.showSaved(),
@@ -110,14 +110,14 @@ test.each([
     await (actions[name] ?? expect.unreachable)(who);
   runs = 0;
   await cell.run({ trigger: 'typing' });
-  expect(runs ? choiceFor(cell) : 'nowhere').toBe(expected);
+  expect(runs ? runtimeChoiceFor(cell) : 'nowhere').toBe(expected);
 });
 
 test('a card that was made from someone else’s run stays in the sandbox, even after Reset', async () => {
   await openPage({ key: 'own/a.ts', original: textBy('a'), isFromOutside: true });
-  cell.type('me();');
+  cell.applyTypedText('me();');
   await resetActionOf(cell)?.press();
-  expect(choiceFor(cell)).toBe('sandbox');
+  expect(runtimeChoiceFor(cell)).toBe('sandbox');
 });
 
 test('a starter names the edited tab that it resets, and Undo brings that back with its origin', async () => {
@@ -129,7 +129,7 @@ test('a starter names the edited tab that it resets, and Undo brings that back w
   const linked = withFile(cell.source.original, 'policy.yaml', 'kind: MutatingAdmissionPolicy');
   cell.draft.show(linked, FROM_LINK);
   await chooseStarter(cell, starter);
-  expect(notice()?.words).toBe('“Other” also reset policy.yaml, which you had edited.');
+  expect(notice()?.message).toBe('“Other” also reset policy.yaml, which you had edited.');
   notice()?.actions?.[0]?.press();
   expect([cell.text.value, cell.origin.value.waitsForRun, notice()]).toEqual([linked, true, undefined]);
 });

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { Cluster } from '#engine';
-import { problemsIn } from '../../../../src/browser/widgets/cell/refused-file.ts';
+import { locateKubectlErrors } from '../../../../src/browser/widgets/cell/refused-file.ts';
 
 const pod = (name: string, line: string): string =>
   `apiVersion: v1\nkind: Pod\nmetadata: {name: ${name}}\nspec:\n  containers:\n  - name: web\n    ${line}\n`;
@@ -13,6 +13,6 @@ test.each([
 ])('%s in the second document is marked on its line in the file', async (_, line, lines) => {
   const text = `${pod('fine', 'image: nginx')}---\n${pod('wrong', line)}`;
   const { stderr } = await new Cluster().kubectl('apply -f a.yaml', { files: { 'a.yaml': text } });
-  const problems = await problemsIn({ file: 'a.yaml', text, stderr });
+  const problems = await locateKubectlErrors({ file: 'a.yaml', text, stderr });
   expect(problems.map(({ line }) => line).sort()).toEqual(lines);
 });

@@ -1,9 +1,9 @@
 /** Which call the panel opens. */
 import { expect, test } from 'vitest';
-import { findCall, roundsOf } from '../../../../src/browser/widgets/cell/call/rounds.ts';
-import type { KeptCall } from '../../../../src/runtime/protocol.ts';
+import { findCall, groupIntoRounds } from '../../../../src/browser/widgets/cell/call/rounds.ts';
+import type { RecordedCall } from '../../../../src/runtime/protocol.ts';
 
-const call = (object: string, more: Partial<KeptCall> = {}): KeptCall => ({
+const call = (object: string, more: Partial<RecordedCall> = {}): RecordedCall => ({
   callee: 'Yours',
   method: 'score',
   object,
@@ -20,11 +20,11 @@ test.each([
   ['the drawn Pod’s call, if it logged too', [call('a', LOGS), call('web', LOGS)], 1],
   ['a failed call, before one that logged', [call('web', LOGS), call('a', { result: 'failed' })], 1],
 ])('the panel opens on %s', (_, calls, index) => {
-  expect(findCall(roundsOf(calls), undefined, 'web')?.index).toBe(index);
+  expect(findCall(groupIntoRounds(calls), undefined, 'web')?.index).toBe(index);
 });
 
 test('a logged line opens the try that logged it, and never another Pod’s call', () => {
-  const rounds = roundsOf([call('web'), call('a'), call('web')]);
+  const rounds = groupIntoRounds([call('web'), call('a'), call('web')]);
   expect(findCall(rounds, { ...call('web'), day: 1, index: 2 })?.turn).toBe(2);
   expect(findCall(rounds, { ...call('web'), day: 1, index: 1 })).toBeUndefined();
 });

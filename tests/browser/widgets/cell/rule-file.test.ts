@@ -1,11 +1,15 @@
 /** A card whose rule is a file of its own: its tabs, its controls, its download, and files that are dropped on it. */
 import { strFromU8, unzipSync } from 'fflate';
 import { expect, test } from 'vitest';
-import { doubtsIn, settingsIn, withSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import {
+  describeMissingSettings,
+  readSettings,
+  withSettings,
+} from '../../../../src/browser/pictures/close-ups/settings.ts';
 import { settings } from '../../../../src/browser/pictures/close-ups/steps/score/settings.ts';
-import { zipOf } from '../../../../src/browser/widgets/cell/download-program.ts';
+import { zipProgram } from '../../../../src/browser/widgets/cell/download-program.ts';
 import { withDroppedCode } from '../../../../src/browser/widgets/cell/dropped-code.ts';
-import { programWith, shownTabs } from '../../../../src/browser/widgets/cell/source.ts';
+import { buildCardProgram, shownTabs } from '../../../../src/browser/widgets/cell/source.ts';
 import { readCard } from '../../../../src/build/book/card-files.ts';
 import { fileIn, splitFiles, withFile } from '../../../../src/runtime/card-text.ts';
 import { recordedProgram, releases } from '../../../released/recordings.ts';
@@ -25,7 +29,7 @@ test('the rule is the first tab, and the program is the last', () => {
 
 test('the slider adds a weight to a file that has none', () => {
   const text = score.original.replace('export const weight = 3;', '');
-  expect(settingsIn(text, settings)).toMatchObject({ yourWeight: 3 });
+  expect(readSettings(text, settings)).toMatchObject({ yourWeight: 3 });
   expect(withSettings(text, { yourWeight: 4 }, settings)).toBe(
     score.original.replace('const weight = 3', 'const weight = 4'),
   );
@@ -37,13 +41,13 @@ test.each([
   ['const weight = 2;', 'needs “export”'],
 ])('the slider leaves %s alone', (line, doubt) => {
   const text = score.original.replace('export const weight = 3;', line);
-  expect(doubtsIn(text, settings)['yourWeight']).toContain(doubt);
+  expect(describeMissingSettings(text, settings)['yourWeight']).toContain(doubt);
   expect(withSettings(text, { yourWeight: 1 }, settings)).toBe(text);
 });
 
 test('a download’s files import each other, and can be dropped back', () => {
   const text = withSettings(score.original, { favorite: 'node-2', taintWeight: 1 }, settings);
-  const zipped = Object.entries(unzipSync(zipOf(programWith(score, text))));
+  const zipped = Object.entries(unzipSync(zipProgram(buildCardProgram(score, text))));
   const files = Object.fromEntries(zipped.map(([name, bytes]) => [name, strFromU8(bytes)]));
   expect(files['score.mts']).toContain("import { plugin } from './plugin.mts';");
   expect(files['plugin.mts']).toContain("from 'one-pod';");

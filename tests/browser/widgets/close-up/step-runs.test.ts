@@ -1,11 +1,11 @@
 /** Each part of a step's page has its own run, and only the card's program is the reader's. */
 import { expect, test, vi } from 'vitest';
 import type { CloseUp } from '../../../../src/browser/pictures/close-ups/close-up.ts';
-import { settingsIn } from '../../../../src/browser/pictures/close-ups/settings.ts';
-import { type Part, whatIfPart } from '../../../../src/browser/pictures/close-ups/shown-run.ts';
+import { readSettings } from '../../../../src/browser/pictures/close-ups/settings.ts';
+import { type PagePart, whatIfPart } from '../../../../src/browser/pictures/close-ups/shown-run.ts';
 import { closeUp } from '../../../../src/browser/pictures/close-ups/steps/filter.tsx';
-import { Cell, type Runner } from '../../../../src/browser/widgets/cell/cell.ts';
-import { bookRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
+import { Cell, type CellRunner } from '../../../../src/browser/widgets/cell/cell.ts';
+import { buildBookRunRequest } from '../../../../src/browser/widgets/close-up/book-request.ts';
 import { nameOfRun } from '../../../../src/browser/widgets/close-up/run-name.ts';
 import { StepRuns } from '../../../../src/browser/widgets/close-up/step-runs.ts';
 import { programOf } from '../../pictures/close-ups/play.ts';
@@ -17,20 +17,20 @@ vi.mock('../../../../src/browser/base/dom/first-interaction.ts', () => ({
   idle: () => new Promise(() => {}),
 }));
 
-const scrollTo = (runs: StepRuns, to: Part): void =>
+const scrollTo = (runs: StepRuns, to: PagePart): void =>
   runs.dispatch({ type: 'scrolled', to, distance: 300, isUsedBelow: false });
 
 function openStep() {
   const { store } = nodeStore();
   const original = programOf(closeUp);
-  const run: Runner = async ({ source, text }) =>
-    void (await store.start({ ...bookRequest(source, text.peek()), trigger: 'control' }));
+  const run: CellRunner = async ({ source, text }) =>
+    void (await store.start({ ...buildBookRunRequest(source, text.peek()), trigger: 'control' }));
   const cell = new Cell({ key: closeUp.program, original }, store, run);
-  vi.spyOn(cell, 'keep').mockResolvedValue(undefined);
+  vi.spyOn(cell, 'loadSavedDraft').mockResolvedValue(undefined);
   const runs = new StepRuns(closeUp as CloseUp, cell, { subjects: [], subject: 'book' }, [
     { button: 'Cordon', set: { isCordoned: true }, scene: { subjects: [], subject: 'what-if' } },
   ]);
-  const settingsOf = (text: string) => settingsIn(text, closeUp.settings);
+  const settingsOf = (text: string) => readSettings(text, closeUp.settings);
   return { store, runs, card: cell.text, original, settingsOf, name: () => nameOfRun(runs, cell) };
 }
 
@@ -70,7 +70,7 @@ test('every run has a name, and a copy’s Reset can be undone', async () => {
   scrollTo(runs, whatIfPart(0));
   expect(name()).toEqual({ words: 'What if you cordon?', of: 'what-if' });
   await runs.set({ disk: 'ssd' });
-  expect(name().words).toBe('What if you cordon? Showing your settings.');
+  expect(name().text).toBe('What if you cordon? Showing your settings.');
   for (const [label, disk] of [
     ['Reset', ''],
     ['Undo reset', 'ssd'],
@@ -81,7 +81,7 @@ test('every run has a name, and a copy’s Reset can be undone', async () => {
   }
   scrollTo(runs, '#ending');
   await runs.set({ disk: 'hdd' });
-  expect(name().words).toBe('Showing your changes.');
+  expect(name().text).toBe('Showing your changes.');
   scrollTo(runs, '#ending');
-  expect(name().words).toBe('Your nginx, without your changes in the card');
+  expect(name().text).toBe('Your nginx, without your changes in the card');
 });

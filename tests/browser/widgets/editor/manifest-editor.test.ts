@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest';
 import { Cluster } from '#engine';
 import { fieldNameAt, suggestionsAt } from '../../../../src/browser/widgets/editor/manifest/completions.ts';
 import { descriptionOf } from '../../../../src/browser/widgets/editor/manifest/descriptions.ts';
-import { mistakesIn } from '../../../../src/browser/widgets/editor/manifest/mistakes.ts';
+import { findManifestMistakes } from '../../../../src/browser/widgets/editor/manifest/mistakes.ts';
 import { defaultReferences } from '../../../../src/engine/scheduler/configuration/plugin-sets.ts';
 
 const pod = `apiVersion: v1
@@ -18,7 +18,7 @@ spec:
 `;
 
 const marks = async (text: string): Promise<string[]> =>
-  (await mistakesIn(text)).map(
+  (await findManifestMistakes(text)).map(
     ({ from, message }) => `${text.slice(0, from).split('\n').length}: ${message}`,
   );
 

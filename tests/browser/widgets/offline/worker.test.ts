@@ -217,7 +217,7 @@ test.each(['https://example.org/book/', 'https://example.org/'])(
 
 async function fromClass(files: Readonly<Record<string, string>>): Promise<Record<string, string>> {
   const served = asClassEdition({
-    about: async () => undefined,
+    stat: async () => undefined,
     read: async (file) => Buffer.from(files[file] ?? ''),
   });
   return { ...files, 'service-worker.js': String(await served.read('service-worker.js')) };

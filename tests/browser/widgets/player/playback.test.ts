@@ -5,7 +5,7 @@ import type { Display } from '../../../../src/browser/pictures/clock/clock.ts';
 import type { PageStore } from '../../../../src/browser/state/run/page-store.ts';
 import type { PageRun } from '../../../../src/browser/state/run/run.ts';
 import { positionsMatching } from '../../../../src/browser/widgets/player/event-list.tsx';
-import { Playback } from '../../../../src/browser/widgets/player/playback.ts';
+import { PlayerPlayback } from '../../../../src/browser/widgets/player/playback.ts';
 import { EVENTS_UNASKED } from '../../../../src/runtime/host/trace-sender.ts';
 import { nodeStore } from '../../state/run/node-sandbox.ts';
 
@@ -45,15 +45,16 @@ function playOut(): void {
 }
 afterEach(playOut);
 
-async function playing(): Promise<{ store: PageStore; playback: Playback }> {
+async function playing(): Promise<{ store: PageStore; playback: PlayerPlayback }> {
   const { store } = nodeStore();
-  const playback = new Playback(store, undefined, display);
+  const playback = new PlayerPlayback(store, undefined, display);
   await run(store);
   return { store, playback };
 }
 
-const captionsOf = ({ film }: Playback): string[] => film.value.stops.slice(1).map(({ caption }) => caption);
-const podsOf = ({ film }: Playback): string[] | undefined =>
+const captionsOf = ({ film }: PlayerPlayback): string[] =>
+  film.value.stops.slice(1).map(({ caption }) => caption);
+const podsOf = ({ film }: PlayerPlayback): string[] | undefined =>
   film.value.stops.at(-1)?.census.pods.map(({ id }) => id);
 
 test('a new run plays from its start, and commands still go to its end', async () => {
@@ -61,19 +62,19 @@ test('a new run plays from its start, and commands still go to its end', async (
   expect([playback.clock.time.value, playback.clock.isPlaying.value]).toEqual([0, true]);
   expect(store.moment.value).toBeUndefined();
   playOut();
-  expect(playback.words.value).toBe('The kubelet reports a Pod as ready');
+  expect(playback.caption.value).toBe('The kubelet reports a Pod as ready');
   expect(store.moment.value).toBeUndefined();
 });
 
 test('a run that was there first is shown at its end, or at the store’s moment', async () => {
   const { store } = nodeStore();
   const { events } = await run(store);
-  expect(new Playback(store, undefined, display).position.value).toBe(events.length);
+  expect(new PlayerPlayback(store, undefined, display).position.value).toBe(events.length);
   const position = events.findIndex(({ kind }) => kind === 'pod.bound') + 1;
   store.moment.value = { position, time: '77 ms', words: 'the link’s moment' };
-  const playback = new Playback(store, undefined, display);
+  const playback = new PlayerPlayback(store, undefined, display);
   expect([playback.position.value, playback.clock.isPlaying.value]).toEqual([position, false]);
-  expect(playback.words.value).toContain('node-1');
+  expect(playback.caption.value).toContain('node-1');
 });
 
 test('a clock that stops before the end sets the moment, and "Back to now" moves it to the end', async () => {
@@ -136,7 +137,7 @@ test('the two sides of a comparison', async () => {
   await playback.showSide('without');
   expect([podsOf(playback), store.moment.value]).toEqual([['default/theirs'], undefined]);
   playback.goToPointOfInterest(1);
-  expect(playback.words.value).toContain('The scheduler picks node-1');
+  expect(playback.caption.value).toContain('The scheduler picks node-1');
   await playback.showSide('yours');
   expect([podsOf(playback), playback.clock.isPlaying.value]).toEqual([['default/mine'], false]);
 });
@@ -165,7 +166,7 @@ test('a line with several commands is one film, even if its events arrive while 
   const { events } = store.run.value as PageRun;
   const shown = signal(before);
   const { moment, side, without } = store;
-  const playback = new Playback(
+  const playback = new PlayerPlayback(
     { run: shown, moment, side, without } as unknown as PageStore,
     undefined,
     display,
@@ -179,7 +180,7 @@ test('a line with several commands is one film, even if its events arrive while 
 
 test('a command’s Pod appears although the page only gets a long run’s first events by itself', async () => {
   const { store } = nodeStore();
-  const playback = new Playback(store, undefined, display);
+  const playback = new PlayerPlayback(store, undefined, display);
   const text = `${programOf('mine').files['a.ts']}
 const [{ actor, kind, data }] = cluster.trace.ofKind('watch.sent');
 const emit = cluster.trace.emitter(actor, 'a.ts');

@@ -16,7 +16,7 @@ import {
   type ValidatingHook,
 } from '#engine';
 import { sourceOf } from '../../../../src/browser/widgets/player/source-of.ts';
-import { emitCalls } from '../../../../src/build/bundles/emit-calls.ts';
+import { findEmitCalls } from '../../../../src/build/bundles/emit-calls.ts';
 import { controlEtcd } from '../../../../src/engine/cluster/etcd-members.ts';
 import { Etcd } from '../../../../src/engine/etcd/etcd.ts';
 import { Simulation } from '../../../../src/engine/sim/simulation.ts';
@@ -379,12 +379,12 @@ test('every call that emits an event is found by the events that it emits', { ta
       wrong.push(`${place} leads to ${found?.file}:${found?.line}`);
   }
   expect(wrong).toEqual([]);
-  const calls = emitCalls().map(({ file, line, kind }) => `${file}:${line} ${kind}`);
+  const calls = findEmitCalls().map(({ file, line, kind }) => `${file}:${line} ${kind}`);
   expect(calls.filter((call) => !emitted.has(call))).toEqual([]);
 });
 
 test('the function around each call is where the list says', () => {
-  for (const { file, functionName, functionLine, functionEndLine, line } of emitCalls()) {
+  for (const { file, functionName, functionLine, functionEndLine, line } of findEmitCalls()) {
     const lines = readFileSync(join(engine, file), 'utf8').split('\n');
     expect(lines[functionLine - 1]).toContain(functionName);
     expect(functionLine).toBeLessThanOrEqual(line);

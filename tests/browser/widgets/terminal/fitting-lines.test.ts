@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { fittingLines } from '../../../../src/browser/widgets/terminal/fitting-lines.ts';
+import { layOutLines } from '../../../../src/browser/widgets/terminal/fitting-lines.ts';
 
-const cellsOf = (text: string) => fittingLines(text).map(({ cells }) => cells);
+const cellsOf = (text: string) => layOutLines(text).map(({ cells }) => cells);
 
 test('the tables of get are cut at their columns', () => {
   const text = `LAST SEEN   TYPE     MESSAGE
@@ -16,7 +16,7 @@ node-1  <none>`;
     ['NAME    ', 'ROLES'],
     ['node-1  ', '<none>'],
   ]);
-  expect(fittingLines(text)[0]?.columns).toEqual([
+  expect(layOutLines(text)[0]?.columns).toEqual([
     { start: 0, narrow: 10 },
     { start: 12, narrow: 7 },
     { start: 21, narrow: 46 },

@@ -15,7 +15,7 @@ import { planDay } from '../../../../src/engine/workbench/comparison/one-day.ts'
 import { ruleNameOf } from '../../../../src/engine/workbench/comparison/summary.ts';
 import { workloadOf } from '../../../../src/engine/workbench/comparison/workload.ts';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
-import { decodedChunks } from '../../../../src/runtime/bridge/decoded-text.ts';
+import { decodeChunks } from '../../../../src/runtime/bridge/decoded-text.ts';
 import { fewUnlessSoak } from '../../../soak.ts';
 import { cloudExport } from './clusters.ts';
 
@@ -129,7 +129,7 @@ test('in an export, an app is an owner, and a DaemonSet’s Pods stay', async ()
 
 test.each([30, 90])('a pasted export of %i Pods keeps only what scheduling needs', async (count) => {
   const cluster = cloudExport(6, count);
-  const { yaml } = await clusterYamlOf(decodedChunks([Buffer.from(`\ufeff${cluster}`, 'utf16le')]));
+  const { yaml } = await clusterYamlOf(decodeChunks([Buffer.from(`\ufeff${cluster}`, 'utf16le')]));
   expect(yaml).not.toContain('private');
   const podsIn = async (text: string): Promise<string[]> =>
     (await compare({ cluster: text, days: 1 })).pods.map(({ key: _, ...pod }) => JSON.stringify(pod)).sort();

@@ -3,11 +3,11 @@ import { describe, expect, test } from 'vitest';
 import { readClusterFile } from '../../../../src/engine/workbench/export/cluster-file.ts';
 import { itemsOf, readPasted } from '../../../../src/engine/workbench/export/pasted-yaml.ts';
 import { manifestsIn } from '../../../../src/engine/workbench/trial/manifest-file.ts';
-import { adapted } from '../../../../src/explain/manifest/adapt.ts';
+import { adaptManifest } from '../../../../src/explain/manifest/adapt.ts';
 import { lineOf } from '../../../../src/explain/manifest/lines.ts';
 import { readManifest } from '../../../../src/explain/manifest/read.ts';
-import { planOf } from '../../../../src/extras/rehearsal/core/plan.ts';
-import { usualSetup } from '../../../../src/extras/rehearsal/core/report.ts';
+import { buildPlan } from '../../../../src/extras/rehearsal/core/plan.ts';
+import { defaultSetup } from '../../../../src/extras/rehearsal/core/report.ts';
 
 const pod = (name: string): string =>
   `apiVersion: v1\nkind: Pod\nmetadata:\n  name: ${name}\nspec:\n  containers:\n  - name: web\n    image: nginx`;
@@ -110,8 +110,8 @@ describe.each(Object.entries(readers))('%s', (_, read) => {
 });
 
 test('the story applies both objects without a ---, and the rehearsal says that kubectl wouldn’t', () => {
-  expect(adapted(readManifest(`${a}\n${b}`)).applied).toMatch(/name: a\n.*\n---\n.*name: b\n/s);
-  expect(() => planOf(`${a}\n${b}`, usualSetup)).toThrow('Line 9 starts another object');
+  expect(adaptManifest(readManifest(`${a}\n${b}`)).applied).toMatch(/name: a\n.*\n---\n.*name: b\n/s);
+  expect(() => buildPlan(`${a}\n${b}`, defaultSetup)).toThrow('Line 9 starts another object');
 });
 
 test.for([

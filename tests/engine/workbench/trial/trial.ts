@@ -1,8 +1,12 @@
 /** Runs a policy and a file of objects on a new cluster, and sums up what became of each object. */
 import { Cluster, type ClusterOptions, host, type SendOptions } from '#engine';
 
-import { outcomeOf } from '../../../../src/explain/admission/outcome.ts';
-import { type Admission, admissionsOf, deciding } from '../../../../src/explain/questions/admission.ts';
+import { tallyResults } from '../../../../src/explain/admission/outcome.ts';
+import {
+  type Admission,
+  decidingAdmission,
+  readAdmissions,
+} from '../../../../src/explain/questions/admission.ts';
 
 export const fileOf = (...objects: readonly object[]): string =>
   objects.map((object) => JSON.stringify(object, null, 1)).join('\n---\n');
@@ -99,10 +103,10 @@ export async function trial(
     for (const command of before) await cluster.kubectl(command);
     if (own.length > 0) await cluster.applyPolicies('policy.yaml');
     const output = await cluster.sendEach('objects.yaml', options);
-    const admissions = admissionsOf(cluster.trace).filter(({ isFromFile }) => isFromFile);
+    const admissions = readAdmissions(cluster.trace).filter(({ isFromFile }) => isFromFile);
     const rows = admissions.map((each) => {
       const { kind, name, operation } = each;
-      return `${kind} ${name}${operation === 'create' ? '' : ` (${operation})`}: ${deciding(each).result}`;
+      return `${kind} ${name}${operation === 'create' ? '' : ` (${operation})`}: ${decidingAdmission(each).result}`;
     });
     const notes = cluster.trace.ofKind('manifest.noted').map(({ data }) => data.message);
     return { cluster, admissions, rows, notes, output };
@@ -114,8 +118,8 @@ export async function trial(
 /** Each row's result, with the guess that it depends on or names. */
 export const answers = async (...args: Parameters<typeof trial>): Promise<string[]> =>
   (await trial(...args)).admissions.map((admission) => {
-    const { result, verdicts, filled } = deciding(admission);
-    const [unless = []] = outcomeOf(new Map([['', admission]]), []).groups[0]?.cases ?? [];
+    const { result, verdicts, filled } = decidingAdmission(admission);
+    const [unless = []] = tallyResults(new Map([['', admission]]), []).groups[0]?.cases ?? [];
     const about = verdicts.find((each) => each.about)?.about;
     const namespace = (result === 'allowed' || result === 'changed') && filled?.[0]?.namespace;
     return `${result}${namespace ? ` in ${namespace}` : ''}${unless.map((words) => `, unless ${words}`).join('')}${about ? `: ${about}` : ''}`;

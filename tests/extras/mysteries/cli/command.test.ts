@@ -4,8 +4,8 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, test } from 'vitest';
-import { play as playInThread, startThread } from '../../../../src/extras/mysteries/cli/play.ts';
-import { variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
+import { playInThread, startThread } from '../../../../src/extras/mysteries/cli/play.ts';
+import { buildVariant } from '../../../../src/extras/mysteries/core/variant.ts';
 import { example, parsed } from '../core/book-mysteries.ts';
 
 const main = join(import.meta.dirname, '../../../../src/cli/main.ts');
@@ -38,7 +38,10 @@ test('it names the line of a mistake, without the escape sequences in the file',
 });
 
 test('it stops a setup that takes too long, and says where it was', async () => {
-  const variant = variantOf(parsed(example.replace('--image=nginx', '--image=nginx --replicas=100000')), 1);
+  const variant = buildVariant(
+    parsed(example.replace('--image=nginx', '--image=nginx --replicas=100000')),
+    1,
+  );
   const thread = startThread();
   const stages: string[] = [];
   const played = playInThread(thread, variant, (stage) => stages.push(stage), 500);

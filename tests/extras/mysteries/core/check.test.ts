@@ -1,16 +1,16 @@
 import { expect, test } from 'vitest';
 import * as engine from '#engine';
 import { checkMystery } from '../../../../src/extras/mysteries/core/check.ts';
-import { objectsIn, unmetCondition } from '../../../../src/extras/mysteries/core/conditions.ts';
-import { checkProgram, mysteryProgram } from '../../../../src/extras/mysteries/core/program.ts';
+import { describeUnmetCondition, parseObjects } from '../../../../src/extras/mysteries/core/conditions.ts';
+import { buildCheckProgram, buildMysteryProgram } from '../../../../src/extras/mysteries/core/program.ts';
 import { runLine, startMystery } from '../../../../src/extras/mysteries/core/run.ts';
-import { variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
+import { buildVariant } from '../../../../src/extras/mysteries/core/variant.ts';
 import { link } from '../../../../src/runtime/link/link.ts';
 import type { TypedCommand } from '../../../../src/runtime/replay/typed-commands.ts';
 import { bookMystery, example, parsed } from './book-mysteries.ts';
 
 test('the check repeats what was typed at the prompt, with the same Pod names', async () => {
-  const variant = variantOf(bookMystery('not-ready'), 1);
+  const variant = buildVariant(bookMystery('not-ready'), 1);
   const { cluster } = await startMystery(variant);
   const typed: TypedCommand[] = [];
   const type = async (line: string): Promise<string> => {
@@ -31,7 +31,7 @@ test('the check repeats what was typed at the prompt, with the same Pod names', 
 });
 
 test('a file that was fixed in the prompt’s editor counts', async () => {
-  const variant = variantOf(bookMystery('locked-out'), 1);
+  const variant = buildVariant(bookMystery('locked-out'), 1);
   const [, file = ''] = variant.story.split('`');
   const { cluster } = await startMystery(variant);
   const { output } = await runLine(cluster, `cat ${file}`);
@@ -44,22 +44,22 @@ test('a file that was fixed in the prompt’s editor counts', async () => {
 });
 
 test('a command that fails in the setup is named', async () => {
-  const variant = variantOf(parsed(example.replace('run client', 'rum client')), 1);
+  const variant = buildVariant(parsed(example.replace('run client', 'rum client')), 1);
   await expect(startMystery(variant)).rejects.toThrow(/setup failed:\n\$ kubectl rum client/);
 });
 
 test('a setup that edits a static Pod’s manifest without kubeSystem is told about the option', async () => {
   const setup = ['ssh control-plane sudo sed -i s/a/b/ /etc/kubernetes/manifests/kube-scheduler.yaml'];
-  await expect(startMystery({ ...variantOf(parsed(example), 1), setup })).rejects.toThrow(
+  await expect(startMystery({ ...buildVariant(parsed(example), 1), setup })).rejects.toThrow(
     /No such file or directory\nThese files only exist if the mystery has `kubeSystem: true`/,
   );
 });
 
 test('the programs only import the engine, whatever text the mystery has', () => {
-  const variant = { ...variantOf(parsed(example), 1), story: '"\'`); import "node:fs"; //\u2028' };
+  const variant = { ...buildVariant(parsed(example), 1), story: '"\'`); import "node:fs"; //\u2028' };
   const names = { engine: { values: Object.keys(engine), types: [] } };
-  expect(link(mysteryProgram(variant), names)).toHaveLength(4);
-  expect(link(checkProgram(variant, []), names)).toHaveLength(6);
+  expect(link(buildMysteryProgram(variant), names)).toHaveLength(4);
+  expect(link(buildCheckProgram(variant, []), names)).toHaveLength(6);
 });
 
 test.each([
@@ -76,7 +76,9 @@ test.each([
     metadata: {},
     spec: { memory: '1Gi', ports: [{ port: 80 }, { port: 443 }] },
   };
-  expect(unmetCondition(objectsIn(JSON.stringify(object)), { says: '', has }) === undefined).toBe(met);
+  expect(describeUnmetCondition(parseObjects(JSON.stringify(object)), { says: '', has }) === undefined).toBe(
+    met,
+  );
 });
 
 test('ssh reaches the machines of etcd’s members', async () => {

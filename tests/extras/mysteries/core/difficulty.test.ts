@@ -1,12 +1,12 @@
 /** The part of the rule in docs/mysteries.md that can be counted. */
 import { expect, test } from 'vitest';
-import { seedsToCover, variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
+import { buildVariant, seedsToCover } from '../../../../src/extras/mysteries/core/variant.ts';
 import { bookMystery, ids } from './book-mysteries.ts';
 
 test.each(ids)('%s takes as many commands as its rating says', (id) => {
   const mystery = bookMystery(id);
   const counts = Array.from({ length: seedsToCover(mystery) }, (_, index) => {
-    const { causes } = variantOf(mystery, index + 1);
+    const { causes } = buildVariant(mystery, index + 1);
     const lines = causes.flatMap(({ find, fix }) => [...find.map(({ run }) => run), ...fix]);
     return lines.filter((line) => !line.startsWith('sleep ')).length;
   });

@@ -1,19 +1,19 @@
 /** What a goal does and doesn't notice, and what its author is told about it. */
 import { describe, expect, test } from 'vitest';
-import { verdictOn } from '../../../../src/extras/mysteries/core/check.ts';
-import { rehearse } from '../../../../src/extras/mysteries/core/rehearse.ts';
+import { evaluateGoals } from '../../../../src/extras/mysteries/core/check.ts';
+import { playtestMystery } from '../../../../src/extras/mysteries/core/playtest.ts';
 import { runLine, startMystery } from '../../../../src/extras/mysteries/core/run.ts';
-import { type Variant, variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
+import { buildVariant, type MysteryVariant } from '../../../../src/extras/mysteries/core/variant.ts';
 import { bookMystery, parsed } from './book-mysteries.ts';
 
 const FIX = 'kubectl create configmap wanted';
 const exists = { says: 'It exists.', object: 'configmap/wanted' };
 const inNamespace = (name: string): string => `kubectl config set-context --current --namespace=${name}`;
 
-function mystery(fields: object = {}, cause: object = {}): Variant {
+function mystery(fields: object = {}, cause: object = {}): MysteryVariant {
   const causes = [{ explanation: 'It was missing.', fix: [FIX], ...cause }];
   const small = { cluster: { nodes: 1 }, wait: '1s', patience: '1s' };
-  return variantOf(
+  return buildVariant(
     parsed(
       JSON.stringify({ format: 1, title: 'a', story: 'a', ...small, goal: [exists], causes, ...fields }),
     ),
@@ -21,10 +21,10 @@ function mystery(fields: object = {}, cause: object = {}): Variant {
   );
 }
 
-async function isSolved(variant: Variant, ...lines: string[]): Promise<boolean> {
+async function isSolved(variant: MysteryVariant, ...lines: string[]): Promise<boolean> {
   const started = await startMystery(variant);
   for (const line of lines) expect(await runLine(started.cluster, line)).toMatchObject({ exitCode: 0 });
-  return (await verdictOn(started, variant)).solved;
+  return (await evaluateGoals(started, variant)).solved;
 }
 
 describe('the reader’s settings', () => {
@@ -74,7 +74,7 @@ test.each([
 
 describe('the author', () => {
   const flawsOf = async (fields: object): Promise<string> =>
-    (await rehearse(mystery(fields))).flaws.join('\n');
+    (await playtestMystery(mystery(fields))).flaws.join('\n');
 
   test.each([
     [{ object: 'node/node-1', unchanged: ['.sepc'] }, 'A Node has no field “sepc”'],
@@ -114,7 +114,7 @@ test.each([
   const variant = mystery({ setup: [FIX], goal: [{ ...exists, ...fields }] });
   const started = await startMystery(variant);
   for (const line of lines) await runLine(started.cluster, line);
-  const [goal] = (await verdictOn(started, variant)).goals;
+  const [goal] = (await evaluateGoals(started, variant)).goals;
   expect([goal?.met, goal?.isLost]).toEqual([false, isLost]);
 });
 
@@ -126,8 +126,8 @@ test.each([
   'before the first command, %s has only reached the goals that guard something',
   { tags: ['slow'] },
   async (id, met) => {
-    const variant = variantOf(bookMystery(id), 1);
-    const { goals } = await verdictOn(await startMystery(variant), variant);
+    const variant = buildVariant(bookMystery(id), 1);
+    const { goals } = await evaluateGoals(await startMystery(variant), variant);
     expect(goals.map((goal) => goal.met)).toEqual(met);
   },
 );

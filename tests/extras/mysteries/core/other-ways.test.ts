@@ -1,19 +1,22 @@
 /** Fixes that no file mentions. The goals are about outcomes, so honest ones count and lazy ones don't. */
 // @module-tag slow
 import { expect, test } from 'vitest';
-import { verdictOn } from '../../../../src/extras/mysteries/core/check.ts';
+import { evaluateGoals } from '../../../../src/extras/mysteries/core/check.ts';
 import { runLine, startMystery } from '../../../../src/extras/mysteries/core/run.ts';
-import { variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
+import { buildVariant } from '../../../../src/extras/mysteries/core/variant.ts';
 import { bookMystery } from './book-mysteries.ts';
 
 /** The commands take the place of the file's fix, so that its names are filled in. */
 async function isSolved(id: string, seed: number, fix: string[]): Promise<boolean> {
   const mystery = bookMystery(id);
-  const variant = variantOf({ ...mystery, causes: mystery.causes.map((cause) => ({ ...cause, fix })) }, seed);
+  const variant = buildVariant(
+    { ...mystery, causes: mystery.causes.map((cause) => ({ ...cause, fix })) },
+    seed,
+  );
   const started = await startMystery(variant);
   for (const line of variant.causes[0]?.fix ?? [])
     expect(await runLine(started.cluster, line)).toMatchObject({ exitCode: 0 });
-  return (await verdictOn(started, variant)).solved;
+  return (await evaluateGoals(started, variant)).solved;
 }
 
 const patchPod = (spec: object): string =>

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest';
 import { stepTitles } from '../../../../src/explain/step-titles.ts';
 import { mysteryJsonSchema } from '../../../../src/extras/mysteries/core/format.ts';
 import { parseMystery } from '../../../../src/extras/mysteries/core/parse.ts';
-import { variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
+import { buildVariant } from '../../../../src/extras/mysteries/core/variant.ts';
 import { example, parsed } from './book-mysteries.ts';
 
 function problemsOf(input: Uint8Array | string): string[] {
@@ -89,7 +89,7 @@ test.each([
 test.each(['1.30', '0644', '1e3', '0x1F', 'True', '12345678901234567890'])(
   'the name %s keeps its spelling',
   (value) => {
-    const storyOf = (text: string): string => variantOf(parsed(text), 1).story;
+    const storyOf = (text: string): string => buildVariant(parsed(text), 1).story;
     expect(storyOf(example.replace('shop, blog, wiki', value))).toContain(`\`${value}\``);
     expect(storyOf(example.replace('step: 24', `names: { app: ${value} }`))).toContain(`\`${value}\``);
   },
@@ -119,7 +119,7 @@ test('the seeds reach every name, and every combination of causes', () => {
     [1, 2, 3].map((n) => ({ group, explanation: group + n })),
   );
   const mystery = parsed(JSON.stringify({ ...parsed(example), causes }));
-  const variants = Array.from({ length: 27 }, (_, index) => variantOf(mystery, index + 1));
+  const variants = Array.from({ length: 27 }, (_, index) => buildVariant(mystery, index + 1));
   const picked = variants.map((variant) => variant.causes.map(({ explanation }) => explanation));
   expect(new Set(picked.slice(0, 3).flat()).size).toBe(9);
   expect(new Set(picked.map(String)).size).toBe(27);

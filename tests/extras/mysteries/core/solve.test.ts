@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest';
 import { host } from '#engine';
-import { rehearse } from '../../../../src/extras/mysteries/core/rehearse.ts';
+import { playtestMystery } from '../../../../src/extras/mysteries/core/playtest.ts';
 import { difficulties, topics } from '../../../../src/extras/mysteries/core/topics.ts';
-import { seedsToCover, variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
+import { buildVariant, seedsToCover } from '../../../../src/extras/mysteries/core/variant.ts';
 import { fewUnlessSoak, slowUnless } from '../../../soak.ts';
 import { bookMystery, ids } from './book-mysteries.ts';
 import { pictureOf } from './picture.ts';
@@ -60,9 +60,9 @@ describe.each(ids)('%s', (id) => {
       `starts unsolved, shows and draws its cause, and only accepts the right fix with seed ${seed}`,
       slowUnless(seed === 1 && quickMysteries.includes(id)),
       async () => {
-        const variant = variantOf(mystery, seed);
+        const variant = buildVariant(mystery, seed);
         const note = vi.spyOn(host, 'note').mockClear();
-        const { flaws, untilSymptom } = await rehearse(variant);
+        const { flaws, untilSymptom } = await playtestMystery(variant);
         expect(flaws).toEqual([]);
         expect(note).not.toHaveBeenCalled();
 
@@ -86,5 +86,7 @@ test('the mysteries cover every topic, every difficulty, and part two', () => {
   expect(all.flatMap(({ causes }) => causes.map(({ step }) => step))).toEqual(
     expect.arrayContaining([24, 25, 26, 27, 28, 29]),
   );
-  expect(all.filter(({ last }) => last).map((mystery) => variantOf(mystery, 1).causes.length)).toEqual([3]);
+  expect(all.filter(({ last }) => last).map((mystery) => buildVariant(mystery, 1).causes.length)).toEqual([
+    3,
+  ]);
 });

@@ -1,15 +1,20 @@
 /** The parts of the mysteries' pages that don't need a browser. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
-import { type Facts, wrongFor } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
+import { type Facts, statusLagOf } from '../../../../src/browser/pictures/close-ups/steps/pleg/facts.ts';
 import { bookMystery } from '../../../../src/build/book/mysteries.ts';
-import { places } from '../../../../src/build/book/symptoms.ts';
+import { symptomStages } from '../../../../src/build/book/symptoms.ts';
 import { Cluster } from '../../../../src/engine/index.ts';
 import { MYSTERY_BYTES_MAX } from '../../../../src/extras/mysteries/core/limits.ts';
 import { parseMystery } from '../../../../src/extras/mysteries/core/parse.ts';
-import { rehearse } from '../../../../src/extras/mysteries/core/rehearse.ts';
-import { variantOf } from '../../../../src/extras/mysteries/core/variant.ts';
-import { addressIn, hashOf, packFile, unpackFile } from '../../../../src/extras/mysteries/page/address.ts';
+import { playtestMystery } from '../../../../src/extras/mysteries/core/playtest.ts';
+import { buildVariant } from '../../../../src/extras/mysteries/core/variant.ts';
+import {
+  formatMysteryHash,
+  packFile,
+  parseMysteryHash,
+  unpackFile,
+} from '../../../../src/extras/mysteries/page/address.ts';
 import { pictureOf } from '../core/picture.ts';
 
 describe('an address', () => {
@@ -21,11 +26,13 @@ describe('an address', () => {
     ['#never-up.', 'never-up', 1],
     ['#m1.d.ab%0Ac_/2', 'm1.d.abc_', 2],
     ['', '', 1],
-  ])('%s', (hash, name, seed) => expect(addressIn(hash)).toEqual({ name, seed }));
+  ])('%s', (hash, name, seed) => expect(parseMysteryHash(hash)).toEqual({ name, seed }));
 
   test('holds a file', async () => {
     const text = 'title: Größe ✓\n';
-    expect(await unpackFile(addressIn(hashOf({ name: await packFile(text), seed: 4 })).name)).toBe(text);
+    expect(
+      await unpackFile(parseMysteryHash(formatMysteryHash({ name: await packFile(text), seed: 4 })).name),
+    ).toBe(text);
   });
 
   test('of version 1 is read forever', async () => {
@@ -42,19 +49,19 @@ describe('an address', () => {
 test('the example for instructors works', async () => {
   const result = parseMystery(readFileSync('content/pages/own-mystery.yaml'));
   if ('problems' in result) throw new Error(JSON.stringify(result.problems));
-  expect((await rehearse(variantOf(result.mystery, 1))).flaws).toEqual([]);
+  expect((await playtestMystery(buildVariant(result.mystery, 1))).flaws).toEqual([]);
 });
 
 test('kubectl knows every command in the symptom picture', async () => {
   const cluster = new Cluster();
-  for (const { command } of places.flatMap(({ leads }) => leads)) {
+  for (const { command } of symptomStages.flatMap(({ leads }) => leads)) {
     const { stderr } = await cluster.kubectl(command.replace('NAME', 'missing').replace('FIELD', 'spec'));
     expect(stderr, command).toMatch(/^$|not found|No (resources|events) found/);
   }
 });
 
 async function sceneIn(id: string, seed: number, index = 0) {
-  const variant = variantOf(bookMystery(id), seed);
+  const variant = buildVariant(bookMystery(id), seed);
   return { app: variant.story.split('`')[1], ...(await pictureOf(variant, index))?.scene };
 }
 
@@ -80,6 +87,6 @@ describe('the close-up of the failed step', () => {
   });
 
   test('counts a restart in the status as news of the exit', async () => {
-    expect(wrongFor((await sceneIn('never-up', 1)).facts as Facts)).toBeLessThan(2_000);
+    expect(statusLagOf((await sceneIn('never-up', 1)).facts as Facts)).toBeLessThan(2_000);
   });
 });

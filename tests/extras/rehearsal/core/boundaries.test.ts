@@ -1,13 +1,17 @@
 // @module-tag slow
 /** Each rule on both sides of its boundary: two manifests that differ in one value, of which only the first has the finding. */
 import { expect, test } from 'vitest';
-import { type Report, type Setup, usualSetup } from '../../../../src/extras/rehearsal/core/report.ts';
+import {
+  defaultSetup,
+  type RehearsalReport,
+  type RehearsalSetup,
+} from '../../../../src/extras/rehearsal/core/report.ts';
 import { ruleOf } from '../../../../src/extras/rehearsal/core/rules.ts';
 import { isSoak } from '../../../soak.ts';
 import { app, autoscaler, avoiding, budget, labels, object } from './manifests.ts';
 import { rehearseUntil } from './rehearse-until.ts';
 
-type Input = string | readonly [text: string, setup: Partial<Setup>];
+type Input = string | readonly [text: string, setup: Partial<RehearsalSetup>];
 
 /**
  * `finding` is a rank and a rule. The second value gets no finding of that rule, or one with the rank `otherwise`.
@@ -21,19 +25,19 @@ function boundary<T>(
 ): void {
   test(`${finding}: ${JSON.stringify(values)}`, async () => {
     const [rank, rule] = finding.split(' ');
-    const rankIn = ({ workloads }: Report) =>
+    const rankIn = ({ workloads }: RehearsalReport) =>
       workloads.flatMap(({ findings }) => findings).find((each) => ruleOf(each) === rule)?.rank;
     const ranks: unknown[] = [];
     let needed: number | undefined;
     for (const input of values.map(inputFor)) {
       const [text, setup] = typeof input === 'string' ? [input] : input;
       let played = 0;
-      const isEnough = (report: Report): boolean => {
+      const isEnough = (report: RehearsalReport): boolean => {
         played++;
         if (rankIn(report) === rank) needed ??= played;
         return played === needed && !otherwise && !isSoak;
       };
-      ranks.push(rankIn(await rehearseUntil(isEnough, text, { setup: { ...usualSetup, ...setup } })));
+      ranks.push(rankIn(await rehearseUntil(isEnough, text, { setup: { ...defaultSetup, ...setup } })));
     }
     expect(ranks).toEqual([rank, otherwise]);
   });

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { pack } from '../../../../src/browser/widgets/permalink/packing.ts';
-import { pathOf } from '../../../../src/explain/manifest/lines.ts';
-import { edited } from '../../../../src/extras/rehearsal/core/edit.ts';
-import { usualSetup } from '../../../../src/extras/rehearsal/core/report.ts';
-import { rehearsalFragment, rehearsalIn } from '../../../../src/extras/rehearsal/page/link.ts';
+import { parseFieldPath } from '../../../../src/explain/manifest/lines.ts';
+import { applyEdits } from '../../../../src/extras/rehearsal/core/edit.ts';
+import { defaultSetup } from '../../../../src/extras/rehearsal/core/report.ts';
+import { decodeRehearsalLink, encodeRehearsalLink } from '../../../../src/extras/rehearsal/page/link.ts';
 
 const edit = (text: string, field: string, value?: unknown) =>
-  edited(`kind: A\n---\nkind: B\n${text}`, [{ document: 1, path: pathOf(field), value }]);
+  applyEdits(`kind: A\n---\nkind: B\n${text}`, [{ document: 1, path: parseFieldPath(field), value }]);
 
 test.for([
   ['spec:\n    a: 1 # why\n', 'spec.a', 2, 'spec:\n    a: 2 # why\n'],
@@ -31,18 +31,20 @@ test.for(['\n', ''])('removing the last line adds none, if the file ends with %j
 
 test('a link has the setup, and no values of Secrets', async () => {
   const manifest = 'kind: Secret\nmetadata: { name: a }\nstringData: { password: hunter2 } # hunter2\n';
-  const setup = { ...usualSetup, nodes: 4 };
-  const { fragment, hadSecrets } = await rehearsalFragment({ manifest, setup });
-  const opened = await rehearsalIn(fragment);
+  const setup = { ...defaultSetup, nodes: 4 };
+  const { fragment, hadSecrets } = await encodeRehearsalLink({ manifest, setup });
+  const opened = await decodeRehearsalLink(fragment);
   expect([hadSecrets, opened.setup]).toEqual([true, setup]);
   expect(opened.manifest).toContain('password');
   expect(opened.manifest).not.toContain('hunter2');
-  await expect(rehearsalIn(fragment.replace('rehearsal1', 'rehearsal2'))).rejects.toThrow('newer version');
+  await expect(decodeRehearsalLink(fragment.replace('rehearsal1', 'rehearsal2'))).rejects.toThrow(
+    'newer version',
+  );
 });
 
 test('a link of version 1 opens', async () => {
   const json = '{"manifest":"kind: Pod","nodes":4,"startSeconds":15,"sigterm":"lingers"}';
-  expect(await rehearsalIn(`#rehearsal1.${await pack(json)}`)).toEqual({
+  expect(await decodeRehearsalLink(`#rehearsal1.${await pack(json)}`)).toEqual({
     manifest: 'kind: Pod',
     setup: { nodes: 4, startSeconds: 15, sigterm: 'lingers' },
   });

@@ -1,14 +1,14 @@
 // @module-tag slow
 /** Manifests with several workloads, and the input that a rehearsal refuses. */
 import { expect, test } from 'vitest';
-import { groupsOf } from '../../../../src/extras/rehearsal/core/groups.ts';
-import { planOf } from '../../../../src/extras/rehearsal/core/plan.ts';
+import { splitIntoGroups } from '../../../../src/extras/rehearsal/core/groups.ts';
+import { buildPlan } from '../../../../src/extras/rehearsal/core/plan.ts';
 import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
-import { type Report, usualSetup } from '../../../../src/extras/rehearsal/core/report.ts';
-import { reportText } from '../../../../src/extras/rehearsal/core/report-text.ts';
+import { defaultSetup, type RehearsalReport } from '../../../../src/extras/rehearsal/core/report.ts';
+import { formatReport } from '../../../../src/extras/rehearsal/core/report-text.ts';
 import { app, avoiding, budget, labels, object } from './manifests.ts';
 
-const quick = (text: string): Promise<Report> => rehearse(text, usualSetup, { isQuick: true });
+const quick = (text: string): Promise<RehearsalReport> => rehearse(text, defaultSetup, { isQuick: true });
 const mail: typeof app = (changes) => app({ name: 'mail', ...changes });
 const claiming = (claimName: string) => ({
   pod: { volumes: [{ name: 'data', persistentVolumeClaim: { claimName } }] },
@@ -31,7 +31,9 @@ test.for([
   ['an affinity', app() + mail({ pod: avoiding('web') }), app() + mail({ pod: avoiding('mail') })],
 ] as const)('workloads stay together if they share %s', ([, ...texts]) => {
   const names = texts.map((text) =>
-    groupsOf(planOf(text, usualSetup)).map(({ subjects }) => subjects.map(({ name }) => name).join()),
+    splitIntoGroups(buildPlan(text, defaultSetup)).map(({ subjects }) =>
+      subjects.map(({ name }) => name).join(),
+    ),
   );
   expect(names).toEqual([['web,mail'], ['web', 'mail']]);
 });
@@ -69,7 +71,7 @@ test('the text has each rule once, with its workloads, and says what was assumed
     spec: { replicas: 1, strategy: { type: 'Recreate' } },
     container: { readinessProbe: { httpGet: { port: 81 } } },
   };
-  const text = reportText(await quick(app(changes) + mail(changes)));
+  const text = formatReport(await quick(app(changes) + mail(changes)));
   expect(text.match(/^###.*|^Deployment.*|No old Pod is left|accept: \w+/gm)).toEqual([
     '### `Recreate` stops every old Pod first.',
     'No old Pod is left',
@@ -82,16 +84,20 @@ test('the text has each rule once, with its workloads, and says what was assumed
 
 test('two copies of an object are refused if they differ', () => {
   const other = app({ spec: { replicas: 2 } });
-  expect(() => planOf(app() + other, usualSetup)).toThrow('two different copies of the Deployment `web`');
-  expect(() => planOf(app() + inShop(other), { ...usualSetup, namespace: 'shop' })).toThrow('two different');
-  expect(planOf(app() + inShop(other), usualSetup).subjects).toHaveLength(2);
-  expect(planOf(app() + app(), usualSetup).subjects).toHaveLength(1);
+  expect(() => buildPlan(app() + other, defaultSetup)).toThrow(
+    'two different copies of the Deployment `web`',
+  );
+  expect(() => buildPlan(app() + inShop(other), { ...defaultSetup, namespace: 'shop' })).toThrow(
+    'two different',
+  );
+  expect(buildPlan(app() + inShop(other), defaultSetup).subjects).toHaveLength(2);
+  expect(buildPlan(app() + app(), defaultSetup).subjects).toHaveLength(1);
 });
 
 test('two Helm hooks can have the same name', () => {
   const hook = (when: string): string =>
     `---\n{ apiVersion: v1, kind: ConfigMap, metadata: { name: setup, annotations: { helm.sh/hook: ${when} } } }\n`;
-  expect(planOf(app() + hook('pre-install') + hook('pre-upgrade'), usualSetup).subjects).toHaveLength(1);
+  expect(buildPlan(app() + hook('pre-install') + hook('pre-upgrade'), defaultSetup).subjects).toHaveLength(1);
 });
 
 const template = { spec: { restartPolicy: 'Never', containers: [{ name: 'a', image: 'busybox' }] } };
@@ -103,19 +109,19 @@ test.for<[string, (pods: number) => string]>([
   ['Job', (parallelism) => object('batch/v1', 'Job', { parallelism, template })],
   ['CronJob', cronJob],
 ])('a %s counts toward the limit of 200 Pods', ([, make]) => {
-  expect(() => planOf(app() + make(197), usualSetup)).not.toThrow();
-  expect(() => planOf(app() + make(198), usualSetup)).toThrow('201 Pods');
+  expect(() => buildPlan(app() + make(197), defaultSetup)).not.toThrow();
+  expect(() => buildPlan(app() + make(198), defaultSetup)).toThrow('201 Pods');
 });
 
 test('a CronJob by itself is valid, and so is JSON with an escaped emoji', async () => {
   const json = String.raw`{"apiVersion":"v1","kind":"ConfigMap","metadata":{"name":"a"},"data":{"a":"\ud83d\ude00 \\ud83d"}}`;
   const text = `${cronJob(1)}---\n${json}`;
-  expect(planOf(text, usualSetup).manifest.objects[1]).toMatchObject({ data: { a: '😀 \\ud83d' } });
-  expect(reportText(await quick(text))).toMatch(/^We played no event/);
+  expect(buildPlan(text, defaultSetup).manifest.objects[1]).toMatchObject({ data: { a: '😀 \\ud83d' } });
+  expect(formatReport(await quick(text))).toMatch(/^We played no event/);
 });
 
 test('a rehearsal says what it’s doing', async () => {
   const statuses = new Set<string>();
-  await rehearse(app() + mail(), usualSetup, { isQuick: true, onStatus: (status) => statuses.add(status) });
+  await rehearse(app() + mail(), defaultSetup, { isQuick: true, onStatus: (status) => statuses.add(status) });
   expect(statuses).toContain('Playing the events for group 2 of 2: a rollout');
 });

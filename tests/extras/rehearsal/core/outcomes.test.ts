@@ -2,17 +2,23 @@
 /** One manifest for each class of fault, and healthy ones that look like them. */
 import { expect, test } from 'vitest';
 import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
-import { type Report, usualSetup, worstFirst } from '../../../../src/extras/rehearsal/core/report.ts';
-import { reportText } from '../../../../src/extras/rehearsal/core/report-text.ts';
+import {
+  defaultSetup,
+  type RehearsalReport,
+  worstFirst,
+} from '../../../../src/extras/rehearsal/core/report.ts';
+import { formatReport } from '../../../../src/extras/rehearsal/core/report-text.ts';
 import { rehearsalExamples } from '../../../../src/extras/rehearsal/page/examples.ts';
 import { pasted, rightsOnPods } from '../../../explain/story/manifests.ts';
 import { app, budget, labels, object } from './manifests.ts';
 import { rehearseUntilFix } from './rehearse-until.ts';
 
-const quick = (text: string, setup = usualSetup): Promise<Report> => rehearse(text, setup, { isQuick: true });
-const endingsOf = (report: Report, index = 0): string =>
+const quick = (text: string, setup = defaultSetup): Promise<RehearsalReport> =>
+  rehearse(text, setup, { isQuick: true });
+const endingsOf = (report: RehearsalReport, index = 0): string =>
   (worstFirst(report)[index]?.results ?? []).map(({ ending }) => String(ending)).join(' ');
-const idsOf = (report: Report): string[] => worstFirst(report)[0]?.findings.map(({ id }) => id) ?? [];
+const idsOf = (report: RehearsalReport): string[] =>
+  worstFirst(report)[0]?.findings.map(({ id }) => id) ?? [];
 
 const term = { topologyKey: 'kubernetes.io/hostname', labelSelector: { matchLabels: labels } };
 const hostPort = { ports: [{ containerPort: 8080, hostPort: 8080 }] };
@@ -134,18 +140,18 @@ test.for(cases)('%s', async ([, manifest, endings, ids]) => {
 
 test('the number of nodes and the app are the reader’s', async () => {
   const manifest = app({ container: { ...hostPort, lifecycle: undefined } }) + one;
-  expect(endingsOf(await quick(manifest, { ...usualSetup, nodes: 4, sigterm: 'lingers' }))).toBe(
+  expect(endingsOf(await quick(manifest, { ...defaultSetup, nodes: 4, sigterm: 'lingers' }))).toBe(
     'ok ok ok ok',
   );
   const late = await quick(app({ container: { readinessProbe: undefined } }), {
-    ...usualSetup,
+    ...defaultSetup,
     startSeconds: 15,
   });
   expect(idsOf(late)).toEqual(['early']);
 });
 
 test('with one node, no line of the manifest gets the blame for an outage', async () => {
-  const report = await quick(app(), { ...usualSetup, nodes: 1 });
+  const report = await quick(app(), { ...defaultSetup, nodes: 1 });
   expect([endingsOf(report), idsOf(report)]).toEqual(['ok ok outage never-recovers', ['one node']]);
 });
 
@@ -187,9 +193,9 @@ test('a blocked drain doesn’t count against another workload', async () => {
 test('a disk that one replica has doesn’t get a second one as its fix', async () => {
   const report = await rehearse(
     app({ pod: disk, spec: { replicas: 1 } }) + budget({ minAvailable: 1 }),
-    usualSetup,
+    defaultSetup,
   );
-  expect(reportText(report)).not.toContain('replicas: 2');
+  expect(formatReport(report)).not.toContain('replicas: 2');
   expect(idsOf(report)).toContain('budget');
 });
 

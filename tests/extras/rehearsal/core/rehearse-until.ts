@@ -1,17 +1,21 @@
 /** Ends a rehearsal when a test has seen enough. The last event, a node's loss, simulates many minutes. */
 import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
-import { type EventName, type Report, usualSetup } from '../../../../src/extras/rehearsal/core/report.ts';
+import {
+  defaultSetup,
+  type EventName,
+  type RehearsalReport,
+} from '../../../../src/extras/rehearsal/core/report.ts';
 
-type Condition = (report: Report) => boolean;
+type Condition = (report: RehearsalReport) => boolean;
 
 /** Resolves with the first report that meets the condition, or else with the final one. */
 export async function rehearseUntil(
   isEnough: Condition,
   text: string,
-  { setup = usualSetup, isQuick = true } = {},
-): Promise<Report> {
-  let enough: Report | undefined;
-  const onProgress = (report: Report): void => {
+  { setup = defaultSetup, isQuick = true } = {},
+): Promise<RehearsalReport> {
+  let enough: RehearsalReport | undefined;
+  const onProgress = (report: RehearsalReport): void => {
     if (!isEnough(report)) return;
     enough = report;
     throw new Error('The test has seen enough.');
@@ -30,5 +34,5 @@ export const hasPlayed =
     workloads.every(({ results }) => results.some(({ event }) => event === last));
 
 /** Leaves out the fixes for all but the most urgent finding. */
-export const rehearseUntilFix = (text: string): Promise<Report> =>
+export const rehearseUntilFix = (text: string): Promise<RehearsalReport> =>
   rehearseUntil(({ workloads }) => workloads[0]?.findings[0]?.fix !== undefined, text, { isQuick: false });

@@ -1,14 +1,14 @@
 // @module-tag slow
 /** Faults that a lucky run would hide, and fixes that would pass all four events and still do harm. */
 import { describe, expect, test } from 'vitest';
-import { planOf } from '../../../../src/extras/rehearsal/core/plan.ts';
+import { buildPlan } from '../../../../src/extras/rehearsal/core/plan.ts';
 import { rehearse } from '../../../../src/extras/rehearsal/core/rehearse.ts';
 import * as remedies from '../../../../src/extras/rehearsal/core/remedies.ts';
 import {
+  defaultSetup,
   type EventName,
-  quietLine,
-  type Setup,
-  usualSetup,
+  formatFootnote,
+  type RehearsalSetup,
   type WorkloadReport,
 } from '../../../../src/extras/rehearsal/core/report.ts';
 import { ruleOf } from '../../../../src/extras/rehearsal/core/rules.ts';
@@ -16,8 +16,12 @@ import { preferring } from '../../../engine/scheduler/preferring.ts';
 import { app, autoscaler, budget, labels, object } from './manifests.ts';
 import { hasPlayed, rehearseUntil, rehearseUntilFix } from './rehearse-until.ts';
 
-async function first(text: string, setup: Partial<Setup> = {}, isQuick = true): Promise<WorkloadReport> {
-  const { workloads } = await rehearse(text, { ...usualSetup, ...setup }, { isQuick });
+async function first(
+  text: string,
+  setup: Partial<RehearsalSetup> = {},
+  isQuick = true,
+): Promise<WorkloadReport> {
+  const { workloads } = await rehearse(text, { ...defaultSetup, ...setup }, { isQuick });
   return workloads[0] ?? expect.unreachable();
 }
 async function firstAfter(event: EventName, text: string): Promise<WorkloadReport> {
@@ -75,7 +79,7 @@ describe('a ReadWriteOnce disk', () => {
   });
 });
 
-test.for<[string, string, string[], Partial<Setup>?]>([
+test.for<[string, string, string[], Partial<RehearsalSetup>?]>([
   ['a database that stays down', mounting(disk, recreate) + claim(), ['outage stranded']],
   ['a StatefulSet that stays down', app({ kind: 'StatefulSet', spec: single }), ['outage stateful']],
   ['data in a hostPath', mounting(folder), ['outage host-path']],
@@ -167,7 +171,7 @@ test('a hook that we can’t run gets no verdict, and doesn’t rule out a budge
 
 test('it says that a NetworkPolicy wasn’t checked', async () => {
   const policy = object('networking.k8s.io/v1', 'NetworkPolicy', { podSelector: {} });
-  expect(quietLine(await firstAfter('start', probed({}) + policy))).toContain('the NetworkPolicy `web`');
+  expect(formatFootnote(await firstAfter('start', probed({}) + policy))).toContain('the NetworkPolicy `web`');
 });
 
 test('the namespace’s placeholder has one value everywhere, and a variable’s name isn’t a placeholder', () => {
@@ -177,7 +181,7 @@ test('the namespace’s placeholder has one value everywhere, and a variable’s
     '$NS',
   );
   const service = inShop(object('v1', 'Service', { selector: { app: 'shop' }, ports: [{ port: 8080 }] }));
-  const { mismatches, manifest } = planOf(deployment + service + claim(), usualSetup);
+  const { mismatches, manifest } = buildPlan(deployment + service + claim(), defaultSetup);
   expect(mismatches).toEqual([]);
   expect(new Set(manifest.guesses.flatMap(({ variables }) => variables))).toEqual(new Set(['NS']));
 });
@@ -186,17 +190,17 @@ test('an autoscaler without its target isn’t sent to an unrelated workload', (
   const scaleTargetRef = { kind: 'Deployment', name: 'checkout' };
   const text =
     app() + app({ name: 'mail' }) + object('autoscaling/v2', 'HorizontalPodAutoscaler', { scaleTargetRef });
-  expect(planOf(text, usualSetup).mismatches[0]?.fixes[0]).toContain('comes from somewhere else');
+  expect(buildPlan(text, defaultSetup).mismatches[0]?.fixes[0]).toContain('comes from somewhere else');
 });
 
 test('without a Service, it says that requests weren’t checked', async () => {
-  expect(quietLine(await firstAfter('start', withoutService(app()) + budget({ maxUnavailable: 1 })))).toMatch(
-    /We didn't check requests/,
-  );
+  expect(
+    formatFootnote(await firstAfter('start', withoutService(app()) + budget({ maxUnavailable: 1 }))),
+  ).toMatch(/We didn't check requests/);
 });
 
 test('with a claim from another file, it says that the disk wasn’t checked', async () => {
-  expect(quietLine(await firstAfter('start', mounting(disk)))).toMatch(
+  expect(formatFootnote(await firstAfter('start', mounting(disk)))).toMatch(
     /We didn't check whether the disk of the claim `web`/,
   );
 });
@@ -213,7 +217,7 @@ test('a canary has no outage while the stable Pods answer', async () => {
 
 describe('a fix', () => {
   const planned = (text: string) => {
-    const plan = planOf(text, usualSetup);
+    const plan = buildPlan(text, defaultSetup);
     return [plan, plan.subjects[0] ?? expect.unreachable()] as const;
   };
 
@@ -226,7 +230,7 @@ describe('a fix', () => {
     ['an emptyDir', mounting({ emptyDir: {} }) + autoscaler(2), 1],
     ['a GPU', probed(gpu) + autoscaler(2), 0],
   ] as const)('only adds a replica where the manifest allows two: %s', ([, text, offered]) => {
-    expect(remedies.secondReplica(planned(text)[1])).toHaveLength(offered);
+    expect(remedies.addSecondReplica(planned(text)[1])).toHaveLength(offered);
   });
 
   test.for([
@@ -234,7 +238,7 @@ describe('a fix', () => {
     [{ rollingUpdate: { maxSurge: 0, maxUnavailable: 3 } }, 0],
     [{ rollingUpdate: { maxSurge: 1, maxUnavailable: 3 } }, 1],
   ] as const)('only runs two versions at once if the strategy already does: %j', ([strategy, offered]) => {
-    expect(remedies.newPodFirst(planned(app({ spec: { strategy } }))[1])).toHaveLength(offered);
+    expect(remedies.startNewPodFirst(planned(app({ spec: { strategy } }))[1])).toHaveLength(offered);
   });
 
   test('frees a stuck disk without changing the strategy’s type', async () => {
@@ -246,7 +250,7 @@ describe('a fix', () => {
 
   test('copies spec.selector, without the version', () => {
     const [plan, subject] = planned(app().replace('  labels:\n', '  labels:\n        version: v1\n'));
-    const fixes = JSON.stringify([remedies.newBudget(plan, subject), remedies.spreadOut(subject)]);
+    const fixes = JSON.stringify([remedies.addBudget(plan, subject), remedies.spreadOut(subject)]);
     expect(fixes.match(/"matchLabels":.*?}/g)).toEqual(Array(2).fill('"matchLabels":{"app":"web"}'));
   });
 
@@ -265,14 +269,14 @@ describe('a fix', () => {
     [app({ kind: 'StatefulSet', spec: { replicas: 2 } }), 0],
     [app({ kind: 'StatefulSet' }), 1],
   ] as const)('keeps a budget that protects data, an only Pod or a quorum (%#)', ([text, offered]) => {
-    expect(remedies.oneAtATime(planned(text)[1], 2)).toHaveLength(offered);
+    expect(remedies.allowOneDisruption(planned(text)[1], 2)).toHaveLength(offered);
   });
 
   test('adds its sleep to the grace period', () => {
     const [, subject] = planned(
       app({ pod: { terminationGracePeriodSeconds: 6 }, container: { lifecycle: undefined } }),
     );
-    expect(remedies.sleepFirst(subject).edits.map(({ value }) => value)).toEqual([
+    expect(remedies.addPreStopSleep(subject).edits.map(({ value }) => value)).toEqual([
       { sleep: { seconds: 5 } },
       11,
     ]);

@@ -5,7 +5,7 @@ import { readFile } from 'node:fs/promises';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { extname, join } from 'node:path';
-import { bundled } from '../../../../src/build/bundles/build-engine.ts';
+import { bundleScript } from '../../../../src/build/bundles/build-engine.ts';
 import { type Bridge, createBridge, type Lack } from './bridge.ts';
 
 export interface TestServer {
@@ -66,7 +66,7 @@ export async function serveStandIn({ key, lacks }: StandInOptions = {}): Promise
   const bridge = createBridge(token, lacks);
   const entry = join(import.meta.dirname, 'headless.ts');
   const define = { BRIDGE_TOKEN: JSON.stringify(token) };
-  const script = await bundled(entry, { format: 'esm', define });
+  const script = await bundleScript(entry, { format: 'esm', define });
   const headers = {
     'content-type': 'text/html',
     'cross-origin-embedder-policy': 'require-corp',

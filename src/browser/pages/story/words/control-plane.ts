@@ -3,10 +3,10 @@
  * binding.
  */
 import type { Passage, Story, StoryNode, StoryScene } from '../../../../explain/story/story.ts';
-import { timeWords } from '../../../../runtime/time-words.ts';
-import { code, count, followedKind, list, number, sentences } from './phrases.ts';
+import { formatClusterTime } from '../../../../runtime/format-time.ts';
+import { code, count, followedKind, formatNumber, joinSentences, list } from './phrases.ts';
 
-export function send(story: Story): string {
+export function describeSend(story: Story): string {
   const { documents, followed, passage } = story;
   const { kind = '', name = '' } = documents[followed] ?? {};
   if (!passage)
@@ -16,10 +16,10 @@ export function send(story: Story): string {
   return `${kind === 'Pod' ? '' : `Your document is a ${kind}. `}This cluster is simulated, so you can break it.`;
 }
 
-export function check(story: Story): string {
+export function describeCheck(story: Story): string {
   const { passage, podPassage } = story;
   if (!passage) return `The ${followedKind(story)} was already stored.`;
-  return sentences(
+  return joinSentences(
     describeWebhook(passage),
     !passage.webhook && podPassage?.webhook && "Your webhook wasn't asked, so its turn comes with the Pod.",
   );
@@ -33,7 +33,7 @@ function describeWebhook(passage: Passage | undefined): string | undefined {
   return outcome === 'unchanged' ? 'Your webhook let it through unchanged.' : undefined;
 }
 
-export function store(story: Story): string {
+export function describeStore(story: Story): string {
   const { documents, followed } = story;
   return documents[followed]?.makesPods
     ? ''
@@ -44,14 +44,14 @@ export function store(story: Story): string {
 const cameWithNode = ({ pods: [pod] }: Story): boolean =>
   pod?.node !== undefined && pod.boundAt === pod.storedAt;
 
-export function watch(story: Story): string {
+export function describeWatch(story: Story): string {
   const [owner] = story.owners;
   if (owner)
     return `The controller that watches ${owner.kind}s got a copy. The scheduler and the kubelets have nothing to do until there's a Pod.`;
   return cameWithNode(story) ? 'This Pod already names its node, so that kubelet’s watch matches too.' : '';
 }
 
-export function owners(story: Story, scene: StoryScene): string {
+export function describeOwners(story: Story, scene: StoryScene): string {
   const owner = story.owners[scene.owner ?? 0];
   if (!owner) return '';
   const { kind, makes, madeAt, wants } = owner;
@@ -62,12 +62,12 @@ export function owners(story: Story, scene: StoryScene): string {
     );
     return byHand
       ? `The CronJob wasn't due within a minute, so we skipped ahead, and created the Job ${code(child.name)} with kubectl.`
-      : `The controller wrote the ${makes} ${code(child.name)}${kind === 'CronJob' ? ` when it was due, after ${timeWords(madeAt ?? 0)}` : ''}.`;
+      : `The controller wrote the ${makes} ${code(child.name)}${kind === 'CronJob' ? ` when it was due, after ${formatClusterTime(madeAt ?? 0)}` : ''}.`;
   }
   const [pod, ...others] = story.pods;
   const isFirst = others.every(({ storedAt }) => storedAt >= (pod?.storedAt ?? 0));
   const stuck = story.verdict && !isFirst ? ', because that one gets stuck' : '';
-  return sentences(
+  return joinSentences(
     wants !== undefined &&
       `The ${kind} asks for ${count(wants, 'Pod')}${kind === 'Job' && wants > 1 ? ' at a time' : ''}.`,
     `The story follows ${code(pod?.name)}${stuck}.`,
@@ -88,7 +88,7 @@ const advantages: Readonly<Record<string, string>> = {
   ImageLocality: 'it already has the image',
 };
 
-export function schedule(story: Story): string {
+export function describeSchedule(story: Story): string {
   const { nodes, pods } = story;
   const [pod] = pods;
   if (cameWithNode(story))
@@ -110,19 +110,19 @@ function describeWin(winner: StoryNode, second: StoryNode): string {
     points - (second.points.find((each) => each.plugin === plugin)?.points ?? 0);
   const [best] = winner.points.toSorted((a, b) => leadIn(b) - leadIn(a));
   const because = best?.weight
-    ? `your plugin's ${best.points / best.weight} points count ${best.weight === 1 ? 'once' : `${number(best.weight)} times`}`
+    ? `your plugin's ${best.points / best.weight} points count ${best.weight === 1 ? 'once' : `${formatNumber(best.weight)} times`}`
     : advantages[best?.plugin ?? ''];
   return `${winner.name} beat ${second.name} by ${lead} point${lead === 1 ? '' : 's'}${because ? `, because ${because}` : ''}.`;
 }
 
-export function bind(story: Story): string {
+export function describeBind(story: Story): string {
   const [pod, ...others] = story.pods;
   const elsewhere = [
     ...new Set(others.flatMap(({ node }) => (node && node !== pod?.node ? node : []))),
   ].sort();
   const away = others.filter(({ node }) => node && node !== pod?.node).length;
-  return sentences(
+  return joinSentences(
     cameWithNode(story) && 'This Pod had a `nodeName` from the start.',
-    away > 0 && `${away === 1 ? 'Another Pod' : `Another ${number(away)}`} went to ${list(elsewhere)}.`,
+    away > 0 && `${away === 1 ? 'Another Pod' : `Another ${formatNumber(away)}`} went to ${list(elsewhere)}.`,
   );
 }

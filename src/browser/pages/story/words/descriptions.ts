@@ -1,6 +1,6 @@
 /** What each scene's picture shows, for screen readers. */
 import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
-import { count, followedKind, list, sentences } from './phrases.ts';
+import { count, followedKind, joinSentences, list } from './phrases.ts';
 
 export const worldDescription =
   'A cluster. The API server is in the middle, with etcd behind it, the scheduler and the controllers on one side, and the nodes on the other. Roads carry writes to the API server, and pipes carry copies out. Nothing connects the scheduler to a node.';
@@ -17,7 +17,7 @@ const pictureDescribers: Readonly<Record<SceneKind, (story: Story, scene: StoryS
   send: (story) =>
     `A laptop with the ${followedKind(story)} as a sheet of paper. A road leads from it to the API server.`,
   check: ({ passage }) =>
-    sentences(
+    joinSentences(
       `Inside the API server are five checks, drawn as gates: for ${list(Object.values(gateLabels))}.`,
       passage?.webhook && 'Your webhook is attached to the third.',
       passage?.storedAt === undefined
@@ -49,8 +49,8 @@ const pictureDescribers: Readonly<Record<SceneKind, (story: Story, scene: StoryS
     `A request leaves ${request?.fromNode}${request?.pod ? `, and goes straight to the Pod ${request.pod}` : ''}.`,
 };
 
-export const descriptionOf = (story: Story, scene: StoryScene): string =>
-  sentences(
+export const describePicture = (story: Story, scene: StoryScene): string =>
+  joinSentences(
     pictureDescribers[scene.kind](story, scene),
     scene.state === 'stuck' && `A red mark says: ${story.verdict?.label}.`,
   );

@@ -3,18 +3,18 @@
  */
 import { CONTROLLERS, SCHEDULER, targetsOf } from '../../../../explain/story/interventions/intervention.ts';
 import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
-import { timeWords } from '../../../../runtime/time-words.ts';
-import { code, followedKind, list, sentences } from './phrases.ts';
+import { formatClusterTime } from '../../../../runtime/format-time.ts';
+import { code, followedKind, joinSentences, list } from './phrases.ts';
 
 /**
  * Sentences in display order, keyed by when the animation reaches them: at the scene's `start`, after a named
  * phase (a "beat" in beats.ts), or at its `end`.
  */
-export type TimedWords = {
+export type TimedSentences = {
   readonly [when in 'start' | 'copy 0' | 'relist' | 'notice' | 'end']?: string | false | undefined;
 };
 
-export function resultIn(story: Story, scene: StoryScene): TimedWords {
+export function describeInterventionResult(story: Story, scene: StoryScene): TimedSentences {
   return scene.state === 'unreached'
     ? { start: `Now the story stops before it gets here, with ${code(story.verdict?.label)}.` }
     : (resultDescribers[scene.kind]?.(story) ?? {});
@@ -22,7 +22,7 @@ export function resultIn(story: Story, scene: StoryScene): TimedWords {
 
 const statusOf = ({ pods: [pod] }: Story): string => code(pod?.statuses.at(-1)?.status);
 
-const resultDescribers: Partial<Record<SceneKind, (story: Story) => TimedWords>> = {
+const resultDescribers: Partial<Record<SceneKind, (story: Story) => TimedSentences>> = {
   send: (story) => ({
     start: 'kubectl has no other way into the cluster.',
     end: `Your ${followedKind(story)} stays on the laptop.`,
@@ -37,7 +37,7 @@ const resultDescribers: Partial<Record<SceneKind, (story: Story) => TimedWords>>
     verdict?.obstacle === 'storage'
       ? {
           start: 'Without a majority of its members, etcd stores nothing.',
-          end: `kubectl waits for ${timeWords(printed.at)}, and gives up.`,
+          end: `kubectl waits for ${formatClusterTime(printed.at)}, and gives up.`,
         }
       : { start: 'Two of three members are still a majority.', end: 'Your object is stored as before.' },
   watch: describeWatchResult,
@@ -52,7 +52,7 @@ const resultDescribers: Partial<Record<SceneKind, (story: Story) => TimedWords>>
     start: targetsOf(interventions, 'stop').includes(SCHEDULER)
       ? "A Pod that already names its node doesn't need the scheduler."
       : `Your Pod has ${code(`nodeName: ${pod?.node}`)} from the start, so the scheduler skips it.`,
-    end: sentences(
+    end: joinSentences(
       targetsOf(interventions, 'cordon').includes(pod?.node ?? '') &&
         'That bypasses your cordon, too: a cordon only affects the scheduler.',
       `The kubelet on ${pod?.node} still gets its copy.`,
@@ -80,7 +80,7 @@ const resultDescribers: Partial<Record<SceneKind, (story: Story) => TimedWords>>
       end:
         noticedAt === undefined
           ? `The kubelet doesn't restart it in the next 30 seconds. STATUS is ${code(status)}.`
-          : `The kubelet notices, and restarts it within ${timeWords(noticedAt - at)}. RESTARTS is ${restarts}. It's the same Pod${ip === pod?.ip ? `, still at ${ip}` : ''}.`,
+          : `The kubelet notices, and restarts it within ${formatClusterTime(noticedAt - at)}. RESTARTS is ${restarts}. It's the same Pod${ip === pod?.ip ? `, still at ${ip}` : ''}.`,
     };
   },
   report: (story) => {
@@ -89,8 +89,8 @@ const resultDescribers: Partial<Record<SceneKind, (story: Story) => TimedWords>>
       start: "The kubelet can't reach the API server.",
       notice:
         noticedAt !== undefined &&
-        `After ${timeWords(noticedAt - at)}, its node is marked ${code('NotReady')}.`,
-      end: sentences(
+        `After ${formatClusterTime(noticedAt - at)}, its node is marked ${code('NotReady')}.`,
+      end: joinSentences(
         evictedAt === undefined
           ? `The stored Pod still says ${code(status)}.`
           : `But the stored Pod says ${statusOf(story)} for ${Math.round((evictedAt - at) / 60e6)} minutes, and only then ${code(status)}.`,
@@ -105,7 +105,7 @@ const resultDescribers: Partial<Record<SceneKind, (story: Story) => TimedWords>>
  * Describes the `watch` scene. If a component was stopped, its animation plays to the end of the story, so
  * the text includes the final outcome.
  */
-function describeWatchResult(story: Story): TimedWords {
+function describeWatchResult(story: Story): TimedSentences {
   const { interventions, verdict, olderPod } = story;
   const [pod] = story.pods;
   const [paused] = targetsOf(interventions, 'pause');
@@ -134,7 +134,7 @@ function describeWatchResult(story: Story): TimedWords {
   return {
     start: olderPod && `This time, an older Pod is already running on ${olderPod.node}.`,
     'copy 0': "No other component takes over the scheduler's job.",
-    end: sentences(
+    end: joinSentences(
       `Your new Pod just waits, as ${statusOf(story)}.`,
       isServing && "The older Pod keeps serving, because requests don't need the scheduler.",
     ),

@@ -4,7 +4,7 @@
 import { SCHEDULER, targetsOf } from '../../../../explain/story/interventions/intervention.ts';
 import type { SceneKind, Story, StoryScene } from '../../../../explain/story/story.ts';
 
-export function invitationIn({ pods: [pod], interventions }: Story, { kind }: StoryScene): string {
+export function describeInvitation({ pods: [pod], interventions }: Story, { kind }: StoryScene): string {
   const main = pod?.containers.find(({ role }) => role === 'main');
   const stopped = targetsOf(interventions, 'stop');
   const invitations: Partial<Record<SceneKind, string>> = {

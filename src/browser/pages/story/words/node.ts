@@ -3,20 +3,20 @@
  * request.
  */
 import type { Story, StoryContainer } from '../../../../explain/story/story.ts';
-import { timeWords } from '../../../../runtime/time-words.ts';
-import { code, list, sentences } from './phrases.ts';
+import { formatClusterTime } from '../../../../runtime/format-time.ts';
+import { code, joinSentences, list } from './phrases.ts';
 
-export function sandbox({ pods: [pod] }: Story): string {
+export function describeSandbox({ pods: [pod] }: Story): string {
   return pod?.usesHostNetwork
     ? "This Pod has `hostNetwork: true`, so it uses its node's network and address instead."
     : '';
 }
 
-export function image({ pods: [pod] }: Story): string {
+export function describeImage({ pods: [pod] }: Story): string {
   const [first, ...later] = pod?.containers ?? [];
   if (!first) return '';
   const others = new Set(later.map((each) => each.image).filter((each) => each !== first.image)).size;
-  return sentences(
+  return joinSentences(
     describePull(first),
     others > 0 &&
       `The Pod's other image${others > 1 ? 's come' : ' comes'} later, when ${others > 1 ? 'their containers are' : 'its container is'} due.`,
@@ -32,14 +32,14 @@ function describePull({ image, isStandIn, pull }: StoryContainer): string {
   return `Our ${code(image)} is tiny, ${megabytes} MB. The real one often takes ten seconds.`;
 }
 
-export function process({ pods: [pod] }: Story): string {
+export function describeProcess({ pods: [pod] }: Story): string {
   const containers = pod?.containers ?? [];
   const names = (role: StoryContainer['role']): string[] =>
     containers.flatMap((each) => (each.role === role ? code(each.name) : []));
   const [main, ...others] = containers.filter(({ role }) => role === 'main');
   const [inits, sidecars] = [names('init'), names('sidecar')];
   const followers = others.filter(({ runs }) => runs[0]?.startedAt !== undefined);
-  return sentences(
+  return joinSentences(
     inits.length > 0 &&
       `First, the init container${inits.length > 1 ? 's' : ''} ${list(inits)} had to finish.`,
     sidecars.length > 0 && `The sidecar${sidecars.length > 1 ? 's' : ''} ${list(sidecars)} started early.`,
@@ -50,11 +50,11 @@ export function process({ pods: [pod] }: Story): string {
   );
 }
 
-export function report({ pods: [pod], owners }: Story): string {
+export function describeReport({ pods: [pod], owners }: Story): string {
   const last = pod?.statuses.at(-1);
   const main = pod?.containers.filter(({ role }) => role !== 'init') ?? [];
   const restarts = main.filter(({ runs }) => runs.length > 1).map(({ name }) => code(name));
-  return sentences(
+  return joinSentences(
     owners.at(-1)?.kind === 'Job' &&
       last?.status === 'Running' &&
       "It hadn't finished when we stopped watching.",
@@ -67,16 +67,16 @@ export function report({ pods: [pod], owners }: Story): string {
   );
 }
 
-export function request({ request: sent, pods }: Story): string {
+export function describeRequest({ request: sent, pods }: Story): string {
   if (!sent) return '';
   const isStandIn = pods[0]?.containers.some((each) => each.isStandIn && each.role !== 'init');
-  return sentences(
+  return joinSentences(
     `We connected from ${sent.fromNode} to the Service ${code(sent.service)}, at ${sent.address}:${sent.port}.`,
     `The rules there picked ${code(sent.pod)}, which accepted the connection on port ${sent.targetPort}.`,
     sent.policy &&
       `The NetworkPolicy ${code(sent.policy)} restricts who may connect, but it doesn't apply to the Pod's own node.`,
     sent.refusedFor !== undefined &&
-      `Our first request, ${timeWords(sent.refusedFor)} earlier, was refused, because the Pod counted as ready before it listened. A readiness probe would prevent that.`,
+      `Our first request, ${formatClusterTime(sent.refusedFor)} earlier, was refused, because the Pod counted as ready before it listened. A readiness probe would prevent that.`,
     isStandIn && 'That was a stand-in, so check that your app listens there.',
   );
 }

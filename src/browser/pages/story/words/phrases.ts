@@ -5,10 +5,10 @@ export const code = (text: string | number = ''): string => `\`${text}\``;
 
 const numberWords = ['no', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'];
 
-export const number = (amount: number): string => numberWords[amount] ?? amount.toLocaleString('en-US');
+export const formatNumber = (amount: number): string => numberWords[amount] ?? amount.toLocaleString('en-US');
 
 export const count = (amount: number, noun: string): string =>
-  `${number(amount)} ${noun}${amount === 1 ? '' : 's'}`;
+  `${formatNumber(amount)} ${noun}${amount === 1 ? '' : 's'}`;
 
 export const list = (items: readonly string[]): string =>
   items.length < 3 ? items.join(' and ') : `${items.slice(0, -1).join(', ')} and ${items.at(-1)}`;
@@ -17,5 +17,5 @@ export const followedKind = ({ documents, followed }: Story): string =>
   documents[followed]?.kind ?? 'document';
 
 /** Joins sentences, and leaves out the ones whose condition is false. */
-export const sentences = (...parts: readonly (string | false | undefined)[]): string =>
+export const joinSentences = (...parts: readonly (string | false | undefined)[]): string =>
   parts.filter(Boolean).join(' ');

@@ -21,7 +21,7 @@ const formatTimes = (count: number): string =>
 /**
  * Says how often the reader's filter rejected a node, in total and on day `number`. Empty if it never did.
  */
-export function rejectionsInWords(comparison: Comparison, number: number): string {
+export function describeRejections(comparison: Comparison, number: number): string {
   const { days } = comparison;
   const all = countRejections(comparison);
   if (!all) return '';
@@ -31,7 +31,7 @@ export function rejectionsInWords(comparison: Comparison, number: number): strin
 }
 
 /** Returns sentences about likely mistakes and the limits of the comparison. Backticks in them mark code. */
-export function adviceOn(comparison: Comparison, result: ComparisonResult): string[] {
+export function buildAdvice(comparison: Comparison, result: ComparisonResult): string[] {
   const { days, plannedDays, misread = [] } = comparison;
   const { outcome, untested } = result;
   const gaps = untested.filter(({ figure }) => figure === undefined);

@@ -5,14 +5,14 @@
 import type { VNode } from 'preact';
 import { listed } from '../../../../engine/display/listed.ts';
 import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
-import type { Day } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import type { DayFacts } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import type { LabelValue } from '../../../pictures/close-ups/steps/scheduling/day/labels.ts';
 
 const LABELS_MAX = 2;
 const VALUES_MAX = 6;
 const APPS_MAX = 5;
 
-export function ByLabel({ day }: { readonly day: Day }): VNode {
+export function ByLabel({ day }: { readonly day: DayFacts }): VNode {
   const sides: Side[] = day.outcome === 'unmoved' ? ['without'] : ['without', 'with'];
   return (
     <>

@@ -4,16 +4,16 @@
  */
 import type { ComponentChildren, VNode } from 'preact';
 import { inDays } from '../../../../engine/workbench/comparison/change-words.ts';
-import { counted, countOf } from '../../../base/words/count-words.ts';
-import { BUSY_DAY, VIEW } from '../../../pictures/close-ups/close-up.ts';
-import { type Day, viewOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import { formatCount, spellCount } from '../../../base/words/format-count.ts';
+import { BUSY_DAY, VIEW_SEPARATOR } from '../../../pictures/close-ups/close-up.ts';
+import { type DayFacts, encodeDayView } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { Finding, Gain, Harm } from '../finding.tsx';
-import { fittingDays } from './measure.ts';
+import { countDaysAllPodsFit } from './measure.ts';
 import type { Phrase } from './outcome.ts';
 import type { DaysReport } from './with-report.ts';
 
 export interface DaysProps {
-  readonly day: Day;
+  readonly day: DayFacts;
   readonly report: DaysReport;
   /** Selects what the picture shows, such as another day. Undefined until the page's script has loaded. */
   readonly pick: ((subject: string) => void) | undefined;
@@ -27,13 +27,13 @@ interface Props extends DaysProps {
 export function DaysFinding(props: Props): VNode {
   const { day, report, pick, paste } = props;
   const { headline, lines, caveats, unplaced } = report;
-  const usual = `The default scheduler fits all Pods on ${fittingDays(unplaced.without)} of ${inDays(unplaced.without.length)}.`;
+  const usual = `The default scheduler fits all Pods on ${countDaysAllPodsFit(unplaced.without)} of ${inDays(unplaced.without.length)}.`;
   if (!report.isEdited && !day.isConfigured && day.outcome === 'unmoved')
     return (
       <Finding headline={usual}>
         <p class="caveat">
-          Each day, it places the same {counted(day.arrivals, 'Pod')} on {countOf(day.columns.length, 'node')}
-          , in a new order. {paste}
+          Each day, it places the same {formatCount(day.arrivals, 'Pod')} on{' '}
+          {spellCount(day.columns.length, 'node')}, in a new order. {paste}
         </p>
       </Finding>
     );
@@ -43,11 +43,14 @@ export function DaysFinding(props: Props): VNode {
         <p key={index}>
           {phrases.map(renderPhrase)}{' '}
           {example && (
-            <button type="button" onClick={() => pick?.(BUSY_DAY + VIEW + viewOf(example, day.resource))}>
+            <button
+              type="button"
+              onClick={() => pick?.(BUSY_DAY + VIEW_SEPARATOR + encodeDayView(example, day.resource))}
+            >
               Show such a day
             </button>
           )}{' '}
-          {index === 0 && <AllFigures {...props} />}
+          {index === 0 && <AllMetricsButton {...props} />}
         </p>
       ))}
     </Finding>
@@ -59,13 +62,17 @@ function renderPhrase(phrase: Phrase): ComponentChildren {
   return phrase.isGain ? <Gain>{phrase.words}</Gain> : <Harm>{phrase.words}</Harm>;
 }
 
-export const AllFigures = ({ day, report, pick }: DaysProps): VNode => (
+export const AllMetricsButton = ({ day, report, pick }: DaysProps): VNode => (
   <button
     type="button"
     class="all-figures"
     aria-expanded={day.unfolded !== undefined}
     onClick={() =>
-      pick?.(BUSY_DAY + VIEW + viewOf(report.picked, day.resource, day.unfolded ? undefined : 'all'))
+      pick?.(
+        BUSY_DAY +
+          VIEW_SEPARATOR +
+          encodeDayView(report.picked, day.resource, day.unfolded ? undefined : 'all'),
+      )
     }
   >
     All metrics

@@ -13,16 +13,19 @@ import { unbroken } from '../../../base/dom/unbroken.tsx';
 import { useSize } from '../../../base/dom/use-size.ts';
 import type { Clock } from '../../../pictures/clock/clock.ts';
 import { arrival } from '../../../pictures/clock/motion.ts';
-import { VIEW } from '../../../pictures/close-ups/close-up.ts';
+import { VIEW_SEPARATOR } from '../../../pictures/close-ups/close-up.ts';
 import { colorOfApp, NodesAndPods } from '../../../pictures/close-ups/steps/scheduling/day/cluster-side.tsx';
-import { COLUMNS_MAX, resourceWords } from '../../../pictures/close-ups/steps/scheduling/day/columns.ts';
-import { type Day, viewOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import { COLUMNS_MAX, formatResourceName } from '../../../pictures/close-ups/steps/scheduling/day/columns.ts';
+import { type DayFacts, encodeDayView } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import { FigurePanel } from '../../../pictures/close-ups/steps/scheduling/day/figure-panel.tsx';
-import { rowLabelOf } from '../../../pictures/close-ups/steps/scheduling/day/tiles.tsx';
-import { type ExtensionPoint, whyUnmoved } from '../../../pictures/close-ups/steps/scheduling/day/words.tsx';
+import {
+  type ExtensionPoint,
+  explainNoMoves,
+} from '../../../pictures/close-ups/steps/scheduling/day/stops.tsx';
+import { findGroupingLabel } from '../../../pictures/close-ups/steps/scheduling/day/tiles.tsx';
 import { ByLabel } from './by-label.tsx';
 import type { DaysProps } from './days-finding.tsx';
-import { Strip } from './strip.tsx';
+import { DayStrip } from './strip.tsx';
 
 interface Props extends DaysProps {
   readonly point: ExtensionPoint;
@@ -36,7 +39,7 @@ export function DaysPicture(props: Props): VNode {
   const { day, report, pick, point, clock, starters, onAddFigure } = props;
   const closeFigures = (): void => {
     document.querySelector<HTMLElement>('.finding .all-figures, .result-options summary')?.focus();
-    pick?.(VIEW + viewOf(report.picked, day.resource));
+    pick?.(VIEW_SEPARATOR + encodeDayView(report.picked, day.resource));
   };
   if (day.unfolded)
     return (
@@ -51,7 +54,7 @@ export function DaysPicture(props: Props): VNode {
   const isUnmoved = day.outcome === 'unmoved';
   return (
     <div class="days">
-      <Strip day={day} report={report} pick={pick} />
+      <DayStrip day={day} report={report} pick={pick} />
       <p class="day-caption">
         <b>Day {day.number}</b>
         {report.caption[0]} <small>{unbroken(report.caption[1])}</small>
@@ -66,7 +69,7 @@ export function DaysPicture(props: Props): VNode {
           <h3>With {report.rule}</h3>
           {isUnmoved ? (
             <div class="invitation">
-              <p>{whyUnmoved(day, point).join('\n')}</p>
+              <p>{explainNoMoves(day, point).join('\n')}</p>
               {starters}
             </div>
           ) : (
@@ -84,7 +87,7 @@ export function DaysPicture(props: Props): VNode {
 /** A chart's size on a typical laptop. It's used until the chart can be measured, such as at build time. */
 const DEFAULT_SIZE = { width: 322, height: 310 };
 
-function Chart({ day, side, clock }: { day: Day; side: Side; clock: Clock }): VNode {
+function Chart({ day, side, clock }: { day: DayFacts; side: Side; clock: Clock }): VNode {
   const box = useRef<HTMLDivElement>(null);
   const { width, height } = useSize(box) ?? DEFAULT_SIZE;
   return (
@@ -115,7 +118,7 @@ function Legend({ day }: Pick<Props, 'day'>): VNode {
     ...(columns.some(({ price }) => price) ? ['price per day'] : []),
     ...chartLabels.map((label) => shortName(label, chartLabels)),
   ]);
-  const rows = rowLabelOf(day)?.label;
+  const rows = findGroupingLabel(day)?.label;
   return (
     <div class="day-legend">
       <ul translate={false}>
@@ -127,8 +130,8 @@ function Legend({ day }: Pick<Props, 'day'>): VNode {
       </ul>
       <p>
         {columns.length > COLUMNS_MAX
-          ? `Each tile is a node, filled by the ${resourceWords(resource)} that its Pods request.${rows ? ` They’re grouped by ${rows}.` : ''}`
-          : `Each bar is a node’s ${resourceWords(resource)}${labels && `, with its ${labels} on top`}.`}{' '}
+          ? `Each tile is a node, filled by the ${formatResourceName(resource)} that its Pods request.${rows ? ` They’re grouped by ${rows}.` : ''}`
+          : `Each bar is a node’s ${formatResourceName(resource)}${labels && `, with its ${labels} on top`}.`}{' '}
         {blocks.with.some(({ pod }) => pod) && (
           <span class="needs-script">
             Select a Pod{outcome === 'unmoved' ? '' : ' on the right'} to see why it went there.

@@ -15,48 +15,53 @@ export interface Measure extends Row {
   readonly countsDays?: boolean;
 }
 
-export const fittingDays = (unplaced: readonly number[]): number =>
+export const countDaysAllPodsFit = (unplaced: readonly number[]): number =>
   unplaced.filter((pods) => pods === 0).length;
 
 /** Builds the "Pods without a node" metric, which adds up each day's pending and waiting Pods. */
-export function unplacedOf({ days }: Comparison): Measure {
+export function buildUnplacedMetric({ days }: Comparison): Measure {
   const on = (side: Side): number[] =>
     days.map(({ [side]: { figures } }) => figures.pending + figures.waiting);
   const sides = { without: on('without'), with: on('with') };
   const verdict = verdictOf(sides.without, sides.with);
   const row: Row = { figure: 'pending', name: 'Pods without a node', verdict, ...sides };
   // Only count days if that shows the change. If one Pod never fits, both sides have 0 days on which all fit.
-  const daysAgree = (fittingDays(row.with) - fittingDays(row.without)) * changeOf(row) < 0;
+  const daysAgree = (countDaysAllPodsFit(row.with) - countDaysAllPodsFit(row.without)) * changeOf(row) < 0;
   return { ...row, countsDays: daysAgree || !isChange(row) };
 }
 
-export const ownRows = ({ rows }: ComparisonResult): Row[] =>
+export const customMetricRows = ({ rows }: ComparisonResult): Row[] =>
   rows.filter((row) => isOwn(row) && row.verdict !== 'not tested');
 
 /** A main metric that changed by more than chance. `lead` has its rank and the phrases that describe it. */
-export interface Change extends Measure {
+export interface ChangedMetric extends Measure {
   readonly lead: Lead;
 }
 
 /** Returns the main metrics that changed by more than chance, with the most important first. */
-export const changedRows = (comparison: Comparison, { rows }: ComparisonResult): Change[] =>
-  [unplacedOf(comparison), ...rows.filter((row) => !metricOf(row).isUnplaced)]
+export const changedRows = (comparison: Comparison, { rows }: ComparisonResult): ChangedMetric[] =>
+  [buildUnplacedMetric(comparison), ...rows.filter((row) => !metricOf(row).isUnplaced)]
     .flatMap((row) => {
       const { lead } = metricOf(row);
       return lead && isChange(row) ? { ...row, lead } : [];
     })
     .sort((a, b) => a.lead.rank - b.lead.rank);
 
-export function measureOf(comparison: Comparison, result: ComparisonResult): Measure {
-  const custom = ownRows(result);
-  return custom.find(isChange) ?? custom[0] ?? changedRows(comparison, result)[0] ?? unplacedOf(comparison);
+export function chooseHeadlineMetric(comparison: Comparison, result: ComparisonResult): Measure {
+  const custom = customMetricRows(result);
+  return (
+    custom.find(isChange) ??
+    custom[0] ??
+    changedRows(comparison, result)[0] ??
+    buildUnplacedMetric(comparison)
+  );
 }
 
 /**
  * Returns the day, counted from 1, on which the metric differs most between the two schedulers. If it didn't
  * change overall, returns a day on which they're closest.
  */
-export function tellingDay(comparison: Comparison, measure: Measure): number {
+export function findBestExampleDay(comparison: Comparison, measure: Measure): number {
   const direction = Math.sign(changeOf(measure));
   const ranks = measure.with.map((after, day) => {
     const before = measure.without[day] ?? 0;
@@ -72,6 +77,6 @@ export function tellingDay(comparison: Comparison, measure: Measure): number {
     );
   });
   const choices = moved.length > 0 ? moved : best;
-  const unplaced = unplacedOf(comparison).with;
+  const unplaced = buildUnplacedMetric(comparison).with;
   return (choices.find((day) => unplaced[day] === 0) ?? choices[0] ?? 0) + 1;
 }

@@ -16,7 +16,13 @@ import { type ComparisonResult, isChange, type Row } from '../../../../engine/wo
 import { changeOf } from '../../../../engine/workbench/comparison/shift.ts';
 import { shortName } from '../../../../engine/workbench/comparison/short-name.ts';
 import { ruleOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
-import { type Change, changedRows, fittingDays, type Measure, ownRows } from './measure.ts';
+import {
+  type ChangedMetric,
+  changedRows,
+  countDaysAllPodsFit,
+  customMetricRows,
+  type Measure,
+} from './measure.ts';
 
 export type Phrase = string | { readonly words: string; readonly isGain: boolean };
 
@@ -33,7 +39,11 @@ export interface DaysOutcome {
 
 const APPS_MAX = 3;
 
-export function outcomeOf(comparison: Comparison, result: ComparisonResult, measure: Measure): DaysOutcome {
+export function describeComparison(
+  comparison: Comparison,
+  result: ComparisonResult,
+  measure: Measure,
+): DaysOutcome {
   const rule = ruleOf(comparison);
   const headlineOnly = (headline: string): DaysOutcome => ({ headline, lines: [] });
   if (result.outcome === 'untested') return headlineOnly(findingOf(comparison, result, 'metric'));
@@ -53,7 +63,7 @@ export function outcomeOf(comparison: Comparison, result: ComparisonResult, meas
   const costs = others.filter((row) => changeOf(row) > 0 && !isToldByApp(row));
   const isGoodSoFar = gains.length > 0 || (fit ?? measure).verdict !== 'worse';
   const remarks = [
-    ...ownRows(result).flatMap((row) => (row === measure ? [] : describeCustomMetric(row))),
+    ...customMetricRows(result).flatMap((row) => (row === measure ? [] : describeCustomMetric(row))),
     ...(changed.length === 0 ? describeMinorEffects(comparison, result, measure) : []),
   ];
   const lines: OutcomeLine[] = [];
@@ -76,7 +86,7 @@ export function outcomeOf(comparison: Comparison, result: ComparisonResult, meas
 function buildHeadline(
   rule: string,
   measure: Measure,
-  change: Change | undefined,
+  change: ChangedMetric | undefined,
   { hasMovedPods }: ComparisonResult,
 ): string {
   const subject = capitalized(rule);
@@ -103,16 +113,16 @@ function buildHeadline(
 const missesTheProblem = (unplaced: Measure): boolean =>
   !isChange(unplaced) &&
   unplaced.without.some(Boolean) &&
-  fittingDays(unplaced.with) <= fittingDays(unplaced.without) &&
+  countDaysAllPodsFit(unplaced.with) <= countDaysAllPodsFit(unplaced.without) &&
   Math.round(changeOf(unplaced)) >= 0;
 
 /** Whether all Pods fit on more days, but not on enough of them to rule out chance. */
 const mayGain = (unplaced: Measure): boolean =>
-  !isChange(unplaced) && fittingDays(unplaced.with) > fittingDays(unplaced.without);
+  !isChange(unplaced) && countDaysAllPodsFit(unplaced.with) > countDaysAllPodsFit(unplaced.without);
 
 function describeFit(unplaced: Measure): [days: string, rest: string] {
-  const before = fittingDays(unplaced.without);
-  const after = fittingDays(unplaced.with);
+  const before = countDaysAllPodsFit(unplaced.without);
+  const after = countDaysAllPodsFit(unplaced.with);
   const rest = after === before ? ' either way' : `, ${after > before ? 'up' : 'down'} from ${before}`;
   // Only say that a loss could be chance. For a gain, the headline already says so.
   const doubt = after >= before || isChange(unplaced) ? '' : ', which could be chance';
@@ -160,7 +170,7 @@ interface Statement {
  * Describes a change as a number of days, such as "… on 12 of 30 days, up from 3". Returns undefined if that
  * count doesn't reflect the change.
  */
-function describeOccurrence(row: Change): Statement | undefined {
+function describeOccurrence(row: ChangedMetric): Statement | undefined {
   const [before, after] = [row.without.filter(Boolean).length, row.with.filter(Boolean).length];
   if (!row.lead.occurs || (after - before) * changeOf(row) <= 0) return undefined;
   const rest = ` on ${after} of ${inDays(row.with.length)}, ${after > before ? 'up' : 'down'} from ${before}.`;
@@ -171,7 +181,7 @@ function describeOccurrence(row: Change): Statement | undefined {
  * Builds one line for all changes in averages, and one for each change that's clearer as a number of days. If
  * `contrasts` is true, the first line starts with "But".
  */
-function buildChangeLines(rows: readonly Change[], contrasts: boolean): OutcomeLine[] {
+function buildChangeLines(rows: readonly ChangedMetric[], contrasts: boolean): OutcomeLine[] {
   const averaged = rows.filter((row) => !describeOccurrence(row));
   const lines = averaged.length > 0 ? [buildAverageLine(contrasts ? 'But an' : 'An', averaged)] : [];
   for (const row of rows) {
@@ -185,7 +195,7 @@ function buildChangeLines(rows: readonly Change[], contrasts: boolean): OutcomeL
 const highlight = (row: Row, words: string): Phrase =>
   metricOf(row).judged ? { words, isGain: row.verdict === 'better' } : words;
 
-function buildAverageLine(article: string, rows: readonly Change[]): OutcomeLine {
+function buildAverageLine(article: string, rows: readonly ChangedMetric[]): OutcomeLine {
   const clauses = rows.flatMap((row, index): Phrase[] => {
     const { before, after } = meansOf(row);
     const [verb, amount] = row.lead.does(after);

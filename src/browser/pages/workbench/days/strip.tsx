@@ -4,12 +4,12 @@
 import { Fragment, type VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import type { Side } from '../../../../engine/workbench/comparison/figures.ts';
-import { VIEW } from '../../../pictures/close-ups/close-up.ts';
+import { VIEW_SEPARATOR } from '../../../pictures/close-ups/close-up.ts';
 import { DayBars } from '../../../pictures/close-ups/steps/scheduling/day/day-bars.tsx';
-import { viewOf } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
+import { encodeDayView } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
 import type { DaysProps } from './days-finding.tsx';
 
-export function Strip({ day, report, pick }: DaysProps): VNode {
+export function DayStrip({ day, report, pick }: DaysProps): VNode {
   const { measure, rule, caption } = report;
   // Remember the requested day. The first selection waits for a run, and the slider mustn't jump back
   // meanwhile.
@@ -19,7 +19,7 @@ export function Strip({ day, report, pick }: DaysProps): VNode {
   const isCaused = (pods: number, at: number): boolean => pods > 0 && measure.without[at] === 0;
   const choose = (next: number): void => {
     setWanted({ day, number: Math.min(next, measure.with.length) });
-    pick?.(VIEW + viewOf(next, day.resource));
+    pick?.(VIEW_SEPARATOR + encodeDayView(next, day.resource));
   };
   return (
     <div

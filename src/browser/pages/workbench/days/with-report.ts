@@ -10,11 +10,11 @@ import {
   dayNumberOf,
   ruleOf,
 } from '../../../pictures/close-ups/steps/scheduling/day/facts.ts';
-import { daysOf } from '../../../pictures/close-ups/steps/scheduling/day/with-busy-day.tsx';
-import { adviceOn, rejectionsInWords } from './advice.ts';
-import { dayInWords } from './day-words.ts';
-import { type Measure, measureOf, tellingDay, unplacedOf } from './measure.ts';
-import { type DaysOutcome, outcomeOf } from './outcome.ts';
+import { cachedComparisonOf } from '../../../pictures/close-ups/steps/scheduling/day/with-busy-day.tsx';
+import { buildAdvice, describeRejections } from './advice.ts';
+import { describeDay } from './day-caption.ts';
+import { buildUnplacedMetric, chooseHeadlineMetric, findBestExampleDay, type Measure } from './measure.ts';
+import { type DaysOutcome, describeComparison } from './outcome.ts';
 
 export interface DaysReport extends DaysOutcome {
   /** What the text calls the reader's rule, such as "your plugin". */
@@ -42,7 +42,7 @@ export function withReport(closeUp: CloseUp): CloseUp {
     read(run, subject, isEdited, view) {
       const shown = withDay(run, view);
       const facts = read(run, subject, isEdited, shown);
-      const comparison = daysOf(run);
+      const comparison = cachedComparisonOf(run);
       if (!facts || !comparison) return facts;
       return {
         ...facts,
@@ -59,22 +59,25 @@ const pickedIn = (view = ''): number => Number.parseInt(view, 10) || 0;
  * picked.
  */
 function withDay(run: Run, view = '0'): string {
-  const comparison = daysOf(run);
+  const comparison = cachedComparisonOf(run);
   if (!comparison || pickedIn(view)) return view;
-  return view.replace('0', `${tellingDay(comparison, measureOf(comparison, cachedResultOf(comparison)))}`);
+  return view.replace(
+    '0',
+    `${findBestExampleDay(comparison, chooseHeadlineMetric(comparison, cachedResultOf(comparison)))}`,
+  );
 }
 
 function buildReport(comparison: Comparison, number: number, picked: number, isEdited = false): DaysReport {
   const result = cachedResultOf(comparison);
-  const measure = measureOf(comparison, result);
+  const measure = chooseHeadlineMetric(comparison, result);
   return {
-    ...outcomeOf(comparison, result, measure),
+    ...describeComparison(comparison, result, measure),
     rule: ruleOf(comparison),
     measure,
-    unplaced: unplacedOf(comparison),
-    caveats: adviceOn(comparison, result),
-    rejections: rejectionsInWords(comparison, number),
-    caption: dayInWords(comparison, result, measure, number),
+    unplaced: buildUnplacedMetric(comparison),
+    caveats: buildAdvice(comparison, result),
+    rejections: describeRejections(comparison, number),
+    caption: describeDay(comparison, result, measure, number),
     isEdited: isEdited || comparison.days.some((day) => day.with.hasPluginActed),
     picked,
   };

@@ -2,35 +2,35 @@
  * Works out the flags and warnings for running the reader's plugin with `one-pod extender`, so that it
  * behaves as it did on the workbench.
  */
-import { extenderRefusal } from '../../../../explain/extender-refusal.ts';
-import { comparisonOf } from '../../../../explain/questions/comparison.ts';
+import { describeExtenderRefusal } from '../../../../explain/extender-refusal.ts';
+import { readComparison } from '../../../../explain/questions/comparison.ts';
 import type { Run } from '../../../../explain/questions/run.ts';
 import { fileIn } from '../../../../runtime/card-text.ts';
-import { codeOf } from '../../../pictures/close-ups/places/code.ts';
+import { scanCode } from '../../../pictures/close-ups/places/code.ts';
 
 export const PLUGIN_FILE = 'plugin.ts';
 
 export interface ExtenderAdvice {
   /** What the reader should know before the download. */
-  readonly words?: string;
+  readonly message?: string;
   readonly isRefused?: boolean;
   /** The flags to add after the file name in the command, such as `--weight 5`. */
   readonly flags?: string;
 }
 
 /** Builds the advice for the card's `text`. `run` is the run of that text, if there is one. */
-export function extenderAdvice(text: string, run: Pick<Run, 'events'> | undefined): ExtenderAdvice {
-  const day = run && comparisonOf(run)?.days[0];
+export function buildExtenderAdvice(text: string, run: Pick<Run, 'events'> | undefined): ExtenderAdvice {
+  const day = run && readComparison(run)?.days[0];
   if (!day)
     return {
-      words:
+      message:
         'This code has no result yet. Run it first, so that we can check your plugin, and put its weight in the command.',
     };
   const { plugins } = day.with;
   // Without plugins, the reader only has a scheduler configuration, which needs no extender.
   if (!plugins) return {};
-  const refusal = extenderRefusal(plugins, PLUGIN_FILE);
-  if (refusal) return { words: `The extender will refuse this file. ${refusal}`, isRefused: true };
+  const refusal = describeExtenderRefusal(plugins, PLUGIN_FILE);
+  if (refusal) return { message: `The extender will refuse this file. ${refusal}`, isRefused: true };
   const [weight, other] = new Set(
     plugins.flatMap((each) => (each.points.includes('Score') ? each.weight : [])),
   );
@@ -40,18 +40,18 @@ export function extenderAdvice(text: string, run: Pick<Run, 'events'> | undefine
   if (weight === undefined || file === undefined) return {};
   if (other !== undefined)
     return {
-      words: `Your plugins ran with different weights, but the extender gives all those in ${PLUGIN_FILE} the same one.`,
+      message: `Your plugins ran with different weights, but the extender gives all those in ${PLUGIN_FILE} the same one.`,
     };
   if (exportsWeight(file, weight)) return {};
   return {
-    words: `Your plugin ran with a weight of ${weight} here, so the command below sets that weight.`,
+    message: `Your plugin ran with a weight of ${weight} here, so the command below sets that weight.`,
     flags: `--weight ${weight}`,
   };
 }
 
 /** Whether `file` exports this weight. An exported weight that isn't a number literal is assumed to match. */
 function exportsWeight(file: string, weight: number): boolean {
-  const match = codeOf(file)
+  const match = scanCode(file)
     .matches('export const weight')
     .find(({ isCode }) => isCode);
   if (!match) return false;

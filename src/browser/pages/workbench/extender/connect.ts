@@ -4,7 +4,7 @@
  */
 import { effect, signal } from '@preact/signals';
 import type { CellElement } from '../../../widgets/cell/cell-element.tsx';
-import { type ExtenderAdvice, extenderAdvice, PLUGIN_FILE } from './advice.ts';
+import { buildExtenderAdvice, type ExtenderAdvice, PLUGIN_FILE } from './advice.ts';
 
 export async function connectExtender(details: HTMLDetailsElement, note: HTMLElement): Promise<void> {
   await customElements.whenDefined('one-pod-cell');
@@ -16,10 +16,10 @@ export async function connectExtender(details: HTMLDetailsElement, note: HTMLEle
     if (!isOpen.value) return;
     const text = cell.text.value;
     const run = [cell.store.run.value, cell.store.latest.value].find((each) => each?.cell?.code === text);
-    const advice: ExtenderAdvice = text === cell.source.original ? {} : extenderAdvice(text, run);
-    const { words = '', flags = '', isRefused = false } = advice;
+    const advice: ExtenderAdvice = text === cell.source.original ? {} : buildExtenderAdvice(text, run);
+    const { message = '', flags = '', isRefused = false } = advice;
     note.toggleAttribute('data-refused', isRefused);
-    setText(note, words);
+    setText(note, message);
     setText(fileWord, `${PLUGIN_FILE} ${flags}`.trim());
   });
 }

@@ -1,31 +1,31 @@
 /** Downloads what the reader wrote on a workbench, as files for a real cluster. */
 
 import { clusterUseWarning } from '../../../../explain/admission/advice.ts';
-import { rulesThatRan } from '../../../../explain/admission/policy-file.ts';
-import { comparisonOf } from '../../../../explain/questions/comparison.ts';
+import { readDownloadableRules } from '../../../../explain/admission/policy-file.ts';
+import { readComparison } from '../../../../explain/questions/comparison.ts';
 import type { Files } from '../../../../runtime/card-text.ts';
 import { parseCard } from '../../../../runtime/parse-card.ts';
 import { downloadAs } from '../../../base/dom/download.ts';
 import { hasEditedCode } from '../../../pictures/close-ups/settings.ts';
 import { longerMsOf, type PageRun } from '../../../state/run/run.ts';
 import type { Cell } from '../../../widgets/cell/cell.ts';
-import { ruleFiles } from './rule-files.ts';
+import { collectRuleFiles } from './rule-files.ts';
 import { PROFILE_LINE } from './with-rule.ts';
 
 const [WEBHOOK_FILE, POLICY_FILE] = ['webhook.ts', 'policy.yaml'];
 
 /** Downloads `fileName`, which the button names, and any related files. Returns a message for the reader. */
 export async function downloadWork(cell: Cell, fileName: string): Promise<string> {
-  await cell.keep();
+  await cell.loadSavedDraft();
   if (cell.origin.peek().waitsForRun)
     return 'This program came from a link, a handout or a file. Read it, and press Run first.';
   const text = cell.text.peek();
   const card = parseCard(text);
   if (!('scheduler.yaml' in card.others))
-    return downloadAdmission(cell, ruleFiles(card, WEBHOOK_FILE), fileName);
+    return downloadAdmission(cell, collectRuleFiles(card, WEBHOOK_FILE), fileName);
   // Ignore the `profile:` line, which the page adds when the reader tries a scheduler profile.
   const isEdited = hasEditedCode(text.replace(PROFILE_LINE, ''), cell.source.original, cell.places);
-  return downloadScheduling(cell, ruleFiles(card, fileName), isEdited);
+  return downloadScheduling(cell, collectRuleFiles(card, fileName), isEdited);
 }
 
 function downloadFiles(files: Files): void {
@@ -46,7 +46,7 @@ function describeImports(code: Files): string {
 async function downloadScheduling(cell: Cell, code: Files, isEdited: boolean): Promise<string> {
   const { CONFIGURATION_FILE, configurationOf } = await import('./download-configuration.ts');
   const [text, run] = [cell.text.peek(), cell.store.run.peek()];
-  const comparison = run?.cell?.code === text ? comparisonOf(run) : undefined;
+  const comparison = run?.cell?.code === text ? readComparison(run) : undefined;
   const hasPlugin = isEdited || (comparison?.days.some((day) => day.with.hasPluginActed) ?? true);
   let configuration: string | undefined;
   try {
@@ -72,7 +72,7 @@ async function downloadScheduling(cell: Cell, code: Files, isEdited: boolean): P
 async function downloadAdmission(cell: Cell, code: Files, fileName: string): Promise<string> {
   const run = await freshRun(cell);
   if (longerMsOf(run)) return 'Your program took too long. Give it more time, and try again.';
-  const { policy, hasWebhook } = run ? rulesThatRan(run) : {};
+  const { policy, hasWebhook } = run ? readDownloadableRules(run) : {};
   if (!policy && !hasWebhook) return 'Your program has an error, or has no rule. Fix that first.';
   const files = {
     ...(policy && { [POLICY_FILE]: policy.text }),

@@ -3,9 +3,13 @@
  * it in one file. Only the testing code changes.
  */
 import type { Workbench } from '../../../../explain/workbenches.ts';
-import { codeOf } from '../../../pictures/close-ups/places/code.ts';
-import { type Statement, statementsOf, textOf } from '../../../pictures/close-ups/places/statements.ts';
-import { onBusyDay } from '../../../state/saved-work/home.ts';
+import { scanCode } from '../../../pictures/close-ups/places/code.ts';
+import {
+  joinStatements,
+  type Statement,
+  splitStatements,
+} from '../../../pictures/close-ups/places/statements.ts';
+import { switchToBusyDay } from '../../../state/saved-work/owning-card.ts';
 
 /** The functions that read the card's YAML files, which aren't available on a real cluster. */
 const FILE_READING_FUNCTIONS = ['compareSchedulers', 'applyPolicies', 'sendEach'];
@@ -32,9 +36,9 @@ display(await cluster.sendEach('objects.yaml'));`;
  * Returns undefined if it lacks a `cluster` or `plugins` declaration that this needs.
  */
 export function asWorkbenchProgram({ kind }: Workbench, program: string): string | undefined {
-  const switched = onBusyDay(program);
+  const switched = switchToBusyDay(program);
   if (switched !== program) return switched;
-  const statements = statementsOf(program);
+  const statements = splitStatements(program);
   const indexOf = (name: string): number => statements.findIndex(({ names }) => names.includes(name));
   const end = indexOf('cluster') + 1;
   if (end === 0) return undefined;
@@ -43,7 +47,7 @@ export function asWorkbenchProgram({ kind }: Workbench, program: string): string
     ({ uses, text }) => uses.has('cluster') && !text.includes('label namespace'),
     statements.slice(end).filter(({ names, text }) => names.length === 0 || !/\bfunction\b|=>/.test(text)),
   );
-  const rule = textOf(statements.filter((each) => !commands.includes(each))).trimEnd();
+  const rule = joinStatements(statements.filter((each) => !commands.includes(each))).trimEnd();
   if (kind === 'admission') return `${rule}\n\n${REQUESTS}`;
   if (indexOf('plugins') < 0) return undefined;
   const imports = Object.entries(DAY_IMPORTS)
@@ -57,9 +61,9 @@ export function asWorkbenchProgram({ kind }: Workbench, program: string): string
  * files.
  */
 export function withoutBusyDay(program: string): string {
-  const statements = statementsOf(program);
+  const statements = splitStatements(program);
   const calls = (text: string, name: string): boolean =>
-    codeOf(text)
+    scanCode(text)
       .matches(`${name}(`)
       .some(({ isCode }) => isCode);
   const day = findWithDependents(
@@ -69,7 +73,7 @@ export function withoutBusyDay(program: string): string {
         : FILE_READING_FUNCTIONS.some((name) => calls(text, name)),
     statements,
   );
-  return textOf(statements.filter((each) => !day.includes(each)));
+  return joinStatements(statements.filter((each) => !day.includes(each)));
 }
 
 /** Returns the statements that match, and all later ones that depend on them. */

@@ -5,7 +5,7 @@ import { withImportPaths } from '../../../../runtime/scan-code.ts';
 import { withoutBusyDay } from './one-file-program.ts';
 
 /** Returns the plugin's or hook's code as a file called `name`, followed by the tabs that it imports. */
-export function ruleFiles({ first, others, kind, ruleFile = '' }: Card, name: string): Files {
+export function collectRuleFiles({ first, others, kind, ruleFile = '' }: Card, name: string): Files {
   const code = kind === 'rule' ? (others[ruleFile] ?? '') : `${withoutBusyDay(first)}\n`;
   const { [name]: namesake, ...tabs } = importedTabs(code, others, { withTypes: true });
   if (namesake === undefined || namesake === code) return { [name]: code, ...tabs };

@@ -6,7 +6,7 @@
 import { type Files, fileIn, isRule, joinFiles } from '../../../../runtime/card-text.ts';
 import { parseCard } from '../../../../runtime/parse-card.ts';
 import { literal } from '../../../pictures/close-ups/places/literal.ts';
-import { type Places, settingsIn, withSettings } from '../../../pictures/close-ups/settings.ts';
+import { type Places, readSettings, withSettings } from '../../../pictures/close-ups/settings.ts';
 import { isFormerBookFile } from '../../../state/saved-work/former-files.ts';
 import type { CellSource, Starter } from '../../../widgets/cell/source.ts';
 
@@ -26,7 +26,7 @@ const INPUT_SETTINGS = ['request', 'user', 'groups', 'extra', 'level', 'disabled
 export const PROFILE_LINE = /\n *profile: .*,$/m;
 
 /** Returns the files that the reader has changed or added, not counting the main program. */
-export function readersFiles(text: string, { original, starters = [] }: BookCard): Files {
+export function findEditedFiles(text: string, { original, starters = [] }: BookCard): Files {
   const books = [parseCard(original).others, ...starters.map(({ files }) => files)];
   return Object.fromEntries(
     Object.entries(parseCard(text).others).filter(
@@ -43,7 +43,7 @@ export function withRule(current: string, book: BookCard, { tab, files }: Omit<S
   const others: Files = {
     ...parseCard(book.original).others,
     ...files,
-    ...readersFiles(current, book),
+    ...findEditedFiles(current, book),
     [tab]: files[tab] ?? '',
   };
   const program =
@@ -75,5 +75,5 @@ export function withStarter(current: string, book: BookCard, starter: Starter): 
 export function withInputsOf(current: string, text: string, places: Places = {}): string {
   const inputPlaces = Object.entries(places).filter(([name]) => INPUT_SETTINGS.includes(name));
   const inputs = { ...Object.fromEntries(inputPlaces), clusterFile: literal('cluster: readFile(') };
-  return withSettings(text, settingsIn(current, inputs), inputs);
+  return withSettings(text, readSettings(current, inputs), inputs);
 }

@@ -4,8 +4,8 @@ import { Line, Shadow } from '../../shapes/block.tsx';
 import { DISKS_HEIGHT, SERVER_HEIGHT, SERVER_RADIUS, ServerTower } from '../../shapes/buildings.tsx';
 import { RISE } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
+import { Tower } from './basic-shapes.tsx';
 import { At } from './place.tsx';
-import { Tower } from './things.tsx';
 
 export { Disks } from '../../shapes/buildings.tsx';
 

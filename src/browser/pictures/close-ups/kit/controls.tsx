@@ -108,18 +108,18 @@ export const Group = ({
 );
 
 /** A value of a setting, and how the control shows it. */
-export type Option = readonly [value: Setting, label: string];
+export type ControlOption = readonly [value: Setting, label: string];
 
 interface OptionsProps {
   readonly setting: string;
   readonly label: string;
-  readonly options: readonly Option[];
+  readonly options: readonly ControlOption[];
 }
 
 const CUSTOM_LABEL_MAX = 12;
 
 /** Returns a formatter that copies the last option's unit. If that option is `5 s`, it formats 7 as `7 s`. */
-function createUnitFormatter(options: readonly Option[]): (value: number) => string {
+function createUnitFormatter(options: readonly ControlOption[]): (value: number) => string {
   const [last, text = ''] = options.at(-1) ?? [];
   return (value) => (text.includes(`${last}`) ? text.replace(`${last}`, `${value}`) : `${value}`);
 }
@@ -128,10 +128,10 @@ function createUnitFormatter(options: readonly Option[]): (value: number) => str
  * Adds an option for the current value if it's not in the list, because the reader typed it into the code.
  */
 function withCustomValue(
-  options: readonly Option[],
+  options: readonly ControlOption[],
   value: Setting = '',
   format = createUnitFormatter(options),
-): readonly Option[] {
+): readonly ControlOption[] {
   if (options.some(([option]) => isSameSetting(option, value))) return options;
   const text = typeof value === 'number' ? format(value) : [value].flat().join(' ') || 'none';
   const next = options.findIndex(([option]) => typeof value === 'number' && Number(option) > value);

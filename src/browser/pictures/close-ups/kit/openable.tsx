@@ -3,7 +3,7 @@
  */
 import { type ComponentChildren, createContext } from 'preact';
 import { useContext } from 'preact/hooks';
-import { VIEW } from '../close-up.ts';
+import { VIEW_SEPARATOR } from '../close-up.ts';
 
 /**
  * Provides the callback that selects a subject. Undefined in a noninteractive picture, such as a card's
@@ -70,10 +70,10 @@ export function ViewButton({
       role="button"
       tabindex={0}
       data-view={view}
-      onClick={() => pick(VIEW + view)}
+      onClick={() => pick(VIEW_SEPARATOR + view)}
       onKeyDown={(event) => {
         if (event.key !== 'Enter' && event.key !== ' ') return;
-        pick(VIEW + view);
+        pick(VIEW_SEPARATOR + view);
         event.preventDefault();
         event.stopPropagation();
       }}

@@ -46,7 +46,7 @@ export const slot = (index: number, count: number, from: number, to: number): nu
 /**
  * Returns the point at a fraction of an arc between two points. The arc is a parabola that rises by `height`.
  */
-export const thrown = (from: Spot, to: Spot, share: number, height = 0): Spot => [
+export const pointOnArc = (from: Spot, to: Spot, share: number, height = 0): Spot => [
   mix(from[0], to[0], share),
   mix(from[1], to[1], share) - 4 * height * share * (1 - share),
 ];
@@ -60,7 +60,7 @@ function truncatePath(way: readonly Spot[], share: number): Spot[] {
   let left = clamp(share) * segments.reduce((sum, { length }) => sum + length, 0);
   const part = way.slice(0, 1);
   for (const { from, to, length } of segments) {
-    if (left < length) return [...part, thrown(from, to, left / length)];
+    if (left < length) return [...part, pointOnArc(from, to, left / length)];
     part.push(to);
     left -= length;
   }
@@ -68,7 +68,8 @@ function truncatePath(way: readonly Spot[], share: number): Spot[] {
 }
 
 /** Returns the point at a fraction of a polyline's length. */
-export const along = (way: readonly Spot[], share: number): Spot => truncatePath(way, share).at(-1) ?? [0, 0];
+export const pointAlong = (way: readonly Spot[], share: number): Spot =>
+  truncatePath(way, share).at(-1) ?? [0, 0];
 
 interface WireProps {
   readonly way: readonly Spot[];
@@ -92,7 +93,7 @@ export function Wire(props: WireProps): ComponentChildren {
   if (drawn <= 0 || !end || !before) return null;
   const near = (spot: Spot, other: Spot): string => {
     const distance = Math.hypot(other[0] - spot[0], other[1] - spot[1]);
-    return formatPoint(thrown(spot, other, Math.min(0.5, CORNER / (distance || 1))));
+    return formatPoint(pointOnArc(spot, other, Math.min(0.5, CORNER / (distance || 1))));
   };
   const bends = spots.map((spot, index) => {
     const [from, to] = [spots[index - 1], spots[index + 1]];

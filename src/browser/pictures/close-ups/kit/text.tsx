@@ -4,7 +4,7 @@
  */
 
 import type { ComponentChildren } from 'preact';
-import { timeWords } from '../../../../runtime/time-words.ts';
+import { formatClusterTime } from '../../../../runtime/format-time.ts';
 import { rounded } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
 
@@ -25,7 +25,7 @@ export function widthOf(text: string, { size = TEXT_SIZE, isCode }: Face = {}): 
 }
 
 /** Truncates a text with "…" if it's wider than `width`. */
-export function fitted(text: string, width: number, face: Face = {}): string {
+export function truncateToWidth(text: string, width: number, face: Face = {}): string {
   if (widthOf(text, face) <= width) return text;
   let start = text.slice(0, Math.ceil(width / 4));
   while (start.length > 1 && widthOf(`${start}…`, face) > width) start = start.slice(0, -1);
@@ -36,7 +36,7 @@ export function fitted(text: string, width: number, face: Face = {}): string {
  * Wraps a text into at most `maxLines` lines. Breaks at spaces and after dots, hyphens and slashes. A
  * camelCase word that's too wide also breaks before its capitals.
  */
-export function wrapped(text: string, width: number, maxLines = 3, face: Face = {}): string[] {
+export function wrapText(text: string, width: number, maxLines = 3, face: Face = {}): string[] {
   const lines = [''];
   const pieces = text
     .split(/(?<= |\w[./-])/)
@@ -47,7 +47,7 @@ export function wrapped(text: string, width: number, maxLines = 3, face: Face = 
     if (fits || lines.length === maxLines) lines[lines.length - 1] = line + piece;
     else lines.push(piece);
   }
-  return lines.map((line) => fitted(line.trimEnd(), width, face));
+  return lines.map((line) => truncateToWidth(line.trimEnd(), width, face));
 }
 
 export interface TextProps extends Face {
@@ -68,7 +68,8 @@ export interface TextProps extends Face {
 export function Text(props: TextProps): ComponentChildren {
   const { x = 0, y = 0, anchor = 'middle', size = TEXT_SIZE, tone, color, isBold, isCode } = props;
   const { width = Number.POSITIVE_INFINITY, lines: maxLines = 1, children } = props;
-  const lines = maxLines > 1 ? wrapped(children, width, maxLines, props) : [fitted(children, width, props)];
+  const lines =
+    maxLines > 1 ? wrapText(children, width, maxLines, props) : [truncateToWidth(children, width, props)];
   const pitch = (size * LINE_HEIGHT) / TEXT_SIZE;
   return lines.map((line, row) => (
     <text
@@ -93,4 +94,4 @@ export const Name = ({ tone, children }: { tone: Tone; children: ComponentChildr
 );
 
 /** Formats a duration for a caption, with a nonbreaking space between the number and its unit. */
-export const unbrokenTime = (micros: number): string => timeWords(micros).replace(' ', '\u00a0');
+export const formatCaptionTime = (micros: number): string => formatClusterTime(micros).replace(' ', '\u00a0');

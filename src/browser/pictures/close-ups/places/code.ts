@@ -2,16 +2,16 @@
  * Finds a piece of the book's code in the reader's program. Comments, spaces, line breaks, the kind of quotes,
  * semicolons and trailing commas don't count, so a formatter changes nothing.
  */
-import { type Range, spliced, Unsure } from './place.ts';
-import { hasParser, type Token, tokensOf } from './tokens.ts';
+import { AmbiguousSettingError, type Range, replaceRange } from './place.ts';
+import { hasParser, type Token, tokenize } from './tokens.ts';
 
 /** Limits a search to the code after the start of `below`, and before `above`. */
-export interface Scope {
+export interface SearchScope {
   readonly below?: string;
   readonly above?: string;
 }
 
-export interface Match {
+export interface CodeMatch {
   readonly range: Range;
   /** The indexes of its first and last token. */
   readonly first: number;
@@ -24,7 +24,7 @@ const IGNORED = /[\s'"`\\;]/;
 const isWordChar = (char = ''): boolean => /[\w$]/.test(char);
 const isCloser = (token?: Token): boolean => token?.kind === 'mark' && ')]}'.includes(token.text);
 
-export class Code {
+export class ScannedCode {
   readonly text: string;
   /** All tokens except comments. */
   readonly tokens: readonly Token[];
@@ -42,7 +42,7 @@ export class Code {
   readonly #tokenIndexes: number[] = [];
 
   constructor(text: string) {
-    const all = tokensOf((this.text = text));
+    const all = tokenize((this.text = text));
     this.comments = all.filter(({ kind }) => kind === 'comment');
     this.tokens = all.filter(({ kind }) => kind !== 'comment');
     const open: number[] = [];
@@ -62,12 +62,12 @@ export class Code {
   }
 
   /** Finds all occurrences of a piece of code, including those inside strings. */
-  matches(piece: string, { below, above }: Scope = {}): Match[] {
+  matches(piece: string, { below, above }: SearchScope = {}): CodeMatch[] {
     const start = below && this.outermost(this.matches(below));
     const end = above && this.outermost(this.matches(above).reverse());
     if (below && !start) return [];
-    const wanted = codeOf(piece).#normalized;
-    const matches: Match[] = [];
+    const wanted = scanCode(piece).#normalized;
+    const matches: CodeMatch[] = [];
     for (let at = this.#normalized.indexOf(wanted); at >= 0; at = this.#normalized.indexOf(wanted, at + 1)) {
       const match = this.#matchAt(at, at + wanted.length - 1);
       if (match && (!start || match.first > start.first) && (!end || match.first < end.first))
@@ -77,7 +77,7 @@ export class Code {
   }
 
   /** Converts a range of `#normalized` into a match. Returns undefined if it starts or ends inside a word. */
-  #matchAt(start: number, end: number): Match | undefined {
+  #matchAt(start: number, end: number): CodeMatch | undefined {
     const [from = 0, to = 0] = [this.#offsets[start], this.#offsets[end]];
     const isInWord = (at: number): boolean => isWordChar(this.text[at - 1]) && isWordChar(this.text[at]);
     if (isInWord(from) || isInWord(to + 1)) return undefined;
@@ -121,7 +121,7 @@ export class Code {
   }
 
   /** Returns the least deeply nested match. In a tie, the first one wins. */
-  outermost(matches: readonly Match[]): Match | undefined {
+  outermost(matches: readonly CodeMatch[]): CodeMatch | undefined {
     return matches.toSorted((a, b) => this.#blocksOf(a.first).length - this.#blocksOf(b.first).length)[0];
   }
 
@@ -135,8 +135,9 @@ export class Code {
    * Returns the only match, if any. Throws `AmbiguousSettingError` if there are several, because we can't
    * tell the book's code from the reader's.
    */
-  only<Each extends { readonly range: Range }>(matches: readonly Each[]): Each | undefined {
-    if (matches.length > 1) throw Unsure.among(this.text, ...matches.map(({ range }) => range[0]));
+  uniqueMatch<Each extends { readonly range: Range }>(matches: readonly Each[]): Each | undefined {
+    if (matches.length > 1)
+      throw AmbiguousSettingError.among(this.text, ...matches.map(({ range }) => range[0]));
     return matches[0];
   }
 
@@ -148,17 +149,17 @@ export class Code {
     const preserved = this.comments.filter(
       ({ from, to, text }) => from >= range[0] && to <= range[1] && !bookCode.includes(text.trim()),
     );
-    return spliced(this.text, range, preserved.map(({ text }) => `${text}\n`).join('') + insert);
+    return replaceRange(this.text, range, preserved.map(({ text }) => `${text}\n`).join('') + insert);
   }
 }
 
 /** Caches tokenized texts, because each control reads the program whenever the picture is drawn. */
-const scanCache = new Map<string, Code>();
+const scanCache = new Map<string, ScannedCode>();
 const SCAN_CACHE_MAX = 128;
 
-export function codeOf(text: string): Code {
+export function scanCode(text: string): ScannedCode {
   const key = `${hasParser()} ${text}`;
-  const code = scanCache.get(key) ?? new Code(text);
+  const code = scanCache.get(key) ?? new ScannedCode(text);
   if (scanCache.size >= SCAN_CACHE_MAX) scanCache.clear();
   scanCache.set(key, code);
   return code;

@@ -2,8 +2,8 @@
  * Reads and writes settings inside one of the program's strings, usually a command. The `command` argument
  * identifies the string, so only one string may contain it.
  */
-import { codeOf } from './code.ts';
-import { type Found, type Place, type Range, spliced } from './place.ts';
+import { scanCode } from './code.ts';
+import { type LocatedSetting, type Place, type Range, replaceRange } from './place.ts';
 
 /** Escapes text for a regular expression, in which each space matches any whitespace. */
 const patternOf = (words: string): string =>
@@ -28,7 +28,7 @@ export const flag = (command: string, name: string): Place =>
     return {
       value: removeEscapes(line.slice(...range)),
       range,
-      write: (value) => spliced(line, value === '' ? whole : range, quote(`${value}`)),
+      write: (value) => replaceRange(line, value === '' ? whole : range, quote(`${value}`)),
     };
   });
 
@@ -38,7 +38,7 @@ export const flagSwitch = (command: string, words: string): Place =>
     // Allow a backslash before each quote, because escaping depends on the string's delimiters.
     const pattern = words.split(/[ =]/).map(patternOf).join('[ =]').replace(/['"]/g, String.raw`\\?$&`);
     const range = new RegExp(String.raw`\s+${pattern}(?!\S)`, 'd').exec(firstCommand(line))?.indices?.[0];
-    const without = range ? spliced(line, range, '') : line;
+    const without = range ? replaceRange(line, range, '') : line;
     return {
       value: range !== undefined,
       range,
@@ -59,7 +59,7 @@ export const between = (before: string, after?: string): Place =>
     return {
       value: removeEscapes(line.slice(...range)),
       range,
-      write: (value) => spliced(line, range, quote(`${value}`)),
+      write: (value) => replaceRange(line, range, quote(`${value}`)),
     };
   });
 
@@ -69,18 +69,18 @@ export const between = (before: string, after?: string): Place =>
  */
 export const inString = (
   part: string,
-  find: (line: string, quote: (text: string) => string) => Found | undefined,
+  find: (line: string, quote: (text: string) => string) => LocatedSetting | undefined,
 ): Place => ({
   find(text) {
-    const code = codeOf(text);
+    const code = scanCode(text);
     const stringsWith = (words: RegExp): { range: Range }[] =>
       code.tokens
         .filter((token) => token.kind === 'string' && words.test(token.text.slice(1, -1)))
         .map(({ from, to }) => ({ range: [from + 1, to - 1] }));
     // Fall back to any `run` command, because the reader may have renamed the Pod in `run nginx`.
     const match =
-      code.only(stringsWith(wholeWordPattern(part))) ??
-      code.only(part.startsWith('run ') ? stringsWith(/^run /) : []);
+      code.uniqueMatch(stringsWith(wholeWordPattern(part))) ??
+      code.uniqueMatch(part.startsWith('run ') ? stringsWith(/^run /) : []);
     if (!match) return undefined;
     const [from, to] = match.range;
     const special = new RegExp(String.raw`[\\${text[from - 1] === '`' ? '`$' : text[from - 1]}]`, 'g');
@@ -89,7 +89,7 @@ export const inString = (
       setting && {
         value: setting.value,
         range: setting.range && [from + setting.range[0], from + setting.range[1]],
-        write: (value) => spliced(text, [from, to], setting.write(value)),
+        write: (value) => replaceRange(text, [from, to], setting.write(value)),
       }
     );
   },

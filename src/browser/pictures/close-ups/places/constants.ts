@@ -1,5 +1,5 @@
 /** Reads and writes literals: a boolean, a number, a string, or a list of strings. */
-import { type Place, type Places, type Setting, spliced } from './place.ts';
+import { type Place, type Places, replaceRange, type Setting } from './place.ts';
 
 const STRING = String.raw`'(?:[^'\\\n]|\\['"\\])*'|"(?:[^"\\\n]|\\['"\\])*"|\x60[^\x60\\\n$]*\x60`;
 export const LITERAL = String.raw`true|false|-?\d+(?:\.\d+)?|${STRING}|\[\s*(?:(?:${STRING})\s*(?:,\s*)?)*\]`;
@@ -18,7 +18,7 @@ const constant = (name = ''): Place => ({
       range && {
         value: parseLiteral(text.slice(...range)),
         range,
-        write: (value) => spliced(text, range, formatLiteral(value)),
+        write: (value) => replaceRange(text, range, formatLiteral(value)),
       }
     );
   },

@@ -4,11 +4,11 @@
  */
 import { parse } from 'yaml';
 import { CUSTOM, type Place, type Setting } from './place.ts';
-import { type Wanted, YamlField } from './yaml-field.ts';
+import { type DocumentSelector, YamlField } from './yaml-field.ts';
 
 type Path = string | readonly string[];
 
-interface FieldOptions extends Wanted {
+interface FieldOptions extends DocumentSelector {
   /**
    * The setting's value when the field is missing. Writing it removes the field, and any parents that become
    * empty.
@@ -48,7 +48,7 @@ export function field(file: string, path: Path, { absent, within, ...selector }:
 }
 
 /** A switch that adds or removes a field. `yaml` is the field's value. The switch is on for any other value, too. */
-export const block = (file: string, path: Path, yaml: string, selector: Wanted = {}): Place => ({
+export const block = (file: string, path: Path, yaml: string, selector: DocumentSelector = {}): Place => ({
   file,
   find(text) {
     const target = YamlField.find(text, keysOf(path), selector);

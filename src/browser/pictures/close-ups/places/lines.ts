@@ -2,31 +2,32 @@
  * Settings that add, remove or swap whole pieces of code. The pieces are predefined, and the setting's value
  * only selects among them.
  */
-import { type Code, codeOf, type Match, type Scope } from './code.ts';
-import { type Place, type Range, spliced, Unsure } from './place.ts';
+import { type CodeMatch, type ScannedCode, type SearchScope, scanCode } from './code.ts';
+import { AmbiguousSettingError, type Place, type Range, replaceRange } from './place.ts';
 
-type Position = ({ readonly after: string } | { readonly before: string }) & Scope;
+type Position = ({ readonly after: string } | { readonly before: string }) & SearchScope;
 
 /** A switch that adds or removes statements. They go next to the statement that has `after` or `before` in it. */
 export const lines = (piece: string, position: Position): Place => ({
   find(text) {
-    const code = codeOf(text);
-    const match = code.only(findStatements(code, piece, position));
+    const code = scanCode(text);
+    const match = code.uniqueMatch(findStatements(code, piece, position));
     const anchors = code.matches('after' in position ? position.after : position.before, {
       ...position,
       above: '',
     });
     if (match) {
       // Don't touch the statement if it's in another block: the reader wrote it, or made it conditional.
-      const isBeside = (anchor: Match): boolean =>
+      const isBeside = (anchor: CodeMatch): boolean =>
         blockFor(code, anchor, position) === code.parents[match.first];
-      if (anchors.length > 0 && !anchors.some(isBeside)) throw Unsure.edited(text, match.range[0]);
+      if (anchors.length > 0 && !anchors.some(isBeside))
+        throw AmbiguousSettingError.edited(text, match.range[0]);
       const range = withEnding(code, match, piece);
       return { value: true, range, write: (isOn) => (isOn ? text : removePiece(code, range, piece)) };
     }
     const [longest = ''] = statementsIn(piece).sort((a, b) => b.length - a.length);
     const [rest] = findStatements(code, longest, position);
-    if (rest) throw Unsure.edited(text, rest.range[0]);
+    if (rest) throw AmbiguousSettingError.edited(text, rest.range[0]);
     const at = findInsertionOffset(code, anchors, position);
     if (at === undefined) return undefined;
     return { value: false, write: (isOn) => (isOn ? insertPiece(code, at, piece.trimEnd()) : text) };
@@ -39,7 +40,7 @@ export const lines = (piece: string, position: Position): Place => ({
  */
 export const oneOf = (pieces: Readonly<Record<string, string>>): Place => ({
   find(text) {
-    const code = codeOf(text);
+    const code = scanCode(text);
     const all = Object.entries(pieces)
       .sort(([, a], [, b]) => b.length - a.length)
       .flatMap(([value, piece]) =>
@@ -51,7 +52,7 @@ export const oneOf = (pieces: Readonly<Record<string, string>>): Place => ({
       ({ range }, at) => !all.slice(0, at).some((longer) => contains(longer.range, range)),
     );
     const inCode = outer.filter(({ isCode }) => isCode);
-    const current = code.only(inCode.length > 0 ? inCode : outer);
+    const current = code.uniqueMatch(inCode.length > 0 ? inCode : outer);
     if (!current) return undefined;
     const { value, range, piece } = current;
     // Give up if a piece's constant is declared outside the match, because a swap could declare it twice.
@@ -61,7 +62,7 @@ export const oneOf = (pieces: Readonly<Record<string, string>>): Place => ({
         statement.startsWith('const ') ? code.matches(statement.split('=')[0] ?? '') : [],
       )
       .find((match) => match.isCode && !contains(range, match.range));
-    if (rest) throw Unsure.edited(text, rest.range[0]);
+    if (rest) throw AmbiguousSettingError.edited(text, rest.range[0]);
     const wanted = (name: string): string => (Object.hasOwn(pieces, name) && pieces[name]) || piece;
     return { value, range, write: (name) => code.replace(range, wanted(`${name}`).trim(), piece) };
   },
@@ -75,7 +76,7 @@ const statementsIn = (piece: string): string[] => piece.split(/(?<=;)\n(?=\S)/);
  * Finds where `piece` occurs as whole statements. For example, `await stop();` doesn't match in `if (x) await
  * stop();`.
  */
-const findStatements = (code: Code, piece: string, scope: Scope): Match[] =>
+const findStatements = (code: ScannedCode, piece: string, scope: SearchScope): CodeMatch[] =>
   code
     .matches(piece, scope)
     .filter(
@@ -86,8 +87,8 @@ const findStatements = (code: Code, piece: string, scope: Scope): Match[] =>
     );
 
 /** Extends a match's range to include the piece's final semicolon or comma, and its comments. */
-function withEnding(code: Code, { range, last }: Match, piece: string): Range {
-  const pieceCode = codeOf(piece);
+function withEnding(code: ScannedCode, { range, last }: CodeMatch, piece: string): Range {
+  const pieceCode = scanCode(piece);
   const ending = pieceCode.tokens.at(-1)?.text ?? '';
   let [from, to] = range;
   if (/^[;,]$/.test(ending) && code.textAt(last + 1) === ending) to = code.tokens[last + 1]?.to ?? to;
@@ -102,20 +103,20 @@ function withEnding(code: Code, { range, last }: Match, piece: string): Range {
 }
 
 /** Removes a piece of code. Also removes its lines, unless the reader has put something else on them. */
-function removePiece(code: Code, [from, to]: Range, piece: string): string {
+function removePiece(code: ScannedCode, [from, to]: Range, piece: string): string {
   const before = /\n[ \t]*$/.exec(code.text.slice(0, from));
   const after = /^[ \t]*(?=\r?\n|$)/.exec(code.text.slice(to));
   const alone = code.replace([from, to], '', piece);
   const hasComments = alone.length > code.text.length - (to - from);
   return before && after && !hasComments
-    ? spliced(code.text, [before.index, to + after[0].length], '')
+    ? replaceRange(code.text, [before.index, to + after[0].length], '')
     : alone;
 }
 
 /**
  * Returns the token index of the `{` that opens the block where the piece belongs, or -1 for the top level.
  */
-function blockFor(code: Code, { first, last }: Match, position: Position): number | undefined {
+function blockFor(code: ScannedCode, { first, last }: CodeMatch, position: Position): number | undefined {
   if ('after' in position && code.textAt(last) === '{') return last;
   return code.parents[code.statementAround(first, last)[0]];
 }
@@ -124,7 +125,11 @@ function blockFor(code: Code, { first, last }: Match, position: Position): numbe
  * Returns the offset at which to insert the piece. Several anchors are fine, because an insertion overwrites
  * nothing.
  */
-function findInsertionOffset(code: Code, anchors: readonly Match[], position: Position): number | undefined {
+function findInsertionOffset(
+  code: ScannedCode,
+  anchors: readonly CodeMatch[],
+  position: Position,
+): number | undefined {
   const anchor = code.outermost(anchors);
   if (!anchor) return undefined;
   const [first, last] = code.statementAround(anchor.first, anchor.last);
@@ -136,5 +141,5 @@ function findInsertionOffset(code: Code, anchors: readonly Match[], position: Po
   return to + (/^[ \t]*(?:\/\/.*)?(?=\r?\n|$)/.exec(code.text.slice(to))?.[0].length ?? 0);
 }
 
-const insertPiece = ({ text }: Code, at: number, piece: string): string =>
-  spliced(text, [at, at], `\n${piece}${/^(?:\r?\n|$)/.test(text.slice(at)) ? '' : '\n'}`);
+const insertPiece = ({ text }: ScannedCode, at: number, piece: string): string =>
+  replaceRange(text, [at, at], `\n${piece}${/^(?:\r?\n|$)/.test(text.slice(at)) ? '' : '\n'}`);

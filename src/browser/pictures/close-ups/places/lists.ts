@@ -1,5 +1,5 @@
 /** Settings whose value is a list, so that several switches can each toggle one item. */
-import { codeOf } from './code.ts';
+import { scanCode } from './code.ts';
 import { between } from './command.ts';
 import { lines } from './lines.ts';
 import { literalAt } from './literal.ts';
@@ -32,7 +32,7 @@ export const runFlags: Place = {
  */
 export const stoppedBefore = (before: string): Place => ({
   find(text) {
-    const code = codeOf(text);
+    const code = scanCode(text);
     if (code.matches(before).length === 0) return undefined;
     const stop = (name: string): Place => lines(`await cluster.stop('${name}');`, { before, above: before });
     const calls = code.matches('await cluster.stop(', { above: before }).flatMap(({ last }) => {

@@ -1,9 +1,9 @@
 /** Reads and writes settings that are literals in the program, such as the 3 in `weight: 3`. */
-import { type Code, codeOf, type Scope } from './code.ts';
+import { type ScannedCode, type SearchScope, scanCode } from './code.ts';
 import { formatLiteral, LITERAL, parseLiteral } from './constants.ts';
-import type { Found, Place } from './place.ts';
+import type { LocatedSetting, Place } from './place.ts';
 
-interface LiteralOptions extends Scope {
+interface LiteralOptions extends SearchScope {
   /** The code after the literal, such as `).then(`. */
   readonly followedBy?: string;
 }
@@ -11,9 +11,9 @@ interface LiteralOptions extends Scope {
 /** Locates the literal that follows a piece of code: `literal('weight: ')`. */
 export const literal = (before: string, { followedBy, ...scope }: LiteralOptions = {}): Place => ({
   find(text) {
-    const code = codeOf(text);
+    const code = scanCode(text);
     const follows = followedBy && code.matches(followedBy).map(({ first }) => first);
-    const match = code.only(
+    const match = code.uniqueMatch(
       code
         .matches(before, scope)
         .filter(({ isCode, last }) => isCode && (!follows || follows.includes(last + 2))),
@@ -28,11 +28,11 @@ export const literal = (before: string, { followedBy, ...scope }: LiteralOptions
  */
 export const property = (piece: string, key: string): Place => ({
   find(text) {
-    const code = codeOf(text);
+    const code = scanCode(text);
     const objects = code
       .matches(piece)
       .flatMap(({ isCode, last }) => (isCode ? [code.textAt(last) === '{' ? last : code.parents[last]] : []));
-    const match = code.only(
+    const match = code.uniqueMatch(
       code.matches(`${key}:`).filter(({ isCode, first }) => isCode && objects.includes(code.parents[first])),
     );
     return match && literalAt(code, match.last + 1);
@@ -45,7 +45,7 @@ const WHOLE_LITERAL = new RegExp(`^(?:${LITERAL})$`);
  * Reads the literal at a token index. Returns undefined if there's none, or if it starts a longer expression,
  * such as `3 * 2`.
  */
-export function literalAt(code: Code, first: number): Found | undefined {
+export function literalAt(code: ScannedCode, first: number): LocatedSetting | undefined {
   let last = code.textAt(first) === '-' ? first + 1 : first;
   if (code.textAt(first) === '[') last = code.tokens.findIndex(({ text }, at) => at > first && text === ']');
   const source = code.tokens

@@ -10,7 +10,7 @@ export interface Place {
   /** The name of the card's file that contains the setting. Defaults to the main program. */
   readonly file?: string | undefined;
   /** The fallback place for older saved work that doesn't use `file`. */
-  readonly older?: Place;
+  readonly legacyPlace?: Place;
   /**
    * If true, changing the setting doesn't switch the editor's tab. Use it for settings that only select test
    * data.
@@ -25,10 +25,10 @@ export interface Place {
    * Finds the setting in the file's text. Returns undefined if the reader has removed it. May throw
    * `AmbiguousSettingError`.
    */
-  find(text: string): Found | undefined;
+  find(text: string): LocatedSetting | undefined;
 }
 
-export interface Found {
+export interface LocatedSetting {
   readonly value: Setting;
   /** The range that the editor highlights in amber. Undefined for an absent field or flag. */
   readonly range?: Range | undefined;
@@ -45,33 +45,33 @@ export type Places = Readonly<Record<string, Place>>;
 /** The value of a place where the reader has written something that no control can show. */
 export const CUSTOM = 'custom';
 
-export const spliced = (text: string, [from, to]: Range, insert: string): string =>
+export const replaceRange = (text: string, [from, to]: Range, insert: string): string =>
   text.slice(0, from) + insert + text.slice(to);
 
 /**
  * Thrown if a place can't tell which text to read or change. The control then turns gray and shows the
  * message.
  */
-export class Unsure extends Error {
-  static among(text: string, ...offsets: readonly number[]): Unsure {
+export class AmbiguousSettingError extends Error {
+  static among(text: string, ...offsets: readonly number[]): AmbiguousSettingError {
     const [first, second] = new Set(offsets.map((offset) => lineAt(text, offset)).sort((a, b) => a - b));
     const lines = second ? `${first} or ${second}` : first;
-    return new Unsure(`can’t tell which value to change, so edit line ${lines} yourself`);
+    return new AmbiguousSettingError(`can’t tell which value to change, so edit line ${lines} yourself`);
   }
 
-  static edited(text: string, offset: number): Unsure {
-    return new Unsure(`is set by your code near line ${lineAt(text, offset)}`);
+  static edited(text: string, offset: number): AmbiguousSettingError {
+    return new AmbiguousSettingError(`is set by your code near line ${lineAt(text, offset)}`);
   }
 }
 
 const lineAt = (text: string, offset: number): number => text.slice(0, offset).split('\n').length;
 
 /** Calls `use` and returns its result, or the `AmbiguousSettingError` that it throws. */
-export function orUnsure<Result>(use: () => Result): Result | Unsure {
+export function catchAmbiguity<Result>(use: () => Result): Result | AmbiguousSettingError {
   try {
     return use();
   } catch (error) {
-    if (error instanceof Unsure) return error;
+    if (error instanceof AmbiguousSettingError) return error;
     throw error;
   }
 }
@@ -80,7 +80,7 @@ export function orUnsure<Result>(use: () => Result): Result | Unsure {
  * Wraps a place to convert between the file's value and the control's, such as `sleep 3; exec nginx` and 3.
  * @param read returns undefined for a value that the control can't show
  */
-export const mapped = (
+export const mapPlace = (
   place: Place,
   read: (written: Setting) => Setting | undefined,
   write: (value: Setting, written: Setting) => Setting,

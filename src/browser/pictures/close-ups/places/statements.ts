@@ -1,5 +1,5 @@
 /** A program's top-level statements, and the names that they declare and use. */
-import { type Code, codeOf } from './code.ts';
+import { type ScannedCode, scanCode } from './code.ts';
 
 export interface Statement {
   /** The statement's source, including the comments and blank lines above it, and any trailing comment. */
@@ -16,8 +16,8 @@ const DECLARES =
 const WORDS = /[\p{L}_$][\p{L}\p{N}_$]*/gu;
 
 /** Splits a program into its top-level statements. Concatenating their texts gives the program back. */
-export function statementsOf(program: string): Statement[] {
-  const code = codeOf(program);
+export function splitStatements(program: string): Statement[] {
+  const code = scanCode(program);
   const statements: Statement[] = [];
   for (let first = 0, from = 0; first < code.tokens.length; ) {
     let [, last] = code.statementAround(first);
@@ -35,11 +35,11 @@ export function statementsOf(program: string): Statement[] {
  * Whether the statement continues after this token: before `else`, `catch` or `finally`, or after a comma, as
  * in `new Map<string, number>()`.
  */
-const continuesAfter = (code: Code, last: number): boolean =>
+const continuesAfter = (code: ScannedCode, last: number): boolean =>
   last + 1 < code.tokens.length &&
   (code.textAt(last) === ',' || /^(?:else|catch|finally)$/.test(code.textAt(last + 1) ?? ''));
 
-function parseStatement(code: Code, first: number, last: number, text: string): Statement {
+function parseStatement(code: ScannedCode, first: number, last: number, text: string): Statement {
   const tokens = code.tokens.slice(first, last + 1);
   const source = tokens.map((token) => token.text).join(' ');
   const isImport = /^import [^(.]/.test(source);
@@ -63,7 +63,7 @@ function parseStatement(code: Code, first: number, last: number, text: string): 
   return { text, names, uses: isImport ? new Set() : uses, isImport };
 }
 
-export const textOf = (statements: readonly Statement[]): string =>
+export const joinStatements = (statements: readonly Statement[]): string =>
   statements
     .map(({ text }, at) => (at === 0 || /^\s/.test(text) ? text : `\n\n${text}`))
     .join('')

@@ -32,7 +32,7 @@ export async function loadParser(): Promise<void> {
  */
 export const hasParser = (): boolean => parser.value !== undefined;
 
-export const tokensOf = (text: string): Token[] => [...scan(text, 0)];
+export const tokenize = (text: string): Token[] => [...scan(text, 0)];
 
 function* scan(text: string, start: number): Generator<Token> {
   let previous = '';

@@ -20,10 +20,10 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from 'yaml';
-import { type Range, spliced, Unsure } from './place.ts';
+import { AmbiguousSettingError, type Range, replaceRange } from './place.ts';
 
 /** Selects one document in a YAML file. By default, the field's path decides (see `fits`). */
-export interface Wanted {
+export interface DocumentSelector {
   readonly kind?: string;
   readonly name?: string;
 }
@@ -46,7 +46,11 @@ export class YamlField {
    * Locates a field. Returns undefined if the file has neither the field nor a parent that it can be added
    * to.
    */
-  static find(text: string, path: readonly string[], { kind, name }: Wanted): YamlField | undefined {
+  static find(
+    text: string,
+    path: readonly string[],
+    { kind, name }: DocumentSelector,
+  ): YamlField | undefined {
     const all = documentsIn(text).filter(
       (each) =>
         isMap(each.contents) &&
@@ -55,12 +59,16 @@ export class YamlField {
     );
     const fitting = all.filter((each) => fits(each, path));
     const [document, other] = fitting.length > 0 ? fitting : all;
-    if (other) throw Unsure.among(text, ...[document, other].map((each) => each?.contents?.range?.[0] ?? 0));
+    if (other)
+      throw AmbiguousSettingError.among(
+        text,
+        ...[document, other].map((each) => each?.contents?.range?.[0] ?? 0),
+      );
     const field = document && new YamlField(text, document, path);
     const deepest = field && field.#missing.length > 0 && field.#deepest;
     // Don't edit through an alias or a merge key, because the value is shared with another part of the file.
     if (isAlias(deepest) || (isMap(deepest) && deepest.items.some(({ key }) => isMerge(key))))
-      throw new Unsure(
+      throw new AmbiguousSettingError(
         `uses a YAML anchor, so edit line ${text.slice(0, deepest.range?.[0]).split('\n').length} yourself`,
       );
     return field && (field.#missing.length === 0 || isCollection(field.#deepest) || isEmpty(field.#deepest))
@@ -91,7 +99,7 @@ export class YamlField {
     if (this.#path[this.#levels.length - 1] !== 'containers' || items.length < 2) return undefined;
     const names = [this.#document.getIn(['metadata', 'name']), 'nginx'];
     const main = items.find((item) => isMap(item) && names.includes(item.get('name')));
-    if (!main) throw Unsure.among(this.#text, ...items.map((item) => this.#rangeOf(item)[0]));
+    if (!main) throw AmbiguousSettingError.among(this.#text, ...items.map((item) => this.#rangeOf(item)[0]));
     return main;
   }
 
@@ -118,7 +126,7 @@ export class YamlField {
     try {
       return isNode(node) ? node.toJS(this.#document) : undefined;
     } catch {
-      throw Unsure.edited(this.#text, this.#rangeOf(node)[0]); // An alias has no anchor.
+      throw AmbiguousSettingError.edited(this.#text, this.#rangeOf(node)[0]); // An alias has no anchor.
     }
   }
 
@@ -143,7 +151,7 @@ export class YamlField {
       if (!node.flow) return this.#insertBelow(node, added, 0);
       const last = node.items.at(-1);
       const at = last ? this.#rangeOf(last)[1] : this.range[0] + 1;
-      return spliced(text, [at, at], (last ? ', ' : '') + print(added, true).slice(1, -1));
+      return replaceRange(text, [at, at], (last ? ', ' : '') + print(added, true).slice(1, -1));
     }
     if (!isPair(entry)) return this.#replace(this.range, print(added, true), node);
     const isBlank = this.range[0] === this.range[1] && !this.#levels.at(-1)?.parent.flow;
@@ -163,7 +171,11 @@ export class YamlField {
     if (!isSeq(list) || list.flow) return this.set([this.value ?? [], value].flat());
     const [from, to] = this.range;
     const end = this.#lineEnd(to);
-    return spliced(this.#text, [end, end], `\n${source.replace(/^/gm, ' '.repeat(this.#columnOf(from)))}`);
+    return replaceRange(
+      this.#text,
+      [end, end],
+      `\n${source.replace(/^/gm, ' '.repeat(this.#columnOf(from)))}`,
+    );
   }
 
   /** Returns the file without the field, and without the parents that held nothing else. */
@@ -183,7 +195,7 @@ export class YamlField {
   #insertBelow(node: unknown, value: unknown, deeper: number): string {
     const [from, to] = this.#rangeOf(node);
     const end = this.#lineEnd(to);
-    return spliced(
+    return replaceRange(
       this.#text,
       [end, end],
       `\n${print(value).replace(/^/gm, ' '.repeat(this.#columnOf(from) + deeper))}`,
@@ -201,7 +213,7 @@ export class YamlField {
     const comments = [...new Lexer().lex(old)].filter((token) => token.startsWith('#'));
     const end = `${text}\n`.indexOf('\n', to);
     const below = comments.map((comment) => indentation + comment).join('');
-    return spliced(text, [from, end], insert + text.slice(to, end) + below);
+    return replaceRange(text, [from, end], insert + text.slice(to, end) + below);
   }
 
   /**
@@ -220,7 +232,7 @@ export class YamlField {
     });
     return [...heirs].reduceRight(
       (text, [node, alias]) =>
-        spliced(text, this.#rangeOf(alias), `&${alias.source} ${print(this.#valueOf(node), true)}`),
+        replaceRange(text, this.#rangeOf(alias), `&${alias.source} ${print(this.#valueOf(node), true)}`),
       this.#text,
     );
   }

@@ -4,10 +4,10 @@ import { fileIn } from '../../../../runtime/card-text.ts';
 import type { CloseUp } from '../close-up.ts';
 import { useControl } from '../kit/controls.tsx';
 import type { Place } from '../places/place.ts';
-import { settingsIn, withSettings } from '../settings.ts';
+import { readSettings, withSettings } from '../settings.ts';
 
 /** A close-up, and the text of its program. */
-export interface Side {
+export interface CloseUpWithProgram {
   readonly closeUp: CloseUp;
   readonly text: string;
 }
@@ -16,13 +16,13 @@ export interface Side {
  * Combines a lesson's and a workbench's close-up, with a switch between them. The card's text must include
  * the YAML files of both.
  */
-export function withBusyDaySwitch(lesson: Side, workbench: Side): CloseUp {
+export function withBusyDaySwitch(lesson: CloseUpWithProgram, workbench: CloseUpWithProgram): CloseUp {
   const places = { ...lesson.closeUp.settings, ...workbench.closeUp.settings };
   const busyDay: Place = {
     find: (program) => ({
       value: /compareSchedulers\(|\.sendEach\(/.test(program),
       write: (isOn) =>
-        withSettings(fileIn((isOn ? workbench : lesson).text) ?? '', settingsIn(program, places), places),
+        withSettings(fileIn((isOn ? workbench : lesson).text) ?? '', readSettings(program, places), places),
     }),
   };
   return {

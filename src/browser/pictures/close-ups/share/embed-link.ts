@@ -7,9 +7,9 @@
 import {
   isSameSetting,
   type Places,
+  readSettings,
   type Setting,
   type Settings,
-  settingsIn,
   withSettings,
 } from '../settings.ts';
 import type { ReleasedEmbed } from './version-2.ts';
@@ -20,8 +20,8 @@ const VERSION: EmbedVersion = 3;
 const SETTING_LENGTH_MAX = 500;
 
 export function embedAddress(page: string, original: string, program: string, places?: Places): string {
-  const before = settingsIn(original, places);
-  const changed = Object.entries(settingsIn(program, places)).filter(
+  const before = readSettings(original, places);
+  const changed = Object.entries(readSettings(program, places)).filter(
     ([name, value]) => Object.hasOwn(before, name) && !isSameSetting(value, before[name]),
   );
   if (changed.length === 0) return page;
@@ -39,7 +39,7 @@ export const iframeFor = (address: string, title: string): string =>
  * Parses the settings in a URL fragment. It's untrusted, so a value must be short and have the same type as
  * its default.
  */
-export function settingsOfFragment(fragment: string, defaults: Settings, version: EmbedVersion): Settings {
+export function parseFragmentSettings(fragment: string, defaults: Settings, version: EmbedVersion): Settings {
   const parameters = new URLSearchParams(fragment.replace(/^#/, ''));
   if (parameters.get('v') !== `${version}`) return {};
   const requested = parseObject(parameters.get('settings') ?? '');
@@ -55,22 +55,22 @@ export function settingsOfFragment(fragment: string, defaults: Settings, version
  * Builds the text that an embed runs, by applying the fragment's settings to `original`.
  * @param released the step's entry in version-2.ts, for an embed of that version
  */
-export function programOfFragment(
+export function buildEmbedProgram(
   fragment: string,
   original: string,
   version: EmbedVersion,
   places: Places | undefined,
   released: ReleasedEmbed = { defaults: defaultsOf(original, places) },
 ): string {
-  const requested = { ...released.defaults, ...settingsOfFragment(fragment, released.defaults, version) };
+  const requested = { ...released.defaults, ...parseFragmentSettings(fragment, released.defaults, version) };
   const program = withSettings(original, released.settings?.(requested) ?? requested, places);
   return released.edit?.(program, requested) ?? program;
 }
 
 /** Returns the default settings, including those that only exist in the busy day's program. */
 const defaultsOf = (original: string, places: Places | undefined): Settings => ({
-  ...settingsIn(withSettings(original, { busyDay: true }, places), places),
-  ...settingsIn(original, places),
+  ...readSettings(withSettings(original, { busyDay: true }, places), places),
+  ...readSettings(original, places),
 });
 
 function parseObject(json: string): Readonly<Record<string, unknown>> {

@@ -4,7 +4,7 @@
  */
 
 import { signal } from '@preact/signals';
-import { fetchAssets } from '../../../../runtime/assets.ts';
+import { createAssetLoader } from '../../../../runtime/assets.ts';
 import { programOfText } from '../../../../runtime/card-text.ts';
 import { BOOK_RUN_TIMEOUT_MS } from '../../../../runtime/protocol.ts';
 import { whileOpening } from '../../../base/dom/opening.ts';
@@ -15,10 +15,10 @@ import { Runtimes } from '../../../state/run/runtimes.ts';
 import { browserDisplay } from '../../clock/clock.ts';
 import type { CloseUp } from '../close-up.ts';
 import { CloseUpState } from '../close-up-state.ts';
-import { repeatEarlyPresses } from '../early-presses.ts';
-import { showLive } from '../live-close-up.tsx';
+import { replayEarlyPresses } from '../early-presses.ts';
+import { mountLiveCloseUp } from '../live-close-up.tsx';
 import type { Scene } from '../scene.ts';
-import { settingsIn } from '../settings.ts';
+import { readSettings } from '../settings.ts';
 
 export function startEmbed(
   figure: HTMLElement,
@@ -27,7 +27,7 @@ export function startEmbed(
   programOf: (fragment: string) => string,
 ): void {
   const original = programOf('');
-  const store = new PageStore(new Runtimes(fetchAssets(runtimeFolder)));
+  const store = new PageStore(new Runtimes(createAssetLoader(runtimeFolder)));
   let code = original;
   const request = (timeoutMs = BOOK_RUN_TIMEOUT_MS): RunRequest => ({
     program: programOfText(code),
@@ -42,7 +42,7 @@ export function startEmbed(
     run: (timeoutMs) =>
       Promise.all([store.runtimes.warmParts(closeUp.program), store.start(request(timeoutMs))]),
   });
-  const playback = showLive(figure, {
+  const playback = mountLiveCloseUp(figure, {
     state: signal(state),
     set: (settings) => state.set(settings),
   });
@@ -51,12 +51,12 @@ export function startEmbed(
   figure.addEventListener('pointerover', () => store.runtimes.warm().catch(() => {}), { once: true });
   const readFragment = (): void => {
     code = programOf(location.hash);
-    void whileOpening(state.set(settingsIn(code, closeUp.settings)).then(playback.finish));
+    void whileOpening(state.set(readSettings(code, closeUp.settings)).then(playback.finish));
   };
   addEventListener('hashchange', readFragment);
   if (location.hash) readFragment();
   const { clock } = playback;
-  repeatEarlyPresses(clock);
+  replayEarlyPresses(clock);
   if (browserDisplay.prefersReducedMotion()) return;
   whenInView(figure, () => {
     if (!state.isPending.peek() && clock.time.peek() === 0 && clock.target.peek() === undefined)

@@ -1,6 +1,6 @@
 /** Saves a close-up as a PNG file: the drawing as it is on the screen, its caption, and a credit line. */
 import { downloadCanvas, drawSvg } from '../../../base/dom/svg-image.ts';
-import { wrapped } from '../kit/text.tsx';
+import { wrapText } from '../kit/text.tsx';
 
 const SCALE = 3;
 const MARGIN = 12;
@@ -13,7 +13,7 @@ export async function saveImage(figure: HTMLElement, credit: string): Promise<vo
   // The animation may be playing, so read everything from the DOM before the first `await`.
   const svg = serializeDrawing(drawing);
   const { width, height } = drawing.viewBox.baseVal;
-  const lines = wrapped(caption.textContent ?? '', width, 3, { size: 17 });
+  const lines = wrapText(caption.textContent ?? '', width, 3, { size: 17 });
 
   const canvas = Object.assign(document.createElement('canvas'), {
     width: SCALE * (width + 2 * MARGIN),

@@ -1,6 +1,6 @@
 /** Shares a close-up as embed code or as an image file. */
 import { copyText } from '../../../base/dom/copy-text.ts';
-import { differsOnlyInSettings, type Places, settingsIn, withSettings } from '../settings.ts';
+import { differsOnlyInSettings, type Places, readSettings, withSettings } from '../settings.ts';
 import { embedAddress, iframeFor } from './embed-link.ts';
 
 export interface SharedStep {
@@ -12,8 +12,8 @@ export interface SharedStep {
 }
 
 /** The result that the menu shows after sharing: a message, and possibly the embed code. */
-export interface Shared {
-  readonly words: string;
+export interface ShareResult {
+  readonly message: string;
   readonly code?: string;
 }
 
@@ -25,11 +25,11 @@ export async function copyEmbed(
   original: string,
   program: string,
   places?: Places,
-): Promise<Shared> {
-  const pendingCode = embedCode(step, original, program, places);
+): Promise<ShareResult> {
+  const pendingCode = buildEmbedCode(step, original, program, places);
   const isCopied = await copyText(pendingCode.then((html) => html ?? Promise.reject()));
   const code = await pendingCode;
-  if (!code) return { words: 'Nothing was copied.' };
+  if (!code) return { message: 'Nothing was copied.' };
   const sentences = [
     isCopied ? 'Copied.' : 'Copy this code.',
     `It has your settings, including any command that you typed there${differsOnlyInSettings(program, original, places) ? '' : ', but not your other edits'}.`,
@@ -37,34 +37,34 @@ export async function copyEmbed(
     'For Medium, dev.to and other sites without iframes, save an image.',
     isPublic(step) ? '' : 'It only works where this copy of the book can be opened.',
   ];
-  return { words: sentences.join(' '), code };
+  return { message: sentences.join(' '), code };
 }
 
 /**
  * Builds the iframe code. The reader may be asked to confirm, because a setting can contain a command that
  * they typed. Returns undefined if they cancel.
  */
-export async function embedCode(
+export async function buildEmbedCode(
   step: SharedStep,
   original: string,
   program: string,
   places?: Places,
 ): Promise<string | undefined> {
-  const text = withSettings(original, settingsIn(program, places), places);
-  const { sendOut } = await import('../../../base/dom/way-out.ts');
-  return sendOut({ way: 'embed', files: { 'Your settings': text }, known: [original] }, () =>
+  const text = withSettings(original, readSettings(program, places), places);
+  const { confirmAndShare } = await import('../../../base/dom/confirm-share.ts');
+  return confirmAndShare({ way: 'embed', files: { 'Your settings': text }, known: [original] }, () =>
     iframeFor(embedAddress(step.embed, original, program, places), step.title),
   );
 }
 
-export async function saveAsImage(step: SharedStep, figure: HTMLElement): Promise<Shared> {
+export async function saveAsImage(step: SharedStep, figure: HTMLElement): Promise<ShareResult> {
   try {
     const { saveImage } = await import('./save-image.ts');
     const credit = [step.title, isPublic(step) && step.page.replace(/^https?:\/\//, ''), 'CC BY 4.0'];
     await saveImage(figure, credit.filter(Boolean).join(' · '));
-    return { words: 'Saved the image.' };
+    return { message: 'Saved the image.' };
   } catch (error) {
     console.warn(error);
-    return { words: 'Couldn’t save the image. Reload the page and try again.' };
+    return { message: 'Couldn’t save the image. Reload the page and try again.' };
   }
 }

@@ -14,8 +14,8 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  tells: ({ user }) => !user,
-  tellsCommands: true,
+  showsFailure: ({ user }) => !user,
+  showsCommandFailures: true,
   ground: 'server',
   description:
     'The Pod waits at the API server’s first gate. The gate checks the certificate’s signature, copies its name and group, and opens.',

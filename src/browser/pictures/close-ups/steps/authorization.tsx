@@ -1,19 +1,19 @@
 /** Step 6: each authorizer is a door. A request tries one after another, until one opens. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './authorization/drawing.tsx';
-import { deciderOf, type Facts, type Question, read, subjects } from './authorization/facts.ts';
+import { type AccessCheck, deciderOf, type Facts, read, subjects } from './authorization/facts.ts';
 import { settings } from './authorization/settings.ts';
 import { stops } from './authorization/stops.tsx';
 
-const questions: readonly Option[] = [
+const questions: readonly ControlOption[] = [
   ['get pods --as jane', 'get pods'],
   ['delete pod nginx --as jane', 'delete pod'],
   ['get secret db --as jane', 'get secret'],
 ];
 
-const isJanesRead = ({ user, verb, resource }: Question): boolean =>
+const isJanesRead = ({ user, verb, resource }: AccessCheck): boolean =>
   user === 'jane' && verb === 'get' && resource === 'secrets';
 
 export const closeUp: CloseUp<Facts> = {
@@ -23,7 +23,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  tellsCommands: true,
+  showsCommandFailures: true,
   ground: 'server',
   description:
     'The API server’s gate has a door for each authorizer, and each request tries one door after another. The request is three words: who asks, a verb and a resource. The door RBAC compares them with a binding and its role.',

@@ -4,23 +4,23 @@
  */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './bind/drawing.tsx';
 import { type Attempt, type Facts, milestonesOf, read, rivalOf, subjects } from './bind/facts.ts';
 import { settings } from './bind/settings.ts';
 import { stops } from './bind/stops.tsx';
-import { FATE } from './scheduling/missing-node.ts';
-import { skipped } from './scheduling/skipped.ts';
+import { MISSING_NODE_OUTCOME } from './scheduling/missing-node.ts';
+import { describeSkippedScheduling } from './scheduling/skipped.ts';
 
-const requests: readonly Option[] = [
+const requests: readonly ControlOption[] = [
   ['', 'none'],
   ['800m', '0.8'],
   ['1200m', '1.2'],
 ];
-const delays: readonly Option[] = [
+const delays: readonly ControlOption[] = [
   ['', 'never'],
   ['0ms', 'at once'],
-  ...[4, 8, 12].map((millis): Option => [`${millis}ms`, `+${millis} ms`]),
+  ...[4, 8, 12].map((millis): ControlOption => [`${millis}ms`, `+${millis} ms`]),
 ];
 
 const namesMissingNode = ({ attempts }: Facts): boolean =>
@@ -33,9 +33,9 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  tells: (facts, { kind }) => kind === 'no node' || (kind === 'ignored' && namesMissingNode(facts)),
-  reason: (facts) => (milestonesOf(facts).at(-1)?.attempt.isNodeMissing ? [FATE] : undefined),
-  skipped,
+  showsFailure: (facts, { kind }) => kind === 'no node' || (kind === 'ignored' && namesMissingNode(facts)),
+  reason: (facts) => (milestonesOf(facts).at(-1)?.attempt.isNodeMissing ? [MISSING_NODE_OUTCOME] : undefined),
+  skipped: describeSkippedScheduling,
   ground: 'scheduler',
   description:
     'The scheduler adds the Pod to a node in its own list. Then a binding travels to the API server, which fills in the stored Pod’s nodeName. A watch carries the Pod on to the node. No road leads from the scheduler to the node.',

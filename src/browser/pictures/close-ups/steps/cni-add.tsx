@@ -1,20 +1,20 @@
 /** Step 18: a CNI plugin lays a cable from the node's network into the Pod's, and a packet travels along it. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option } from '../kit/controls.tsx';
+import { Choice, type ControlOption } from '../kit/controls.tsx';
 import { Drawing } from './cni-add/drawing.tsx';
 import { type Facts, read } from './cni-add/facts.ts';
 import { settings } from './cni-add/settings.ts';
 import { stops } from './cni-add/stops.tsx';
 
-const tools: readonly Option[] = [
+const tools: readonly ControlOption[] = [
   ['curl -sSI', 'curl'],
   ['ping -c 1', 'ping'],
 ];
-const images: readonly Option[] = [
+const images: readonly ControlOption[] = [
   ['nginx', 'nginx'],
   ['nginx:typo', 'nginx:typo'],
 ];
-const links: readonly Option[] = [
+const links: readonly ControlOption[] = [
   ['up', 'up'],
   ['down', 'down'],
 ];
@@ -25,7 +25,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
-  tells: ({ failure }) => failure !== undefined,
+  showsFailure: ({ failure }) => failure !== undefined,
   ground: 'land',
   canBeTall: true,
   description:

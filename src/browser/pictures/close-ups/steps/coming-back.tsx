@@ -1,12 +1,12 @@
 /** Step 26: a control loop. A change comes down the watch, the controller compares, and its write goes back up. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './coming-back/drawing.tsx';
 import { type Facts, isDeleted, read, subjects } from './coming-back/facts.ts';
 import { settings } from './coming-back/settings.ts';
 import { stops } from './coming-back/stops.tsx';
 
-const actions = ['keep', 'delete', 'relabel'].map((action): Option => [action, action]);
+const actions = ['keep', 'delete', 'relabel'].map((action): ControlOption => [action, action]);
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/coming-back.ts',

@@ -4,15 +4,15 @@
  */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './created/drawing.tsx';
 import { type Facts, read } from './created/facts.ts';
 import { settings } from './created/settings.ts';
 import { stops } from './created/stops.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
 
-const images = ['nginx', 'ngnix'].map((image): Option => [image, image]);
-const nodes: readonly Option[] = [
+const images = ['nginx', 'ngnix'].map((image): ControlOption => [image, image]);
+const nodes: readonly ControlOption[] = [
   ['', 'none'],
   ['node-1', 'node-1'],
 ];
@@ -23,7 +23,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
-  tells: ({ isNodeUnknown, isKubeletStopped, exitCode }, failure) =>
+  showsFailure: ({ isNodeUnknown, isKubeletStopped, exitCode }, failure) =>
     failure.kind === 'ignored'
       ? isNodeUnknown || isKubeletStopped
       : exitCode !== undefined && isPlainExit(failure),

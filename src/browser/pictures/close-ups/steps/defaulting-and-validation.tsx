@@ -1,14 +1,14 @@
 /** Step 8: the API server fills in the Pod's missing lines, and then a gate checks it for mistakes. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option } from '../kit/controls.tsx';
+import { Choice, type ControlOption } from '../kit/controls.tsx';
 import { Drawing } from './defaulting-and-validation/drawing.tsx';
 import { type Facts, read, subjects } from './defaulting-and-validation/facts.ts';
 import { settings } from './defaulting-and-validation/settings.ts';
 import { details, stops } from './defaulting-and-validation/stops.tsx';
 
-const NONE: Option = ['', 'none'];
-const optionsOf = (...values: string[]): Option[] => values.map((value) => [value, value]);
+const NONE: ControlOption = ['', 'none'];
+const optionsOf = (...values: string[]): ControlOption[] => values.map((value) => [value, value]);
 
 const pullPolicyIn = ({ lines }: Facts) => lines.find(({ text }) => text.includes('imagePullPolicy:'));
 
@@ -19,7 +19,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  tells: ({ mistakes }) => mistakes?.length !== 0,
+  showsFailure: ({ mistakes }) => mistakes?.length !== 0,
   ground: 'server',
   description:
     'The API server writes its defaults between your lines of the Pod. Then the Pod comes to a gate that checks it for mistakes.',

@@ -1,15 +1,15 @@
 /** Step 25: the grace period is a fuse. SIGTERM asks PID 1 to stop, and when the fuse has burned down, SIGKILL falls. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Slider } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Slider } from '../kit/controls.tsx';
 import { Drawing } from './deleting/drawing.tsx';
-import { deletedPods, type Facts, read, secondsOf } from './deleting/facts.ts';
+import { deletedPods, type Facts, formatWholeSeconds, read } from './deleting/facts.ts';
 import { settings } from './deleting/settings.ts';
 import { stops } from './deleting/stops.tsx';
 
-const inSeconds = (...values: readonly number[]): Option[] =>
+const inSeconds = (...values: readonly number[]): ControlOption[] =>
   values.map((value) => [value, `${value}\u00a0s`]);
 
-const handlers: readonly Option[] = [
+const handlers: readonly ControlOption[] = [
   ['', 'none'],
   ['exit 0', 'exits'],
   ['sleep 10; exit 0', 'saves first'],
@@ -74,7 +74,7 @@ export const closeUp: CloseUp<Facts> = {
         if (facts.trap === 'waiting') return NEVER_STARTED;
         if (facts.trap === 'returned') return 'The handler ran, but it didn’t exit.';
         if (killedAt !== undefined)
-          return `Saving takes 10\u00a0s, and only ${secondsOf(killedAt - stop.at)} were left.`;
+          return `Saving takes 10\u00a0s, and only ${formatWholeSeconds(killedAt - stop.at)} were left.`;
         return hasSaved(facts)
           ? 'It saved. What could hold SIGTERM back?'
           : 'It stopped, but it didn’t save its work.';

@@ -4,13 +4,13 @@
  */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Group, Switch } from '../kit/controls.tsx';
 import { Drawing } from './etcd-and-raft/drawing.tsx';
 import { type Facts, read, subjects } from './etcd-and-raft/facts.ts';
 import { settings } from './etcd-and-raft/settings.ts';
 import { HANG_MICROS, stops } from './etcd-and-raft/stops.tsx';
 
-const delays: readonly Option[] = [
+const delays: readonly ControlOption[] = [
   [0, 'never'],
   [3, 'after 3 s'],
   [10, 'after 10 s'],
@@ -23,8 +23,8 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  tells: ({ answer }) => answer?.error !== undefined,
-  tellsCommands: true,
+  showsFailure: ({ answer }) => answer?.error !== undefined,
+  showsCommandFailures: true,
   ground: 'server',
   description:
     'The Pod lands on the leader’s disk, and crosses to the other members. A timer runs until a majority has it.',

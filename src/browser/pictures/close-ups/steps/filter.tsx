@@ -1,16 +1,16 @@
 /** Step 13: each Filter plugin checks the nodes that are left, and a node is out at the first no. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './filter/drawing.tsx';
 import { countNodes, type Facts, read } from './filter/facts.ts';
 import { settings } from './filter/settings.ts';
 import { stops } from './filter/stops.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
-import { skipped } from './scheduling/skipped.ts';
+import { describeSkippedScheduling } from './scheduling/skipped.ts';
 
-const disks = ['', 'ssd', 'hdd'].map((disk): Option => [disk, disk || 'any']);
-const requests: readonly Option[] = [
+const disks = ['', 'ssd', 'hdd'].map((disk): ControlOption => [disk, disk || 'any']);
+const requests: readonly ControlOption[] = [
   ['0', '0'],
   ['500m', '0.5'],
   ['1', '1'],
@@ -29,8 +29,8 @@ const onePod: CloseUp<Facts> = {
   settings,
   read,
   stops,
-  tells: (_, { kind }) => kind === 'no node',
-  skipped,
+  showsFailure: (_, { kind }) => kind === 'no node',
+  skipped: describeSkippedScheduling,
   ground: 'scheduler',
   description:
     'A checklist has a column for each node and a row for each plugin. A node is out at its first cross.',

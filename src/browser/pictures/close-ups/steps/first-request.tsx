@@ -1,12 +1,12 @@
 /** Step 24: DNS gives the client an address that no machine has, and rules on its own node replace it with a Pod's. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Group, Switch } from '../kit/controls.tsx';
 import { Drawing } from './first-request/drawing.tsx';
-import { type Facts, failedIn, podsReached, read, subjects } from './first-request/facts.ts';
+import { type Facts, failedRequestCount, podsReached, read, subjects } from './first-request/facts.ts';
 import { settings } from './first-request/settings.ts';
 import { stops } from './first-request/stops.tsx';
 
-const ports: readonly Option[] = [
+const ports: readonly ControlOption[] = [
   [80, '80'],
   [8080, '8080'],
 ];
@@ -18,7 +18,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  tellsCommands: true,
+  showsCommandFailures: true,
   ground: 'quiet',
   description:
     'An envelope has the Service’s address on it. Before it leaves the client’s node, the address of a Pod is stuck on instead.',
@@ -37,13 +37,13 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make one Pod answer every request.',
-      isMet: (facts) => failedIn(facts) === 0 && podsReached(facts) === 1,
+      isMet: (facts) => failedRequestCount(facts) === 0 && podsReached(facts) === 1,
       finding: ({ backends }) =>
         backends.some(({ isReady, isInRules }) => !isReady && !isInRules)
           ? 'Only ready Pods get a rule.'
           : 'Every request went to one Pod.',
       hint(facts) {
-        if (failedIn(facts) > 0)
+        if (failedRequestCount(facts) > 0)
           return facts.hasRule ? 'Leave one Pod that’s ready, and only one.' : undefined;
         return facts.backends.some(({ isInRules }) => !isInRules)
           ? 'That Pod lost its rule. Keep going.'
@@ -52,11 +52,11 @@ export const closeUp: CloseUp<Facts> = {
     },
     {
       text: 'Make some requests fail, while others still get an answer.',
-      isMet: (facts) => failedIn(facts) > 0 && failedIn(facts) < facts.total.sent,
+      isMet: (facts) => failedRequestCount(facts) > 0 && failedRequestCount(facts) < facts.total.sent,
       finding: 'A rule doesn’t check if its Pod answers.',
       hint(facts) {
         if (!facts.hasRule) return 'They all failed. Could just one Pod fail?';
-        if (failedIn(facts) > 0) return 'They all failed. Leave a Pod that can answer.';
+        if (failedRequestCount(facts) > 0) return 'They all failed. Leave a Pod that can answer.';
         return facts.backends.some(({ isReady }) => !isReady)
           ? 'That Pod got no rule. Who noticed it?'
           : undefined;

@@ -1,19 +1,19 @@
 /** Step 19: the image's name is completed, and containerd copies the layers that it lacks from the registry. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option } from '../kit/controls.tsx';
-import { contentsOf, sizeOf } from './image-pull/contents.ts';
+import { Choice, type ControlOption } from '../kit/controls.tsx';
+import { formatTotalSize, groupLayers } from './image-pull/contents.ts';
 import { Drawing } from './image-pull/drawing.tsx';
 import { type Facts, read } from './image-pull/facts.ts';
 import { settings } from './image-pull/settings.ts';
 import { stops } from './image-pull/stops.tsx';
 
-const images: readonly Option[] = [
+const images: readonly ControlOption[] = [
   ['nginx', 'nginx'],
   ['nginx:stable', ':stable'],
   ['nginx:typo', ':typo'],
   ['example.com/nginx', 'example.com/'],
 ];
-const cachedImages: readonly Option[] = [
+const cachedImages: readonly ControlOption[] = [
   [[], 'nothing'],
   [['nginx:latest'], 'nginx:latest'],
   [['nginx:stable'], 'nginx:stable'],
@@ -25,7 +25,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
-  tells: (_, { kind }) => kind === 'no image',
+  showsFailure: (_, { kind }) => kind === 'no image',
   reason: ({ isMadeUp }) =>
     isMadeUp ? ['Our simulated registry accepts most names, so a real pull might fail.'] : undefined,
   ground: 'land',
@@ -35,8 +35,8 @@ export const closeUp: CloseUp<Facts> = {
   details: (facts) =>
     facts.waits.length > 0
       ? `The kubelet tries again after ${facts.waits.join(', ')} seconds.`
-      : contentsOf(facts)
-          .map(({ name, layers }) => `${name}: ${sizeOf(layers)}.`)
+      : groupLayers(facts)
+          .map(({ name, layers }) => `${name}: ${formatTotalSize(layers)}.`)
           .join(' '),
   Controls: () => (
     <>

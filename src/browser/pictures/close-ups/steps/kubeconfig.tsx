@@ -16,7 +16,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  tellsCommands: true,
+  showsCommandFailures: true,
   ground: 'kubectl',
   description:
     'The kubeconfig files lie side by side. A wire runs from the command to a context, to a cluster’s entry, and to that cluster.',

@@ -1,12 +1,12 @@
 /** Step 29: `get` turns around at etcd, while `exec` and `logs` go on to the node. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './logs-and-exec/drawing.tsx';
-import { askedPods, type Facts, read, type Trip } from './logs-and-exec/facts.ts';
+import { type CommandTrip, type Facts, read, targetedPods } from './logs-and-exec/facts.ts';
 import { settings } from './logs-and-exec/settings.ts';
 import { stops } from './logs-and-exec/stops.tsx';
 
-const parts: readonly Option[] = [
+const parts: readonly ControlOption[] = [
   ['', 'nothing'],
   ['kubelet/node-1', 'kubelet'],
   ['containerd/node-1', 'containerd'],
@@ -17,7 +17,7 @@ export const closeUp: CloseUp<Facts> = {
   program: 'steps/logs-and-exec.ts',
   settings,
   subject: 'nginx',
-  subjects: askedPods,
+  subjects: targetedPods,
   read,
   stops,
   ground: 'server',
@@ -57,7 +57,7 @@ export const closeUp: CloseUp<Facts> = {
   ],
 };
 
-const tripOf = ({ trips }: Facts, wanted: Trip['verb']): Trip | undefined =>
+const tripOf = ({ trips }: Facts, wanted: CommandTrip['verb']): CommandTrip | undefined =>
   trips.find(({ verb }) => verb === wanted);
 
 const isDeleted = ({ pod }: Facts['end']): boolean => pod === 'terminating' || pod === 'gone';

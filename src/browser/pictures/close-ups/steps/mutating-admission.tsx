@@ -27,7 +27,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   ...onePod,
   ...withTable(onePod, (requests) => ({ limits: judgeLimits(requests) })),
   settings,
-  tells: (facts) => !facts.table && (facts.rejection ?? facts.invalid) !== undefined,
+  showsFailure: (facts) => !facts.table && (facts.rejection ?? facts.invalid) !== undefined,
   reason: (facts) => (facts.table ? undefined : explainNoEffect(facts)),
   Controls: () => (
     <>

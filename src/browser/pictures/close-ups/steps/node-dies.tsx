@@ -1,18 +1,18 @@
 /** Step 28: what the API server believes about a silent node, above what the machines really do. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Slider, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './node-dies/drawing.tsx';
-import { clock, type Facts, failedNodes, lastIn, read } from './node-dies/facts.ts';
+import { type Facts, failedNodes, formatMinutesAndSeconds, lastSnapshotOf, read } from './node-dies/facts.ts';
 import { settings } from './node-dies/settings.ts';
 import { stops } from './node-dies/stops.tsx';
 
-const failures: readonly Option[] = [
+const failures: readonly ControlOption[] = [
   ['power', 'power'],
   ['network', 'network'],
   ['kubelet', 'kubelet'],
 ];
-const onClock = (seconds: number): string => clock(seconds * 1000);
-const outages = [30, 120, 180, 240, 360].map((seconds): Option => [seconds, onClock(seconds)]);
+const onClock = (seconds: number): string => formatMinutesAndSeconds(seconds * 1000);
+const outages = [30, 120, 180, 240, 360].map((seconds): ControlOption => [seconds, onClock(seconds)]);
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/node-dies.ts',
@@ -48,7 +48,7 @@ export const closeUp: CloseUp<Facts> = {
       text: 'Get three copies of nginx to run at once, and then get back to two.',
       needsWorkingPods: true,
       isMet: (facts) =>
-        facts.evictedAt !== undefined && hasExtra(facts) && lastIn(facts).running === facts.wanted,
+        facts.evictedAt !== undefined && hasExtra(facts) && lastSnapshotOf(facts).running === facts.wanted,
       finding: ({ snapshots }) =>
         snapshots.some(({ nodes }) => nodes[0].failure === 'power')
           ? 'The evicted Pod died with its machine.'

@@ -1,21 +1,21 @@
 /** Step 22: a container dies, the kubelet starts another, and the waits double. A probe can have the same effect. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
 import { Drawing } from './pleg/drawing.tsx';
 import { type Facts, read } from './pleg/facts.ts';
 import { settings } from './pleg/settings.ts';
 import { stops } from './pleg/stops.tsx';
 
-const scripts: readonly Option[] = [
+const scripts: readonly ControlOption[] = [
   ['', 'runs'],
   ['nginx; sleep 5; exit 1', 'crashes'],
   ['nginx; sleep 5; exit 0', 'ends'],
   ['nginx; sleep 5; nginx -s stop; sleep 1h', 'hangs'],
   ['sleep 20; nginx; sleep 1h', 'loads 20 s'],
 ];
-const policies = ['Always', 'OnFailure', 'Never'].map((policy): Option => [policy, policy]);
+const policies = ['Always', 'OnFailure', 'Never'].map((policy): ControlOption => [policy, policy]);
 
 const exitsByItself = ({ lives }: Facts): boolean => lives.some(({ exit }) => exit && !exit.wasStopped);
 
@@ -25,7 +25,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
-  tells: ({ lives }, failure) => lives.some(({ exit }) => exit) && isPlainExit(failure),
+  showsFailure: ({ lives }, failure) => lives.some(({ exit }) => exit) && isPlainExit(failure),
   ground: 'land',
   canBeTall: true,
   description:

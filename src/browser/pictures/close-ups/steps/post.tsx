@@ -14,7 +14,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  tellsCommands: true,
+  showsCommandFailures: true,
   ground: 'kubectl',
   description:
     'Envelopes travel from your laptop into the API server. Some replies drop into a box of cards. Below, each command has a list of its requests.',

@@ -1,12 +1,12 @@
 /** Step 27: a request is lost whenever a rule on the client's node leads to a Pod that isn't listening. */
 import type { CloseUp } from '../close-up.ts';
-import { type Option, Slider, Switch } from '../kit/controls.tsx';
+import { type ControlOption, Slider, Switch } from '../kit/controls.tsx';
 import { Drawing } from './rollout/drawing.tsx';
 import {
-  type Backend,
+  countLostRequests,
   type Facts,
   hasDeletion,
-  lostIn,
+  type RolloutBackend,
   read,
   stopsTooSoon,
   subjects,
@@ -14,13 +14,14 @@ import {
 import { settings } from './rollout/settings.ts';
 import { stops } from './rollout/stops.tsx';
 
-const seconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value}\u00a0s`]);
+const seconds = (...values: readonly number[]): ControlOption[] =>
+  values.map((value) => [value, `${value}\u00a0s`]);
 
 /**
  * Whether a deleted Pod listened at least a second longer than its kube-proxy rule lasted, or would have if
  * the run had gone on.
  */
-function lingers({ deletedAt, listening, routed, preStopSeconds }: Backend): boolean {
+function lingers({ deletedAt, listening, routed, preStopSeconds }: RolloutBackend): boolean {
   if (deletedAt === undefined) return false;
   const secondsUntil = (end = deletedAt): number => (end - deletedAt) / 1000;
   const listened = Math.round(secondsUntil(listening.at(-1)?.to));
@@ -28,7 +29,7 @@ function lingers({ deletedAt, listening, routed, preStopSeconds }: Backend): boo
 }
 
 const isSafe = (facts: Facts): boolean =>
-  lostIn(facts) === 0 && hasDeletion(facts) && !facts.backends.some(stopsTooSoon);
+  countLostRequests(facts) === 0 && hasDeletion(facts) && !facts.backends.some(stopsTooSoon);
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/rollout.ts',
@@ -38,7 +39,7 @@ export const closeUp: CloseUp<Facts> = {
   read,
   stops,
   reason: (facts) =>
-    lostIn(facts) === 0 && hasDeletion(facts) && facts.gapMs > 0
+    countLostRequests(facts) === 0 && hasDeletion(facts) && facts.gapMs > 0
       ? ['With more traffic, a request could fall into that gap.']
       : undefined,
   ground: 'kubelet',
@@ -62,7 +63,9 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Keep the old Pod from losing requests, but make the new Pod lose some.',
       isMet: (facts) =>
-        facts.lost.early > 0 && facts.lost.early === lostIn(facts) && !facts.backends.some(stopsTooSoon),
+        facts.lost.early > 0 &&
+        facts.lost.early === countLostRequests(facts) &&
+        !facts.backends.some(stopsTooSoon),
       finding: 'A Pod can get its rule before it listens.',
       hint(facts) {
         const { lost, backends } = facts;

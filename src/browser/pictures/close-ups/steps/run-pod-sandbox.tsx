@@ -1,13 +1,13 @@
 /** Step 17: pause keeps open the Linux namespaces that a Pod's containers share. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './run-pod-sandbox/drawing.tsx';
 import { type Facts, hasExited, hasOwnNetwork, read } from './run-pod-sandbox/facts.ts';
 import { settings } from './run-pod-sandbox/settings.ts';
 import { stops } from './run-pod-sandbox/stops.tsx';
 
-const victims = ['', 'nginx', 'pause'].map((name): Option => [name, name || 'nothing']);
-const policies = ['Always', 'Never'].map((name): Option => [name, name]);
+const victims = ['', 'nginx', 'pause'].map((name): ControlOption => [name, name || 'nothing']);
+const policies = ['Always', 'Never'].map((name): ControlOption => [name, name]);
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/run-pod-sandbox.ts',
@@ -15,7 +15,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
-  tells: ({ previous }, { kind }) => kind === 'exited' && previous !== undefined,
+  showsFailure: ({ previous }, { kind }) => kind === 'exited' && previous !== undefined,
   ground: 'land',
   canBeTall: true,
   description:

@@ -1,19 +1,19 @@
 /** Step 21: one process becomes a container, one system call at a time. */
 
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option } from '../kit/controls.tsx';
+import { Choice, type ControlOption } from '../kit/controls.tsx';
 import { isPlainExit } from './node/plain-exit.ts';
-import { differencesOf } from './runc/differences.ts';
+import { describeDifferences } from './runc/differences.ts';
 import { Drawing } from './runc/drawing.tsx';
 import { type Facts, read } from './runc/facts.ts';
 import { settings } from './runc/settings.ts';
 import { stops } from './runc/stops.tsx';
 
-const images: readonly Option[] = [
+const images: readonly ControlOption[] = [
   ['nginx', 'nginx'],
   ['busybox', 'busybox'],
 ];
-const commands: readonly Option[] = [
+const commands: readonly ControlOption[] = [
   [[], 'unset'],
   [['ngnix'], 'ngnix'],
   [['nginx', '-v'], 'nginx -v'],
@@ -33,7 +33,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
-  tells: ({ failure, exitCode }, failed) =>
+  showsFailure: ({ failure, exitCode }, failed) =>
     failure !== undefined || (exitCode !== undefined && isPlainExit(failed)),
   reason(facts) {
     const { exitCode, lastLogLine, failure } = facts;
@@ -41,7 +41,7 @@ export const closeUp: CloseUp<Facts> = {
       return [
         `Its log ends with: ${lastLogLine.slice(0, LOG_LINE_MAX)}${lastLogLine.length > LOG_LINE_MAX ? '…' : ''}`,
       ];
-    const others = differencesOf(facts).slice(1).join(' ');
+    const others = describeDifferences(facts).slice(1).join(' ');
     return others && !failure && exitCode === undefined ? [others] : undefined;
   },
   ground: 'land',

@@ -1,16 +1,16 @@
 /** Step 14: each plugin's points are bricks, and the node with the highest stack gets the Pod. */
 
-import { counted } from '../../../base/words/count-words.ts';
+import { formatCount } from '../../../base/words/format-count.ts';
 import type { CloseUp } from '../close-up.ts';
-import { type Option, Slider } from '../kit/controls.tsx';
+import { type ControlOption, Slider } from '../kit/controls.tsx';
 import { withBusyDay } from './scheduling/day/with-busy-day.tsx';
 import { Drawing } from './score/drawing.tsx';
 import { type Facts, read } from './score/facts.ts';
 import { settings } from './score/settings.ts';
 import { stops } from './score/stops.tsx';
 
-export const weights = [1, 2, 3, 4].map((weight): Option => [weight, `×${weight}`]);
-const favorites = ['none', 'node-1', 'node-2', 'node-3'].map((name): Option => [name, name]);
+export const weights = [1, 2, 3, 4].map((weight): ControlOption => [weight, `×${weight}`]);
+const favorites = ['none', 'node-1', 'node-2', 'node-3'].map((name): ControlOption => [name, name]);
 
 const taintedWins = ({ nodes, winner }: Facts): boolean =>
   nodes.some(({ name, isTainted }) => isTainted && name === winner);
@@ -28,7 +28,7 @@ const onePod: CloseUp<Facts> = {
   settings,
   read,
   stops,
-  tells: ({ failure }) => failure?.plugin !== undefined,
+  showsFailure: ({ failure }) => failure?.plugin !== undefined,
   ground: 'scheduler',
   description: 'Each plugin throws bricks onto the nodes. The Pod jumps onto the highest stack.',
   Controls: () => (
@@ -46,7 +46,7 @@ const onePod: CloseUp<Facts> = {
       finding: ({ winner }) => `${winner} wins despite its soft taint.`,
       hint: (facts) =>
         taintedNodeDeficit(facts)
-          ? `It’s ${counted(taintedNodeDeficit(facts) ?? 0, 'point')} behind. Try another weight.`
+          ? `It’s ${formatCount(taintedNodeDeficit(facts) ?? 0, 'point')} behind. Try another weight.`
           : undefined,
     },
   ],

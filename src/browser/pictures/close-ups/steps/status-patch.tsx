@@ -1,14 +1,17 @@
 /** Step 23: the kubelet's patch turns the Pod Ready, and kubectl says so, whether nginx can answer or not. */
 import type { CloseUp } from '../close-up.ts';
-import { type Option, Slider } from '../kit/controls.tsx';
+import { type ControlOption, Slider } from '../kit/controls.tsx';
 import { Drawing } from './status-patch/drawing.tsx';
-import { type Facts, lostOf, read } from './status-patch/facts.ts';
+import { type Facts, failedWhileReady, read } from './status-patch/facts.ts';
 import { settings } from './status-patch/settings.ts';
 import { stops } from './status-patch/stops.tsx';
 
-const inSeconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value} s`]);
+const inSeconds = (...values: readonly number[]): ControlOption[] =>
+  values.map((value) => [value, `${value} s`]);
 
-const probes = [0, 10, 5, 2, 1].map((seconds): Option => [seconds, seconds ? `every ${seconds} s` : 'none']);
+const probes = [0, 10, 5, 2, 1].map(
+  (seconds): ControlOption => [seconds, seconds ? `every ${seconds} s` : 'none'],
+);
 
 const SOON_MS = 6000;
 
@@ -16,7 +19,7 @@ const SOON_MS = 6000;
 const isReadyWhenItWorks = (facts: Facts): boolean =>
   facts.answers[0]?.works === false &&
   facts.visits.some(({ works, wasReady }) => works && wasReady) &&
-  lostOf(facts).length === 0;
+  failedWhileReady(facts).length === 0;
 
 const hintIfTooQuick = ({ answers, hasProbe }: Facts): string | undefined =>
   hasProbe && answers[0]?.works ? 'nginx is so quick that no request would fail. Slow it down.' : undefined;
@@ -27,7 +30,7 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
-  tellsCommands: true,
+  showsCommandFailures: true,
   ground: 'server',
   description:
     'A patch travels from the kubelet to the API server, and changes the stored status. A copy goes on to your laptop, where kubectl prints it. After a plain start, each stored version travels from its author through the API server to etcd.',
@@ -47,7 +50,9 @@ export const closeUp: CloseUp<Facts> = {
       finding: ({ hasProbe }) =>
         hasProbe ? 'Ready waited for the probe.' : 'Ready waited, even without a readiness probe.',
       hint: (facts) =>
-        lostOf(facts).length > 0 ? 'Ready came too early. What could check on nginx?' : hintIfTooQuick(facts),
+        failedWhileReady(facts).length > 0
+          ? 'Ready came too early. What could check on nginx?'
+          : hintIfTooQuick(facts),
     },
     {
       text: 'Make a slow nginx Ready within 6 seconds, but not before it can answer.',

@@ -1,13 +1,13 @@
 /** Step 16: what the kubelet wants, what the node has, and the calls that close the gap. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './sync-pod/drawing.tsx';
-import { type Facts, gapOf, isToken, read } from './sync-pod/facts.ts';
-import { millisOf } from './sync-pod/phases.ts';
+import { type Facts, firstIncompletePhase, isToken, read } from './sync-pod/facts.ts';
+import { totalMillis } from './sync-pod/phases.ts';
 import { settings } from './sync-pod/settings.ts';
-import { longestPart, stopNames, stops, timeOf } from './sync-pod/stops.tsx';
+import { describeLongestPhase, formatMillis, stopNames, stops } from './sync-pod/stops.tsx';
 
-const volumeKinds: readonly Option[] = [
+const volumeKinds: readonly ControlOption[] = [
   ['', 'none'],
   ['emptyDir', 'emptyDir'],
   ['configMap', 'ConfigMap'],
@@ -16,7 +16,7 @@ const volumeKinds: readonly Option[] = [
 export const GOAL_MILLIS = 700;
 
 export const isFast = (facts: Facts): boolean =>
-  facts.isHeard && !gapOf(facts) && millisOf(facts.phases) < GOAL_MILLIS;
+  facts.isHeard && !firstIncompletePhase(facts) && totalMillis(facts.phases) < GOAL_MILLIS;
 
 export const closeUp: CloseUp<Facts> = {
   program: 'steps/sync-pod.ts',
@@ -24,14 +24,15 @@ export const closeUp: CloseUp<Facts> = {
   subject: 'nginx',
   read,
   stops,
-  tells: ({ mountError, isHeard }, { kind }) => mountError !== undefined || !isHeard || kind === 'no image',
-  reason: longestPart,
+  showsFailure: ({ mountError, isHeard }, { kind }) =>
+    mountError !== undefined || !isHeard || kind === 'no image',
+  reason: describeLongestPhase,
   ground: 'land',
   canBeTall: true,
   description:
     'The kubelet works through a list of what the Pod needs. It mounts the volume itself. The rest are still outlines on the node, each with a request to containerd, and a bar for how long that will take.',
   details: ({ phases }) =>
-    phases.map(({ name, millis }) => `${stopNames[name]}: ${timeOf(millis)}.`).join(' '),
+    phases.map(({ name, millis }) => `${stopNames[name]}: ${formatMillis(millis)}.`).join(' '),
   Controls: () => (
     <>
       <Switch setting="cached" item="nginx" label="image cached" />
@@ -51,7 +52,7 @@ export const closeUp: CloseUp<Facts> = {
           : 'It’s faster, but still waits for a volume.',
       hint(facts) {
         if (facts.mountError) return 'One missing volume holds up everything.';
-        if (gapOf(facts) || facts.hasDownloaded) return undefined;
+        if (firstIncompletePhase(facts) || facts.hasDownloaded) return undefined;
         return isFast(facts)
           ? 'That’s fast enough. Does it work without the cached image?'
           : 'The cached image isn’t enough. Which part takes the longest?';

@@ -14,7 +14,7 @@ export const closeUp: CloseUp<Facts> = {
   subjects,
   read,
   stops,
-  tellsCommands: true,
+  showsCommandFailures: true,
   ground: 'kubectl',
   description:
     'A road leads from your laptop to the machine that answers. Its certificate comes back, and gets three checks.',

@@ -1,6 +1,6 @@
 /** Step 9: Pods ride through gates. Each gate is wired to the part of the Pod that it reads. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { type WithTable, withTable } from './admission/with-table.tsx';
 import { Drawing } from './validating-admission/drawing.tsx';
 import { type Facts, isClosed, read } from './validating-admission/facts.ts';
@@ -8,7 +8,7 @@ import { judge } from './validating-admission/goals.ts';
 import { settings } from './validating-admission/settings.ts';
 import { stops } from './validating-admission/stops.tsx';
 
-export const levels: readonly Option[] = [
+export const levels: readonly ControlOption[] = [
   ['privileged', 'off'],
   ['baseline', 'baseline'],
   ['restricted', 'restricted'],
@@ -29,7 +29,7 @@ export const closeUp: CloseUp<WithTable<Facts>> = {
   ...onePod,
   ...withTable(onePod, judge),
   settings,
-  tells: (facts, { kind }) => kind === 'rejected' && !facts.table && facts.gates.some(isClosed),
+  showsFailure: (facts, { kind }) => kind === 'rejected' && !facts.table && facts.gates.some(isClosed),
   Controls: () => (
     <>
       <Switch setting="sendsRisky" label="send risky" />

@@ -1,17 +1,17 @@
 /** Step 12: each watch is a pipe out of the API server. A change enters the pipes whose filters it matches. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { Drawing } from './watch-fan-out/drawing.tsx';
-import { type Delivery, type Facts, read, readerOf } from './watch-fan-out/facts.ts';
-import { selectorWords } from './watch-fan-out/filters.ts';
+import { type Delivery, type Facts, read, readerWatchOf } from './watch-fan-out/facts.ts';
+import { formatSelector } from './watch-fan-out/filters.ts';
 import { settings } from './watch-fan-out/settings.ts';
 import { stops } from './watch-fan-out/stops.tsx';
 
 const selectors = ['', 'spec.nodeName=', 'spec.nodeName=node-2', 'status.phase=Pending'].map(
-  (selector): Option => [selector, selectorWords(selector)],
+  (selector): ControlOption => [selector, formatSelector(selector)],
 );
 
-const reconnections: readonly Option[] = [
+const reconnections: readonly ControlOption[] = [
   ['no', 'quit'],
   ['restart', 'restart'],
   ['resume', 'resume'],
@@ -41,7 +41,7 @@ export const closeUp: CloseUp<Facts> = {
       finding: 'DELETED can mean “no longer matches”.',
       hint(facts) {
         if (findLastDeletion(facts)) return 'That Pod is really gone. Could it leave your filter instead?';
-        return readerOf(facts)?.deliveries.every(({ type }) => !type)
+        return readerWatchOf(facts)?.deliveries.every(({ type }) => !type)
           ? `${facts.pod} has to match at first.`
           : undefined;
       },
@@ -56,16 +56,16 @@ export const closeUp: CloseUp<Facts> = {
 };
 
 const findLastDeletion = (facts: Facts): Delivery | undefined =>
-  readerOf(facts)?.deliveries.findLast(({ type }) => type === 'DELETED');
+  readerWatchOf(facts)?.deliveries.findLast(({ type }) => type === 'DELETED');
 
 /** Finds a DELETED event for a Pod that still exists, but no longer matches the reader's selector. */
 const findSelectorExit = (facts: Facts): Delivery | undefined =>
-  readerOf(facts)?.deliveries.find(
+  readerWatchOf(facts)?.deliveries.find(
     ({ type }, row) => type === 'DELETED' && facts.writes[row]?.phase !== 'Gone',
   );
 
 function hint(facts: Facts): string | undefined {
-  const { deliveries = [], endsOpen } = readerOf(facts) ?? {};
+  const { deliveries = [], endsOpen } = readerWatchOf(facts) ?? {};
   const away = deliveries.filter(({ wasAway }) => wasAway);
   if (away.length === 0) return findLastDeletion(facts) && 'That one came on time. Disconnect your watch.';
   if (findLastDeletion(facts)) return `${facts.pod} left that filter before the break.`;

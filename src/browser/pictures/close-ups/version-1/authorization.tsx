@@ -1,10 +1,10 @@
 /** Step 6's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option } from '../kit/controls.tsx';
+import { Choice, type ControlOption } from '../kit/controls.tsx';
 import type { Facts } from '../steps/authorization/facts.ts';
 import { closeUp as current } from '../steps/authorization.tsx';
 
-const kubelet = (node: string): Option => [`--as system:node:${node} --as-group system:nodes`, node];
+const kubelet = (node: string): ControlOption => [`--as system:node:${node} --as-group system:nodes`, node];
 
 export const closeUp: CloseUp<Facts> = {
   ...current,

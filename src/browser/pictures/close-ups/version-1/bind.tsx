@@ -1,10 +1,10 @@
 /** Step 15's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { type Option, Slider, Switch } from '../kit/controls.tsx';
+import { type ControlOption, Slider, Switch } from '../kit/controls.tsx';
 import { type Facts, rivalOf } from '../steps/bind/facts.ts';
 import { closeUp as current } from '../steps/bind.tsx';
 
-const delays = [0, 2, 4, 6, 8, 10].map((millis): Option => [`${millis}ms`, `${millis} ms`]);
+const delays = [0, 2, 4, 6, 8, 10].map((millis): ControlOption => [`${millis}ms`, `${millis} ms`]);
 
 export const closeUp: CloseUp<Facts> = {
   ...current,

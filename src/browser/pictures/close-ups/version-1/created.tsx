@@ -1,10 +1,10 @@
 /** Step 11's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import type { Facts } from '../steps/created/facts.ts';
 import { closeUp as current } from '../steps/created.tsx';
 
-const requests: readonly Option[] = [
+const requests: readonly ControlOption[] = [
   ['plain', 'plain'],
   ['typo', 'bad image'],
   ['dryRun', 'dry run'],

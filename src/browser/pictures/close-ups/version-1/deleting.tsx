@@ -1,13 +1,13 @@
 /** Step 25's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Slider } from '../kit/controls.tsx';
-import { deletedPods, type Facts, secondsOf } from '../steps/deleting/facts.ts';
+import { Choice, type ControlOption, Slider } from '../kit/controls.tsx';
+import { deletedPods, type Facts, formatWholeSeconds } from '../steps/deleting/facts.ts';
 import { closeUp as current } from '../steps/deleting.tsx';
 
-const inSeconds = (...values: readonly number[]): Option[] =>
+const inSeconds = (...values: readonly number[]): ControlOption[] =>
   values.map((value) => [value, `${value}\u00a0s`]);
 
-const handlers: readonly Option[] = [
+const handlers: readonly ControlOption[] = [
   ['', 'none'],
   ['exit 0', 'exits'],
   ['sleep 10; exit 0', 'saves first'],
@@ -43,7 +43,7 @@ export const closeUp: CloseUp<Facts> = {
         if (stop.effect === 'dropped')
           return hasPreStop ? 'SIGTERM comes later, but still bounces off.' : undefined;
         if (killedAt !== undefined)
-          return `Saving takes 10\u00a0s, and only ${secondsOf(killedAt - stop.at)} were left.`;
+          return `Saving takes 10\u00a0s, and only ${formatWholeSeconds(killedAt - stop.at)} were left.`;
         return hasSaved(facts)
           ? 'It saved. What could hold SIGTERM back?'
           : 'It stopped, but it didn’t save its work.';

@@ -1,10 +1,10 @@
 /** Step 10's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
-import { copiesOf, type Facts } from '../steps/etcd-and-raft/facts.ts';
+import { Choice, type ControlOption, Group, Switch } from '../kit/controls.tsx';
+import { type Facts, votersWithCopy } from '../steps/etcd-and-raft/facts.ts';
 import { closeUp as current } from '../steps/etcd-and-raft.tsx';
 
-const delays: readonly Option[] = [
+const delays: readonly ControlOption[] = [
   [0, 'never'],
   [3, 'after 3 s'],
   [10, 'after 10 s'],
@@ -38,7 +38,7 @@ function hint(facts: Facts): string | undefined {
   const { members, leader, storedAt } = facts;
   if (!leader) return 'nginx has to reach one disk first.';
   if (storedAt === undefined)
-    return copiesOf(facts).length === 1 ? 'One disk has it. What if a second did?' : undefined;
+    return votersWithCopy(facts).length === 1 ? 'One disk has it. What if a second did?' : undefined;
   const isLate = members.some(({ backAt = Number.POSITIVE_INFINITY }) => backAt < storedAt);
   return isLate ? 'It was back before etcd gave up.' : undefined;
 }

@@ -1,10 +1,10 @@
 /** Step 24's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
-import { type Facts, failedIn } from '../steps/first-request/facts.ts';
+import { Choice, type ControlOption, Group, Switch } from '../kit/controls.tsx';
+import { type Facts, failedRequestCount } from '../steps/first-request/facts.ts';
 import { closeUp as current } from '../steps/first-request.tsx';
 
-const ports: readonly Option[] = [
+const ports: readonly ControlOption[] = [
   [80, '80'],
   [8080, '8080'],
 ];
@@ -27,11 +27,11 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Make only some requests fail.',
-      isMet: (facts) => failedIn(facts) > 0 && failedIn(facts) < facts.total.sent,
+      isMet: (facts) => failedRequestCount(facts) > 0 && failedRequestCount(facts) < facts.total.sent,
       finding: 'A rule doesn’t check whether its Pod answers.',
       hint(facts) {
         if (!facts.hasRule) return 'They all failed. Could just one Pod fail?';
-        if (failedIn(facts) > 0) return 'They all failed. Leave a Pod that can answer.';
+        if (failedRequestCount(facts) > 0) return 'They all failed. Leave a Pod that can answer.';
         return facts.backends.some(({ isReady }) => !isReady)
           ? 'That Pod got no rule. Who noticed it?'
           : undefined;

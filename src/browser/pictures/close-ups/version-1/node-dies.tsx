@@ -1,16 +1,21 @@
 /** Step 28's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Slider } from '../kit/controls.tsx';
-import { clock, type Facts, failedNodes, lastIn } from '../steps/node-dies/facts.ts';
+import { Choice, type ControlOption, Slider } from '../kit/controls.tsx';
+import {
+  type Facts,
+  failedNodes,
+  formatMinutesAndSeconds,
+  lastSnapshotOf,
+} from '../steps/node-dies/facts.ts';
 import { closeUp as current } from '../steps/node-dies.tsx';
 
-const failures: readonly Option[] = [
+const failures: readonly ControlOption[] = [
   ['power', 'power'],
   ['network', 'network'],
   ['kubelet', 'kubelet'],
 ];
-const outages: readonly Option[] = [
-  ...[30, 120, 240, 380].map((seconds): Option => [seconds, clock(seconds * 1000)]),
+const outages: readonly ControlOption[] = [
+  ...[30, 120, 240, 380].map((seconds): ControlOption => [seconds, formatMinutesAndSeconds(seconds * 1000)]),
   [3600, '1 hour'],
 ];
 
@@ -28,7 +33,7 @@ export const closeUp: CloseUp<Facts> = {
   goals: [
     {
       text: 'Run three copies, but only briefly.',
-      isMet: (facts) => hasExtra(facts) && lastIn(facts).running === facts.wanted,
+      isMet: (facts) => hasExtra(facts) && lastSnapshotOf(facts).running === facts.wanted,
       finding: 'Only its own kubelet stops an evicted Pod.',
       hint(facts) {
         if (hasExtra(facts)) return 'Three run for good. Who could stop one?';

@@ -1,16 +1,16 @@
 /** Step 22's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, useSettings } from '../kit/controls.tsx';
+import { Choice, type ControlOption, useSettings } from '../kit/controls.tsx';
 import type { Facts } from '../steps/pleg/facts.ts';
 import { closeUp as current } from '../steps/pleg.tsx';
 
-const failureModes: readonly Option[] = [
+const failureModes: readonly ControlOption[] = [
   ['crash', 'crashes'],
   ['hang', 'hangs'],
   ['slow', 'loads 10 s'],
   ['slower', 'loads 20 s'],
 ];
-const probes: readonly Option[] = [
+const probes: readonly ControlOption[] = [
   ['none', 'none'],
   ['readiness', 'readiness'],
   ['liveness', 'liveness'],

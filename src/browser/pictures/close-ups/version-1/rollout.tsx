@@ -1,10 +1,11 @@
 /** Step 27's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { type Option, Slider, Switch } from '../kit/controls.tsx';
-import { type Facts, lostIn, stopsTooSoon } from '../steps/rollout/facts.ts';
+import { type ControlOption, Slider, Switch } from '../kit/controls.tsx';
+import { countLostRequests, type Facts, stopsTooSoon } from '../steps/rollout/facts.ts';
 import { closeUp as current } from '../steps/rollout.tsx';
 
-const seconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value}\u00a0s`]);
+const seconds = (...values: readonly number[]): ControlOption[] =>
+  values.map((value) => [value, `${value}\u00a0s`]);
 
 export const closeUp: CloseUp<Facts> = {
   ...current,
@@ -21,7 +22,9 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Lose requests at the new Pod only.',
       isMet: (facts) =>
-        facts.lost.early > 0 && facts.lost.early === lostIn(facts) && !facts.backends.some(stopsTooSoon),
+        facts.lost.early > 0 &&
+        facts.lost.early === countLostRequests(facts) &&
+        !facts.backends.some(stopsTooSoon),
       finding: 'A Pod can get its rule before it listens.',
       hint({ lost, backends }) {
         if (lost.early > 0) return 'The old Pod still stops too soon.';

@@ -1,10 +1,10 @@
 /** Step 17's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
 import { type Facts, hasExited } from '../steps/run-pod-sandbox/facts.ts';
 import { closeUp as current } from '../steps/run-pod-sandbox.tsx';
 
-const victims: readonly Option[] = [
+const victims: readonly ControlOption[] = [
   ['', 'nothing'],
   ['nginx', 'nginx'],
   ['pause', 'pause'],

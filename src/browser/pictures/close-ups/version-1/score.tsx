@@ -1,10 +1,10 @@
 /** Step 14's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { type Option, Slider } from '../kit/controls.tsx';
+import { type ControlOption, Slider } from '../kit/controls.tsx';
 import type { Facts } from '../steps/score/facts.ts';
 import { closeUp as current } from '../steps/score.tsx';
 
-const weights = (...values: readonly number[]): Option[] =>
+const weights = (...values: readonly number[]): ControlOption[] =>
   values.map((weight) => [weight, weight === 0 ? 'off' : `×${weight}`]);
 
 export const closeUp: CloseUp<Facts> = {

@@ -1,11 +1,12 @@
 /** Step 23's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { type Option, Slider, Switch } from '../kit/controls.tsx';
-import { type Facts, lostOf, unusedOf } from '../steps/status-patch/facts.ts';
+import { type ControlOption, Slider, Switch } from '../kit/controls.tsx';
+import { answeredWhileNotReady, type Facts, failedWhileReady } from '../steps/status-patch/facts.ts';
 import { reportStops } from '../steps/status-patch/stops.tsx';
 import { closeUp as current } from '../steps/status-patch.tsx';
 
-const inSeconds = (...values: readonly number[]): Option[] => values.map((value) => [value, `${value} s`]);
+const inSeconds = (...values: readonly number[]): ControlOption[] =>
+  values.map((value) => [value, `${value} s`]);
 
 export const closeUp: CloseUp<Facts> = {
   ...current,
@@ -23,11 +24,12 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Get a slow nginx Ready on time.',
       isMet: (facts) =>
-        facts.visits.some(({ wasReady }) => !wasReady) && lostOf(facts).length + unusedOf(facts).length === 0,
+        facts.visits.some(({ wasReady }) => !wasReady) &&
+        failedWhileReady(facts).length + answeredWhileNotReady(facts).length === 0,
       finding: 'Frequent probes keep Ready up to date.',
       hint(facts) {
-        if (lostOf(facts).length > 0) return 'Ready came too early. What could check?';
-        if (unusedOf(facts).length > 0) return 'Ready came late. What did it wait for?';
+        if (failedWhileReady(facts).length > 0) return 'Ready came too early. What could check?';
+        if (answeredWhileNotReady(facts).length > 0) return 'Ready came late. What did it wait for?';
         return facts.hasProbe && facts.visits.length > 0
           ? 'nginx is so quick that none would fail.'
           : undefined;

@@ -1,10 +1,10 @@
 /** Step 16's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option, Switch } from '../kit/controls.tsx';
-import { type Facts, gapOf } from '../steps/sync-pod/facts.ts';
+import { Choice, type ControlOption, Switch } from '../kit/controls.tsx';
+import { type Facts, firstIncompletePhase } from '../steps/sync-pod/facts.ts';
 import { closeUp as current, GOAL_MILLIS, isFast } from '../steps/sync-pod.tsx';
 
-const configMaps: readonly Option[] = [
+const configMaps: readonly ControlOption[] = [
   ['none', 'none'],
   ['mounted', 'missing ConfigMap'],
 ];
@@ -27,7 +27,7 @@ export const closeUp: CloseUp<Facts> = {
       finding: 'No volume, no wait.',
       hint(facts) {
         if (facts.mountError) return 'One missing volume holds up everything.';
-        if (gapOf(facts) || facts.hasDownloaded) return undefined;
+        if (firstIncompletePhase(facts) || facts.hasDownloaded) return undefined;
         return isFast(facts)
           ? 'That’s two changes. One is enough.'
           : 'Close. Which slice is still the largest?';

@@ -1,10 +1,10 @@
 /** Step 9's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, Group, type Option, Switch } from '../kit/controls.tsx';
+import { Choice, type ControlOption, Group, Switch } from '../kit/controls.tsx';
 import { type Facts, isClosed } from '../steps/validating-admission/facts.ts';
 import { onePod } from '../steps/validating-admission.tsx';
 
-const levels: readonly Option[] = [
+const levels: readonly ControlOption[] = [
   ['privileged', 'off'],
   ['baseline', 'baseline'],
   ['restricted', 'restricted'],

@@ -1,17 +1,17 @@
 /** Step 12's close-up for version 1 embeds (/embed/NAME/). Its program, controls and goal must not change. */
 import type { CloseUp } from '../close-up.ts';
-import { Choice, type Option } from '../kit/controls.tsx';
-import { type Facts, readerOf } from '../steps/watch-fan-out/facts.ts';
+import { Choice, type ControlOption } from '../kit/controls.tsx';
+import { type Facts, readerWatchOf } from '../steps/watch-fan-out/facts.ts';
 import { closeUp as current } from '../steps/watch-fan-out.tsx';
 
-const selectors: readonly Option[] = [
+const selectors: readonly ControlOption[] = [
   ['', 'all'],
   ['spec.nodeName=', 'no node'],
   ['spec.nodeName=node-1', 'node-1'],
   ['status.phase=Pending', 'Pending'],
 ];
 
-const connections: readonly Option[] = [
+const connections: readonly ControlOption[] = [
   ['stays', 'stays open'],
   ['restarts', 'restarts'],
   ['resumes', 'resumes'],
@@ -31,7 +31,7 @@ export const closeUp: CloseUp<Facts> = {
     {
       text: 'Learn late that nginx left your filter.',
       isMet: (facts) =>
-        readerOf(facts)?.deliveries.some(({ type, wasAway }) => wasAway && type === 'DELETED') ?? false,
+        readerWatchOf(facts)?.deliveries.some(({ type, wasAway }) => wasAway && type === 'DELETED') ?? false,
       finding: 'A resumed watch catches up.',
       hint,
     },
@@ -39,7 +39,7 @@ export const closeUp: CloseUp<Facts> = {
 };
 
 function hint(facts: Facts): string | undefined {
-  const { deliveries = [] } = readerOf(facts) ?? {};
+  const { deliveries = [] } = readerWatchOf(facts) ?? {};
   const away = deliveries.filter(({ wasAway }) => wasAway);
   const isDeleted = deliveries.some(({ type }) => type === 'DELETED');
   if (away.length === 0) return isDeleted ? 'That one came on time. Interrupt your watch.' : undefined;

@@ -1,7 +1,7 @@
 /** The Filter workbench: step 13's picture, with a goal that's checked over 30 busy days. */
 import { isSafeDay } from '../../../../explain/questions/comparison.ts';
 import { closeUp as lesson } from '../steps/filter.tsx';
-import { dayGoal } from '../steps/scheduling/day/goal.ts';
+import { createDayGoal } from '../steps/scheduling/day/goal.ts';
 
 export const closeUp: typeof lesson = {
   ...lesson,
@@ -10,7 +10,7 @@ export const closeUp: typeof lesson = {
   Controls: () => null,
   goals: [
     {
-      ...dayGoal(
+      ...createDayGoal(
         'Fit all Pods on 27 of 30 days, with each app in two zones.',
         'every Pod fits and each app has two zones',
         isSafeDay,

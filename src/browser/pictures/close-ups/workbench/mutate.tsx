@@ -1,13 +1,13 @@
 /** The Mutate workbench: step 7's table of requests, with its own controls and goal. */
 import { Switch } from '../kit/controls.tsx';
 import { oneOf } from '../places/lines.ts';
-import { mapped, type Place, type Places, Unsure } from '../places/place.ts';
-import { sendLine } from '../steps/admission/send-line.ts';
-import { LIMIT } from '../steps/mutating-admission/limits-goal.ts';
+import { AmbiguousSettingError, mapPlace, type Place, type Places } from '../places/place.ts';
+import { sendEachSettings } from '../steps/admission/send-line.ts';
+import { MEMORY_LIMIT } from '../steps/mutating-admission/limits-goal.ts';
 import { webhookSettings } from '../steps/mutating-admission/settings.ts';
 import { closeUp as lesson } from '../steps/mutating-admission.tsx';
 
-const hasWebhook = mapped(
+const hasWebhook = mapPlace(
   oneOf({ on: 'mutating: [webhook]', off: 'mutating: []' }),
   (name) => name === 'on',
   (isOn) => (isOn ? 'on' : 'off'),
@@ -17,12 +17,12 @@ const reinvokes: Place = {
   ...webhookSettings['reinvokes'],
   find(text) {
     const setting = webhookSettings['reinvokes']?.find(text);
-    if (!setting) throw new Unsure("needs reinvocationPolicy: 'IfNeeded' in your webhook");
+    if (!setting) throw new AmbiguousSettingError("needs reinvocationPolicy: 'IfNeeded' in your webhook");
     return setting;
   },
 };
 
-const places: Places = { ...sendLine, ...webhookSettings, reinvokes, hasWebhook };
+const places: Places = { ...sendEachSettings, ...webhookSettings, reinvokes, hasWebhook };
 
 export const closeUp: typeof lesson = {
   ...lesson,
@@ -40,7 +40,7 @@ export const closeUp: typeof lesson = {
   ),
   goals: [
     {
-      text: `Give each container a memory limit of ${LIMIT}, unless it has one.`,
+      text: `Give each container a memory limit of ${MEMORY_LIMIT}, unless it has one.`,
       number: 2,
       isMet: ({ judgments }) => judgments['limits']?.isMet === true,
       finding: 'The init container got a limit too, and the Pod named digest kept its own.',

@@ -1,11 +1,11 @@
 /** The Score workbench: step 14's picture, with goals that are checked over 30 busy days. */
 import { isLeanDay } from '../../../../explain/questions/comparison.ts';
 import { Slider } from '../kit/controls.tsx';
-import { dayGoal } from '../steps/scheduling/day/goal.ts';
+import { createDayGoal } from '../steps/scheduling/day/goal.ts';
 import { pluginSettings } from '../steps/score/settings.ts';
 import { closeUp as lesson, weights } from '../steps/score.tsx';
 
-const roomForMl = dayGoal(
+const roomForMl = createDayGoal(
   'Fit all Pods on 27 of 30 days.',
   'every Pod fits',
   ({ pending, waiting }) => pending + waiting === 0,
@@ -23,7 +23,7 @@ export const closeUp: typeof lesson = {
       idea: 'What if the small nodes filled up first?',
     },
     {
-      ...dayGoal(
+      ...createDayGoal(
         'On 27 of 30 days, fit every Pod on four nodes, with each app in two zones.',
         'four nodes are enough and each app has two zones',
         isLeanDay,

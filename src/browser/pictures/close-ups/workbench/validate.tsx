@@ -1,18 +1,18 @@
 /** The Validate workbench: step 9's table of requests, with its own controls and goal. */
 import { Choice, Switch } from '../kit/controls.tsx';
-import { codeOf } from '../places/code.ts';
+import { scanCode } from '../places/code.ts';
 import { formatLiteral } from '../places/constants.ts';
 import { literal } from '../places/literal.ts';
 import type { Place } from '../places/place.ts';
-import { sendLine } from '../steps/admission/send-line.ts';
+import { sendEachSettings } from '../steps/admission/send-line.ts';
 import { ruleSettings } from '../steps/validating-admission/settings.ts';
 import { closeUp as lesson, levels } from '../steps/validating-admission.tsx';
 
 /** Adds the `podSecurity` option to a program that lacks it, such as one carried over from the lesson. */
 const newLevel: Place = {
   find(text) {
-    const code = codeOf(text);
-    const options = code.only(code.matches('admission: {').filter(({ isCode }) => isCode));
+    const code = scanCode(text);
+    const options = code.uniqueMatch(code.matches('admission: {').filter(({ isCode }) => isCode));
     return (
       options && {
         value: 'privileged',
@@ -36,7 +36,7 @@ const hasWebhook: Place = { ...literal('const hasWebhook = '), keepsTab: true, i
 export const closeUp: typeof lesson = {
   ...lesson,
   program: 'workbench/validate.ts',
-  settings: { ...sendLine, ...ruleSettings, level, hasWebhook },
+  settings: { ...sendEachSettings, ...ruleSettings, level, hasWebhook },
   Controls: () => (
     <>
       <Switch setting="readsInit" label="second rule" />

@@ -1,31 +1,33 @@
 import { memo } from '../../shapes/memo.tsx';
 import { Process } from '../../shapes/process.tsx';
-import type { Row } from './census.ts';
+import type { BoardRow } from './census.ts';
 
 /** The board's dimensions, in px. Keep them in sync with world.css. */
 export const BOARD = { width: 290, row: 21, padding: 24 };
 
 /** An overlay that lists workloads, budgets and Services. Each workload has the same letter as its Pods. */
-export const Board = memo<{ rows: readonly Row[]; letters: readonly (string | undefined)[]; most: number }>(
-  ({ rows, letters, most }) => {
-    const shown = rows.length > most ? rows.slice(0, most - 1) : rows;
-    return (
-      <ul class="world-board">
-        {shown.map(({ uid, kind, name, says, isBad, isChild, isOld }, row) => (
-          <li key={uid} data-tone={isBad ? 'bad' : 'quiet'} data-child={isChild ? '' : undefined}>
-            {letters[row] && (
-              <svg viewBox="-9 -18 18 18" role="img" aria-label={`Pods marked ${letters[row]}`}>
-                <Process tone="good" radius={9} letter={letters[row]} isPale={isOld} />
-              </svg>
-            )}
-            <span title={name}>
-              {isOld ? `old ${kind}` : kind} {!isChild && <b>{name}</b>}
-            </span>
-            <span>{says}</span>
-          </li>
-        ))}
-        {shown !== rows && <li>and {rows.length - shown.length} more</li>}
-      </ul>
-    );
-  },
-);
+export const Board = memo<{
+  rows: readonly BoardRow[];
+  letters: readonly (string | undefined)[];
+  most: number;
+}>(({ rows, letters, most }) => {
+  const shown = rows.length > most ? rows.slice(0, most - 1) : rows;
+  return (
+    <ul class="world-board">
+      {shown.map(({ uid, kind, name, says, isBad, isChild, isOld }, row) => (
+        <li key={uid} data-tone={isBad ? 'bad' : 'quiet'} data-child={isChild ? '' : undefined}>
+          {letters[row] && (
+            <svg viewBox="-9 -18 18 18" role="img" aria-label={`Pods marked ${letters[row]}`}>
+              <Process tone="good" radius={9} letter={letters[row]} isPale={isOld} />
+            </svg>
+          )}
+          <span title={name}>
+            {isOld ? `old ${kind}` : kind} {!isChild && <b>{name}</b>}
+          </span>
+          <span>{says}</span>
+        </li>
+      ))}
+      {shown !== rows && <li>and {rows.length - shown.length} more</li>}
+    </ul>
+  );
+});

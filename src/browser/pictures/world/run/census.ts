@@ -3,7 +3,7 @@ import type { KubeObject, Pod } from '#engine';
 import { isPod, isReady, type PodState, stateOf } from '../../../../explain/questions/pod-state.ts';
 
 /** The cluster's raw state. */
-export interface Stored {
+export interface ClusterSnapshot {
   /** The objects by their etcd key, in order of creation. */
   readonly objects: ReadonlyMap<string, KubeObject>;
   /** The nodes and components that are cut off or stopped. */
@@ -35,7 +35,7 @@ export interface CountedNode {
 }
 
 /** A row in the picture's status board: a Pod owner, a disruption budget or a Service. */
-export interface Row {
+export interface BoardRow {
   readonly uid: string;
   readonly kind: string;
   readonly name: string;
@@ -49,7 +49,7 @@ export interface Row {
 export interface Census {
   readonly nodes: readonly CountedNode[];
   readonly pods: readonly CountedPod[];
-  readonly rows: readonly Row[];
+  readonly rows: readonly BoardRow[];
   readonly faults: ReadonlySet<string>;
 }
 
@@ -77,7 +77,7 @@ const ownerOf = ({ metadata: { ownerReferences = [] } }: KubeObject): string | u
 const revisionOf = ({ metadata }: KubeObject): number =>
   Number(metadata.annotations?.['deployment.kubernetes.io/revision'] ?? 0);
 
-export function censusOf({ objects, faults, requests }: Stored): Census {
+export function buildCensus({ objects, faults, requests }: ClusterSnapshot): Census {
   const all: InspectedObject[] = [...objects.values()];
   const stored = [...objects.values()].filter(isPod);
   const parents = new Set(all.map(ownerOf));
@@ -113,13 +113,13 @@ export function censusOf({ objects, faults, requests }: Stored): Census {
   const rowOf = (
     { kind, metadata: { uid = '', name = '' } }: InspectedObject,
     says: string,
-    more: Partial<Row> = {},
-  ): Row => ({ uid, kind, name, says, isBad: false, isChild: false, isOld: old.has(uid), ...more });
+    more: Partial<BoardRow> = {},
+  ): BoardRow => ({ uid, kind, name, says, isBad: false, isChild: false, isOld: old.has(uid), ...more });
   const childrenOf = (owner: InspectedObject): InspectedObject[] =>
     owners.filter((other) => ownerOf(other) === owner.metadata.uid);
   const podsOf = (owner: InspectedObject): CountedPod[] =>
     pods.filter((pod) => [owner, ...childrenOf(owner)].some(({ metadata }) => metadata.uid === pod.owner));
-  const ownerRow = (owner: InspectedObject, isChild: boolean): Row => {
+  const ownerRow = (owner: InspectedObject, isChild: boolean): BoardRow => {
     const count = (state: PodState): number => podsOf(owner).filter((pod) => pod.state === state).length;
     const wants = owner.spec?.replicas ?? owner.status?.desiredNumberScheduled;
     const says =

@@ -1,10 +1,10 @@
 /** Picks the events of a run that are worth animating, and describes each one. */
 
 import type { KubeObject, Pod, TraceEvent } from '#engine';
-import { conditionOf, isPod, stateOf, troubleOf } from '../../../../explain/questions/pod-state.ts';
+import { conditionOf, failureReasonOf, isPod, stateOf } from '../../../../explain/questions/pod-state.ts';
 import { causesOf, type Run } from '../../../../explain/questions/run.ts';
 
-export interface Change {
+export interface ClusterChange {
   /** The event's position in the trace, counting from 1. */
   readonly position: number;
   readonly at: number;
@@ -31,7 +31,7 @@ export interface Change {
   readonly pod?: string | undefined;
 }
 
-type ChangeText = Pick<Change, 'does' | 'name' | 'isBad'>;
+type ChangeText = Pick<ClusterChange, 'does' | 'name' | 'isBad'>;
 
 /**
  * Matches the keys of kubeadm's objects in kube-system. The picture draws the control plane as buildings
@@ -59,7 +59,7 @@ function describePodChange(before: Pod, after: Pod): ChangeText | undefined {
   if (state === stateOf(before)) return undefined;
   if (state === 'stopping') return { does: 'asks # to stop', name: 'Stopping' };
   if (state === 'unschedulable') return { does: 'finds no node for #', name: 'No node', isBad: true };
-  if (state === 'failing') return { does: `reports ${troubleOf(after)}`, name: 'Failing', isBad: true };
+  if (state === 'failing') return { does: `reports ${failureReasonOf(after)}`, name: 'Failing', isBad: true };
   return { does: `reports # as ${state}`, name: state.replace(/^./, (letter) => letter.toUpperCase()) };
 }
 
@@ -112,7 +112,11 @@ function findSender(run: Run, event: TraceEvent): { by: string; method: string; 
  * Returns the change that the event at `position` made, if it's worth showing.
  * @param before the object that a write replaced
  */
-export function changeOf(run: Run, position: number, before: KubeObject | undefined): Change | undefined {
+export function readChange(
+  run: Run,
+  position: number,
+  before: KubeObject | undefined,
+): ClusterChange | undefined {
   const event = run.events[position - 1];
   if (!event) return undefined;
   const when = { position, at: event.at };
@@ -220,7 +224,7 @@ const controllerNames: Readonly<Record<string, string>> = {
 };
 
 /** Formats `Change.by` as a sentence's subject, such as "The ReplicaSet controller". */
-export function subjectOf(by: string): string {
+export function formatActor(by: string): string {
   if (by === 'kubectl' || by === '') return by;
   if (by.startsWith('kubelet/')) return 'The kubelet';
   if (by.startsWith('controller/')) return 'Your controller';
@@ -231,7 +235,7 @@ export function subjectOf(by: string): string {
  * Builds a caption for the last failure in `changes`, or else the last change. Similar changes are counted,
  * as in "creates 3 Pods".
  */
-export function sentenceOf(changes: readonly Change[]): readonly [subject: string, rest: string] {
+export function describeChanges(changes: readonly ClusterChange[]): readonly [subject: string, rest: string] {
   const last = changes.findLast(({ isBad }) => isBad) ?? changes.at(-1);
   if (!last) return ['', ''];
   const alike = changes.filter(({ does, kind }) => does === last.does && kind === last.kind);
@@ -239,5 +243,5 @@ export function sentenceOf(changes: readonly Change[]): readonly [subject: strin
   const does = count > 1 ? last.does.replace(/^# is /, '# are ').replace(/^(# \w+)s$/, '$1') : last.does;
   const rest = does.replace('#', () => (count > 1 ? `${count} ${last.kind}s` : last.object));
   const areMany = last.by.startsWith('kubelet/') && alike.some(({ by }) => by !== last.by);
-  return areMany ? ['The kubelets', rest.replace(/^(\w+)s /, '$1 ')] : [subjectOf(last.by), rest];
+  return areMany ? ['The kubelets', rest.replace(/^(\w+)s /, '$1 ')] : [formatActor(last.by), rest];
 }

@@ -7,9 +7,9 @@ import type { KubeObject } from '#engine';
 import type { Run } from '../../../../explain/questions/run.ts';
 import type { Stop } from '../../clock/clock.ts';
 import { between, clamp, mix } from '../../clock/motion.ts';
-import { type Layout, layoutOf } from '../layout.ts';
-import { type Census, type CountedPod, censusOf, type Stored } from './census.ts';
-import { type Change, changeOf, isNoise, sentenceOf } from './changes.ts';
+import { buildWorldLayout, type WorldLayout } from '../layout.ts';
+import { buildCensus, type Census, type ClusterSnapshot, type CountedPod } from './census.ts';
+import { type ClusterChange, describeChanges, isNoise, readChange } from './changes.ts';
 
 export interface FilmStop extends Stop {
   /** The number of trace events up to this stop. `at` is the simulated time, in microseconds. */
@@ -17,7 +17,7 @@ export interface FilmStop extends Stop {
   readonly at: number;
   /** What has just happened, as a sentence. */
   readonly caption: string;
-  readonly changes: readonly Change[];
+  readonly changes: readonly ClusterChange[];
   readonly census: Census;
   /** Where each Pod stands on its node. It keeps its place until it's gone. */
   readonly places: ReadonlyMap<string, number>;
@@ -25,7 +25,7 @@ export interface FilmStop extends Stop {
 
 export interface Film {
   readonly stops: readonly FilmStop[];
-  readonly layout: Layout;
+  readonly layout: WorldLayout;
   /** How many Pods each node has room for. */
   readonly room: number;
   readonly etcdMembers: number;
@@ -47,10 +47,10 @@ const TARGET_SECONDS = 30;
 const STOP_SECONDS = 2.4;
 
 /** Builds a run's film. `from` is the trace position to start at, such as where the last command began. */
-export function filmOf(run: Run, from = 0): Film {
-  const changes: Change[] = [];
+export function buildFilm(run: Run, from = 0): Film {
+  const changes: ClusterChange[] = [];
   walk(run, (position, before) => {
-    const change = position > from && changeOf(run, position, before);
+    const change = position > from && readChange(run, position, before);
     if (change) changes.push(change);
   });
   const fine = batchChanges(changes, true);
@@ -61,7 +61,7 @@ export function filmOf(run: Run, from = 0): Film {
   const censuses: Census[] = [];
   walk(run, (position, _, stored) => {
     if (position === positions[censuses.length])
-      censuses.push(censusOf({ ...stored, faults: new Set(stored.faults) }));
+      censuses.push(buildCensus({ ...stored, faults: new Set(stored.faults) }));
   });
 
   const seconds = clamp(TARGET_SECONDS / batches.length, STOP_SECONDS / 2, STOP_SECONDS);
@@ -70,7 +70,7 @@ export function filmOf(run: Run, from = 0): Film {
     const batch = batches[index] ?? [];
     places = assignPlaces(census.pods, places, censuses[index - 1]?.pods ?? []);
     const position = positions[index] ?? 0;
-    const caption = index ? `${sentenceOf(batch).join(' ').trim()}.` : '';
+    const caption = index ? `${describeChanges(batch).join(' ').trim()}.` : '';
     const at = batch.at(-1)?.at ?? run.events[position]?.at ?? 0;
     return {
       name: batch.at(-1)?.name ?? 'Start',
@@ -88,7 +88,7 @@ export function filmOf(run: Run, from = 0): Film {
   const owners = [...new Set(pods.map(({ owner }) => owner))];
   return {
     stops,
-    layout: layoutOf(
+    layout: buildWorldLayout(
       [...nodes.values()].map(({ name, isControlPlane }) => ({
         name,
         isSmall: isControlPlane && !pods.some(({ node }) => node === name),
@@ -136,7 +136,7 @@ export function positionAt({ stops }: Film, time: number): number {
  */
 function walk(
   { events, untraced }: Run,
-  visit: (position: number, before: KubeObject | undefined, stored: Stored) => void,
+  visit: (position: number, before: KubeObject | undefined, stored: ClusterSnapshot) => void,
 ): void {
   const objects = new Map<string, KubeObject>();
   const faults = new Set<string>();
@@ -169,8 +169,8 @@ function walk(
  * Groups changes into one batch per stop. Near-simultaneous changes to different objects of a kind share a
  * batch. With `isFine`, they must also be the same action.
  */
-function batchChanges(changes: readonly Change[], isFine: boolean): Change[][] {
-  const batches: Change[][] = [];
+function batchChanges(changes: readonly ClusterChange[], isFine: boolean): ClusterChange[][] {
+  const batches: ClusterChange[][] = [];
   const seen = new Set<string>();
   for (const change of changes) {
     const batch = batches.at(-1);

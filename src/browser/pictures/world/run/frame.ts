@@ -8,16 +8,16 @@ import { between, clamp, ease, mix, pop } from '../../clock/motion.ts';
 import { shifted } from '../../shapes/projection.ts';
 import { inPlot, middleOf, networkBetween, placeOf } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
-import { DECK, DISK, type Layout, plotOf, TOWER, TOWER_RADIUS } from '../layout.ts';
-import { screenLinesOf } from '../scenery/outside.tsx';
+import { DECK, DISK, plotOf, TOWER, TOWER_RADIUS, type WorldLayout } from '../layout.ts';
+import { wrapForScreen } from '../scenery/outside.tsx';
 import { emptyState, type SmallPod, type WorldState } from '../state.ts';
 import { sendCopy, sendWrite } from '../traffic.ts';
 import { wayThrough } from '../way.ts';
 import type { Census } from './census.ts';
-import type { Change } from './changes.ts';
+import type { ClusterChange } from './changes.ts';
 import type { Film, FilmStop } from './film.ts';
-import { labelsOf } from './labels.ts';
-import { MOST_WAITING, stationOf, waitingAt, watcherOf } from './places.ts';
+import { buildRunLabels } from './labels.ts';
+import { MAX_WAITING, stationOf, waitingAt, watcherOf } from './places.ts';
 
 /** The fraction of the transition between two stops at which the writes reach etcd. */
 const STORED_AT = 0.6;
@@ -49,7 +49,7 @@ export function frameAt(film: Film, time: number): RunFrame {
   const share = clamp(time - index + 1);
   const { census, at: now } = share < STORED_AT ? before : after;
   const state = { ...emptyState(), hasRegistry: false };
-  state.screen = screenLinesOf(
+  state.screen = wrapForScreen(
     film.commands.findLast(({ position }) => position <= after.position)?.line ?? '',
   );
   state.disks = Array<number>(film.etcdMembers).fill(0);
@@ -58,7 +58,7 @@ export function frameAt(film: Film, time: number): RunFrame {
     for (const { id } of film.layout.controllers) state.stopped.add(id);
   drawNodes(state, film, before, after, share);
   const waiting = census.pods.filter(({ node, state }) => !node && state !== 'finished');
-  for (const [place, { id, state: podState }] of waiting.slice(0, MOST_WAITING).entries())
+  for (const [place, { id, state: podState }] of waiting.slice(0, MAX_WAITING).entries())
     state.movers.push({
       key: id,
       at: waitingAt(place, waiting.length),
@@ -85,7 +85,7 @@ export function frameAt(film: Film, time: number): RunFrame {
   const drawn = after.changes.filter((_, each) => (after.changes.length - 1 - each) % step === 0);
   for (const [order, change] of drawn.entries())
     drawChange(state, film.layout, change, share, drawn.length > 1 ? order / (drawn.length - 1) : 1);
-  return { state, census, now, labels: labelsOf(film.layout, after.changes, census, waiting) };
+  return { state, census, now, labels: buildRunLabels(film.layout, after.changes, census, waiting) };
 }
 
 function drawNodes(state: WorldState, film: Film, before: FilmStop, after: FilmStop, share: number): void {
@@ -136,7 +136,13 @@ function drawNodes(state: WorldState, film: Film, before: FilmStop, after: FilmS
 }
 
 /** Adds a change's traffic to the frame. `order` staggers a stop's changes, from 0 (first) to 1 (last). */
-function drawChange(state: WorldState, layout: Layout, change: Change, share: number, order: number): void {
+function drawChange(
+  state: WorldState,
+  layout: WorldLayout,
+  change: ClusterChange,
+  share: number,
+  order: number,
+): void {
   const { by, sends, refusal, isBad, position } = change;
   const key = `change ${position}`;
   if (sends === 'request')
@@ -180,8 +186,8 @@ function drawChange(state: WorldState, layout: Layout, change: Change, share: nu
 
 function drawRequest(
   state: WorldState,
-  layout: Layout,
-  { node, pod, position, isBad }: Change,
+  layout: WorldLayout,
+  { node, pod, position, isBad }: ClusterChange,
   share: number,
 ): void {
   const from = plotOf(layout, node);

@@ -1,10 +1,10 @@
 import { type ScreenPoint, shifted } from '../../shapes/projection.ts';
 import { floorOf, inPlot, middleOf } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
-import { ETCD, type Layout, type Plot, plotOf, type Station } from '../layout.ts';
+import { ETCD, type Plot, plotOf, type Station, type WorldLayout } from '../layout.ts';
 import { TOWER_TOP } from '../scenery/api-server.tsx';
 import type { Census, CountedPod } from './census.ts';
-import { type Change, sentenceOf } from './changes.ts';
+import { type ClusterChange, describeChanges } from './changes.ts';
 import { stationOf, waitingAt } from './places.ts';
 
 function plotLabel(plot: Plot, { nodes, pods }: Census): Label {
@@ -31,7 +31,7 @@ function plotLabel(plot: Plot, { nodes, pods }: Census): Label {
 }
 
 /** Returns the offset that puts the acting component's label over empty ground. */
-function offsetFor(layout: Layout, by: string): ScreenPoint {
+function offsetFor(layout: WorldLayout, by: string): ScreenPoint {
   const actor = stationOf(layout, by);
   if (by === 'kubectl') return [40, -190];
   if (actor?.tone === 'kubelet') return [-60, -70];
@@ -39,16 +39,16 @@ function offsetFor(layout: Layout, by: string): ScreenPoint {
   return actor === layout.controllers[1] ? [200, -26] : [-60, -56];
 }
 
-export function labelsOf(
-  layout: Layout,
-  changes: readonly Change[],
+export function buildRunLabels(
+  layout: WorldLayout,
+  changes: readonly ClusterChange[],
   census: Census,
   waiting: readonly CountedPod[],
 ): Label[] {
   const last = changes.findLast(({ isBad }) => isBad) ?? changes.at(-1);
   const actor = last && stationOf(layout, last.by);
   const plot = plotOf(layout, last?.node);
-  const [subject, rest] = sentenceOf(changes);
+  const [subject, rest] = describeChanges(changes);
   const labels: (Label | false | undefined)[] = [
     last && {
       tone: last.isBad ? 'bad' : last.by.startsWith('controller/') ? 'reader' : (actor?.tone ?? 'kubectl'),

@@ -1,15 +1,15 @@
 import { type Point, shifted, sideways } from '../../shapes/projection.ts';
-import { type Layout, plotOf, type Station, scoreAt } from '../layout.ts';
-import type { Change } from './changes.ts';
+import { plotOf, type Station, scoreAt, type WorldLayout } from '../layout.ts';
+import type { ClusterChange } from './changes.ts';
 
-export const MOST_WAITING = 8;
+export const MAX_WAITING = 8;
 
 /** Returns the position of an unscheduled Pod in the queue beside the scheduler. */
 export const waitingAt = (place: number, count: number): Point =>
-  sideways(shifted(scoreAt(0), 20, 40), place * Math.min(46, 170 / Math.min(count, MOST_WAITING)));
+  sideways(shifted(scoreAt(0), 20, 40), place * Math.min(46, 170 / Math.min(count, MAX_WAITING)));
 
 /** Returns a component's tower. Controllers share two towers, and those that create Pods use the second. */
-export function stationOf(layout: Layout, by: string): Station | undefined {
+export function stationOf(layout: WorldLayout, by: string): Station | undefined {
   if (by === 'scheduler') return layout.scheduler;
   if (by.startsWith('kubelet/')) return plotOf(layout, by.slice('kubelet/'.length))?.kubelet;
   if (by === 'kubectl' || by === '') return undefined;
@@ -17,7 +17,7 @@ export function stationOf(layout: Layout, by: string): Station | undefined {
 }
 
 /** The watcher that has work to do after a change. */
-export function watcherOf(layout: Layout, { kind, node, name, by }: Change): Station | undefined {
+export function watcherOf(layout: WorldLayout, { kind, node, name, by }: ClusterChange): Station | undefined {
   if (kind === 'Pod' && !node) return name === 'Pod' ? layout.scheduler : undefined;
   if (kind === 'Pod')
     return by.startsWith('kubelet/') || name === 'Deleted'

@@ -4,15 +4,15 @@
  */
 import type { ComponentChildren } from 'preact';
 import { useRef } from 'preact/hooks';
-import { timeWords } from '../../../../runtime/time-words.ts';
+import { formatClusterTime } from '../../../../runtime/format-time.ts';
 import { useSize } from '../../../base/dom/use-size.ts';
 import type { Clock } from '../../clock/clock.ts';
 import { shifted } from '../../shapes/projection.ts';
-import { cameraOn, clusterShot } from '../camera.ts';
+import { clusterShot, fitCamera } from '../camera.ts';
 import { placeLabels } from '../labels.ts';
 import { Labels, Scenery } from '../picture.tsx';
 import { BOARD, Board } from './board.tsx';
-import type { Census, Row } from './census.ts';
+import type { BoardRow, Census } from './census.ts';
 import type { Film } from './film.ts';
 import { frameAt } from './frame.ts';
 
@@ -30,7 +30,8 @@ const MAX_ROWS = 6;
 export function WorldAt({ film, time = film.stops.length, width, height }: WorldAtProps): ComponentChildren {
   const { state, labels, census, now } = frameAt(film, time);
   // If all Pods have one owner (so there are no letters), hide child rows, which would repeat their parent's.
-  const rowsOf = ({ rows }: Census): Row[] => rows.filter(({ isChild }) => !isChild || film.letters.size > 0);
+  const rowsOf = ({ rows }: Census): BoardRow[] =>
+    rows.filter(({ isChild }) => !isChild || film.letters.size > 0);
   const rows = rowsOf(census);
   const isSmall = width < 560 || height < 400;
   const most = isSmall ? MAX_ROWS - 2 : MAX_ROWS;
@@ -46,7 +47,7 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
   ];
   // A small map has no room for the edges of the land.
   if (!isSmall) shot.push([-326, -78, 0], [end[0] - 24, end[1] - 24, 0], [-20, end[1] - 23, -24]);
-  const camera = cameraOn(shot, {
+  const camera = fitCamera(shot, {
     left: 4,
     top: Math.min(top, height / 3),
     right: width - 10,
@@ -81,7 +82,7 @@ export function WorldAt({ film, time = film.stops.length, width, height }: World
       {rows.length > 0 && (
         <Board rows={rows} letters={rows.map(({ uid }) => film.letters.get(uid))} most={most} />
       )}
-      <p class="world-time">+{timeWords(now - (film.stops[0]?.at ?? 0))}</p>
+      <p class="world-time">+{formatClusterTime(now - (film.stops[0]?.at ?? 0))}</p>
     </div>
   );
 }

@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../clock/motion.ts';
-import { Block, Line, repeated, Shadow } from '../../shapes/block.tsx';
+import { Block, Line, repeatPath, Shadow } from '../../shapes/block.tsx';
 import { ServerTower } from '../../shapes/buildings.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { KEY_SIGN } from '../../shapes/node-parts.tsx';
@@ -86,7 +86,7 @@ export const Hall = memo<object>(() => {
           fill="var(--base-front)"
         />
         <path
-          d={repeated(6, (bay) => `M${GATES[0] + 28 + bay * 62}-22v-24a10 10 0 0 1 20 0v24Z`)}
+          d={repeatPath(6, (bay) => `M${GATES[0] + 28 + bay * 62}-22v-24a10 10 0 0 1 20 0v24Z`)}
           fill="var(--base-top)"
         />
       </g>
@@ -136,7 +136,7 @@ export const TowerAndGates = memo<object>(() => (
 export const GateSigns = memo<{ passed: number; rejecting: number | undefined }>(({ passed, rejecting }) =>
   GATES.map((u, gate): ComponentChildren => {
     const tone = gate === rejecting ? 'bad' : gate < passed ? 'good' : 'server';
-    const bars = repeated(5, (bar) =>
+    const bars = repeatPath(5, (bar) =>
       pathThrough([
         [u, bar * 18 - 34, DECK + 2],
         [u, bar * 18 - 34, ROOF - 2],

@@ -6,14 +6,14 @@ import { memo } from '../../shapes/memo.tsx';
 import { Badge } from '../../shapes/process.tsx';
 import { facing, type Point } from '../../shapes/projection.ts';
 import { MACHINE_HEIGHT, SmallNode } from '../../shapes/small-node.tsx';
-import type { Area } from '../floor-plan.ts';
+import type { FloorArea } from '../floor-plan.ts';
 import { FLOOR, scoreAt } from '../layout.ts';
 import type { ScoreStack } from '../state.ts';
 
-export const SCHEDULER_BASE: Area = { at: [16, -418, 0], width: 350, depth: 166 };
-export const CONTROLLERS_BASE: Area = { at: [470, -394, 0], width: 256, depth: 130 };
+export const SCHEDULER_BASE: FloorArea = { at: [16, -418, 0], width: 350, depth: 166 };
+export const CONTROLLERS_BASE: FloorArea = { at: [470, -394, 0], width: 256, depth: 130 };
 
-export const Base = memo<Area>(({ at, width, depth }) => (
+export const Base = memo<FloorArea>(({ at, width, depth }) => (
   <g data-tone="scheduler">
     <Shadow at={at} of={[width, depth, 20]} length={8} />
     <Block material="base" at={at} size={[width, depth, FLOOR]} radius={20} />

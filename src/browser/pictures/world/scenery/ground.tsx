@@ -3,16 +3,20 @@ import { Block } from '../../shapes/block.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { type Footprint, LEFT, lidOf, silhouetteOf, wallOf } from '../../shapes/outline.ts';
 import { facing, type Point } from '../../shapes/projection.ts';
-import type { Layout } from '../layout.ts';
+import type { WorldLayout } from '../layout.ts';
 
 export const LAND_HEIGHT = 24;
 export const LAND_CORNER: Point = [-88, -454, -LAND_HEIGHT];
 /** The veil's opacity. */
 const FADE = 0.7;
 
-export const landOf = ([u, v]: Layout['end']): Footprint => [u - LAND_CORNER[0], v - LAND_CORNER[1], 140];
+export const landOf = ([u, v]: WorldLayout['end']): Footprint => [
+  u - LAND_CORNER[0],
+  v - LAND_CORNER[1],
+  140,
+];
 
-export const Land = memo<Pick<Layout, 'end'>>(({ end }) => {
+export const Land = memo<Pick<WorldLayout, 'end'>>(({ end }) => {
   const [width, depth, radius] = landOf(end);
   return <Block material="land" at={LAND_CORNER} size={[width, depth, LAND_HEIGHT]} radius={radius} />;
 });
@@ -21,7 +25,7 @@ export const Land = memo<Pick<Layout, 'end'>>(({ end }) => {
  * Fades everything drawn before it, with a translucent copy of the background. Lowering the shapes' own
  * opacity would make them see-through.
  */
-export const Veil = memo<Pick<Layout, 'end'>>(({ end }) => {
+export const Veil = memo<Pick<WorldLayout, 'end'>>(({ end }) => {
   const land = landOf(end);
   return (
     <g transform={facing(LAND_CORNER)} fill-opacity={FADE}>

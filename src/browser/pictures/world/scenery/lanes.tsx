@@ -1,6 +1,6 @@
 /** Draws the connections to the API server: flat roads for writes, and raised pipes for watches. */
 import type { ComponentChildren } from 'preact';
-import { Line, repeated } from '../../shapes/block.tsx';
+import { Line, repeatPath } from '../../shapes/block.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { onGround, pathThrough, rounded } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
@@ -59,7 +59,7 @@ const Tube = memo<{ way: Way; share: number; edge: string; fill: string }>(({ wa
 });
 
 const Posts = memo<{ way: Way }>(({ way }) => {
-  const posts = repeated(Math.floor(way.length / POST_GAP), (post) => {
+  const posts = repeatPath(Math.floor(way.length / POST_GAP), (post) => {
     const top = way.at(((post + 0.7) * POST_GAP) / way.length);
     return pathThrough([top, [top[0], top[1], 0]]);
   });

@@ -4,7 +4,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import { ease, mix } from '../../clock/motion.ts';
-import { Block, Fade, Line, repeated, Shadow } from '../../shapes/block.tsx';
+import { Block, Fade, Line, repeatPath, Shadow } from '../../shapes/block.tsx';
 import { Cordon } from '../../shapes/cordon.tsx';
 import { Layers } from '../../shapes/layer.tsx';
 import { memo } from '../../shapes/memo.tsx';
@@ -12,7 +12,15 @@ import { RuntimeBox, VolumeDrum } from '../../shapes/node-parts.tsx';
 import { lidOf } from '../../shapes/outline.ts';
 import { facing, onFront, onGround, onLeft, pathThrough, shifted } from '../../shapes/projection.ts';
 import { Watcher } from '../../shapes/watcher.tsx';
-import { type Area, CONTAINERD, floorOf, imageAt, placeOf, sandboxArea, volumeAt } from '../floor-plan.ts';
+import {
+  CONTAINERD,
+  type FloorArea,
+  floorOf,
+  imageAt,
+  placeOf,
+  sandboxArea,
+  volumeAt,
+} from '../floor-plan.ts';
 import { FLOOR, NODE_SIZE, type Plot } from '../layout.ts';
 import type { NodeState } from '../state.ts';
 import { Missing, Pod, Sandbox } from './sandbox.tsx';
@@ -60,7 +68,7 @@ export const NodePlot = memo<PlotProps>(({ plot, states, awake }) => {
   );
 });
 
-function farthestFirst<Item>(items: readonly Item[], areaOf: (item: Item) => Area): Item[] {
+function farthestFirst<Item>(items: readonly Item[], areaOf: (item: Item) => FloorArea): Item[] {
   const nearness = (item: Item): number => areaOf(item).at[1] - areaOf(item).at[0];
   return items.toSorted((a, b) => nearness(a) - nearness(b));
 }
@@ -95,14 +103,14 @@ const Case = memo<{ width: number; depth: number; isOn: boolean }>(({ width, dep
       {isFull && (
         <g transform={onGround([0, 0, CASE_HEIGHT])}>
           <Line
-            d={repeated(6, (slit) => `M114 ${26 + slit * 9.5}h108`)}
+            d={repeatPath(6, (slit) => `M114 ${26 + slit * 9.5}h108`)}
             color="var(--base-front)"
             width={3.5}
           />
           {[70, 170].map((u) => (
             <g key={u} transform={`translate(${u} 146)`}>
               <circle r="38" fill="var(--base-front)" />
-              <path d={repeated(7, blade)} fill="var(--base-top)" />
+              <path d={repeatPath(7, blade)} fill="var(--base-top)" />
               <circle r="8" fill="var(--base-left)" />
             </g>
           ))}

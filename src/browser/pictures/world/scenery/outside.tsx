@@ -1,5 +1,5 @@
 /** The two islands outside the cluster: the reader's laptop, and the registry. */
-import { Block, Line, repeated, Shadow } from '../../shapes/block.tsx';
+import { Block, Line, repeatPath, Shadow } from '../../shapes/block.tsx';
 import { Layers } from '../../shapes/layer.tsx';
 import { memo } from '../../shapes/memo.tsx';
 import { facing, onFront, onGround, type Point, rounded, shifted } from '../../shapes/projection.ts';
@@ -27,7 +27,7 @@ export const Laptop = memo<object>(() => (
     <Block at={[0, 0, 0]} size={[140, 92, 7]} radius={8} />
     <g transform={onGround([10, 10, 7])}>
       <path
-        d={repeated(4, (row) => `M0 ${5 + row * 11.5}h120`)}
+        d={repeatPath(4, (row) => `M0 ${5 + row * 11.5}h120`)}
         stroke="var(--body-front)"
         stroke-width="9.5"
         stroke-dasharray="10.2 2"
@@ -64,7 +64,7 @@ export const Screen = memo<{ lines: readonly ScreenLine[]; isReadable: boolean }
 ));
 
 /** Wraps a command to fit the laptop's screen, keeping each flag with its value. */
-export function screenLinesOf(command: string): ScreenLine[] {
+export function wrapForScreen(command: string): ScreenLine[] {
   const lines = ['$'];
   for (const word of command.match(/--?\S+(?: (?!-)\S+)?|\S+/g) ?? []) {
     const longer = `${lines.at(-1)} ${word}`;

@@ -12,11 +12,18 @@ import { type Footprint, LEFT, lidOf, RIGHT, rimOf, wallOf } from '../../shapes/
 import { Cgroup, Process } from '../../shapes/process.tsx';
 import { facing, onFront, type Point, pathThrough, shifted } from '../../shapes/projection.ts';
 import { footprintOf, TrayHalf } from '../../shapes/tray.tsx';
-import { type Area, cableTo, imageAt, middleOf, type Spot, spotsIn } from '../floor-plan.ts';
+import {
+  cableTo,
+  type FloorArea,
+  imageAt,
+  layOutProcesses,
+  middleOf,
+  type ProcessSpot,
+} from '../floor-plan.ts';
 import type { ContainerState, SandboxState, SmallPod } from '../state.ts';
 import { pathAlong, wayThrough } from '../way.ts';
 
-const Cable = memo<{ area: Area; share: number }>(({ area, share }) => {
+const Cable = memo<{ area: FloorArea; share: number }>(({ area, share }) => {
   const way = wayThrough(cableTo(area), 16);
   return (
     <g data-tone="runtime">
@@ -59,7 +66,7 @@ export const Runc = memo<object>(() => (
   </g>
 ));
 
-const Container = memo<{ spot: Spot; state: ContainerState }>(({ spot: { at, radius }, state }) => {
+const Container = memo<{ spot: ProcessSpot; state: ContainerState }>(({ spot: { at, radius }, state }) => {
   const { isMain, files, cgroup, walls, size, tone, mark } = state;
   if (state.isMissing) return <Missing d={`M0 0a${radius} ${radius} 0 1 0-.1 0`} transform={facing(at)} />;
   const glass = radius * 1.25;
@@ -101,9 +108,9 @@ export function Missing({ d, transform }: { d: string; transform: string }): Com
   );
 }
 
-export const Sandbox = memo<{ area: Area; state: SandboxState }>(({ area, state }) => {
+export const Sandbox = memo<{ area: FloorArea; state: SandboxState }>(({ area, state }) => {
   if (state.isMissing) return <Missing d={lidOf(footprintOf(area), 0)} transform={facing(area.at)} />;
-  const spots = spotsIn(area, state.containers);
+  const spots = layOutProcesses(area, state.containers);
   const farthestFirst = spots.containers
     .map((spot, index) => ({ spot, index }))
     .sort((a, b) => b.spot.at[0] - a.spot.at[0]);
@@ -128,9 +135,9 @@ export const Sandbox = memo<{ area: Area; state: SandboxState }>(({ area, state 
 const SMALLEST_TRAY = 30;
 
 /** Draws a Pod without detail, as one ball in a small tray. */
-export const Pod = memo<{ place: Area; pod: SmallPod }>(({ place, pod }) => {
+export const Pod = memo<{ place: FloorArea; pod: SmallPod }>(({ place, pod }) => {
   const side = place.width;
-  const area: Area = {
+  const area: FloorArea = {
     at: shifted(place.at, side * 0.07, side * 0.07),
     width: side * 0.86,
     depth: side * 0.86,

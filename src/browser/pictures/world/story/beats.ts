@@ -1,17 +1,17 @@
 /** Lists the "beats" of each scene in the story: its animation steps, with their order and duration. */
 import { CONTROLLERS, SCHEDULER, targetsOf } from '../../../../explain/story/interventions/intervention.ts';
-import type { StoryContainer, StoryScene, Write } from '../../../../explain/story/story.ts';
+import type { StoryContainer, StoryScene, StoryWrite } from '../../../../explain/story/story.ts';
 import { type Cast, rejectingGateOf, writesTo } from './cast.ts';
-import { type Beat, type Timeline, timelineOf } from './timeline.ts';
+import { type Beat, buildTimeline, type Timeline } from './timeline.ts';
 
 const beat = (key: unknown, name: string, seconds: number, at?: number): Beat => ({ key, name, seconds, at });
 
 /** The most beats in a scene on the node. Events without a beat are animated by their simulated time. */
 const MAX_BEATS = 7;
 
-export function timelineFor(cast: Cast): Timeline {
+export function buildStoryTimeline(cast: Cast): Timeline {
   const reached = cast.story.scenes.filter(({ state }) => state !== 'unreached');
-  return timelineOf(
+  return buildTimeline(
     reached.map((scene) => {
       const beats = beatsOf(cast, scene);
       const ending = scene.state === 'stuck' ? [beat('verdict', 'Stuck', 0.6, scene.to)] : [];
@@ -60,7 +60,7 @@ function epilogueOf(
  * Finds the write that creates an object in the ownership chain. Level 0 is the submitted object, and the Pod
  * is last.
  */
-export function creationOf(cast: Cast, level: number): Write | undefined {
+export function creationOf(cast: Cast, level: number): StoryWrite | undefined {
   const { owners, writes } = cast.story;
   const owner = owners[level];
   return owner
@@ -69,11 +69,11 @@ export function creationOf(cast: Cast, level: number): Write | undefined {
 }
 
 /** The scheduler's write for the followed Pod: a node's name, or the reason why there's none. */
-export const decisionOf = (cast: Cast): Write | undefined =>
+export const decisionOf = (cast: Cast): StoryWrite | undefined =>
   writesTo(cast, cast.pod).findLast(({ author }) => author === 'scheduler');
 
 /** The kubelet's writes for the followed Pod during a scene. */
-export const reportsIn = (cast: Cast, { from, to }: Pick<StoryScene, 'from' | 'to'>): Write[] =>
+export const reportsIn = (cast: Cast, { from, to }: Pick<StoryScene, 'from' | 'to'>): StoryWrite[] =>
   writesTo(cast, cast.pod).filter(
     ({ author, storedAt }) => author === 'kubelet' && storedAt > from && storedAt <= to,
   );
@@ -186,7 +186,7 @@ function nodeBeatsOf(cast: Cast, scene: StoryScene): Beat[] {
   if (!pod) return [];
   const isLast = scene.kind === 'report';
   const reports = reportsIn(cast, scene);
-  const newStatusOf = ({ storedAt }: Write): string | undefined =>
+  const newStatusOf = ({ storedAt }: StoryWrite): string | undefined =>
     pod.statuses.find(({ at }) => at === storedAt)?.status;
   const mounts = pod.volumes.flatMap(({ mountedAt }) => mountedAt ?? []);
   const happened = [
@@ -221,7 +221,7 @@ function nodeBeatsOf(cast: Cast, scene: StoryScene): Beat[] {
 }
 
 /** Returns the key of one of a container's beats. `run` is the index of the restart or probe. */
-export const keyOf = (
+export const containerBeatKey = (
   action: 'ask' | 'pull' | 'create' | 'start' | 'exit' | 'probe',
   { name }: StoryContainer,
   run = 0,
@@ -236,20 +236,22 @@ function containerBeatsOf(container: StoryContainer, isMain: boolean): Beat[] {
   const layers = Math.min(7, pull?.layers.length ?? 0);
   const pullSeconds = pull?.failed ? 0.8 : isMain ? 1.4 + 0.6 * layers : 1.2 + 0.3 * layers;
   return [
-    ...(isMain ? [beat(keyOf('ask', container), 'Asked', 0.9, pull?.from)] : []),
-    beat(keyOf('pull', container), pull?.failed ? 'Refused' : 'Pulled', pullSeconds, pull?.to),
-    ...(isMain ? [beat(keyOf('create', container), 'Isolated', 7, runs[0]?.createdAt)] : []),
+    ...(isMain ? [beat(containerBeatKey('ask', container), 'Asked', 0.9, pull?.from)] : []),
+    beat(containerBeatKey('pull', container), pull?.failed ? 'Refused' : 'Pulled', pullSeconds, pull?.to),
+    ...(isMain ? [beat(containerBeatKey('create', container), 'Isolated', 7, runs[0]?.createdAt)] : []),
     ...runs
       .slice(0, 2)
       .flatMap(({ startedAt, exitedAt }, run) => [
         beat(
-          keyOf('start', container, run),
+          containerBeatKey('start', container, run),
           run ? 'Restarted' : 'Started',
           isMain && !run ? 2 : 1,
           startedAt,
         ),
-        beat(keyOf('exit', container, run), 'Exited', 0.9, exitedAt),
+        beat(containerBeatKey('exit', container, run), 'Exited', 0.9, exitedAt),
       ]),
-    ...probesOf(container).map(({ at }, probe) => beat(keyOf('probe', container, probe), 'Probed', 1.3, at)),
+    ...probesOf(container).map(({ at }, probe) =>
+      beat(containerBeatKey('probe', container, probe), 'Probed', 1.3, at),
+    ),
   ];
 }

@@ -1,11 +1,11 @@
 /** An overlay on the story's picture, with the object's most important YAML lines and who wrote each. */
 
-import { type Author, documentAt } from '../../../../explain/story/story.ts';
+import { documentAt, type StoryAuthor } from '../../../../explain/story/story.ts';
 import { memo } from '../../shapes/memo.tsx';
 import type { Tone } from '../../shapes/tone.ts';
-import type { Frame, Script } from './frame.ts';
+import type { StoryFrame, StoryScript } from './frame.ts';
 
-const authors: Readonly<Record<Author, readonly [name: string, tone: Tone]>> = {
+const authors: Readonly<Record<StoryAuthor, readonly [name: string, tone: Tone]>> = {
   kubectl: ['kubectl', 'kubectl'],
   server: ['API server', 'server'],
   reader: ['your webhook', 'reader'],
@@ -17,20 +17,24 @@ const authors: Readonly<Record<Author, readonly [name: string, tone: Tone]>> = {
 export interface CardContent {
   readonly heading: string;
   readonly where: string;
-  readonly rows: readonly { readonly text: string; readonly author: Author; readonly isNew: boolean }[];
+  readonly rows: readonly { readonly text: string; readonly author: StoryAuthor; readonly isNew: boolean }[];
 }
 
 /**
  * Returns the overlay's content, or undefined until kubectl has built the object. Lines added after
  * `sceneStart` are marked as new.
  */
-export function cardOf({ story }: Script, { moment }: Frame, sceneStart: number): CardContent | undefined {
+export function buildCardContent(
+  { story }: StoryScript,
+  { moment }: StoryFrame,
+  sceneStart: number,
+): CardContent | undefined {
   const { share, now } = moment;
   const { passage } = story;
   if (!passage || share('build') < 1) return undefined;
   // Admission takes under a millisecond, so reveal its lines by animation progress, not by simulated time.
   const isChecking = share('carry') === 0;
-  const beatOf: Partial<Record<Author, string>> = { kubectl: 'build', server: 'fill', reader: 'hook' };
+  const beatOf: Partial<Record<StoryAuthor, string>> = { kubectl: 'build', server: 'fill', reader: 'hook' };
   const checkedAt = passage.gates.findLast(({ at }) => at !== undefined)?.at ?? passage.sentAt;
   const { kind, lines } = documentAt(story, isChecking ? checkedAt : now);
   const rows = lines
@@ -54,7 +58,7 @@ export function cardOf({ story }: Script, { moment }: Frame, sceneStart: number)
   return { heading: kind, where, rows };
 }
 
-export const Card = memo<CardContent & { onOpen: (() => void) | undefined }>(
+export const DocumentCard = memo<CardContent & { onOpen: (() => void) | undefined }>(
   ({ heading, where, rows, onOpen }) => (
     <div class="world-card">
       <div>

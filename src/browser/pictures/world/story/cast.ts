@@ -1,10 +1,23 @@
 /** Picks the Pods, containers and images that the story draws (its "cast"), and lays out the cluster. */
-import type { Passage, Story, StoryContainer, StoryPod, Write } from '../../../../explain/story/story.ts';
-import { type Layout, layoutOf, type Plot, plotOf, type Station, type Writer } from '../layout.ts';
+import type {
+  Passage,
+  Story,
+  StoryContainer,
+  StoryPod,
+  StoryWrite,
+} from '../../../../explain/story/story.ts';
+import {
+  buildWorldLayout,
+  type Plot,
+  plotOf,
+  type Station,
+  type WorldLayout,
+  type Writer,
+} from '../layout.ts';
 
 export interface Cast {
   readonly story: Story;
-  readonly layout: Layout;
+  readonly layout: WorldLayout;
   /** The Pod that the story follows, and its node's plot. */
   readonly pod: StoryPod | undefined;
   readonly plot: Plot | undefined;
@@ -22,10 +35,10 @@ const MAX_PODS = 6;
 const MAX_CONTAINERS = 4;
 const MAX_IMAGES = 3;
 
-export function castOf(story: Story): Cast {
+export function buildCast(story: Story): Cast {
   const { pods, nodes, verdict } = story;
   const [pod] = pods;
-  const layout = layoutOf(
+  const layout = buildWorldLayout(
     nodes.map(({ name, isControlPlane }) => ({
       name,
       isSmall: isControlPlane && !pods.some(({ node }) => node === name),
@@ -64,10 +77,10 @@ export function stationOf(cast: Cast, name: string): Station | undefined {
   return owner < 0 ? undefined : controllerOf(cast, owner);
 }
 
-export const writerOf = (cast: Cast, { by }: Write): Writer | undefined =>
+export const writerOf = (cast: Cast, { by }: StoryWrite): Writer | undefined =>
   by === 'kubectl' ? cast.layout.kubectl : stationOf(cast, by);
 
-export const writesTo = ({ story }: Cast, pod: StoryPod | undefined): Write[] =>
+export const writesTo = ({ story }: Cast, pod: StoryPod | undefined): StoryWrite[] =>
   story.writes.filter(({ kind, name }) => kind === 'Pod' && name === pod?.name);
 
 /** What kubectl's STATUS and READY columns say about a Pod at a time. */

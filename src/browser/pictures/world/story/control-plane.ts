@@ -2,13 +2,13 @@
  * Adds the control plane's traffic to a story frame: the submitted object, later writes, and watch events
  * ("copies"). A `level` is an index in the ownership chain, from the submitted object (0) to the Pod.
  */
-import type { StoryPod, Write } from '../../../../explain/story/story.ts';
+import type { StoryPod, StoryWrite } from '../../../../explain/story/story.ts';
 import { between, ease, mix, pulse } from '../../clock/motion.ts';
 import { mixPoints, type Point, shifted, sideways } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
 import { DECK, DISK, ETCD, GATES, plotOf, type Station } from '../layout.ts';
 import { WEBHOOK } from '../scenery/api-server.tsx';
-import { screenLinesOf } from '../scenery/outside.tsx';
+import { wrapForScreen } from '../scenery/outside.tsx';
 import type { WorldState } from '../state.ts';
 import { STOPPING_DISTANCE, sendCopy, sendWrite } from '../traffic.ts';
 import { creationOf, decisionOf, isPausedAt } from './beats.ts';
@@ -16,7 +16,7 @@ import { type Cast, controllerOf, rejectingGateOf, stationOf, writerOf, writesTo
 import type { Instant } from './timeline.ts';
 
 /** The `u` coordinate where the object waits after passing the API server's checks. */
-export const CHECKED = 400;
+export const CHECKED_U = 400;
 const MAX_STORED_PODS = 3;
 
 const bars = (count: number, tone: Tone): Tone[] => Array<Tone>(count).fill(tone);
@@ -33,7 +33,7 @@ function barsAt({ story }: Cast, level: number): { sent: Tone[]; filled: Tone[];
 /** Where the original document is on the `u` axis. */
 export function originalAt({ story }: Cast, { share }: Instant): number {
   const stop = (GATES[rejectingGateOf(story.passage) ?? -1] ?? Number.POSITIVE_INFINITY) - STOPPING_DISTANCE;
-  const segmentEnds = { send: -40, enter: GATES[2] + 44, pass: CHECKED, carry: ETCD };
+  const segmentEnds = { send: -40, enter: GATES[2] + 44, pass: CHECKED_U, carry: ETCD };
   return Object.entries(segmentEnds).reduce(
     (u, [key, to]) => mix(u, Math.min(to, stop), ease(share(key))),
     -150,
@@ -46,7 +46,7 @@ export function drawOriginal(state: WorldState, cast: Cast, moment: Instant): vo
   const { share, isShown } = moment;
   const u = originalAt(cast, moment);
   const { sent, filled, stored } = barsAt(cast, 0);
-  const typed = screenLinesOf(command.slice(0, Math.ceil(share('type') * command.length)));
+  const typed = wrapForScreen(command.slice(0, Math.ceil(share('type') * command.length)));
   const hasAnswer = share('answer') >= 1 || (!passage && share('verdict') > 0);
   const answer = {
     text: printed.text.split('\n', 1)[0] ?? '',
@@ -77,7 +77,7 @@ export function drawOriginal(state: WorldState, cast: Cast, moment: Instant): vo
     state.movers.push({ key: 'hook', at, cargo: { shape: 'slip', tone }, size: 0.5 });
   }
   if (pulse(share('answer')) > 0) {
-    const along = mix(Math.min(u, CHECKED), -150, ease(share('answer')));
+    const along = mix(Math.min(u, CHECKED_U), -150, ease(share('answer')));
     state.movers.push({
       key: 'answer',
       at: [along, 0, DECK * between(along, 10, 37)],
@@ -91,7 +91,7 @@ export function drawOriginal(state: WorldState, cast: Cast, moment: Instant): vo
  * Returns a write's progress. Other Pods' writes move with the followed Pod's matching write, if close in
  * time.
  */
-function shareOfWrite(cast: Cast, moment: Instant, write: Write): number {
+function shareOfWrite(cast: Cast, moment: Instant, write: StoryWrite): number {
   const index = write.kind === 'Pod' ? cast.drawnPods.findIndex(({ name }) => name === write.name) : -1;
   if (index < 0) return moment.share(write, write.storedAt, 2.5);
   const ordinal = writesTo(cast, cast.drawnPods[index]).indexOf(write);
@@ -103,7 +103,7 @@ function shareOfWrite(cast: Cast, moment: Instant, write: Write): number {
   );
 }
 
-const toneOfWrite = ({ story }: Cast, write: Write): Tone => {
+const toneOfWrite = ({ story }: Cast, write: StoryWrite): Tone => {
   const { verdict } = story;
   if (write.storedAt === verdict?.at && write.kind === 'Pod' && verdict.obstacle !== 'probe') return 'bad';
   return write.author === 'controller' ? 'scheduler' : write.author;
@@ -115,7 +115,7 @@ const toneOfWrite = ({ story }: Cast, write: Write): Tone => {
  */
 export function drawWrites(state: WorldState, cast: Cast, moment: Instant, isClose: boolean): void {
   const { story, drawnPods } = cast;
-  const stored = new Set<Write>();
+  const stored = new Set<StoryWrite>();
   const followed = writesTo(cast, cast.pod);
   for (const [index, write] of story.writes.entries()) {
     const from = writerOf(cast, write);
@@ -153,7 +153,12 @@ export function drawWrites(state: WorldState, cast: Cast, moment: Instant, isClo
 }
 
 /** Draws the stored objects in a row above etcd: the owners, and then the first few Pods. */
-function drawStoredObjects(state: WorldState, cast: Cast, moment: Instant, stored: ReadonlySet<Write>): void {
+function drawStoredObjects(
+  state: WorldState,
+  cast: Cast,
+  moment: Instant,
+  stored: ReadonlySet<StoryWrite>,
+): void {
   const { owners, writes } = cast.story;
   const changes = (pod: StoryPod): Tone[] => {
     const all = writesTo(cast, pod).filter((write) => !write.creates && stored.has(write));
@@ -161,14 +166,14 @@ function drawStoredObjects(state: WorldState, cast: Cast, moment: Instant, store
   };
   const pods = cast.drawnPods
     .slice(0, MAX_STORED_PODS)
-    .filter((pod) => stored.has(writesTo(cast, pod)[0] as Write));
+    .filter((pod) => stored.has(writesTo(cast, pod)[0] as StoryWrite));
   const row = [
     ...owners.flatMap((_, level) =>
-      stored.has(creationOf(cast, level) as Write) ? [barsAt(cast, level).stored] : [],
+      stored.has(creationOf(cast, level) as StoryWrite) ? [barsAt(cast, level).stored] : [],
     ),
     ...pods.map((pod) => [...barsAt(cast, owners.length).stored, ...changes(pod)]),
   ];
-  if (row.length === 0 && stored.has(writes[0] as Write)) row.push(barsAt(cast, 0).stored);
+  if (row.length === 0 && stored.has(writes[0] as StoryWrite)) row.push(barsAt(cast, 0).stored);
   for (const [index, tones] of row.entries())
     state.movers.push({
       key: `stored ${index}`,
@@ -195,7 +200,7 @@ export function actorFor(cast: Cast, level: number): Station | undefined {
 function othersWatching(cast: Cast, level: number): Station[] {
   const { story, layout } = cast;
   if (story.owners.length === 0) return [layout.scheduler, ...layout.controllers];
-  const write = story.writes.indexOf(creationOf(cast, level) as Write);
+  const write = story.writes.indexOf(creationOf(cast, level) as StoryWrite);
   return story.watchers
     .filter(({ role, copies }) => role !== 'kubelet' && copies.some((copy) => copy.write === write))
     .flatMap(({ name }) => stationOf(cast, name) ?? []);
@@ -247,7 +252,7 @@ export function drawCopies(state: WorldState, cast: Cast, moment: Instant): void
 export const slipOn = ({ road }: Station): Point => road.at(1 - 235 / road.length);
 
 /** Leaves a write's slip of paper on the road after it's stored, so that a still picture shows the write. */
-export function leaveSlip(state: WorldState, cast: Cast, write: Write, at: Point): void {
+export function leaveSlip(state: WorldState, cast: Cast, write: StoryWrite, at: Point): void {
   state.movers.push({
     key: `left ${write.by}`,
     at,

@@ -10,7 +10,7 @@ import type { WorldState } from '../state.ts';
 import type { Cast } from './cast.ts';
 import type { Instant } from './timeline.ts';
 
-export interface Take {
+export interface SceneContext {
   readonly cast: Cast;
   readonly scene: StoryScene;
   readonly moment: Instant;
@@ -31,14 +31,14 @@ export interface Direction {
   /** Whether the shot shows the whole cluster, and so needs a smaller margin. */
   readonly isOverview?: boolean;
   readonly hasCard?: boolean;
-  readonly hasKey?: boolean;
+  readonly hasLegend?: boolean;
 }
 
 export const serverLabel: Label = { tone: 'server', text: 'API server', at: TOWER_TOP };
 
 /** Returns the label that says why the run got stuck, or false until the animation reaches that point. */
 export function verdictLabel(
-  { cast, moment }: Pick<Take, 'cast' | 'moment'>,
+  { cast, moment }: Pick<SceneContext, 'cast' | 'moment'>,
   at: Point,
   offset: ScreenPoint,
   note?: string,

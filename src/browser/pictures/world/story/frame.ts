@@ -1,46 +1,46 @@
 /** One frame of the story, as a pure function of the run, the scene and the time. */
 import type { Story } from '../../../../explain/story/story.ts';
-import type { Spot } from '../floor-plan.ts';
+import type { ProcessSpot } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
 import { emptyState, type WorldState } from '../state.ts';
-import { timelineFor } from './beats.ts';
-import { type Cast, castOf } from './cast.ts';
+import { buildStoryTimeline } from './beats.ts';
+import { buildCast, type Cast } from './cast.ts';
 import { drawCopies, drawOriginal, drawWrites } from './control-plane.ts';
-import type { Direction, Take } from './direction.ts';
+import type { Direction, SceneContext } from './direction.ts';
 import { report, request } from './last-scenes.ts';
 import { image, process, sandbox } from './node-scenes.ts';
 import { drawNodes, spotsOnNodes } from './on-nodes.ts';
 import { cordonLabel, drawOutages, markNodes } from './outages.ts';
 import { poster, title } from './overview.ts';
-import { scoresOf } from './scores.ts';
+import { buildScoreStacks } from './scores.ts';
 import { check, send, store } from './server-scenes.ts';
 import { type Instant, instantOf, type Timeline } from './timeline.ts';
 import { watch } from './watch-scene.ts';
 import { bind, owners, schedule } from './watcher-scenes.ts';
 
 /** The cast and timeline, which are computed once per story and shared by all its frames. */
-export interface Script extends Cast {
+export interface StoryScript extends Cast {
   readonly timeline: Timeline;
 }
 
-export function scriptOf(story: Story): Script {
-  const cast = castOf(story);
-  return { ...cast, timeline: timelineFor(cast) };
+export function buildScript(story: Story): StoryScript {
+  const cast = buildCast(story);
+  return { ...cast, timeline: buildStoryTimeline(cast) };
 }
 
-export interface Frame extends Omit<Direction, 'labels'> {
+export interface StoryFrame extends Omit<Direction, 'labels'> {
   readonly state: WorldState;
   readonly moment: Instant;
   readonly labels: readonly Label[];
   /** The kubelets and Pods, which no label may cover. */
-  readonly keepClear: readonly Spot[];
+  readonly keepClear: readonly ProcessSpot[];
 }
 
 /**
  * Computes a frame at `time`, in stops. `id` is a scene's id, `title` or `poster`. A scene that the run never
  * reached shows the poster (the final summary).
  */
-export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFINITY): Frame {
+export function buildFrame(script: StoryScript, id: string, time = Number.POSITIVE_INFINITY): StoryFrame {
   const scene = script.story.scenes.find((each) => each.id === id && each.state !== 'unreached');
   const moment = instantOf(script.timeline, id, time);
   const state = emptyState();
@@ -51,7 +51,7 @@ export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFIN
   drawCopies(state, script, moment);
   drawNodes(state, script, moment);
   markNodes(state, script, moment);
-  state.scores = scoresOf(script, moment);
+  state.scores = buildScoreStacks(script, moment);
   const context = { cast: script, moment, state };
   const direction = scene
     ? directScene({ ...context, scene })
@@ -67,7 +67,7 @@ export function frameOf(script: Script, id: string, time = Number.POSITIVE_INFIN
   };
 }
 
-function directScene(context: Take): Direction {
+function directScene(context: SceneContext): Direction {
   const { kind } = context.scene;
   const { plot, main } = context.cast;
   switch (kind) {

@@ -1,21 +1,21 @@
 /** The camera and labels for the story's last two scenes: the status report, and a request to the Pod. */
 import type { StoryContainer } from '../../../../explain/story/story.ts';
-import { timeWords } from '../../../../runtime/time-words.ts';
+import { formatClusterTime } from '../../../../runtime/format-time.ts';
 import { between, ease, pop } from '../../clock/motion.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { inPlot } from '../floor-plan.ts';
-import { shortened } from '../labels.ts';
+import { truncateLabel } from '../labels.ts';
 import { LAPTOP, type Plot, plotOf } from '../layout.ts';
 import type { ScreenLine } from '../state.ts';
-import { keyOf, probesOf } from './beats.ts';
+import { containerBeatKey, probesOf } from './beats.ts';
 import { statusOf } from './cast.ts';
-import { containerOf } from './containers.ts';
+import { containerStateOf } from './containers.ts';
 import { slipOn } from './control-plane.ts';
-import { type Direction, serverLabel, type Take, verdictLabel } from './direction.ts';
-import { lastReport } from './node-scenes.ts';
+import { type Direction, type SceneContext, serverLabel, verdictLabel } from './direction.ts';
+import { drawLastReport } from './node-scenes.ts';
 import { drawExtraPod, sandboxIn } from './on-nodes.ts';
 import { clientOn, drawRequest, proxyOn } from './request.ts';
-import { busyShot, kubeletsWithPods, STORED, STORED_SHOT } from './watcher-scenes.ts';
+import { busyShot, kubeletsWithPods, STORED_LABEL_ANCHOR, STORED_SHOT } from './watcher-scenes.ts';
 
 const LAPTOP_SHOT: readonly Point[] = [
   shifted(LAPTOP, -8, 0, 104),
@@ -28,7 +28,7 @@ const LAPTOP_SHOT: readonly Point[] = [
 export const ROAD_CUT: Point = [-42, 74, 0];
 
 /** Draws the ending on the laptop, where `kubectl get pods` and `curl` are typed, and returns its labels. */
-function drawLaptopEnding({ cast, moment, state }: Take, plot: Plot): Direction['labels'] {
+function drawLaptopEnding({ cast, moment, state }: SceneContext, plot: Plot): Direction['labels'] {
   const { story, pod } = cast;
   const { share } = moment;
   const { status = '', isReady } = statusOf(pod, moment.now);
@@ -38,7 +38,7 @@ function drawLaptopEnding({ cast, moment, state }: Take, plot: Plot): Direction[
       return done > 0 ? { text: line.slice(0, Math.ceil(done * line.length)) } : [];
     });
   const [hasStatus, hasPage] = [share('get') > 0.7, share('visit') > 0.7];
-  const name = shortened(pod?.name ?? '', 8);
+  const name = truncateLabel(pod?.name ?? '', 8);
   if (share('get') > 0)
     state.screen = [
       ...typed('get', ['$ kubectl get pods']),
@@ -78,7 +78,7 @@ function drawLaptopEnding({ cast, moment, state }: Take, plot: Plot): Direction[
  * Draws the ending in which the node is disconnected and the stored Pod goes stale, and returns its labels.
  */
 function drawDisconnectedEnding(
-  { cast, moment, state }: Take,
+  { cast, moment, state }: SceneContext,
   plot: Plot,
   below: Point,
 ): Direction['labels'] {
@@ -93,16 +93,16 @@ function drawDisconnectedEnding(
       tone: 'server',
       text: 'The stored Pod',
       note: isEvicted
-        ? `says ${status} after ${timeWords(evictedAt - at)}`
+        ? `says ${status} after ${formatClusterTime(evictedAt - at)}`
         : `still says ${statusOf(cast.pod, moment.now).status}`,
-      at: STORED,
+      at: STORED_LABEL_ANCHOR,
       offset: [0, -28],
       look: 'loud',
     },
     moment.share('notice') >= 1 && {
       tone: 'bad',
       text: `${cast.pod?.node} is NotReady`,
-      note: `after ${timeWords(noticedAt - at)}`,
+      note: `after ${formatClusterTime(noticedAt - at)}`,
       at: inPlot(plot, [20, 50, 56]),
       offset: [-130, 50],
       look: 'loud',
@@ -126,14 +126,16 @@ function drawDisconnectedEnding(
   ];
 }
 
-export function report(context: Take, plot: Plot): Direction {
+export function report(context: SceneContext, plot: Plot): Direction {
   const { cast, moment } = context;
   const slip = slipOn(plot.kubelet);
-  const write = lastReport(context, slip);
+  const write = drawLastReport(context, slip);
   const main = cast.main as StoryContainer;
   const { at, radius } = sandboxIn(cast, plot).spotOf(main);
   const below = shifted(at, 0, radius * 1.4, 2);
-  const probe = probesOf(main).findLast((_, index) => moment.share(keyOf('probe', main, index)) >= 1);
+  const probe = probesOf(main).findLast(
+    (_, index) => moment.share(containerBeatKey('probe', main, index)) >= 1,
+  );
   const { status } = statusOf(cast.pod, moment.now);
   const replacedOn = plotOf(cast.layout, cast.story.aftermath?.replacedOn);
   const toLaptop = moment.share('home');
@@ -169,7 +171,7 @@ export function report(context: Take, plot: Plot): Direction {
         tone: 'server',
         text: 'The stored Pod',
         note: `now says ${status}`,
-        at: STORED,
+        at: STORED_LABEL_ANCHOR,
         offset: [0, -28],
         look: 'loud',
       },
@@ -181,7 +183,7 @@ export function report(context: Take, plot: Plot): Direction {
         offset: [100, -40],
       },
       verdictLabel(context, below, [10, 80]) || {
-        tone: containerOf(cast, moment, main).tone,
+        tone: containerStateOf(cast, moment, main).tone,
         text: main.name,
         at: below,
         offset: [10, 80],
@@ -190,7 +192,7 @@ export function report(context: Take, plot: Plot): Direction {
   };
 }
 
-export function request(context: Take, plot: Plot): Direction {
+export function request(context: SceneContext, plot: Plot): Direction {
   const { cast, moment, state } = context;
   const { request } = cast.story;
   const { share } = moment;

@@ -1,17 +1,17 @@
 /** The camera and the labels of the scenes on the Pod's node. */
-import type { StoryContainer, Write } from '../../../../explain/story/story.ts';
+import type { StoryContainer, StoryWrite } from '../../../../explain/story/story.ts';
 import { between, ease } from '../../clock/motion.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
-import { around } from '../camera.ts';
+import { blockCorners } from '../camera.ts';
 import { CONTAINERD, imageAt, inPlot, volumeAt } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
 import { NODE_SIZE, type Plot } from '../layout.ts';
 import { arcBetween } from '../way.ts';
-import { keyOf, reportsIn } from './beats.ts';
-import { containerOf, EXEC, runOf, setupOf } from './containers.ts';
+import { containerBeatKey, reportsIn } from './beats.ts';
+import { containerStateOf, currentRunOf, EXEC_AT, setupProgressOf } from './containers.ts';
 import { leaveSlip } from './control-plane.ts';
-import { counted, type Direction, type Take, verdictLabel } from './direction.ts';
-import { isToken, sandboxIn, volumesOf } from './on-nodes.ts';
+import { counted, type Direction, type SceneContext, verdictLabel } from './direction.ts';
+import { isToken, sandboxIn, visibleVolumesOf } from './on-nodes.ts';
 import { kubeletsWithPods } from './watcher-scenes.ts';
 
 const FLOOR_SHOT: readonly Point[] = [
@@ -23,21 +23,24 @@ const FLOOR_SHOT: readonly Point[] = [
 ];
 
 const nodeShot = (plot: Plot): Point[] => [
-  ...around(plot.at, ...NODE_SIZE),
+  ...blockCorners(plot.at, ...NODE_SIZE),
   inPlot(plot, [50, 46, 150]),
   inPlot(plot, [10, -80, 0]),
 ];
 
 /** Draws the kubelet's latest finished status write in this scene at `at`, and returns that write. */
-export function lastReport({ cast, scene, moment, state }: Take, at: Point): Write | undefined {
+export function drawLastReport(
+  { cast, scene, moment, state }: SceneContext,
+  at: Point,
+): StoryWrite | undefined {
   const write = reportsIn(cast, scene).findLast((each) => moment.share(each) >= 1);
   if (write) leaveSlip(state, cast, write, at);
   return write;
 }
 
-function reportLabel(context: Take, plot: Plot): Label | undefined {
+function reportLabel(context: SceneContext, plot: Plot): Label | undefined {
   const at = inPlot(plot, [28, -62, -10]);
-  const write = lastReport(context, at);
+  const write = drawLastReport(context, at);
   const status = context.cast.pod?.statuses.find((each) => each.at === write?.storedAt)?.status;
   return (
     write && {
@@ -51,11 +54,11 @@ function reportLabel(context: Take, plot: Plot): Label | undefined {
   );
 }
 
-export function sandbox(context: Take, plot: Plot): Direction {
+export function sandbox(context: SceneContext, plot: Plot): Direction {
   const { cast, moment } = context;
   const { share } = moment;
   const { area, pause } = sandboxIn(cast, plot);
-  const volumes = cast.pod ? volumesOf(cast.pod) : [];
+  const volumes = cast.pod ? visibleVolumesOf(cast.pod) : [];
   const unmounted = volumes.filter(({ mountedAt }) => mountedAt === undefined);
   const missing =
     unmounted.find(({ name }) => cast.story.verdict?.quote?.includes(`"${name}"`)) ?? unmounted[0];
@@ -121,7 +124,7 @@ export function sandbox(context: Take, plot: Plot): Direction {
   };
 }
 
-export function image(context: Take, plot: Plot): Direction {
+export function image(context: SceneContext, plot: Plot): Direction {
   const { cast, moment, scene, state } = context;
   const { registry } = cast.layout;
   const container = scene.state === 'stuck' ? cast.main : cast.containers[0];
@@ -131,14 +134,15 @@ export function image(context: Take, plot: Plot): Direction {
   );
   const layers = container?.pull?.layers ?? [];
   const megabytes = (layers.reduce((sum, { bytes }) => sum + bytes, 0) / 1e6).toFixed(1);
-  const pulled = container ? moment.share(keyOf('pull', container), container.pull?.to) : 0;
-  const isAsked = container !== undefined && (moment.share(keyOf('ask', container)) > 0.6 || pulled > 0);
+  const pulled = container ? moment.share(containerBeatKey('pull', container), container.pull?.to) : 0;
+  const isAsked =
+    container !== undefined && (moment.share(containerBeatKey('ask', container)) > 0.6 || pulled > 0);
   const landed = state.nodes[cast.pod?.node ?? '']?.images?.[place]?.layers ?? 0;
   const isStopped = state.stopped.has('registry');
   const shot = [
     inPlot(plot, [90, 20, 100]),
     inPlot(plot, [208, 44, 170]),
-    ...around(shifted(registry, -10, 0, -34), 130, 110, 70),
+    ...blockCorners(shifted(registry, -10, 0, -34), 130, 110, 70),
   ];
   const result = container?.isStandIn
     ? { text: 'a stand-in', note: 'We don’t have this image.' }
@@ -196,12 +200,13 @@ export function image(context: Take, plot: Plot): Direction {
   };
 }
 
-function processLabel(context: Take, plot: Plot, container: StoryContainer): Label | false {
+function processLabel(context: SceneContext, plot: Plot, container: StoryContainer): Label | false {
   const { cast, moment } = context;
   const { at, radius } = sandboxIn(cast, plot).spotOf(container);
-  const { run, started, exited, exitCode } = runOf(moment, container);
+  const { run, started, exited, exitCode } = currentRunOf(moment, container);
   const ending = exited > 0.5 ? `exited with ${exitCode}${run ? ' again' : ''}` : undefined;
-  if (container === cast.main ? setupOf(moment, container).process === 0 : started < 0.2) return false;
+  if (container === cast.main ? setupProgressOf(moment, container).process === 0 : started < 0.2)
+    return false;
   if (container !== cast.main) {
     const role = container.isReaders
       ? 'your sidecar'
@@ -216,8 +221,8 @@ function processLabel(context: Take, plot: Plot, container: StoryContainer): Lab
       offset: [70, 170],
     };
   }
-  const isRunc = run === 0 && started < EXEC;
-  const { tone } = containerOf(cast, moment, container);
+  const isRunc = run === 0 && started < EXEC_AT;
+  const { tone } = containerStateOf(cast, moment, container);
   const notes = [
     ending,
     moment.share('revive') > 0.5 && `started again, at ${cast.story.aftermath?.ip}`,
@@ -238,15 +243,15 @@ function processLabel(context: Take, plot: Plot, container: StoryContainer): Lab
   };
 }
 
-export function process(context: Take, plot: Plot): Direction {
+export function process(context: SceneContext, plot: Plot): Direction {
   const { cast, moment, state } = context;
   const { spotOf } = sandboxIn(cast, plot);
   const main = state.nodes[cast.pod?.node ?? '']?.sandbox?.containers.find(({ isMain }) => isMain);
   const { at, radius } = spotOf(cast.main as StoryContainer);
-  const setup = setupOf(moment, cast.main as StoryContainer);
-  const { started, run } = runOf(moment, cast.main as StoryContainer);
+  const setup = setupProgressOf(moment, cast.main as StoryContainer);
+  const { started, run } = currentRunOf(moment, cast.main as StoryContainer);
   const runc =
-    run > 0 || moment.share('verdict') > 0 ? 0 : setup.runc * (1 - between(started, EXEC + 0.2, 1));
+    run > 0 || moment.share('verdict') > 0 ? 0 : setup.runc * (1 - between(started, EXEC_AT + 0.2, 1));
   const bench = shifted(at, -66, 8);
   if (runc > 0)
     state.movers.push({

@@ -5,11 +5,11 @@ import { networkBetween } from '../floor-plan.ts';
 import type { Label } from '../labels.ts';
 import { plotOf } from '../layout.ts';
 import { wayThrough } from '../way.ts';
-import { counted, type Take } from './direction.ts';
+import { counted, type SceneContext } from './direction.ts';
 import { drawExtraPod } from './on-nodes.ts';
 
 /** Draws the Pod and its requests, and returns its label. */
-export function drawOlderPod({ cast, moment, state }: Take): Label | undefined {
+export function drawOlderPod({ cast, moment, state }: SceneContext): Label | undefined {
   const { clientNode, requests = [] } = cast.story.olderPod ?? {};
   const client = plotOf(cast.layout, clientNode);
   const pod = client && drawExtraPod(state, cast, { size: 1.2, tone: 'good', mark: 'tick' });

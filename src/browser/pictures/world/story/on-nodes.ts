@@ -7,21 +7,21 @@ import { LAYER_PITCH } from '../../shapes/layer.tsx';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import type { Tone } from '../../shapes/tone.ts';
 import {
-  type Area,
+  type FloorArea,
   imageAt,
   inPlot,
+  layOutProcesses,
   middleOf,
+  type ProcessSpot,
   placeOf,
-  type Spot,
   sandboxArea,
-  spotsIn,
 } from '../floor-plan.ts';
 import { type Plot, plotOf } from '../layout.ts';
 import type { NodeState, SmallPod, WorldState } from '../state.ts';
 import { arcBetween } from '../way.ts';
-import { keyOf } from './beats.ts';
+import { containerBeatKey } from './beats.ts';
 import { type Cast, statusOf } from './cast.ts';
-import { containerOf, drawProbes } from './containers.ts';
+import { containerStateOf, drawProbes } from './containers.ts';
 import type { Instant } from './timeline.ts';
 
 const MAX_LAYERS = 8;
@@ -59,7 +59,7 @@ export function drawExtraPod(
 }
 
 /** Returns the positions of the kubelets and running Pods on opened nodes, so that labels can avoid them. */
-export function spotsOnNodes(state: WorldState, cast: Cast): Spot[] {
+export function spotsOnNodes(state: WorldState, cast: Cast): ProcessSpot[] {
   return Object.entries(state.nodes).flatMap(([name, node]) => {
     const plot = plotOf(cast.layout, name);
     if (!plot || !node.open) return [];
@@ -78,10 +78,10 @@ export function spotsOnNodes(state: WorldState, cast: Cast): Spot[] {
 export function sandboxIn(
   cast: Cast,
   plot: Plot,
-): { area: Area; pause: Spot; spotOf(container: StoryContainer): Spot } {
+): { area: FloorArea; pause: ProcessSpot; spotOf(container: StoryContainer): ProcessSpot } {
   const local = sandboxArea({ places: placesOn(cast, cast.pod?.node) });
   const area = { ...local, at: inPlot(plot, local.at) };
-  const spots = spotsIn(
+  const spots = layOutProcesses(
     area,
     cast.containers.map((container) => ({ isMain: container === cast.main })),
   );
@@ -93,7 +93,7 @@ export function sandboxIn(
 }
 
 /** Picks the few volumes that there's room to draw, unmounted ones first. */
-export const volumesOf = ({ volumes }: StoryPod): StoryPod['volumes'] =>
+export const visibleVolumesOf = ({ volumes }: StoryPod): StoryPod['volumes'] =>
   volumes
     .toSorted((a, b) => Number(b.mountedAt === undefined) - Number(a.mountedAt === undefined))
     .slice(0, MAX_VOLUMES);
@@ -109,8 +109,8 @@ export function drawNodes(state: WorldState, cast: Cast, moment: Instant): void 
       ({ containers }) => containers.find(({ name }) => name === cast.main?.name)?.runs[0]?.startedAt,
     ),
   };
-  const startKey = cast.main && keyOf('start', cast.main);
-  const pullKey = cast.main && keyOf('pull', cast.main);
+  const startKey = cast.main && containerBeatKey('start', cast.main);
+  const pullKey = cast.main && containerBeatKey('pull', cast.main);
   for (const { name } of story.nodes) {
     const first = story.pods.findIndex(({ node }) => node === name);
     if (first < 0) continue;
@@ -169,12 +169,14 @@ function drawFollowedPod(
   const images = cast.images.map((container, index) => {
     const { pull } = cast.containers.find(({ image }) => image === container.image) ?? container;
     const puller = cast.containers.find((each) => each.pull === pull) ?? container;
-    const pulled = share(keyOf('pull', puller), pull?.to, 1);
+    const pulled = share(containerBeatKey('pull', puller), pull?.to, 1);
     const asked =
-      index === 0 ? Math.max(share(keyOf('ask', puller)), between(pulled, 0, 0.1)) : between(pulled, 0, 0.3);
+      index === 0
+        ? Math.max(share(containerBeatKey('ask', puller)), between(pulled, 0, 0.1))
+        : between(pulled, 0, 0.3);
     const isRefused = pull?.failed === true && pulled > 0;
     // Keep the dotted trail after the pull only for the first container's image, or if the pull failed.
-    const stays = (puller === cast.containers[0] || isRefused) && isShown(keyOf('pull', puller));
+    const stays = (puller === cast.containers[0] || isRefused) && isShown(containerBeatKey('pull', puller));
     if (asked > 0 && (stays || pulled < 1))
       state.trails.push({
         way: arcBetween(inPlot(plot, shifted(imageAt(index), 0, 0, 20)), plot.pull.at(0), PULL_ARC),
@@ -190,7 +192,7 @@ function drawFollowedPod(
       });
     return drawImagePull(state, plot, puller, index, isRefused ? 0 : pulled);
   });
-  const containers = cast.containers.map((container) => containerOf(cast, moment, container));
+  const containers = cast.containers.map((container) => containerStateOf(cast, moment, container));
   for (const container of cast.containers)
     drawProbes(state, moment, container, plot, sandboxIn(cast, plot).spotOf(container));
   const [tray, cable] = [
@@ -200,7 +202,7 @@ function drawFollowedPod(
   return {
     turns: tray + cable + containers.reduce((sum, { files, cgroup }) => sum + files + cgroup, 0),
     images,
-    volumes: volumesOf(pod).map((volume) => ({
+    volumes: visibleVolumesOf(pod).map((volume) => ({
       mounted: volume.mountedAt === undefined ? 0 : share('mount', volume.mountedAt),
       isToken: isToken(volume),
       isMissing: volume.mountedAt === undefined && obstacle === 'volume',

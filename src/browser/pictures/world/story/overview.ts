@@ -1,7 +1,7 @@
 /** The two pictures of the whole story: the title, which names the parts, and the poster, which numbers the scenes. */
 
 import { type SceneKind, type StoryScene, sceneKinds } from '../../../../explain/story/story.ts';
-import { timeWords } from '../../../../runtime/time-words.ts';
+import { formatClusterTime } from '../../../../runtime/format-time.ts';
 import { type Point, shifted } from '../../shapes/projection.ts';
 import { wholeShot } from '../camera.ts';
 import { CONTAINERD, inPlot } from '../floor-plan.ts';
@@ -10,15 +10,15 @@ import { ETCD, GATES, plotOf, scoreAt } from '../layout.ts';
 import { TOWER_TOP } from '../scenery/api-server.tsx';
 import { decisionOf, reportsIn } from './beats.ts';
 import { type Cast, controllerOf } from './cast.ts';
-import { EXEC, runOf } from './containers.ts';
+import { currentRunOf, EXEC_AT } from './containers.ts';
 import { actorFor, leaveSlip, slipOn } from './control-plane.ts';
-import { type Direction, serverLabel, type Take, verdictLabel } from './direction.ts';
+import { type Direction, type SceneContext, serverLabel, verdictLabel } from './direction.ts';
 import { sandboxIn } from './on-nodes.ts';
 import { posterLinesOf } from './poster-lines.ts';
 import { drawRequest, proxyOn } from './request.ts';
 import { kubeletsWithPods } from './watcher-scenes.ts';
 
-type Overview = Omit<Take, 'scene'>;
+type Overview = Omit<SceneContext, 'scene'>;
 
 /** Draws a write on each road that the run used, so that the still poster shows the traffic. */
 function leaveTraces({ cast, state }: Overview): void {
@@ -57,7 +57,7 @@ export function title(context: Overview): Direction {
     );
   const stuck = story.scenes.find(({ state }) => state === 'stuck');
   const spot = plot && main && sandboxIn(cast, plot).spotOf(main);
-  const hasStarted = main !== undefined && runOf(moment, main).started > EXEC;
+  const hasStarted = main !== undefined && currentRunOf(moment, main).started > EXEC_AT;
   const parts: Partial<Record<SceneKind, readonly string[]>> = {
     send: ['kubectl'],
     check: ['server'],
@@ -80,7 +80,7 @@ export function title(context: Overview): Direction {
           hasStarted && {
             tone: main.isStandIn ? 'runtime' : 'good',
             text: main.name,
-            note: `started after ${timeWords(main.runs[0]?.startedAt ?? 0)}`,
+            note: `started after ${formatClusterTime(main.runs[0]?.startedAt ?? 0)}`,
             at: shifted(spot.at, 0, spot.radius * 1.4, 2),
             offset: plot === layout.plots[0] ? [-26, 122] : [-190, 130],
             look: 'loud',
@@ -154,7 +154,7 @@ export function poster(context: Overview): Direction {
   return {
     shot: wholeShot(cast.layout),
     isOverview: true,
-    hasKey: true,
+    hasLegend: true,
     labels: [...numbers, { ...serverLabel, isMinor: true }, { ...registryLabel(cast), isMinor: true }],
   };
 }

@@ -3,8 +3,8 @@
 import type { ComponentChildren } from 'preact';
 import { CREDIT } from '../../../../explain/site.ts';
 import type { Story } from '../../../../explain/story/story.ts';
-import { shortened } from '../labels.ts';
-import { scriptOf } from './frame.ts';
+import { truncateLabel } from '../labels.ts';
+import { buildScript } from './frame.ts';
 import { posterLinesOf } from './poster-lines.ts';
 import { Still } from './still.tsx';
 
@@ -31,7 +31,7 @@ export function Poster({
   const pitch = Math.min(44, (height - top - 270) / lines.length);
   const end = top + 140 + lines.length * pitch;
   const takeaway = story.verdict
-    ? [`It’s stuck: ${shortened(story.verdict.label)}.`, 'The numbers in gray never happen.']
+    ? [`It’s stuck: ${truncateLabel(story.verdict.label)}.`, 'The numbers in gray never happen.']
     : ['No component is in charge. Watchers get copies,', 'do their own jobs, and write the results back.'];
   return (
     <svg
@@ -44,7 +44,7 @@ export function Poster({
     >
       <rect width={POSTER_WIDTH} height={height} fill="var(--paper)" />
       <Still
-        script={scriptOf(story)}
+        script={buildScript(story)}
         scene="poster"
         width={POSTER_WIDTH}
         height={height}
@@ -63,7 +63,7 @@ export function Poster({
           font-weight="600"
           fill="var(--accent)"
         >
-          {shortened(story.command, LONGEST_COMMAND)}
+          {truncateLabel(story.command, LONGEST_COMMAND)}
         </text>
         {lines.map(({ number, tone, who, does, scene }, row) => (
           <g

@@ -3,14 +3,14 @@
  */
 import { clamp } from '../../clock/motion.ts';
 import { memo } from '../../shapes/memo.tsx';
-import { type Box, type Camera, onScreen } from '../camera.ts';
+import { type Camera, onScreen, type ScreenBox } from '../camera.ts';
 import type { Handle } from './handles.ts';
 
 /** The minimum size of a touch target, in px. */
 const MIN_TARGET_SIZE = 44;
 const CHARACTER_WIDTH = 7.8;
 
-export function boxOfRing({ at, radius = 0, text }: Handle, camera: Camera, bounds: Box): Box {
+export function boxOfRing({ at, radius = 0, text }: Handle, camera: Camera, bounds: ScreenBox): ScreenBox {
   const [x, y] = onScreen(camera, at);
   const height = Math.round(Math.max(MIN_TARGET_SIZE, 2 * radius * camera.zoom + 8));
   const width = text ? Math.round(text.length * CHARACTER_WIDTH + 32) : height;
@@ -20,7 +20,7 @@ export function boxOfRing({ at, radius = 0, text }: Handle, camera: Camera, boun
 }
 
 interface Props {
-  readonly rings: readonly { readonly handle: Handle; readonly box: Box }[];
+  readonly rings: readonly { readonly handle: Handle; readonly box: ScreenBox }[];
   readonly onTouch: (handle: Handle) => void;
 }
 

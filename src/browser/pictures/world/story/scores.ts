@@ -18,7 +18,7 @@ export function listedNodes({ story: { nodes }, pod }: Cast): StoryNode[] {
   return nodes.filter((node) => best.includes(node));
 }
 
-export function scoresOf(cast: Cast, { share }: Instant): ScoreStack[] {
+export function buildScoreStacks(cast: Cast, { share }: Instant): ScoreStack[] {
   const nodes = listedNodes(cast);
   const best = Math.max(1, ...nodes.map(({ total = 0 }) => total));
   const unit = Math.min(0.25, TALLEST_STACK / best);

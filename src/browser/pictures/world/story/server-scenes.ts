@@ -1,19 +1,19 @@
 /** The camera and the labels of the first three scenes, from kubectl to etcd. */
 import { shifted } from '../../shapes/projection.ts';
-import { around } from '../camera.ts';
+import { blockCorners } from '../camera.ts';
 import type { Label } from '../labels.ts';
 import { DECK, ETCD, GATES, TOWER } from '../layout.ts';
 import { signAt, WEBHOOK } from '../scenery/api-server.tsx';
 import type { Cast } from './cast.ts';
-import { CHECKED, originalAt } from './control-plane.ts';
-import { counted, type Direction, serverLabel, type Take, verdictLabel } from './direction.ts';
+import { CHECKED_U, originalAt } from './control-plane.ts';
+import { counted, type Direction, type SceneContext, serverLabel, verdictLabel } from './direction.ts';
 
 const kindOf = ({ story }: Cast): string => story.documents[story.followed]?.kind ?? 'document';
 
-export function send(context: Take): Direction {
+export function send(context: SceneContext): Direction {
   const { cast, moment } = context;
   return {
-    shot: [...around([-316, -66, -20], 180, 134), [-160, -50, 135], [90, 60, 0], [80, 0, 130]],
+    shot: [...blockCorners([-316, -66, -20], 180, 134), [-160, -50, 135], [90, 60, 0], [80, 0, 130]],
     focus: ['kubectl', 'server'],
     hasCard: true,
     labels: [
@@ -68,7 +68,7 @@ export function webhookLabel({ story: { passage, podPassage } }: Cast, isOwnPod:
   };
 }
 
-export function check(context: Take): Direction {
+export function check(context: SceneContext): Direction {
   const { cast, moment, state } = context;
   const u = originalAt(cast, moment);
   const next = GATES.findIndex((gate) => u <= gate);
@@ -97,10 +97,10 @@ export function check(context: Take): Direction {
       { ...serverLabel, isMinor: true },
       webhookLabel(cast, Boolean(cast.story.passage?.webhook)),
       moment.share('pass') >= 1 &&
-        u === CHECKED && {
+        u === CHECKED_U && {
           tone: 'server',
           text: 'checked and filled in',
-          at: [CHECKED, 14, DECK + 10],
+          at: [CHECKED_U, 14, DECK + 10],
           offset: [104, 104],
           look: 'loud',
         },
@@ -109,7 +109,7 @@ export function check(context: Take): Direction {
   };
 }
 
-export function store(context: Take): Direction {
+export function store(context: SceneContext): Direction {
   const { cast, moment, state, scene } = context;
   const { etcd, passage } = cast.story;
   const isStuck = scene.state === 'stuck';
@@ -117,7 +117,7 @@ export function store(context: Take): Direction {
   if (moment.share('answer') >= 1 && !isStuck)
     state.movers.push({
       key: 'answered',
-      at: [CHECKED - 4, 0, DECK],
+      at: [CHECKED_U - 4, 0, DECK],
       cargo: { shape: 'slip', tone: 'good' },
       size: 0.8,
     });
@@ -150,13 +150,13 @@ export function store(context: Take): Direction {
         offset: [84, -20],
         look: 'loud',
       },
-      verdictLabel(context, [CHECKED, 8, DECK + 6], [60, 140], 'No majority, so it isn’t stored.'),
+      verdictLabel(context, [CHECKED_U, 8, DECK + 6], [60, 140], 'No majority, so it isn’t stored.'),
       moment.share('answer') > 0 &&
         !isStuck && {
           tone: 'good',
           text: passage?.status === 201 ? '201 Created' : '200 OK',
           note: 'goes back to kubectl',
-          at: [CHECKED, 8, DECK + 6],
+          at: [CHECKED_U, 8, DECK + 6],
           offset: [60, 140],
         },
     ],

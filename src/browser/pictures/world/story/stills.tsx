@@ -2,7 +2,7 @@
 import { renderToString } from 'preact-render-to-string';
 import type { Story } from '../../../../explain/story/story.ts';
 import { shareGroups } from '../../shapes/share-groups.ts';
-import { type Script, scriptOf } from './frame.ts';
+import { buildScript, type StoryScript } from './frame.ts';
 import { Still } from './still.tsx';
 
 export interface Stills {
@@ -17,15 +17,15 @@ export interface Stills {
 /** A still is drawn for two widths, so that its labels are readable on a phone too. world.css picks one. */
 const sizes = { wide: { width: 680, height: 540 }, narrow: { width: 360, height: 310 } };
 
-export function stillsOf(story: Story): Stills {
-  const script = scriptOf(story);
+export function drawStoryStills(story: Story): Stills {
+  const script = buildScript(story);
   const reached = story.scenes.filter(({ state }) => state !== 'unreached');
   const scenes = ['title', ...reached.map(({ id }) => id), 'poster'];
   return drawStills(scenes.map((scene) => ({ script, scene })));
 }
 
 /** Renders a still of each given scene. The scenes may be from different stories. */
-export function drawStills(shots: readonly { script: Script; scene: string }[]): Stills {
+export function drawStills(shots: readonly { script: StoryScript; scene: string }[]): Stills {
   const { definitions, pictures } = shareGroups(
     shots.map(({ script, scene }) =>
       renderToString(

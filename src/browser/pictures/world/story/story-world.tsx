@@ -9,12 +9,12 @@ import { useSize } from '../../../base/dom/use-size.ts';
 import { browserDisplay, type Clock, createClock } from '../../clock/clock.ts';
 import type { Camera } from '../camera.ts';
 import { transformOf } from '../picture.tsx';
-import type { Script } from './frame.ts';
+import type { StoryScript } from './frame.ts';
 import { stopBefore, stopsOf } from './timeline.ts';
-import { sightOf, World, type WorldProps } from './world.tsx';
+import { computeView, World, type WorldProps } from './world.tsx';
 
 export interface StoryWorldProps {
-  readonly script: Script;
+  readonly script: StoryScript;
   /** A scene's id, `title` or `poster`. */
   readonly scene: string;
   /** The playback clock. This component loads each scene's stops into it. */
@@ -32,7 +32,7 @@ function startOfGlide(
   drawn: WorldProps,
   next: Pick<WorldProps, 'script' | 'scene' | 'time'>,
 ): Camera | undefined {
-  const [from, to] = [sightOf(drawn).camera, sightOf({ ...drawn, ...next, glide: undefined }).camera];
+  const [from, to] = [computeView(drawn).camera, computeView({ ...drawn, ...next, glide: undefined }).camera];
   return transformOf(from) === transformOf(to) ? undefined : from;
 }
 

@@ -42,14 +42,14 @@ export const TOGETHER_MICROS = 150_000;
 
 const FAST_MOTION = 0.2;
 
-export interface Act {
+export interface SceneBeats {
   readonly id: string;
   readonly beats: readonly Beat[];
   /** Whether the scene fast-forwards through the rest of the story after its own beats. */
   readonly runsOn?: boolean;
 }
 
-export function timelineOf(scenes: readonly Act[]): Timeline {
+export function buildTimeline(scenes: readonly SceneBeats[]): Timeline {
   const timeline: PlacedBeat[] = [];
   let fastIn = ['title'];
   for (const { id, beats, runsOn } of scenes) {

@@ -6,12 +6,12 @@ import type { Label } from '../labels.ts';
 import { type Plot, plotOf, type Station } from '../layout.ts';
 import { statusOf } from './cast.ts';
 import { actorFor } from './control-plane.ts';
-import { type Direction, serverLabel, type Take, verdictLabel } from './direction.ts';
+import { type Direction, type SceneContext, serverLabel, verdictLabel } from './direction.ts';
 import { drawOlderPod } from './older-pod.ts';
 import { sandboxIn } from './on-nodes.ts';
-import { busyShot, STORED, STORED_SHOT } from './watcher-scenes.ts';
+import { busyShot, STORED_LABEL_ANCHOR, STORED_SHOT } from './watcher-scenes.ts';
 
-export function watch(context: Take): Direction {
+export function watch(context: SceneContext): Direction {
   const { cast, moment, state } = context;
   const { layout, story, plot = layout.plots[0] as Plot } = cast;
   const { scheduler, controllers, plots } = layout;
@@ -69,11 +69,11 @@ export function watch(context: Take): Direction {
 }
 
 /** Returns the label for the reader's object: at etcd, or at its node once the Pod is running there. */
-function yourLabel(context: Take): Label {
+function yourLabel(context: SceneContext): Label {
   const { cast, moment } = context;
   const { story, pod, plot, main } = cast;
   const kind = story.owners[0]?.kind;
-  const stuck = verdictLabel(context, STORED, [0, -30], `Your ${pod ? 'new Pod' : kind} waits.`);
+  const stuck = verdictLabel(context, STORED_LABEL_ANCHOR, [0, -30], `Your ${pod ? 'new Pod' : kind} waits.`);
   if (stuck) return stuck;
   const { status, isReady } = statusOf(pod, moment.now);
   if (plot && main && (isReady || status === 'Completed')) {
@@ -89,5 +89,12 @@ function yourLabel(context: Take): Label {
   }
   const isBound = pod?.boundAt !== undefined && pod.boundAt <= moment.now;
   const note = kind ? 'is stored' : isBound ? `names ${pod.node}` : 'has no node yet';
-  return { tone: 'server', text: `your ${kind ?? 'Pod'}`, note, at: STORED, offset: [0, -30], look: 'loud' };
+  return {
+    tone: 'server',
+    text: `your ${kind ?? 'Pod'}`,
+    note,
+    at: STORED_LABEL_ANCHOR,
+    offset: [0, -30],
+    look: 'loud',
+  };
 }

@@ -2,7 +2,7 @@
 
 import type { StoryNode } from '../../../../explain/story/story.ts';
 import { insufficientResources } from '../../../../explain/why/messages/refusals.ts';
-import { timeWords } from '../../../../runtime/time-words.ts';
+import { formatClusterTime } from '../../../../runtime/format-time.ts';
 import { type Point, shifted, sideways } from '../../shapes/projection.ts';
 import { clusterShot } from '../camera.ts';
 import { inPlot } from '../floor-plan.ts';
@@ -12,15 +12,18 @@ import { topOfStack } from '../scenery/deciders.tsx';
 import { creationOf, decisionOf } from './beats.ts';
 import { type Cast, controllerOf, rejectingGateOf } from './cast.ts';
 import { actorFor, leaveSlip, slipOn } from './control-plane.ts';
-import { counted, type Direction, serverLabel, type Take, verdictLabel } from './direction.ts';
+import { counted, type Direction, type SceneContext, serverLabel, verdictLabel } from './direction.ts';
 import { listedNodes } from './scores.ts';
 import { webhookLabel } from './server-scenes.ts';
 import { TOGETHER_MICROS } from './timeline.ts';
 
 /** The anchor for labels about the stored objects, just above etcd. */
-export const STORED: Point = [ETCD, 0, 220];
+export const STORED_LABEL_ANCHOR: Point = [ETCD, 0, 220];
 /** Points that keep the stored objects and their label in view when the picture is cropped for a phone. */
-export const STORED_SHOT: readonly Point[] = [shifted(STORED, 0, 0, 130), sideways(STORED, 130)];
+export const STORED_SHOT: readonly Point[] = [
+  shifted(STORED_LABEL_ANCHOR, 0, 0, 130),
+  sideways(STORED_LABEL_ANCHOR, 130),
+];
 
 export const kubeletsWithPods = ({ story, layout }: Cast): string[] => [
   ...new Set(story.pods.flatMap(({ node }) => plotOf(layout, node)?.kubelet.id ?? [])),
@@ -30,7 +33,7 @@ export const kubeletsWithPods = ({ story, layout }: Cast): string[] => [
 export const busyShot = ({ layout }: Cast): Point[] =>
   clusterShot({ ...layout, plots: layout.plots.filter(({ isSmall }) => !isSmall) });
 
-export function owners(context: Take): Direction {
+export function owners(context: SceneContext): Direction {
   const { cast, moment, scene } = context;
   const { story, layout } = cast;
   const index = scene.owner ?? 0;
@@ -66,7 +69,9 @@ export function owners(context: Take): Direction {
           tone: 'scheduler',
           text: `${kind} controller`,
           note:
-            other === index && isWaiting ? `waits ${timeWords(creation.sentAt - owner.storedAt)}` : undefined,
+            other === index && isWaiting
+              ? `waits ${formatClusterTime(creation.sentAt - owner.storedAt)}`
+              : undefined,
           at: shifted(controllerOf(cast, other).at, other ? 60 : 0, 26, 50),
           offset: [other ? 124 : -126, -34],
           look: other === index ? 'loud' : undefined,
@@ -116,7 +121,7 @@ function formatNodeNote({ refused, taint, cpu }: StoryNode, isOut: boolean): str
   return missing ? `too little ${missing.replace('cpu', 'CPU')}` : refused.plugin;
 }
 
-export function schedule(context: Take): Direction {
+export function schedule(context: SceneContext): Direction {
   const { cast, moment, state } = context;
   const { scheduler } = cast.layout;
   const decision = decisionOf(cast);
@@ -178,7 +183,7 @@ export function schedule(context: Take): Direction {
   };
 }
 
-export function bind(context: Take): Direction {
+export function bind(context: SceneContext): Direction {
   const { cast, moment, state } = context;
   const { layout, plot, pod, story } = cast;
   const decision = decisionOf(cast);
@@ -220,7 +225,7 @@ export function bind(context: Take): Direction {
         tone: 'server',
         text: 'The stored Pod',
         note: `names ${pod?.node}`,
-        at: STORED,
+        at: STORED_LABEL_ANCHOR,
         offset: [0, -26],
         look: 'loud',
       },

@@ -3,13 +3,13 @@ import type { ComponentChildren } from 'preact';
 import { ease } from '../../clock/motion.ts';
 import { DOCUMENT_HEIGHT } from '../../shapes/document.tsx';
 import { memo } from '../../shapes/memo.tsx';
-import { type Box, type Camera, cameraOn, mixCameras, onScreen } from '../camera.ts';
-import { Key, keySizeOf } from '../key.tsx';
+import { type Camera, fitCamera, mixCameras, onScreen, type ScreenBox } from '../camera.ts';
 import { type Label, type PlacedLabel, placeLabels } from '../labels.ts';
-import { isFaded, Labels, sheetsOf, transformOf } from '../picture.tsx';
+import { Legend, legendSizeOf } from '../legend.tsx';
+import { isFaded, Labels, renderSheets, transformOf } from '../picture.tsx';
 import { boostAt } from '../pieces.tsx';
-import { Card, cardOf } from './card.tsx';
-import { type Frame, frameOf, type Script } from './frame.ts';
+import { buildCardContent, DocumentCard } from './card.tsx';
+import { buildFrame, type StoryFrame, type StoryScript } from './frame.ts';
 import { type Canvas, canvasFor, type Glide, placementOf } from './glide.ts';
 import { type Handle, handlesOf } from './handles.ts';
 import { boxOfRing, Rings } from './rings.tsx';
@@ -18,11 +18,11 @@ export interface Size {
   readonly width: number;
   readonly height: number;
   /** Margins that other content covers. The camera avoids them, but the scenery extends under them. */
-  readonly inset?: Partial<Box> | undefined;
+  readonly inset?: Partial<ScreenBox> | undefined;
 }
 
 export interface WorldProps extends Size {
-  readonly script: Script;
+  readonly script: StoryScript;
   readonly scene: string;
   /** The time within the scene, in stops. Defaults to the scene's end. */
   readonly time?: number;
@@ -38,10 +38,10 @@ const CARD = { width: 300, heading: 40, row: 20, margin: 14 };
 const MAX_SMALL_LABELS = 3;
 
 export interface Framing {
-  readonly bounds: Box;
+  readonly bounds: ScreenBox;
   readonly isSmall: boolean;
   readonly camera: Camera;
-  readonly key: Box | undefined;
+  readonly key: ScreenBox | undefined;
   /** The camera's move within the scene, once it has begun. */
   readonly glide: Glide | undefined;
 }
@@ -50,8 +50,8 @@ export interface Framing {
  * Computes a frame's camera, bounds and legend position. `top` is extra space to keep clear at the top, in
  * px.
  */
-export function framingOf(frame: Frame, { width, height, inset }: Size, top = 0): Framing {
-  const { shot, crop, move, hasKey, isOverview } = frame;
+export function framingOf(frame: StoryFrame, { width, height, inset }: Size, top = 0): Framing {
+  const { shot, crop, move, hasLegend, isOverview } = frame;
   const bounds = {
     left: (inset?.left ?? 0) + 4,
     top: (inset?.top ?? 0) + 4,
@@ -60,9 +60,9 @@ export function framingOf(frame: Frame, { width, height, inset }: Size, top = 0)
   };
   const isSmall = bounds.right - bounds.left < 560 || bounds.bottom - bounds.top < 400;
   const margin = isSmall ? (isOverview ? 0 : 8) : isOverview ? 14 : 26;
-  const [keyWidth, keyHeight] = keySizeOf(isSmall);
+  const [keyWidth, keyHeight] = legendSizeOf(isSmall);
   const [keyLeft, keyBottom] = [bounds.left + (isSmall ? 8 : 14), bounds.bottom - (isSmall ? 2 : 10)];
-  const key = hasKey
+  const key = hasLegend
     ? { left: keyLeft, top: keyBottom - keyHeight, right: keyLeft + keyWidth, bottom: keyBottom }
     : undefined;
   const view = {
@@ -71,25 +71,25 @@ export function framingOf(frame: Frame, { width, height, inset }: Size, top = 0)
     right: bounds.right - margin,
     bottom: bounds.bottom - margin - (key ? 26 : 0),
   };
-  const first = cameraOn((isSmall && crop) || shot, view);
-  const glide = move?.share ? { from: first, to: cameraOn(move.shot, view), share: move.share } : undefined;
+  const first = fitCamera((isSmall && crop) || shot, view);
+  const glide = move?.share ? { from: first, to: fitCamera(move.shot, view), share: move.share } : undefined;
   return { bounds, isSmall, key, glide, camera: glide ? mixCameras(first, glide.to, glide.share) : first };
 }
 
 /** Places a frame's labels so that they avoid the legend, the kubelets, the Pods and stationary documents. */
-export function labelsIn(
-  frame: Frame,
+export function placeFrameLabels(
+  frame: StoryFrame,
   { bounds, isSmall, camera, key }: Framing,
-  taken: readonly Box[] = [],
+  taken: readonly ScreenBox[] = [],
 ): PlacedLabel[] {
   const documents = frame.state.movers
     .filter(({ on }) => on !== undefined && !isFaded(frame.focus, on))
-    .map(({ at, size }): Box => {
+    .map(({ at, size }): ScreenBox => {
       const [x, y] = onScreen(camera, at);
       const height = DOCUMENT_HEIGHT * size * camera.zoom * boostAt(camera.zoom);
       return { left: x - height / 3, top: y - height, right: x + height / 3, bottom: y };
     });
-  const spots = frame.keepClear.map(({ at, radius }): Box => {
+  const spots = frame.keepClear.map(({ at, radius }): ScreenBox => {
     const [x, y] = onScreen(camera, at);
     const half = radius * camera.zoom;
     return { left: x - half, top: y - 2.3 * half, right: x + half, bottom: y };
@@ -111,16 +111,17 @@ function limitLabels(labels: readonly Label[]): Label[] {
 }
 
 /** Whether the picture is too small for the full YAML overlay, which then shrinks to one line at the top. */
-const isTight = ({ left, top, right, bottom }: Box): boolean => right - left < 740 || bottom - top < 520;
+const isTight = ({ left, top, right, bottom }: ScreenBox): boolean =>
+  right - left < 740 || bottom - top < 520;
 
 /** Computes the frame to draw and its camera, including any camera move that's under way. */
-export function sightOf(props: WorldProps): {
-  frame: Frame;
+export function computeView(props: WorldProps): {
+  frame: StoryFrame;
   framing: Framing;
   camera: Camera;
   glide: Glide | undefined;
 } {
-  const frame = frameOf(props.script, props.scene, props.time);
+  const frame = buildFrame(props.script, props.scene, props.time);
   const whole = framingOf(frame, props);
   const isCovered = !frame.isOverview && !whole.isSmall && isTight(whole.bounds);
   const framing = isCovered ? framingOf(frame, props, 34) : whole;
@@ -140,7 +141,7 @@ const Sheet = memo<{ canvas: Canvas; pieces: ComponentChildren }>(({ canvas, pie
 
 export function World(props: WorldProps): ComponentChildren {
   const { script, scene, width, height, onOpenDocument, onTouch } = props;
-  const { frame, framing, camera, glide } = sightOf(props);
+  const { frame, framing, camera, glide } = computeView(props);
   const { bounds, isSmall, key } = framing;
   const isCompact = isTight(bounds);
   const current = script.story.scenes.find(({ id, state }) => id === scene && state !== 'unreached');
@@ -148,10 +149,10 @@ export function World(props: WorldProps): ComponentChildren {
     current &&
     !isSmall &&
     (frame.hasCard || (current.state === 'stuck' && !script.story.verdict?.isIntended));
-  const cardContent = hasCard ? cardOf(script, frame, current.from) : undefined;
+  const cardContent = hasCard ? buildCardContent(script, frame, current.from) : undefined;
   const rows = cardContent?.rows.slice(isCompact ? -1 : bounds.bottom - bounds.top < 700 ? -3 : -7) ?? [];
   const cardHeight = CARD.heading + rows.length * CARD.row + CARD.margin;
-  const card: Box = isCompact
+  const card: ScreenBox = isCompact
     ? { left: 0, top: 0, right: bounds.left + CARD.width, bottom: bounds.top + 46 }
     : {
         left: bounds.right - CARD.width - CARD.margin,
@@ -165,7 +166,7 @@ export function World(props: WorldProps): ComponentChildren {
   }));
   const canvas = glide ? canvasFor(glide, width, height) : { camera, width, height };
   const { x, y, scale } = placementOf(canvas, camera);
-  const sheets = sheetsOf({
+  const sheets = renderSheets({
     layout: script.layout,
     state: frame.state,
     camera: glide?.to ?? camera,
@@ -180,8 +181,8 @@ export function World(props: WorldProps): ComponentChildren {
         ))}
       </div>
       <svg key={scene} class="world-labels" width={width} height={height} aria-hidden="true">
-        {!glide && <Labels labels={labelsIn(frame, framing, taken)} />}
-        {!glide && key && <Key x={key.left} y={key.top} isSmall={isSmall} />}
+        {!glide && <Labels labels={placeFrameLabels(frame, framing, taken)} />}
+        {!glide && key && <Legend x={key.left} y={key.top} isSmall={isSmall} />}
       </svg>
       <div
         class="world-overlay"
@@ -189,7 +190,7 @@ export function World(props: WorldProps): ComponentChildren {
           inset: `${bounds.top}px ${width - bounds.right}px ${height - bounds.bottom}px ${bounds.left}px`,
         }}
       >
-        {cardContent && <Card {...cardContent} rows={rows} onOpen={onOpenDocument} />}
+        {cardContent && <DocumentCard {...cardContent} rows={rows} onOpen={onOpenDocument} />}
       </div>
       {onTouch && <Rings rings={rings} onTouch={onTouch} />}
     </div>

@@ -5,7 +5,7 @@ import { placeReaderCode } from '../../../../runtime/errors/reader-code-place.ts
 import type { CallDetails, CellError } from '../../../../runtime/protocol.ts';
 import type { Cell } from '../cell.ts';
 import { explainMistakes } from '../mistakes.ts';
-import { programWith } from '../source.ts';
+import { buildCardProgram } from '../source.ts';
 import { LogLines } from './logs.tsx';
 import type { NumberedCall } from './rounds.ts';
 import { ValueTree } from './value-tree.tsx';
@@ -79,7 +79,7 @@ export function CallDetailsView({ cell, code, call, details }: Props): VNode {
 
 /** Adds a line number and a hint to a call's error, matching those in the card's result. */
 function explainError({ source, runs, places }: Cell, code: string, error: CellError): CellError {
-  const placed = placeReaderCode(error, programWith(source, code));
+  const placed = placeReaderCode(error, buildCardProgram(source, code));
   const run = { outputs: [{ kind: 'error', error: placed } as const], events: [] };
   const known = runs.result.value?.outputs.find(
     (each) =>

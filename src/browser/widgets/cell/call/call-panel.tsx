@@ -8,7 +8,7 @@ import { useId, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { count } from '../../../../explain/words.ts';
 import type { LoggingCall } from '../../../../runtime/protocol.ts';
 import { unbroken } from '../../../base/dom/unbroken.tsx';
-import { useLasting } from '../../../base/dom/use-lasting.ts';
+import { useDelayedFlag } from '../../../base/dom/use-delayed-flag.ts';
 import type { Cell } from '../cell.ts';
 // Import the CSS as a string. With a plain import, the build would link it from every page.
 import styles from './call.css?inline';
@@ -36,7 +36,7 @@ export function CallPanel({ cell, card, opened, isBeside, close }: Props): VNode
   const outputs = cell.extensions.get('outputs')?.value;
   const hasNoCalls = list?.calls.length === 0;
   const showsOutput = outputs && (wantsOutput || hasNoCalls);
-  const isOld = useLasting(shown !== undefined && shown.code !== cell.text.value);
+  const isOld = useDelayedFlag(shown !== undefined && shown.code !== cell.text.value);
   const result = cell.runs.result.value;
   const errors = result?.outputs.filter(({ kind }) => kind === 'error') ?? [];
   // If the panel shows the run's only error, the card hides its own copy. A panel below the code may be out

@@ -3,7 +3,7 @@
  * ran its program. There's no such realm if the run happened at build time, or if another card has run since.
  * The program then runs again in the sandbox, without changing the page.
  */
-import { receivedCalls } from '../../../../runtime/calls/received-calls.ts';
+import { validateCallAnswer } from '../../../../runtime/calls/received-calls.ts';
 import { needsNode } from '../../../../runtime/needs-node.ts';
 import {
   BOOK_RUN_TIMEOUT_MS,
@@ -13,7 +13,7 @@ import {
 } from '../../../../runtime/protocol.ts';
 import { withSeed } from '../../../../runtime/replay/seed.ts';
 import type { Cell } from '../cell.ts';
-import { programWith } from '../source.ts';
+import { buildCardProgram } from '../source.ts';
 
 export class CallSource {
   readonly #cell: Cell;
@@ -32,12 +32,12 @@ export class CallSource {
     const question = { from: 0, to: 0, call };
     const answer =
       (await this.#cell.store.realmOf(run)?.ask(question)) ?? (await this.#rerun(code)?.ask(question));
-    return receivedCalls(answer?.call);
+    return validateCallAnswer(answer?.call);
   }
 
   #rerun(code: string): RunningProgram | undefined {
     const { source, store, origin, runs, playback } = this.#cell;
-    const program = programWith(source, code);
+    const program = buildCardProgram(source, code);
     const mayRun = code === source.original || !origin.peek().waitsForRun;
     if (!mayRun || playback.calledRun.peek()?.isCutShort || needsNode(program.files)) return undefined;
     const seed = runs.seed.peek();
@@ -45,7 +45,7 @@ export class CallSource {
     if (this.#repeated?.key === key) return this.#repeated.realm;
     // Don't rerun old code while a new run is in progress, because its calls will replace these.
     if (runs.running.peek()) return undefined;
-    this.end();
+    this.dispose();
     void store.runtimes.warmParts(source.key);
     const realm = store.runtimes.sandbox.run(seed === undefined ? program : withSeed(program, seed), {
       timeoutMs: BOOK_RUN_TIMEOUT_MS,
@@ -55,7 +55,7 @@ export class CallSource {
     return realm;
   }
 
-  end(): void {
+  dispose(): void {
     this.#repeated?.realm.kill();
     this.#repeated = undefined;
   }

@@ -4,18 +4,18 @@
  */
 import type { VNode } from 'preact';
 import { useRef } from 'preact/hooks';
+import { Tower } from '../../../pictures/close-ups/kit/basic-shapes.tsx';
 import { ApiServer } from '../../../pictures/close-ups/kit/components.tsx';
-import { Tower } from '../../../pictures/close-ups/kit/things.tsx';
 import type { OpenedCall, ShownCall } from './opened-call.ts';
-import { hasFailed, isPerNode, type NumberedCall, type Round } from './rounds.ts';
+import { type CallRound, hasFailed, isPerNode, type NumberedCall } from './rounds.ts';
 
 /** More tabs than this would leave a phone little room for the call, so a menu takes their place. */
 const TABS_MAX = 6;
 
-const callsInSameRound = (rounds: readonly Round[], call: NumberedCall): readonly NumberedCall[] =>
+const callsInSameRound = (rounds: readonly CallRound[], call: NumberedCall): readonly NumberedCall[] =>
   rounds.find((round) => round.calls.includes(call))?.calls ?? [];
 
-export const fitsInTabs = (rounds: readonly Round[], call: NumberedCall): boolean =>
+export const fitsInTabs = (rounds: readonly CallRound[], call: NumberedCall): boolean =>
   callsInSameRound(rounds, call).length <= TABS_MAX;
 
 const tabTitleOf = (call: NumberedCall): string =>
@@ -25,7 +25,7 @@ interface TabsProps {
   /** The DOM ID to give the selected tab. */
   readonly id: string;
   readonly opened: OpenedCall;
-  readonly rounds: readonly Round[];
+  readonly rounds: readonly CallRound[];
   readonly call: NumberedCall;
 }
 

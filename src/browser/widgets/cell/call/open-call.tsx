@@ -10,7 +10,7 @@ import type { Cell } from '../cell.ts';
 import { isStepProgram } from '../source.ts';
 import { CallPanel } from './call-panel.tsx';
 import { OpenedCall } from './opened-call.ts';
-import type { Wanted } from './rounds.ts';
+import type { RequestedCall } from './rounds.ts';
 
 const openedCalls = new WeakMap<Cell, OpenedCall>();
 
@@ -18,13 +18,13 @@ const openedCalls = new WeakMap<Cell, OpenedCall>();
  * Opens the card's call panel, or switches an open panel to the `wanted` call.
  * @param opener the button that the reader pressed, which gets the focus back when the panel closes
  */
-export function openCall(cell: Cell, wanted?: Wanted, opener?: HTMLElement): void {
+export function openCall(cell: Cell, wanted?: RequestedCall, opener?: HTMLElement): void {
   const card = opener?.closest('one-pod-cell') ?? document.getElementById(cell.source.key);
   if (!card || card.hasAttribute('data-projected') || (!opener && lastRunSucceeded(cell))) return;
   const existing = openedCalls.get(cell);
   const opened = existing ?? new OpenedCall(cell);
   batch(() => {
-    opened.isAskedFor ||= opener !== undefined;
+    opened.wasOpenedByReader ||= opener !== undefined;
     opened.wanted.value = wanted;
     opened.day.value = undefined;
     opened.opener.value = opener;
@@ -53,10 +53,10 @@ function mountPanel(cell: Cell, card: Element, opened: OpenedCall): void {
     );
   };
   openedCalls.set(cell, opened);
-  const stopFollowing = opened.follow();
+  const stopFollowing = opened.startUpdating();
   const stopMarking = effect(() => playback.markOpen(opened.shown.value?.call));
   const stopWatching = computed(() => lastRunSucceeded(cell)).subscribe((succeeded) => {
-    if (!succeeded || opened.isAskedFor) return;
+    if (!succeeded || opened.wasOpenedByReader) return;
     if (document.activeElement?.closest('.opened-call')) close();
     else playback.closeCall();
   });

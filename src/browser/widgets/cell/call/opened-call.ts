@@ -3,33 +3,33 @@
  */
 import { batch, effect, signal, untracked } from '@preact/signals';
 import { OTHER_WEBHOOK } from '../../../../explain/questions/calls.ts';
-import type { CallDetails, KeptCalls, LoggingCall } from '../../../../runtime/protocol.ts';
+import type { CallDetails, LoggingCall, RecordedCalls } from '../../../../runtime/protocol.ts';
 import type { Cell } from '../cell.ts';
 import { CallSource } from './call-source.ts';
 import {
+  type CallRound,
   findCall,
+  groupIntoRounds,
   hasFailed,
   hasLogs,
   type NumberedCall,
-  type Round,
-  roundsOf,
-  type Wanted,
+  type RequestedCall,
 } from './rounds.ts';
 
 export interface ShownCall {
   /** The card's code at the time of the calls. */
   readonly code: string;
   /** The run's recorded calls, or undefined if they're no longer available. */
-  readonly list: KeptCalls | undefined;
-  readonly rounds: readonly Round[];
-  readonly wanted: Wanted | undefined;
+  readonly list: RecordedCalls | undefined;
+  readonly rounds: readonly CallRound[];
+  readonly wanted: RequestedCall | undefined;
   /** The call to show, or undefined if the requested call wasn't recorded. */
   readonly call: NumberedCall | undefined;
   readonly details: CallDetails | undefined;
 }
 
 export class OpenedCall {
-  readonly wanted = signal<Wanted | undefined>(undefined);
+  readonly wanted = signal<RequestedCall | undefined>(undefined);
   /**
    * The busy day that the reader has picked. If unset, the panel uses the picture's day, or one on which a
    * call failed or logged.
@@ -40,7 +40,7 @@ export class OpenedCall {
   /** The data that the panel shows, or undefined until it has first loaded. */
   readonly shown = signal<ShownCall | undefined>(undefined);
   /** Whether the reader opened a call, as opposed to the panel only opening after a failure. */
-  isAskedFor = false;
+  wasOpenedByReader = false;
   readonly #cell: Cell;
   readonly #source: CallSource;
   #latestRequestId = 0;
@@ -62,7 +62,7 @@ export class OpenedCall {
    * Keeps `shown` up to date with the selected call and the latest run. Returns a function that stops the
    * updates.
    */
-  follow(): () => void {
+  startUpdating(): () => void {
     const { playback, source, runs } = this.#cell;
     let loaded: readonly unknown[] = [];
     const stop = effect(() => {
@@ -80,13 +80,15 @@ export class OpenedCall {
     });
     return () => {
       stop();
-      this.#source.end();
+      this.#source.dispose();
     };
   }
 
-  async #load(code: string, run?: number, day?: number, wanted?: Wanted): Promise<ShownCall> {
+  async #load(code: string, run?: number, day?: number, wanted?: RequestedCall): Promise<ShownCall> {
     const { list } = await this.#source.ask(code, run, { day });
-    const rounds = roundsOf(list?.calls ?? []).filter(({ calls }) => calls[0]?.callee !== OTHER_WEBHOOK);
+    const rounds = groupIntoRounds(list?.calls ?? []).filter(
+      ({ calls }) => calls[0]?.callee !== OTHER_WEBHOOK,
+    );
     const before = this.shown.peek();
     const hasNoFailureOrLog = !list?.calls.some((call) => hasFailed(call) || hasLogs(call));
     if (!before && !wanted && hasNoFailureOrLog && list?.loggedDay && list.loggedDay !== day)

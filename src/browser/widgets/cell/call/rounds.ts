@@ -1,8 +1,8 @@
 /** Groups a run's plugin and hook calls for the call panel, and finds the matching call in a new run. */
-import type { Call } from '../../../../explain/questions/calls.ts';
-import type { KeptCall, LoggingCall } from '../../../../runtime/protocol.ts';
+import type { ReaderCall } from '../../../../explain/questions/calls.ts';
+import type { LoggingCall, RecordedCall } from '../../../../runtime/protocol.ts';
 
-export interface NumberedCall extends KeptCall {
+export interface NumberedCall extends RecordedCall {
   /** The call's index in the run's list of recorded calls. */
   readonly index: number;
   /** Counts the calls of the same function with the same object and node, from 1. */
@@ -13,18 +13,18 @@ export interface NumberedCall extends KeptCall {
  * A group of calls that the panel shows as tabs. For `filter` and `score`, it's one Pod's calls, one per
  * node. For other functions, it's all calls to that function.
  */
-export interface Round {
+export interface CallRound {
   readonly name: string;
   readonly calls: readonly NumberedCall[];
 }
 
-export const isPerNode = ({ method }: KeptCall): boolean => method === 'filter' || method === 'score';
+export const isPerNode = ({ method }: RecordedCall): boolean => method === 'filter' || method === 'score';
 
-export const hasFailed = ({ result }: KeptCall): boolean => result === 'failed';
+export const hasFailed = ({ result }: RecordedCall): boolean => result === 'failed';
 
-export const hasLogs = (call: KeptCall): boolean => call.hasLogs === true;
+export const hasLogs = (call: RecordedCall): boolean => call.hasLogs === true;
 
-export function roundsOf(calls: readonly KeptCall[]): Round[] {
+export function groupIntoRounds(calls: readonly RecordedCall[]): CallRound[] {
   const differ = (field: 'callee' | 'method'): boolean =>
     calls.some((call) => call[field] !== calls[0]?.[field]);
   const namesCallee = differ('callee');
@@ -52,15 +52,15 @@ export function roundsOf(calls: readonly KeptCall[]): Round[] {
  * Identifies the call to open: an entry in the card's "Calls" row, a line in "All logs", or a call that was
  * open before.
  */
-export type Wanted = Call | LoggingCall | NumberedCall;
+export type RequestedCall = ReaderCall | LoggingCall | NumberedCall;
 
 /**
  * Finds the recorded call that matches `wanted`. By default, returns the first call that failed, or else
  * prefers calls that logged something, and among those, calls about `object`.
  */
 export function findCall(
-  rounds: readonly Round[],
-  wanted?: Wanted,
+  rounds: readonly CallRound[],
+  wanted?: RequestedCall,
   object?: string,
 ): NumberedCall | undefined {
   const calls = rounds.flatMap((round) => round.calls);

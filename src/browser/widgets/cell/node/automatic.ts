@@ -4,7 +4,7 @@
  */
 import { START_MARK } from '../../../../runtime/site-marks.ts';
 import { followContainer } from '../../../../runtime/webcontainer/page-container.ts';
-import { prove } from '../../../../runtime/webcontainer/proof.ts';
+import { verifyContainer } from '../../../../runtime/webcontainer/proof.ts';
 import { withFallback } from '../../../../runtime/webcontainer/with-fallback.ts';
 import type { Runtimes } from '../../../state/run/runtimes.ts';
 import { rememberFailure } from './choose-runtime.ts';
@@ -39,7 +39,7 @@ export async function tryContainer(runtimes: Runtimes): Promise<void> {
   try {
     const container = containerOf(runtimes);
     await container.boot(health.signal);
-    await prove(container, sandbox);
+    await verifyContainer(container, sandbox);
     container.onStuck = () => health.abort(READERS_LOOP);
     if (!health.signal.aborted)
       automatic.value = withFallback(container, sandbox, health, document.runLimitMs);

@@ -17,7 +17,7 @@ export const isLessonCard = ({ step, source }: Cell): boolean =>
  * Returns the runtime chosen for the page, but replaces WebContainer with the sandbox if this card's code
  * needs consent.
  */
-export function choiceFor(cell: Cell): RuntimeChoice {
+export function runtimeChoiceFor(cell: Cell): RuntimeChoice {
   const kind = cell.store.runtimes.kind.value;
   return kind === 'webcontainer' && needsConsent(cell) ? 'sandbox' : kind;
 }

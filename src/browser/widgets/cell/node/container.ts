@@ -36,4 +36,4 @@ export async function bootForAll(runtimes: Runtimes, signal: AbortSignal): Promi
 }
 
 /** Restarts the container. Never rejects, because failures are reported through the container's state. */
-export const restart = (): Promise<unknown> => restartContainer().catch(() => {});
+export const tryRestartContainer = (): Promise<unknown> => restartContainer().catch(() => {});

@@ -5,21 +5,25 @@
 import { outsideImports } from '../../../../runtime/needs-node.ts';
 import { NODE_RUN_TIMEOUT_MS } from '../../../../runtime/protocol.ts';
 import { abortable } from '../../../../runtime/run/run-state.ts';
-import { missingHeaders, offlineWords, whyImpossible } from '../../../../runtime/webcontainer/boot-words.ts';
+import {
+  findUnsupportedReason,
+  missingHeaders,
+  offlineMessage,
+} from '../../../../runtime/webcontainer/boot-messages.ts';
 import { installPackages, packagesOf } from '../../../../runtime/webcontainer/install-packages.ts';
 import {
   followContainer,
   isContainerRunning,
   pageContainer,
-  unlessLost,
+  rejectIfContainerLost,
 } from '../../../../runtime/webcontainer/page-container.ts';
 import { webContainerKey } from '../../../../runtime/webcontainer/webcontainer-key.ts';
 import type { RunRequest } from '../../../state/run/run.ts';
 import type { Cell } from '../cell.ts';
 import { needsConsent } from './card-runtime.ts';
 import { chooseRuntime, rememberFailure } from './choose-runtime.ts';
-import { bootForAll, claimContainer, restart } from './container.ts';
-import { canSimulate, closeSandboxNotice, needsNodeWords, tellOfSandbox } from './without-container.ts';
+import { bootForAll, claimContainer, tryRestartContainer } from './container.ts';
+import { canSimulate, closeSandboxNotice, describeNodeImports, showSandboxNotice } from './sandbox-notice.ts';
 
 type RunTarget = Pick<RunRequest, 'runtime' | 'container' | 'timeoutMs'>;
 
@@ -47,7 +51,7 @@ export async function prepareNode(
     notifyIfBroken(cell, runSignal);
     return target;
   }
-  if (cell.runs.running.peek()?.signal === runSignal) cell.say('Stopped', 'failed');
+  if (cell.runs.running.peek()?.signal === runSignal) cell.showStatusText('Stopped', 'failed');
   return undefined;
 }
 
@@ -62,8 +66,8 @@ async function waitForChosenContainer(cell: Cell, runSignal: AbortSignal): Promi
   for (const signal of [runSignal, choice]) signal.addEventListener('abort', () => waiting.abort(), waiting);
   const showProgress = (words: string): void => {
     const actions = [{ label: 'Use the sandbox', press: () => chooseRuntime(cell.store, 'sandbox') }];
-    cell.notices.show('runtime', { words, tone: 'plain', actions });
-    cell.say('Waiting for Node.js…', 'running');
+    cell.notices.show('runtime', { message: words, tone: 'plain', actions });
+    cell.showStatusText('Waiting for Node.js…', 'running');
   };
   if (!runtimes.isNodeReady) showProgress('Starting Node.js in a WebContainer.');
   followContainer((state) => state.kind === 'starting' && showProgress(state.words), waiting.signal);
@@ -73,7 +77,7 @@ async function waitForChosenContainer(cell: Cell, runSignal: AbortSignal): Promi
   cell.notices.show(
     'runtime',
     hasFailed
-      ? { words: `${withSuggestedFix(failure)} Your program runs in the sandbox instead.`, tone: 'warning' }
+      ? { message: `${withSuggestedFix(failure)} Your program runs in the sandbox instead.`, tone: 'warning' }
       : undefined,
   );
   if (hasFailed) {
@@ -105,8 +109,8 @@ async function prepareForNodeImports(
       cell.notices.show('node', undefined);
       closeSandboxNotice(cell);
     }
-    if (!runSignal.aborted) tellOfSandbox(cell, imports, runSignal, words);
-    return { timeoutMs: cell.runs.grantedMs ?? NODE_RUN_TIMEOUT_MS };
+    if (!runSignal.aborted) showSandboxNotice(cell, imports, runSignal, words);
+    return { timeoutMs: cell.runs.extendedTimeoutMs ?? NODE_RUN_TIMEOUT_MS };
   };
   const missing = isContainerRunning() ? undefined : await findUnavailableReason();
   if (missing) return inSandbox(missing);
@@ -117,14 +121,18 @@ async function prepareForNodeImports(
   if (mustAsk) {
     closeSandboxNotice(cell);
     const target = canSimulate(imports) ? inSandbox('') : undefined;
-    askForConsent(cell, target ? 'This program stays in the sandbox.' : needsNodeWords(imports), runAgain);
-    if (!target) cell.say('Didn’t run', 'failed');
+    askForConsent(
+      cell,
+      target ? 'This program stays in the sandbox.' : describeNodeImports(imports),
+      runAgain,
+    );
+    if (!target) cell.showStatusText('Didn’t run', 'failed');
     return target;
   }
   closeSandboxNotice(cell);
   try {
     if (isPressed) await waitForNode(cell, imports, runSignal);
-    return { runtime: runtimes.node, timeoutMs: cell.runs.grantedMs ?? NODE_RUN_TIMEOUT_MS };
+    return { runtime: runtimes.node, timeoutMs: cell.runs.extendedTimeoutMs ?? NODE_RUN_TIMEOUT_MS };
   } catch (error) {
     notifyIfLate(cell, runSignal, runAgain);
     return inSandbox(error instanceof Error ? error.message : String(error));
@@ -157,11 +165,11 @@ async function waitForNode(cell: Cell, imports: readonly string[], runSignal: Ab
     : { label: 'Stop waiting', press: () => cell.runs.running.peek()?.abort() };
   const showProgress = (words: string): void =>
     cell.notices.show('node', {
-      words: `${needsNodeWords(imports)} ${words}`,
+      message: `${describeNodeImports(imports)} ${words}`,
       tone: 'plain',
       actions: [action],
     });
-  cell.say('Waiting for Node.js…', 'running');
+  cell.showStatusText('Waiting for Node.js…', 'running');
   followContainer(
     (state) => (state.kind === 'starting' || state.kind === 'late') && showProgress(state.words),
     waiting.signal,
@@ -169,7 +177,7 @@ async function waitForNode(cell: Cell, imports: readonly string[], runSignal: Ab
   try {
     await abortable(claimContainer(cell.store.runtimes).boot(runSignal), waiting.signal);
     await abortable(
-      unlessLost(installPackages(await pageContainer(), imports, showProgress, runSignal)),
+      rejectIfContainerLost(installPackages(await pageContainer(), imports, showProgress, runSignal)),
       runSignal,
     );
     packagesByCard.set(cell, packagesOf(imports));
@@ -185,20 +193,20 @@ function askForConsent(cell: Cell, why: string, runAgain: () => void): void {
     runAgain();
   };
   cell.notices.show('node', {
-    words: `${why} It came from a link, a handout or a file, and a WebContainer lets it use the internet.`,
+    message: `${why} It came from a link, a handout or a file, and a WebContainer lets it use the internet.`,
     tone: 'warning',
     actions: [{ label: 'Run it in a WebContainer', press }],
   });
 }
 
-/** The cached result of `whyImpossible`, which may send a request and so shouldn't run on every keystroke. */
+/** The cached result of `findUnsupportedReason`, which may send a request and so shouldn't run on every keystroke. */
 let cachedImpossibleReason: Promise<string | undefined> | undefined;
 
 /** Returns why a WebContainer is unavailable, as far as that's known without starting one. */
 async function findUnavailableReason(): Promise<string | undefined> {
   if (webContainerKey === '') return 'This copy of the book was built without WebContainers.';
-  if (!navigator.onLine) return offlineWords;
-  const why = await (cachedImpossibleReason ??= whyImpossible());
+  if (!navigator.onLine) return offlineMessage;
+  const why = await (cachedImpossibleReason ??= findUnsupportedReason());
   return why && withSuggestedFix(why);
 }
 
@@ -208,7 +216,7 @@ function notifyIfLate(cell: Cell, runSignal: AbortSignal, runAgain: () => void):
   followContainer((state) => {
     if (state.kind === 'running' && isLate)
       cell.notices.show('node', {
-        words: 'The WebContainer has started after all.',
+        message: 'The WebContainer has started after all.',
         tone: 'plain',
         actions: [{ label: 'Run the program', press: runAgain }],
       });
@@ -221,8 +229,8 @@ function notifyIfBroken(cell: Cell, runSignal: AbortSignal): void {
   followContainer((state) => {
     if (state.kind === 'running') cell.notices.show('broken', undefined);
     if (state.kind !== 'broken' || cell.store.latest.peek()?.cell?.key !== cell.source.key) return;
-    const actions = [{ label: 'Restart the WebContainer', press: restart }];
-    cell.notices.show('broken', { words: state.words, tone: 'warning', actions });
+    const actions = [{ label: 'Restart the WebContainer', press: tryRestartContainer }];
+    cell.notices.show('broken', { message: state.words, tone: 'warning', actions });
   }, runSignal);
 }
 
@@ -237,7 +245,7 @@ export function offerShell(cell: Cell): void {
     cell.runs.showPanel(<module.NodeShell cell={cell} signal={signal} />);
   };
   cell.notices.show('node', {
-    words: 'You can also use kubectl and curl with this program.',
+    message: 'You can also use kubectl and curl with this program.',
     tone: 'plain',
     actions: [{ label: 'Open a terminal', press: () => void open() }],
   });

@@ -1,15 +1,15 @@
 /** A shell next to a program that needs Node.js. The program runs there, and `kubectl` and `curl` reach its cluster. */
 import type { VNode } from 'preact';
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { unlessLost } from '../../../../runtime/webcontainer/page-container.ts';
+import { rejectIfContainerLost } from '../../../../runtime/webcontainer/page-container.ts';
 import { openShell } from '../../shell/shell.ts';
 import type { Cell } from '../cell.ts';
-import { type Served, serveProgram } from './serve-program.ts';
+import { type ServedProgram, serveProgram } from './serve-program.ts';
 
 /** @param signal closes the shell, and ends the program */
 export function NodeShell({ cell, signal }: { readonly cell: Cell; readonly signal: AbortSignal }): VNode {
   const parent = useRef<HTMLDivElement>(null);
-  const [served, setServed] = useState<Served>();
+  const [served, setServed] = useState<ServedProgram>();
   const [failure, setFailure] = useState<string>();
   const fail = (error: Error): void => setFailure(error.message);
   useEffect(() => {
@@ -19,7 +19,7 @@ export function NodeShell({ cell, signal }: { readonly cell: Cell; readonly sign
   }, [signal]);
   useEffect(() => {
     if (served && parent.current)
-      void unlessLost(openShell(parent.current, served.container, signal)).then(
+      void rejectIfContainerLost(openShell(parent.current, served.container, signal)).then(
         (shell) => shell.focus(),
         fail,
       );

@@ -8,23 +8,27 @@ import { needsNode, outsideImports } from '../../../../runtime/needs-node.ts';
 import { simulatedModule } from '../../../../runtime/sandbox/node/module-names.ts';
 import { untriedNote } from '../../../../runtime/webcontainer/untried-note.ts';
 import { offersWebContainer } from '../../../../runtime/webcontainer/webcontainer-key.ts';
-import { hasFailedLately, isWorthTrying, type RuntimeChoice } from '../../../state/run/chosen-runtime.ts';
-import { type Isolation, isolateByWorker, isolation, stopIsolating } from '../../offline/isolation.ts';
+import {
+  hasFailedLately,
+  type RuntimeChoice,
+  shouldTryWebContainer,
+} from '../../../state/run/chosen-runtime.ts';
+import { checkIsolation, type Isolation, isolateByWorker, stopIsolating } from '../../offline/isolation.ts';
 import type { Cell } from '../cell.ts';
-import { choiceFor, isLessonCard, needsConsent } from './card-runtime.ts';
+import { isLessonCard, needsConsent, runtimeChoiceFor } from './card-runtime.ts';
 import { chooseRuntime, rememberRuntime } from './choose-runtime.ts';
 
-export interface ChoicesProps {
+export interface RuntimeChoicesProps {
   readonly cell: Cell;
   /** The button that opened the menu. */
   readonly button: RefObject<HTMLButtonElement | null>;
   close(): void;
 }
 
-export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
+export function RuntimeChoices({ cell, button, close }: RuntimeChoicesProps): VNode {
   const [isolated, setIsolated] = useState<Isolation>();
   useEffect(() => {
-    void isolation().then(setIsolated);
+    void checkIsolation().then(setIsolated);
   }, []);
   useEffect(() => void button.current?.nextElementSibling?.scrollIntoView({ block: 'nearest' }), [isolated]);
   const leave = (): void => {
@@ -38,7 +42,7 @@ export function RuntimeChoices({ cell, button, close }: ChoicesProps): VNode {
     leave();
   };
   const imported = outsideImports(cell.program.files).find((name) => !simulatedModule(name));
-  const current = imported ? 'webcontainer' : choiceFor(cell);
+  const current = imported ? 'webcontainer' : runtimeChoiceFor(cell);
   const choose = (kind: RuntimeChoice): void => {
     leave();
     if (imported) return;
@@ -107,7 +111,7 @@ function describeNextRun(cell: Cell): string {
   if (automatic === 'trying') return 'A WebContainer is starting in the background.';
   if (typeof automatic === 'object')
     return 'A WebContainer has passed the test, so Run uses it. Typing stays in the sandbox.';
-  return automatic === 'untried' && isWorthTrying()
+  return automatic === 'untried' && shouldTryWebContainer()
     ? 'Run starts a WebContainer in the background.'
     : 'Automatic doesn’t try a WebContainer here.';
 }

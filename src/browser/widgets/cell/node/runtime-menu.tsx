@@ -5,16 +5,16 @@ import type { FunctionComponent, VNode } from 'preact';
 import { useRef, useState } from 'preact/hooks';
 import type { Cell } from '../cell.ts';
 import { NoticeView } from '../notices.tsx';
-import { choiceFor } from './card-runtime.ts';
-import type { ChoicesProps } from './runtime-choices.tsx';
+import { runtimeChoiceFor } from './card-runtime.ts';
+import type { RuntimeChoicesProps } from './runtime-choices.tsx';
 import './runtime-menu.css';
 
 const NAMES = { automatic: 'Automatic', sandbox: 'Sandbox', webcontainer: 'WebContainer' } as const;
 
 export function RuntimeMenu({ cell }: { readonly cell: Cell }): VNode {
   const button = useRef<HTMLButtonElement>(null);
-  const [open, setOpen] = useState<{ RuntimeChoices: FunctionComponent<ChoicesProps> }>();
-  const choice = choiceFor(cell);
+  const [open, setOpen] = useState<{ RuntimeChoices: FunctionComponent<RuntimeChoicesProps> }>();
+  const choice = runtimeChoiceFor(cell);
   const place = cell.runs.ranIn.value ?? choice;
   const toggle = async (): Promise<void> =>
     setOpen(open ? undefined : await cell.load('the menu', () => import('./runtime-choices.tsx')));

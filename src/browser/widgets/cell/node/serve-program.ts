@@ -4,7 +4,7 @@ import type { LoadAsset } from '../../../../runtime/assets.ts';
 import { NODE_RUN_TIMEOUT_MS, type Program } from '../../../../runtime/protocol.ts';
 import { serveCluster } from '../../../../runtime/webcontainer/cluster-server.ts';
 import { fileTree } from '../../../../runtime/webcontainer/file-tree.ts';
-import { unlessLost } from '../../../../runtime/webcontainer/page-container.ts';
+import { rejectIfContainerLost } from '../../../../runtime/webcontainer/page-container.ts';
 import { projectContainer } from '../../../../runtime/webcontainer/project.ts';
 
 /**
@@ -13,7 +13,7 @@ import { projectContainer } from '../../../../runtime/webcontainer/project.ts';
 const TRIES = 5;
 const PRINTED_CHARS_MAX = 2_000;
 
-export interface Served {
+export interface ServedProgram {
   readonly container: WebContainer;
   /** The API server's address. */
   readonly url: string;
@@ -23,10 +23,13 @@ export interface Served {
  * Starts the program, and resolves once its API server is listening. Rejects with a message that can be shown
  * to the reader.
  */
-export const serveProgram = (program: Program, load: LoadAsset, signal: AbortSignal): Promise<Served> =>
-  unlessLost(serve(program, load, signal));
+export const serveProgram = (
+  program: Program,
+  load: LoadAsset,
+  signal: AbortSignal,
+): Promise<ServedProgram> => rejectIfContainerLost(serve(program, load, signal));
 
-async function serve(program: Program, load: LoadAsset, signal: AbortSignal): Promise<Served> {
+async function serve(program: Program, load: LoadAsset, signal: AbortSignal): Promise<ServedProgram> {
   const container = await projectContainer({ load }, ['engine', 'commands']);
   await container.mount(fileTree(program.files));
   for (let tries = 1; ; tries++) {

@@ -13,10 +13,10 @@ import { type Diagnostic, forEachDiagnostic, linter, setDiagnosticsEffect } from
 import { type EditorState, type Extension, Prec, type Transaction } from '@codemirror/state';
 import { EditorView, hoverTooltip, keymap, type Tooltip } from '@codemirror/view';
 import { problemsBelowLines } from '../codemirror-problems.ts';
-import type { Problem } from '../editor.ts';
+import type { EditorProblem } from '../editor.ts';
 import { fieldNameAt, suggestionsAt } from './completions.ts';
-import { type Field, typeWords } from './documents.ts';
-import { mistakesIn } from './mistakes.ts';
+import { describeGoType, type ManifestField } from './documents.ts';
+import { findManifestMistakes } from './mistakes.ts';
 
 /** How long to wait after typing before linting, so that a half-typed word isn't flagged. */
 const LINT_DELAY_MS = 700;
@@ -37,14 +37,14 @@ async function complete(context: CompletionContext): Promise<CompletionResult | 
  * Builds a field's help tooltip. Returns null if the field has no description, or the descriptions can't be
  * loaded.
  */
-async function buildFieldHelp(field: Field): Promise<HTMLElement | null> {
+async function buildFieldHelp(field: ManifestField): Promise<HTMLElement | null> {
   const text = (await import('./descriptions.ts').catch(() => undefined))?.descriptionOf(field);
   const type = field.struct.fields.get(field.name)?.type;
   if (!text || !type) return null;
   const [element, name] = [document.createElement('div'), document.createElement('b')];
   element.className = 'field-help';
   name.textContent = field.name;
-  element.append(name, ` (${typeWords(type)})\n${text}`);
+  element.append(name, ` (${describeGoType(type)})\n${text}`);
   return element;
 }
 
@@ -59,13 +59,16 @@ const isChoosing = (state: EditorState): boolean => completionStatus(state) === 
 /** Lints the file. While the autocomplete menu is open, returns the existing diagnostics instead. */
 async function diagnose({ state }: EditorView): Promise<Diagnostic[]> {
   if (!isChoosing(state))
-    return (await mistakesIn(state.doc.toString())).map((mistake) => ({ ...mistake, severity: 'error' }));
+    return (await findManifestMistakes(state.doc.toString())).map((mistake) => ({
+      ...mistake,
+      severity: 'error',
+    }));
   const marks: Diagnostic[] = [];
   forEachDiagnostic(state, (mark, from, to) => marks.push({ ...mark, from, to }));
   return marks;
 }
 
-function problemsIn({ effects, newDoc }: Transaction): Problem[] | undefined {
+function problemsIn({ effects, newDoc }: Transaction): EditorProblem[] | undefined {
   return effects
     .find((effect) => effect.is(setDiagnosticsEffect))
     ?.value.map(({ from, message }) => ({ line: newDoc.lineAt(from).number, column: 1, message }));

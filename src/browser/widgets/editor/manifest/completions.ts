@@ -1,8 +1,15 @@
 /** Autocompletion of field names and values in Kubernetes manifests. */
 import { isMap, isNode, type YAMLMap } from 'yaml';
 import type { GoType } from '../../../../engine/api/go-types/go-types.ts';
-import { type Field, type Manifest, manifestsIn, textOf, typedNodes, typeWords } from './documents.ts';
-import { kinds, loadChoices, typeOfKind } from './schema.ts';
+import {
+  describeGoType,
+  type Manifest,
+  type ManifestField,
+  parseManifests,
+  textOf,
+  typedNodes,
+} from './documents.ts';
+import { kinds, loadEnumLookup, typeOfKind } from './schema.ts';
 
 export interface Suggestion {
   readonly label: string;
@@ -10,7 +17,7 @@ export interface Suggestion {
   readonly detail?: string;
   /** The text to insert, if it differs from the label. */
   readonly apply?: string;
-  readonly field?: Field | undefined;
+  readonly field?: ManifestField | undefined;
 }
 
 /** Takes the place of the word that's being typed, so that it can be found in the parsed document. */
@@ -28,7 +35,7 @@ export async function suggestionsAt(file: string, from: number, to: number): Pro
   const [before, after] = [file.slice(0, from), file.slice(to).replace(/^[\w./-]+/, '')];
   const line = before.slice(before.lastIndexOf('\n') + 1);
   const manifestWith = (word: string): Manifest | undefined =>
-    manifestsIn(before + word + after).findLast(({ offset }) => offset <= from);
+    parseManifests(before + word + after).findLast(({ offset }) => offset <= from);
   const hasColon = after.startsWith(':');
   const mayBeKey = /^[\ufeff ]*(?:- +)*$|[{,] *$/.test(line);
   const fields = mayBeKey ? await fieldsAt(manifestWith(hasColon ? CURSOR : `${CURSOR}: `)) : [];
@@ -37,7 +44,7 @@ export async function suggestionsAt(file: string, from: number, to: number): Pro
   return fields.map(([label, type, field]) => ({
     label,
     field,
-    detail: type ? typeWords(type) : 'text',
+    detail: type ? describeGoType(type) : 'text',
     apply: hasColon ? label : `${label}:${isInBraces ? ' ' : afterColon(type, line.length)}`,
   }));
 }
@@ -51,7 +58,7 @@ function afterColon(type: Pick<GoType, 'kind'> | undefined, column: number): str
 
 const keysOf = (map: YAMLMap): string[] => map.items.map(({ key }) => textOf(key));
 
-type FieldSuggestion = readonly [name: string, type?: Pick<GoType, 'kind'>, field?: Field];
+type FieldSuggestion = readonly [name: string, type?: Pick<GoType, 'kind'>, field?: ManifestField];
 
 /** Returns the fields that can still be added to the map at the cursor. */
 async function fieldsAt(manifest: Manifest | undefined): Promise<FieldSuggestion[]> {
@@ -73,8 +80,11 @@ async function fieldsAt(manifest: Manifest | undefined): Promise<FieldSuggestion
 }
 
 /** The field whose name is at this offset, and where that name is. */
-export function fieldNameAt(file: string, at: number): (Field & { from: number; to: number }) | undefined {
-  const manifest = manifestsIn(file).findLast(({ offset }) => offset <= at);
+export function fieldNameAt(
+  file: string,
+  at: number,
+): (ManifestField & { from: number; to: number }) | undefined {
+  const manifest = parseManifests(file).findLast(({ offset }) => offset <= at);
   const root = manifest && typeOfKind(manifest);
   if (!root) return undefined;
   for (const { node, type } of typedNodes(manifest.document.contents, root)) {
@@ -106,5 +116,5 @@ async function valuesAt(manifest: Manifest | undefined): Promise<Suggestion[]> {
     (root && [...typedNodes(document.contents, root)].find(({ node }) => textOf(node) === CURSOR)) ?? {};
   if (type?.kind === 'bool') return labeled(['true', 'false']);
   if (type?.kind !== 'string' || !owner) return [];
-  return labeled((await loadChoices(apiVersion))(owner.struct, owner.field) ?? []);
+  return labeled((await loadEnumLookup(apiVersion))(owner.struct, owner.field) ?? []);
 }

@@ -14,7 +14,7 @@ export interface Manifest extends Kind {
 }
 
 /** Parses a file's documents. As in kubectl, a line that starts with `---` separates them. */
-export function manifestsIn(file: string): Manifest[] {
+export function parseManifests(file: string): Manifest[] {
   let offset = 0;
   // A BOM is split off too, because it isn't part of the first key.
   const parts = file.split(/(^\ufeff(?:---.*)?|^---.*)/m);
@@ -37,7 +37,7 @@ export function manifestsIn(file: string): Manifest[] {
 export const textOf = (node: unknown): string => (isScalar(node) ? String(node.value ?? '') : '');
 
 /** A field of a built-in kind. */
-export interface Field {
+export interface ManifestField {
   readonly apiVersion: string;
   readonly struct: GoStruct;
   readonly name: string;
@@ -68,7 +68,7 @@ export function* typedNodes(node: unknown, type: GoType, owner?: TypedNode['owne
 }
 
 /** Describes a Go type in plain language, such as "a whole number". */
-export function typeWords({ kind }: Pick<GoType, 'kind'>): string {
+export function describeGoType({ kind }: Pick<GoType, 'kind'>): string {
   const labels: Partial<Record<GoType['kind'], string>> = {
     bool: 'true or false',
     int: 'a whole number',

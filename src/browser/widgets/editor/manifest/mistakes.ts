@@ -5,10 +5,17 @@ import type { GoStruct, GoType } from '../../../../engine/api/go-types/go-types.
 import { readYaml } from '../../../../engine/api/go-yaml/read-yaml.ts';
 import { scalarValue } from '../../../../engine/api/go-yaml/scalars.ts';
 import { nearest } from '../../../../engine/api/validation/spelling.ts';
-import { type Manifest, manifestsIn, type TypedNode, textOf, typedNodes, typeWords } from './documents.ts';
-import { type Choices, kinds, loadChoices, typeOfKind } from './schema.ts';
+import {
+  describeGoType,
+  type Manifest,
+  parseManifests,
+  type TypedNode,
+  textOf,
+  typedNodes,
+} from './documents.ts';
+import { type EnumLookup, kinds, loadEnumLookup, typeOfKind } from './schema.ts';
 
-export interface Mistake {
+export interface ManifestMistake {
   /** Offsets in the text. */
   readonly from: number;
   readonly to: number;
@@ -18,10 +25,10 @@ export interface Mistake {
 /** Checking a longer file after each pause would make typing slow. */
 const CHARACTERS_MAX = 200_000;
 
-export async function mistakesIn(file: string): Promise<Mistake[]> {
+export async function findManifestMistakes(file: string): Promise<ManifestMistake[]> {
   // Several JSON objects in a row are fine for kubectl, but they aren't YAML.
   if (file.length > CHARACTERS_MAX || /^\s*\{/.test(file)) return [];
-  const lists = manifestsIn(file).map(async (manifest) => {
+  const lists = parseManifests(file).map(async (manifest) => {
     const mistakes = syntaxMistake(manifest) ?? (await fieldMistakes(manifest));
     return mistakes.map(({ from, to, message }) => ({
       from: from + manifest.offset,
@@ -32,7 +39,7 @@ export async function mistakesIn(file: string): Promise<Mistake[]> {
   return (await Promise.all(lists)).flat().sort((a, b) => a.from - b.from);
 }
 
-const mistakeAt = (node: unknown, message: string): Mistake => {
+const mistakeAt = (node: unknown, message: string): ManifestMistake => {
   const [from = 0, to = from] = (isNode(node) && node.range) || [];
   return { from, to, message };
 };
@@ -49,7 +56,7 @@ const syntaxMessages: Readonly<Record<string, string>> = {
  * Returns a document's syntax error, if any. kubectl's parser decides whether there is one, and the `yaml`
  * package locates it more precisely.
  */
-function syntaxMistake({ text, document }: Manifest): Mistake[] | undefined {
+function syntaxMistake({ text, document }: Manifest): ManifestMistake[] | undefined {
   try {
     readYaml(`${text}\n`);
     return undefined;
@@ -63,7 +70,7 @@ function syntaxMistake({ text, document }: Manifest): Mistake[] | undefined {
         .slice(0, Number(line) - 1)
         .join('\n').length + (line === '1' ? 0 : 1);
     const from = Math.min(first?.pos[0] ?? reported, text.trimEnd().length);
-    const markRestOfLine = (start: number, explanation: string): Mistake[] => [
+    const markRestOfLine = (start: number, explanation: string): ManifestMistake[] => [
       { from: start, to: start + text.slice(start).search(/$/m), message: explanation },
     ];
     const tab = /^ *[\t\u00a0]/m.exec(text);
@@ -85,12 +92,12 @@ function syntaxMistake({ text, document }: Manifest): Mistake[] | undefined {
   }
 }
 
-async function fieldMistakes(manifest: Manifest): Promise<Mistake[]> {
+async function fieldMistakes(manifest: Manifest): Promise<ManifestMistake[]> {
   const { contents } = manifest.document;
   if (!isMap(contents)) return [];
   const type = typeOfKind(manifest);
   if (!type) return kindMistakes(manifest, contents);
-  const choices = await loadChoices(manifest.apiVersion);
+  const choices = await loadEnumLookup(manifest.apiVersion);
   const nodes = [...typedNodes(contents, type)];
   const structs = nodes.flatMap((each) => (each.type.kind === 'struct' ? [each] : []));
   return nodes.flatMap((each) =>
@@ -104,7 +111,7 @@ async function fieldMistakes(manifest: Manifest): Promise<Mistake[]> {
  * Reports a wrong `apiVersion` or a misspelled `kind`. Allows unknown groups, which may be custom resources,
  * and a missing kind, as in a patch.
  */
-function kindMistakes({ apiVersion, kind }: Manifest, fields: YAMLMap): Mistake[] {
+function kindMistakes({ apiVersion, kind }: Manifest, fields: YAMLMap): ManifestMistake[] {
   const known = kinds.find((each) => each.kind === kind);
   const isCustom = /\.(?!k8s\.io\/)[^.]*\//.test(apiVersion);
   if (known && !isCustom)
@@ -123,7 +130,7 @@ function kindMistakes({ apiVersion, kind }: Manifest, fields: YAMLMap): Mistake[
 
 const typeNameOf = ({ name }: GoType): string => name.slice(name.indexOf('.') + 1);
 
-function keyMistakes(map: YAMLMap, type: GoStruct, structs: readonly TypedNode[]): Mistake[] {
+function keyMistakes(map: YAMLMap, type: GoStruct, structs: readonly TypedNode[]): ManifestMistake[] {
   const names = map.items.map(({ key }) => textOf(key));
   return map.items.flatMap(({ key }, index) => {
     const name = textOf(key);
@@ -149,7 +156,7 @@ function suggestParent(name: string, map: YAMLMap, structs: readonly TypedNode[]
   return parent.owner ? ` It belongs under “${parent.owner.field}”.` : ' It belongs at the top level.';
 }
 
-function valueMistakes({ node, type, owner }: TypedNode, choices: Choices): Mistake[] {
+function valueMistakes({ node, type, owner }: TypedNode, choices: EnumLookup): ManifestMistake[] {
   if (isAlias(node) || type.kind === 'any' || !owner || isAnyJson(type)) return [];
   const value = isScalar(node) ? scalarOf(node) : node;
   if (value === null) return [];
@@ -187,7 +194,7 @@ function fits(value: unknown, { kind }: GoType): boolean {
 }
 
 function describeTypeMismatch(node: Node, type: GoType, field: string): string {
-  const needs = `“${field}” needs ${typeWords(type)} here.`;
+  const needs = `“${field}” needs ${describeGoType(type)} here.`;
   if (type.kind === 'list') return `${needs} Start each item with “- ”.`;
   if (isSeq(node)) return `${needs} This is a list.`;
   if (!isScalar(node))

@@ -37,13 +37,13 @@ interface Schema {
 }
 
 /** Looks up a field's enum values. Returns undefined if the field isn't an enum. */
-export type Choices = (struct: GoStruct, field: string) => readonly string[] | undefined;
+export type EnumLookup = (struct: GoStruct, field: string) => readonly string[] | undefined;
 
 /**
  * Loads enum values from the OpenAPI schemas of this API group and the core group, because the Go types don't
  * list them.
  */
-export async function loadChoices(apiVersion: string): Promise<Choices> {
+export async function loadEnumLookup(apiVersion: string): Promise<EnumLookup> {
   const groupPackage = `io.k8s.api.${apiVersion.replace(/(\..*)?\//, '.')}`;
   const tables = await Promise.all(
     // Ignore a failed download, because field names still work without the enums.

@@ -15,6 +15,7 @@ import { goTimeError } from '../../../api/go-json/go-time.ts';
 import { type DeepReadonly, type KubeObject, objectKey } from '../../../api/object.ts';
 import { badRequest, forbidden, invalid, notFound, StatusError } from '../../../api/status.ts';
 import { ErrorList } from '../../../api/validation/field-errors.ts';
+import { STEP } from '../../../sim/step.ts';
 import { seconds } from '../../../sim/time.ts';
 import { attributesOf } from '../../authorization.ts';
 import { integer } from '../../decoding/options.ts';
@@ -139,7 +140,7 @@ async function callKubelet(
   while (sim.outages.has(component) && sim.now < began + DIAL_TIMEOUT_MICROS) await sim.sleep('1s');
   const isLost = sim.outages.has(component);
   const kubelet = kubeletServers(sim).get(component);
-  server.emit('kubelet.called', 21, {
+  server.emit('kubelet.called', STEP.runc, {
     request: context.id,
     ...target,
     container,

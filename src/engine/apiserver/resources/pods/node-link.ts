@@ -4,6 +4,7 @@
  */
 import { outageListeners } from '../../../sim/outage-listeners.ts';
 import type { Simulation } from '../../../sim/simulation.ts';
+import { STEP } from '../../../sim/step.ts';
 import type { Micros } from '../../../sim/time.ts';
 import type { RequestContext } from '../../request/request-context.ts';
 import type { ApiServerEvents } from '../../trace-events.ts';
@@ -38,7 +39,7 @@ export class NodeLink {
     this.#sim = server.sim;
     this.#route = route;
     this.#options = options;
-    server.emit('stream.opened', 21, { request: id, pod: route.pod });
+    server.emit('stream.opened', STEP.runc, { request: id, pod: route.pod });
     outageListeners(server.sim).add(this.#handleOutageChange);
     this.#handleOutageChange();
   }
@@ -63,7 +64,7 @@ export class NodeLink {
     this.#stopWaiting?.();
     outageListeners(this.#sim).delete(this.#handleOutageChange);
     const { context, pod } = this.#route;
-    context.server.emit('stream.closed', 21, { request: context.id, pod, ...ending }, { aside: true });
+    context.server.emit('stream.closed', STEP.runc, { request: context.id, pod, ...ending }, { aside: true });
     this.#options.onEnd(ending);
   }
 

@@ -1,6 +1,6 @@
 /** Access to the user's files: the real file system in the CLI, or the dropped files in the browser. */
 import { BadInput } from '../../../../explain/manifest/bad-input.ts';
-import { partsOf } from '../../../../explain/manifest/read.ts';
+import { parseParts } from '../../../../explain/manifest/read.ts';
 
 /** A read-only file system. Paths are absolute and have forward slashes, such as `/shop/prod/patch.yaml`. */
 export interface Disk {
@@ -27,9 +27,9 @@ export class BadFile extends BadInput {
 }
 
 /** Reads a file and parses its YAML documents. Rejects with BadFile if it's invalid. */
-export async function parsedFile(disk: Disk, path: string): Promise<ReturnType<typeof partsOf>> {
+export async function readAndParseFile(disk: Disk, path: string): Promise<ReturnType<typeof parseParts>> {
   try {
-    return partsOf((await disk.read(path)) ?? '');
+    return parseParts((await disk.read(path)) ?? '');
   } catch (error) {
     throw error instanceof BadInput ? new BadFile(disk.nameOf(path), error) : error;
   }

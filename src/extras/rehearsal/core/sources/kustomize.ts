@@ -2,9 +2,9 @@
 import { Cluster } from '#engine';
 import { absolute } from '../../../../engine/kubectl/load-kubeconfig.ts';
 import { BadInput } from '../../../../explain/manifest/bad-input.ts';
-import { code, series } from '../../../../explain/words.ts';
-import { BadFile, type Disk, type FileLine, parsedFile } from './disk.ts';
-import { sourceLines } from './source-lines.ts';
+import { code, formatList } from '../../../../explain/words.ts';
+import { BadFile, type Disk, type FileLine, readAndParseFile } from './disk.ts';
+import { createSourceLocator } from './source-lines.ts';
 
 const NAMES = ['kustomization.yaml', 'kustomization.yml', 'Kustomization'];
 const FIELDS_WITH_FOLDERS = ['resources', 'bases', 'components'];
@@ -31,11 +31,13 @@ interface Overlay {
 /**
  * Thrown for overlays of one base, such as `staging` and `prod`, which would overwrite each other's objects.
  */
-export class SeveralOverlays extends BadInput {
+export class SeveralOverlaysError extends BadInput {
   readonly folders: readonly string[];
 
   constructor(folders: readonly string[]) {
-    super(`These overlays share a base: ${series(folders.map(code), 'and', 12)}. Rehearse one at a time.`);
+    super(
+      `These overlays share a base: ${formatList(folders.map(code), 'and', 12)}. Rehearse one at a time.`,
+    );
     this.folders = folders;
   }
 }
@@ -44,7 +46,7 @@ export class SeveralOverlays extends BadInput {
  * Reads the folders' kustomizations, and returns those that aren't a component or another one's base. Rejects
  * with BadInput if they're invalid or share a base.
  */
-export async function overlaysAmong(disk: Disk, folders: readonly string[]): Promise<Overlay[]> {
+export async function findTopLevelOverlays(disk: Disk, folders: readonly string[]): Promise<Overlay[]> {
   const all: Overlay[] = [];
   for (const folder of folders) {
     const overlay = await readOverlay(disk, folder, new Map());
@@ -58,7 +60,7 @@ export async function overlaysAmong(disk: Disk, folders: readonly string[]): Pro
   const rivals = tops.filter((one) =>
     tops.some((other) => other !== one && [...one.files.keys()].some((path) => other.files.has(path))),
   );
-  if (rivals.length > 0) throw new SeveralOverlays(rivals.map(({ folder }) => disk.nameOf(folder)));
+  if (rivals.length > 0) throw new SeveralOverlaysError(rivals.map(({ folder }) => disk.nameOf(folder)));
   return tops;
 }
 
@@ -76,7 +78,7 @@ async function readOverlay(
 ): Promise<Overlay | undefined> {
   for (const path of NAMES.map((name) => `${folder}/${name}`)) {
     if (files.has(path) || (await disk.read(path)) === undefined) continue;
-    const { text, parts } = await parsedFile(disk, path);
+    const { text, parts } = await readAndParseFile(disk, path);
     const fields: Record<string, unknown> = Object(parts.find(({ value }) => value)?.value);
     files.set(path, text);
     for (const field of [...FIELDS_WITH_FOLDERS, ...FIELDS_WITH_FILES])
@@ -124,7 +126,7 @@ export async function buildOverlay(
         stderr.replace(/^# Warning.*\n/gm, '').trim(),
       ),
     );
-  const sourceOf = sourceLines(stdout, files);
+  const sourceOf = createSourceLocator(stdout, files);
   return {
     text: stdout,
     locate(builtLine) {

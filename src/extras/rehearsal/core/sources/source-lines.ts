@@ -1,14 +1,14 @@
 /** Traces a line of Kustomize's output back to the base or the patch that has it. */
 import { BadInput } from '../../../../explain/manifest/bad-input.ts';
 import { lineOf, valueAt } from '../../../../explain/manifest/lines.ts';
-import { type Manifest, type Path, readManifest } from '../../../../explain/manifest/read.ts';
+import { type FieldPath, type Manifest, readManifest } from '../../../../explain/manifest/read.ts';
 import type { FileLine } from './disk.ts';
 
 /**
  * Returns a function that finds the source of an output line. It finds nothing for a value that the
  * kustomization itself sets, such as a count in its `replicas`.
  */
-export function sourceLines(
+export function createSourceLocator(
   output: string,
   files: ReadonlyMap<string, string>,
 ): (line: number) => FileLine | undefined {
@@ -49,7 +49,7 @@ export function sourceLines(
   };
 }
 
-function pathsIn(value: unknown, path: Path = []): Path[] {
+function pathsIn(value: unknown, path: FieldPath = []): FieldPath[] {
   const fields = Array.isArray(value)
     ? [...value.entries()]
     : typeof value === 'object'

@@ -1,8 +1,8 @@
 /** Makes one manifest out of files and folders, for the command and for the page. */
 import { BadInput, checkCount, checkSize } from '../../../../explain/manifest/bad-input.ts';
-import { hasKind, leastObjectsIn } from '../../../../explain/manifest/read.ts';
-import { type Disk, type FileLine, parsedFile } from './disk.ts';
-import { buildOverlay, folderOf, isKustomization, overlaysAmong } from './kustomize.ts';
+import { estimateObjectCount, hasKind } from '../../../../explain/manifest/read.ts';
+import { type Disk, type FileLine, readAndParseFile } from './disk.ts';
+import { buildOverlay, findTopLevelOverlays, folderOf, isKustomization } from './kustomize.ts';
 
 export interface Sources {
   readonly text: string;
@@ -44,14 +44,14 @@ export async function readSources(disk: Disk, files: readonly SourceFile[]): Pro
         .map(folderOf),
     ),
   ];
-  const overlays = await overlaysAmong(disk, folders);
+  const overlays = await findTopLevelOverlays(disk, folders);
   const pieces: (Omit<Sources, 'overlays'> & { firstLine: number })[] = [];
   let firstLine = 1;
   let size = 0;
   let objects = 0;
   const add = (piece: Omit<Sources, 'overlays'>): void => {
     checkSize((size += piece.text.length));
-    checkCount((objects += leastObjectsIn(piece.text)));
+    checkCount((objects += estimateObjectCount(piece.text)));
     pieces.push({ ...piece, firstLine });
     firstLine += piece.text.split('\n').length + 1;
   };
@@ -61,7 +61,7 @@ export async function readSources(disk: Disk, files: readonly SourceFile[]): Pro
       ? folders.some((folder) => path.startsWith(`${folder}/`))
       : overlays.some((overlay) => overlay.files.has(path));
     if (isKustomized) continue;
-    const { text, parts } = await parsedFile(disk, path);
+    const { text, parts } = await readAndParseFile(disk, path);
     if (!isFromFolder || parts.some(({ value }) => hasKind(value)))
       add({ text, locate: (line) => ({ file: disk.nameOf(path), line }) });
   }

@@ -1,18 +1,18 @@
 /** Groups the rows of the admission table that got the same result for the same reason. */
-import type { Loss } from '../../../../../explain/admission/losses.ts';
-import type { Startup } from '../../../../../explain/admission/startup/check.ts';
+import type { SelectorLoss } from '../../../../../explain/admission/selector-losses.ts';
+import type { StartupResult } from '../../../../../explain/admission/startup/check.ts';
 import {
+  type AdmissionResult,
   API_SERVER,
+  isFromReaderRule,
   isNotable,
   isRefusal,
-  isRules,
-  type Result,
 } from '../../../../../explain/questions/rule-verdicts.ts';
-import { groupsOf } from './groups.ts';
+import { groupByKey } from './groups.ts';
 import type { ObjectRow, RowAnswer } from './rows.ts';
 
 export interface AnswerGroup {
-  readonly result: Result;
+  readonly result: AdmissionResult;
   readonly rows: readonly ObjectRow[];
   /**
    * The rules' answers that explain the result. Mutations are listed separately, so they're only included if
@@ -20,11 +20,11 @@ export interface AnswerGroup {
    */
   readonly answers: readonly RowAnswer[];
   /** The problems found by starting each row's mutated Pod. All entries have the same `kind`. */
-  readonly startups: readonly Startup[];
+  readonly startups: readonly StartupResult[];
   /** How long the startup check ran these Pods. Only set if it found no problem. */
   readonly minutes: number | undefined;
   /** The Services and controllers whose selectors no longer match these Pods. */
-  readonly losses: readonly Loss[];
+  readonly losses: readonly SelectorLoss[];
   /** The reader's rule got these objects rejected, or breaks their Pods. */
   readonly isHarm: boolean;
   /** Whether the startup check has results for other Pods, but not for these. */
@@ -39,13 +39,13 @@ export interface AnswerGroup {
 }
 
 /** Groups rows by their answers, and sorts the groups by severity, starting with Pods that break. */
-export function answerGroups(
+export function groupRowsByAnswer(
   rows: readonly ObjectRow[],
-  results: ReadonlyMap<string, Startup>,
+  results: ReadonlyMap<string, StartupResult>,
 ): AnswerGroup[] {
   const singles = rows.map((row) => createSingleRowGroup(row, results));
-  const equal = groupsOf(singles, (group) => keyOf(group, [])).map(mergeGroups);
-  const groups = groupsOf(equal, (group) => keyOf(group, group.rows[0]?.names ?? []))
+  const equal = groupByKey(singles, (group) => keyOf(group, [])).map(mergeGroups);
+  const groups = groupByKey(equal, (group) => keyOf(group, group.rows[0]?.names ?? []))
     .map((similar) => ({ ...mergeGroups(similar), isExample: similar.length > 1 }))
     .sort((a, b) => urgencyOf(b) - urgencyOf(a));
   const isOwner = (row: ObjectRow): boolean => isRefusal(row) && row.ending === 'accepted';
@@ -54,13 +54,13 @@ export function answerGroups(
   return groups.map((group) => (group === first ? { ...group, owners } : group));
 }
 
-function createSingleRowGroup(row: ObjectRow, results: ReadonlyMap<string, Startup>): AnswerGroup {
+function createSingleRowGroup(row: ObjectRow, results: ReadonlyMap<string, StartupResult>): AnswerGroup {
   const { losses = [] } = row;
   const { answers } = row.dependents?.[row.decidedBy] ?? row;
   const startup = results.get(row.title);
   const isChanged = answers.some(({ result }) => result === 'changed');
   const isCausedByRule = (answer: RowAnswer): boolean =>
-    isRules(answer) || (isChanged && answer.by === API_SERVER);
+    isFromReaderRule(answer) || (isChanged && answer.by === API_SERVER);
   return {
     result: row.result,
     rows: [row],

@@ -1,11 +1,11 @@
 /** Components for showing an admission result, shared by the table and its expanded rows. */
 import type { ComponentChildren } from 'preact';
-import type { Result } from '../../../../../explain/questions/rule-verdicts.ts';
+import type { AdmissionResult } from '../../../../../explain/questions/rule-verdicts.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { unlessWords } from './outcome-words.ts';
+import { formatUnlessClause } from './outcome-messages.ts';
 import type { RowAnswer } from './rows.ts';
 
-export const toneOfResult: Readonly<Record<Result, Tone>> = {
+export const toneOfResult: Readonly<Record<AdmissionResult, Tone>> = {
   denied: 'bad',
   failed: 'bad',
   ignored: 'reader',
@@ -22,7 +22,7 @@ export const toneOfResult: Readonly<Record<Result, Tone>> = {
 export const Source = (answer: RowAnswer): ComponentChildren => (
   <>
     {describeSource(answer)}
-    {withCode(unlessWords(answer.unless))}
+    {withCode(formatUnlessClause(answer.unless))}
   </>
 );
 

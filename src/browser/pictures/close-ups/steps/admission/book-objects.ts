@@ -6,7 +6,7 @@ import { hexadecimal, sha256 } from '../../../../../engine/api/encoding/sha256.t
 import { utf8 } from '../../../../../engine/api/encoding/utf8.ts';
 import type { Admission } from '../../../../../explain/questions/admission.ts';
 
-export type Requests = ReadonlyMap<string, Admission>;
+export type AdmissionsByTitle = ReadonlyMap<string, Admission>;
 
 export interface BookObjects {
   readonly titles: readonly string[];
@@ -37,7 +37,7 @@ export const DAY_PODS = [
 export const digest = (value: unknown): string =>
   hexadecimal(sha256(utf8(JSON.stringify(value)))).slice(0, 8);
 
-export const digestOf = (requests: Requests, titles: readonly string[]): string =>
+export const digestOf = (requests: AdmissionsByTitle, titles: readonly string[]): string =>
   digest(titles.map((title) => requests.get(title)?.sent));
 
 /** The hash of each sample object. If you change an object, admission-table.test.ts prints the new list. */
@@ -55,7 +55,7 @@ const OLD_DIGESTS = ['de650182', '9801cdac', '3413746b', 'ea1c164b'];
  * Whether an object is an unmodified sample. Samples are meant for the simulated cluster, so their namespace
  * and user don't count as guesses.
  */
-export const isBooksObject = (sent: unknown): boolean =>
+export const isSampleObject = (sent: unknown): boolean =>
   [...OBJECT_DIGESTS, ...OLD_DIGESTS].includes(digest(sent ?? null));
 
 /**
@@ -64,8 +64,8 @@ export const isBooksObject = (sent: unknown): boolean =>
  * @param isTrying whether the reader's rule looks like an attempt at this goal. If so, the first mistake
  * becomes the hint.
  */
-export function judged(
-  requests: Requests,
+export function judgeGoal(
+  requests: AdmissionsByTitle,
   { titles, digests }: BookObjects,
   isTrying: boolean,
   mistakeIn: (admission: Admission, title: string) => string | undefined,

@@ -1,8 +1,8 @@
 /** The list of diffs above the admission table's rows. It shows each distinct mutation once. */
 import type { ComponentChildren } from 'preact';
-import { count, series } from '../../../../../explain/words.ts';
+import { count, formatList } from '../../../../../explain/words.ts';
 import { useFold } from './fold.tsx';
-import type { Table } from './rows.ts';
+import type { TrialTable } from './rows.ts';
 import type { SharedChange } from './shared-changes.ts';
 
 const CHANGES_IN_VIEW = 3;
@@ -16,7 +16,7 @@ const containerPhrases = {
   some: ', in some containers',
 };
 
-export function ChangeList({ table }: { table: Table }): ComponentChildren {
+export function ChangeList({ table }: { table: TrialTable }): ComponentChildren {
   const { shown, button } = useFold(table.changes, CHANGES_IN_VIEW, 'changes');
   if (shown.length === 0) return null;
   return (
@@ -46,13 +46,16 @@ function Change({ heading, lines }: Pick<SharedChange, 'lines'> & { heading: str
   );
 }
 
-function headingOf({ titles, by, containers, isExample }: SharedChange, { rows, changes }: Table): string {
+function headingOf(
+  { titles, by, containers, isExample }: SharedChange,
+  { rows, changes }: TrialTable,
+): string {
   const changedRows = rows.filter(({ title }) => titles.includes(title));
   const arePods = changedRows.every(({ subject }) => /^Pods?\b/.test(subject));
   const who =
     changedRows.length > NAMES_MAX
       ? count(changedRows.length, arePods ? 'Pod' : 'object')
-      : series(changedRows.map(({ subject, name }) => `${subject} ${name}`));
+      : formatList(changedRows.map(({ subject, name }) => `${subject} ${name}`));
   const verb = changedRows.length === 1 && changedRows[0]?.subject === changedRows[0]?.kind ? 'gets' : 'get';
   const source = changes.some((each) => each.by !== by) ? ` from ${by}` : '';
   return `${who} ${verb} ${isExample ? 'a change like this' : 'this change'}${source}${containers ? containerPhrases[containers] : ''}`;

@@ -48,7 +48,7 @@ export function changesIn(events: readonly TraceEvent[]): PodChange[] {
       : [{ verb: 'changed', noun: '', name: data.patch[0]?.path ?? '' }];
   });
   const rank = ({ noun }: PodChange): number => (noun === nouns.get('containers') ? 0 : 1);
-  return [...new Map(changes.map((each) => [changeWords(each), each])).values()].sort(
+  return [...new Map(changes.map((each) => [describeChange(each), each])).values()].sort(
     (a, b) => rank(a) - rank(b),
   );
 }
@@ -83,7 +83,7 @@ function entriesOf(value: unknown): Map<string, unknown> {
 }
 
 /** Describes a change, such as "added the label team=web" or "set image to redis". */
-export function changeWords({ verb, noun, name, value }: PodChange): string {
+export function describeChange({ verb, noun, name, value }: PodChange): string {
   const thing = noun ? `the ${noun} ${name}` : name;
   return `${verb} ${thing}${value === undefined ? '' : `${verb === 'set' ? ' to ' : '='}${value}`}`;
 }

@@ -2,7 +2,7 @@
 import { type ComponentChildren, Fragment } from 'preact';
 import { useContext, useId } from 'preact/hooks';
 import { isRefusal } from '../../../../../explain/questions/rule-verdicts.ts';
-import { capitalized, series } from '../../../../../explain/words.ts';
+import { capitalized, formatList } from '../../../../../explain/words.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { BUSY_DAY } from '../../close-up.ts';
 import { PickContext } from '../../kit/openable.tsx';
@@ -10,14 +10,14 @@ import { Message, Source, toneOfResult } from './answer.tsx';
 import type { AnswerGroup } from './answer-groups.ts';
 import { useFold } from './fold.tsx';
 import { OpenRow } from './open-row.tsx';
-import { wordsOf } from './outcome-words.ts';
-import type { RowAnswer, Table } from './rows.ts';
+import { formatResult } from './outcome-messages.ts';
+import type { RowAnswer, TrialTable } from './rows.ts';
 import { LossReason, StartupReason } from './startup-reason.tsx';
-import { minuteWords } from './startups.ts';
+import { formatMinutes } from './startups.ts';
 
 const ROWS_IN_VIEW = 10;
 
-export function GroupCard({ group, table }: { group: AnswerGroup; table: Table }): ComponentChildren {
+export function GroupCard({ group, table }: { group: AnswerGroup; table: TrialTable }): ComponentChildren {
   const { rows, answers, startups, losses, isExample, owners } = group;
   const { open, details } = table;
   const pick = useContext(PickContext);
@@ -43,7 +43,7 @@ export function GroupCard({ group, table }: { group: AnswerGroup; table: Table }
           )}
           {owners && (
             <p class="request-label">
-              kubectl shows no error for a {series(owners, 'or')}, because that object itself gets in.
+              kubectl shows no error for a {formatList(owners, 'or')}, because that object itself gets in.
             </p>
           )}
         </div>
@@ -78,11 +78,11 @@ export function GroupCard({ group, table }: { group: AnswerGroup; table: Table }
 
 function headingOf(
   { result, minutes, isUnchecked }: AnswerGroup,
-  { outcome: { canMutate, ruleNoun } }: Table,
+  { outcome: { canMutate, ruleNoun } }: TrialTable,
 ): string {
   if (isUnchecked) return 'Changed, but not checked yet';
   if (minutes && result === 'changed')
-    return `Changed, and ran for ${minuteWords(minutes)} without a new problem`;
+    return `Changed, and ran for ${formatMinutes(minutes)} without a new problem`;
   if (result === 'not matched') return `Skipped (not matched by your ${ruleNoun})`;
   return result === 'allowed' && canMutate ? 'Allowed without a change' : capitalized(result);
 }
@@ -102,7 +102,7 @@ const Reason = (answer: RowAnswer): ComponentChildren => (
       <b>
         {answer.result === 'failed' && !answer.about
           ? 'Rejected after an error'
-          : capitalized(wordsOf(answer.result))}
+          : capitalized(formatResult(answer.result))}
       </b>{' '}
       <Source {...answer} />
       {answer.words && ':'}

@@ -27,7 +27,7 @@ interface Field {
 /** Returns the variable that holds the request's object in a rule's expressions. */
 export const rootOf = ({ operation }: Admission): string => (operation === 'delete' ? 'oldObject' : 'object');
 
-export function markedLines(admission: Admission): MarkedLine[] {
+export function buildMarkedLines(admission: Admission): MarkedLine[] {
   const { object, verdicts } = admission;
   const objecting = verdicts.filter((each) => each.reads && isNotable(each));
   const reads = (objecting.length > 0 ? objecting : verdicts)
@@ -44,7 +44,7 @@ const entriesOf = (value: unknown): [string, unknown][] => (isNested(value) ? Ob
  * Returns an object's entries, or a list's items keyed by name, so that an insertion doesn't make later items
  * look changed.
  */
-export function partsOf(value: unknown): Map<string, unknown> {
+export function keyedEntries(value: unknown): Map<string, unknown> {
   if (!Array.isArray(value)) return new Map(entriesOf(value));
   const parts = new Map<string, unknown>();
   for (const [index, item] of value.entries()) {
@@ -57,8 +57,8 @@ export function partsOf(value: unknown): Map<string, unknown> {
 
 function linesInside({ value, changes, reads }: Field): MarkedLine[] {
   const isList = Array.isArray(value);
-  const parts = partsOf(value);
-  const versions = changes.map(([before, after]) => [partsOf(before), partsOf(after)] as const);
+  const parts = keyedEntries(value);
+  const versions = changes.map(([before, after]) => [keyedEntries(before), keyedEntries(after)] as const);
   const wanted = isList ? [] : reads.flatMap((path) => path.slice(0, 1).map(String));
   const keys = new Set([...parts.keys(), ...versions.flatMap(([before]) => [...before.keys()]), ...wanted]);
   keys.delete('managedFields');

@@ -6,8 +6,8 @@ import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import { Note, Source, toneOfResult } from './answer.tsx';
 import type { MarkedLine } from './marked-lines.ts';
-import { wordsOf } from './outcome-words.ts';
-import type { Detail, RowAnswer } from './rows.ts';
+import { formatResult } from './outcome-messages.ts';
+import type { RequestDetail, RowAnswer } from './rows.ts';
 
 /** Scrolls the details into view, and then their row, so that the row stays visible if both don't fit. */
 function bringIntoView(details: HTMLElement | null): void {
@@ -15,7 +15,7 @@ function bringIntoView(details: HTMLElement | null): void {
   details?.previousElementSibling?.scrollIntoView({ block: 'nearest' });
 }
 
-export const OpenRow = ({ details }: { details: readonly Detail[] }): ComponentChildren => (
+export const OpenRow = ({ details }: { details: readonly RequestDetail[] }): ComponentChildren => (
   <div ref={bringIntoView} class="request-details">
     {details.map(({ title, ending, answers, advice, assumed, lines }) => (
       <div key={title} class="request-detail">
@@ -46,7 +46,7 @@ export const OpenRow = ({ details }: { details: readonly Detail[] }): ComponentC
 
 const AnswerLine = (answer: RowAnswer): ComponentChildren => (
   <p class="request-answer">
-    <b data-tone={toneOfResult[answer.result]}>{wordsOf(answer.result)}</b> <Source {...answer} />
+    <b data-tone={toneOfResult[answer.result]}>{formatResult(answer.result)}</b> <Source {...answer} />
     {answer.by && answer.words && ':'} {answer.words}
   </p>
 );

@@ -3,33 +3,37 @@
  */
 import type { EventData } from '#engine';
 import { adviceFor, clusterUseWarning } from '../../../../../explain/admission/advice.ts';
-import { type Coverage, coverageOf } from '../../../../../explain/admission/coverage.ts';
-import { type Loss, lossesOf, servicesIn } from '../../../../../explain/admission/losses.ts';
-import { outcomeOf, type Tally } from '../../../../../explain/admission/outcome.ts';
+import { coverageOf, type TrialCoverage } from '../../../../../explain/admission/coverage.ts';
+import { type TrialTally, tallyResults } from '../../../../../explain/admission/outcome.ts';
+import {
+  findSelectorLosses,
+  type SelectorLoss,
+  servicesIn,
+} from '../../../../../explain/admission/selector-losses.ts';
 import {
   type ChangedPod,
-  changedPodOf,
-  type Provided,
-  providedIn,
+  type ProvidedObject,
+  readChangedPod,
+  readProvidedObjects,
 } from '../../../../../explain/admission/startup/changed-pods.ts';
 import { templateOf } from '../../../../../explain/manifest/workloads.ts';
-import { type Admission, deciding } from '../../../../../explain/questions/admission.ts';
+import { type Admission, decidingAdmission } from '../../../../../explain/questions/admission.ts';
 import {
+  type AdmissionResult,
   authorOf,
+  isFromReaderRule,
   isNotable,
-  isRules,
-  type Result,
   type RuleVerdict,
 } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { isBooksObject } from './book-objects.ts';
-import { filledWords, readWords } from './caveat-words.ts';
-import { changesIn, changeWords } from './changes.ts';
-import { type MarkedLine, markedLines, rootOf } from './marked-lines.ts';
-import { type SharedChange, sharedChanges } from './shared-changes.ts';
+import { isSampleObject } from './book-objects.ts';
+import { describeFilledValues, describeRuleReads } from './caveat-messages.ts';
+import { changesIn, describeChange } from './changes.ts';
+import { buildMarkedLines, type MarkedLine, rootOf } from './marked-lines.ts';
+import { findSharedChanges, type SharedChange } from './shared-changes.ts';
 
 export interface RowAnswer {
-  readonly result: Result;
+  readonly result: AdmissionResult;
   readonly by: string;
   /**
    * The text to show: the rule's message, a description of its changes, or advice on supplying a guessed
@@ -42,14 +46,14 @@ export interface RowAnswer {
   readonly unless?: readonly string[];
 }
 
-export interface Row {
+export interface TrialRow {
   /**
    * The row's unique title, such as `Deployment shop (update)`. Picking it as the picture's subject expands
    * the row.
    */
   readonly title: string;
   /** The row's overall result. For a workload, it may be the result of its Pods. */
-  readonly result: Result;
+  readonly result: AdmissionResult;
   /**
    * The API server's final decision. Undefined if the request wasn't tested, or if its result depends on a
    * guess.
@@ -57,11 +61,11 @@ export interface Row {
   readonly ending?: 'accepted' | 'rejected' | undefined;
   readonly answers: readonly RowAnswer[];
   /** The requests that controllers sent as a consequence, such as for a Deployment's Pods. */
-  readonly dependents?: readonly Row[] | undefined;
+  readonly dependents?: readonly TrialRow[] | undefined;
 }
 
 /** A top-level row, for a request that the reader sent. */
-export interface ObjectRow extends Row {
+export interface ObjectRow extends TrialRow {
   readonly kind: string;
   /** The index of the dependent that got the row's result, such as a Deployment's Pods. It's -1 for the object itself. */
   readonly decidedBy: number;
@@ -74,11 +78,11 @@ export interface ObjectRow extends Row {
   /** The mutated Pod, for the startup check. Only set if a rule changed its `spec`. */
   readonly pod?: ChangedPod | undefined;
   /** The Services and controllers that no longer select the Pod. Only set if a rule changed its labels. */
-  readonly losses?: readonly Loss[] | undefined;
+  readonly losses?: readonly SelectorLoss[] | undefined;
 }
 
 /** The details of one request, shown when its row is expanded. */
-export interface Detail extends Omit<Row, 'result'> {
+export interface RequestDetail extends Omit<TrialRow, 'result'> {
   readonly answers: readonly (RowAnswer & {
     readonly expression?: string | undefined;
     readonly otherReads: readonly string[];
@@ -89,18 +93,18 @@ export interface Detail extends Omit<Row, 'result'> {
   readonly lines: readonly MarkedLine[];
 }
 
-export interface Table {
+export interface TrialTable {
   /** The rows, starting with those that need attention. */
   readonly rows: readonly ObjectRow[];
   readonly changes: readonly SharedChange[];
   /** The objects that a changed Pod may refer to. */
-  readonly provided: readonly Provided[];
+  readonly provided: readonly ProvidedObject[];
   /** Notes about inputs that may explain the outcome, such as a rule reading the clock or an absent field. */
   readonly reads: readonly string[];
   /** All objects are the book's samples. */
   readonly hasOnlySamples: boolean;
   /** The results' totals, for the headline and the captions. */
-  readonly outcome: Tally;
+  readonly outcome: TrialTally;
   /** Warnings about the rules, and the assumptions that may decide a result. */
   readonly notes: readonly string[];
   /** Minor notes, shown under "How your cluster may differ". */
@@ -110,7 +114,7 @@ export interface Table {
   /** The reader's rules, if the program sent a file of objects. */
   readonly rules: EventData['trial.started']['rules'];
   /** Which of the requests that the rules match were tried, if the program sent a file of objects. */
-  readonly coverage?: Coverage | undefined;
+  readonly coverage?: TrialCoverage | undefined;
   /** A sentence for each rule that matched nothing, saying which requests it would match. */
   readonly waiting: readonly string[];
   /** The file to check on a real cluster. Only creations and updates can be checked with `kubectl apply`. */
@@ -123,11 +127,11 @@ export interface Table {
    * The expanded row's request and its dependents. The dependents come first if one of them decided the
    * result.
    */
-  readonly details?: readonly Detail[] | undefined;
+  readonly details?: readonly RequestDetail[] | undefined;
 }
 
 /** The requests by their titles, which are made unique. */
-export function byTitle(admissions: readonly Admission[]): Map<string, Admission> {
+export function indexByTitle(admissions: readonly Admission[]): Map<string, Admission> {
   const counts = new Map<string, number>();
   return new Map(
     admissions.map((admission) => {
@@ -141,11 +145,11 @@ export function byTitle(admissions: readonly Admission[]): Map<string, Admission
   );
 }
 
-export function tableOf(
+export function buildTrialTable(
   { events, kept }: Run & { readonly kept?: number },
   requests: ReadonlyMap<string, Admission>,
   subject: string,
-): Table {
+): TrialTable {
   const open = requests.get(subject);
   const noted = ofKind(events, 'manifest.noted').map(({ data }) => data);
   const notes = noted
@@ -164,19 +168,19 @@ export function tableOf(
   const matched = new Set(verdicts.flatMap(({ by, result }) => (result === 'not matched' ? [] : by)));
   // If a plugin such as PodSecurity denied a request first, we can't tell whether a rule would have matched
   // it.
-  const wasOvertaken = verdicts.some(({ by, result }) => result === 'denied' && !isRules({ by }));
-  const outcome = outcomeOf(requests, started?.rules ?? []);
+  const wasOvertaken = verdicts.some(({ by, result }) => result === 'denied' && !isFromReaderRule({ by }));
+  const outcome = tallyResults(requests, started?.rules ?? []);
   const services = servicesIn([...requests.values()]);
   const rows = outcome.titles.map((title): ObjectRow => {
     const admission = requests.get(title) as Admission;
-    return { ...buildObjectRow(title, admission), losses: lossesOf(admission, services) };
+    return { ...buildObjectRow(title, admission), losses: findSelectorLosses(admission, services) };
   });
   return {
     rows,
-    changes: sharedChanges(requests),
-    provided: rows.some(({ pod }) => pod) ? providedIn({ events }) : [],
-    reads: ofKind(events, 'trial.read').flatMap(({ data }) => readWords(data, outcome)),
-    hasOnlySamples: [...requests.values()].every(({ sent }) => isBooksObject(sent)),
+    changes: findSharedChanges(requests),
+    provided: rows.some(({ pod }) => pod) ? readProvidedObjects({ events }) : [],
+    reads: ofKind(events, 'trial.read').flatMap(({ data }) => describeRuleReads(data, outcome)),
+    hasOnlySamples: [...requests.values()].every(({ sent }) => isSampleObject(sent)),
     outcome,
     notes: [
       kept ? 'This run is too long to show in full, so the last requests may be missing.' : [],
@@ -200,17 +204,17 @@ export function tableOf(
       started?.wanted === 'objects' && started.rules.length > 0 && [...requests.values()].some(isApplied)
         ? started.file
         : undefined,
-    failure: failureIn({ events }),
+    failure: findFileError({ events }),
     open: open && subject,
     details:
       open &&
-      (deciding(open) === open
+      (decidingAdmission(open) === open
         ? [...requestDetails, ...dependentDetails]
         : [...dependentDetails, ...requestDetails]),
   };
 }
 
-export function failureIn({ events }: Pick<Run, 'events'>): Table['failure'] {
+export function findFileError({ events }: Pick<Run, 'events'>): TrialTable['failure'] {
   let hasWritten = false;
   for (const { kind, actor, data } of ofKind(events, 'trial.failed', 'request.sent', 'command.finished')) {
     if (kind === 'trial.failed')
@@ -241,14 +245,14 @@ function dependentTitle({ kind, name, operation }: Admission, owner: Admission):
   return `Its ${pluralOf(kind)}${isExpected ? '' : ` (${operation})`}`;
 }
 
-const endingOf = ({ result, isAccepted }: Admission): Row['ending'] =>
+const endingOf = ({ result, isAccepted }: Admission): TrialRow['ending'] =>
   result === 'not tested' || result === 'depends' ? undefined : isAccepted ? 'accepted' : 'rejected';
 
 const pluralOf = (kind: string): string => (kind.endsWith('s') ? kind : `${kind}s`);
 
 function buildObjectRow(title: string, admission: Admission): ObjectRow {
   const { kind, dependents } = admission;
-  const decided = deciding(admission);
+  const decided = decidingAdmission(admission);
   return {
     ...buildRow(title, admission),
     kind,
@@ -256,7 +260,7 @@ function buildObjectRow(title: string, admission: Admission): ObjectRow {
     subject: decided.kind === kind ? kind : `${pluralOf(decided.kind)} of ${kind}`,
     name: title.slice(kind.length + 1),
     names: namesIn(decided),
-    pod: changedPodOf(admission),
+    pod: readChangedPod(admission),
   };
 }
 
@@ -268,11 +272,13 @@ function namesIn({ name, object }: Admission): string[] {
   );
 }
 
-function buildRow(title: string, admission: Admission): Row {
+function buildRow(title: string, admission: Admission): TrialRow {
   const { verdicts, result, dependents } = admission;
-  const decided = deciding(admission);
+  const decided = decidingAdmission(admission);
   const notable = verdicts.filter(isNotable).map((verdict) => answerOf(verdict, admission));
-  const names = verdicts.filter((each) => each.result === result && isRules(each)).map(({ by }) => by);
+  const names = verdicts
+    .filter((each) => each.result === result && isFromReaderRule(each))
+    .map(({ by }) => by);
   const by = names.length > 2 ? `${names.length} rules` : names.join(' and ') || 'any rule';
   return {
     title,
@@ -303,7 +309,7 @@ function plainAnswerOf(
   }
   if (result !== 'changed') return { result, by, words: reason };
   const calls = ofKind(events, 'admission.mutated').filter(({ data }) => authorOf(data) === by);
-  const [first = '', second] = calls.map((call) => changesIn([call]).map(changeWords).join(', '));
+  const [first = '', second] = calls.map((call) => changesIn([call]).map(describeChange).join(', '));
   return {
     result,
     by,
@@ -313,7 +319,7 @@ function plainAnswerOf(
 
 const EXEMPT = 'With `one-pod webhook`, `kube-system` is exempt, so your webhook wouldn’t get this request.';
 
-function buildDetail(title: string, admission: Admission): Detail {
+function buildDetail(title: string, admission: Admission): RequestDetail {
   const { verdicts, isAccepted, namespace, events } = admission;
   const guesses = verdicts.flatMap(({ guesses = [] }) => guesses);
   const isExempt = isAccepted && namespace === 'kube-system' && ofKind(events, 'hook.called').length > 0;
@@ -332,7 +338,7 @@ function buildDetail(title: string, admission: Admission): Detail {
       ...adviceFor(admission),
       ...(isExempt ? [EXEMPT] : []),
     ],
-    assumed: filledWords(admission.filled?.flatMap(({ values }) => values) ?? []),
-    lines: markedLines(admission),
+    assumed: describeFilledValues(admission.filled?.flatMap(({ values }) => values) ?? []),
+    lines: buildMarkedLines(admission),
   };
 }

@@ -1,15 +1,15 @@
 /** Controls for how a trial sends its objects: the kind of request, and the user if a rule reads the user. */
 import type { ComponentChildren } from 'preact';
 import { useContext } from 'preact/hooks';
-import { Choice, ControlsContext, type Option } from '../../kit/controls.tsx';
-import { requestWord } from './coverage-words.ts';
-import type { Table } from './rows.ts';
+import { Choice, type ControlOption, ControlsContext } from '../../kit/controls.tsx';
+import { formatRequestName } from './coverage-messages.ts';
+import type { TrialTable } from './rows.ts';
 
-export function SendControls({ rules }: Pick<Table, 'rules'>): ComponentChildren {
+export function SendControls({ rules }: Pick<TrialTable, 'rules'>): ComponentChildren {
   const { request, user, groups, extra } = useContext(ControlsContext).settings;
   if (request === undefined) return null;
   const requests = [...new Set(['create', ...rules.flatMap(({ requests }) => requests), `${request}`])];
-  const options = requests.map((name): Option => [name, requestWord(name)]);
+  const options = requests.map((name): ControlOption => [name, formatRequestName(name)]);
   const hasUser = rules.some(({ readsUser }) => readsUser) || `${user}${groups}${extra}` !== '';
   if (options.length === 1 && !hasUser) return null;
   return (

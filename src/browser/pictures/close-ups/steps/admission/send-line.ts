@@ -1,10 +1,16 @@
 /**
  * Reads and writes the options of the `cluster.sendEach('objects.yaml', …)` call in a workbench's program.
  */
-import { codeOf } from '../../places/code.ts';
+import { scanCode } from '../../places/code.ts';
 import { formatLiteral, LITERAL, parseLiteral } from '../../places/constants.ts';
 import { literal } from '../../places/literal.ts';
-import { type Place, type Places, type Setting, type Settings, Unsure } from '../../places/place.ts';
+import {
+  AmbiguousSettingError,
+  type Place,
+  type Places,
+  type Setting,
+  type Settings,
+} from '../../places/place.ts';
 
 const START = "display(await cluster.sendEach('objects.yaml'";
 
@@ -39,8 +45,8 @@ function formatStatement(options: Settings): string {
 
 const placeOf = (name: string): Place => ({
   find(text) {
-    const code = codeOf(text);
-    const start = code.only(code.matches(START).filter(({ isCode }) => isCode));
+    const code = scanCode(text);
+    const start = code.uniqueMatch(code.matches(START).filter(({ isCode }) => isCode));
     if (!start) return undefined;
     const [first, last] = code.statementAround(start.first);
     const tokens = code.tokens.slice(first, last + 1).map((token) => token.text);
@@ -60,7 +66,7 @@ const placeOf = (name: string): Place => ({
       first < start.first ||
       tokens.filter((token) => token === ':').length > explicit.length + extra.length
     )
-      throw Unsure.edited(text, start.range[0]);
+      throw AmbiguousSettingError.edited(text, start.range[0]);
     const options: Settings = { ...defaults, ...Object.fromEntries(explicit) };
     return {
       value: options[name] ?? '',
@@ -70,6 +76,6 @@ const placeOf = (name: string): Place => ({
   },
 });
 
-export const sendLine: Places = Object.fromEntries(
+export const sendEachSettings: Places = Object.fromEntries(
   Object.keys(defaults).map((name) => [name, placeOf(name)]),
 );

@@ -7,8 +7,8 @@ import { deepEqual, isJsonObject } from '../../../../../engine/api/object.ts';
 import { templateOf } from '../../../../../explain/manifest/workloads.ts';
 import { type Admission, mutationsOf } from '../../../../../explain/questions/admission.ts';
 import { authorOf } from '../../../../../explain/questions/rule-verdicts.ts';
-import { groupsOf } from './groups.ts';
-import { type MarkedLine, partsOf } from './marked-lines.ts';
+import { groupByKey } from './groups.ts';
+import { keyedEntries, type MarkedLine } from './marked-lines.ts';
 
 export interface SharedChange {
   readonly titles: readonly string[];
@@ -43,7 +43,7 @@ interface ObjectEdit extends Edit {
 const VALUES_MAX = 2;
 
 /** Groups the mutations of all accepted objects, and puts the most common ones first. */
-export function sharedChanges(requests: ReadonlyMap<string, Admission>): SharedChange[] {
+export function findSharedChanges(requests: ReadonlyMap<string, Admission>): SharedChange[] {
   const edits = [...requests].flatMap(([title, admission]) =>
     [admission, ...admission.dependents]
       .filter(({ isAccepted }) => isAccepted)
@@ -54,7 +54,7 @@ export function sharedChanges(requests: ReadonlyMap<string, Admission>): SharedC
         ),
       ),
   );
-  const fields = groupsOf(edits, ({ by, path, item, container, after }) => [
+  const fields = groupByKey(edits, ({ by, path, item, container, after }) => [
     by,
     path,
     item,
@@ -62,7 +62,7 @@ export function sharedChanges(requests: ReadonlyMap<string, Admission>): SharedC
     after === undefined,
   ]);
   const changes = fields.flatMap((field) => {
-    const values = groupsOf(field, ({ after }) => after);
+    const values = groupByKey(field, ({ after }) => after);
     const isExample = values.length > VALUES_MAX;
     return (isExample ? [field] : values).map((same) => {
       const [first] = same;
@@ -80,7 +80,7 @@ export function sharedChanges(requests: ReadonlyMap<string, Admission>): SharedC
       };
     });
   });
-  return groupsOf(changes, ({ about }) => about)
+  return groupByKey(changes, ({ about }) => about)
     .map((same) => ({ ...same[0].about, lines: formatDiff(same.map(({ edit }) => edit)) }))
     .sort((a, b) => b.titles.length - a.titles.length);
 }
@@ -91,8 +91,8 @@ function splitEdit(edit: Edit): Edit[] {
   const versions = [before, after].filter((value) => value !== undefined);
   const isList = versions.every(Array.isArray);
   if (!isList && !versions.every(isJsonObject)) return [edit];
-  const old = partsOf(before);
-  const now = partsOf(after);
+  const old = keyedEntries(before);
+  const now = keyedEntries(after);
   const inner = [...new Set([...old.keys(), ...now.keys()])].flatMap((key): Edit[] => {
     const values = { before: old.get(key), after: now.get(key) };
     const mark = old.has(key) ? (now.has(key) ? undefined : 'removed') : 'added';
@@ -115,8 +115,8 @@ const majorityMarks = (edits: readonly [Edit, ...Edit[]]): Edit['marks'] =>
 
 function containersWith(edits: readonly ObjectEdit[]): SharedChange['containers'] {
   const covers = (list: 'containers' | 'initContainers'): boolean[] =>
-    groupsOf(edits, ({ title }) => title).flatMap((objectEdits) =>
-      [...partsOf(templateOf(Object(objectEdits[0].object))?.spec?.[list]).keys()].map((name) =>
+    groupByKey(edits, ({ title }) => title).flatMap((objectEdits) =>
+      [...keyedEntries(templateOf(Object(objectEdits[0].object))?.spec?.[list]).keys()].map((name) =>
         objectEdits.some(({ container }) => container === name),
       ),
     );
@@ -142,7 +142,7 @@ function formatDiff(edits: readonly Edit[], depth = 0): MarkedLine[] {
       .trimEnd()
       .split('\n')
       .map((text) => ({ text: indent + text, mark }));
-  return groupsOf(edits, ({ path }) => path[depth]).flatMap((same) => {
+  return groupByKey(edits, ({ path }) => path[depth]).flatMap((same) => {
     const key = `${same[0].path[depth]}`;
     const deeper = same.filter(({ path }) => path.length > depth + 1);
     const lines = same

@@ -3,15 +3,15 @@
  * can't tell.
  */
 import type { ComponentChildren } from 'preact';
-import type { Loss } from '../../../../../explain/admission/losses.ts';
-import type { Doubt, Startup } from '../../../../../explain/admission/startup/check.ts';
+import type { SelectorLoss } from '../../../../../explain/admission/selector-losses.ts';
+import type { StartupDoubt, StartupResult } from '../../../../../explain/admission/startup/check.ts';
 import type { StartFailure } from '../../../../../explain/admission/startup/failures.ts';
-import { capitalized, code, named, series } from '../../../../../explain/words.ts';
+import { capitalized, code, formatList, formatNamed } from '../../../../../explain/words.ts';
 import { Message, withCode } from './answer.tsx';
-import { symptomWords } from './startups.ts';
+import { formatSymptom } from './startups.ts';
 
 /** The reasons why a Pod can't be checked. Each completes "Whether it runs depends on …". */
-const unknowns: Readonly<Record<Doubt, string>> = {
+const unknowns: Readonly<Record<StartupDoubt, string>> = {
   image: 'an image that we don’t know',
   command: 'a command that may need your servers or files',
   data: 'files or settings from your cluster',
@@ -21,7 +21,7 @@ const unknowns: Readonly<Record<Doubt, string>> = {
   memory: 'how much memory the real program needs',
 };
 
-export function StartupReason({ startups }: { startups: readonly Startup[] }): ComponentChildren {
+export function StartupReason({ startups }: { startups: readonly StartupResult[] }): ComponentChildren {
   const [first] = startups;
   const isOne = startups.length === 1;
   if (first?.kind === 'fails') {
@@ -30,7 +30,7 @@ export function StartupReason({ startups }: { startups: readonly Startup[] }): C
     return (
       <div>
         <p>
-          <b>{capitalized(symptomWords(first.symptom))}.</b> {first.message && withCode(`${what}:`)}
+          <b>{capitalized(formatSymptom(first.symptom))}.</b> {first.message && withCode(`${what}:`)}
         </p>
         {first.message ? (
           <Message text={first.message} />
@@ -47,7 +47,7 @@ export function StartupReason({ startups }: { startups: readonly Startup[] }): C
         <p>
           {isOne ? 'This Pod' : 'Each Pod'} <b>now needs</b>
         </p>
-        <p class="request-message">{withCode(series(first.needs, 'and', first.needs.length))}</p>
+        <p class="request-message">{withCode(formatList(first.needs, 'and', first.needs.length))}</p>
       </div>
     );
   const causes = new Set(startups.flatMap((each) => (each.kind === 'unknown' ? unknowns[each.why] : [])));
@@ -91,7 +91,7 @@ function adviceFor({ symptom, limit = '' }: StartFailure): string | undefined {
   return undefined;
 }
 
-export function LossReason({ kind, name, labels, isOutdated }: Loss): ComponentChildren {
+export function LossReason({ kind, name, labels, isOutdated }: SelectorLoss): ComponentChildren {
   const effect =
     kind === 'Service'
       ? `The Service ${code(name)} no longer selects the Pod, and sends it no traffic.`
@@ -102,7 +102,7 @@ export function LossReason({ kind, name, labels, isOutdated }: Loss): ComponentC
     <div>
       <p>
         <b>Loses its {kind === 'Service' ? kind : 'controller'},</b>{' '}
-        {withCode(`because of the change to ${named('label', labels)}:`)}
+        {withCode(`because of the change to ${formatNamed('label', labels)}:`)}
       </p>
       <p class="request-message">{withCode(effect)}</p>
     </div>

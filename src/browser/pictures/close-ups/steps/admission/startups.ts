@@ -3,13 +3,13 @@
  * them.
  */
 import { createContext } from 'preact';
-import type { Startup } from '../../../../../explain/admission/startup/check.ts';
+import type { StartupResult } from '../../../../../explain/admission/startup/check.ts';
 import type { Symptom } from '../../../../../explain/admission/startup/failures.ts';
-import type { Table } from './rows.ts';
+import type { TrialTable } from './rows.ts';
 
 export interface Startups {
   /** The Pods that have been checked, by the titles of their rows. */
-  readonly results: ReadonlyMap<string, Startup>;
+  readonly results: ReadonlyMap<string, StartupResult>;
   readonly status: 'idle' | 'running' | 'failed';
   readonly checkAll?: () => void;
 }
@@ -17,7 +17,7 @@ export interface Startups {
 /** Provides the startup check's results. It's empty outside a workbench. */
 export const StartupsContext = createContext<Startups>({ results: new Map(), status: 'idle' });
 
-export const uncheckedIn = ({ rows }: Table, { results }: Startups): number =>
+export const countUnchecked = ({ rows }: TrialTable, { results }: Startups): number =>
   rows.filter(({ pod, title }) => pod && !results.has(title)).length;
 
 const symptoms: Readonly<Record<Symptom, readonly [one: string, several: string]>> = {
@@ -29,8 +29,8 @@ const symptoms: Readonly<Record<Symptom, readonly [one: string, several: string]
 };
 
 /** Formats a symptom as a verb phrase that agrees with the number of Pods, such as "keep restarting". */
-export const symptomWords = (symptom: Symptom | undefined, pods = 1): string =>
+export const formatSymptom = (symptom: Symptom | undefined, pods = 1): string =>
   symptom ? symptoms[symptom][pods === 1 ? 0 : 1] : 'won’t run';
 
-export const minuteWords = (minutes: number): string =>
+export const formatMinutes = (minutes: number): string =>
   `${'two three four five six seven eight nine ten'.split(' ')[minutes - 2]} minutes`;

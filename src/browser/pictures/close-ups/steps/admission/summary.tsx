@@ -3,23 +3,23 @@
  * image".
  */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import { HEIGHT, type Stop } from '../../close-up.ts';
+import { Box } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box } from '../../kit/things.tsx';
 import { toneOfResult } from './answer.tsx';
-import { countsOf } from './outcome-words.ts';
-import type { Row, Table } from './rows.ts';
+import { formatResultCounts } from './outcome-messages.ts';
+import type { TrialRow, TrialTable } from './rows.ts';
 
-export function tableStops({ rows, outcome, open, failure, waiting }: Table): Stop[] {
-  const counts = countsOf(outcome);
+export function tableStops({ rows, outcome, open, failure, waiting }: TrialTable): Stop[] {
+  const counts = formatResultCounts(outcome);
   const tested = rows.filter(({ result }) => result !== 'not tested');
   const isIdle =
     waiting.length > 0 && tested.length > 0 && tested.every(({ result }) => result === 'not matched');
   const ending = isIdle ? 'Your rule waits for another request.' : 'Select a row for details.';
   const stops: Stop[] = [
-    { name: 'Requests', caption: `The API server gets ${counted(rows.length, 'request')}.` },
+    { name: 'Requests', caption: `The API server gets ${formatCount(rows.length, 'request')}.` },
     { name: 'Answers', caption: `Admission answers each one: ${counts}.`, shows: rows, seconds: 0.9 },
     { name: 'Result', caption: `${counts}. ${ending}`, seconds: 0.4 },
   ];
@@ -30,7 +30,7 @@ export function tableStops({ rows, outcome, open, failure, waiting }: Table): St
   return stops.map((stop) => ({ ...stop, caption: caption ?? stop.caption }));
 }
 
-function describeRow({ title, result, ending, answers, dependents = [] }: Row): string {
+function describeRow({ title, result, ending, answers, dependents = [] }: TrialRow): string {
   const about = [...answers, ...dependents.flatMap((each) => each.answers)].find((each) => each.about)?.about;
   if (result === 'depends') return `The answer for ${title} depends on ${about}.`;
   if (!ending && !about) return `${title} never got to your rule, so it wasn’t tested.`;
@@ -49,7 +49,7 @@ export function Summary({
   table: { rows, failure },
   width,
 }: {
-  table: Table;
+  table: TrialTable;
   width: number;
 }): ComponentChildren {
   if (failure) return <Text x={width / 2} y={HEIGHT / 2}>{`Couldn’t use ${failure.file}`}</Text>;

@@ -7,14 +7,14 @@ import { useContext } from 'preact/hooks';
 import { BUSY_DAY } from '../../close-up.ts';
 import { PickContext } from '../../kit/openable.tsx';
 import { Note } from './answer.tsx';
-import { type AnswerGroup, answerGroups } from './answer-groups.ts';
-import { filledWords } from './caveat-words.ts';
+import { type AnswerGroup, groupRowsByAnswer } from './answer-groups.ts';
+import { describeFilledValues } from './caveat-messages.ts';
 import { ChangeList } from './change-list.tsx';
-import { busyWarnings, triedWords } from './coverage-words.ts';
+import { describeBroadRules, describeCoverage } from './coverage-messages.ts';
 import { useFold } from './fold.tsx';
 import { GroupCard } from './group-card.tsx';
-import { groupsOf } from './groups.ts';
-import type { Table } from './rows.ts';
+import { groupByKey } from './groups.ts';
+import type { TrialTable } from './rows.ts';
 import { SendControls } from './send-controls.tsx';
 import { StartupsContext } from './startups.ts';
 
@@ -22,7 +22,7 @@ const NOTES_IN_VIEW = 3;
 const REASONS_IN_VIEW = 10;
 
 interface Props {
-  readonly table: Table;
+  readonly table: TrialTable;
 }
 
 export function TablePanel({ table, time }: Props & { time: number }): ComponentChildren {
@@ -30,7 +30,7 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
   const pick = useContext(PickContext);
   const { results } = useContext(StartupsContext);
   const warnings = useFold(
-    [...(coverage ? busyWarnings(coverage) : []), ...waiting, ...notes],
+    [...(coverage ? describeBroadRules(coverage) : []), ...waiting, ...notes],
     NOTES_IN_VIEW,
     'notes',
   );
@@ -42,7 +42,7 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
     <div class="close-up-panel requests" data-waits={(time === 0 && !open) || undefined}>
       {failure && <Note text={failure.words} tone="bad" />}
       <SendControls rules={rules} />
-      {coverage && coverage.untried.length > 0 && <Note tone="quiet" text={triedWords(coverage)} />}
+      {coverage && coverage.untried.length > 0 && <Note tone="quiet" text={describeCoverage(coverage)} />}
       {warnings.shown.map((note) => (
         <Note key={note} text={note} />
       ))}
@@ -50,7 +50,7 @@ export function TablePanel({ table, time }: Props & { time: number }): Component
       <ChangeList table={table} />
       {/* biome-ignore lint/a11y/noStaticElementInteractions: the keys come from the buttons in it */}
       <div class="request-groups" onKeyDown={(event) => moveFocus(event, () => pick?.(BUSY_DAY))}>
-        {groupsOf(answerGroups(rows, results), kindOf).map((groups) => (
+        {groupByKey(groupRowsByAnswer(rows, results), kindOf).map((groups) => (
           <Groups key={kindOf(groups[0])} groups={groups} table={table} />
         ))}
       </div>
@@ -95,7 +95,10 @@ function Assumptions({
   table: { rows, filled, asides, fileToCheck, hasOnlySamples },
 }: Props): ComponentChildren {
   const caveat = filled.length > 0 && (
-    <Note tone="quiet" text={`${filledWords(filled)} With other values, your hook may answer differently.`} />
+    <Note
+      tone="quiet"
+      text={`${describeFilledValues(filled)} With other values, your hook may answer differently.`}
+    />
   );
   if (asides.length === 0 && !fileToCheck) return caveat;
   return (

@@ -1,22 +1,26 @@
 /** Adds the table of requests to a close-up of one Pod's admission. */
-import { type Admission, admissionsOf, hasSentObjects } from '../../../../../explain/questions/admission.ts';
+import {
+  type Admission,
+  hasSentObjects,
+  readAdmissions,
+} from '../../../../../explain/questions/admission.ts';
 import { podsOf } from '../../../../../explain/questions/requests.ts';
 import { isNotable } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { BUSY_DAY, type CloseUp } from '../../close-up.ts';
-import { isBooksObject, type Judgment, type Requests } from './book-objects.ts';
-import { byTitle, failureIn, type Table, tableOf } from './rows.ts';
+import { type AdmissionsByTitle, isSampleObject, type Judgment } from './book-objects.ts';
+import { buildTrialTable, findFileError, indexByTitle, type TrialTable } from './rows.ts';
 import { Summary, tableStops } from './summary.tsx';
 import { TablePanel } from './table.tsx';
 
-export type WithTable<Facts> = ((Facts & { readonly table?: undefined }) | { readonly table: Table }) & {
+export type WithTable<Facts> = ((Facts & { readonly table?: undefined }) | { readonly table: TrialTable }) & {
   /** The results of the goals that are checked against the sample objects, keyed by goal name. */
   readonly judgments: Readonly<Record<string, Judgment>>;
 };
 
 const hasSentFile = (run: Run): boolean =>
   ofKind(run.events, 'trial.started').some(({ data }) => data.wanted === 'objects') ||
-  failureIn(run) !== undefined;
+  findFileError(run) !== undefined;
 
 const isBooksPod = ({ kind, namespace, name, operation, isFromFile }: Admission): boolean =>
   !isFromFile && `${operation} ${kind} ${namespace}/${name}` === 'create Pod default/nginx';
@@ -25,14 +29,14 @@ const isBooksPod = ({ kind, namespace, name, operation, isFromFile }: Admission)
  * Returns the requests to list. If the run sent a file, omits the book's nginx Pod, which would look like
  * part of that file.
  */
-const rowsOf = (run: Run, admissions = admissionsOf(run, isBooksObject)): Requests =>
-  byTitle(hasSentFile(run) ? admissions.filter((each) => !isBooksPod(each)) : admissions);
+const rowsOf = (run: Run, admissions = readAdmissions(run, isSampleObject)): AdmissionsByTitle =>
+  indexByTitle(hasSentFile(run) ? admissions.filter((each) => !isBooksPod(each)) : admissions);
 
 /**
  * Whether to show the table. The single-Pod drawing can't show a file of objects, other kinds, updates or
  * mutating policies.
  */
-function needsTable(run: Run, requests: Requests): boolean {
+function needsTable(run: Run, requests: AdmissionsByTitle): boolean {
   if (hasSentFile(run)) return true;
   const others = [...requests.values()].filter(
     ({ kind, operation }) => kind !== 'Pod' || operation !== 'create',
@@ -48,7 +52,7 @@ function needsTable(run: Run, requests: Requests): boolean {
 
 export function withTable<Facts extends object>(
   { read, stops, Drawing }: Pick<CloseUp<Facts>, 'read' | 'stops' | 'Drawing'>,
-  judge: (requests: Requests, run: Run) => Record<string, Judgment>,
+  judge: (requests: AdmissionsByTitle, run: Run) => Record<string, Judgment>,
 ): Pick<CloseUp<WithTable<Facts>>, 'subjects' | 'read' | 'stops' | 'Drawing' | 'panel'> {
   return {
     subjects(run) {
@@ -57,13 +61,13 @@ export function withTable<Facts extends object>(
       return [BUSY_DAY, ...requests.keys(), ...(hasSentObjects(run) || hasSentFile(run) ? [] : podsOf(run))];
     },
     read(run, subject) {
-      const admissions = admissionsOf(run, isBooksObject);
+      const admissions = readAdmissions(run, isSampleObject);
       const requests = rowsOf(run, admissions);
       const facts =
         subject === BUSY_DAY || requests.has(subject)
-          ? { table: tableOf(run, requests, subject) }
+          ? { table: buildTrialTable(run, requests, subject) }
           : read(run, subject);
-      return facts && { ...facts, judgments: judge(byTitle(admissions), run) };
+      return facts && { ...facts, judgments: judge(indexByTitle(admissions), run) };
     },
     stops: (facts) => (facts.table ? tableStops(facts.table) : stops(facts)),
     Drawing: ({ facts, ...props }) =>

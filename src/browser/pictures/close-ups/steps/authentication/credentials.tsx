@@ -1,9 +1,9 @@
 /** Draws a request's certificate and token. Each has its top left corner at the origin. */
 import type { ComponentChildren } from 'preact';
 import { eased, pulse } from '../../../clock/motion.ts';
+import { Box, PassOrFail } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail } from '../../kit/things.tsx';
 import { Parchment, Seal } from '../client/credentials.tsx';
 import type { Facts } from './facts.ts';
 

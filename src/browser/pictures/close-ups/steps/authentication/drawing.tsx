@@ -3,9 +3,9 @@ import type { ComponentChildren } from 'preact';
 import { eased } from '../../../clock/motion.ts';
 import { Document, Envelope } from '../../../shapes/document.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
-import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { Box, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, UpcomingBox } from '../../kit/things.tsx';
 import { NEW_POD } from '../client/machines.tsx';
 import { GateRoad } from '../gate/gate-road.tsx';
 import { CERTIFICATE, CertificateCard, TOKEN_HEIGHT, TokenCard } from './credentials.tsx';
@@ -124,7 +124,7 @@ function Identity(props: Omit<DrawingProps<Facts>, 'time' | 'height'> & { top: n
                   {row === 0 ? 'user' : 'groups'}
                 </Text>
               )}
-              <At spot={isCopied ? thrown(from, to, share) : to}>
+              <At spot={isCopied ? pointOnArc(from, to, share) : to}>
                 <Text
                   anchor="start"
                   tone={isCopied ? 'kubectl' : 'server'}

@@ -1,8 +1,8 @@
 /** Extracts step 5's data from the trace: a request's credentials, and the user that they authenticated. */
 import { certificateError } from '../../../../../engine/apiserver/authenticators/x509.ts';
-import { isOwn, type Request } from '../../../../../explain/questions/requests.ts';
+import { isFromReader, type TracedRequest } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { byLabel } from '../gate/requests.ts';
+import { indexRequestsByLabel } from '../gate/requests.ts';
 
 export interface Certificate {
   readonly commonName: string;
@@ -21,14 +21,14 @@ export interface Facts {
   readonly user?: { readonly name: string; readonly groups: readonly string[] };
 }
 
-export const subjects = (run: Run): string[] => [...byLabel(run, labelOf).keys()];
+export const subjects = (run: Run): string[] => [...indexRequestsByLabel(run, labelOf).keys()];
 
 export function read(run: Run, subject: string): Facts | undefined {
-  const request = byLabel(run, labelOf).get(subject);
+  const request = indexRequestsByLabel(run, labelOf).get(subject);
   return request && factsOf(request);
 }
 
-function factsOf({ received: { data, at }, events }: Request): Facts | undefined {
+function factsOf({ received: { data, at }, events }: TracedRequest): Facts | undefined {
   const authenticated = ofKind(events, 'request.authenticated')[0]?.data;
   if (!authenticated && ofKind(events, 'response.sent')[0]?.data.status !== 401) return undefined;
   const certificate: Certificate | undefined = data.certificate && {
@@ -45,7 +45,7 @@ function factsOf({ received: { data, at }, events }: Request): Facts | undefined
   };
 }
 
-function labelOf(request: Request): string | undefined {
+function labelOf(request: TracedRequest): string | undefined {
   const facts = factsOf(request);
   // Skip requests that create a token, because they're only setup for a later request.
   if (!facts || (facts.user && request.received.data.resource === 'serviceaccounts/token')) return undefined;
@@ -55,5 +55,5 @@ function labelOf(request: Request): string | undefined {
     token !== 'none' && 'token',
   ].filter(Boolean);
   const credentials = sent.join(' and ') || 'no credentials';
-  return `${isOwn(request) ? 'yours' : request.client}: ${credentials} → ${user?.name ?? 401}`;
+  return `${isFromReader(request) ? 'yours' : request.client}: ${credentials} → ${user?.name ?? 401}`;
 }

@@ -36,7 +36,7 @@ export type ClosestRole =
 
 const isCustom = ({ metadata }: RoleBinding): boolean => !/^(?:system|kubeadm):/.test(metadata.name ?? '');
 
-export function closestRole(run: Run, before: number, request: AuthorizerAttributes): ClosestRole {
+export function findClosestRole(run: Run, before: number, request: AuthorizerAttributes): ClosestRole {
   const objects = createLister(run, before);
   const granted = [...rulesGranted(request.user, request.namespace, objects)].flatMap((each) =>
     'rule' in each && isCustom(each.binding) ? each : [],

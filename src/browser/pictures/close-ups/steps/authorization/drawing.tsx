@@ -4,33 +4,33 @@
  */
 import type { ComponentChildren } from 'preact';
 import { between, eased, pop } from '../../../clock/motion.ts';
-import { Line, repeated } from '../../../shapes/block.tsx';
+import { Line, repeatPath } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
+import { PassOrFail, Stamp } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
-import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { At, pointAlong, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail, Stamp } from '../../kit/things.tsx';
 import { NEW_POD } from '../client/machines.tsx';
-import { askedIn, type Facts, type Question } from './facts.ts';
+import { type AccessCheck, consultedAuthorizers, type Facts } from './facts.ts';
 import { Asker, Door, Secret } from './figures.tsx';
 import { Match } from './match.tsx';
-import { FLOOR, LANES, planOf, type Trip, WALL, YARD } from './plan.ts';
+import { computeLayout, FLOOR, LANES, type Trip, WALL, YARD } from './plan.ts';
 import { Request } from './request.tsx';
 import { toneOf } from './stops.tsx';
 
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const { facts, progress, width } = props;
   const { asked, create, kubelet } = facts;
-  const { doors, sheets, trips } = planOf(props);
+  const { doors, sheets, trips } = computeLayout(props);
   const [server, pitch] = [width / 2, (width - 16) / doors.length];
   const fetch = trips.find(({ question }) => question === kubelet);
   const [secretSpot, podCopy]: [Spot, Spot] = [
     [width - 36, YARD - 4],
-    [(fetch?.home ?? 0) + 50, FLOOR],
+    [(fetch?.senderX ?? 0) + 50, FLOOR],
   ];
   const current = trips.findLast(({ shares }) => shares[0] > 0);
-  const hasRoomForSheets = trips.every(({ home }) => home < sheets);
+  const hasRoomForSheets = trips.every(({ senderX }) => senderX < sheets);
 
   return (
     <>
@@ -62,18 +62,21 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         </At>
       ))}
       {trips
-        .filter((trip, index) => trips.findIndex(({ home }) => home === trip.home) === index)
-        .map(({ question, home }) => (
+        .filter((trip, index) => trips.findIndex(({ senderX }) => senderX === trip.senderX) === index)
+        .map(({ question, senderX }) => (
           <At
-            key={home}
-            spot={[home, FLOOR]}
-            opacity={home === (current ?? trips[0])?.home || home > sheets ? 1 : 0.4}
+            key={senderX}
+            spot={[senderX, FLOOR]}
+            opacity={senderX === (current ?? trips[0])?.senderX || senderX > sheets ? 1 : 0.4}
           >
-            <Asker question={question} width={home < sheets ? 2 * Math.min(home, sheets - home) : 90} />
+            <Asker
+              question={question}
+              width={senderX < sheets ? 2 * Math.min(senderX, sheets - senderX) : 90}
+            />
           </At>
         ))}
       {kubelet && progress('Kubelet') > 0 && (
-        <At spot={thrown([server - 46, YARD], podCopy, eased(progress('Kubelet'), 0, 0.25))}>
+        <At spot={pointOnArc([server - 46, YARD], podCopy, eased(progress('Kubelet'), 0, 0.25))}>
           <Document bars={NEW_POD} isCopy />
           <Text y={11} tone="kubectl" isBold>
             Pod
@@ -96,7 +99,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       )}
       {fetch && progress('Secret') > 0 && (
         <At
-          spot={along(
+          spot={pointAlong(
             [
               secretSpot,
               ...fetch.inside.toReversed(),
@@ -117,13 +120,16 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
 
 /** Returns the progress of a request's approach to the last door that it tries, from 0 to 1. */
 const arrivalAtLastDoor = ({ question, shares, passed }: Trip): number =>
-  Math.min(shares[0], between(passed + 1, askedIn(question).length - 0.5, askedIn(question).length));
+  Math.min(
+    shares[0],
+    between(passed + 1, consultedAuthorizers(question).length - 0.5, consultedAuthorizers(question).length),
+  );
 
 const Wall = ({ width }: { width: number }): ComponentChildren => (
   <g data-tone="server">
     <rect x={-width} y={WALL.top} width={3 * width} height={WALL.bottom - WALL.top} fill="var(--pen)" />
     <Line
-      d={repeated(4, (row) => `M${-width} ${WALL.bottom - 16 - 16 * row}H${2 * width}`)}
+      d={repeatPath(4, (row) => `M${-width} ${WALL.bottom - 16 - 16 * row}H${2 * width}`)}
       color="#0002"
       width={1}
     />
@@ -139,7 +145,7 @@ const openFraction = (trip: Trip | undefined, door: number): number =>
   trip?.question.answers[door]?.decision === 'Allow' ? eased(trip.judged, 0.85, 1) * (1 - trip.faded) : 0;
 
 /** Says why an authorizer had no opinion, as far as the trace shows. */
-function describeNoOpinion(authorizer: string, { node }: Question): string {
+function describeNoOpinion(authorizer: string, { node }: AccessCheck): string {
   if (authorizer === 'SystemMasters') return 'not in group';
   return authorizer === 'Node' && node === undefined ? 'not a kubelet' : 'no opinion';
 }
@@ -147,7 +153,7 @@ function describeNoOpinion(authorizer: string, { node }: Question): string {
 /** Draws an authorizer's decision on its door: a tick, a cross, or a gray dash for “no opinion.” */
 function Reply({ trip, door, width }: { trip: Trip; door: number; width: number }): ComponentChildren {
   const { question, passed, judged, faded } = trip;
-  const asked = askedIn(question);
+  const asked = consultedAuthorizers(question);
   const answer = asked[door];
   if (!answer) return null;
   const isLast = door === asked.length - 1;

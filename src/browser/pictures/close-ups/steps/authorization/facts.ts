@@ -2,17 +2,17 @@
 import type { ApiRequest, TraceEvent } from '#engine';
 import { requestInfo } from '../../../../../engine/apiserver/request/request-info.ts';
 import { nodeOf } from '../../../../../engine/plugin-api/authorization/user-info.ts';
-import { isOwn, type Request, requestsOf } from '../../../../../explain/questions/requests.ts';
+import { isFromReader, readRequests, type TracedRequest } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { byLabel } from '../gate/requests.ts';
-import { type BoundRole, type ClosestRole, closestRole } from './closest-role.ts';
+import { indexRequestsByLabel } from '../gate/requests.ts';
+import { type BoundRole, type ClosestRole, findClosestRole } from './closest-role.ts';
 
 export interface AuthorizerDecision {
   readonly authorizer: string;
   readonly decision: TraceEvent<'request.authorized'>['data']['decisions'][string];
 }
 
-export interface Question {
+export interface AccessCheck {
   readonly user: string;
   readonly groups: readonly string[];
   /** The node's name, if the user is a kubelet. */
@@ -31,18 +31,18 @@ export interface Question {
 }
 
 export interface Facts {
-  readonly asked: Question;
+  readonly asked: AccessCheck;
   /** The reader's request to create a Pod, sent before `asked`. */
-  readonly create: Question | undefined;
+  readonly create: AccessCheck | undefined;
   /** A kubelet's request for a Secret that the Pod uses, sent between `create` and `asked`. */
-  readonly kubelet: Question | undefined;
+  readonly kubelet: AccessCheck | undefined;
 }
 
 /** A request, and those that the picture shows before it. */
 interface Requests {
-  readonly asked: Request;
-  readonly create: Request | undefined;
-  readonly kubelet: Request | undefined;
+  readonly asked: TracedRequest;
+  readonly create: TracedRequest | undefined;
+  readonly kubelet: TracedRequest | undefined;
 }
 
 export const subjects = (run: Run): string[] => [...subjectsByLabel(run).keys()];
@@ -64,9 +64,9 @@ export function read(run: Run, label: string): Facts | undefined {
  * follow-up request form one subject.
  */
 function subjectsByLabel(run: Run): Map<string, Requests> {
-  const requests = requestsOf(run);
-  const labeled = byLabel(run, labelOf);
-  const followUp = findFollowUp(run, [...labeled.values()].filter(isOwn));
+  const requests = readRequests(run);
+  const labeled = indexRequestsByLabel(run, labelOf);
+  const followUp = findFollowUp(run, [...labeled.values()].filter(isFromReader));
   const all = [...labeled].map(([label, asked]): [string, Requests] => {
     const subject = subjectOf(run, requests, asked, asked === followUp);
     return [subject.create ? `${label}, after create pods` : label, subject];
@@ -79,7 +79,7 @@ function subjectsByLabel(run: Run): Map<string, Requests> {
  * Finds the most relevant request after the last Pod was created. One command can send several, such as a
  * delete and a watch.
  */
-function findFollowUp(run: Run, readerRequests: readonly Request[]): Request | undefined {
+function findFollowUp(run: Run, readerRequests: readonly TracedRequest[]): TracedRequest | undefined {
   const later = readerRequests.slice(readerRequests.findLastIndex((each) => podJsonOf(run, each) !== '') + 1);
   return (
     later.findLast(({ received }) => received.data.resource === 'secrets') ??
@@ -88,11 +88,16 @@ function findFollowUp(run: Run, readerRequests: readonly Request[]): Request | u
   );
 }
 
-function subjectOf(run: Run, requests: readonly Request[], asked: Request, isFollowUp: boolean): Requests {
+function subjectOf(
+  run: Run,
+  requests: readonly TracedRequest[],
+  asked: TracedRequest,
+  isFollowUp: boolean,
+): Requests {
   const { id, data } = asked.received;
   const earlier = requests.filter(({ received }) => received.id < id);
-  const creates = earlier.filter((each) => isOwn(each) && podJsonOf(run, each) !== '');
-  const usesSecret = (pod: Request, { received }: Request): boolean =>
+  const creates = earlier.filter((each) => isFromReader(each) && podJsonOf(run, each) !== '');
+  const usesSecret = (pod: TracedRequest, { received }: TracedRequest): boolean =>
     received.data.resource === 'secrets' && podJsonOf(run, pod).includes(`"${received.data.name}"`);
   const create =
     creates.findLast((each) => usesSecret(each, asked)) ?? (isFollowUp ? creates.at(-1) : undefined);
@@ -110,21 +115,21 @@ function subjectOf(run: Run, requests: readonly Request[], asked: Request, isFol
 const isAboutPods = ({ resource }: { resource: string }): boolean => /^pods(?:\/|$)/.test(resource);
 
 /** The JSON of the Pod that a request tries to create. For any other request, it's empty. */
-function podJsonOf({ events }: Run, { received: { data, cause = 0 } }: Request): string {
+function podJsonOf({ events }: Run, { received: { data, cause = 0 } }: TracedRequest): string {
   const sent = events[cause - 1];
   const isCreate = data.verb === 'create' && data.resource === 'pods' && sent?.kind === 'request.sent';
   return isCreate ? JSON.stringify(sent.data.body ?? '') : '';
 }
 
 /** The authorizer that had an opinion. */
-export const deciderOf = ({ answers }: Question): AuthorizerDecision | undefined =>
+export const deciderOf = ({ answers }: AccessCheck): AuthorizerDecision | undefined =>
   answers.find(({ decision }) => decision !== 'NoOpinion');
 
 /** The authorizers that were asked, in their order. */
-export const askedIn = ({ answers }: Question): AuthorizerDecision[] =>
+export const consultedAuthorizers = ({ answers }: AccessCheck): AuthorizerDecision[] =>
   answers.filter(({ decision }) => decision !== 'NotAsked');
 
-function decisionOf({ events }: Request) {
+function decisionOf({ events }: TracedRequest) {
   const [authenticated] = ofKind(events, 'request.authenticated');
   const [event] = ofKind(events, 'request.authorized');
   if (!authenticated || !event) return undefined;
@@ -132,14 +137,14 @@ function decisionOf({ events }: Request) {
   return { event, user: event.data.impersonated ?? { name, groups } };
 }
 
-function labelOf(request: Request): string | undefined {
+function labelOf(request: TracedRequest): string | undefined {
   const decision = decisionOf(request);
-  if (!decision || (decision.event.data.allowed && !isOwn(request))) return undefined;
+  if (!decision || (decision.event.data.allowed && !isFromReader(request))) return undefined;
   const { verb, resource, name = '' } = request.received.data;
   return `${decision.event.data.allowed ? '✓' : '✕'} ${decision.user.name}: ${verb} ${resource} ${name}`.trim();
 }
 
-function readAccessCheck(run: Run, request: Request | undefined): Question | undefined {
+function readAccessCheck(run: Run, request: TracedRequest | undefined): AccessCheck | undefined {
   const decision = request && decisionOf(request);
   if (!decision) return undefined;
   const { event, user } = decision;
@@ -152,7 +157,9 @@ function readAccessCheck(run: Run, request: Request | undefined): Question | und
   const isUndecided = answers.every(({ decision }) => decision === 'NoOpinion');
   const role = /^RBAC: allowed by .* of \w+ "(.*?)"/.exec(event.data.reason)?.[1];
   const closest =
-    isUndecided || role ? closestRole(run, event.id, { ...info, verb, user, fieldSelector: [] }) : undefined;
+    isUndecided || role
+      ? findClosestRole(run, event.id, { ...info, verb, user, fieldSelector: [] })
+      : undefined;
   return {
     user: user.name,
     groups: user.groups,

@@ -2,10 +2,10 @@
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
+import { Tower } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Tower } from '../../kit/things.tsx';
-import type { Question } from './facts.ts';
+import type { AccessCheck } from './facts.ts';
 import { shortName, toneOf } from './stops.tsx';
 
 /** The SVG paths of the built-in authorizers' icons: a crown, an eye and a checklist. */
@@ -66,7 +66,7 @@ export const Secret = ({ isCopy }: { isCopy?: boolean }): ComponentChildren => (
 );
 
 /** Draws a request's sender: a person for a user, or a tower for a cluster component. */
-export function Asker({ question, width }: { question: Question; width: number }): ComponentChildren {
+export function Asker({ question, width }: { question: AccessCheck; width: number }): ComponentChildren {
   const tone = toneOf(question);
   return (
     <g data-tone={tone}>

@@ -4,13 +4,13 @@
  */
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
-import { fitted, Text, widthOf } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
+import { Box, PassOrFail, Sheet } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
+import { Text, truncateToWidth, widthOf } from '../../kit/text.tsx';
 import type { WordList } from './closest-role.ts';
 import { deciderOf } from './facts.ts';
 import type { Trip } from './plan.ts';
-import { type PlacedWord, Word, wordsOf } from './request.tsx';
+import { layOutLabels, type PlacedWord, Word } from './request.tsx';
 import { toneOf } from './stops.tsx';
 
 const MASTERS = 'system:masters';
@@ -27,7 +27,7 @@ export function Match({ trip, left, width }: Props): ComponentChildren {
   const { question, judged } = trip;
   const { bound, groups } = question;
   const right = width - 6;
-  const words = wordsOf(trip, width);
+  const words = layOutLabels(trip, width);
   const sheet = (top: number, height: number): ComponentChildren => (
     <At spot={[left, top]}>
       <Sheet width={right - left} height={height} />
@@ -99,7 +99,7 @@ function Row({ label, list, asked, span: [left, right], y, share }: RowProps): C
   const xOf = (index: number): number =>
     words.slice(0, index).reduce((x, word) => x + widthOf(word) + GAP, start) +
     widthOf(words[index] ?? '') / 2;
-  const matched = words.indexOf(fitted(list.match ?? '', end - start));
+  const matched = words.indexOf(truncateToWidth(list.match ?? '', end - start));
   const goal: Spot = [matched < 0 ? end + widthOf(missed) / 2 + GAP : xOf(matched), y];
   const landed = between(share, 0.7, 0.85);
   return (
@@ -136,7 +136,7 @@ function Row({ label, list, asked, span: [left, right], y, share }: RowProps): C
       </At>
       {asked && (
         <At opacity={share > 0 ? 1 - landed : 0}>
-          <Word {...asked} spot={thrown(asked.spot, goal, eased(share, 0, 0.7))} />
+          <Word {...asked} spot={pointOnArc(asked.spot, goal, eased(share, 0, 0.7))} />
         </At>
       )}
     </>
@@ -153,5 +153,5 @@ function truncateList({ words, match }: WordList, room: number): string[] {
     if (match !== undefined && !visible.includes(match)) visible[count - 1] = match;
     if (lengthOf([...visible, '…']) <= room) return [...visible, '…'];
   }
-  return [fitted(match ?? words[0] ?? '', room)];
+  return [truncateToWidth(match ?? words[0] ?? '', room)];
 }

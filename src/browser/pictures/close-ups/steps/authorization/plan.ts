@@ -4,7 +4,7 @@
 import { between, ease, eased } from '../../../clock/motion.ts';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
 import { type Spot, slot } from '../../kit/place.tsx';
-import { askedIn, type Facts, type Question } from './facts.ts';
+import { type AccessCheck, consultedAuthorizers, type Facts } from './facts.ts';
 
 /** The y coordinate of the API server's base, behind the wall. */
 export const YARD = 58;
@@ -18,8 +18,8 @@ export const LANES = { inner: 218, outer: 246 };
 
 /** A request's path: from its sender to the wall, along the wall, and through the door that opens. */
 export interface Trip {
-  readonly question: Question;
-  readonly home: number;
+  readonly question: AccessCheck;
+  readonly senderX: number;
   readonly toDoors: readonly Spot[];
   readonly alongDoors: readonly Spot[];
   readonly inside: readonly Spot[];
@@ -33,30 +33,34 @@ export interface Trip {
   readonly faded: number;
 }
 
-export interface Plan {
+export interface AuthorizationLayout {
   readonly doors: readonly number[];
   /** The left edge of the sheets that show the binding and the role. The senders stand next to them. */
   readonly sheets: number;
   readonly trips: readonly Trip[];
 }
 
-export function planOf({ facts: { asked, create, kubelet }, progress, width }: DrawingProps<Facts>): Plan {
+export function computeLayout({
+  facts: { asked, create, kubelet },
+  progress,
+  width,
+}: DrawingProps<Facts>): AuthorizationLayout {
   const doors = asked.answers.map((_, index, all) => slot(index, all.length, 8, width - 8));
   const [first = 0] = doors;
   const [left, middle, sheets] = width === WIDE ? [first, 150, 204] : [26, 76, 106];
-  const senderXOf = ({ user, node }: Question): number => {
+  const senderXOf = ({ user, node }: AccessCheck): number => {
     if (user === (create ?? asked).user) return create ? left : first;
     return node !== undefined && user === (kubelet ?? asked).user ? width - 126 : middle;
   };
-  const tripOf = (question: Question, [sent, tried, answered]: Trip['shares'], faded: number): Trip => {
+  const tripOf = (question: AccessCheck, [sent, tried, answered]: Trip['shares'], faded: number): Trip => {
     const home = senderXOf(question);
-    const last = Math.max(0, askedIn(question).length - 1);
+    const last = Math.max(0, consultedAuthorizers(question).length - 1);
     const end = doors[last] ?? first;
     const passed = Math.floor(tried * last) + eased((tried * last) % 1, 0.5, 1);
     const side = end < width / 2 ? -1 : 1;
     return {
       question,
-      home,
+      senderX: home,
       toDoors: [
         [home, FLOOR - 60],
         [home, LANES.outer],

@@ -2,9 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { between, clamp, mix } from '../../../clock/motion.ts';
 import { Document, Envelope } from '../../../shapes/document.tsx';
-import { At, along, type Spot, thrown } from '../../kit/place.tsx';
-import { fitted, Text, widthOf } from '../../kit/text.tsx';
-import { Box } from '../../kit/things.tsx';
+import { Box } from '../../kit/basic-shapes.tsx';
+import { At, pointAlong, pointOnArc, type Spot } from '../../kit/place.tsx';
+import { Text, truncateToWidth, widthOf } from '../../kit/text.tsx';
 import { NEW_POD } from '../client/machines.tsx';
 import { FLOOR, type Trip, YARD } from './plan.ts';
 import { shortName, toneOf } from './stops.tsx';
@@ -18,10 +18,10 @@ export interface PlacedWord {
 }
 
 /** Returns the current positions of the user, verb and resource labels, clamped to the drawing's width. */
-export function wordsOf({ question, toDoors, alongDoors, shares }: Trip, room: number): PlacedWord[] {
-  const [x, y] = shares[1] > 0 ? along(alongDoors, shares[1]) : along(toDoors.slice(1), shares[0]);
+export function layOutLabels({ question, toDoors, alongDoors, shares }: Trip, room: number): PlacedWord[] {
+  const [x, y] = shares[1] > 0 ? pointAlong(alongDoors, shares[1]) : pointAlong(toDoors.slice(1), shares[0]);
   const who = question.user.startsWith('system:') ? shortName(question) : question.user;
-  const words = [who, question.verb, question.resource].map((word) => fitted(word, 0.31 * room));
+  const words = [who, question.verb, question.resource].map((word) => truncateToWidth(word, 0.31 * room));
   const widths = words.map((word) => widthOf(word, { size: SIZE }) + PADDING);
   const sum = (count: number): number => widths.slice(0, count).reduce((a, b) => a + b + 2, ICON);
   const left = clamp(x - sum(3) / 2, 6, room - 6 - sum(3));
@@ -51,8 +51,8 @@ interface Props {
 }
 
 export function Request({ trip, isPod, isFirst, width }: Props): ComponentChildren {
-  const { question, inside, shares, faded, home } = trip;
-  const words = wordsOf(trip, width);
+  const { question, inside, shares, faded, senderX } = trip;
+  const words = layOutLabels(trip, width);
   const [{ spot, width: firstWidth } = { spot: [0, 0], width: 0 }] = words;
   const start: Spot = [spot[0] - firstWidth / 2 - ICON / 2, spot[1] + (isPod ? 16 : 9)];
   const entered = shares[2];
@@ -67,7 +67,7 @@ export function Request({ trip, isPod, isFirst, width }: Props): ComponentChildr
         ))}
       </At>
       <At
-        spot={thrown(along(way, entered), [home + 26, FLOOR], back)}
+        spot={pointOnArc(pointAlong(way, entered), [senderX + 26, FLOOR], back)}
         scale={isPod ? mix(0.6, 0.95, entered) : 0.75}
         opacity={Math.min(isFirst ? 1 : 8 * shares[0], isPod ? 1 : 1 - between(entered, 0.85, 1) - faded)}
       >

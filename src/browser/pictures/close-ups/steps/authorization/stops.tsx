@@ -4,23 +4,23 @@ import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { ClosestRole } from './closest-role.ts';
-import { askedIn, deciderOf, type Facts, type Question } from './facts.ts';
+import { type AccessCheck, consultedAuthorizers, deciderOf, type Facts } from './facts.ts';
 
-export function toneOf({ user, node }: Question): Tone {
+export function toneOf({ user, node }: AccessCheck): Tone {
   if (node !== undefined) return 'kubelet';
   return /^system:(kube-|serviceaccount:kube-system:)/.test(user) ? 'scheduler' : 'kubectl';
 }
 
-export const shortName = ({ user, node }: Question): string =>
+export const shortName = ({ user, node }: AccessCheck): string =>
   node ?? user.replace(/^system:(.*:)?|^kubernetes-/, '');
 
-const Who = ({ of: question }: { of: Question }): ComponentChildren => (
+const Who = ({ of: question }: { of: AccessCheck }): ComponentChildren => (
   <Name tone={toneOf(question)}>{shortName(question)}</Name>
 );
 
 export function stops(facts: Facts): Stop[] {
   const { asked, create, kubelet } = facts;
-  const shut = askedIn(asked);
+  const shut = consultedAuthorizers(asked);
   const last = shut.pop()?.authorizer;
   const all: (Stop | false | undefined)[] = [
     { name: 'Start', caption: 'Authorizers are asked in turn. One has to say yes.' },
@@ -93,7 +93,7 @@ function describeAnswer({ asked, create, kubelet }: Facts): ComponentChildren {
   );
 }
 
-function describeDecision(question: Question): ComponentChildren {
+function describeDecision(question: AccessCheck): ComponentChildren {
   const { node, verb, resource, role, closest } = question;
   const { authorizer, decision } = deciderOf(question) ?? {};
   const who = <Who of={question} />;

@@ -5,15 +5,15 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop, track } from '../../../clock/motion.ts';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { Box, PassOrFail, Tower } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, SERVER_ROOF } from '../../kit/components.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
-import { LINE_HEIGHT, Text, widthOf, wrapped } from '../../kit/text.tsx';
-import { Box, PassOrFail, Tower } from '../../kit/things.tsx';
+import { LINE_HEIGHT, Text, widthOf, wrapText } from '../../kit/text.tsx';
 import { type Attempt, type Facts, milestonesOf } from './facts.ts';
-import { BOTTOM, type Layout, labelOf, shareOf } from './layout.ts';
+import { BOTTOM, type Layout, milestoneProgress, shortenPodName } from './layout.ts';
 import { List } from './list.tsx';
 import { ChosenNode } from './node.tsx';
-import { inMs, onClock } from './stops.tsx';
+import { formatMillis, sinceFirstDecision } from './stops.tsx';
 import { StoredPods } from './stored.tsx';
 
 const GROUND = 292;
@@ -33,7 +33,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
     [middle, SERVER_GROUND - 4],
   ];
   const furthest = (kind: 'Assume' | 'Store'): number =>
-    Math.max(...facts.attempts.map((attempt) => shareOf(shared, attempt, kind)));
+    Math.max(...facts.attempts.map((attempt) => milestoneProgress(shared, attempt, kind)));
   const writes = [
     [scheduler, 'scheduler', eased(furthest('Assume'), 0, 0.3)],
     [server, 'server', eased(furthest('Store'), 0.5, 0.7)],
@@ -76,7 +76,7 @@ export function Drawing({ facts, time, progress, width }: DrawingProps<Facts>): 
         <Wire key={tone} way={[roof, [roof[0], BOTTOM + 5]]} tone={tone} width={3} drawn={drawn} hasArrow />
       ))}
       <Text x={(side + middle) / 2 - 4} y={BOTTOM + 22} color="var(--ink)" size={17} isBold>
-        {inMs(track(time, [0, ...moments.map(({ at }) => onClock(at, facts))], 0, 0.7))}
+        {formatMillis(track(time, [0, ...moments.map(({ at }) => sinceFirstDecision(at, facts))], 0, 0.7))}
       </Text>
       {facts.attempts.map((attempt, index) => (
         <Binding key={index} layout={shared} attempt={attempt} road={[side + 28, middle - 36]} />
@@ -104,20 +104,20 @@ function Binding({ layout, attempt, road }: BindingProps): ComponentChildren {
   const shares = moments.map(({ at }) =>
     sent === undefined || answered === undefined ? 0 : between(at, Math.max(decided, sent), answered),
   );
-  const label = `${labelOf(pod)} to ${storedNode}`;
+  const label = `${shortenPodName(pod)} to ${storedNode}`;
   const width = Math.min(road[1] - road[0] - 8, widthOf(label) + 18);
-  const height = 24 + LINE_HEIGHT * wrapped(label, width - 6, 2).length;
+  const height = 24 + LINE_HEIGHT * wrapText(label, width - 6, 2).length;
   const x = mix(road[0] + width / 2, road[1] - width / 2, track(time, [0, ...shares], 0, 0.5));
-  const failed = eased(shareOf(layout, attempt, 'Undo'), 0.4, 0.6);
+  const failed = eased(milestoneProgress(layout, attempt, 'Undo'), 0.4, 0.6);
   // A later binding takes this one's place on the road.
   const later = facts.attempts
     .slice(facts.attempts.indexOf(attempt) + 1)
-    .map((next) => shareOf(layout, next, forgotten === undefined ? 'Store' : 'Assume'));
+    .map((next) => milestoneProgress(layout, next, forgotten === undefined ? 'Store' : 'Assume'));
   const tone = failed > 0 ? 'bad' : 'scheduler';
   return (
     <At
       spot={[x, mix(GROUND, SERVER_GROUND, between(x, ...road)) - 22]}
-      scale={pop(between(shareOf(layout, attempt, 'Assume'), 0.8, 1))}
+      scale={pop(between(milestoneProgress(layout, attempt, 'Assume'), 0.8, 1))}
       opacity={1 - eased(Math.max(0, ...later), 0.2, 0.5)}
     >
       <Box tone={tone} width={width} height={height} radius={4} fill="var(--card)" stroke="var(--solid)" />
@@ -129,7 +129,7 @@ function Binding({ layout, attempt, road }: BindingProps): ComponentChildren {
       </Text>
       <At spot={[width / 2 - 2, -height / 2]}>
         <PassOrFail isGood={false} shown={failed} />
-        <PassOrFail isGood shown={eased(shareOf(layout, attempt, 'Store'), 0.45, 0.65)} />
+        <PassOrFail isGood shown={eased(milestoneProgress(layout, attempt, 'Store'), 0.45, 0.65)} />
       </At>
     </At>
   );

@@ -1,10 +1,10 @@
 /** What the trace says about binding: when the scheduler counted each Pod on a node, and when etcd did. */
 import type { Node, Pod, TraceEvent } from '#engine';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { type Cycle, cyclesOf } from '../../../../../explain/questions/scheduling.ts';
+import { readCycles, type SchedulingCycle } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
 import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
-import { allocatableOf, podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
+import { allocatableCpuOf, cpuRequestOf, podsBefore, sumCpuRequestsBefore } from '../scheduling/cpu.ts';
 import { lacksNode } from '../scheduling/missing-node.ts';
 import { isKubeletDown } from '../store/outages.ts';
 
@@ -58,9 +58,9 @@ const MAX_NODES = 3;
  * Groups scheduling cycles that are close in time, so they can be drawn together. Each group starts with a
  * cycle that found a node.
  */
-function groupIntoBursts(run: Run): [Cycle, ...Cycle[]][] {
-  const bursts: [Cycle, ...Cycle[]][] = [];
-  for (const cycle of cyclesOf(run)) {
+function groupIntoBursts(run: Run): [SchedulingCycle, ...SchedulingCycle[]][] {
+  const bursts: [SchedulingCycle, ...SchedulingCycle[]][] = [];
+  for (const cycle of readCycles(run)) {
     const last = bursts.at(-1);
     if (last && last.length < MAX_ATTEMPTS && cycle.started.at - last[0].started.at < BURST_MICROS)
       last.push(cycle);
@@ -77,12 +77,12 @@ export function read(run: Run, pod: string): Facts | undefined {
   const [first, ...others] = burst;
   const node = ofKind(first.events, 'pod.assumed')[0]?.data.node ?? '';
   const nodes = objectsOf<Node>(run, 'Node', first.started.id);
-  const attemptOf = (cycle: Cycle): Attempt => readAttempt(run, cycle, node, first.started.at);
+  const attemptOf = (cycle: SchedulingCycle): Attempt => readAttempt(run, cycle, node, first.started.at);
   const attempts: Facts['attempts'] = [attemptOf(first), ...others.map(attemptOf)];
-  const requested = requestedBefore(run, first.started.id);
+  const requested = sumCpuRequestsBefore(run, first.started.id);
   const listedNode = (name: string): ListedNode => ({
     name,
-    cpuMillis: allocatableOf(nodes.find(({ metadata }) => metadata.name === name)),
+    cpuMillis: allocatableCpuOf(nodes.find(({ metadata }) => metadata.name === name)),
     takenMillis: requested.get(name) ?? 0,
   });
   const names = new Set([
@@ -103,7 +103,7 @@ export function read(run: Run, pod: string): Facts | undefined {
 
 function readAttempt(
   run: Run,
-  { pod, started, events, filtered, failed }: Cycle,
+  { pod, started, events, filtered, failed }: SchedulingCycle,
   node: string,
   zero: number,
 ): Attempt {
@@ -112,7 +112,7 @@ function readAttempt(
   const refused = filtered?.data.refused.find((each) => each.node === node);
   const decision = {
     pod: nameOf(pod),
-    cpuMillis: requestOf(podsBefore(run, started.id).get(pod)),
+    cpuMillis: cpuRequestOf(podsBefore(run, started.id).get(pod)),
     created: timeOf(writesOf(run, pod)[0]) ?? 0,
     started: timeOf(started) ?? 0,
     decided: timeOf(assumed ?? failed) ?? 0,

@@ -21,7 +21,7 @@ export interface Layout {
  * Returns the animation's progress for one of an attempt's milestones, from 0 to 1. It's 0 if that never
  * happens.
  */
-export function shareOf(
+export function milestoneProgress(
   { moments, time }: Pick<Layout, 'moments' | 'time'>,
   attempt: Attempt,
   kind: Milestone['kind'],
@@ -33,4 +33,5 @@ export function shareOf(
 const LONGEST_NAME = 9;
 
 /** Shortens a long Pod name to its end, because that's where a Deployment's Pods differ. */
-export const labelOf = (pod: string): string => (pod.length > LONGEST_NAME ? `…${pod.slice(-6)}` : pod);
+export const shortenPodName = (pod: string): string =>
+  pod.length > LONGEST_NAME ? `…${pod.slice(-6)}` : pod;

@@ -6,22 +6,25 @@ import type { ComponentChildren } from 'preact';
 import { clamp, eased, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { Box, PassOrFail, Sheet } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
-import { inCpus } from '../scheduling/cpu.ts';
+import { formatCpus } from '../scheduling/cpu.ts';
 import { type Attempt, type Facts, type ListedNode, lacksCpu } from './facts.ts';
-import { BOTTOM, type Layout, labelOf, shareOf, TOP } from './layout.ts';
+import { BOTTOM, type Layout, milestoneProgress, shortenPodName, TOP } from './layout.ts';
 
 const [ROW, BAR, PADDING] = [44, 21, 10];
 /** The width of a Pod that requests little or no CPU. */
 const SLIVER = 2;
 
-const holdsName = (width: number, { pod }: Attempt): boolean => width >= Math.min(40, widthOf(labelOf(pod)));
+const holdsName = (width: number, { pod }: Attempt): boolean =>
+  width >= Math.min(40, widthOf(shortenPodName(pod)));
 
 /** Names each Pod with its request. The unit is left out if it doesn't fit. */
 function formatRequests(attempts: readonly Attempt[], width: number): string {
-  const text = attempts.map(({ pod, cpuMillis }) => `${labelOf(pod)}: ${inCpus(cpuMillis)}`).join(', ');
+  const text = attempts
+    .map(({ pod, cpuMillis }) => `${shortenPodName(pod)}: ${formatCpus(cpuMillis)}`)
+    .join(', ');
   return widthOf(text) <= width ? text : text.replace(/\sCPUs?/g, '');
 }
 
@@ -68,12 +71,14 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
         before.reduce((sum, each) => sum + blockOf(each), taken),
       );
       // A Pod that didn't fit fades out together with the Pod that blocked it.
-      const undone = (attempt.node ? [attempt] : before).map((each) => shareOf(layout, each, 'Undo'));
+      const undone = (attempt.node ? [attempt] : before).map((each) =>
+        milestoneProgress(layout, each, 'Undo'),
+      );
       return {
         attempt,
         start,
         width: Math.min(blockOf(attempt), room - 12 - start),
-        landed: eased(shareOf(layout, attempt, attempt.node ? 'Assume' : 'Refuse'), 0.1, 0.7),
+        landed: eased(milestoneProgress(layout, attempt, attempt.node ? 'Assume' : 'Refuse'), 0.1, 0.7),
         gone: eased(Math.max(0, ...undone), 0.6, 1),
       };
     });
@@ -90,7 +95,7 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
       <Text x={left} y={y - 20} anchor="start" color="var(--ink)" width={room - 84} isBold>
         {node.name}
       </Text>
-      <Text x={left + room - 4} y={y - 20} anchor="end">{`${inCpus(free)} free`}</Text>
+      <Text x={left + room - 4} y={y - 20} anchor="end">{`${formatCpus(free)} free`}</Text>
       <At spot={[left + length / 2, y]}>
         <Box tone="quiet" width={length} height={BAR} radius={5} fill="var(--wash)" stroke="var(--mid)" />
       </At>
@@ -105,7 +110,7 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
         return (
           <At
             key={index}
-            spot={thrown(roof, destination, landed)}
+            spot={pointOnArc(roof, destination, landed)}
             scale={landed && mix(0.4, 1, landed)}
             opacity={1 - gone}
           >
@@ -128,7 +133,7 @@ function NodeRow({ layout, node, y }: { layout: Layout; node: ListedNode; y: num
               </At>
               {(holdsName(width, attempt) || landed < 1) && (
                 <Text x={isOut ? -excess / 2 : 0} color="var(--accent)" width={Math.max(40, width)} isBold>
-                  {labelOf(attempt.pod)}
+                  {shortenPodName(attempt.pod)}
                 </Text>
               )}
             </g>

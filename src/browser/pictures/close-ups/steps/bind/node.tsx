@@ -3,12 +3,12 @@ import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Block } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
+import { PassOrFail, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { POD_BARS } from '../../kit/components.tsx';
-import { At, along, type Spot, Wire } from '../../kit/place.tsx';
+import { At, pointAlong, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail, Tower, UpcomingBox } from '../../kit/things.tsx';
 import { WatchPipe } from '../../kit/watch-pipe.tsx';
-import { type Layout, labelOf, shareOf } from './layout.ts';
+import { type Layout, milestoneProgress, shortenPodName } from './layout.ts';
 import { endsOnNode } from './stops.tsx';
 
 interface Props {
@@ -25,7 +25,7 @@ export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props):
   const { facts } = layout;
   const [x, y] = spot;
   // A reader's binder can name another node than the one that the scheduler chose.
-  const bound = facts.attempts.find((attempt) => shareOf(layout, attempt, 'Store') > 0.5);
+  const bound = facts.attempts.find((attempt) => milestoneProgress(layout, attempt, 'Store') > 0.5);
   const name = bound?.storedNode ?? facts.node;
   const pipe: Spot[] = [server, [x - 26, y - 22]];
   const roof: Spot = [x, y - 40];
@@ -33,9 +33,11 @@ export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props):
     .filter(({ isDelivered, storedNode }) => isDelivered && storedNode === name)
     .map((attempt) => ({
       pod: attempt.pod,
-      share: endsOnNode(facts) ? eased(arrived, 0, 1) : eased(shareOf(layout, attempt, 'Store'), 0.7, 1),
+      share: endsOnNode(facts)
+        ? eased(arrived, 0, 1)
+        : eased(milestoneProgress(layout, attempt, 'Store'), 0.7, 1),
     }));
-  const landed = copies.filter(({ share }) => share === 1).map(({ pod }) => labelOf(pod));
+  const landed = copies.filter(({ share }) => share === 1).map(({ pod }) => shortenPodName(pod));
   return (
     <>
       <NoRoad from={scheduler[0] + 44} to={x - 56} y={y + 12} />
@@ -54,7 +56,7 @@ export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props):
             </g>
           </At>
           <WatchPipe way={pipe} />
-          <At spot={along(pipe, 0.62)}>
+          <At spot={pointAlong(pipe, 0.62)}>
             <Text y={-21} tone="server">
               watch
             </Text>
@@ -68,7 +70,11 @@ export function ChosenNode({ layout, scheduler, server, spot, arrived }: Props):
         {name}
       </Text>
       {copies.map(({ pod, share }, index) => (
-        <At key={pod} spot={along([...pipe, [roof[0] + 9 * index, roof[1]]], share)} scale={share && 0.85}>
+        <At
+          key={pod}
+          spot={pointAlong([...pipe, [roof[0] + 9 * index, roof[1]]], share)}
+          scale={share && 0.85}
+        >
           <Document bars={[...POD_BARS, 'scheduler']} isCopy />
         </At>
       ))}

@@ -3,14 +3,14 @@ import { field } from '../../places/field.ts';
 import { lines, oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
 import type { Place, Places, Setting } from '../../places/place.ts';
-import { failingPreBind, millisIn, redisInShell } from './released-places.ts';
+import { failingPreBind, parseMillis, redisInShell } from './released-places.ts';
 
 const NGINX = "cluster.kubectl('apply -f nginx.yaml')";
 const REDIS = "cluster.kubectl('apply -f redis.yaml')";
 
 function commandsFor(delay: Setting): string {
   if (delay === '') return `await ${NGINX};`;
-  const millis = millisIn(`${delay}`);
+  const millis = parseMillis(`${delay}`);
   const redis = millis > 0 ? `cluster.sleep('${millis}ms').then(() =>\n    ${REDIS})` : REDIS;
   return `await Promise.all([\n  ${NGINX},\n  ${redis},\n]);`;
 }

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
-import { Name, unbrokenTime } from '../../kit/text.tsx';
+import { formatCaptionTime, Name } from '../../kit/text.tsx';
 import {
   type Attempt,
   type Facts,
@@ -13,10 +13,10 @@ import {
   rivalOf,
 } from './facts.ts';
 
-export const inMs = (millis: number): string => unbrokenTime(Math.round(millis) * 1000);
+export const formatMillis = (millis: number): string => formatCaptionTime(Math.round(millis) * 1000);
 
 /** Converts a time to the one shown in the picture, which counts from the scheduler's first decision. */
-export const onClock = (at: number, { attempts }: Facts): number => at - attempts[0].decided;
+export const sinceFirstDecision = (at: number, { attempts }: Facts): number => at - attempts[0].decided;
 
 export function stops(facts: Facts): Stop[] {
   const [first] = facts.attempts;
@@ -85,21 +85,21 @@ function captionOf({ kind, at, attempt }: Milestone, facts: Facts): ComponentChi
   if (kind === 'Store' && attempts.length === 1)
     return (
       <>
-        The binding puts <code>nodeName: {storedNode}</code> into the Pod in {etcd}, {inMs(at - decided)}{' '}
-        later.
+        The binding puts <code>nodeName: {storedNode}</code> into the Pod in {etcd},{' '}
+        {formatMillis(at - decided)} later.
       </>
     );
   if (kind === 'Store' && attempt !== attempts[0])
     return (
       <>
-        The scheduler’s {list} counted {pod} at {inMs(onClock(decided, facts))}, and {etcd} has it at{' '}
-        {inMs(onClock(at, facts))}.
+        The scheduler’s {list} counted {pod} at {formatMillis(sinceFirstDecision(decided, facts))}, and {etcd}{' '}
+        has it at {formatMillis(sinceFirstDecision(at, facts))}.
       </>
     );
   if (kind === 'Store')
     return (
       <>
-        The scheduler’s {list} counted {pod} {inMs(at - decided)} before {etcd}.
+        The scheduler’s {list} counted {pod} {formatMillis(at - decided)} before {etcd}.
       </>
     );
   if (kind === 'Refuse') {

@@ -1,10 +1,10 @@
 /** The Pods in etcd. Each has a blank for its nodeName, until its binding has arrived. */
 import type { ComponentChildren } from 'preact';
 import { eased, pop, track } from '../../../clock/motion.ts';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { Box, Sheet, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, Sheet, UpcomingBox } from '../../kit/things.tsx';
-import { BOTTOM, type Layout, labelOf, shareOf, TOP } from './layout.ts';
+import { BOTTOM, type Layout, milestoneProgress, shortenPodName, TOP } from './layout.ts';
 
 const GAP = 6;
 const FIELD = ' nodeName:';
@@ -14,7 +14,7 @@ const FIELD = ' nodeName:';
  * `nodeName`.
  */
 function linesOf(pod: string, height: number): string[] {
-  const name = ` name: ${labelOf(pod)}`;
+  const name = ` name: ${shortenPodName(pod)}`;
   return height < 80 ? [name, FIELD] : ['kind: Pod', 'metadata:', name, 'spec:', ' containers: …', FIELD];
 }
 
@@ -30,7 +30,7 @@ export function StoredPods(layout: Layout): ComponentChildren {
       top + height / 2 - 1 + (row - (lines.length - 1) / 2) * Math.min(23, (height - 6) / lines.length);
     const blankSpot: Spot = [left + widthOf(FIELD, { isCode: true }) + 11 + blank / 2, yOf(lines.length - 1)];
     const bound = facts.attempts.find((attempt) => attempt.pod === pod && attempt.storedNode);
-    const written = bound ? eased(shareOf(layout, bound, 'Store'), 0.5, 0.8) : 0;
+    const written = bound ? eased(milestoneProgress(layout, bound, 'Store'), 0.5, 0.8) : 0;
     const tone = bound?.isNodeMissing ? 'bad' : 'scheduler';
     const exists = [0, ...moments.map(({ at }) => at)].map((at) => Number(created <= at));
     return (
@@ -54,7 +54,7 @@ export function StoredPods(layout: Layout): ComponentChildren {
         <At spot={blankSpot}>
           <UpcomingBox tone="scheduler" width={blank} height={22} radius={5} />
         </At>
-        <At spot={thrown(roof, blankSpot, written)} scale={pop(Math.min(1, 3 * written))}>
+        <At spot={pointOnArc(roof, blankSpot, written)} scale={pop(Math.min(1, 3 * written))}>
           <g data-tone="server" data-pod={pod}>
             <Box tone={tone} width={blank} height={22} radius={5} stroke="var(--solid)" />
             <Text tone={tone} width={blank} isCode isBold>

@@ -3,8 +3,8 @@ import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
+import { Box } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
-import { Box } from '../../kit/things.tsx';
 
 const pointsOnCircle = (count: number, radiusOf: (index: number) => number): string[] =>
   Array.from({ length: count }, (_, index) => {

@@ -1,9 +1,9 @@
 /** Shapes for the client's side in steps 1 to 4: a laptop, a road for requests, and a terminal. */
 import type { ComponentChildren } from 'preact';
-import { Line, repeated } from '../../../shapes/block.tsx';
+import { Line, repeatPath } from '../../../shapes/block.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
+import { Box } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
-import { Box } from '../../kit/things.tsx';
 
 const SCREEN = '#121a2a';
 export const ON_SCREEN = '#e8ecf5';
@@ -33,7 +33,7 @@ interface RoadProps {
 export function Road({ from, to, y, tone = 'kubectl' }: RoadProps): ComponentChildren {
   const [start, length] = [Math.round(from), Math.round(to - from)];
   const sign = Math.sign(length);
-  const arrows = repeated(
+  const arrows = repeatPath(
     Math.floor(Math.abs(length) / 40),
     (arrow) => `M${start + sign * (30 + 40 * arrow)} ${y - 5}l${5 * sign} 5 ${-5 * sign} 5`,
   );

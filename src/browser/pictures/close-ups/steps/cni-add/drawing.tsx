@@ -6,11 +6,20 @@ import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { type TrayArea, TrayHalf } from '../../../shapes/tray.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { ErrorBox } from '../../kit/basic-shapes.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
-import { fitted } from '../../kit/text.tsx';
-import { Reason } from '../../kit/things.tsx';
-import { CABLE, type Camera, forSize, GEAR, PAUSE_SEAT, seatAt, seen, trayAt } from '../node/floor-plan.ts';
-import { EDGE, Label, LeftOut } from '../node/labels.tsx';
+import { truncateToWidth } from '../../kit/text.tsx';
+import {
+  CABLE,
+  GEAR,
+  type NodeCamera,
+  PAUSE_SEAT,
+  pickForSize,
+  seatAt,
+  toScreen,
+  trayAt,
+} from '../node/floor-plan.ts';
+import { EDGE, Label, OmittedContainers } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
 import { NodeStage, Runtime, Trays, VethPair } from '../node/stage.tsx';
 import type { Facts } from './facts.ts';
@@ -18,7 +27,7 @@ import { Plugin } from './plugin.tsx';
 import { Trip } from './trip.tsx';
 
 interface Layout {
-  readonly camera: Camera;
+  readonly camera: NodeCamera;
   /** The positions of the four labels. */
   readonly network: Spot;
   readonly address: Spot;
@@ -54,7 +63,7 @@ const NODE_NETWORK: TrayArea = { at: [2, 178, 0], width: 54, depth: 92 };
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const { facts, progress, width, height } = props;
   const { backdrop, cable, failure, packet, running } = facts;
-  const layout = forSize(props, layouts);
+  const layout = pickForSize(props, layouts);
   const { camera } = layout;
   const laying = progress('Cable');
   const started = progress('Start');
@@ -78,7 +87,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       {names.map((name, index) => (
         <Seat
           key={name}
-          spot={seen(camera, seatAt(index, 1))}
+          spot={toScreen(camera, seatAt(index, 1))}
           radius={27 * camera.zoom}
           name={name}
           note={started <= 0.45 ? 'not yet' : running.includes(name) ? undefined : 'absent'}
@@ -87,7 +96,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       ))}
       {facts.hasPause && started > 0 && (
         <Seat
-          spot={seen(camera, seatAt(PAUSE_SEAT, 1))}
+          spot={toScreen(camera, seatAt(PAUSE_SEAT, 1))}
           radius={24}
           name="pause"
           tone="quiet"
@@ -96,11 +105,11 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       )}
       <Label
         at={layout.network}
-        to={seen(camera, [284, 150, 12])}
+        to={toScreen(camera, [284, 150, 12])}
         title={hasNetwork ? 'Pod’s network' : 'node’s network'}
         tone={hasNetwork ? 'runtime' : 'quiet'}
       />
-      <Label at={seen(camera, GEAR, 82, -4)} to={seen(camera, GEAR, 27, -4)} title="containerd" />
+      <Label at={toScreen(camera, GEAR, 82, -4)} to={toScreen(camera, GEAR, 27, -4)} title="containerd" />
       <CableLabels {...props} layout={layout} isChanged={changed > 0.5} />
       <Plugin facts={facts} progress={progress} camera={camera} laid={laid} />
       <Label
@@ -111,10 +120,15 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         tone="kubectl"
         opacity={between(started, 0, 0.3)}
       />
-      <LeftOut at={[EDGE, width === WIDE ? 26 : 110]} anchor="start" backdrop={backdrop} drawn={names} />
+      <OmittedContainers
+        at={[EDGE, width === WIDE ? 26 : 110]}
+        anchor="start"
+        backdrop={backdrop}
+        drawn={names}
+      />
       {failure && (
         <At spot={[width / 2, height - EDGE]} opacity={eased(laying, 0.85, 1)}>
-          <Reason width={width - 2 * EDGE}>{failure.message}</Reason>
+          <ErrorBox width={width - 2 * EDGE}>{failure.message}</ErrorBox>
         </At>
       )}
       {packet && (
@@ -166,7 +180,7 @@ function CableLabels({ facts, progress, layout, isChanged }: CableLabelsProps): 
     <>
       <Label
         at={layout.address}
-        to={seen(camera, CABLE.at(1), 7, -1)}
+        to={toScreen(camera, CABLE.at(1), 7, -1)}
         title={hasAddress ? cable.address : 'no address'}
         note={hasCable ? `${cable.podEnd}, the Pod’s end` : undefined}
         tone={hasAddress ? 'runtime' : 'quiet'}
@@ -183,20 +197,20 @@ function CableLabels({ facts, progress, layout, isChanged }: CableLabelsProps): 
             drawn={isGone ? 0 : between(addressing, 0, 0.6)}
             hasArrow
           />
-          <Label at={[x, y + 62]} title={range} note={`${fitted(node, 64)}’s range`} tone="quiet" />
+          <Label at={[x, y + 62]} title={range} note={`${truncateToWidth(node, 64)}’s range`} tone="quiet" />
         </>
       )}
       <Label
         at={layout.cable}
-        to={seen(camera, CABLE.at(0.6))}
+        to={toScreen(camera, CABLE.at(0.6))}
         title="veth pair"
         note={isDown && !isGone ? 'unplugged' : cableNote}
         tone={isGone || isDown ? 'bad' : hasCable ? 'runtime' : 'quiet'}
       />
       <Label
         at={layout.route}
-        to={seen(camera, [2, 236, 6])}
-        title={`${fitted(node, 56)}’s network`}
+        to={toScreen(camera, [2, 236, 6])}
+        title={`${truncateToWidth(node, 56)}’s network`}
         note={route}
         tone={isCut ? 'bad' : 'quiet'}
       />

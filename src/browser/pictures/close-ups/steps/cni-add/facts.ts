@@ -5,18 +5,18 @@
 
 import type { Pod, TraceEvent } from '#engine';
 import {
-  type Cable,
-  cableOf,
   containerStateOf,
   containersOf,
   criCallsFor,
   nodeOf,
+  type PodVeth,
+  readPodVeth,
 } from '../../../../../explain/questions/containers.ts';
 import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
-import { type Backdrop, backdropOf } from '../node/backdrop.ts';
-import { untilDeleted } from '../node/deletion.ts';
+import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
+import { truncateAtDeletion } from '../node/deletion.ts';
 
 export interface Packet {
   /** The destination port. Undefined for a ping. */
@@ -33,7 +33,7 @@ export interface Facts {
   /** The Pod was deleted after everything that's drawn. */
   readonly isDeleted: boolean;
   /** The Pod's veth pair. Undefined if the Pod uses the node's network, or if a plugin failed. */
-  readonly cable?: Cable | undefined;
+  readonly cable?: PodVeth | undefined;
   /** The addresses that the plugins could pick from, such as `10.244.1.x`. */
   readonly range?: string | undefined;
   readonly failure?: { readonly plugin: string; readonly message: string } | undefined;
@@ -53,7 +53,7 @@ export interface Facts {
 
 function missingFor(
   { data: { link, interfaces } }: TraceEvent<'packet.sent'>,
-  { nodeEnds }: Cable,
+  { nodeEnds }: PodVeth,
 ): Packet['missing'] {
   if (!interfaces) return undefined;
   if (nodeEnds.some((name) => !interfaces.includes(name))) return 'cable';
@@ -66,15 +66,15 @@ function rangeOf(events: readonly TraceEvent[]): string | undefined {
 }
 
 export function read(whole: Run, pod: string): Facts | undefined {
-  const run = untilDeleted(whole, pod);
-  const call = criCallsFor(run, pod, 'RunPodSandbox').findLast((each) => each.answer ?? cableOf(each));
+  const run = truncateAtDeletion(whole, pod);
+  const call = criCallsFor(run, pod, 'RunPodSandbox').findLast((each) => each.answer ?? readPodVeth(each));
   if (!call) return undefined;
   const answers = ofKind(call.events, 'cni.answered')
     .map(({ data }) => data)
     .filter(({ command }) => command === 'ADD');
   if (answers.length === 0 && call.answer?.error) return undefined;
   const failed = answers.find(({ error }) => error);
-  const cable = failed ? undefined : cableOf(call);
+  const cable = failed ? undefined : readPodVeth(call);
   const node = nodeOf(call.called);
   const sent = ofKind(run.events, 'packet.sent').findLast(
     (event) => event.id > call.called.id && nodeOf(event) === node && event.data.to === cable?.address,
@@ -85,7 +85,7 @@ export function read(whole: Run, pod: string): Facts | undefined {
   const stored = writesOf(run, pod).at(-1);
   const columns = stored && columnsOf(stored.data.value as Pod, stored.at);
   return {
-    backdrop: backdropOf(run, pod),
+    backdrop: readBackdrop(run, pod),
     node,
     status: columns ? `${columns.ready} ${columns.status}` : '',
     isDeleted: run !== whole,

@@ -6,11 +6,11 @@ import { between, eased, mix } from '../../../clock/motion.ts';
 import { Fade } from '../../../shapes/block.tsx';
 import { mixPoints, type Point } from '../../../shapes/projection.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { Tag } from '../../kit/basic-shapes.tsx';
 import { Ball } from '../../kit/linux.tsx';
-import { At, along, thrown, Wire } from '../../kit/place.tsx';
+import { At, pointAlong, pointOnArc, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Tag } from '../../kit/things.tsx';
-import { type Camera, GEAR, seen } from '../node/floor-plan.ts';
+import { GEAR, type NodeCamera, toScreen } from '../node/floor-plan.ts';
 import { ballOutline, Missing } from '../node/scenery.tsx';
 import type { Facts } from './facts.ts';
 import { ON_NODE } from './trip.tsx';
@@ -20,7 +20,7 @@ const RADIUS = 29;
 const AT_THE_POD: Point = [226, 254, 0];
 
 interface PluginProps extends Pick<DrawingProps<Facts>, 'facts' | 'progress'> {
-  readonly camera: Camera;
+  readonly camera: NodeCamera;
   /** How much of the cable is there, from 0 to 1. */
   readonly laid: number;
 }
@@ -34,12 +34,12 @@ export function Plugin({
   const arrived = eased(progress('Plugin'), 0, 0.9);
   const exiting = progress('Exit');
   const exited = between(exiting, 0.6, 1);
-  const corner = seen(camera, [50, 80, 0]);
-  const way = [seen(camera, [126, 70, 6]), corner, seen(camera, ON_NODE, -22, -56)];
+  const corner = toScreen(camera, [50, 80, 0]);
+  const way = [toScreen(camera, [126, 70, 6]), corner, toScreen(camera, ON_NODE, -22, -56)];
   const spot =
     laid > 0
-      ? seen(camera, mixPoints(ON_NODE, AT_THE_POD, laid))
-      : along([...way.slice(0, 2), seen(camera, ON_NODE)], arrived);
+      ? toScreen(camera, mixPoints(ON_NODE, AT_THE_POD, laid))
+      : pointAlong([...way.slice(0, 2), toScreen(camera, ON_NODE)], arrived);
   return (
     <Fade to={1 - between(progress('Start'), 0, 0.3)}>
       <Fade to={1 - between(laid, 0, 0.3)}>
@@ -70,7 +70,7 @@ export function Plugin({
       </At>
       {cable && (
         <At
-          spot={thrown(spot, seen(camera, GEAR, -6, 62), eased(exiting, 0, 0.7), 30)}
+          spot={pointOnArc(spot, toScreen(camera, GEAR, -6, 62), eased(exiting, 0, 0.7), 30)}
           opacity={between(exiting, 0, 0.15)}
         >
           <Tag tone="runtime">{`result: ${cable.address}`}</Tag>

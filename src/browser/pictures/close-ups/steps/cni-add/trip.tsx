@@ -3,10 +3,10 @@ import type { ComponentChildren } from 'preact';
 import { between, eased, pop } from '../../../clock/motion.ts';
 import { Envelope } from '../../../shapes/document.tsx';
 import { type Point, shifted } from '../../../shapes/projection.ts';
+import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { Ball } from '../../kit/linux.tsx';
-import { At, along } from '../../kit/place.tsx';
-import { PassOrFail } from '../../kit/things.tsx';
-import { CABLE, type Camera, onTray, seen } from '../node/floor-plan.ts';
+import { At, pointAlong } from '../../kit/place.tsx';
+import { CABLE, type NodeCamera, onTray, toScreen } from '../node/floor-plan.ts';
 import { Label } from '../node/labels.tsx';
 import type { Packet } from './facts.ts';
 
@@ -15,7 +15,7 @@ export const ON_NODE: Point = [24, 212, 0];
 
 interface TripProps {
   readonly packet: Packet;
-  readonly camera: Camera;
+  readonly camera: NodeCamera;
   /** Where the packet ends up if a program listens for it. Otherwise, Linux answers at the cable's end. */
   readonly listener: Point;
   readonly sent: number;
@@ -34,14 +34,14 @@ export function Trip({ packet, camera, listener, sent, answered }: TripProps): C
         reachesProgram ? shifted(listener, 0, 0, -8) : onTray(1, 176),
       ]
     : [ON_NODE, shifted(CABLE.at(0), 0, 0, 26)];
-  const way = points.map((point) => seen(camera, point));
+  const way = points.map((point) => toScreen(camera, point));
   return (
     <>
-      <At spot={seen(camera, ON_NODE)} scale={pop(between(sent, 0, 0.2))}>
+      <At spot={toScreen(camera, ON_NODE)} scale={pop(between(sent, 0, 0.2))}>
         <Ball tone="kubectl" radius={22} name={port === undefined ? 'ping' : 'curl'} />
       </At>
       <At
-        spot={along(way, eased(sent, 0.2, 0.95) - eased(answered, 0.1, 0.85))}
+        spot={pointAlong(way, eased(sent, 0.2, 0.95) - eased(answered, 0.1, 0.85))}
         opacity={between(sent, 0.1, 0.2)}
       >
         <At spot={[0, 12]}>
@@ -56,9 +56,9 @@ export function Trip({ packet, camera, listener, sent, answered }: TripProps): C
       </At>
       {outcome !== 'lost' && !reachesProgram && (
         <Label
-          at={seen(camera, CABLE.at(1), -8, -28)}
+          at={toScreen(camera, CABLE.at(1), -8, -28)}
           anchor="start"
-          to={seen(camera, CABLE.at(1), 0, -6)}
+          to={toScreen(camera, CABLE.at(1), 0, -6)}
           title={isGood ? 'Linux answers' : 'Linux refuses'}
           tone={isGood ? 'good' : 'bad'}
           opacity={between(answered, 0, 0.2)}

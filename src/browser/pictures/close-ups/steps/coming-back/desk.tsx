@@ -7,9 +7,9 @@ import { eased } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { Box, ErrorBox, PassOrFail } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Reason } from '../../kit/things.tsx';
 import type { Facts } from './facts.ts';
 import type { Finding } from './turn.ts';
 
@@ -56,8 +56,8 @@ export function Desk({ facts, progress, roof, bars, newBars }: Props): Component
   const found = (again > 0.9 ? next?.count : count)?.found.length;
   if (failure)
     return (
-      <At spot={thrown(roof, [roof[0], 222], eased(read, 0.3, 0.8))} opacity={eased(read, 0.3, 0.6)}>
-        <Reason width={300}>{failure.error}</Reason>
+      <At spot={pointOnArc(roof, [roof[0], 222], eased(read, 0.3, 0.8))} opacity={eased(read, 0.3, 0.6)}>
+        <ErrorBox width={300}>{failure.error}</ErrorBox>
       </At>
     );
   return (
@@ -92,7 +92,7 @@ export function Desk({ facts, progress, roof, bars, newBars }: Props): Component
               )}
             </At>
             <At
-              spot={thrown(roof, spot, arrived, 14)}
+              spot={pointOnArc(roof, spot, arrived, 14)}
               scale={0.6 + 0.4 * arrived}
               opacity={Math.min(4 * arrived, isFilledLater ? 1 : 1 - again)}
             >

@@ -5,12 +5,12 @@ import { Document, Slip } from '../../../shapes/document.tsx';
 import { Badge } from '../../../shapes/process.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { Box, CallPill, PassOrFail, Tag, Tower } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
-import { At, along, type Spot, slot, thrown } from '../../kit/place.tsx';
+import { At, pointAlong, pointOnArc, type Spot, slot } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, CallPill, PassOrFail, Tag, Tower } from '../../kit/things.tsx';
 import { Desk } from './desk.tsx';
-import { type Facts, type Item, isDeleted, shortName } from './facts.ts';
+import { type Facts, isDeleted, shortName, type TurnObject } from './facts.ts';
 import { Loop, waysOf } from './loop.tsx';
 
 const ITEMS_MAX = 4;
@@ -38,7 +38,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   const read = Math.max(progress('Count'), progress('Read'));
   const roof: Spot = [width / 2, 266];
   // If there are too many objects to draw, prefer those involved in this reconcile.
-  const rankOf = ({ change, write, earlier }: Item): number => (change || write ? 2 : earlier ? 0 : 1);
+  const rankOf = ({ change, write, earlier }: TurnObject): number => (change || write ? 2 : earlier ? 0 : 1);
   const best = items.toSorted((a, b) => rankOf(a) - rankOf(b)).slice(-ITEMS_MAX);
   const shown = [subject, ...items.filter((item) => best.includes(item))];
   const shelf = Math.min(width - 8, 500);
@@ -56,10 +56,10 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
   return (
     <>
       <Loop pipe={pipe} road={road} tone={tone} />
-      <Text x={along(pipe, 0.6)[0] + 14} y={296} tone="server" isBold>
+      <Text x={pointAlong(pipe, 0.6)[0] + 14} y={296} tone="server" isBold>
         watch
       </Text>
-      <Text x={along(road, 0.4)[0] - 14} y={296} tone={tone} isBold>
+      <Text x={pointAlong(road, 0.4)[0] - 14} y={296} tone={tone} isBold>
         write
       </Text>
       <At spot={[width / 2, 4 + SHELF_HEIGHT / 2]}>
@@ -131,7 +131,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
           </Traveler>
         ))}
       <At
-        spot={thrown([roof[0] + 44, 232], roof, eased(read, 0, 0.3) - eased(progress('Retry'), 0, 1))}
+        spot={pointOnArc([roof[0] + 44, 232], roof, eased(read, 0, 0.3) - eased(progress('Retry'), 0, 1))}
         opacity={eased(watched, 0.75, 1) - eased(read, 0.2, 0.35) + eased(progress('Retry'), 0, 0.3)}
       >
         <Tag tone={tone} width={140}>
@@ -160,7 +160,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
         </g>
       ))}
       <At
-        spot={along(road, 0.85 * eased(written, 0, 0.8))}
+        spot={pointAlong(road, 0.85 * eased(written, 0, 0.8))}
         opacity={refused > 0 ? eased(written, 0, 0.1) : 0}
       >
         <Slip tone={tone} />
@@ -172,7 +172,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
 
 const barsOf = (author: Tone): Tone[] => [author, author, author, 'server', 'server'];
 
-const titleOf = ({ kind, name }: Item, room: number): string =>
+const titleOf = ({ kind, name }: TurnObject, room: number): string =>
   [`${kind} ${shortName(name)}`].find((title) => widthOf(title) < room - 18) ?? shortName(name);
 
 interface TravelerProps {
@@ -184,7 +184,7 @@ interface TravelerProps {
 
 /** Moves its children along a path. They're only visible while in transit. */
 const Traveler = ({ way, share, scale, children }: TravelerProps): ComponentChildren => (
-  <At spot={along(way, share)} scale={scale} opacity={share > 0 && share < 1 ? 1 : 0}>
+  <At spot={pointAlong(way, share)} scale={scale} opacity={share > 0 && share < 1 ? 1 : 0}>
     <At spot={[0, 26]}>{children}</At>
   </At>
 );
@@ -200,7 +200,7 @@ const Label = ({ tone, children }: { tone: Tone; children: string }): ComponentC
 );
 
 interface StoredProps {
-  readonly item: Item;
+  readonly item: TurnObject;
   readonly title: string;
   readonly bars: readonly Tone[];
   /** The label that the controller looks for. */

@@ -5,13 +5,13 @@
 import type { KubeObject, ReplicaSet } from '#engine';
 import { requestBehind } from '../../../../../explain/questions/requests.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { ownTurns } from './own-turns.ts';
-import { podsEverOf } from './replica-set-pods.ts';
-import { replicaSetTurns } from './replica-set-turns.ts';
-import { answerTo, type Change, type Finding, isLoss, type Turn } from './turn.ts';
+import { readCustomTurns } from './custom-turns.ts';
+import { readPodHistory } from './replica-set-pods.ts';
+import { readReplicaSetTurns } from './replica-set-turns.ts';
+import { type Change, type Finding, findResponse, isLoss, type Turn } from './turn.ts';
 
 /** An API object that's involved in the turn. */
-export interface Item {
+export interface TurnObject {
   readonly kind: string;
   readonly name: string;
   /** The change to this object that woke the controller. */
@@ -31,8 +31,8 @@ export interface Facts extends Omit<Finding, 'changes'> {
   /** The controller wasn't running during the changes. */
   readonly wasStopped: boolean;
   /** The object that's reconciled. */
-  readonly subject: Item;
-  readonly items: readonly Item[];
+  readonly subject: TurnObject;
+  readonly items: readonly TurnObject[];
   /** How many of the controller's writes the API server rejected. */
   readonly refused: number;
   readonly next?: Omit<Finding, 'changes'> | undefined;
@@ -41,7 +41,7 @@ export interface Facts extends Omit<Finding, 'changes'> {
 const SUBJECTS_MAX = 8;
 
 const turnsOf = (run: Run): Turn[] =>
-  [...replicaSetTurns(run), ...ownTurns(run)].sort((a, b) => a.start.id - b.start.id);
+  [...readReplicaSetTurns(run), ...readCustomTurns(run)].sort((a, b) => a.start.id - b.start.id);
 
 export const subjects = (run: Run): string[] =>
   [...new Set(turnsOf(run).map(({ title }) => title))].slice(-SUBJECTS_MAX);
@@ -53,16 +53,16 @@ export function read(run: Run, title: string): Facts | undefined {
   const object = turn?.subject();
   if (!turn || !object) return undefined;
   const { changes, ...finding } = turn.finding();
-  const subject: Item = { kind: object.kind, name: object.metadata.name ?? '' };
+  const subject: TurnObject = { kind: object.kind, name: object.metadata.name ?? '' };
 
-  const items = new Map<string, Item>([[keyOf(subject), subject]]);
-  const mergeItem = (item: Item, key = keyOf(item)): unknown =>
+  const items = new Map<string, TurnObject>([[keyOf(subject), subject]]);
+  const mergeItem = (item: TurnObject, key = keyOf(item)): unknown =>
     items.set(key, { ...items.get(key), ...item });
-  const known: Item[] = [
+  const known: TurnObject[] = [
     ...(finding.count?.found ?? []).map((pod) => ({ kind: 'Pod', name: pod })),
     ...changes.map(({ what, ...item }) => ({ ...item, change: what })),
   ];
-  const pods = finding.count ? podsEverOf(run, object as ReplicaSet, turn.start.id) : [];
+  const pods = finding.count ? readPodHistory(run, object as ReplicaSet, turn.start.id) : [];
   for (const { what, ...pod } of pods) {
     const isKnown = known.some(({ name }) => name === pod.name);
     if (isKnown || isLoss(what)) mergeItem({ ...pod, earlier: isKnown ? undefined : what });
@@ -85,16 +85,18 @@ export function read(run: Run, title: string): Facts | undefined {
     wasStopped: turn.wasStopped,
     subject: first,
     items: others,
-    refused: turn.writes.filter((write) => (answerTo(run, write)?.data.status ?? 0) >= 400).length,
+    refused: turn.writes.filter((write) => (findResponse(run, write)?.data.status ?? 0) >= 400).length,
     next: turn.next(),
   };
 }
 
-const keyOf = ({ kind, name }: Item): string => `${kind} ${name}`;
+const keyOf = ({ kind, name }: TurnObject): string => `${kind} ${name}`;
 
 /** The Pods that these turns created once the ReplicaSet had lost one. */
-function replacementsIn(run: Run, set: ReplicaSet, turns: readonly Turn[]): Item[] {
-  const first = turns.find(({ start }) => podsEverOf(run, set, start.id).some(({ what }) => isLoss(what)));
+function replacementsIn(run: Run, set: ReplicaSet, turns: readonly Turn[]): TurnObject[] {
+  const first = turns.find(({ start }) =>
+    readPodHistory(run, set, start.id).some(({ what }) => isLoss(what)),
+  );
   if (!first) return [];
   const writes = turns.slice(turns.indexOf(first)).flatMap((turn) => turn.writes);
   return writtenIn(run, { ...first, writes }).filter(
@@ -103,10 +105,10 @@ function replacementsIn(run: Run, set: ReplicaSet, turns: readonly Turn[]): Item
 }
 
 /** The objects that the turn's requests changed in etcd. */
-function writtenIn(run: Run, { start, writes }: Turn): Item[] {
+function writtenIn(run: Run, { start, writes }: Turn): TurnObject[] {
   const requests = new Set(writes.map(({ data }) => data.request));
   const stored = new Map(run.untraced.map(({ kv }) => [kv.key, kv.value as KubeObject]));
-  return ofKind(run.events, 'etcd.put', 'etcd.deleted').flatMap((event): Item | [] => {
+  return ofKind(run.events, 'etcd.put', 'etcd.deleted').flatMap((event): TurnObject | [] => {
     if (event.kind === 'etcd.put') stored.set(event.data.key, event.data.value as KubeObject);
     const object = stored.get(event.data.key);
     if (!object?.metadata || event.id < start.id || !requests.has(requestBehind(run, event) ?? 0)) return [];
@@ -120,13 +122,13 @@ function writtenIn(run: Run, { start, writes }: Turn): Item[] {
   });
 }
 
-export const withWrite = ({ subject, items }: Facts, write?: Item['write']): Item[] =>
+export const withWrite = ({ subject, items }: Facts, write?: TurnObject['write']): TurnObject[] =>
   [subject, ...items].filter((item) => (write ? item.write === write : item.write));
 
-export const isDeleted = ({ change, earlier }: Item): boolean =>
+export const isDeleted = ({ change, earlier }: TurnObject): boolean =>
   ['gone', 'terminating'].includes(change ?? earlier ?? '');
 
-export const changedIn = ({ subject, items }: Facts): Item[] =>
+export const changedIn = ({ subject, items }: Facts): TurnObject[] =>
   [subject, ...items].filter(({ change }) => change);
 
 /** Shortens a generated Pod name to its suffix, such as `9bbr2` for `web-7887448d46-9bbr2`. */

@@ -7,7 +7,7 @@ import { mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { At, along, type Spot } from '../../kit/place.tsx';
+import { At, pointAlong, type Spot } from '../../kit/place.tsx';
 
 const MIDDLE_Y = 190;
 const RADIUS_Y = 110;
@@ -56,7 +56,7 @@ export const Loop = ({ pipe, road, tone }: Ways & { tone: Tone }): ComponentChil
 
 function Arrows({ way }: { way: readonly Spot[] }): ComponentChildren {
   return ARROWS.map((share) => {
-    const [from, to] = [along(way, share), along(way, share + 0.01)];
+    const [from, to] = [pointAlong(way, share), pointAlong(way, share + 0.01)];
     return (
       <At key={share} spot={from} turn={(Math.atan2(to[1] - from[1], to[0] - from[0]) * 180) / Math.PI}>
         <Line d="M-3-5 3 0-3 5" color="var(--solid)" width={2.5} />

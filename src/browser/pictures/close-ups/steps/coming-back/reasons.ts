@@ -17,7 +17,7 @@ export const keyOf = ({ metadata: { namespace, name } }: KubeObject) =>
   namespace ? `${namespace}/${name}` : name;
 
 /** Returns the reasons for each reconcile, keyed by the ID of its `reconcile.started` event. */
-export function reasonsIn(run: Run): Map<number, Reasons> {
+export function readReconcileReasons(run: Run): Map<number, Reasons> {
   const reasons = new Map<number, Reasons>();
   const queued = new Map<string, Reasons>();
   const stored = new Map<string, KubeObject>();

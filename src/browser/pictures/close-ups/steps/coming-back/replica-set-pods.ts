@@ -26,7 +26,7 @@ export function countOf(run: Run, set: ReplicaSet, before: number): NonNullable<
   return { wanted: set.spec?.replicas ?? 1, found: activePods.map(({ metadata }) => metadata.name ?? '') };
 }
 
-export function whatOf(type: string, object: KubeObject, set: ReplicaSet): Change['what'] {
+export function classifyChange(type: string, object: KubeObject, set: ReplicaSet): Change['what'] {
   if (type === 'DELETED') return 'gone';
   if (object.metadata.deletionTimestamp) return 'terminating';
   if (type === 'ADDED') return 'new';
@@ -40,7 +40,7 @@ export const labelOf = ({ spec }: ReplicaSet): readonly [key?: string, value?: s
 /**
  * Returns every Pod that the ReplicaSet has owned up to an event, oldest first, with its state at that point.
  */
-export function podsEverOf({ events }: Run, set: ReplicaSet, before: number): Change[] {
+export function readPodHistory({ events }: Run, set: ReplicaSet, before: number): Change[] {
   const pods = new Map<string, { pod: Pod; isGone: boolean }>();
   for (const { data } of ofKind(events.slice(0, before - 1), 'etcd.put', 'etcd.deleted')) {
     if (!data.key.startsWith(PODS)) continue;
@@ -55,7 +55,7 @@ export function podsEverOf({ events }: Run, set: ReplicaSet, before: number): Ch
     .map(({ pod, isGone }) => ({
       kind: 'Pod',
       name: pod.metadata.name ?? '',
-      what: whatOf(isGone ? 'DELETED' : 'MODIFIED', pod, set),
+      what: classifyChange(isGone ? 'DELETED' : 'MODIFIED', pod, set),
       label: pod.metadata.labels?.[key],
     }));
 }

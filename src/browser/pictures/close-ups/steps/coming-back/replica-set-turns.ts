@@ -5,15 +5,15 @@
 import type { Pod, ReplicaSet, TraceEvent } from '#engine';
 import { causesOf, ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
-import { countOf, labelOf, whatOf } from './replica-set-pods.ts';
-import { answerTo, type Change, type Finding, ownerOf, type Turn, titleOf } from './turn.ts';
+import { classifyChange, countOf, labelOf } from './replica-set-pods.ts';
+import { type Change, type Finding, findResponse, ownerOf, type Turn, titleOf } from './turn.ts';
 
 const MANAGER = 'kube-controller-manager';
 const CONTROLLER = 'replicaset-controller';
 
 type Write = TraceEvent<'request.sent'>;
 
-export function replicaSetTurns(run: Run): Turn[] {
+export function readReplicaSetTurns(run: Run): Turn[] {
   const requests = new Set(
     ofKind(run.events, 'request.authenticated')
       .filter(({ data }) => data.user.endsWith(`:${CONTROLLER}`))
@@ -74,7 +74,7 @@ function findOwningSet(run: Run, { id, data: { path, body } }: Write): ReplicaSe
 
 function afterWrites(run: Run, set: ReplicaSet | undefined, { writes }: Turn): Finding | undefined {
   const last = writes
-    .flatMap((write) => answerTo(run, write) ?? [])
+    .flatMap((write) => findResponse(run, write) ?? [])
     .findLast(({ data }) => data.status < 400);
   return set && last && { changes: [], count: countOf(run, set, last.id) };
 }
@@ -94,7 +94,7 @@ function findingOf(run: Run, set: ReplicaSet | undefined, start: TraceEvent, fir
       metadata: { name = '', labels },
     } = object;
     if (object.metadata.uid === uid || (kind === 'Pod' && (ownerOf(object)?.uid ?? uid) === uid))
-      changes.set(name, { kind, name, what: whatOf(type, object, set), label: labels?.[key] });
+      changes.set(name, { kind, name, what: classifyChange(type, object, set), label: labels?.[key] });
   }
   return { changes: [...changes.values()], count: countOf(run, set, firstWrite.id), label };
 }

@@ -1,8 +1,9 @@
 /** Step 26's controls write the command for each Pod, and the faults that stop the controllers. */
+
+import { combineSwitches } from '../../places/combine-switches.ts';
 import { inString } from '../../places/command.ts';
 import { lines, oneOf } from '../../places/lines.ts';
-import { mapped, type Place, type Places } from '../../places/place.ts';
-import { together } from '../../places/together.ts';
+import { mapPlace, type Place, type Places } from '../../places/place.ts';
 
 const commands: ReadonlyMap<string, string> = new Map([
   ['keep', 'get POD'],
@@ -27,12 +28,12 @@ const commandFor = (variable: string): Place => {
 };
 
 export const settings: Places = {
-  isYours: mapped(
+  isYours: mapPlace(
     oneOf({ builtIn: 'stopped = [builtIn]', yours: 'stopped = [yours]' }),
     (stopped) => stopped === 'builtIn',
     (isYours) => (isYours ? 'builtIn' : 'yours'),
   ),
-  isPaused: together(
+  isPaused: combineSwitches(
     lines('await cluster.setFaults([yours, builtIn]);', { after: 'const [first, second]' }),
     lines('await cluster.setFaults(stopped); // Start it again.', {
       after: '{second}',

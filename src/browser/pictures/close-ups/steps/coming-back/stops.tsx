@@ -1,16 +1,16 @@
 /** Step 26's stops: one pass of the control loop, and the start of the next pass that its writes trigger. */
 import type { ComponentChildren } from 'preact';
-import type { Call } from '../../../../../explain/questions/calls.ts';
-import { counted } from '../../../../base/words/count-words.ts';
+import type { ReaderCall } from '../../../../../explain/questions/calls.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { changedIn, type Facts, type Item, shortName, withWrite } from './facts.ts';
+import { changedIn, type Facts, shortName, type TurnObject, withWrite } from './facts.ts';
 import { isLoss } from './turn.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { subject, count, failure, next, wasStopped } = facts;
   const changed = changedIn(facts);
-  const plays = ({ event }: Call): boolean => event === facts.call;
+  const plays = ({ event }: ReaderCall): boolean => event === facts.call;
   const all: (Stop | false)[] = [
     {
       name: 'Start',
@@ -62,17 +62,17 @@ export function stops(facts: Facts): Stop[] {
   return all.filter((stop) => stop !== false);
 }
 
-const replacedIn = (items: readonly Item[]): number =>
+const replacedIn = (items: readonly TurnObject[]): number =>
   items.filter(({ isReplacement }) => isReplacement).length;
 
 function describeStart({ subject, count, label, items }: Facts): string {
   if (!count) return `Your controller looks after a ${subject.kind}.`;
-  const pods = counted(count.wanted, 'Pod');
+  const pods = formatCount(count.wanted, 'Pod');
   const lost = items.filter(({ earlier }) => earlier).length;
   if (lost > 0 && replacedIn(items) === lost)
     return `The ReplicaSet asks for ${pods}. The controller has already replaced ${lost}.`;
   if (lost > 0)
-    return `The ReplicaSet has lost ${counted(lost, 'Pod')} before. It still asks for ${count.wanted}.`;
+    return `The ReplicaSet has lost ${formatCount(lost, 'Pod')} before. It still asks for ${count.wanted}.`;
   return `The ReplicaSet asks for ${pods}${label ? ` labeled ${label}` : ''}.`;
 }
 
@@ -83,15 +83,15 @@ function describeStart({ subject, count, label, items }: Facts): string {
 function describeOutcome(facts: Facts, now: number): ComponentChildren {
   const { isOwn, count } = facts;
   const [created, deleted] = [withWrite(facts, 'created').length, withWrite(facts, 'deleted').length];
-  if (!count || created + deleted === 0) return `The ReplicaSet now has ${counted(now, 'Pod')}.`;
-  const [found, wanted] = [count.found.length, counted(count.wanted, 'Pod')];
+  if (!count || created + deleted === 0) return `The ReplicaSet now has ${formatCount(now, 'Pod')}.`;
+  const [found, wanted] = [count.found.length, formatCount(count.wanted, 'Pod')];
   const did =
     created > 0 ? `created ${created === 1 && found > 0 ? 'another' : created}` : `deleted ${deleted}`;
   if (isOwn && now !== count.wanted)
     return (
       <>
-        <Name tone="reader">Your controller</Name> {did}, which makes {counted(now, 'Pod')}. The ReplicaSet
-        asks for {count.wanted}.
+        <Name tone="reader">Your controller</Name> {did}, which makes {formatCount(now, 'Pod')}. The
+        ReplicaSet asks for {count.wanted}.
       </>
     );
   const lost = facts.items.filter(({ change, earlier }) => isLoss(change ?? earlier)).length;
@@ -115,7 +115,7 @@ function describeOutcome(facts: Facts, now: number): ComponentChildren {
 }
 
 const formatRemaining = ({ wanted, found: { length } }: NonNullable<Facts['count']>): string =>
-  `${length > wanted ? counted(length, 'Pod') : `${length} of ${counted(wanted, 'Pod')}`} left`;
+  `${length > wanted ? formatCount(length, 'Pod') : `${length} of ${formatCount(wanted, 'Pod')}`} left`;
 
 const verbs = {
   new: 'created',
@@ -125,7 +125,7 @@ const verbs = {
   gone: 'deleted',
 };
 
-function describeChange([first, ...others]: readonly Item[], { label }: Facts): string {
+function describeChange([first, ...others]: readonly TurnObject[], { label }: Facts): string {
   if (!first?.change || others.length > 0) return `${others.length + 1} objects change`;
   if (first.change === 'relabeled' && label && first.label !== label)
     return `A ${first.kind} loses the label ${label}, but keeps running`;
@@ -144,9 +144,10 @@ function describeFinding({ count, reads = [], failure, isOwn, items }: Facts): C
       </>
     );
   if (count && isOwn && replacedIn(items) > 0)
-    return `Your reconcile runs again. With what it created earlier, it has ${count.found.length} of ${counted(count.wanted, 'Pod')}.`;
+    return `Your reconcile runs again. With what it created earlier, it has ${count.found.length} of ${formatCount(count.wanted, 'Pod')}.`;
   if (count && isOwn) return `Your reconcile runs, with ${formatRemaining(count)}.`;
-  if (count) return `The controller wants ${counted(count.wanted, 'Pod')}, and finds ${count.found.length}.`;
+  if (count)
+    return `The controller wants ${formatCount(count.wanted, 'Pod')}, and finds ${count.found.length}.`;
   const missing = reads.find(({ found }) => found === 0);
   if (missing) return `Your controller looks for a ${missing.kind}, and finds none.`;
   return reads.length > 0
@@ -158,7 +159,7 @@ function describeWrites(facts: Facts): ComponentChildren {
   if (facts.refused > 0)
     return (
       <>
-        The API server <Name tone="bad">rejects {counted(facts.refused, 'write')}</Name>.
+        The API server <Name tone="bad">rejects {formatCount(facts.refused, 'write')}</Name>.
       </>
     );
   const [created, deleted, changed] = [
@@ -166,8 +167,8 @@ function describeWrites(facts: Facts): ComponentChildren {
     withWrite(facts, 'deleted'),
     withWrite(facts, 'changed'),
   ];
-  if (created[0]) return `So it creates ${counted(created.length, `new ${created[0].kind}`)}.`;
-  if (deleted[0]) return `So it deletes ${counted(deleted.length, deleted[0].kind)}.`;
+  if (created[0]) return `So it creates ${formatCount(created.length, `new ${created[0].kind}`)}.`;
+  if (deleted[0]) return `So it deletes ${formatCount(deleted.length, deleted[0].kind)}.`;
   return changed[0]
     ? `So it changes the ${changed[0].kind} ${shortName(changed[0].name)}.`
     : facts.count && facts.count.found.length < facts.count.wanted

@@ -53,5 +53,5 @@ export const isLoss = (what: Change['what'] | undefined): boolean =>
 export const ownerOf = (object: unknown) =>
   (object as KubeObject | undefined)?.metadata?.ownerReferences?.find(({ controller }) => controller);
 
-export const answerTo = (run: Run, { data }: TraceEvent<'request.sent'>) =>
+export const findResponse = (run: Run, { data }: TraceEvent<'request.sent'>) =>
   ofKind(ofRequest(run, data.request), 'response.sent')[0];

@@ -6,13 +6,13 @@ import type { ComponentChildren } from 'preact';
 import { between, eased, mix } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
+import { Box, PassOrFail, Sheet, UpcomingBox, UpcomingSheet } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
-import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { At, pointAlong, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet, UpcomingBox, UpcomingSheet } from '../../kit/things.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
 import type { Facts } from './facts.ts';
-import { PROMPT, rowsOf, typedWords } from './rows.ts';
+import { layOutCommand, PROMPT, rowsOf } from './rows.ts';
 import { stopOf, toneOf } from './stops.tsx';
 
 const LETTER = widthOf('x', { isCode: true });
@@ -23,7 +23,7 @@ const BOTTOM = 332;
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const margin = width > 400 ? 40 : 8;
   const sheetWidth = width > 400 ? 280 : 236;
-  const typed = typedWords(facts.words, Math.floor((width - 2 * margin - 2 * PADDING) / LETTER));
+  const typed = layOutCommand(facts.words, Math.floor((width - 2 * margin - 2 * PADDING) / LETTER));
   const rows = rowsOf(facts, Math.floor((sheetWidth - PADDING - 4) / LETTER));
   const terminalHeight = 16 + TERMINAL_PITCH * (1 + (typed.at(-1)?.row ?? 0));
   const sheetTop = terminalHeight + 22;
@@ -130,7 +130,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
                 ?
               </Text>
             </At>
-            <At spot={along(way, flown)} opacity={12 * flown}>
+            <At spot={pointAlong(way, flown)} opacity={12 * flown}>
               <Box {...size} stroke="var(--solid)" />
               <Text tone={tone} isCode isBold>
                 {filled}
@@ -190,7 +190,7 @@ function Delivery(props: { facts: Facts; sent: number; from: number; to: number 
         )}
       </At>
       <At
-        spot={thrown([from - 60, 240], [to - 24, 283], flown, 110)}
+        spot={pointOnArc([from - 60, 240], [to - 24, 283], flown, 110)}
         scale={mix(2, 0.45, flown)}
         opacity={5 * flown}
       >

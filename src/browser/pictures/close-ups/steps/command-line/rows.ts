@@ -18,7 +18,7 @@ const cut = (text: string, columns: number): string =>
 /**
  * Lays out the arguments after the prompt, wrapped at `columns`. Those that don't fit get an empty `text`.
  */
-export function typedWords(words: readonly Word[], columns: number): TypedWord[] {
+export function layOutCommand(words: readonly Word[], columns: number): TypedWord[] {
   let [row, column] = [0, PROMPT.length + 1];
   return words.map((word) => {
     if (column + word.text.length > columns && row < TERMINAL_ROWS - 1) [row, column] = [row + 1, 2];
@@ -29,7 +29,7 @@ export function typedWords(words: readonly Word[], columns: number): TypedWord[]
   });
 }
 
-export interface Row {
+export interface TemplateRow {
   /** The part that comes from the template. */
   readonly printed: string;
   /** The part that a word fills in. */
@@ -41,8 +41,8 @@ export interface Row {
  * Splits each of the Pod's lines into template text and filled-in text. If there are too many lines, it drops
  * template-only lines first, from the end.
  */
-export function rowsOf({ lines, words }: Facts, columns: number): Row[] {
-  const rows = lines.map(({ path, text }): Row => {
+export function rowsOf({ lines, words }: Facts, columns: number): TemplateRow[] {
+  const rows = lines.map(({ path, text }): TemplateRow => {
     const word = words.find(({ paths }) => paths.includes(path));
     const line = cut(text, columns);
     const blank = word?.role === 'name' || word?.role === '--image' ? /(?<=: )/ : /[^ -]/;

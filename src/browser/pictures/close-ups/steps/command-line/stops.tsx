@@ -1,5 +1,5 @@
 /** Step 1's stops: the template, and then the words that fill it in. */
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
@@ -30,7 +30,7 @@ export function stops(facts: Facts): Stop[] {
         <Name tone={name === 'Image' ? 'runtime' : 'reader'}>
           {name === 'Flags' ? 'other flags' : name.toLowerCase()}
         </Name>{' '}
-        {name === 'Flags' ? 'fill' : 'fills'} {counted(count, 'line')}.
+        {name === 'Flags' ? 'fill' : 'fills'} {formatCount(count, 'line')}.
       </>
     );
     return count === 0 ? [] : [{ name, caption, shows: stopWords, seconds: count > 1 ? 1.8 : 1.2 }];
@@ -58,7 +58,8 @@ function sentCaption({ words, lines }: Facts): string {
   const values = written.map(({ text }) => text.replace(/^[\s-]+/, '')).filter((text) => !text.endsWith(':'));
   const quoted = values.map((text) => `“${text}”`).join(' and ');
   if (flags.every(({ role }) => role === '--'))
-    return `kubectl sends the Pod, with ${counted(values.length, 'word')} for its container to run.`;
-  const what = values.length <= 2 && quoted.length <= QUOTED_MAX ? quoted : counted(written.length, 'line');
+    return `kubectl sends the Pod, with ${formatCount(values.length, 'word')} for its container to run.`;
+  const what =
+    values.length <= 2 && quoted.length <= QUOTED_MAX ? quoted : formatCount(written.length, 'line');
   return `kubectl sends the Pod, with ${what} from your ${flags.length === 1 ? 'flag' : 'flags'}.`;
 }

@@ -2,9 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
+import { Box } from '../../kit/basic-shapes.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
-import { fitted, Text, widthOf } from '../../kit/text.tsx';
-import { Box } from '../../kit/things.tsx';
+import { Text, truncateToWidth, widthOf } from '../../kit/text.tsx';
 import type { Words } from './facts.ts';
 
 const PADDING = 12;
@@ -24,16 +24,16 @@ const lengthOf = (row: Words): number =>
   row.reduce((sum, word) => sum + widthOf(word, face) + PADDING + GAP, -GAP);
 
 /** Lays words out in a slot. What doesn't fit is cut off with "…". */
-export function chipsOf(words: Words, room: number): PlacedChip[] {
+export function layOutChips(words: Words, room: number): PlacedChip[] {
   const rows: string[][] = [[]];
   for (const [index, whole] of words.entries()) {
-    const word = fitted(whole.replace(/\s+/g, ' '), room - PADDING, face);
+    const word = truncateToWidth(whole.replace(/\s+/g, ' '), room - PADDING, face);
     const row = rows.at(-1) ?? [];
     if (lengthOf([...row, word]) <= room + 1) row.push(word);
     else if (rows.length < MAX_ROWS) rows.push([word]);
     else {
       const rest = `${row.pop()} ${words.slice(index).join(' ')}`;
-      row.push(fitted(rest, room - lengthOf(row) - GAP - PADDING, face));
+      row.push(truncateToWidth(rest, room - lengthOf(row) - GAP - PADDING, face));
       break;
     }
   }

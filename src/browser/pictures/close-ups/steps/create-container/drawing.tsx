@@ -5,11 +5,11 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT } from '../../close-up.ts';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { Box, ErrorBox, PassOrFail, Sheet, Tower } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, PassOrFail, Reason, Sheet, Tower } from '../../kit/things.tsx';
-import { dropped } from '../node/scenery.tsx';
-import { Chip, chipsOf } from './chips.tsx';
+import { easeDrop } from '../node/scenery.tsx';
+import { Chip, layOutChips } from './chips.tsx';
 import { type Facts, halvesOf, type Words } from './facts.ts';
 import { Hopper, SLOT_MIDDLE } from './hopper.tsx';
 
@@ -183,10 +183,10 @@ function ImageChips({
   knocked,
   side,
 }: ImageChipsProps): ComponentChildren {
-  return chipsOf(fromImage, room).map((chip, index, all) => {
+  return layOutChips(fromImage, room).map((chip, index, all) => {
     const [dx, dy] = chip.offset;
     const delay = (0.3 * (all.length - 1 - index)) / all.length;
-    const y = mix(top, SLOT_MIDDLE, dropped(between(fallen, delay, delay + 0.7)));
+    const y = mix(top, SLOT_MIDDLE, easeDrop(between(fallen, delay, delay + 0.7)));
     const away: Spot = [x + dx + side * (50 + 20 * index), HEIGHT + 40];
     return (
       <g key={index}>
@@ -196,7 +196,7 @@ function ImageChips({
           </At>
         )}
         <At
-          spot={thrown([x + dx, y + dy], away, knocked, 130)}
+          spot={pointOnArc([x + dx, y + dy], away, knocked, 130)}
           turn={side * 50 * knocked}
           opacity={1 - between(knocked, 0.92, 1)}
         >
@@ -216,8 +216,8 @@ function PodChips({
   top: number;
   move: number;
 }): ComponentChildren {
-  const y = mix(top, SLOT_MIDDLE, dropped(between(move, 0.26, 0.6)));
-  return chipsOf(fromPod, room).map((chip, index) => (
+  const y = mix(top, SLOT_MIDDLE, easeDrop(between(move, 0.26, 0.6)));
+  return layOutChips(fromPod, room).map((chip, index) => (
     <At key={index} spot={[x + chip.offset[0], chip.offset[1]]} opacity={between(move, 0, 0.25)}>
       <At spot={[0, top]}>
         <Chip chip={chip} tone="reader" isTrace />
@@ -250,7 +250,7 @@ const Refusal = ({
       </At>
     </At>
     <At spot={[width / 2 + 54, 150]} opacity={eased(shown, 0.5, 1)}>
-      <Reason width={width - 128}>{message}</Reason>
+      <ErrorBox width={width - 128}>{message}</ErrorBox>
     </At>
   </>
 );

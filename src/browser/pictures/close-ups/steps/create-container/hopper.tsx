@@ -4,9 +4,9 @@
  */
 import type { ComponentChildren } from 'preact';
 import { mix } from '../../../clock/motion.ts';
+import { Sheet } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Sheet } from '../../kit/things.tsx';
 import type { Facts } from './facts.ts';
 
 const TOP = 186;

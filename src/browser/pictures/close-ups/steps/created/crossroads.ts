@@ -41,7 +41,7 @@ function armTo(v: number): Arm {
 }
 
 /** Builds the layout, with the laptop and etcd at the distance `reach` from the middle. */
-export const crossroads = (reach: number): Crossroads => ({
+export const buildCrossroads = (reach: number): Crossroads => ({
   laptop: [-reach, 0, 0],
   etcd: [reach, 0, 0],
   fromLaptop: wayThrough([

@@ -10,16 +10,16 @@ import { LAPTOP } from '../../../world/layout.ts';
 import { LitRoad, Pipe, Roads } from '../../../world/scenery/lanes.tsx';
 import { Laptop } from '../../../world/scenery/outside.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { Box, Sheet, Tag, Tower } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
-import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Sheet, Tag, Tower } from '../../kit/things.tsx';
-import { type Arm, crossroads } from './crossroads.ts';
+import { type Arm, buildCrossroads } from './crossroads.ts';
 import type { Facts } from './facts.ts';
 
 const RECORD = { width: 132, height: 64 };
 const ROOF = 84;
-const layouts = { wide: crossroads(250), narrow: crossroads(180) };
+const layouts = { wide: buildCrossroads(250), narrow: buildCrossroads(180) };
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { pod, done, stored, bound, reported, startedAt, isSchedulerStopped, isKubeletStopped } = facts;
@@ -143,7 +143,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       )}
       {stored && (
         <At
-          spot={thrown([disk[0] - 14, disk[1] - 16], record, grown)}
+          spot={pointOnArc([disk[0] - 14, disk[1] - 16], record, grown)}
           scale={mix(0.25, 1, grown)}
           opacity={8 * grown}
         >

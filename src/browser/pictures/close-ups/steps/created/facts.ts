@@ -13,7 +13,7 @@ import {
   type Run,
 } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
-import { untilDeleted } from '../node/deletion.ts';
+import { truncateAtDeletion } from '../node/deletion.ts';
 import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
 /** A version of the Pod in etcd. Times are microseconds since the command began. */
@@ -96,7 +96,7 @@ export function read(run: Run, pod: string): Facts | undefined {
     ...(report && { reported: versionOf(report, start) }),
     ...(started && {
       startedAt: started.at - start,
-      exitCode: exitCodeOf(untilDeleted(run, pod), pod, started.id),
+      exitCode: exitCodeOf(truncateAtDeletion(run, pod), pod, started.id),
     }),
     isNodeUnknown:
       !!stored?.node &&

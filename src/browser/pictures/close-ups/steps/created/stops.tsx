@@ -3,7 +3,7 @@
  */
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
-import { Name, unbrokenTime } from '../../kit/text.tsx';
+import { formatCaptionTime, Name } from '../../kit/text.tsx';
 import type { Facts } from './facts.ts';
 
 const scheduler = <Name tone="scheduler">scheduler</Name>;
@@ -26,7 +26,7 @@ export function stops(facts: Facts): Stop[] {
       name: 'Answer',
       caption: stored ? (
         <>
-          {who} is done after {unbrokenTime(done.at)}.
+          {who} is done after {formatCaptionTime(done.at)}.
         </>
       ) : (
         <>{who} gets “created”, but nothing is stored.</>
@@ -109,7 +109,7 @@ function kubeletCaption({
   if (startedAt !== undefined)
     return (
       <>
-        The {kubelet} starts {pod} after {unbrokenTime(startedAt)}.
+        The {kubelet} starts {pod} after {formatCaptionTime(startedAt)}.
       </>
     );
   if (!(bound ?? stored)?.node)

@@ -7,27 +7,28 @@ import { between, eased } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { ErrorBox } from '../../kit/basic-shapes.tsx';
 import { POD_BARS } from '../../kit/components.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
-import { LINE_HEIGHT, Text, wrapped } from '../../kit/text.tsx';
-import { Reason } from '../../kit/things.tsx';
+import { LINE_HEIGHT, Text, wrapText } from '../../kit/text.tsx';
 import { GATE_ROAD, GateRoad } from '../gate/gate-road.tsx';
-import type { Amount, Facts, Resource } from './facts.ts';
+import type { Facts, Resource, ResourceAmount } from './facts.ts';
 import { NodeWithSockets } from './hardware.tsx';
-import { SHEET_PADDING, SpecSheet, shownLines } from './spec-sheet.tsx';
+import { SHEET_PADDING, SpecSheet, selectVisibleLines } from './spec-sheet.tsx';
 
 const MARGIN = 8;
 /** In the narrow drawing, the gate is below the sheet, and needs this much height. */
 const GATE_ROOM = 88;
 
-const toneOf = (amount: Amount | undefined): Tone => (amount?.origin === 'sent' ? 'kubectl' : 'server');
+const toneOf = (amount: ResourceAmount | undefined): Tone =>
+  amount?.origin === 'sent' ? 'kubectl' : 'server';
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const isWide = width === WIDE;
   const error = errorOf(facts);
-  const errorHeight = error ? wrapped(error, width - 28, 8).length * LINE_HEIGHT + 14 : 0;
+  const errorHeight = error ? wrapText(error, width - 28, 8).length * LINE_HEIGHT + 14 : 0;
   const room = HEIGHT - 2 * (MARGIN + SHEET_PADDING) - errorHeight - (isWide ? 0 : GATE_ROOM);
-  const lines = shownLines(facts, Math.floor(room / LINE_HEIGHT));
+  const lines = selectVisibleLines(facts, Math.floor(room / LINE_HEIGHT));
   const pitch = isWide ? Math.min(26, room / lines.length) : LINE_HEIGHT;
   const below = MARGIN + 2 * SHEET_PADDING + lines.length * pitch + 6;
   const scale = isWide
@@ -67,7 +68,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       </At>
       {error !== undefined && (
         <At spot={[width / 2, HEIGHT - 4]} opacity={eased(judged, 0.4, 0.9)}>
-          <Reason width={width - 12}>{error}</Reason>
+          <ErrorBox width={width - 12}>{error}</ErrorBox>
         </At>
       )}
     </>

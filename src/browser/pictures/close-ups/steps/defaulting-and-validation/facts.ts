@@ -2,15 +2,15 @@
 import type { Node, Pod } from '#engine';
 import { qosClass } from '../../../../../engine/api/qos-class.ts';
 import { isQuantity, quantityMillis } from '../../../../../engine/api/quantities.ts';
-import { createRequestOf, podsOf, requestsOf } from '../../../../../explain/questions/requests.ts';
+import { podCreationEventsOf, podsOf, readRequests } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
-import { type SpecLine, specLines } from './spec-lines.ts';
+import { buildSpecLines, type SpecLine } from './spec-lines.ts';
 
 export const RESOURCES = ['cpu', 'memory'] as const;
 export type Resource = (typeof RESOURCES)[number];
 
-export interface Amount {
+export interface ResourceAmount {
   /** The quantity as written in the Pod, such as `500m`. */
   readonly text: string;
   /** The quantity as a number of CPUs or bytes. */
@@ -18,9 +18,9 @@ export interface Amount {
   readonly origin: 'sent' | 'copied' | 'admission';
 }
 
-export type Amounts = { readonly [Each in Resource]?: Amount };
+export type ResourceAmounts = { readonly [Each in Resource]?: ResourceAmount };
 
-export interface Mistake {
+export interface ValidationMistake {
   readonly field: string;
   readonly message: string;
 }
@@ -30,37 +30,38 @@ export interface Facts {
   /** The Pod's spec, right after defaulting. */
   readonly lines: readonly SpecLine[];
   /** The first container's limits and requests after mutating admission. */
-  readonly limits: Amounts;
-  readonly requests: Amounts;
+  readonly limits: ResourceAmounts;
+  readonly requests: ResourceAmounts;
   /** The API server's message, if it couldn't decode the Pod. */
   readonly unreadable?: string;
   /** `qosClass` and `mistakes` are undefined if the Pod was rejected before validation. */
   readonly qosClass?: string;
-  readonly mistakes?: readonly Mistake[];
+  readonly mistakes?: readonly ValidationMistake[];
   /** The node that the Pod went to, and its size in CPUs and bytes. */
   readonly node?: { readonly name: string } & Readonly<Record<Resource, number>>;
 }
 
-export const isAboutResources = ({ field }: Mistake): boolean => field.includes('containers[0].resources');
+export const isAboutResources = ({ field }: ValidationMistake): boolean =>
+  field.includes('containers[0].resources');
 
 export const subjects = (run: Run): string[] => [
   ...new Set([...podsOf(run), ...readUndecodablePods(run).keys()]),
 ];
 
 export function read(run: Run, pod: string): Facts | undefined {
-  const request = createRequestOf(run, pod);
+  const request = podCreationEventsOf(run, pod);
   const [defaulted] = ofKind(request, 'object.defaulted');
   if (!defaulted) return readUndecodablePods(run).get(pod);
   const [validated] = ofKind(request, 'object.validated');
   const end = (validated ?? request.at(-1) ?? defaulted).id;
   const versions = podVersions(run, pod).filter(({ event }) => event <= end);
   const admitted = versions.at(-1)?.object as Pod;
-  const amounts = (list: List): Amounts =>
+  const amounts = (list: List): ResourceAmounts =>
     amountsOf(listOf(versions[0]?.object, list), listOf(defaulted.data.object, list), listOf(admitted, list));
   const node = nodeOf(run, pod, end);
   return {
     pod: nameOf(pod),
-    lines: specLines(versions[0]?.object, defaulted.data.object),
+    lines: buildSpecLines(versions[0]?.object, defaulted.data.object),
     limits: amounts('limits'),
     requests: amounts('requests'),
     ...(validated && {
@@ -74,7 +75,7 @@ export function read(run: Run, pod: string): Facts | undefined {
 /** Returns facts for the Pods that the API server couldn't decode (status 400), keyed by `namespace/name`. */
 function readUndecodablePods(run: Run): Map<string, Facts> {
   const pods = new Map<string, Facts>();
-  for (const { received, events } of requestsOf(run)) {
+  for (const { received, events } of readRequests(run)) {
     const namespace = /namespaces\/([^/]+)\/pods(?:\?|$)/.exec(received.data.path)?.[1];
     const { status, message = '' } = ofKind(events, 'response.sent')[0]?.data ?? {};
     const sent = run.events[(received.cause ?? 0) - 1];
@@ -82,11 +83,11 @@ function readUndecodablePods(run: Run): Map<string, Facts> {
     const { body } = sent.data;
     const pod = (body as Partial<Pod> | undefined)?.metadata?.name;
     if (typeof pod !== 'string') continue;
-    const amounts = (list: List): Amounts =>
+    const amounts = (list: List): ResourceAmounts =>
       amountsOf(listOf(body, list), listOf(body, list), listOf(body, list));
     pods.set(`${namespace}/${pod}`, {
       pod,
-      lines: specLines(body, body),
+      lines: buildSpecLines(body, body),
       limits: amounts('limits'),
       requests: amounts('requests'),
       unreadable: message,
@@ -104,9 +105,9 @@ const listOf = (pod: unknown, list: List): Quantities =>
 const numberOf = (quantity: unknown): number =>
   isQuantity(String(quantity)) ? Math.max(0, quantityMillis(String(quantity)) / 1000) : 0;
 
-function amountsOf(sent: Quantities, defaulted: Quantities, admitted: Quantities): Amounts {
+function amountsOf(sent: Quantities, defaulted: Quantities, admitted: Quantities): ResourceAmounts {
   const entries = RESOURCES.filter((resource) => admitted[resource] !== undefined).map(
-    (resource): [Resource, Amount] => {
+    (resource): [Resource, ResourceAmount] => {
       const text = String(admitted[resource]);
       const origin =
         text !== String(defaulted[resource]) ? 'admission' : resource in sent ? 'sent' : 'copied';

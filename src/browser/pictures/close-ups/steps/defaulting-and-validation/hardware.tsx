@@ -1,14 +1,14 @@
 /** A node, with a chip for each CPU that the Pod has reserved. */
 import type { ComponentChildren } from 'preact';
 import { clamp, pop } from '../../../clock/motion.ts';
-import { Block, Line, repeated, Shadow } from '../../../shapes/block.tsx';
+import { Block, Line, repeatPath, Shadow } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { onFront, onGround, rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { At } from '../../kit/place.tsx';
 import type { Resource } from './facts.ts';
 
-const PINS = repeated(4, (pin) => `M${pin * 6 - 9}-17v34M-17 ${pin * 6 - 9}h34`);
+const PINS = repeatPath(4, (pin) => `M${pin * 6 - 9}-17v34M-17 ${pin * 6 - 9}h34`);
 
 /** Draws a CPU chip. `share` is the fraction that's filled, from 0 to 1. */
 const Chip = ({ share }: { share: number }): ComponentChildren => (

@@ -15,7 +15,7 @@ const specOf = (pod: unknown) =>
     ({ path, text }) => path.startsWith('spec.') && !text.endsWith('resources: {}'),
   );
 
-export function specLines(sent: unknown, defaulted: unknown): SpecLine[] {
+export function buildSpecLines(sent: unknown, defaulted: unknown): SpecLine[] {
   const sentPaths = new Set(specOf(sent).map(({ path }) => path));
   const parents: { depth: number; key: string; index: number }[] = [];
   return specOf(defaulted).map(({ path, text }) => {

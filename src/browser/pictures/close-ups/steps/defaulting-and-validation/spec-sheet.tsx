@@ -5,9 +5,9 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { Box, Sheet } from '../../kit/basic-shapes.tsx';
 import { At, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, Sheet } from '../../kit/things.tsx';
 import type { Facts } from './facts.ts';
 import type { SpecLine } from './spec-lines.ts';
 
@@ -20,7 +20,7 @@ const isWrong = ({ field }: SpecLine, { mistakes = [] }: Facts): boolean =>
  * Picks at most `maxLines` lines to show. Invalid lines have priority, then resources, container names and
  * images, and then defaults. A parent line ranks as high as its highest child.
  */
-export function shownLines(facts: Facts, maxLines: number): readonly SpecLine[] {
+export function selectVisibleLines(facts: Facts, maxLines: number): readonly SpecLine[] {
   const { lines } = facts;
   if (lines.length <= maxLines) return lines;
   const ownRank = (line: SpecLine): number => {

@@ -1,13 +1,13 @@
 /** Step 8's stops: the blanks are filled, the Pod is checked, and its requests are reserved. */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Amount, type Amounts, type Facts, RESOURCES, type Resource } from './facts.ts';
+import { type Facts, RESOURCES, type Resource, type ResourceAmount, type ResourceAmounts } from './facts.ts';
 
 const names: Readonly<Record<Resource, string>> = { cpu: 'CPU', memory: 'memory' };
 
-const withOrigin = (amounts: Amounts, origin: Amount['origin']): Resource[] =>
+const withOrigin = (amounts: ResourceAmounts, origin: ResourceAmount['origin']): Resource[] =>
   RESOURCES.filter((resource) => amounts[resource]?.origin === origin);
 
 const defaultsOf = ({ lines }: Facts): Facts['lines'] =>
@@ -52,7 +52,7 @@ export function stops(facts: Facts): Stop[] {
       caption: (
         <>
           As it reads the Pod, the API server fills in{' '}
-          <Name tone="server">{counted(defaults.length, 'default')}</Name>, each marked with +.
+          <Name tone="server">{formatCount(defaults.length, 'default')}</Name>, each marked with +.
         </>
       ),
       shows: defaults,
@@ -90,14 +90,14 @@ const describeValidation = (mistakes: number): ComponentChildren =>
     'The missing fields are filled in, and validation finds no mistakes.'
   ) : (
     <>
-      Validation finds <Name tone="bad">{counted(mistakes, 'mistake')}</Name>, so nothing is stored.
+      Validation finds <Name tone="bad">{formatCount(mistakes, 'mistake')}</Name>, so nothing is stored.
     </>
   );
 
 function describeReservation({ requests, node }: Facts): ComponentChildren {
   if (!node) return 'The Pod has no node, so nothing is reserved.';
   const { cpu, memory } = requests;
-  const reserved = [cpu && counted(cpu.value, 'CPU'), memory?.text].filter(Boolean).join(' and ');
+  const reserved = [cpu && formatCount(cpu.value, 'CPU'), memory?.text].filter(Boolean).join(' and ');
   return (
     <>
       The <Name tone="scheduler">scheduler</Name> reserves {reserved}
@@ -107,7 +107,7 @@ function describeReservation({ requests, node }: Facts): ComponentChildren {
 }
 
 /** Returns the end of the caption, which says who set the requests: defaulting, admission or the reader. */
-function describeRequestOrigin(requests: Amounts): string {
+function describeRequestOrigin(requests: ResourceAmounts): string {
   const [copied, other] = withOrigin(requests, 'copied');
   if (copied) return `, because the API server copied your ${other ? 'limits' : `${names[copied]} limit`}`;
   if (withOrigin(requests, 'admission').length > 0) return ', as admission requested';

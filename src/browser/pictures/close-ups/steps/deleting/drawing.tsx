@@ -4,11 +4,11 @@ import { between, eased, pulse } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document, Slip } from '../../../shapes/document.tsx';
 import { type DrawingProps, HEIGHT } from '../../close-up.ts';
-import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { Box, Tag, Tower } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Tag, Tower } from '../../kit/things.tsx';
 import { Containerd } from '../node/scenery.tsx';
-import { type Facts, secondsOf } from './facts.ts';
+import { type Facts, formatWholeSeconds } from './facts.ts';
 import { Fuse, UpcomingFuse } from './fuse.tsx';
 import { FLOOR, Processes, StopSignal, Weight } from './signals.tsx';
 
@@ -114,7 +114,7 @@ function StoredPod({
           gone
         </Text>
         <Text y={9} tone="server" isBold>
-          {secondsOf(goneAt ?? 0)}
+          {formatWholeSeconds(goneAt ?? 0)}
         </Text>
       </At>
       <At spot={[pod[0], pod[1] - 30 * gone]} opacity={1 - gone}>
@@ -136,14 +136,14 @@ function StoredPod({
         </At>
       </At>
       <At
-        spot={thrown(pod, roof, eased(seen, 0, 0.4))}
+        spot={pointOnArc(pod, roof, eased(seen, 0, 0.4))}
         scale={0.6}
         opacity={eased(seen, 0, 0.1) - eased(seen, 0.4, 0.6)}
       >
         <Document bars={POD} isCopy />
       </At>
       <At
-        spot={thrown(roof, pod, eased(removal, 0, 0.55))}
+        spot={pointOnArc(roof, pod, eased(removal, 0, 0.55))}
         opacity={isConfirmed ? eased(removal, 0, 0.1) - eased(removal, 0.55, 0.7) : 0}
       >
         <Slip tone="kubelet" />

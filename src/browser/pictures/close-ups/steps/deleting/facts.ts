@@ -83,4 +83,4 @@ export function read(run: Run, key: string): Facts | undefined {
   };
 }
 
-export const secondsOf = (ms: number): string => `${Math.round(ms / 1000)}\u00a0s`;
+export const formatWholeSeconds = (ms: number): string => `${Math.round(ms / 1000)}\u00a0s`;

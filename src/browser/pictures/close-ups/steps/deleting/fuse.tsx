@@ -4,14 +4,14 @@
  */
 import type { ComponentChildren } from 'preact';
 import { eased, mix, pop } from '../../../clock/motion.ts';
-import { Line, repeated } from '../../../shapes/block.tsx';
+import { Line, repeatPath } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { At, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { UpcomingBox } from '../../kit/things.tsx';
-import { type Facts, secondsOf } from './facts.ts';
+import { type Facts, formatWholeSeconds } from './facts.ts';
 
 export const FUSE_Y = 42;
 /**
@@ -51,19 +51,19 @@ export function Fuse({
         from={xOf(0)}
         to={xOf(hooked)}
         tone="kubelet"
-        labelParts={hasPreStop ? ['preStop', secondsOf(hooked)] : []}
+        labelParts={hasPreStop ? ['preStop', formatWholeSeconds(hooked)] : []}
       />
       <BurnedSegment
         from={xOf(hooked)}
         to={xOf(now)}
         tone={isUsed ? 'good' : 'quiet'}
-        labelParts={[isUsed ? 'handler' : 'idle', secondsOf(now - hooked)]}
+        labelParts={[isUsed ? 'handler' : 'idle', formatWholeSeconds(now - hooked)]}
       />
       <Text x={end + 24} y={FUSE_Y - 17} anchor="start" tone="server">
         grace period
       </Text>
       <Text x={end + 24} y={FUSE_Y + 2} anchor="start" tone="server" size={18} isBold>
-        {secondsOf(graceSeconds * 1000)}
+        {formatWholeSeconds(graceSeconds * 1000)}
       </Text>
       <At spot={[xOf(now), FUSE_Y]} scale={pop(eased(laid, 0.8, 1)) * (1 - isOut)} turn={now / 40}>
         <g data-tone="bad">
@@ -86,7 +86,7 @@ export function UpcomingFuse({ facts, end }: { facts: Facts; end: number }): Com
   );
 }
 
-const SPARK = `M${repeated(16, (point) => {
+const SPARK = `M${repeatPath(16, (point) => {
   const [radius, angle] = [point % 2 ? 6 : 15, (point * Math.PI) / 8];
   return `${rounded(radius * Math.cos(angle))} ${rounded(radius * Math.sin(angle))} `;
 })}Z`;

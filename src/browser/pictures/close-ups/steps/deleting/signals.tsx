@@ -5,7 +5,7 @@ import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { DrawingProps } from '../../close-up.ts';
 import { Ball, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
-import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import type { Facts } from './facts.ts';
 import { FUSE_Y } from './fuse.tsx';
@@ -118,10 +118,10 @@ export function StopSignal({
   const landing: Spot = [x * 0.62, FLOOR - 14];
   const rest: Spot = [x * 0.48, FLOOR - 14];
   const spotAt = (at: number): Spot => {
-    if (at <= HIT || !isDropped) return thrown(start, hit, between(at, 0, HIT), 44);
+    if (at <= HIT || !isDropped) return pointOnArc(start, hit, between(at, 0, HIT), 44);
     return at < 0.8
-      ? thrown(hit, landing, between(at, HIT, 0.8), 24)
-      : thrown(landing, rest, between(at, 0.8, 1), 14);
+      ? pointOnArc(hit, landing, between(at, HIT, 0.8), 24)
+      : pointOnArc(landing, rest, between(at, 0.8, 1), 14);
   };
   const trail = Array.from({ length: TRAIL_POINTS + 1 }, (_, point) =>
     spotAt((share * point) / TRAIL_POINTS),

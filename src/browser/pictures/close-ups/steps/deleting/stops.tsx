@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, type Signal, secondsOf } from './facts.ts';
+import { type Facts, formatWholeSeconds, type Signal } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { pod, graceSeconds, hasPreStop, stop, killedAt, exit, goneAt } = facts;
@@ -26,9 +26,9 @@ export function stops(facts: Facts): Stop[] {
     {
       name: 'Hook',
       caption: hasPreStop
-        ? `The kubelet runs preStop for ${secondsOf(stop.at)}, then calls containerd.`
+        ? `The kubelet runs preStop for ${formatWholeSeconds(stop.at)}, then calls containerd.`
         : 'The kubelet tells containerd to stop the container.',
-      shows: secondsOf(stop.at),
+      shows: formatWholeSeconds(stop.at),
       seconds: hasPreStop ? 1.8 : 1.4,
     },
     { name: 'Signal', caption: describeSignal(stop), shows: stop.effect, seconds: 2 },
@@ -55,7 +55,7 @@ export function stops(facts: Facts): Stop[] {
 function buildWaitStops({ at, effect }: Signal, facts: Facts): Stop[] {
   const { killedAt, exit, endAt, trap } = facts;
   const waited = (killedAt ?? exit?.at ?? endAt) - at;
-  const time = secondsOf(waited);
+  const time = formatWholeSeconds(waited);
   const wait = { name: 'Wait', shows: time, seconds: 1.8 };
   if (!exit && endsTooSoon(facts)) return [{ ...wait, caption: describeRemoval(facts) }];
   if (waited < 1000) return [];
@@ -84,7 +84,7 @@ const endsTooSoon = ({ goneAt, isConfirmed, endAt, graceSeconds }: Facts): boole
 function describeRemoval(facts: Facts): string {
   const { goneAt, isConfirmed, finalizers, hasPreStop, killedAt, trap, stop, exit } = facts;
   if (endsTooSoon(facts))
-    return `The run ends while the Pod is still Terminating, with ${secondsOf(1000 * facts.graceSeconds - facts.endAt)} of its grace period left.`;
+    return `The run ends while the Pod is still Terminating, with ${formatWholeSeconds(1000 * facts.graceSeconds - facts.endAt)} of its grace period left.`;
   if (goneAt === undefined)
     return finalizers.length > 0
       ? 'The Pod stays, held by a finalizer.'
@@ -93,10 +93,10 @@ function describeRemoval(facts: Facts): string {
     return `The Pod is removed without its kubelet${stop && !exit ? ', while its process still runs' : ''}.`;
   if (!stop || !exit) return 'The kubelet removes the Pod.';
   if (killedAt === undefined)
-    return `${endings[stop.effect]}, so the Pod is gone after ${secondsOf(goneAt)}.`;
-  const left = secondsOf(killedAt - stop.at);
+    return `${endings[stop.effect]}, so the Pod is gone after ${formatWholeSeconds(goneAt)}.`;
+  const left = formatWholeSeconds(killedAt - stop.at);
   if (stop.effect === 'dropped' && hasPreStop)
-    return `preStop took ${secondsOf(stop.at)}. PID 1 ignored ${stop.signal} for ${left}, so containerd killed it.`;
+    return `preStop took ${formatWholeSeconds(stop.at)}. PID 1 ignored ${stop.signal} for ${left}, so containerd killed it.`;
   if (stop.effect === 'handled' && trap === 'waiting')
     return `The handler never started: the shell waited for its command, and was killed after ${left}.`;
   if (stop.effect === 'handled' && trap === 'returned')

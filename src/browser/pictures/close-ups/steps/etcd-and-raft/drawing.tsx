@@ -5,13 +5,13 @@ import { Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { Badge } from '../../../shapes/process.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { ErrorBox, PassOrFail, Tag } from '../../kit/basic-shapes.tsx';
 import { ApiServer, DISKS_ROOF, Disks, POD_BARS } from '../../kit/components.tsx';
-import { At, along, type Spot, slot, thrown, Wire } from '../../kit/place.tsx';
-import { LINE_HEIGHT, Text, widthOf, wrapped } from '../../kit/text.tsx';
-import { PassOrFail, Reason, Tag } from '../../kit/things.tsx';
-import type { Facts, Member } from './facts.ts';
-import { stopOf } from './stops.tsx';
-import { Tally, WAITED } from './tally.tsx';
+import { At, pointAlong, pointOnArc, type Spot, slot, Wire } from '../../kit/place.tsx';
+import { LINE_HEIGHT, Text, widthOf, wrapText } from '../../kit/text.tsx';
+import type { EtcdMemberFacts, Facts } from './facts.ts';
+import { savingStopOf } from './stops.tsx';
+import { Tally, WAIT_FRACTION } from './tally.tsx';
 
 const GROUND = 216;
 const SERVER: Spot = [44, 72];
@@ -33,10 +33,10 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const from = roofOf(first);
   const door: Spot = [SERVER[0] + 58, SERVER[1] + 14];
   const sent = leader ? eased(progress('Leader'), 0, 0.85) : 0.5 * eased(progress('Stuck'), 0, 0.85);
-  const answered = eased(progress('Answer'), WAITED, 1);
+  const answered = eased(progress('Answer'), WAIT_FRACTION, 1);
   const message = answer?.error ?? 'stored';
   const noteWidth = Math.min(widthOf(message) + 20, width - 94);
-  const noteY = answer?.error ? 38 + LINE_HEIGHT * wrapped(message, noteWidth - 16, 9).length : 42;
+  const noteY = answer?.error ? 38 + LINE_HEIGHT * wrapText(message, noteWidth - 16, 9).length : 42;
 
   return (
     <>
@@ -59,15 +59,15 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
               <FlyingCopy key={member.name} member={member} from={from} to={roofOf(index)} {...props} />
             ),
         )}
-      <At spot={along([door, from], sent)} opacity={1 - 0.7 * progress('Lost')}>
+      <At spot={pointAlong([door, from], sent)} opacity={1 - 0.7 * progress('Lost')}>
         <Entry progress={progress} isCopy={false} />
       </At>
       {answer && (
         <At
-          spot={thrown([from[0], from[1] - 60], [SERVER[0] + 42 + noteWidth / 2, noteY], answered)}
+          spot={pointOnArc([from[0], from[1] - 60], [SERVER[0] + 42 + noteWidth / 2, noteY], answered)}
           opacity={4 * answered}
         >
-          {answer.error ? <Reason width={noteWidth}>{message}</Reason> : <Tag tone="good">{message}</Tag>}
+          {answer.error ? <ErrorBox width={noteWidth}>{message}</ErrorBox> : <Tag tone="good">{message}</Tag>}
         </At>
       )}
       <At spot={[width / 2, HEIGHT - 36]}>
@@ -78,12 +78,12 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
 }
 
 interface MemberProps extends DrawingProps<Facts> {
-  readonly member: Member;
+  readonly member: EtcdMemberFacts;
 }
 
 function Machine({ member, size, facts, progress }: MemberProps & { size: number }): ComponentChildren {
   const { name, isStopped, backAt } = member;
-  const isBack = backAt !== undefined && progress(stopOf(member, facts)) > WAITED;
+  const isBack = backAt !== undefined && progress(savingStopOf(member, facts)) > WAIT_FRACTION;
   const later = progress('Later') > 0.5 ? facts.afterward : undefined;
   const isOff = (isStopped && !isBack) || later?.stopped.includes(name);
   const isLeader = name === (later ?? facts).leader;
@@ -126,14 +126,14 @@ function FlyingCopy({
   progress,
 }: MemberProps & { from: Spot; to: Spot }): ComponentChildren {
   const height = 20 + Math.abs(to[0] - from[0]) / 8;
-  const spotAt = (share: number): Spot => thrown(from, to, share, height);
-  const isPrompt = stopOf(member, facts) === 'Copy' && member.savedAt !== undefined;
+  const spotAt = (share: number): Spot => pointOnArc(from, to, share, height);
+  const isPrompt = savingStopOf(member, facts) === 'Copy' && member.savedAt !== undefined;
   const tried = eased(progress('Copy'), 0, 0.75);
   const arrived = isPrompt
     ? tried
     : member.savedAt === undefined
       ? 0
-      : eased(progress('Back'), WAITED + 0.05, 0.9);
+      : eased(progress('Back'), WAIT_FRACTION + 0.05, 0.9);
   const fallen = between(progress('Copy'), 0.75, 1);
   const reach = isPrompt ? tried : Math.max(DEAD_END * tried, arrived);
   const above = (share: number): Spot => [spotAt(share)[0], spotAt(share)[1] - 40];

@@ -2,17 +2,22 @@
 import type { TraceEvent } from '#engine';
 import { majorityOf } from '../../../../../engine/raft/quorum.ts';
 import {
-  createRequestOf,
   podCreates,
+  podCreationEventsOf,
   podsOf,
   requestBehind,
 } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, ofRequest, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
-import { followed, isLimitRangeCheck, type MemberState, type OwnCall } from './own-call.ts';
+import {
+  applyMemberState,
+  isLimitRangeCheck,
+  type MemberState,
+  type TrackedEtcdCall,
+} from './tracked-call.ts';
 
 /** An etcd member's part in the write. Times are in microseconds since the API server first called etcd. */
-export interface Member {
+export interface EtcdMemberFacts {
   readonly name: string;
   /** Whether the member was stopped when the write began. */
   readonly isStopped: boolean;
@@ -27,7 +32,7 @@ export interface Member {
 
 export interface Facts {
   readonly pod: string;
-  readonly members: readonly Member[];
+  readonly members: readonly EtcdMemberFacts[];
   readonly majority: number;
   /** The member that put the Pod into the log. */
   readonly leader?: string;
@@ -50,7 +55,7 @@ export const read = (run: Run, pod: string): Facts | undefined =>
     .findLast(Boolean);
 
 /** Returns the voting members that saved the Pod, in the order in which they saved it. */
-export const copiesOf = ({ members }: Facts): Member[] =>
+export const votersWithCopy = ({ members }: Facts): EtcdMemberFacts[] =>
   members
     .filter(({ savedAt, isLearner }) => savedAt !== undefined && !isLearner)
     .sort((a, b) => (a.savedAt ?? 0) - (b.savedAt ?? 0));
@@ -128,7 +133,7 @@ function readMembers(
   const before = new Map<string, MemberState>();
   const backAt = new Map<string, number>();
   const savedAt = new Map<string, number>();
-  let progress: OwnCall = { ...call.data, disks: [] };
+  let progress: TrackedEtcdCall = { ...call.data, disks: [] };
   let leader: string | undefined;
   for (const { id, at, data } of states) {
     const { name, role, synced, committed } = data;
@@ -137,7 +142,7 @@ function readMembers(
       continue;
     }
     if (role !== 'stopped' && !backAt.has(name)) backAt.set(name, at - first.at);
-    progress = followed(progress, data);
+    progress = applyMemberState(progress, data);
     if (!progress.entry) continue;
     leader ??= name;
     const hasCaughtUp = put && Math.min(synced, committed) >= progress.entry.index;
@@ -148,7 +153,7 @@ function readMembers(
   const known = [...before.values()].filter(({ role }) => role !== 'removed');
   const voters = known.toSorted((a, b) => b.committed - a.committed)[0]?.conf.voters ?? [];
   const cuts = ofKind(run.events, 'etcd.fault').findLast(({ id }) => id < call.id)?.data.cuts ?? [];
-  const members = known.map(({ name, role }): Member => {
+  const members = known.map(({ name, role }): EtcdMemberFacts => {
     const [saved, back] = [savedAt.get(name), role === 'stopped' ? backAt.get(name) : undefined];
     return {
       name,
@@ -168,5 +173,5 @@ export const subjects = (run: Run): string[] =>
   podsOf(run).filter(
     (pod) =>
       writesOf(run, pod).length > 0 ||
-      ofKind(createRequestOf(run, pod), 'response.sent')[0]?.data.status !== 201,
+      ofKind(podCreationEventsOf(run, pod), 'response.sent')[0]?.data.status !== 201,
   );

@@ -3,10 +3,10 @@
  * Pod.
  */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';
-import { Name, unbrokenTime } from '../../kit/text.tsx';
-import { copiesOf, type Facts, type Member } from './facts.ts';
+import { formatCaptionTime, Name } from '../../kit/text.tsx';
+import { type EtcdMemberFacts, type Facts, votersWithCopy } from './facts.ts';
 
 export interface TimedStop extends Stop {
   /** The stop's time, in microseconds since the API server first called etcd. */
@@ -17,30 +17,32 @@ export interface TimedStop extends Stop {
 export const HANG_MICROS = 1_000_000;
 
 /** The stop at which a member saves the Pod, if it ever does. */
-export function stopOf({ name, isStopped, isCutOff }: Member, { leader }: Facts): string {
+export function savingStopOf({ name, isStopped, isCutOff }: EtcdMemberFacts, { leader }: Facts): string {
   return name === leader ? 'Leader' : isStopped || isCutOff ? 'Back' : 'Copy';
 }
 
 function formatMajority(facts: Facts): string {
   const { majority, members } = facts;
-  const disks = counted(members.filter(({ isLearner }) => !isLearner).length, 'disk');
-  return `${copiesOf(facts).length > majority ? 'at least ' : ''}${majority} of ${disks}`;
+  const disks = formatCount(members.filter(({ isLearner }) => !isLearner).length, 'disk');
+  return `${votersWithCopy(facts).length > majority ? 'at least ' : ''}${majority} of ${disks}`;
 }
 
 export function stops(facts: Facts): TimedStop[] {
   const { pod, members, leader, isStuckInRead, storedAt, answer, afterward } = facts;
   const savedAt = (stop: string): number[] =>
-    members.flatMap((member) => (stopOf(member, facts) === stop ? (member.savedAt ?? []) : []));
+    members.flatMap((member) => (savingStopOf(member, facts) === stop ? (member.savedAt ?? []) : []));
   const [written = 0] = savedAt('Leader');
   const copied = Math.min(Math.max(written, ...savedAt('Copy')), storedAt ?? Number.POSITIVE_INFINITY);
-  const late = members.find((member) => stopOf(member, facts) === 'Back' && member.savedAt !== undefined);
+  const late = members.find(
+    (member) => savingStopOf(member, facts) === 'Back' && member.savedAt !== undefined,
+  );
   const isLost = members.some(({ hasLostIt }) => hasLostIt);
 
   const later: (TimedStop | false | undefined)[] = [
     late && {
       name: 'Back',
       at: late.savedAt ?? 0,
-      caption: `After ${unbrokenTime(late.savedAt ?? 0)}, ${late.name} is back, and gets its copy.`,
+      caption: `After ${formatCaptionTime(late.savedAt ?? 0)}, ${late.name} is back, and gets its copy.`,
       shows: late.savedAt,
       seconds: 3,
     },
@@ -102,7 +104,7 @@ function describeLaterChanges(facts: Facts, { stopped, leader }: NonNullable<Fac
   const start = `${facts.pod} is stored. Then`;
   if (facts.minority) {
     const { running, voters } = facts.minority;
-    return `${start} etcd loses its majority, with ${running} of ${counted(voters, 'member')} left, and can’t write.`;
+    return `${start} etcd loses its majority, with ${running} of ${formatCount(voters, 'member')} left, and can’t write.`;
   }
   const leads = leader
     ? `${leader} ${leader === facts.leader ? 'stays' : 'becomes'} the leader`
@@ -112,13 +114,13 @@ function describeLaterChanges(facts: Facts, { stopped, leader }: NonNullable<Fac
 }
 
 function describeAnswer(facts: Facts, { at, error }: NonNullable<Facts['answer']>): ComponentChildren {
-  const time = unbrokenTime(at);
+  const time = formatCaptionTime(at);
   if (!error)
     return at < HANG_MICROS
       ? `${facts.pod} is on a majority, ${formatMajority(facts)}, so etcd answers after ${time}.`
       : `The request waited ${time} for a majority, and now it succeeds.`;
   const givesUp = <Name tone="bad">gives up</Name>;
-  const disks = copiesOf(facts).filter(({ savedAt = 0 }) => savedAt <= at).length;
+  const disks = votersWithCopy(facts).filter(({ savedAt = 0 }) => savedAt <= at).length;
   if (disks === 0)
     return (
       <>
@@ -134,7 +136,7 @@ function describeAnswer(facts: Facts, { at, error }: NonNullable<Facts['answer']
 }
 
 function describeReplication(facts: Facts): ComponentChildren {
-  const [first, ...others] = copiesOf(facts).filter((member) => stopOf(member, facts) === 'Copy');
+  const [first, ...others] = votersWithCopy(facts).filter((member) => savingStopOf(member, facts) === 'Copy');
   if (!first) return 'The leader sends copies, but none arrives.';
   return `The leader sends copies, and ${others.length > 0 ? `${others.length + 1} members save them` : `${first.name} saves one`}.`;
 }

@@ -2,22 +2,22 @@
  * Draws a count of the disks that have the Pod, next to a timer that shows how long the request has waited.
  */
 import type { ComponentChildren } from 'preact';
-import { timeWords } from '../../../../../runtime/time-words.ts';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatClusterTime } from '../../../../../runtime/format-time.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import { between, track } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { Box, PassOrFail, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, UpcomingBox } from '../../kit/things.tsx';
-import { copiesOf, type Facts } from './facts.ts';
-import { stopOf, stops } from './stops.tsx';
+import { type Facts, votersWithCopy } from './facts.ts';
+import { savingStopOf, stops } from './stops.tsx';
 
 /**
  * The fraction of each stop's animation during which the timer advances. The stop's event plays afterward.
  */
-export const WAITED = 0.45;
+export const WAIT_FRACTION = 0.45;
 const RADIUS = 24;
 /** Possible durations of one turn of the timer. The shortest one that covers the whole run is used. */
 const DIAL_MICROS = [15e6, 60e6];
@@ -26,14 +26,14 @@ const DIAL_MICROS = [15e6, 60e6];
 export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): ComponentChildren {
   const { majority, answer } = facts;
   const times = stops(facts).flatMap(({ at, isMissed }) => (isMissed ? [] : at));
-  const now = track(time, times, 0, WAITED);
+  const now = track(time, times, 0, WAIT_FRACTION);
   const longest = Math.max(...times);
   const turns = now / (DIAL_MICROS.find((each) => each >= longest) ?? longest);
-  const saved = copiesOf(facts).filter(
-    (member) => progress(stopOf(member, facts)) > 0.85 && !(member.hasLostIt && progress('Lost') > 0.5),
+  const saved = votersWithCopy(facts).filter(
+    (member) => progress(savingStopOf(member, facts)) > 0.85 && !(member.hasLostIt && progress('Lost') > 0.5),
   ).length;
   const pitch = Math.min(46, 120 / majority);
-  const hasFailed = answer?.error !== undefined && progress('Answer') > WAITED;
+  const hasFailed = answer?.error !== undefined && progress('Answer') > WAIT_FRACTION;
   return (
     <>
       <At spot={[-width / 4, 0]}>
@@ -51,8 +51,8 @@ export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): Co
         </At>
         <Text y={16} color="var(--ink)">
           {saved < majority
-            ? `needs ${counted(majority, 'disk')}, has ${saved}`
-            : `${counted(majority, 'disk')} ${majority === 1 ? 'is' : 'are'} enough`}
+            ? `needs ${formatCount(majority, 'disk')}, has ${saved}`
+            : `${formatCount(majority, 'disk')} ${majority === 1 ? 'is' : 'are'} enough`}
         </Text>
       </At>
       <At spot={[width / 4 - 42, 0]}>
@@ -72,7 +72,7 @@ export function Tally({ facts, time, progress, width }: DrawingProps<Facts>): Co
           </At>
         </g>
         <Text x={RADIUS + 10} anchor="start" color="var(--ink)" size={22} isBold>
-          {timeWords(now)}
+          {formatClusterTime(now)}
         </Text>
       </At>
     </>

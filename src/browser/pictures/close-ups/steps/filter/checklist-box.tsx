@@ -1,17 +1,17 @@
 /** One box of the checklist: what a plugin sees on a node, and whether the node passes. */
 import type { ComponentChildren } from 'preact';
 import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
+import { Box, PassOrFail, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text, type TextProps, widthOf } from '../../kit/text.tsx';
-import { Box, PassOrFail, UpcomingBox } from '../../kit/things.tsx';
-import { inCpus } from '../scheduling/cpu.ts';
-import { depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
-import { type Column, rowHeightOf } from './layout.ts';
+import { formatCpus } from '../scheduling/cpu.ts';
+import { depthOf, type Facts, type FilterLane, type FilterPluginFacts } from './facts.ts';
+import { type ChecklistColumn, rowHeightOf } from './layout.ts';
 import { lacksCpu } from './stops.tsx';
 
-interface Props extends Column {
+interface Props extends ChecklistColumn {
   readonly facts: Facts;
-  readonly plugin: Plugin;
+  readonly plugin: FilterPluginFacts;
   /** The progress of the animation that reveals the plugin's answer, from 0 to 1. */
   readonly shown: number;
 }
@@ -81,7 +81,7 @@ const taints = { none: ['no taint', 'none'], soft: ['soft taint', 'soft'], hard:
  * Describes what the plugin found on a node. If the node lacks a resource other than CPU, names that
  * resource, because showing its free CPU would mislead.
  */
-function describeFinding(plugin: Plugin, lane: Lane, room: number): Wordings {
+function describeFinding(plugin: FilterPluginFacts, lane: FilterLane, room: number): Wordings {
   if (plugin.name === 'NodeResourcesFit' && lane.stoppedBy === plugin.name && !lacksCpu(lane))
     return [...insufficientResources(lane.reasons.map(({ text }) => text)).slice(0, 1), 'full'];
   return describeTrait(plugin, lane, room);
@@ -91,7 +91,7 @@ function describeFinding(plugin: Plugin, lane: Lane, room: number): Wordings {
  * Describes the node property that the plugin checks, such as "cordoned". Returns `[]` if the property is
  * unknown, or differs between the column's nodes.
  */
-function describeTrait({ name }: Plugin, lane: Lane, room: number): Wordings {
+function describeTrait({ name }: FilterPluginFacts, lane: FilterLane, room: number): Wordings {
   const { isCordoned, taint, labels, cpuMillis, takenMillis } = lane.traits;
   if (name === 'NodeUnschedulable' && isCordoned !== undefined)
     return isCordoned ? ['cordoned', 'shut'] : ['open'];
@@ -101,5 +101,5 @@ function describeTrait({ name }: Plugin, lane: Lane, room: number): Wordings {
   const free = Math.max(0, cpuMillis - takenMillis);
   // Leave out the unit in all boxes if a typical value wouldn't fit with it. The row's label has the unit,
   // too.
-  return [...(widthOf(inCpus(1_500)) <= room ? [inCpus(free)] : []), `${free / 1000}`];
+  return [...(widthOf(formatCpus(1_500)) <= room ? [formatCpus(free)] : []), `${free / 1000}`];
 }

@@ -5,16 +5,16 @@ import { Cordon } from '../../../shapes/cordon.tsx';
 import { facing } from '../../../shapes/projection.ts';
 import { SmallNode } from '../../../shapes/small-node.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { Box, CallPill, PassOrFail, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, CallPill, PassOrFail, Tower, UpcomingBox } from '../../kit/things.tsx';
-import { inCpus } from '../scheduling/cpu.ts';
+import { formatCpus } from '../scheduling/cpu.ts';
 import { MACHINE_HEIGHT, Machine, PodCopy } from '../scheduling/shapes.tsx';
 import { ChecklistBox } from './checklist-box.tsx';
 import { FailedEvent } from './event.tsx';
-import { countNodes, depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
-import { type Column, columnsOf, levelOf, ROWS_END, rowHeightOf } from './layout.ts';
-import { askedIn, shortNameOf, toneOf } from './stops.tsx';
+import { countNodes, depthOf, type Facts, type FilterLane, type FilterPluginFacts } from './facts.ts';
+import { type ChecklistColumn, layOutColumns, ROWS_END, rowCenterOf, rowHeightOf } from './layout.ts';
+import { countReachedPlugins, shortNameOf, toneOf } from './stops.tsx';
 
 const EXIT_ARROW: readonly Spot[] = [
   [0, ROWS_END + 5],
@@ -24,33 +24,33 @@ const EXIT_ARROW: readonly Spot[] = [
 export function Drawing({ facts, time, progress, width, call }: DrawingProps<Facts>): ComponentChildren {
   const { plugins, lanes, failure } = facts;
   const [left, right] = [width === WIDE ? 146 : 70, width - 4];
-  const columns = columnsOf(facts, left, right);
+  const columns = layOutColumns(facts, left, right);
   const broken = plugins.findIndex(({ name }) => name === failure?.plugin);
   const called = columns.find(({ lane }) => lane.name === call?.input);
-  const sourceOf = (lane: Lane | undefined): Spot => [
+  const sourceOf = (lane: FilterLane | undefined): Spot => [
     columns.find((column) => column.lane === lane)?.x ?? left,
-    levelOf(lane ? depthOf(lane, facts) : Math.max(0, broken), facts),
+    rowCenterOf(lane ? depthOf(lane, facts) : Math.max(0, broken), facts),
   ];
   /**
    * Returns the animation progress of one checklist box, from 0 to 1. A plugin answers for the remaining
    * nodes one by one.
    */
-  const answerProgress = (row: number, lane: Lane): number => {
-    if (row >= askedIn(facts)) return failure ? 0 : progress('Result');
+  const answerProgress = (row: number, lane: FilterLane): number => {
+    if (row >= countReachedPlugins(facts)) return failure ? 0 : progress('Result');
     const asked = lanes.filter((each) => depthOf(each, facts) >= row);
     const place = Math.max(0, asked.indexOf(lane));
     return between(arrival(time, row + 1) * asked.length, place, place + 1);
   };
-  const ruledOut = (lane: Lane): number =>
+  const ruledOut = (lane: FilterLane): number =>
     lane.result === 'out' ? answerProgress(depthOf(lane, facts), lane) : 0;
   return (
     <>
       {plugins.map((plugin, row) => (
-        <At key={plugin.name} spot={[left / 2 + 1, levelOf(row, facts)]}>
+        <At key={plugin.name} spot={[left / 2 + 1, rowCenterOf(row, facts)]}>
           <Question
             {...{ plugin, facts }}
             width={left - 6}
-            isBusy={row < askedIn(facts) && Math.ceil(time) === row + 1}
+            isBusy={row < countReachedPlugins(facts) && Math.ceil(time) === row + 1}
             failed={row === broken ? progress('Error') : 0}
           />
         </At>
@@ -71,7 +71,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
               </At>
             </At>
             {plugins.map((plugin, row) => (
-              <At key={plugin.name} spot={[0, levelOf(row, facts)]}>
+              <At key={plugin.name} spot={[0, rowCenterOf(row, facts)]}>
                 <ChecklistBox {...column} {...{ facts, plugin }} shown={answerProgress(row, column.lane)} />
               </At>
             ))}
@@ -104,11 +104,11 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   );
 }
 
-const nameIn = ({ lane, width }: Column): string =>
+const nameIn = ({ lane, width }: ChecklistColumn): string =>
   width < 44 ? lane.name.replace(/^node-/, '') : lane.name;
 
 /** The node at the top of a column. */
-function Candidate({ ruledOut, ...column }: Column & { ruledOut: number }): ComponentChildren {
+function Candidate({ ruledOut, ...column }: ChecklistColumn & { ruledOut: number }): ComponentChildren {
   return (
     <>
       <Text y={12} tone={ruledOut > 0 ? 'bad' : 'quiet'} width={column.width + 2} isBold>
@@ -130,7 +130,7 @@ function Candidate({ ruledOut, ...column }: Column & { ruledOut: number }): Comp
 /**
  * Draws a node that passed all filters sliding out below its column, to its position in step 14's drawing.
  */
-function Survivor({ shown, ...column }: Column & { shown: number }): ComponentChildren {
+function Survivor({ shown, ...column }: ChecklistColumn & { shown: number }): ComponentChildren {
   const moved = eased(shown, 0, 0.8);
   return (
     <>
@@ -145,7 +145,7 @@ function Survivor({ shown, ...column }: Column & { shown: number }): ComponentCh
 }
 
 interface QuestionProps {
-  readonly plugin: Plugin;
+  readonly plugin: FilterPluginFacts;
   readonly facts: Facts;
   readonly width: number;
   readonly isBusy: boolean;
@@ -175,11 +175,14 @@ function Question({ plugin, facts, width, isBusy, failed }: QuestionProps): Comp
   );
 }
 
-function questionsOf({ name }: Plugin, { selects, requestMillis }: Facts): [wide?: string, narrow?: string] {
+function questionsOf(
+  { name }: FilterPluginFacts,
+  { selects, requestMillis }: Facts,
+): [wide?: string, narrow?: string] {
   if (name === 'NodeUnschedulable') return ['Open to new Pods?'];
   if (name === 'TaintToleration') return ['Open to this Pod?'];
   if (name === 'NodeAffinity') return selects ? [`Labeled ${selects}?`, selects] : ['The right kind?'];
   if (name !== 'NodeResourcesFit') return [];
-  const cpus = inCpus(requestMillis);
+  const cpus = formatCpus(requestMillis);
   return requestMillis > 0 ? [`${cpus} left?`, cpus] : ['Enough left?'];
 }

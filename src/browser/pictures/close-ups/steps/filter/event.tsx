@@ -1,10 +1,10 @@
 /** Draws the FailedScheduling event. Each reason flies in from the column of a node that it applies to. */
 import type { ComponentChildren } from 'preact';
 import { eased } from '../../../clock/motion.ts';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
-import { LINE_HEIGHT, Text, widthOf, wrapped } from '../../kit/text.tsx';
-import { Box, Sheet } from '../../kit/things.tsx';
-import { countNodes, type Facts, type Lane } from './facts.ts';
+import { Box, Sheet } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
+import { LINE_HEIGHT, Text, widthOf, wrapText } from '../../kit/text.tsx';
+import { countNodes, type Facts, type FilterLane } from './facts.ts';
 
 const MIN_LINES = 4;
 /** The maximum number of wrapped lines per reason or error. The sheet grows upward to fit them. */
@@ -19,7 +19,7 @@ const shortReasons: ReadonlyMap<string, string> = new Map([
 
 interface Line {
   readonly text: string;
-  readonly from: readonly Lane[];
+  readonly from: readonly FilterLane[];
 }
 
 /** Returns one line per reason, with its node count. They're sorted as strings, like in the real event. */
@@ -46,7 +46,7 @@ interface EventProps {
   readonly width: number;
   readonly written: number;
   /** Returns the position that a lane's reason flies in from. Pass undefined for a plugin's error. */
-  sourceOf(lane: Lane | undefined): Spot;
+  sourceOf(lane: FilterLane | undefined): Spot;
 }
 
 export function FailedEvent({ facts, spot, width, written, sourceOf }: EventProps): ComponentChildren {
@@ -54,7 +54,7 @@ export function FailedEvent({ facts, spot, width, written, sourceOf }: EventProp
   // Cut the part of the error that says what the plugin should have returned, because the card shows it.
   const lines = (
     failure ? [{ text: failure.error.replace(/, but it has to .*/s, ''), from: [] }] : linesOf(facts)
-  ).flatMap(({ text, from }) => wrapped(text, width - 16, MAX_LINES).map((part) => ({ text: part, from })));
+  ).flatMap(({ text, from }) => wrapText(text, width - 16, MAX_LINES).map((part) => ({ text: part, from })));
   const height = (Math.max(MIN_LINES, lines.length) + 1) * LINE_HEIGHT + 8;
   const [left, top] = [spot[0] - width / 2, spot[1] - height];
   return (
@@ -73,7 +73,7 @@ export function FailedEvent({ facts, spot, width, written, sourceOf }: EventProp
         return (
           <At
             key={row}
-            spot={thrown(
+            spot={pointOnArc(
               [Math.max(left, Math.min(x - length / 2, left + width - length)), y],
               destination,
               flown,

@@ -1,14 +1,14 @@
 /** What the trace says about filtering: the plugins in their order, and the one that ruled out each node. */
 import type { Node } from '#engine';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { type Cycle, decidingCycleOf } from '../../../../../explain/questions/scheduling.ts';
+import { decidingCycleOf, type SchedulingCycle } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
-import { podsBefore, requestedBefore, requestOf } from '../scheduling/cpu.ts';
-import type { Day } from '../scheduling/day/facts.ts';
+import { cpuRequestOf, podsBefore, sumCpuRequestsBefore } from '../scheduling/cpu.ts';
+import type { DayFacts } from '../scheduling/day/facts.ts';
 import { countSeenByReader, ruledOutByReader } from '../scheduling/effect.ts';
-import { labelKeysOf, pluginsWithTraits, type Traits, traitsOf } from './traits.ts';
+import { labelKeysOf, type NodeTraits, pluginsWithTraits, traitsOf } from './traits.ts';
 
-export interface Plugin {
+export interface FilterPluginFacts {
   readonly name: string;
   /** Whether the plugin was skipped, because it had nothing to check for this Pod. */
   readonly isSkipped: boolean;
@@ -22,19 +22,19 @@ interface FilterOutcome {
   readonly reasons: readonly string[];
 }
 
-export interface Reason {
+export interface RejectionReason {
   readonly text: string;
   /** How many of the lane's nodes were rejected for this reason. */
   readonly count: number;
 }
 
 /** One column of the checklist: a single node or, in a large cluster, all nodes with the same outcome. */
-export interface Lane extends Omit<FilterOutcome, 'reasons'> {
+export interface FilterLane extends Omit<FilterOutcome, 'reasons'> {
   readonly name: string;
   readonly count: number;
-  readonly reasons: readonly Reason[];
+  readonly reasons: readonly RejectionReason[];
   /** The traits that all of the lane's nodes share. */
-  readonly traits: Partial<Traits>;
+  readonly traits: Partial<NodeTraits>;
 }
 
 export interface Facts {
@@ -43,13 +43,13 @@ export interface Facts {
   readonly selects: string;
   readonly requestMillis: number;
   /** The plugins to draw: the best-known ones, the reader's, and any other that rejected a node. */
-  readonly plugins: readonly Plugin[];
-  readonly lanes: readonly Lane[];
+  readonly plugins: readonly FilterPluginFacts[];
+  readonly lanes: readonly FilterLane[];
   /** The nodes that the reader's plugin ruled out. Undefined if there are none and the plugin is unedited. */
   readonly ruledOut?: readonly string[];
   /** How many nodes the reader's filter was called for. Only set with `ruledOut`. */
   readonly seen?: number;
-  readonly day?: Day;
+  readonly day?: DayFacts;
   /** The ID of the trace event with the filter results, which identifies one of the scheduler's attempts. */
   readonly event?: number;
   /** The plugin whose error ended the scheduling cycle. */
@@ -67,7 +67,7 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
   const nodes = objectsOf<Node>(run, 'Node', started.id);
   if (!pod || nodes.length === 0) return undefined;
 
-  const [labelKeys, requested] = [labelKeysOf(pod, nodes), requestedBefore(run, started.id)];
+  const [labelKeys, requested] = [labelKeysOf(pod, nodes), sumCpuRequestsBefore(run, started.id)];
   const outcomeOf = createOutcomeLookup(cycle);
   const nodeResults = nodes
     .map((node) => {
@@ -93,7 +93,7 @@ export function read(run: Run, key: string, isEdited = false): Facts | undefined
   return {
     pod: nameOf(key),
     selects: Object.values(pod.spec.nodeSelector ?? {}).join(', '),
-    requestMillis: requestOf(pod),
+    requestMillis: cpuRequestOf(pod),
     plugins: selectPluginsToDraw([...all], stoppers, custom).map((name) => ({
       name,
       isSkipped: skipped.includes(name),
@@ -120,7 +120,7 @@ function selectPluginsToDraw(
   return all.filter((name) => drawn.includes(name) || stoppers.includes(name));
 }
 
-function createOutcomeLookup({ events, ...cycle }: Cycle): (node: string) => FilterOutcome {
+function createOutcomeLookup({ events, ...cycle }: SchedulingCycle): (node: string) => FilterOutcome {
   const filtered = cycle.filtered?.data;
   const refused = new Map(filtered?.refused.map((refusal) => [refusal.node, refusal]));
   // A nominated node is tried first, and if it passes, there's no search.
@@ -140,14 +140,14 @@ function createOutcomeLookup({ events, ...cycle }: Cycle): (node: string) => Fil
   };
 }
 
-function buildLane(nodes: Group<FilterOutcome & { name: string; traits: Traits }>): Lane {
+function buildLane(nodes: Group<FilterOutcome & { name: string; traits: NodeTraits }>): FilterLane {
   const [first] = nodes;
   const reasons = groupBy(
     nodes.flatMap((node) => node.reasons),
     (reason) => reason,
   );
   const isShared = ([key, trait]: [string, unknown]): boolean =>
-    nodes.every(({ traits }) => traits[key as keyof Traits] === trait);
+    nodes.every(({ traits }) => traits[key as keyof NodeTraits] === trait);
   return {
     ...first,
     name: nodes.length === 1 ? first.name : `${nodes.length} nodes`,
@@ -169,11 +169,11 @@ function groupBy<Item>(items: readonly Item[], keyOf: (item: Item) => string): G
   return [...groups.values()];
 }
 
-export const countNodes = ({ lanes }: Facts, result?: Lane['result']): number =>
+export const countNodes = ({ lanes }: Facts, result?: FilterLane['result']): number =>
   lanes.reduce((sum, lane) => sum + (!result || lane.result === result ? lane.count : 0), 0);
 
 /** How many of the drawn plugins the lane's nodes got past. */
-export function depthOf({ result, stoppedBy }: Lane, { plugins }: Facts): number {
+export function depthOf({ result, stoppedBy }: FilterLane, { plugins }: Facts): number {
   if (result === 'passes') return plugins.length;
   return result === 'out' ? plugins.findIndex(({ name }) => name === stoppedBy) : 0;
 }

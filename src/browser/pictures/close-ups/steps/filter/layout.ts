@@ -1,7 +1,7 @@
 /** Where each plugin's row is, and each node's column. */
 import { slot } from '../../kit/place.tsx';
 import { widthOf } from '../../kit/text.tsx';
-import type { Facts, Lane } from './facts.ts';
+import type { Facts, FilterLane } from './facts.ts';
 
 const FIRST_ROW = 66;
 export const ROWS_END = 244;
@@ -9,17 +9,17 @@ export const ROWS_END = 244;
 export const rowHeightOf = ({ plugins }: Facts): number => (ROWS_END - FIRST_ROW) / plugins.length;
 
 /** Returns the y coordinate of the middle of a plugin's row. */
-export const levelOf = (row: number, { plugins }: Facts): number =>
+export const rowCenterOf = (row: number, { plugins }: Facts): number =>
   slot(row, plugins.length, FIRST_ROW, ROWS_END);
 
-export interface Column {
-  readonly lane: Lane;
+export interface ChecklistColumn {
+  readonly lane: FilterLane;
   readonly x: number;
   readonly width: number;
 }
 
 /** Lays out the columns between `left` and `right`. A node with a longer name gets a wider column. */
-export function columnsOf({ lanes }: Facts, left: number, right: number): Column[] {
+export function layOutColumns({ lanes }: Facts, left: number, right: number): ChecklistColumn[] {
   const needs = lanes.map(({ name }) => Math.min(108, Math.max(64, widthOf(name) + 10)));
   const total = needs.reduce((sum, need) => sum + need, 0);
   const spare = right - left - total;

@@ -2,13 +2,13 @@
 
 import type { ComponentChildren } from 'preact';
 import { insufficientResources } from '../../../../../explain/why/messages/refusals.ts';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { inCpus } from '../scheduling/cpu.ts';
-import { namedOrCounted } from '../scheduling/day/words.tsx';
-import { countNodes, depthOf, type Facts, type Lane, type Plugin } from './facts.ts';
+import { formatCpus } from '../scheduling/cpu.ts';
+import { formatNamesOrCount } from '../scheduling/day/stops.tsx';
+import { countNodes, depthOf, type Facts, type FilterLane, type FilterPluginFacts } from './facts.ts';
 
 /** Short names for some built-in plugins, and the caption to show if the plugin rejects no node. */
 const builtInLabels: Readonly<Record<string, readonly [name: string, passed?: string]>> = {
@@ -22,21 +22,21 @@ const builtInLabels: Readonly<Record<string, readonly [name: string, passed?: st
   VolumeBinding: ['Volumes'],
 };
 
-export const toneOf = ({ isReaders }: Plugin): Tone => (isReaders ? 'reader' : 'scheduler');
-export const shortNameOf = ({ name }: Plugin): string => builtInLabels[name]?.[0] ?? name;
+export const toneOf = ({ isReaders }: FilterPluginFacts): Tone => (isReaders ? 'reader' : 'scheduler');
+export const shortNameOf = ({ name }: FilterPluginFacts): string => builtInLabels[name]?.[0] ?? name;
 
 /** Counts the plugins that at least one node reached. Returns 0 if a plugin failed with an error. */
-export const askedIn = (facts: Facts): number =>
+export const countReachedPlugins = (facts: Facts): number =>
   facts.failure
     ? 0
     : Math.min(facts.plugins.length, 1 + Math.max(...facts.lanes.map((lane) => depthOf(lane, facts))));
 
 export function stops(facts: Facts): Stop[] {
   const { pod, plugins, lanes, failure } = facts;
-  const asked = askedIn(facts);
+  const asked = countReachedPlugins(facts);
   const first: Stop = {
     name: 'Nodes',
-    caption: `The scheduler checks ${counted(countNodes(facts), 'node')} for ${pod}.`,
+    caption: `The scheduler checks ${formatCount(countNodes(facts), 'node')} for ${pod}.`,
     shows: lanes.map(({ name }) => name),
   };
   if (failure) {
@@ -67,7 +67,11 @@ export function stops(facts: Facts): Stop[] {
 /** The longest reason that a caption quotes. Longer ones only appear in the event and on the card. */
 const MAX_REASON_LENGTH = 50;
 
-function describePluginResult(plugin: Plugin, stopped: readonly Lane[], facts: Facts): ComponentChildren {
+function describePluginResult(
+  plugin: FilterPluginFacts,
+  stopped: readonly FilterLane[],
+  facts: Facts,
+): ComponentChildren {
   const name = <Name tone={toneOf(plugin)}>{plugin.name === 'Yours' ? 'Your plugin' : plugin.name}</Name>;
   const [first] = stopped;
   if (plugin.isSkipped && plugin.name === 'NodeAffinity') return 'This Pod doesn’t ask for any node labels.';
@@ -100,7 +104,7 @@ function describePluginResult(plugin: Plugin, stopped: readonly Lane[], facts: F
   if (stopped.every(lacksCpu))
     return (
       <>
-        {nodes} {has} less than {inCpus(facts.requestMillis)} left.
+        {nodes} {has} less than {formatCpus(facts.requestMillis)} left.
       </>
     );
   if (others.length > 0)
@@ -117,14 +121,14 @@ function describePluginResult(plugin: Plugin, stopped: readonly Lane[], facts: F
   );
 }
 
-export const lacksCpu = ({ reasons }: Lane): boolean =>
+export const lacksCpu = ({ reasons }: FilterLane): boolean =>
   insufficientResources(reasons.map(({ text }) => text)).includes('cpu');
 
 function describeResult(facts: Facts): ComponentChildren {
   const left = countNodes(facts, 'passes');
   const { ruledOut, pod } = facts;
   if (ruledOut) {
-    const rest = left === 0 ? 'No node is left' : `That leaves ${counted(left, 'node')}`;
+    const rest = left === 0 ? 'No node is left' : `That leaves ${formatCount(left, 'node')}`;
     return (
       <>
         <Name tone="reader">Your plugin</Name> {describeReaderEffect(ruledOut, facts)}. {rest} for {pod}.
@@ -139,7 +143,7 @@ function describeResult(facts: Facts): ComponentChildren {
   return (
     <>
       <Name tone="good">
-        {left} of {counted(countNodes(facts), 'node')}
+        {left} of {formatCount(countNodes(facts), 'node')}
       </Name>{' '}
       {left === 1 ? 'passes' : 'pass'} every filter, and could run {facts.pod}.
     </>
@@ -147,7 +151,7 @@ function describeResult(facts: Facts): ComponentChildren {
 }
 
 function describeReaderEffect(ruledOut: readonly string[], facts: Facts): string {
-  if (ruledOut.length > 0) return `ruled out ${namedOrCounted(ruledOut, 'node')}`;
+  if (ruledOut.length > 0) return `ruled out ${formatNamesOrCount(ruledOut, 'node')}`;
   if (facts.seen) return `let every node through${facts.seen < countNodes(facts) ? ' that it saw' : ''}`;
   const hasSkipped = facts.plugins.some(({ isReaders, isSkipped }) => isReaders && isSkipped);
   return hasSkipped ? 'skipped this Pod' : 'was never called, as no node got that far';

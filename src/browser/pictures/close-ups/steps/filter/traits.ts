@@ -1,8 +1,8 @@
 /** What the four best-known Filter plugins look at on a node. */
 import type { Node, Pod } from '#engine';
-import { allocatableOf } from '../scheduling/cpu.ts';
+import { allocatableCpuOf } from '../scheduling/cpu.ts';
 
-export interface Traits {
+export interface NodeTraits {
   readonly isCordoned: boolean;
   /** A soft taint has the effect PreferNoSchedule. */
   readonly taint: 'none' | 'soft' | 'hard';
@@ -20,7 +20,7 @@ export const pluginsWithTraits: readonly string[] = [
   'NodeResourcesFit',
 ];
 
-export function traitsOf(node: Node, labelKeys: readonly string[], takenMillis: number): Traits {
+export function traitsOf(node: Node, labelKeys: readonly string[], takenMillis: number): NodeTraits {
   // Ignore the taint that every cordoned node gets, because `isCordoned` covers it.
   const taints = node.spec.taints?.filter(({ key }) => key !== 'node.kubernetes.io/unschedulable') ?? [];
   const isHard = taints.some(({ effect }) => effect !== 'PreferNoSchedule');
@@ -28,7 +28,7 @@ export function traitsOf(node: Node, labelKeys: readonly string[], takenMillis: 
     isCordoned: node.spec.unschedulable ?? false,
     taint: isHard ? 'hard' : taints.length > 0 ? 'soft' : 'none',
     labels: labelKeys.flatMap((key) => node.metadata.labels?.[key] ?? []).join(', '),
-    cpuMillis: allocatableOf(node),
+    cpuMillis: allocatableCpuOf(node),
     takenMillis,
   };
 }

@@ -2,23 +2,23 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pulse } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { Box, PassOrFail, Sheet, Tag, Tower, UpcomingBox, UpcomingSheet } from '../../kit/basic-shapes.tsx';
 import { KubeProxy } from '../../kit/components.tsx';
 import { Ball } from '../../kit/linux.tsx';
-import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { At, pointAlong, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet, Tag, Tower, UpcomingBox, UpcomingSheet } from '../../kit/things.tsx';
 import type { Facts } from './facts.ts';
-import { type Layout, layoutOf, NODE_BOTTOM, NODE_TOP, SLICE_WIDTH } from './layout.ts';
-import { Label, NEW_LABEL_Y, PACKET_WIDTH, Packet } from './packet.tsx';
-import { Pod, Requests, tripsOf, wayOf } from './pods.tsx';
+import { computeLayout, type FirstRequestLayout, NODE_BOTTOM, NODE_TOP, SLICE_WIDTH } from './layout.ts';
+import { AddressLabel, NEW_LABEL_Y, PACKET_WIDTH, Packet } from './packet.tsx';
+import { Pod, Requests, requestProgressOf, routeOf } from './pods.tsx';
 
-type PartProps = Pick<DrawingProps<Facts>, 'facts' | 'progress'> & { readonly layout: Layout };
+type PartProps = Pick<DrawingProps<Facts>, 'facts' | 'progress'> & { readonly layout: FirstRequestLayout };
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
-  const layout = layoutOf(facts, width);
+  const layout = computeLayout(facts, width);
   const { client, desk, lanes } = layout;
   const parts = { facts, progress, layout };
-  const trips = tripsOf(facts, progress('Deliver'), progress('Repeat'));
+  const trips = requestProgressOf(facts, progress('Deliver'), progress('Repeat'));
   const arrived = eased(Math.max(progress('DNS'), progress('Rewrite')), 0, 0.15);
   const hidden = facts.backends.length - lanes.length;
   return (
@@ -99,7 +99,7 @@ function Upcoming({ progress, layout: { slice, client, desk, lanes } }: PartProp
 }
 
 /** Where the packet waits while it has no address or no rules. */
-const besideClient = ({ client, desk }: Layout): Spot => [
+const besideClient = ({ client, desk }: FirstRequestLayout): Spot => [
   Math.min(desk[0], client[0] + 34 + PACKET_WIDTH / 2),
   desk[1],
 ];
@@ -123,7 +123,7 @@ function DnsLookup({ facts, progress, layout }: PartProps): ComponentChildren {
       </At>
       {asked > 0 && asked < 0.9 && (
         <At
-          spot={thrown(
+          spot={pointOnArc(
             [x, y - 50],
             eye,
             eased(asked, 0.15, 0.42) - (unknownName ? 0 : eased(asked, 0.5, 0.9)),
@@ -132,7 +132,7 @@ function DnsLookup({ facts, progress, layout }: PartProps): ComponentChildren {
           {asked < 0.45 || unknownName ? (
             <Tag tone="quiet" width={140}>{`${unknownName ?? askedFor}?`}</Tag>
           ) : (
-            <Label tone="server">{clusterIP}</Label>
+            <AddressLabel tone="server">{clusterIP}</AddressLabel>
           )}
         </At>
       )}
@@ -159,7 +159,7 @@ function Slice({ progress, layout: { slice, lanes } }: PartProps): ComponentChil
       {lanes.map(({ name, address, isReady, pod, row }, index) => (
         <At
           key={name}
-          spot={thrown([pod[0], pod[1] + 33], row, eased(listed, 0.1 * index, 0.6 + 0.1 * index))}
+          spot={pointOnArc([pod[0], pod[1] + 33], row, eased(listed, 0.1 * index, 0.6 + 0.1 * index))}
         >
           <Text tone="runtime">{address}</Text>
           <At spot={[64, 0]} scale={0.68}>
@@ -201,14 +201,14 @@ function Rules({ facts, progress, layout: { proxy, desk, lanes } }: PartProps): 
       {usable.map(({ name, address, port, row, rule }, index) => (
         <At
           key={name}
-          spot={thrown(
-            thrown(row, roof, eased(written, 0.1 * index, 0.35 + 0.1 * index)),
+          spot={pointOnArc(
+            pointOnArc(row, roof, eased(written, 0.1 * index, 0.35 + 0.1 * index)),
             rule,
             eased(written, 0.4 + 0.1 * index, 0.8 + 0.1 * index),
           )}
           opacity={eased(written, 0.1 * index, 0.1 + 0.1 * index)}
         >
-          <Label tone="runtime">{`${address}:${port}`}</Label>
+          <AddressLabel tone="runtime">{`${address}:${port}`}</AddressLabel>
         </At>
       ))}
       <At spot={[desk[0], 232]} opacity={usable.length === 0 ? eased(written, 0.6, 1) : 0}>
@@ -226,7 +226,7 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
   const [first = { isAnswered: false }] = requests;
   const [rewrite, deliver] = [progress('Rewrite'), progress('Deliver')];
   const name = unknownName ?? (progress('DNS') < 0.9 ? askedFor : undefined);
-  const spot = thrown(besideClient(layout), layout.desk, eased(rewrite, 0, 0.3));
+  const spot = pointOnArc(besideClient(layout), layout.desk, eased(rewrite, 0, 0.3));
   const usable = layout.lanes.filter(({ isInRules }) => isInRules);
   const picked = usable.findIndex(({ address }) => address === first.address);
   const jump = Math.floor(JUMPS * between(rewrite, 0.2, 0.55));
@@ -240,7 +240,7 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
     struck: stuck,
     rewritten: stuck === 1 ? target : undefined,
   } as const;
-  const way = wayOf(facts, layout, first);
+  const way = routeOf(facts, layout, first);
   return (
     <>
       {!hasRule && <Wire way={way} tone="bad" isDashed drawn={eased(deliver, 0, 0.85)} />}
@@ -251,7 +251,7 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
         <Box width={110} height={30} radius={7} fill="none" stroke="var(--ink)" />
       </At>
       <At
-        spot={deliver > 0 ? along(way, eased(deliver, 0, 0.85)) : spot}
+        spot={deliver > 0 ? pointAlong(way, eased(deliver, 0, 0.85)) : spot}
         scale={mix(1, 0.3, eased(deliver, 0, 0.6))}
         opacity={1 - eased(deliver, 0.85, 1)}
       >
@@ -259,10 +259,10 @@ function FirstRequest({ facts, progress, layout }: PartProps): ComponentChildren
       </At>
       {considered && stuck > 0 && stuck < 1 && (
         <At
-          spot={thrown(considered.rule, [spot[0], spot[1] + NEW_LABEL_Y], stuck, 16)}
+          spot={pointOnArc(considered.rule, [spot[0], spot[1] + NEW_LABEL_Y], stuck, 16)}
           scale={1 + 0.2 * pulse(stuck)}
         >
-          <Label tone="runtime">{target}</Label>
+          <AddressLabel tone="runtime">{target}</AddressLabel>
         </At>
       )}
       <At

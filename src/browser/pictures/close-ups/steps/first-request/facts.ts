@@ -18,7 +18,7 @@ export interface Backend {
   readonly isInRules: boolean;
 }
 
-export interface Request {
+export interface ServiceRequest {
   /** The Pod address that the rules rewrote the request's destination to. */
   readonly address?: string | undefined;
   readonly isAnswered: boolean;
@@ -40,7 +40,7 @@ export interface Facts {
   readonly unknownName?: string | undefined;
   readonly backends: readonly Backend[];
   /** The client's latest requests, in order. */
-  readonly requests: readonly Request[];
+  readonly requests: readonly ServiceRequest[];
   /** Totals for all of the client's requests under the current rules, even those that `requests` omits. */
   readonly total: { readonly sent: number; readonly failed: number; readonly pods: number };
   /** Whether the client also sent requests before kube-proxy's rules last changed. */
@@ -133,7 +133,7 @@ export function read(run: Run, subject: string): Facts | undefined {
 
 export const podsReached = ({ total }: Facts): number => total.pods;
 
-export const failedIn = ({ total }: Facts): number => total.failed;
+export const failedRequestCount = ({ total }: Facts): number => total.failed;
 
 /** Returns the endpoints in the Service's EndpointSlices, sorted by name. */
 function readEndpoints(run: Run, { metadata }: Service): Omit<Backend, 'isInRules'>[] {

@@ -8,7 +8,7 @@ export const NODE_BOTTOM = 254;
 export const SLICE_WIDTH = 136;
 
 /** One Pod, and the places of its address in the EndpointSlice and in the rules. */
-export interface Lane extends Backend {
+export interface BackendLane extends Backend {
   readonly row: Spot;
   readonly rule: Spot;
   readonly pod: Spot;
@@ -16,17 +16,17 @@ export interface Lane extends Backend {
   readonly way: readonly Spot[];
 }
 
-export interface Layout {
+export interface FirstRequestLayout {
   readonly dns: Spot;
   readonly slice: Spot;
   readonly client: Spot;
   readonly proxy: Spot;
   /** The position at which the rules rewrite a packet's address. */
   readonly desk: Spot;
-  readonly lanes: readonly Lane[];
+  readonly lanes: readonly BackendLane[];
 }
 
-export function layoutOf({ backends, requests }: Facts, width: number): Layout {
+export function computeLayout({ backends, requests }: Facts, width: number): FirstRequestLayout {
   // If the Pods don't all fit, prefer the one that got the first request, then those with failed requests.
   const rank = ({ address }: Backend): number =>
     2 * Number(address === requests[0]?.address) +

@@ -3,16 +3,16 @@ import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
+import { Box } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box } from '../../kit/things.tsx';
 
 export const PACKET_WIDTH = 124;
 const PACKET_HEIGHT = 76;
 /** How far below the envelope's middle a new label goes. */
 export const NEW_LABEL_Y = 20;
 
-export const Label = ({ tone, children }: { tone: Tone; children: string }): ComponentChildren => (
+export const AddressLabel = ({ tone, children }: { tone: Tone; children: string }): ComponentChildren => (
   <>
     <Box tone={tone} width={102} height={22} radius={4} fill="var(--pen)" />
     <Text color="#fff" width={100} isBold>
@@ -62,7 +62,7 @@ export function Packet({ to, port, tone, struck = 0, rewritten, isTrace }: Packe
       </At>
       {rewritten && (
         <At spot={[0, NEW_LABEL_Y]}>
-          <Label tone="runtime">{rewritten}</Label>
+          <AddressLabel tone="runtime">{rewritten}</AddressLabel>
         </At>
       )}
     </g>

@@ -2,12 +2,12 @@
 import type { ComponentChildren } from 'preact';
 import { between, eased } from '../../../clock/motion.ts';
 import { Envelope } from '../../../shapes/document.tsx';
+import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { Ball } from '../../kit/linux.tsx';
-import { At, along, type Spot } from '../../kit/place.tsx';
+import { At, pointAlong, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail } from '../../kit/things.tsx';
-import type { Facts, Request } from './facts.ts';
-import { type Lane, type Layout, NODE_BOTTOM } from './layout.ts';
+import type { Facts, ServiceRequest } from './facts.ts';
+import { type BackendLane, type FirstRequestLayout, NODE_BOTTOM } from './layout.ts';
 
 /** The fraction of the last stop's animation that one request takes. */
 const TRIP_FRACTION = 0.3;
@@ -18,7 +18,7 @@ const MARKS_ON_A_SIDE = 6;
  * Returns each request's progress, from 0 to 1. The first follows `delivered`, and the others are staggered
  * over `repeated`.
  */
-export function tripsOf({ requests }: Facts, delivered: number, repeated: number): number[] {
+export function requestProgressOf({ requests }: Facts, delivered: number, repeated: number): number[] {
   return requests.map((_, index) => {
     const start = ((index - 1) / Math.max(1, requests.length - 2)) * (1 - TRIP_FRACTION);
     return index === 0 ? delivered : between(repeated, start, Math.min(1, start + TRIP_FRACTION));
@@ -29,10 +29,10 @@ export function tripsOf({ requests }: Facts, delivered: number, repeated: number
  * Returns a request's route after the rules. It leads nowhere if no rule matches, and back to the client if
  * there's no Pod.
  */
-export function wayOf(
+export function routeOf(
   { hasRule }: Facts,
-  { lanes, desk, client }: Layout,
-  { address }: Request,
+  { lanes, desk, client }: FirstRequestLayout,
+  { address }: ServiceRequest,
 ): readonly Spot[] {
   const lane = lanes.find((each) => each.address === address);
   if (lane) return lane.way;
@@ -43,7 +43,7 @@ export function wayOf(
 
 interface Props {
   readonly facts: Facts;
-  readonly layout: Layout;
+  readonly layout: FirstRequestLayout;
   readonly trips: readonly number[];
 }
 
@@ -53,8 +53,8 @@ export function Requests({ facts, layout, trips }: Props): ComponentChildren {
     const trip = trips[index] ?? 0;
     const isPast = trip > 0.35;
     const spot = isPast
-      ? along(wayOf(facts, layout, request), between(trip, 0.35, 0.9))
-      : along([layout.client, layout.desk], trip / 0.35);
+      ? pointAlong(routeOf(facts, layout, request), between(trip, 0.35, 0.9))
+      : pointAlong([layout.client, layout.desk], trip / 0.35);
     return (
       <At
         key={index}
@@ -67,7 +67,11 @@ export function Requests({ facts, layout, trips }: Props): ComponentChildren {
   });
 }
 
-export function Pod({ facts, lane, trips }: Omit<Props, 'layout'> & { lane: Lane }): ComponentChildren {
+export function Pod({
+  facts,
+  lane,
+  trips,
+}: Omit<Props, 'layout'> & { lane: BackendLane }): ComponentChildren {
   const { name, address, isReady, pod } = lane;
   const marks = facts.requests.flatMap((request, index) =>
     request.address === address

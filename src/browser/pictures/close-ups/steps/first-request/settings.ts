@@ -1,8 +1,9 @@
 /** Step 24's controls write fields of the three Pods, and the port in the client's request. */
+
+import { combineSwitches } from '../../places/combine-switches.ts';
 import { between } from '../../places/command.ts';
 import { block } from '../../places/field.ts';
-import { mapped, type Place, type Places } from '../../places/place.ts';
-import { together } from '../../places/together.ts';
+import { mapPlace, type Place, type Places } from '../../places/place.ts';
 
 const sleeps = (name: string): Place =>
   block('pods.yaml', 'spec.containers.0.command', '[sleep, 1d]', { name });
@@ -16,6 +17,6 @@ export const settings: Places = {
   web1Sleeps: sleeps('web-1'),
   web2Sleeps: sleeps('web-2'),
   web3Sleeps: sleeps('web-3'),
-  hasProbe: together(probe('web-1'), probe('web-2'), probe('web-3')),
-  port: mapped(between(' web:'), (port) => Number(port) || undefined, String),
+  hasProbe: combineSwitches(probe('web-1'), probe('web-2'), probe('web-3')),
+  port: mapPlace(between(' web:'), (port) => Number(port) || undefined, String),
 };

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, failedIn, podsReached } from './facts.ts';
+import { type Facts, failedRequestCount, podsReached } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { service, selector, askedFor, unknownName, node, backends, requests, port } = facts;
@@ -90,7 +90,7 @@ function describeDelivery({ hasRule, port, areDropped, requests: [first] }: Fact
 
 function describeAllRequests(facts: Facts): ComponentChildren {
   const { requests, total, hasEarlier, areDropped } = facts;
-  const [failed, pods] = [failedIn(facts), podsReached(facts)];
+  const [failed, pods] = [failedRequestCount(facts), podsReached(facts)];
   if (areDropped || !requests[0]?.address) return describeDelivery(facts);
   if (failed === 0)
     return (

@@ -8,8 +8,8 @@ import { Block, Line } from '../../../shapes/block.tsx';
 import { facing, onGround, rounded } from '../../../shapes/projection.ts';
 import { gateSigns } from '../../../world/scenery/api-server.tsx';
 import { arrowsAlong, wayThrough } from '../../../world/way.ts';
+import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
-import { PassOrFail } from '../../kit/things.tsx';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from '../validating-admission/gate.tsx';
 
 /** Places along the road. The gate is at 0. */

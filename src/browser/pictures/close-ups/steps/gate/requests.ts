@@ -1,15 +1,21 @@
 /** The requests of a run, for the steps that are about any request, and not only about a Pod. */
-import { isOwn, type Request, requestsOf } from '../../../../../explain/questions/requests.ts';
+import { isFromReader, readRequests, type TracedRequest } from '../../../../../explain/questions/requests.ts';
 import type { Run } from '../../../../../explain/questions/run.ts';
 
 const SUBJECTS_MAX = 30;
 
 /** Indexes a run's requests by label. Those with the same label look the same, so only the latest is kept. */
-export function byLabel(run: Run, labelOf: (request: Request) => string | undefined): Map<string, Request> {
-  const requests = requestsOf(run);
-  const labeled = new Map<string, Request>();
+export function indexRequestsByLabel(
+  run: Run,
+  labelOf: (request: TracedRequest) => string | undefined,
+): Map<string, TracedRequest> {
+  const requests = readRequests(run);
+  const labeled = new Map<string, TracedRequest>();
   // Add the reader's requests last, so that they survive the cut to `SUBJECTS_MAX`.
-  for (const request of [...requests.filter((each) => !isOwn(each)), ...requests.filter(isOwn)]) {
+  for (const request of [
+    ...requests.filter((each) => !isFromReader(each)),
+    ...requests.filter(isFromReader),
+  ]) {
     const label = labelOf(request);
     if (label === undefined) continue;
     labeled.delete(label);

@@ -1,16 +1,16 @@
 /** Labels the contents of an image's layers, based on how the simulated registry builds its images. */
-import { counted } from '../../../../base/words/count-words.ts';
-import type { Facts, Layer } from './facts.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
+import type { Facts, ImageLayer } from './facts.ts';
 
-export interface Content {
+export interface LayerGroup {
   readonly name: string;
   /** The name to use where there's little room. */
   readonly shortName: string;
-  readonly layers: readonly Layer[];
+  readonly layers: readonly ImageLayer[];
 }
 
 /** Groups the layers into the base, the largest layer above it (the image's program), and all the others. */
-export function contentsOf({ layers, name, program, isMadeUp, error }: Facts): Content[] {
+export function groupLayers({ layers, name, program, isMadeUp, error }: Facts): LayerGroup[] {
   const [base, ...upper] = layers;
   if (!base || isMadeUp || error) return [];
   const image = name.find(({ role }) => role === 'name')?.text ?? '';
@@ -21,13 +21,13 @@ export function contentsOf({ layers, name, program, isMadeUp, error }: Facts): C
   return [
     { name: 'basic Linux files', shortName: 'Linux', layers: [base] },
     { name: image, shortName: image, layers: [programLayer] },
-    { name: counted(others.length, long), shortName: counted(others.length, short), layers: others },
+    { name: formatCount(others.length, long), shortName: formatCount(others.length, short), layers: others },
   ].filter((content) => content.layers.length > 0);
 }
 
-export const isThere = ({ fate }: Layer): boolean => fate === 'already there';
+export const isLayerCached = ({ fate }: ImageLayer): boolean => fate === 'already there';
 
-export function sizeOf(layers: readonly Layer[]): string {
+export function formatTotalSize(layers: readonly ImageLayer[]): string {
   const bytes = layers.reduce((sum, layer) => sum + layer.bytes, 0);
   return bytes < 1e6 ? `${Math.ceil(bytes / 1e3)} kB` : `${(bytes / 1e6).toFixed(1)} MB`;
 }

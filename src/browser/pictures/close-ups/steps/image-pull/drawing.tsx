@@ -4,60 +4,68 @@ import { between, eased } from '../../../clock/motion.ts';
 import { Block, Fade } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
-import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
-import { fitted, Text } from '../../kit/text.tsx';
-import { Reason, reasonHeight } from '../../kit/things.tsx';
-import { type Camera, forSize, GEAR, IMAGE, KUBELET_ROOF, seen, squareAround } from '../node/floor-plan.ts';
-import { EDGE, Label, LeftOut, Plate } from '../node/labels.tsx';
-import { blockOutline, Filling, Kubelet, NodeStage, Runtime, StoredImage } from '../node/stage.tsx';
-import { isThere, sizeOf } from './contents.ts';
-import type { Facts, Layer } from './facts.ts';
+import { ErrorBox, errorBoxHeight } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
+import { Text, truncateToWidth } from '../../kit/text.tsx';
+import {
+  GEAR,
+  IMAGE,
+  KUBELET_ROOF,
+  type NodeCamera,
+  pickForSize,
+  squareAround,
+  toScreen,
+} from '../node/floor-plan.ts';
+import { EDGE, Label, OmittedContainers, Plate } from '../node/labels.tsx';
+import { blockOutline, Kubelet, NodeStage, OutlinedPart, Runtime, StoredImage } from '../node/stage.tsx';
+import { formatTotalSize, isLayerCached } from './contents.ts';
+import type { Facts, ImageLayer } from './facts.ts';
 import { FullName } from './full-name.tsx';
 import { LayerNames, Stack } from './stack.tsx';
-import { Tries } from './tries.tsx';
+import { PullAttempts } from './tries.tsx';
 
-const tall: Camera = { origin: [-26, 378], zoom: 1.2 };
-const wide: Camera = { origin: [-10, 294], zoom: 1 };
-const narrow: Camera = { origin: [-24, 288], zoom: 0.8 };
+const tall: NodeCamera = { origin: [-26, 378], zoom: 1.2 };
+const wide: NodeCamera = { origin: [-10, 294], zoom: 1 };
+const narrow: NodeCamera = { origin: [-24, 288], zoom: 0.8 };
 const QUESTION_Y = 86;
 const ANSWER_Y = 114;
 
 export function Drawing({ facts, time, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
   const { backdrop, server, policy, requests, digest, layers, error } = facts;
-  const camera = forSize({ width, height }, { tall, wide, narrow });
+  const camera = pickForSize({ width, height }, { tall, wide, narrow });
   const isTall = height === TALL;
   const stackHeight = isTall ? 112 : 62;
-  const store = seen(camera, IMAGE);
+  const store = toScreen(camera, IMAGE);
   const registry: Spot = [width - 50 * camera.zoom, store[1] - 8];
   const [gapLeft, gapRight] = [store[0] + 38 * camera.zoom, registry[0] - 36 * camera.zoom];
   const gapMiddle = (gapLeft + gapRight) / 2;
   const named = eased(progress('Name'), 0.7, 1);
   const downloading = progress('Download');
   const asks = requests > 0 || (error !== undefined && policy !== 'Never');
-  const downloads = layers.filter((layer) => !isThere(layer));
+  const downloads = layers.filter((layer) => !isLayerCached(layer));
   const ended = between(progress(downloads.length > 0 ? 'Unpack' : asks ? 'Ask' : 'Policy'), 0.85, 1);
   const isFailed = error !== undefined && ended > 0;
   const hasImage = error ? backdrop.isCached : downloads.length === 0 || ended > 0;
   const hasLayers = downloads.length < layers.length || downloading > 0.4;
-  const triesLeft = seen(camera, GEAR)[0] + 44;
-  const reasonWidth = registry[0] - 10 - (width === WIDE ? seen(camera, GEAR, 26)[0] : 102);
-  const spotOf = (layer: Layer, index: number): Spot | undefined => {
-    if (isThere(layer)) return store;
+  const triesLeft = toScreen(camera, GEAR)[0] + 44;
+  const reasonWidth = registry[0] - 10 - (width === WIDE ? toScreen(camera, GEAR, 26)[0] : 102);
+  const spotOf = (layer: ImageLayer, index: number): Spot | undefined => {
+    if (isLayerCached(layer)) return store;
     const turn = downloads.indexOf(layer) / downloads.length;
     const flown = eased(downloading, 0.6 * turn, 0.6 * turn + 0.4);
     const loose = error ? 1 : 1 - eased(progress('Unpack'), 0.6 * turn, 0.6 * turn + 0.25);
     const above: Spot = [store[0] + loose * (index % 2 ? 4 : -4), store[1] - loose * 12 * turn];
-    return flown > 0 ? thrown(registry, above, flown, 14) : undefined;
+    return flown > 0 ? pointOnArc(registry, above, flown, 14) : undefined;
   };
   return (
     <>
       <NodeStage camera={camera} bounds={[0, 0, width, height]}>
-        {!hasLayers && <StoredImage made={Number(hasImage)} isFailed={isFailed} />}
+        {!hasLayers && <StoredImage built={Number(hasImage)} isFailed={isFailed} />}
         <Runtime turns={time} />
         <Kubelet />
       </NodeStage>
       <At spot={registry} scale={camera.zoom}>
-        <Filling outline={blockOutline(squareAround([0, 0, -8], 66), 8)} made={named}>
+        <OutlinedPart outline={blockOutline(squareAround([0, 0, -8], 66), 8)} built={named}>
           <g data-tone="quiet">
             <Block material="base" at={[-33, -33, -8]} size={[66, 66, 8]} />
           </g>
@@ -68,11 +76,11 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
             zoom={1}
             spots={layers.map(() => [0, 0])}
           />
-        </Filling>
+        </OutlinedPart>
       </At>
       <DigestRequest
         facts={facts}
-        from={seen(camera, GEAR, 6, -26)}
+        from={toScreen(camera, GEAR, 6, -26)}
         to={[registry[0], layers.length > 0 ? ANSWER_Y + 18 : registry[1] - 40]}
         asking={progress('Ask')}
         isFailed={isFailed}
@@ -90,7 +98,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
       <Stack
         layers={layers}
         tones={layers.map((layer) =>
-          isFailed ? 'bad' : isThere(layer) && downloads.length > 0 ? 'good' : 'runtime',
+          isFailed ? 'bad' : isLayerCached(layer) && downloads.length > 0 ? 'good' : 'runtime',
         )}
         height={stackHeight}
         zoom={camera.zoom}
@@ -106,20 +114,20 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
       <Label
         at={[EDGE, store[1] - 42]}
         anchor="start"
-        to={seen(camera, KUBELET_ROOF)}
+        to={toScreen(camera, KUBELET_ROOF)}
         title={policy}
         note="pull policy"
         tone="kubelet"
         opacity={eased(progress('Policy'), 0, 0.8)}
       />
       <Label
-        at={seen(camera, GEAR, -10, 74 / camera.zoom)}
-        to={seen(camera, GEAR, -4, 44)}
+        at={toScreen(camera, GEAR, -10, 74 / camera.zoom)}
+        to={toScreen(camera, GEAR, -4, 44)}
         title="containerd"
       />
       <Label
         at={[store[0] + 20, store[1] + 50]}
-        to={seen(camera, IMAGE, 0, 18)}
+        to={toScreen(camera, IMAGE, 0, 18)}
         title={hasLayers && !hasImage ? 'layers' : 'the image'}
         note={hasImage || hasLayers ? `on ${facts.node}` : 'not pulled'}
         tone={isFailed ? 'bad' : hasImage ? 'good' : 'quiet'}
@@ -136,7 +144,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         isMain={named > 0 && asks}
       />
       <Fade to={eased(downloading, 0.85, 1)}>
-        <Label at={[gapMiddle, store[1] + 6]} title={sizeOf(downloads)} isMain />
+        <Label at={[gapMiddle, store[1] + 6]} title={formatTotalSize(downloads)} isMain />
         {facts.isMadeUp && (
           <Text x={gapMiddle} y={store[1] - 18}>
             (made up)
@@ -152,18 +160,23 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
           hasNotes={isTall}
         />
       </Fade>
-      <LeftOut at={[EDGE, 92]} anchor="start" backdrop={backdrop} drawn={backdrop.containers.slice(0, 1)} />
+      <OmittedContainers
+        at={[EDGE, 92]}
+        anchor="start"
+        backdrop={backdrop}
+        drawn={backdrop.containers.slice(0, 1)}
+      />
       {error && (
         <At
-          spot={[registry[0] - 10 - reasonWidth / 2, ANSWER_Y - 10 + reasonHeight(error, reasonWidth)]}
+          spot={[registry[0] - 10 - reasonWidth / 2, ANSWER_Y - 10 + errorBoxHeight(error, reasonWidth)]}
           opacity={ended}
         >
-          <Reason width={reasonWidth}>{error}</Reason>
+          <ErrorBox width={reasonWidth}>{error}</ErrorBox>
         </At>
       )}
       {facts.waits.length > 0 && (
         <At spot={[triesLeft, height - 43]} opacity={ended}>
-          <Tries waits={facts.waits} width={width - EDGE - triesLeft} />
+          <PullAttempts waits={facts.waits} width={width - EDGE - triesLeft} />
         </At>
       )}
     </>
@@ -189,7 +202,7 @@ const DigestRequest = memo<DigestRequestProps>(
       [registryX + 10 - inset, registryY],
     ];
     const middle = (x + registryX + 10) / 2;
-    const name = fitted(version, registryX - x - 110);
+    const name = truncateToWidth(version, registryX - x - 110);
     return (
       <>
         <Wire way={arch(QUESTION_Y, 0)} tone="runtime" drawn={eased(asking, 0, 0.45)} hasArrow />

@@ -5,7 +5,7 @@ import { type CriCall, containersOf, criCallsFor } from '../../../../../explain/
 import { waitingMessage } from '../../../../../explain/questions/pod-state.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
-import { type Backdrop, backdropOf } from '../node/backdrop.ts';
+import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
 
 export interface NamePart {
   readonly role: 'server' | 'folder' | 'name' | 'tag' | 'digest';
@@ -13,7 +13,7 @@ export interface NamePart {
   readonly author: 'you' | 'kubelet' | 'containerd';
 }
 
-export interface Layer {
+export interface ImageLayer {
   readonly bytes: number;
   readonly fate: 'downloaded' | 'already there' | 'not unpacked';
 }
@@ -30,7 +30,7 @@ export interface Facts {
   /** The start of the digest that the tag points to, if the node had to download the image. */
   readonly digest?: string | undefined;
   /** The image's layers, starting with the base. */
-  readonly layers: readonly Layer[];
+  readonly layers: readonly ImageLayer[];
   /** The program in the image's `CMD`, once there's a container. */
   readonly program?: string | undefined;
   /** Whether the simulated registry doesn't know this image, and serves a placeholder under its name. */
@@ -57,7 +57,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const requests = ofKind(pull?.events ?? [], 'registry.requested');
   const { registry, tag } = parseReference(image);
   return {
-    backdrop: backdropOf(run, pod),
+    backdrop: readBackdrop(run, pod),
     node: stored?.spec.nodeName ?? '',
     name: expandImageName(image),
     server: registry,
@@ -102,7 +102,7 @@ function expandImageName(image: string): NamePart[] {
  * Returns the image's layers, and what happened to each one.
  * @param allSizes the size of every layer, which the trace only has once there's a container
  */
-function readLayers(pull: CriCall | undefined, allSizes: readonly number[] | undefined): Layer[] {
+function readLayers(pull: CriCall | undefined, allSizes: readonly number[] | undefined): ImageLayer[] {
   const events = pull?.events ?? [];
   const answers = ofKind(events, 'registry.answered').filter(({ data }) => data.mediaType?.includes('layer'));
   // Layers are requested in order, but small ones arrive first.

@@ -5,7 +5,7 @@ import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { At } from '../../kit/place.tsx';
-import { fitted, TEXT_SIZE, Text, widthOf } from '../../kit/text.tsx';
+import { TEXT_SIZE, Text, truncateToWidth, widthOf } from '../../kit/text.tsx';
 import type { NamePart } from './facts.ts';
 
 const LARGEST_SIZE = 24;
@@ -31,7 +31,7 @@ export function FullName({ name, width, completed }: FullNameProps): ComponentCh
   const excess = Math.max(0, widthOf(whole, face) - width - 1);
   const longest = Math.max(...parts.map(({ text }) => text.length));
   const shown = parts.map(({ text, author }) => {
-    const short = text.length === longest ? fitted(text, widthOf(text, face) - excess, face) : text;
+    const short = text.length === longest ? truncateToWidth(text, widthOf(text, face) - excess, face) : text;
     const joined = { you: 1, kubelet: eased(completed, 0.15, 0.55), containerd: eased(completed, 0.55, 1) }[
       author
     ];

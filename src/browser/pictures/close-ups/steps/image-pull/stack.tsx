@@ -7,13 +7,13 @@ import type { Tone } from '../../../shapes/tone.ts';
 import { At, type Spot } from '../../kit/place.tsx';
 import { IMAGE_SIDE } from '../node/floor-plan.ts';
 import { Label } from '../node/labels.tsx';
-import { contentsOf, isThere } from './contents.ts';
-import type { Facts, Layer } from './facts.ts';
+import { groupLayers, isLayerCached } from './contents.ts';
+import type { Facts, ImageLayer } from './facts.ts';
 
 const MAX_LAYERS = 12;
 
 /** Returns each slab's position and thickness. The scale is logarithmic, so tiny layers stay visible. */
-function layOutSlabs(layers: readonly Layer[], height: number): { z: number; thickness: number }[] {
+function layOutSlabs(layers: readonly ImageLayer[], height: number): { z: number; thickness: number }[] {
   const weights = layers.slice(0, MAX_LAYERS).map(({ bytes }) => Math.log2(2 + bytes / 1e5));
   const sumOf = (count: number): number => weights.slice(0, count).reduce((sum, weight) => sum + weight, 0);
   const scale = height / Math.max(12, sumOf(weights.length));
@@ -30,7 +30,7 @@ interface Scale {
 }
 
 interface StackProps extends Scale {
-  readonly layers: readonly Layer[];
+  readonly layers: readonly ImageLayer[];
   /** The color of each layer. */
   readonly tones: readonly Tone[];
   /**
@@ -74,10 +74,10 @@ export function LayerNames({
   hasNotes,
 }: LayerNamesProps): ComponentChildren {
   const slabs = layOutSlabs(facts.layers, height);
-  return contentsOf(facts).map(({ name, shortName, layers }, row) => {
-    const slab = slabs[facts.layers.indexOf(layers[Math.floor(layers.length / 2)] as Layer)];
+  return groupLayers(facts).map(({ name, shortName, layers }, row) => {
+    const slab = slabs[facts.layers.indexOf(layers[Math.floor(layers.length / 2)] as ImageLayer)];
     const [x, y] = project([IMAGE_SIDE / 3, IMAGE_SIDE / 2, slab ? slab.z + slab.thickness / 2 : height]);
-    const isCached = layers.every(isThere);
+    const isCached = layers.every(isLayerCached);
     return (
       <Label
         key={name}

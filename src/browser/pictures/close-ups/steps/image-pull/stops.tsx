@@ -1,13 +1,13 @@
 /** Step 19's stops: the name, the kubelet's decision, and as much of a pull as was needed. */
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { isThere } from './contents.ts';
+import { isLayerCached } from './contents.ts';
 import type { Facts } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { name, server, policy, requests, digest, layers, error } = facts;
-  const downloads = layers.filter((layer) => !isThere(layer));
+  const downloads = layers.filter((layer) => !isLayerCached(layer));
   const typed: Stop = { name: 'Typed', caption: 'The Pod only says which image it wants.', shows: name };
   const isDefault = name.some(({ role, author }) => role === 'server' && author !== 'you');
   const named: Stop = {
@@ -47,7 +47,7 @@ export function stops(facts: Facts): Stop[] {
   const downloaded =
     cachedCount > 0
       ? `${facts.node} has ${cachedCount} of the ${layers.length} layers from another image, so containerd downloads only ${downloads.length}.`
-      : `containerd downloads ${counted(downloads.length, 'layer')} from ${server}.`;
+      : `containerd downloads ${formatCount(downloads.length, 'layer')} from ${server}.`;
   return [
     typed,
     named,

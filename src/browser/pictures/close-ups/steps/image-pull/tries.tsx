@@ -1,13 +1,19 @@
 import type { ComponentChildren } from 'preact';
+import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { At, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail } from '../../kit/things.tsx';
 import { Plate } from '../node/labels.tsx';
 
 const SHORTEST_GAP = 24;
 
 /** Draws a timeline of failed pulls and the waits between them. Its top left corner is the origin. */
-export function Tries({ waits, width }: { waits: readonly number[]; width: number }): ComponentChildren {
+export function PullAttempts({
+  waits,
+  width,
+}: {
+  waits: readonly number[];
+  width: number;
+}): ComponentChildren {
   const sumOf = (count: number): number => waits.slice(0, count).reduce((sum, wait) => sum + wait, 0);
   const room = width - 80 - SHORTEST_GAP * waits.length;
   const xOf = (index: number): number =>

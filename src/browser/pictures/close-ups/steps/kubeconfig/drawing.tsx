@@ -5,12 +5,12 @@ import { Line } from '../../../shapes/block.tsx';
 import { Envelope } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { Box, PassOrFail, Sheet } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
-import { At, along, type Spot, slot, Wire } from '../../kit/place.tsx';
+import { At, pointAlong, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
 import { ON_SCREEN, Terminal } from '../client/machines.tsx';
-import { type Entry, type Facts, type File, serverNameOf } from './facts.ts';
+import { type Facts, type KubeconfigEntry, type KubeconfigFileFacts, serverNameOf } from './facts.ts';
 
 const SHEET = { top: 50, height: 208 };
 const ROWS = { title: 65, current: 98, context: 158, cluster: 226, server: 306 };
@@ -21,8 +21,9 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const { files, line, host, isMisled, hasConnected, hasFailed } = facts;
   const margin = width > 400 ? 30 : 0;
   const sheetWidth = Math.min(260, (width - 2 * margin) / Math.max(1, files.length) - 14);
-  const xOf = (file: File): number => slot(files.indexOf(file), files.length, margin, width - margin);
-  const used = (kind: 'current' | 'context' | 'cluster'): File | undefined =>
+  const xOf = (file: KubeconfigFileFacts): number =>
+    slot(files.indexOf(file), files.length, margin, width - margin);
+  const used = (kind: 'current' | 'context' | 'cluster'): KubeconfigFileFacts | undefined =>
     files.find((file) => file[kind]?.use === 'used');
   const [current, context, cluster] = [used('current'), used('context'), used('cluster')];
   const target = cluster?.cluster?.host === host ? cluster : undefined;
@@ -64,10 +65,10 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const tone = isMisled ? 'bad' : 'kubectl';
   const [headX, headY] =
     called > 0
-      ? along(toServer, called)
+      ? pointAlong(toServer, called)
       : resolved > 0
-        ? along(toCluster, resolved)
-        : along(toContext, picked);
+        ? pointAlong(toCluster, resolved)
+        : pointAlong(toContext, picked);
   const entryWidth = sheetWidth - 12;
 
   return (
@@ -201,7 +202,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 interface RowProps {
   readonly y: number;
   readonly width: number;
-  readonly entry: Entry | undefined;
+  readonly entry: KubeconfigEntry | undefined;
   readonly lines: readonly string[];
   readonly tone: Tone;
   /** The progress of kubectl's lookup of this kind of entry, from 0 to 1. */

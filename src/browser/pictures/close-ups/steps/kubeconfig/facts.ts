@@ -7,27 +7,27 @@ type LoadedConfig = Omit<TraceEvent<'kubeconfig.loaded'>['data'], 'namespace' | 
 type LoadedFile = NonNullable<LoadedConfig['files']>[number];
 
 /** Whether kubectl used an entry. `ignored` means that an earlier file has one with the same name. */
-export type Use = 'used' | 'ignored' | 'unused';
+export type EntryUse = 'used' | 'ignored' | 'unused';
 
-export interface Entry {
+export interface KubeconfigEntry {
   readonly name: string;
-  readonly use: Use;
+  readonly use: EntryUse;
 }
 
 /** A file, with the context and the cluster in it that matter most to the command. */
-export interface File {
+export interface KubeconfigFileFacts {
   readonly path: string;
   /** The file's position in kubectl's loading order, starting at 1. */
   readonly position: number;
-  readonly current: Entry | undefined;
-  readonly context: (Entry & { readonly cluster: string; readonly user: string }) | undefined;
-  readonly cluster: (Entry & { readonly host: string }) | undefined;
+  readonly current: KubeconfigEntry | undefined;
+  readonly context: (KubeconfigEntry & { readonly cluster: string; readonly user: string }) | undefined;
+  readonly cluster: (KubeconfigEntry & { readonly host: string }) | undefined;
 }
 
 export interface Facts {
   readonly line: string;
   /** The files to draw, sorted by path so that they stay in place when the loading order changes. */
-  readonly files: readonly File[];
+  readonly files: readonly KubeconfigFileFacts[];
   readonly fileCount: number;
   readonly context: string;
   readonly hasContextFlag: boolean;
@@ -49,7 +49,7 @@ const FILES_MAX = 3;
  * Returns the label for a file's server. Clusters often share a name, so it prefers the context's name,
  * unless that has the form `user@cluster`.
  */
-export const serverNameOf = ({ context, cluster }: File): string | undefined =>
+export const serverNameOf = ({ context, cluster }: KubeconfigFileFacts): string | undefined =>
   context && context.cluster === cluster?.name && !context.name.includes('@') ? context.name : cluster?.name;
 
 const KINDS = ['kubeconfig.loaded', 'context.missing', 'credentials.missing'] as const;
@@ -96,7 +96,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   };
 }
 
-const isUsed = ({ current, context, cluster }: File): boolean =>
+const isUsed = ({ current, context, cluster }: KubeconfigFileFacts): boolean =>
   [current, context, cluster].some((entry) => entry?.use === 'used');
 
 const onlyFile = ({ path, context, cluster, user, server }: LoadedConfig): LoadedFile => ({
@@ -111,7 +111,7 @@ const findByName = <T extends { name: string }>(
   name: string | undefined,
 ): T | undefined => list.find((each) => each.name === name);
 
-const usage = (isIgnored: boolean, isWanted: boolean): Use =>
+const usage = (isIgnored: boolean, isWanted: boolean): EntryUse =>
   isIgnored ? 'ignored' : isWanted ? 'used' : 'unused';
 
 function summarizeFile(
@@ -119,7 +119,7 @@ function summarizeFile(
   earlier: readonly LoadedFile[],
   loaded: LoadedConfig,
   hasContextFlag: boolean,
-): File {
+): KubeconfigFileFacts {
   const { path, currentContext, contexts, clusters } = file;
   const context = findByName(contexts, loaded.context) ?? findByName(contexts, currentContext) ?? contexts[0];
   const cluster =

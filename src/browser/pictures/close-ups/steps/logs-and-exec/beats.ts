@@ -1,15 +1,15 @@
 /**
  * Splits the kubectl commands into beats. Each beat is one phase of the animation, with a stop of its own.
  */
-import type { Facts, Log, Trip } from './facts.ts';
+import type { CommandTrip, Facts, LogFileSummary } from './facts.ts';
 import type { Situation } from './situation.ts';
 
-export interface Beat {
+export interface CommandBeat {
   readonly name: 'Get' | 'File' | 'Call' | 'Exec' | 'Write' | 'Logs' | 'Attach' | 'Forward';
-  readonly trip: Trip;
+  readonly trip: CommandTrip;
   readonly situation: Situation;
   /** What's in the log file, if the trace shows it. */
-  readonly log: Log | undefined;
+  readonly log: LogFileSummary | undefined;
 }
 
 const names = {
@@ -20,12 +20,12 @@ const names = {
   'port-forward': 'Forward',
 } as const;
 
-export function beatsOf({ trips }: Facts): Beat[] {
+export function buildBeats({ trips }: Facts): CommandBeat[] {
   const firstCall = trips.find(({ isConnected }) => isConnected);
   return trips.flatMap((trip) => {
     const { verb, before, after, log, logAfter, failure } = trip;
     const hasWrite = !failure && log !== undefined && logAfter !== undefined;
-    const beats: Beat[] = [{ name: names[verb], trip, situation: hasWrite ? before : after, log }];
+    const beats: CommandBeat[] = [{ name: names[verb], trip, situation: hasWrite ? before : after, log }];
     if (trip === firstCall) {
       // Don't show the output of `logs -f` yet, because it includes lines written after the call.
       const earlier = { trip, situation: before, log: verb === 'logs' && trip.isStream ? undefined : log };
@@ -38,10 +38,10 @@ export function beatsOf({ trips }: Facts): Beat[] {
 }
 
 /** Whether the beat only leads up to its command's result. */
-export const isLeadIn = ({ name }: Beat): boolean => name === 'File' || name === 'Call';
+export const isLeadIn = ({ name }: CommandBeat): boolean => name === 'File' || name === 'Call';
 
 /** How many lines the log gained while an exec's program ran. */
-export const growthOf = ({ log, logAfter }: Trip): number =>
+export const logGrowthOf = ({ log, logAfter }: CommandTrip): number =>
   Math.max(0, (logAfter?.lines ?? 0) - (log?.lines ?? 0));
 
-export const inLines = (count: number): string => `${count}\u00a0${count === 1 ? 'line' : 'lines'}`;
+export const formatLineCount = (count: number): string => `${count}\u00a0${count === 1 ? 'line' : 'lines'}`;

@@ -4,7 +4,7 @@ import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.t
 
 const verbs = ['get', 'exec', 'logs', 'attach', 'port-forward'] as const;
 
-export interface Command {
+export interface PodCommand {
   readonly verb: (typeof verbs)[number];
   readonly words: readonly string[];
   readonly started: TraceEvent<'command.started'>;
@@ -12,9 +12,9 @@ export interface Command {
   readonly events: TraceEvent[];
 }
 
-export function commandsOf({ events }: Run): Command[] {
-  const commands: Command[] = [];
-  const owners = new Map<number | undefined, Command>();
+export function readPodCommands({ events }: Run): PodCommand[] {
+  const commands: PodCommand[] = [];
+  const owners = new Map<number | undefined, PodCommand>();
   for (const event of events) {
     const owner = owners.get(event.cause);
     if (event.kind === 'command.started') {
@@ -38,7 +38,7 @@ export function commandsOf({ events }: Run): Command[] {
 }
 
 /** Finds the command's verb, which is the first word that's neither a flag nor a flag's value. */
-function verbOf(words: readonly string[]): Command['verb'] | undefined {
+function verbOf(words: readonly string[]): PodCommand['verb'] | undefined {
   const first = words.find(
     (word, at) => !word.startsWith('-') && !/^-(?:\w|-[^=]+)$/.test(words[at - 1] ?? ''),
   );
@@ -46,12 +46,12 @@ function verbOf(words: readonly string[]): Command['verb'] | undefined {
 }
 
 /** The keys of the Pods that the command's requests name. */
-export const podsNamedBy = ({ events }: Command): string[] =>
+export const podsNamedBy = ({ events }: PodCommand): string[] =>
   ofKind(events, 'request.sent').flatMap(
     ({ data }) => /namespaces\/([^/]+)\/pods\/([^/?]+)/.exec(data.path)?.slice(1).join('/') ?? [],
   );
 
-export function isAbout(command: Command, key: string): boolean {
+export function isCommandAboutPod(command: PodCommand, key: string): boolean {
   const { verb, words, events, finished } = command;
   const paths = ofKind(events, 'request.sent').map(({ data }) => data.path);
   const named = podsNamedBy(command);

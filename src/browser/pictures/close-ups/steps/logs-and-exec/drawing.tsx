@@ -4,23 +4,23 @@ import { between, clamp, ease } from '../../../clock/motion.ts';
 import { Document, Envelope, Slip } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { Box, ErrorBox, errorBoxHeight, PassOrFail, Tag } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
-import { At, along, type Spot, Wire } from '../../kit/place.tsx';
+import { At, pointAlong, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, PassOrFail, Reason, reasonHeight, Tag } from '../../kit/things.tsx';
 import { WatchPipe } from '../../kit/watch-pipe.tsx';
 import { Missing } from '../node/scenery.tsx';
-import { beatsOf, growthOf, isLeadIn } from './beats.ts';
-import type { Facts, Failure } from './facts.ts';
-import { type Layout, type Leg, layoutOf, NODE_TOP, SHEET_TOP } from './layout.ts';
-import { type Move, moveOf } from './moves.ts';
-import { Container, gistOf, LogFile, Machine } from './node.tsx';
+import { buildBeats, isLeadIn, logGrowthOf } from './beats.ts';
+import type { CommandFailure, Facts } from './facts.ts';
+import { computeLayout, type LogsAndExecLayout, NODE_TOP, SHEET_TOP, type WireSegment } from './layout.ts';
+import { computeMove, type RequestMove } from './moves.ts';
+import { Container, LogFile, Machine, shortenLogLine } from './node.tsx';
 import type { Situation } from './situation.ts';
 
 export function Drawing({ facts, progress, width }: DrawingProps<Facts>): ComponentChildren {
-  const layout = layoutOf(width);
-  const moves = beatsOf(facts)
-    .map((beat, index, beats) => moveOf(beat, beats[index - 1], progress(beat.name)))
+  const layout = computeLayout(width);
+  const moves = buildBeats(facts)
+    .map((beat, index, beats) => computeMove(beat, beats[index - 1], progress(beat.name)))
     .filter(({ out }) => out > 0);
   const later = progress('Later') > 0.5 ? facts.later : undefined;
   const now = later ? undefined : moves.at(-1);
@@ -34,7 +34,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
   const arrived = visibleMoves.findLast((move) => move.out === 1 && move.situation.id === situation.id);
   const log = arrived?.log;
   const callsForLogs = now?.name === 'Call' && facts.trips.some(({ files }) => files > 0);
-  const isNew = write !== undefined && growthOf(write.trip) > 0 && log?.lines === write.log?.lines;
+  const isNew = write !== undefined && logGrowthOf(write.trip) > 0 && log?.lines === write.log?.lines;
   return (
     <>
       <Machine
@@ -65,7 +65,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       ))}
       {callsForLogs && (
         <At opacity={now.back}>
-          <Wire way={layout.legs.read} tone="kubelet" width={2.5} hasArrow />
+          <Wire way={layout.segments.read} tone="kubelet" width={2.5} hasArrow />
           <Text x={layout.kubelet + 10} y={SHEET_TOP - 14} anchor="start" tone="kubelet" isBold>
             for logs
           </Text>
@@ -78,7 +78,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 }
 
 interface SceneryProps {
-  readonly layout: Layout;
+  readonly layout: LogsAndExecLayout;
   readonly situation: Situation;
 }
 
@@ -141,7 +141,7 @@ function Port({
 }
 
 /** Each wire has the color of the program at its start. */
-const tones: Readonly<Record<Leg, Tone>> = {
+const tones: Readonly<Record<WireSegment, Tone>> = {
   request: 'kubectl',
   store: 'server',
   call: 'server',
@@ -154,17 +154,21 @@ const tones: Readonly<Record<Leg, Tone>> = {
 };
 
 interface MoveProps {
-  readonly layout: Layout;
-  readonly move: Move;
+  readonly layout: LogsAndExecLayout;
+  readonly move: RequestMove;
 }
 
-function Trail({ layout, move: { legs, out }, isOver }: MoveProps & { isOver: boolean }): ComponentChildren {
-  return legs.map((leg, index) => (
+function Trail({
+  layout,
+  move: { segments, out },
+  isOver,
+}: MoveProps & { isOver: boolean }): ComponentChildren {
+  return segments.map((leg, index) => (
     <Wire
       key={leg}
-      way={layout.legs[leg]}
+      way={layout.segments[leg]}
       tone={tones[leg]}
-      drawn={clamp(ease(out) * legs.length - index)}
+      drawn={clamp(ease(out) * segments.length - index)}
       width={leg === 'call' || leg === 'port' ? 5 : 2.5}
       isPale={isOver}
       hasArrow={leg !== 'port'}
@@ -177,52 +181,52 @@ const ERROR_TOP = 104;
 function Traveler({ layout, move }: MoveProps): ComponentChildren {
   const {
     name,
-    legs,
-    legsBack,
+    segments,
+    responseSegments,
     out,
     back,
     hasFailed,
     trip: { error },
   } = move;
-  const wayOf = (list: readonly Leg[]): Spot[] => list.flatMap((leg) => layout.legs[leg]);
+  const wayOf = (list: readonly WireSegment[]): Spot[] => list.flatMap((leg) => layout.segments[leg]);
   // The request spends the same time on each wire, to stay in sync with the wires that `Trail` draws.
-  const done = ease(out) * legs.length;
-  const index = Math.min(Math.floor(done), legs.length - 1);
-  const lead = wayOf(legs.slice(0, index)).slice(-1);
-  const last = wayOf(legs.slice(index, index + 1));
-  const spot = along([...lead, ...last], done - index);
+  const done = ease(out) * segments.length;
+  const index = Math.min(Math.floor(done), segments.length - 1);
+  const lead = wayOf(segments.slice(0, index)).slice(-1);
+  const last = wayOf(segments.slice(index, index + 1));
+  const spot = pointAlong([...lead, ...last], done - index);
   const beside = layout.server - 52;
-  const room = reasonHeight(error ?? '', beside) <= 76 ? beside : layout.width - 8;
+  const room = errorBoxHeight(error ?? '', beside) <= 76 ? beside : layout.width - 8;
   return (
     <>
-      <At spot={spot} opacity={legs.length > 0 && (out < 1 || name === 'Call') ? 1 : 0}>
+      <At spot={spot} opacity={segments.length > 0 && (out < 1 || name === 'Call') ? 1 : 0}>
         <At spot={[0, 9]} scale={0.75}>
           {name === 'File' || name === 'Write' ? <Slip tone="good" /> : <Envelope tone="kubectl" />}
         </At>
       </At>
       <At
-        spot={along(wayOf(legsBack), 1 - ease(back))}
-        opacity={legsBack.length > 0 && back > 0 && back < 1 ? 1 : 0}
+        spot={pointAlong(wayOf(responseSegments), 1 - ease(back))}
+        opacity={responseSegments.length > 0 && back > 0 && back < 1 ? 1 : 0}
       >
         <At spot={[0, 9]} scale={0.7}>
           <Slip tone={name === 'Get' ? 'server' : name === 'Logs' ? 'good' : 'kubectl'} />
         </At>
       </At>
-      {hasFailed && legs.length > 0 && (
-        <At spot={along(last, 0.7)}>
+      {hasFailed && segments.length > 0 && (
+        <At spot={pointAlong(last, 0.7)}>
           <PassOrFail isGood={false} shown={back} />
         </At>
       )}
       {hasFailed && error && (
-        <At spot={[4 + room / 2, ERROR_TOP + reasonHeight(error, room)]} opacity={back}>
-          <Reason width={room}>{error}</Reason>
+        <At spot={[4 + room / 2, ERROR_TOP + errorBoxHeight(error, room)]} opacity={back}>
+          <ErrorBox width={room}>{error}</ErrorBox>
         </At>
       )}
     </>
   );
 }
 
-const failureLabels: Readonly<Partial<Record<Failure, string>>> = {
+const failureLabels: Readonly<Partial<Record<CommandFailure, string>>> = {
   'no etcd': 'no etcd',
   'not found': 'not found',
   'no node': 'no node',
@@ -241,9 +245,9 @@ function Terminal({
   now,
 }: {
   facts: Facts;
-  layout: Layout;
-  moves: readonly Move[];
-  now: Move | undefined;
+  layout: LogsAndExecLayout;
+  moves: readonly RequestMove[];
+  now: RequestMove | undefined;
 }): ComponentChildren {
   return (
     <>
@@ -257,7 +261,9 @@ function Terminal({
         const { verb, failure, printed, exitCode } = trip;
         const tripMoves = moves.filter((move) => move.trip === trip && !isLeadIn(move));
         const x = 24 + widthOf(verb.padEnd(4), { isCode: true });
-        const resultText = failure ? (failureLabels[failure] ?? 'failed') : gistOf(printed) || 'no output';
+        const resultText = failure
+          ? (failureLabels[failure] ?? 'failed')
+          : shortenLogLine(printed) || 'no output';
         return (
           <At key={verb} spot={[0, 39 + 22 * row]}>
             <At spot={[terminal / 2 + 2, 0]} opacity={now?.trip === trip && tripMoves.length > 0 ? 1 : 0}>

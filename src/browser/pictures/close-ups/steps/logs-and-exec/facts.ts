@@ -2,14 +2,14 @@
 import type { TraceEvent } from '#engine';
 import { podsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
-import { type Command, commandsOf, isAbout, podsNamedBy } from './commands.ts';
-import { type Later, laterOf } from './later.ts';
-import { lastPart, type Situation, situationAt } from './situation.ts';
+import { isCommandAboutPod, type PodCommand, podsNamedBy, readPodCommands } from './commands.ts';
+import { type LaterChanges, readLaterChanges } from './later.ts';
+import { baseName, readSituationAt, type Situation } from './situation.ts';
 
-export type Log = NonNullable<TraceEvent<'log.read'>['data']['log']>;
+export type LogFileSummary = NonNullable<TraceEvent<'log.read'>['data']['log']>;
 
 /** The ways in which a command can fail, ordered along its path from kubectl to the container. */
-export type Failure =
+export type CommandFailure =
   | 'in kubectl'
   | 'no server'
   | 'no etcd'
@@ -25,9 +25,9 @@ export type Failure =
   | 'broken';
 
 /** One kubectl command's round trip: how far it got, and what it returned. */
-export interface Trip {
-  readonly verb: Command['verb'];
-  readonly failure: Failure | undefined;
+export interface CommandTrip {
+  readonly verb: PodCommand['verb'];
+  readonly failure: CommandFailure | undefined;
   readonly error: string | undefined;
   /** One line of kubectl's output, or the Pod's status in it. */
   readonly printed: string;
@@ -44,8 +44,8 @@ export interface Trip {
   /**
    * The log file at the time of the command (`log`) and when an exec's program ended (`logAfter`), if known.
    */
-  readonly log: Log | undefined;
-  readonly logAfter: Log | undefined;
+  readonly log: LogFileSummary | undefined;
+  readonly logAfter: LogFileSummary | undefined;
   /** How many log files the kubelet read, and how many lines it sent in all. */
   readonly files: number;
   readonly sent: number;
@@ -54,40 +54,42 @@ export interface Trip {
 export interface Facts {
   readonly pod: string;
   readonly start: Situation;
-  readonly trips: readonly Trip[];
-  readonly later: Later | undefined;
+  readonly trips: readonly CommandTrip[];
+  readonly later: LaterChanges | undefined;
   readonly end: Situation;
 }
 
 /** The maximum number of commands to show. The drawing has one row for each. */
 const TRIPS_MAX = 3;
 
-export function askedPods(run: Run): string[] {
+export function targetedPods(run: Run): string[] {
   const pods = podsOf(run);
-  const asked = commandsOf(run).flatMap((command) => (command.verb === 'get' ? [] : podsNamedBy(command)));
+  const asked = readPodCommands(run).flatMap((command) =>
+    command.verb === 'get' ? [] : podsNamedBy(command),
+  );
   return asked.some((key) => pods.includes(key)) ? pods.filter((key) => asked.includes(key)) : pods;
 }
 
 export function read(run: Run, key: string): Facts | undefined {
-  const endOf = ({ finished }: Command): number => finished?.id ?? run.events.length;
-  const all = commandsOf(run).filter((command) => command.finished && isAbout(command, key));
+  const endOf = ({ finished }: PodCommand): number => finished?.id ?? run.events.length;
+  const all = readPodCommands(run).filter((command) => command.finished && isCommandAboutPod(command, key));
   const commands = [...new Map(all.map((command) => [command.verb, command])).values()]
     .sort((a, b) => endOf(a) - endOf(b))
     .slice(-TRIPS_MAX);
   const trips = commands.map((command) => readTrip(run, key, command));
   const [first, last] = [trips[0], trips.at(-1)];
   if (!first || !last) return undefined;
-  const later = laterOf(run, key, Math.max(...commands.map(endOf)), last.after);
+  const later = readLaterChanges(run, key, Math.max(...commands.map(endOf)), last.after);
   return {
     pod: nameOf(key),
     start: first.before,
     trips,
     later,
-    end: situationAt(run, key, run.events.length, {}),
+    end: readSituationAt(run, key, run.events.length, {}),
   };
 }
 
-function readTrip(run: Run, key: string, command: Command): Trip {
+function readTrip(run: Run, key: string, command: PodCommand): CommandTrip {
   const { verb, events, started, finished } = command;
   const { stdout = '', stderr = '' } = finished?.data ?? {};
   const call = ofKind(events, 'kubelet.called').findLast(({ data }) => data.pod === key);
@@ -99,7 +101,7 @@ function readTrip(run: Run, key: string, command: Command): Trip {
   const sent = readings.reduce((sum, { data }) => sum + data.sent, 0);
   const target = { container: call?.data.container, id: (reading ?? exec?.data)?.id };
   const at = (id = started.id): Situation => {
-    const situation = situationAt(run, key, id, target);
+    const situation = readSituationAt(run, key, id, target);
     // A refused call means that the kubelet is down, even without a fault: its config can stop it, too.
     return call?.data.outcome === 'refused' ? { ...situation, hasKubelet: false } : situation;
   };
@@ -136,7 +138,7 @@ function readTrip(run: Run, key: string, command: Command): Trip {
     isStream,
     before,
     after,
-    program: exec && lastPart(exec.data.command[0] ?? ''),
+    program: exec && baseName(exec.data.command[0] ?? ''),
     exitCode: closed?.exitCode,
     log: isStream && reading ? appendFollowedLines(reading, lines.slice(sent), readings.length) : log,
     logAfter: ended?.log,
@@ -150,10 +152,10 @@ function readTrip(run: Run, key: string, command: Command): Trip {
  * files.
  */
 function appendFollowedLines(
-  { log }: { log?: Log },
+  { log }: { log?: LogFileSummary },
   added: readonly string[],
   files: number,
-): Log | undefined {
+): LogFileSummary | undefined {
   if (!log || added.length === 0) return log;
   return files > 1 ? undefined : { lines: log.lines + added.length, lastLines: added.slice(-1) };
 }
@@ -167,9 +169,9 @@ function effectsOf(call: TraceEvent, events: readonly TraceEvent[]): TraceEvent[
 }
 
 function findFailureBeforeNode(
-  { verb, events, finished }: Command,
+  { verb, events, finished }: PodCommand,
   { hasServer, hasEtcd, nodeName, pod }: Situation,
-): Failure | undefined {
+): CommandFailure | undefined {
   const status = ofKind(events, 'response.sent').at(-1)?.data.status;
   if (verb === 'get' && status !== undefined && status < 400 && !/^error/im.test(finished?.data.stderr ?? ''))
     return undefined;
@@ -182,11 +184,11 @@ function findFailureBeforeNode(
 }
 
 function findFailureOnNode(
-  verb: Trip['verb'],
+  verb: CommandTrip['verb'],
   { data }: TraceEvent<'kubelet.called'>,
   events: readonly TraceEvent[],
   { hasRuntime }: Situation,
-): Failure | undefined {
+): CommandFailure | undefined {
   if (data.outcome !== 'connected') return data.outcome;
   const [reading] = ofKind(events, 'log.read');
   if (reading) return reading.data.log ? undefined : 'no file';

@@ -1,8 +1,8 @@
 /** What changes after the last command that step 29 draws. */
 import { nameOf, ofKind, PODS, type Run } from '../../../../../explain/questions/run.ts';
-import { type Situation, situationAt } from './situation.ts';
+import { readSituationAt, type Situation } from './situation.ts';
 
-export interface Later {
+export interface LaterChanges {
   readonly situation: Situation;
   /** One clause for each change, such as "the kubelet stops". */
   readonly changes: readonly string[];
@@ -12,16 +12,21 @@ export interface Later {
  * Returns what changed between the event `eventId` and the end of the run, or undefined if nothing did.
  * `drawn` is the state that the picture shows at that event.
  */
-export function laterOf(run: Run, key: string, eventId: number, drawn: Situation): Later | undefined {
-  const from = situationAt(run, key, eventId, drawn);
-  const to = situationAt(run, key, run.events.length, drawn);
+export function readLaterChanges(
+  run: Run,
+  key: string,
+  eventId: number,
+  drawn: Situation,
+): LaterChanges | undefined {
+  const from = readSituationAt(run, key, eventId, drawn);
+  const to = readSituationAt(run, key, run.events.length, drawn);
   const wasDeleted = ofKind(run.events.slice(eventId), 'etcd.deleted').some(
     ({ data }) => data.key === PODS + key,
   );
   const ofPod =
     wasDeleted && to.pod !== 'gone' ? [`a new Pod replaces ${nameOf(key)}`] : describePodChanges(from, to);
   const changes = [...describeComponentChanges(from, to), ...ofPod].filter((change) => change !== false);
-  // Unless a fault changed it, keep the drawn value: `situationAt` can't see that a kubelet's config stopped
+  // Unless a fault changed it, keep the drawn value: `readSituationAt` can't see that a kubelet's config stopped
   // it.
   const { hasKubelet } = from.hasKubelet === to.hasKubelet ? drawn : to;
   return changes.length > 0 ? { situation: { ...to, hasKubelet }, changes } : undefined;

@@ -9,10 +9,19 @@ export const SHEET_TOP = 288;
 export const GROUND = 250;
 export const RADIUS = 25;
 
-export type Leg = 'request' | 'store' | 'call' | 'port' | 'runtime' | 'exec' | 'output' | 'write' | 'read';
+export type WireSegment =
+  | 'request'
+  | 'store'
+  | 'call'
+  | 'port'
+  | 'runtime'
+  | 'exec'
+  | 'output'
+  | 'write'
+  | 'read';
 
 /** The x coordinate of each component, and the path of each wire. */
-export interface Layout {
+export interface LogsAndExecLayout {
   readonly width: number;
   /** The right edge of kubectl's box. */
   readonly terminal: number;
@@ -23,15 +32,15 @@ export interface Layout {
   /** The container's main process, and the one that exec starts. */
   readonly main: number;
   readonly guest: number;
-  readonly legs: Readonly<Record<Leg, readonly Spot[]>>;
+  readonly segments: Readonly<Record<WireSegment, readonly Spot[]>>;
 }
 
-export function layoutOf(width: number): Layout {
+export function computeLayout(width: number): LogsAndExecLayout {
   const x = (narrow: number, wide: number): number => mix(narrow, wide, (width - NARROW) / (WIDE - NARROW));
   const [terminal, server, etcd] = [x(208, 306), x(258, 394), x(332, 494)];
   const [guest, main, containerd, kubelet] = [x(44, 66), x(98, 128), x(178, 262), server];
   const [call, level] = [server - 14, GROUND - RADIUS];
-  const legs: Layout['legs'] = {
+  const legs: LogsAndExecLayout['segments'] = {
     request: [
       [terminal, 68],
       [server - 30, 68],
@@ -71,5 +80,5 @@ export function layoutOf(width: number): Layout {
       [kubelet, SHEET_TOP - 2],
     ],
   };
-  return { width, terminal, server, etcd, kubelet, containerd, main, guest, legs };
+  return { width, terminal, server, etcd, kubelet, containerd, main, guest, segments: legs };
 }

@@ -1,23 +1,23 @@
 /** Computes the route and the progress of the request in each beat (one phase of the animation). */
 import { between } from '../../../clock/motion.ts';
-import { type Beat, growthOf, isLeadIn } from './beats.ts';
-import type { Failure } from './facts.ts';
-import type { Leg } from './layout.ts';
+import { type CommandBeat, isLeadIn, logGrowthOf } from './beats.ts';
+import type { CommandFailure } from './facts.ts';
+import type { WireSegment } from './layout.ts';
 
-export interface Move extends Beat {
-  readonly legs: readonly Leg[];
+export interface RequestMove extends CommandBeat {
+  readonly segments: readonly WireSegment[];
   /** The wires that the response travels along, listed in the request's direction. */
-  readonly legsBack: readonly Leg[];
+  readonly responseSegments: readonly WireSegment[];
   /** The progress of the request (`out`) and of the response (`back`), from 0 to 1. */
   readonly out: number;
   readonly back: number;
   readonly hasFailed: boolean;
 }
 
-const TO_KUBELET: readonly Leg[] = ['request', 'call', 'port'];
-const TO_RUNTIME: readonly Leg[] = [...TO_KUBELET, 'runtime'];
+const TO_KUBELET: readonly WireSegment[] = ['request', 'call', 'port'];
+const TO_RUNTIME: readonly WireSegment[] = [...TO_KUBELET, 'runtime'];
 
-const routes: Readonly<Record<Beat['name'], readonly Leg[]>> = {
+const routes: Readonly<Record<CommandBeat['name'], readonly WireSegment[]>> = {
   Get: ['request', 'store'],
   File: ['output', 'write'],
   Call: TO_KUBELET,
@@ -28,7 +28,7 @@ const routes: Readonly<Record<Beat['name'], readonly Leg[]>> = {
   Forward: TO_RUNTIME,
 };
 
-const failedRoutes: Readonly<Record<Failure, readonly Leg[]>> = {
+const failedRoutes: Readonly<Record<CommandFailure, readonly WireSegment[]>> = {
   'in kubectl': [],
   'no server': ['request'],
   'no etcd': routes.Get,
@@ -44,15 +44,24 @@ const failedRoutes: Readonly<Record<Failure, readonly Leg[]>> = {
   broken: ['request', 'call'],
 };
 
-export function moveOf(beat: Beat, previous: Beat | undefined, share: number): Move {
+export function computeMove(
+  beat: CommandBeat,
+  previous: CommandBeat | undefined,
+  share: number,
+): RequestMove {
   const { name, trip } = beat;
   const failure = isLeadIn(beat) ? undefined : trip.failure;
-  const way = failure ? failedRoutes[failure] : name === 'Write' && growthOf(trip) === 0 ? [] : routes[name];
+  const way = failure
+    ? failedRoutes[failure]
+    : name === 'Write' && logGrowthOf(trip) === 0
+      ? []
+      : routes[name];
   const isOneWay = failure !== undefined || isLeadIn(beat) || name === 'Write';
   return {
     ...beat,
-    legs: previous?.name === 'Call' && way.length > TO_KUBELET.length ? way.slice(TO_KUBELET.length) : way,
-    legsBack: isOneWay ? [] : way,
+    segments:
+      previous?.name === 'Call' && way.length > TO_KUBELET.length ? way.slice(TO_KUBELET.length) : way,
+    responseSegments: isOneWay ? [] : way,
     out: between(share, 0, isOneWay ? 0.85 : 0.42),
     back: between(share, isOneWay ? 0.85 : 0.52, 0.95),
     hasFailed: failure !== undefined,

@@ -3,18 +3,18 @@ import type { ComponentChildren } from 'preact';
 import { pop } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { HEIGHT } from '../../close-up.ts';
+import { Box, Sheet, Tag, Tower } from '../../kit/basic-shapes.tsx';
 import { Ball, TRAY_FLOOR, Tray } from '../../kit/linux.tsx';
 import { At } from '../../kit/place.tsx';
-import { fitted, Text } from '../../kit/text.tsx';
-import { Box, Sheet, Tag, Tower } from '../../kit/things.tsx';
+import { Text, truncateToWidth } from '../../kit/text.tsx';
 import { ballOutline, Containerd, Missing } from '../node/scenery.tsx';
-import { inLines } from './beats.ts';
-import type { Log } from './facts.ts';
-import { GROUND, type Layout, NODE_TOP, RADIUS, SHEET_TOP } from './layout.ts';
+import { formatLineCount } from './beats.ts';
+import type { LogFileSummary } from './facts.ts';
+import { GROUND, type LogsAndExecLayout, NODE_TOP, RADIUS, SHEET_TOP } from './layout.ts';
 import type { Situation } from './situation.ts';
 
 interface Props {
-  readonly layout: Layout;
+  readonly layout: LogsAndExecLayout;
   readonly situation: Situation;
 }
 
@@ -130,7 +130,7 @@ export function Container({
 const SHEET_HEIGHT = 44;
 
 /** Replaces a log line's leading address and timestamp with "…", to leave room for the message. */
-export const gistOf = (line: string): string =>
+export const shortenLogLine = (line: string): string =>
   line.replace(/^.*?\d\d:\d\d:\d\d[^\]]{0,12}\] (?:\d+#\d+: )?/, '…');
 
 /** Draws the log file with its last line. Without `log`, gray bars stand for its contents. */
@@ -139,7 +139,7 @@ export function LogFile({
   situation,
   log,
   isNew,
-}: Props & { log: Log | undefined; isNew: boolean }): ComponentChildren {
+}: Props & { log: LogFileSummary | undefined; isNew: boolean }): ComponentChildren {
   const { file, fileName, container } = situation;
   const width = layout.width - 28;
   if (file !== 'there')
@@ -160,17 +160,17 @@ export function LogFile({
         anchor="start"
         tone="runtime"
         isBold
-      >{`/var/log/pods/…/${fitted(container, width - 240)}/${fileName}`}</Text>
+      >{`/var/log/pods/…/${truncateToWidth(container, width - 240)}/${fileName}`}</Text>
       {log ? (
         <>
           <Text x={width - 18} y={12} anchor="end">
-            {inLines(log.lines)}
+            {formatLineCount(log.lines)}
           </Text>
           <At spot={[width / 2, 32]} opacity={isNew ? 1 : 0}>
             <Box tone="good" width={width - 10} height={19} radius={4} />
           </At>
           <Text x={9} y={32} anchor="start" width={width - 18} color="var(--ink)" isCode>
-            {gistOf(log.lastLines.at(-1) ?? '')}
+            {shortenLogLine(log.lastLines.at(-1) ?? '')}
           </Text>
         </>
       ) : (

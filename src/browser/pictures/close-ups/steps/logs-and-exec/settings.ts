@@ -1,5 +1,5 @@
 /** Step 29's controls add lines that stop a component and then delete the Pod, after it has started. */
-import { codeOf } from '../../places/code.ts';
+import { scanCode } from '../../places/code.ts';
 import { formatLiteral } from '../../places/constants.ts';
 import { lines } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
@@ -8,7 +8,7 @@ import type { Place, Places, Setting } from '../../places/place.ts';
 const [UNTIL, STOP] = ['cluster.until(', 'cluster.stop('];
 
 const hasStop = (text: string): boolean =>
-  codeOf(text)
+  scanCode(text)
     .matches(STOP)
     .some(({ isCode }) => isCode);
 

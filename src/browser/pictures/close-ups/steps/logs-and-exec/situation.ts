@@ -25,13 +25,18 @@ export interface Situation {
 }
 
 /** Selects a container instance. The default is the newest instance of the Pod's first container. */
-export interface Target {
+export interface ContainerSelector {
   readonly container?: string | undefined;
   /** The instance's ID, or the start of it. */
   readonly id?: string | undefined;
 }
 
-export function situationAt(run: Run, key: string, eventId: number, target: Target): Situation {
+export function readSituationAt(
+  run: Run,
+  key: string,
+  eventId: number,
+  target: ContainerSelector,
+): Situation {
   const events = run.events.slice(0, eventId);
   const writes = ofKind(events, 'etcd.put', 'etcd.deleted').filter(({ data }) => data.key === PODS + key);
   const puts = ofKind(writes, 'etcd.put');
@@ -64,7 +69,7 @@ export function situationAt(run: Run, key: string, eventId: number, target: Targ
     container,
     hasOtherContainers: (pod?.spec.containers.length ?? 0) + (pod?.spec.initContainers?.length ?? 0) > 1,
     id: instance?.id.slice(0, 12),
-    program: lastPart(instance?.args?.find((word) => !/entrypoint|stand-in|^-/.test(word)) ?? container),
+    program: baseName(instance?.args?.find((word) => !/entrypoint|stand-in|^-/.test(word)) ?? container),
     process: instance !== instances.at(-1) ? 'replaced' : state === 'created' ? 'none' : state,
     fileName: `${instance ? instances.indexOf(instance) : 0}.log`,
     file: instance && state !== 'created' ? readLogFileState(life, instance.id) : 'none',
@@ -78,7 +83,7 @@ function hasEtcdQuorum(events: readonly TraceEvent[], runs: (member: string) => 
   return hasQuorum(conf, (member) => states.findLast(({ name }) => name === member)?.role !== 'stopped');
 }
 
-export const lastPart = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
+export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
 function readLogFileState(events: readonly TraceEvent[], id: string): Situation['file'] {
   let isThere = true;

@@ -2,13 +2,13 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Beat, beatsOf, growthOf, inLines, isLeadIn } from './beats.ts';
-import type { Facts, Failure, Trip } from './facts.ts';
+import { buildBeats, type CommandBeat, formatLineCount, isLeadIn, logGrowthOf } from './beats.ts';
+import type { CommandFailure, CommandTrip, Facts } from './facts.ts';
 import type { Situation } from './situation.ts';
 
 export function stops(facts: Facts): Stop[] {
   const { later } = facts;
-  const beats = beatsOf(facts);
+  const beats = buildBeats(facts);
   return [
     { name: 'Pod', caption: describeStart(facts), shows: facts.start },
     ...beats.map((beat, index) => ({
@@ -50,7 +50,7 @@ function describeStart({ pod, start }: Facts): string {
 const formatLogFileName = ({ container, hasOtherContainers, fileName }: Situation): string =>
   hasOtherContainers ? `${container}/${fileName}` : fileName;
 
-function describeKubeletCall({ verb }: Trip, { trips }: Facts): ComponentChildren {
+function describeKubeletCall({ verb }: CommandTrip, { trips }: Facts): ComponentChildren {
   const isAlsoForLogs = verb !== 'logs' && trips.some((trip) => trip.verb === 'logs' && trip.isConnected);
   return (
     <>
@@ -65,7 +65,11 @@ function describeKubeletCall({ verb }: Trip, { trips }: Facts): ComponentChildre
   );
 }
 
-function describeBeat({ name, trip }: Beat, previous: Beat | undefined, facts: Facts): ComponentChildren {
+function describeBeat(
+  { name, trip }: CommandBeat,
+  previous: CommandBeat | undefined,
+  facts: Facts,
+): ComponentChildren {
   const { failure, program, before, after } = trip;
   if (name === 'File')
     return (
@@ -91,8 +95,8 @@ function describeBeat({ name, trip }: Beat, previous: Beat | undefined, facts: F
         </>
       );
     case 'Write':
-      return growthOf(trip) > 0
-        ? `Meanwhile, containerd adds ${inLines(growthOf(trip))} of the container’s output to ${formatLogFileName(after)}.`
+      return logGrowthOf(trip) > 0
+        ? `Meanwhile, containerd adds ${formatLineCount(logGrowthOf(trip))} of the container’s output to ${formatLogFileName(after)}.`
         : `${formatLogFileName(after)} doesn’t grow while ${program} runs.`;
     case 'Attach':
       return 'containerd connects kubectl to the container’s main process.';
@@ -103,14 +107,14 @@ function describeBeat({ name, trip }: Beat, previous: Beat | undefined, facts: F
   }
 }
 
-function describeExecResult({ exitCode, printed }: Trip): string {
+function describeExecResult({ exitCode, printed }: CommandTrip): string {
   if (exitCode) return `, and it exits with code ${exitCode}`;
   return printed && ', and its output goes back to kubectl';
 }
 
 function describeLogRead(
-  { after, log, files, sent, isStream }: Trip,
-  previous: Beat | undefined,
+  { after, log, files, sent, isStream }: CommandTrip,
+  previous: CommandBeat | undefined,
 ): ComponentChildren {
   const file = <Name tone="runtime">{formatLogFileName(after)}</Name>;
   if (files > 1)
@@ -123,7 +127,7 @@ function describeLogRead(
   if (isStream)
     return (
       <>
-        The kubelet sends back {inLines(sent)}, and keeps {file} open to send any new ones.
+        The kubelet sends back {formatLineCount(sent)}, and keeps {file} open to send any new ones.
       </>
     );
   if (log?.lines === 0)
@@ -136,24 +140,24 @@ function describeLogRead(
     previous?.name === 'Write' &&
     previous.situation.id === after.id &&
     previous.trip.log?.lines === log?.lines &&
-    growthOf(previous.trip) === 0
+    logGrowthOf(previous.trip) === 0
   )
     return (
       <>
-        The kubelet sends back {inLines(sent)} of {file}. Running {previous.trip.program} added nothing to
-        that file.
+        The kubelet sends back {formatLineCount(sent)} of {file}. Running {previous.trip.program} added
+        nothing to that file.
       </>
     );
   return (
     <>
-      The API server calls the kubelet, which reads {file} and sends back {inLines(sent)}.
+      The API server calls the kubelet, which reads {file} and sends back {formatLineCount(sent)}.
     </>
   );
 }
 
 function describeFailure(
-  failure: Failure,
-  { verb, after: { file, nodeName }, waitedSeconds }: Trip,
+  failure: CommandFailure,
+  { verb, after: { file, nodeName }, waitedSeconds }: CommandTrip,
 ): ComponentChildren {
   const command = <code>{verb}</code>;
   switch (failure) {

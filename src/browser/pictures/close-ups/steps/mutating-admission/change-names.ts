@@ -1,23 +1,27 @@
 /** Says what a plugin or webhook changed: in a word for the drawing, and in a clause for the caption. */
-import { counted } from '../../../../base/words/count-words.ts';
-import { fitted } from '../../kit/text.tsx';
-import { changeWords, type PodChange } from '../admission/changes.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
+import { truncateToWidth } from '../../kit/text.tsx';
+import { describeChange, type PodChange } from '../admission/changes.ts';
 import type { Mutator } from './facts.ts';
 
 /** The change that the unedited webhook makes. It's listed after the reader's own changes. */
 const BOOK_CHANGE = 'added the label team=web';
 
 const sortReaderChangesFirst = (changes: readonly PodChange[]): PodChange[] =>
-  changes.toSorted((a, b) => Number(changeWords(a) === BOOK_CHANGE) - Number(changeWords(b) === BOOK_CHANGE));
+  changes.toSorted(
+    (a, b) => Number(describeChange(a) === BOOK_CHANGE) - Number(describeChange(b) === BOOK_CHANGE),
+  );
 
 /** Summarizes changes in a clause, such as "set image to redis, and added the label team=web". */
-export function clauseFor(changes: readonly PodChange[]): string | undefined {
-  const [change, ...others] = sortReaderChangesFirst(changes).map(changeWords);
+export function summarizeChanges(changes: readonly PodChange[]): string | undefined {
+  const [change, ...others] = sortReaderChangesFirst(changes).map(describeChange);
   if (!change) return undefined;
-  const shortened = fitted(change, 400);
+  const shortened = truncateToWidth(change, 400);
   if (others.includes(change)) return `${shortened} twice`;
   if (others.length === 1 && `${change}${others}`.length < 64) return `${change}, and ${others}`;
-  return others.length > 0 ? `${shortened}, and made ${counted(others.length, 'more change')}` : shortened;
+  return others.length > 0
+    ? `${shortened}, and made ${formatCount(others.length, 'more change')}`
+    : shortened;
 }
 
 interface ChangeName {
@@ -33,9 +37,9 @@ const builtIn = new Map<string, ChangeName>([
 ]);
 
 /** Describes what a mutator changed in one round of admission. Returns undefined if it changed nothing. */
-export function changeNameOf({ name, kind, changes }: Mutator, round: 0 | 1): ChangeName | undefined {
+export function describeMutation({ name, kind, changes }: Mutator, round: 0 | 1): ChangeName | undefined {
   const [first] = sortReaderChangesFirst(changes[round]);
-  const clause = clauseFor(changes[round]);
+  const clause = summarizeChanges(changes[round]);
   if (!first || !clause) return undefined;
   const usual = kind === 'plugin' ? builtIn.get(name) : undefined;
   if (usual && changes[round].some(({ noun }) => noun === 'mount'))

@@ -3,16 +3,16 @@ import type { ComponentChildren } from 'preact';
 import { arrival, clamp, eased, track } from '../../../clock/motion.ts';
 import { Document } from '../../../shapes/document.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { CallPill, ErrorBox, errorBoxHeight, PassOrFail, Stamp, Station } from '../../kit/basic-shapes.tsx';
 import { POD_BARS } from '../../kit/components.tsx';
 import { At, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { CallPill, PassOrFail, Reason, reasonHeight, Stamp, Station } from '../../kit/things.tsx';
-import { changeNameOf } from './change-names.ts';
+import { describeMutation } from './change-names.ts';
 import { type Facts, FIRST_MUTATOR_STOP, type Mutator } from './facts.ts';
-import type { GrowingLine } from './growing-lines.ts';
-import { ARRIVED, PodSheet } from './pod-sheet.tsx';
-import { RUNNING_HEIGHT, Running } from './running.tsx';
-import { againOf, hasStopped, isOnlyWebhook, toneOf } from './stops.tsx';
+import type { TrackedLine } from './line-history.ts';
+import { ARRIVAL_FRACTION, PodSheet } from './pod-sheet.tsx';
+import { RUNNING_HEIGHT, RunningContainers } from './running.tsx';
+import { hasBlockedPod, isOnlyWebhook, secondRoundMutatorIndex, toneOf } from './stops.tsx';
 
 const STATIONS = 32;
 const CHANGES = 70;
@@ -25,13 +25,13 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   const [left, right] = width === WIDE ? [8, width - 8] : [2, width - 2];
   const xOf = (stop: number): number => slot(stop - 1, count, left, right);
   const stationStops = Array.from({ length: count }, (_, index) => index + 1);
-  const again = xOf(FIRST_MUTATOR_STOP + againOf(facts));
+  const again = xOf(FIRST_MUTATOR_STOP + secondRoundMutatorIndex(facts));
   const way = [16, ...stationStops.map(xOf), ...(hasSecondRound ? [again] : []), width - 18];
-  const x = track(time, way, 0, ARRIVED);
-  const repeater = mutators[againOf(facts)];
+  const x = track(time, way, 0, ARRIVAL_FRACTION);
+  const repeater = mutators[secondRoundMutatorIndex(facts)];
   const hasOutcome = facts.running !== undefined || failsLater;
-  const outcomeRoom = hasOutcome ? RUNNING_HEIGHT * eased(progress('Done'), 0, ARRIVED) : 0;
-  const refused = mutators.findIndex(hasStopped);
+  const outcomeRoom = hasOutcome ? RUNNING_HEIGHT * eased(progress('Done'), 0, ARRIVAL_FRACTION) : 0;
+  const refused = mutators.findIndex(hasBlockedPod);
   const end = hasSecondRound ? count + 1 : FIRST_MUTATOR_STOP + refused;
   const rejected = eased(
     rejection !== undefined ? arrival(time, end) : invalid ? progress('Done') : 0,
@@ -39,7 +39,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
     1,
   );
   const reason = rejection ?? invalid ?? '';
-  const authorOf = ({ author }: GrowingLine): string =>
+  const authorOf = ({ author }: TrackedLine): string =>
     mutators.some((each) => each.name === author && isOnlyWebhook(each, facts)) ? 'your webhook' : author;
   const titleOf = (mutator: Mutator): string =>
     isOnlyWebhook(mutator, facts) ? 'your webhook' : mutator.name;
@@ -57,7 +57,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       />
       {stationStops.map((stop) => {
         const mutator = mutators[stop - FIRST_MUTATOR_STOP];
-        const isRefusing = mutator && hasStopped(mutator) && arrival(time, stop) > ARRIVED;
+        const isRefusing = mutator && hasBlockedPod(mutator) && arrival(time, stop) > ARRIVAL_FRACTION;
         const tone = isRefusing ? 'bad' : mutator ? toneOf(mutator) : 'quiet';
         return (
           <g key={stop}>
@@ -73,7 +73,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             </At>
             <At spot={[xOf(stop), CHANGES]} opacity={eased(arrival(time, stop), 0.6, 0.9)}>
               <Text tone={tone} width={(right - left) / count} isBold>
-                {mutator ? (changeNameOf(mutator, 0)?.word ?? 'nothing') : 'blanks'}
+                {mutator ? (describeMutation(mutator, 0)?.word ?? 'nothing') : 'blanks'}
               </Text>
             </At>
           </g>
@@ -86,17 +86,17 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         ]}
         tone="reader"
         width={4}
-        drawn={eased(progress('Round 2'), 0, ARRIVED)}
+        drawn={eased(progress('Round 2'), 0, ARRIVAL_FRACTION)}
         hasArrow
       />
       <At spot={[(again + xOf(count)) / 2, WAY - 11]} opacity={eased(progress('Round 2'), 0.6, 0.9)}>
-        <Text tone="reader">{`round 2: ${(repeater && changeNameOf(repeater, 1)?.word) ?? 'nothing'}`}</Text>
+        <Text tone="reader">{`round 2: ${(repeater && describeMutation(repeater, 1)?.word) ?? 'nothing'}`}</Text>
       </At>
       <At spot={[x, WAY + 13]} scale={0.56}>
         <Document bars={POD_BARS} />
       </At>
       <At spot={[width - 34, WAY - 10]} scale={0.8}>
-        <PassOrFail isGood={!invalid && !failsLater} shown={eased(progress('Done'), ARRIVED, 1)} />
+        <PassOrFail isGood={!invalid && !failsLater} shown={eased(progress('Done'), ARRIVAL_FRACTION, 1)} />
       </At>
       <At spot={[10, SHEET]}>
         <PodSheet
@@ -105,7 +105,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
           time={time}
           width={width - 18}
           height={HEIGHT - SHEET - 8 - outcomeRoom}
-          covered={rejected > 0 ? reasonHeight(reason, width - 36) + 4 : 0}
+          covered={rejected > 0 ? errorBoxHeight(reason, width - 36) + 4 : 0}
           reason={rejected > 0 ? reason : ''}
           hasBars={width === WIDE}
           authorOf={authorOf}
@@ -113,7 +113,11 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       </At>
       {hasOutcome && (
         <At spot={[20, HEIGHT - RUNNING_HEIGHT / 2]}>
-          <Running running={facts.running} width={width - 28} shown={eased(progress('Done'), ARRIVED, 1)} />
+          <RunningContainers
+            running={facts.running}
+            width={width - 28}
+            shown={eased(progress('Done'), ARRIVAL_FRACTION, 1)}
+          />
         </At>
       )}
       <At spot={[clamp(x - 92, 80, width - 100), WAY]}>
@@ -125,7 +129,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
         </Stamp>
       </At>
       <At spot={[width / 2, HEIGHT - 14]} opacity={rejected}>
-        <Reason width={width - 36}>{reason}</Reason>
+        <ErrorBox width={width - 36}>{reason}</ErrorBox>
       </At>
     </>
   );

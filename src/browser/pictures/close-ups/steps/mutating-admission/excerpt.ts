@@ -1,8 +1,8 @@
 /** Picks the lines of the Pod's YAML to show at a stop, along with their parent lines for context. */
-import { type GrowingLine, linesAt } from './growing-lines.ts';
+import { linesAt, type TrackedLine } from './line-history.ts';
 
-export interface Row {
-  readonly line: GrowingLine;
+export interface ExcerptLine {
+  readonly line: TrackedLine;
   /** Whether the stop is about this line. Other rows are parents that give context. */
   readonly isFocus: boolean;
   /** Whether the line after this one is left out. */
@@ -13,12 +13,12 @@ export interface Row {
  * Returns a line's indentation. A leading dash subtracts half a level, so that a list item's first line is
  * the parent of its other fields.
  */
-const depthOf = ({ text }: GrowingLine): number => text.search(/[^ -]/) - (/^ *- /.test(text) ? 1 : 0);
+const depthOf = ({ text }: TrackedLine): number => text.search(/[^ -]/) - (/^ *- /.test(text) ? 1 : 0);
 
 const wordsIn = (text: string): string[] => text.match(/\w+/g) ?? [];
 
 /** The position of a line, and of each line above it that it's nested in. */
-function withParents(lines: readonly GrowingLine[], index: number): number[] {
+function withParents(lines: readonly TrackedLine[], index: number): number[] {
   const line = lines[index];
   const parent = line ? lines.findLastIndex((each, at) => at < index && depthOf(each) < depthOf(line)) : -1;
   return parent < 0 ? [index] : [...withParents(lines, parent), index];
@@ -29,7 +29,7 @@ function withParents(lines: readonly GrowingLine[], index: number): number[] {
  * @param skipped how many outer parents to leave out. The nearest one always stays.
  */
 function selectFittingLines(
-  lines: readonly GrowingLine[],
+  lines: readonly TrackedLine[],
   ranked: readonly number[],
   room: number,
   skipped: number,
@@ -50,7 +50,12 @@ function selectFittingLines(
  * @param room how many rows fit
  * @param reason why the Pod is rejected. The reader's lines that it mentions have priority.
  */
-export function excerptAt(all: readonly GrowingLine[], stop: number, room: number, reason: string): Row[] {
+export function selectExcerpt(
+  all: readonly TrackedLine[],
+  stop: number,
+  room: number,
+  reason: string,
+): ExcerptLine[] {
   const present = new Set(linesAt(all, stop));
   const lines = all.filter((line) => present.has(line) || line.removed === stop);
   const changed = lines.filter(({ added, removed }) => added === stop || removed === stop);
@@ -59,7 +64,7 @@ export function excerptAt(all: readonly GrowingLine[], stop: number, room: numbe
     changed.length > 0 ? changed : [...evidence, ...lines.filter(({ tone }) => tone === 'reader')];
   const mentioned = new Set(wordsIn(reason));
   const spec = lines.findIndex(({ text }) => text === 'spec:');
-  const rank = (line: GrowingLine): number => {
+  const rank = (line: TrackedLine): number => {
     const { tokenOf, text, tone } = line;
     if (text.endsWith(':')) return 3;
     if (tone !== 'reader') return tokenOf ? 1 : 2;
@@ -74,7 +79,7 @@ export function excerptAt(all: readonly GrowingLine[], stop: number, room: numbe
   const choices = [0, 1, 2].map((skipped) => selectFittingLines(lines, ranked, room, skipped));
   const shown =
     choices.find((each) => readerLines.every((line) => each.has(lines.indexOf(line)))) ?? choices[0];
-  const isFocus = (line: GrowingLine): boolean =>
+  const isFocus = (line: TrackedLine): boolean =>
     wanted.includes(line) ||
     (changed.length === 0 && line.added > 0 && wanted.some(({ added }) => added === line.added));
   return lines.flatMap((line, at) =>

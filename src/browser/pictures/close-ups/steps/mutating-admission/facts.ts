@@ -7,13 +7,13 @@ import {
   pluginOrder,
 } from '../../../../../engine/apiserver/admission/order.ts';
 import { linesOf } from '../../../../../explain/questions/lines.ts';
-import { podFailureOf } from '../../../../../explain/questions/pod-failure.ts';
+import { findPodFailure } from '../../../../../explain/questions/pod-failure.ts';
 import { containerStatusesOf } from '../../../../../explain/questions/pod-state.ts';
-import { createRequestOf } from '../../../../../explain/questions/requests.ts';
+import { podCreationEventsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import { changesIn, type PodChange } from '../admission/changes.ts';
-import { type GrowingLine, growingLines, TOKEN_PATH } from './growing-lines.ts';
+import { buildLineHistory, TOKEN_PATH, type TrackedLine } from './line-history.ts';
 
 /** The plugins that change an ordinary Pod. Others are drawn when they change or reject it. */
 const usualPlugins = ['ServiceAccount', 'Priority', 'DefaultTolerationSeconds'] as const;
@@ -35,7 +35,7 @@ export interface Facts {
   readonly mutators: readonly Mutator[];
   /** Whether to draw a second round of admission (reinvocation). False if nothing happened in it. */
   readonly hasSecondRound: boolean;
-  readonly lines: readonly GrowingLine[];
+  readonly lines: readonly TrackedLine[];
   readonly sender: 'kubectl' | 'a controller';
   readonly containers: readonly { readonly name: string; readonly hasToken: boolean }[];
   /** The error message, if mutating admission rejected the Pod. */
@@ -64,7 +64,7 @@ const kinds = [
 type Call = TraceEvent<(typeof kinds)[number]>;
 
 export function read(run: Run, pod: string): Facts | undefined {
-  const request = createRequestOf(run, pod);
+  const request = podCreationEventsOf(run, pod);
   const validated = request.findIndex(({ kind }) => kind === 'object.validated');
   const events = validated < 0 ? request : request.slice(0, validated);
   const calls = ofKind(events, ...kinds);
@@ -115,12 +115,12 @@ export function read(run: Run, pod: string): Facts | undefined {
 
   const { containers = [], volumes } = (versions.at(-1)?.object as Partial<Pod> | undefined)?.spec ?? {};
   const { message = '' } = ofKind(request, 'response.sent')[0]?.data ?? {};
-  const failure = podFailureOf(run);
+  const failure = findPodFailure(run);
   return {
     pod: nameOf(pod),
     mutators,
     hasSecondRound: calls.some(({ id, kind }) => id > secondRound && kind !== 'admission.passed'),
-    lines: growingLines(versions, stopOf),
+    lines: buildLineHistory(versions, stopOf),
     sender: versions[0]?.author.role === 'controller' ? 'a controller' : 'kubectl',
     containers: containers.map(({ name, volumeMounts = [] }) => ({
       name,

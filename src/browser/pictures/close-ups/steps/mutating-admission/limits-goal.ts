@@ -3,15 +3,15 @@ import type { Container, Pod } from '#engine';
 import { deepEqual } from '../../../../../engine/api/object.ts';
 import type { Admission } from '../../../../../explain/questions/admission.ts';
 import {
+  type AdmissionsByTitle,
   type BookObjects,
   DAY_PODS,
   type Judgment,
-  judged,
-  type Requests,
+  judgeGoal,
 } from '../admission/book-objects.ts';
 
-export const LIMIT = '128Mi';
-export const day: BookObjects = { titles: DAY_PODS, digests: ['2fd611c8', '56d5310a'] };
+export const MEMORY_LIMIT = '128Mi';
+export const limitsGoalPods: BookObjects = { titles: DAY_PODS, digests: ['2fd611c8', '56d5310a'] };
 
 function containersOf(pod: unknown): Container[] {
   const { initContainers, containers } = (pod as Partial<Pod> | undefined)?.spec ?? {};
@@ -21,9 +21,9 @@ function containersOf(pod: unknown): Container[] {
 const limitsOf = (pod: unknown, name: string) =>
   containersOf(pod).find((each) => each?.name === name)?.resources?.limits;
 
-export function judgeLimits(requests: Requests): Judgment {
+export function judgeLimits(requests: AdmissionsByTitle): Judgment {
   const isTrying = limitsOf(requests.get('Pod plain')?.object, 'web')?.['memory'] !== undefined;
-  return judged(requests, day, isTrying, findMistake);
+  return judgeGoal(requests, limitsGoalPods, isTrying, findMistake);
 }
 
 function findMistake({ sent, object, isAccepted, namespace }: Admission, title: string): string | undefined {
@@ -31,10 +31,11 @@ function findMistake({ sent, object, isAccepted, namespace }: Admission, title: 
   // Accept Pods in kube-system with or without the limit, because a careful webhook skips that namespace.
   if (namespace === 'kube-system') return undefined;
   const wrong = containersOf(sent).find(
-    ({ name, resources }) => !deepEqual(limitsOf(object, name), { memory: LIMIT, ...resources?.limits }),
+    ({ name, resources }) =>
+      !deepEqual(limitsOf(object, name), { memory: MEMORY_LIMIT, ...resources?.limits }),
   );
   if (!wrong) return undefined;
   return wrong.resources?.limits
     ? `${title} had its own limits. Keep them.`
-    : `In ${title}, the container ${wrong.name} should have one limit: ${LIMIT} of memory.`;
+    : `In ${title}, the container ${wrong.name} should have one limit: ${MEMORY_LIMIT} of memory.`;
 }

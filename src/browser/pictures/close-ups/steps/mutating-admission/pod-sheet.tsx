@@ -2,20 +2,20 @@
  * Draws the Pod's YAML in step 7: a minimap of all lines, next to the lines that the current stop is about.
  */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import { arrival, eased } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
+import { Box, Sheet } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, Sheet } from '../../kit/things.tsx';
-import { excerptAt, type Row } from './excerpt.ts';
-import { type GrowingLine, linesAt } from './growing-lines.ts';
+import { type ExcerptLine, selectExcerpt } from './excerpt.ts';
+import { linesAt, type TrackedLine } from './line-history.ts';
 
 /**
  * The fraction of a stop's animation in which the Pod moves to the next plugin. New lines appear afterward.
  */
-export const ARRIVED = 0.4;
+export const ARRIVAL_FRACTION = 0.4;
 
 const HEADER = 28;
 const PITCH = 19;
@@ -25,7 +25,7 @@ const LINES_THAT_FIT = 64;
 
 interface Props {
   readonly name: string;
-  readonly lines: readonly GrowingLine[];
+  readonly lines: readonly TrackedLine[];
   readonly time: number;
   readonly width: number;
   readonly height: number;
@@ -33,17 +33,17 @@ interface Props {
   readonly reason: string;
   readonly covered: number;
   readonly hasBars: boolean;
-  authorOf(line: GrowingLine): string;
+  authorOf(line: TrackedLine): string;
 }
 
 /** Draws the sheet, with its top left corner at the origin. */
 export function PodSheet(props: Props): ComponentChildren {
   const { name, lines, time, width, height, reason, covered, hasBars, authorOf } = props;
-  const stop = Math.floor(time + 1 - ARRIVED);
-  const written = eased(arrival(time, stop), ARRIVED, 0.8);
-  const rows = excerptAt(lines, stop, Math.floor((height - covered - HEADER - 4) / PITCH), reason);
+  const stop = Math.floor(time + 1 - ARRIVAL_FRACTION);
+  const written = eased(arrival(time, stop), ARRIVAL_FRACTION, 0.8);
+  const rows = selectExcerpt(lines, stop, Math.floor((height - covered - HEADER - 4) / PITCH), reason);
   const left = hasBars ? BARS_WIDTH + 18 : 6;
-  const authorAt = (row: Row | undefined): string | undefined =>
+  const authorAt = (row: ExcerptLine | undefined): string | undefined =>
     row?.isFocus ? (row.line.removed === stop ? 'deleted' : authorOf(row.line)) : undefined;
   // An author is named once, on the first of their lines that leaves room for it.
   const labeled = new Set<string>();
@@ -51,7 +51,7 @@ export function PodSheet(props: Props): ComponentChildren {
     <>
       <Sheet width={width} height={height} />
       <Text x={10} y={15} anchor="start" color="var(--ink)" width={width - 30} isBold>
-        {`Pod ${name}, ${counted(linesAt(lines, stop).length, 'line')}`}
+        {`Pod ${name}, ${formatCount(linesAt(lines, stop).length, 'line')}`}
       </Text>
       {hasBars && (
         <At spot={[10, HEADER + 2]}>
@@ -82,7 +82,7 @@ export function PodSheet(props: Props): ComponentChildren {
 }
 
 interface RowProps {
-  readonly row: Row;
+  readonly row: ExcerptLine;
   readonly label: string | undefined;
   readonly width: number;
   /** The progress of a new line's fade-in, from 0 to 1. */
@@ -112,7 +112,7 @@ function ExcerptRow({ row, label, width, written, isDeleted }: RowProps): Compon
   );
 }
 
-function Minimap({ lines, height }: { lines: readonly GrowingLine[]; height: number }): ComponentChildren {
+function Minimap({ lines, height }: { lines: readonly TrackedLine[]; height: number }): ComponentChildren {
   const pitch = height / Math.max(LINES_THAT_FIT, lines.length);
   const letter = BARS_WIDTH / 40;
   return [...new Set(lines.map(({ tone }) => tone))].map((tone) => {

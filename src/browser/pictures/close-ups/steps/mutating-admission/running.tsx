@@ -18,7 +18,7 @@ interface Props {
 }
 
 /** Draws the row of processes. The middle of its left edge is the origin. */
-export function Running({ running, width, shown }: Props): ComponentChildren {
+export function RunningContainers({ running, width, shown }: Props): ComponentChildren {
   const lead = running ? `Later, ${running.node} runs` : 'Later, nothing runs.';
   const left = Math.min(widthOf(lead), width / 2) + 14;
   const { images = [] } = running ?? {};

@@ -2,9 +2,9 @@
 import { flagSwitch } from '../../places/command.ts';
 import { lines, oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
-import { mapped, type Place, type Places } from '../../places/place.ts';
+import { mapPlace, type Place, type Places } from '../../places/place.ts';
 
-const command = mapped(
+const command = mapPlace(
   oneOf({
     on: "cluster.kubectl('run nginx --image nginx')",
     off: "cluster.run('nginx', { image: 'nginx' }, {\n  automountServiceAccountToken: false,\n})",
@@ -14,13 +14,13 @@ const command = mapped(
 );
 
 /** Turns automount off with `--overrides`. It's the fallback for a `kubectl run` with additional flags. */
-const overrides = mapped(
+const overrides = mapPlace(
   flagSwitch('run nginx', `--overrides '{"spec":{"automountServiceAccountToken":false}}'`),
   (isThere) => !isThere,
   (isOn) => !isOn,
 );
 
-const reinvokes = mapped(
+const reinvokes = mapPlace(
   literal('reinvocationPolicy: '),
   (policy) => policy === 'IfNeeded',
   (isOn) => (isOn ? 'IfNeeded' : 'Never'),
@@ -29,7 +29,7 @@ const reinvokes = mapped(
 /** The settings that this step shares with the workbench. */
 export const webhookSettings: Places = {
   disabled: literal('disabled: '),
-  reinvokes: { ...reinvokes, file: 'webhook.ts', older: reinvokes },
+  reinvokes: { ...reinvokes, file: 'webhook.ts', legacyPlace: reinvokes },
 };
 
 /** A switch for some lines in the webhook, below the one that adds the label. */
@@ -54,5 +54,5 @@ export const settings: Places = {
   addsCache: inWebhook("spec.containers.push({ name: 'cache', image: 'redis' });"),
   automount: { find: (text) => command.find(text) ?? overrides.find(text) },
   ...webhookSettings,
-  reinvokes: { ...unmarkedReinvokes, file: 'webhook.ts', older: unmarkedReinvokes },
+  reinvokes: { ...unmarkedReinvokes, file: 'webhook.ts', legacyPlace: unmarkedReinvokes },
 };

@@ -1,19 +1,20 @@
 /** Step 7's stops: one for each plugin and webhook of the run. */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { changeNameOf, clauseFor } from './change-names.ts';
+import { describeMutation, summarizeChanges } from './change-names.ts';
 import { type Facts, FIRST_MUTATOR_STOP, hasEmptyMount, type Mutator } from './facts.ts';
-import { linesAt } from './growing-lines.ts';
+import { linesAt } from './line-history.ts';
 
 const shortNames: Readonly<Record<string, string>> = {
   ServiceAccount: 'Token',
   DefaultTolerationSeconds: 'Tolerations',
 };
 
-export const hasStopped = ({ outcome }: Mutator): boolean => outcome === 'rejected' || outcome === 'failed';
+export const hasBlockedPod = ({ outcome }: Mutator): boolean =>
+  outcome === 'rejected' || outcome === 'failed';
 export const toneOf = ({ kind }: Mutator): Tone => (kind === 'plugin' ? 'server' : 'reader');
 
 /** Whether a mutator is the run's only webhook, in which case it's called "your webhook". */
@@ -24,7 +25,7 @@ const titleOf = (mutator: Mutator, facts: Facts): string =>
   isOnlyWebhook(mutator, facts) ? 'Your webhook' : mutator.name;
 
 /** Returns the index of the first mutator that writes in round 2, or else 0. That round is drawn there. */
-export const againOf = ({ mutators }: Facts): number =>
+export const secondRoundMutatorIndex = ({ mutators }: Facts): number =>
   Math.max(
     0,
     mutators.findIndex(({ written }) => written[1] > 0),
@@ -35,8 +36,8 @@ export function stops(facts: Facts): Stop[] {
   const changesAt = (stop: number): string[] =>
     lines.filter(({ added, removed }) => added === stop || removed === stop).map(({ text }) => text);
   const [sent, last] = [linesAt(lines, 0).length, FIRST_MUTATOR_STOP + mutators.length];
-  const again = mutators[againOf(facts)];
-  const stopper = mutators.find(hasStopped);
+  const again = mutators[secondRoundMutatorIndex(facts)];
+  const stopper = mutators.find(hasBlockedPod);
   const secondRound: Stop = {
     name: 'Round 2',
     caption: stopper ? (
@@ -44,7 +45,7 @@ export function stops(facts: Facts): Stop[] {
     ) : again?.written[1] ? (
       <>
         The plugins run again. <Name tone={toneOf(again)}>{titleOf(again, facts)}</Name>{' '}
-        {changeNameOf(again, 1)?.clause}.
+        {describeMutation(again, 1)?.clause}.
       </>
     ) : (
       'The Pod changed, so the plugins run again. They add nothing.'
@@ -57,7 +58,7 @@ export function stops(facts: Facts): Stop[] {
       name: 'Sent',
       caption: (
         <>
-          <Name tone="kubectl">{sender}</Name> sends {counted(sent, 'line')}.
+          <Name tone="kubectl">{sender}</Name> sends {formatCount(sent, 'line')}.
         </>
       ),
       shows: changesAt(0),
@@ -92,7 +93,7 @@ function describeDefaults(lines: readonly string[]): string {
   const values = lines.filter((line) => !line.endsWith(':'));
   const defaults = values.filter((line) => !line.startsWith('  namespace:'));
   const namespace = defaults.length < values.length ? 'the namespace and ' : '';
-  return `The API server fills in ${namespace}${counted(defaults.length, 'default')}.`;
+  return `The API server fills in ${namespace}${formatCount(defaults.length, 'default')}.`;
 }
 
 /** The longest description of the webhook's effect that leaves room for a sentence about the token. */
@@ -126,7 +127,8 @@ function describeResult(facts: Facts, last: number): ComponentChildren {
 }
 
 const describeEffect = ({ outcome, changes }: Mutator): string =>
-  clauseFor(changes.flat()) ?? (outcome === 'ignored' ? 'failed, and was ignored' : 'returned no changes');
+  summarizeChanges(changes.flat()) ??
+  (outcome === 'ignored' ? 'failed, and was ignored' : 'returned no changes');
 
 function describeToken({ lines, mutators }: Facts, last: number): ComponentChildren {
   const mount = linesAt(lines, last).find(({ tokenOf }) => tokenOf);
@@ -143,7 +145,7 @@ function describeToken({ lines, mutators }: Facts, last: number): ComponentChild
 
 function describeMutator(mutator: Mutator, facts: Facts): ComponentChildren {
   const effect = {
-    changed: changeNameOf(mutator, 0)?.clause ?? 'changes nothing',
+    changed: describeMutation(mutator, 0)?.clause ?? 'changes nothing',
     unchanged: 'changes nothing',
     off: 'is switched off',
     rejected: 'rejects the Pod, so it’s never stored',

@@ -4,10 +4,10 @@ import { between, clamp, eased, mix, pulse } from '../../../clock/motion.ts';
 import { Slip } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import { type DrawingProps, HEIGHT } from '../../close-up.ts';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { Box, Tag, Tower } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Tag, Tower } from '../../kit/things.tsx';
-import type { Facts, Snapshot } from './facts.ts';
+import type { Facts, OutageSnapshot } from './facts.ts';
 import { Machine, NodeRecord, RECORD_TOP } from './node.tsx';
 import { Stopwatch } from './stopwatch.tsx';
 
@@ -19,7 +19,7 @@ type ProgressRange = readonly [from: number, to: number];
  */
 const timing: Readonly<
   Record<
-    Snapshot['name'],
+    OutageSnapshot['name'],
     { time: ProgressRange; write?: ProgressRange; record: ProgressRange; machine: ProgressRange }
   >
 > = {
@@ -92,7 +92,7 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
           </At>
         );
       })}
-      <At spot={thrown(roof, target, written, 24)} opacity={written > 0 && written < 1 ? 1 : 0}>
+      <At spot={pointOnArc(roof, target, written, 24)} opacity={written > 0 && written < 1 ? 1 : 0}>
         <Slip tone="scheduler" />
       </At>
     </>

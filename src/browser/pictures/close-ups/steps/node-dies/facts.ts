@@ -7,7 +7,7 @@ import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 import { msOf } from '../pod-status/spans.ts';
 
-export type Failure = 'power' | 'network' | 'kubelet';
+export type NodeFailure = 'power' | 'network' | 'kubelet';
 
 export interface StoredPod {
   /** The Pod's number in the drawing. The failed node's Pods have the lowest, and new Pods the highest. */
@@ -18,7 +18,7 @@ export interface StoredPod {
 
 export interface NodeState {
   readonly name: string;
-  readonly failure: Failure | undefined;
+  readonly failure: NodeFailure | undefined;
   readonly isReady: boolean;
   readonly isTainted: boolean;
   readonly pods: readonly StoredPod[];
@@ -26,7 +26,7 @@ export interface NodeState {
   readonly running: readonly number[];
 }
 
-export interface Snapshot {
+export interface OutageSnapshot {
   readonly name: 'Before' | 'Failure' | 'Taint' | 'Wait' | 'Evict' | 'Replace' | 'Return';
   readonly at: number;
   /** The node that failed, and one other. */
@@ -47,7 +47,7 @@ export interface Facts {
   readonly evictedAt: number | undefined;
   readonly backAt: number | undefined;
   /** One snapshot for each phase that this run reaches, in order. */
-  readonly snapshots: readonly [Snapshot, ...Snapshot[]];
+  readonly snapshots: readonly [OutageSnapshot, ...OutageSnapshot[]];
 }
 
 const UNREACHABLE = 'node.kubernetes.io/unreachable';
@@ -60,7 +60,7 @@ const START_MS = 2_000;
 
 type Fault = TraceEvent<'fault.began' | 'fault.ended'>;
 
-function failureOf({ data }: Fault, node: string): Failure | undefined {
+function failureOf({ data }: Fault, node: string): NodeFailure | undefined {
   if ('node' in data) return data.node === node ? 'network' : undefined;
   if (!('component' in data)) return undefined;
   if (data.component === node) return 'power';
@@ -106,7 +106,9 @@ export function read(run: Run, node: string): Facts | undefined {
   const backAt = since(ofKind(later, 'fault.ended').find((each) => failureOf(each, node)));
   const getCommands = ofKind(later, 'command.started').filter(({ data }) => / get /.test(data.line));
 
-  const times: [Snapshot['name'], number][] = [['Failure', Math.min(SILENCE_MS, (backAt ?? Infinity) / 2)]];
+  const times: [OutageSnapshot['name'], number][] = [
+    ['Failure', Math.min(SILENCE_MS, (backAt ?? Infinity) / 2)],
+  ];
   if (taintedAt !== undefined) {
     const until = Math.min(evictedAt ?? Infinity, backAt ?? Infinity);
     // The wait is shown at the time when the program ran `kubectl get`, if that was during it.
@@ -146,7 +148,7 @@ function createSnapshotReader(
   whole: Run,
   failed: string,
   fault: Fault,
-): (name: Snapshot['name'], at: number) => Snapshot {
+): (name: OutageSnapshot['name'], at: number) => OutageSnapshot {
   const [before, after] = [objectsOf<Pod>(whole, 'Pod', fault.id), objectsOf<Pod>(whole, 'Pod')];
   const oldUids = new Set(before.map(({ metadata }) => metadata.uid));
   const isOnFailed = ({ spec }: Pod): number => Number(spec.nodeName === failed);
@@ -198,10 +200,10 @@ function createSnapshotReader(
   };
 }
 
-export const lastIn = ({ snapshots }: Facts): Snapshot => snapshots.at(-1) ?? snapshots[0];
+export const lastSnapshotOf = ({ snapshots }: Facts): OutageSnapshot => snapshots.at(-1) ?? snapshots[0];
 
 /** Formats a duration as minutes and seconds, such as `5:55`. */
-export function clock(ms: number): string {
+export function formatMinutesAndSeconds(ms: number): string {
   const seconds = Math.max(0, Math.round(ms / 1000));
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
 }

@@ -5,9 +5,9 @@ import { Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { Process } from '../../../shapes/process.tsx';
 import { rounded } from '../../../shapes/projection.ts';
-import { At, slot, thrown, Wire } from '../../kit/place.tsx';
+import { Box, PassOrFail, Tag, Tower } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Tag, Tower } from '../../kit/things.tsx';
 import type { NodeState } from './facts.ts';
 
 const PODS_MAX = 2;
@@ -174,7 +174,7 @@ export function Machine({ from, to, share, width, beat }: NodeProps & { beat: nu
         </>
       )}
       <At
-        spot={thrown([x, roof], [x, isCut ? CUT_Y + 9 : RECORD_BOTTOM], beat)}
+        spot={pointOnArc([x, roof], [x, isCut ? CUT_Y + 9 : RECORD_BOTTOM], beat)}
         scale={isAsleep ? 0 : Math.min(1.2, 6 * pulse(beat))}
       >
         <path data-tone="kubelet" d={HEART} fill="var(--solid)" stroke="var(--wash)" stroke-width="1.5" />

@@ -1,7 +1,7 @@
 /** Step 28's controls write the fault, the wait after it, and the repair. */
 import { lines, oneOf } from '../../places/lines.ts';
 import { literal } from '../../places/literal.ts';
-import { mapped, type Places, type Setting } from '../../places/place.ts';
+import { mapPlace, type Places, type Setting } from '../../places/place.ts';
 
 function parseSeconds(duration: Setting): number | undefined {
   const [whole, minutes = 0, seconds = 0] = /^(?:([\d.]+)m)?(?:([\d.]+)s)?$/.exec(`${duration}`) ?? [];
@@ -19,7 +19,7 @@ export const settings: Places = {
     network: "{ node: 'node-1' }",
     kubelet: "{ component: 'kubelet/node-1' }",
   }),
-  downSeconds: mapped(
+  downSeconds: mapPlace(
     literal('cluster.sleep(', { below: FAULT, above: 'setFaults([])' }),
     parseSeconds,
     formatDuration,

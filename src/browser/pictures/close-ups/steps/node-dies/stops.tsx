@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { clock, type Facts, type Snapshot } from './facts.ts';
+import { type Facts, formatMinutesAndSeconds, type OutageSnapshot } from './facts.ts';
 
 export const stops = (facts: Facts): Stop[] =>
   facts.snapshots.map((snapshot) => ({
@@ -14,12 +14,12 @@ export const stops = (facts: Facts): Stop[] =>
 
 const describePending = (count: number, at: number): string =>
   count === 1
-    ? `A replacement is created after ${clock(at)}, but it stays Pending.`
-    : `${count} replacements are created after ${clock(at)}, but they stay Pending.`;
+    ? `A replacement is created after ${formatMinutesAndSeconds(at)}, but it stays Pending.`
+    : `${count} replacements are created after ${formatMinutesAndSeconds(at)}, but they stay Pending.`;
 
 function describeSnapshot(
   { tolerationSeconds, taintedAt, evictedAt, snapshots }: Facts,
-  snapshot: Snapshot,
+  snapshot: OutageSnapshot,
 ): ComponentChildren {
   const { name, pods, running, failure } = snapshot.nodes[0];
   const known = snapshots[0].nodes.flatMap((node) => node.pods).map(({ number }) => number);
@@ -44,20 +44,20 @@ function describeSnapshot(
     case 'Wait':
       if (pods.length === 0) return `The API server lists no Pods on ${name}.`;
       if (isLast && tolerationSeconds !== undefined)
-        return `${name} is NotReady, but the run ends within its Pod’s toleration of ${clock(1000 * tolerationSeconds)}.`;
+        return `${name} is NotReady, but the run ends within its Pod’s toleration of ${formatMinutesAndSeconds(1000 * tolerationSeconds)}.`;
       return tolerationSeconds === undefined
         ? 'Its Pod tolerates the taint forever.'
-        : `Its Pod tolerates the taint for ${tolerationSeconds}\u00a0seconds (${clock(1000 * tolerationSeconds)}).`;
+        : `Its Pod tolerates the taint for ${tolerationSeconds}\u00a0seconds (${formatMinutesAndSeconds(1000 * tolerationSeconds)}).`;
     case 'Evict':
       return 'Time’s up, so a controller deletes the Pod.';
     case 'Replace':
       if (snapshot.pending.length > 0) return describePending(snapshot.pending.length, evictedAt ?? 0);
       if (snapshot.nodes.every((node) => node.pods.every(({ number }) => known.includes(number))))
         return 'No new Pod takes the old one’s place.';
-      if (!failure) return `A replacement starts after ${clock(evictedAt ?? 0)}.`;
+      if (!failure) return `A replacement starts after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
       return running.length > 0
-        ? `The Pod runs, but its kubelet can’t report. It’s replaced after ${clock(evictedAt ?? 0)}.`
-        : `${name}’s dead kubelet can’t update the Pod. It’s only replaced after ${clock(evictedAt ?? 0)}.`;
+        ? `The Pod runs, but its kubelet can’t report. It’s replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`
+        : `${name}’s dead kubelet can’t update the Pod. It’s only replaced after ${formatMinutesAndSeconds(evictedAt ?? 0)}.`;
     case 'Return':
       if (evictedAt !== undefined)
         return `${name} is back after the eviction. Only now can its kubelet remove the old Pod.`;

@@ -4,12 +4,12 @@
  */
 import type { ComponentChildren } from 'preact';
 import { clamp } from '../../../clock/motion.ts';
-import { Line, repeated } from '../../../shapes/block.tsx';
+import { Line, repeatPath } from '../../../shapes/block.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { clock, type Facts, lastIn } from './facts.ts';
+import { type Facts, formatMinutesAndSeconds, lastSnapshotOf } from './facts.ts';
 
 const MINUTES = 7;
 const RADIUS = 46;
@@ -22,7 +22,7 @@ export function Stopwatch({ facts, now }: { facts: Facts; now: number }): Compon
     backAt = Infinity,
     tolerationSeconds = Infinity,
   } = facts;
-  const turn = Math.max(MINUTES * 60_000, lastIn(facts).at);
+  const turn = Math.max(MINUTES * 60_000, lastSnapshotOf(facts).at);
   const waits: [name: string, tone: Tone, from: number, to: number][] = [
     ['unnoticed', 'bad', 0, Math.min(taintedAt, backAt)],
     ['tolerated', 'scheduler', taintedAt, Math.min(evictedAt, backAt)],
@@ -64,17 +64,20 @@ export function Stopwatch({ facts, now }: { facts: Facts; now: number }): Compon
                 stroke-width={BAND}
                 stroke-dasharray={`${lengthOf(passed)} 999`}
               />
-              <Text y={RADIUS + 18 + 17 * index} tone={tone}>{`${name} ${clock(passed)}`}</Text>
+              <Text
+                y={RADIUS + 18 + 17 * index}
+                tone={tone}
+              >{`${name} ${formatMinutesAndSeconds(passed)}`}</Text>
             </g>
           )
         );
       })}
-      <Line d={repeated(MINUTES, minute)} color="var(--ink-soft)" width={2} />
+      <Line d={repeatPath(MINUTES, minute)} color="var(--ink-soft)" width={2} />
       <At turn={(360 * Math.max(0, now)) / turn}>
         <Line d={`M0-27V${2 - RADIUS}`} color="var(--ink)" width={3} />
       </At>
       <Text size={20} color="var(--ink)" isBold>
-        {clock(now)}
+        {formatMinutesAndSeconds(now)}
       </Text>
     </>
   );

@@ -18,7 +18,7 @@ export interface Backdrop {
   readonly containers: readonly string[];
 }
 
-export function backdropOf(run: Run, pod: string): Backdrop {
+export function readBackdrop(run: Run, pod: string): Backdrop {
   const spec = (writesOf(run, pod).at(-1)?.data.value as Pod | undefined)?.spec;
   const { nodeName = '', containers = [], initContainers = [] } = spec ?? {};
   return {

@@ -5,7 +5,7 @@ import { writesOf } from '../../../../../explain/questions/versions.ts';
 /**
  * Cuts the run off just before the last Pod with this name is deleted. Returns `run` itself if it never is.
  */
-export function untilDeleted(run: Run, pod: string): Run {
+export function truncateAtDeletion(run: Run, pod: string): Run {
   const writes = writesOf(run, pod);
   const deleted =
     writes
@@ -14,7 +14,7 @@ export function untilDeleted(run: Run, pod: string): Run {
   return deleted ? { ...run, events: run.events.slice(0, deleted.id - 1) } : run;
 }
 
-export const wasDeleted = (run: Run, pod: string): boolean => untilDeleted(run, pod) !== run;
+export const wasDeleted = (run: Run, pod: string): boolean => truncateAtDeletion(run, pod) !== run;
 
 /** The event in which the last Pod with this name leaves etcd. */
 export const removalOf = (run: Run, pod: string): { readonly id: number } | undefined =>

@@ -59,20 +59,20 @@ export const seatAt = (seat: number, trays: number): Point => [
 ];
 
 /** The pan and zoom of a step's view of the node. It's fixed, so the browser only repaints what changes. */
-export interface Camera {
+export interface NodeCamera {
   /** Where the node's left corner is in the drawing. */
   readonly origin: Spot;
   readonly zoom: number;
 }
 
 /** Picks a step's camera, or another part of its layout, for the drawing's size. */
-export const forSize = <Layout>(
+export const pickForSize = <Layout>(
   { width, height }: { readonly width: number; readonly height: number },
   layouts: Readonly<Record<'tall' | 'wide' | 'narrow', Layout>>,
 ): Layout => layouts[height === TALL ? 'tall' : width === WIDE ? 'wide' : 'narrow'];
 
 /** Projects a 3D point on the node into the drawing. `dx` and `dy` are screen offsets, before the zoom. */
-export function seen({ origin, zoom }: Camera, point: Point, dx = 0, dy = 0): Spot {
+export function toScreen({ origin, zoom }: NodeCamera, point: Point, dx = 0, dy = 0): Spot {
   const [x, y] = project(point);
   return [origin[0] + (x + dx) * zoom, origin[1] + (y + dy) * zoom];
 }

@@ -5,16 +5,16 @@ import { Fade, Line } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
 import type { Backdrop } from './backdrop.ts';
-import { type Camera, GEAR, KUBELET_ROOF, seen } from './floor-plan.ts';
+import { GEAR, KUBELET_ROOF, type NodeCamera, toScreen } from './floor-plan.ts';
 
 /** The gap between a label or panel and the drawing's edge. */
 export const EDGE = 6;
 
 /** A thin line from a label, which ends with a dot on the part that the label names. */
-export function Leader({ way, tone }: { way: readonly Spot[]; tone: Tone }): ComponentChildren {
+export function LeaderLine({ way, tone }: { way: readonly Spot[]; tone: Tone }): ComponentChildren {
   const spots = way.map((spot) => spot.map((value) => rounded(value)));
   const [x, y] = spots.at(-1) ?? [];
   return (
@@ -79,7 +79,7 @@ export const Label = memo<LabelProps>((props) => {
   return (
     <Fade to={opacity}>
       {to && (
-        <Leader
+        <LeaderLine
           way={[[clamp(to[0], left + 8, left + width - 8), clamp(to[1], top + 8, top + height - 8)], to]}
           tone={tone}
         />
@@ -106,16 +106,16 @@ interface LeftOutProps extends Pick<LabelProps, 'at' | 'anchor'> {
 }
 
 /** Says which of the Pod's containers the picture leaves out. */
-export function LeftOut({ backdrop, drawn, ...place }: LeftOutProps): ComponentChildren {
+export function OmittedContainers({ backdrop, drawn, ...place }: LeftOutProps): ComponentChildren {
   const others = backdrop.containers.filter((name) => !drawn.includes(name));
   const note = others.length > 1 ? `${others.length} containers` : others[0];
   return note && <Label {...place} title="not shown" note={note} tone="quiet" maxWidth={92} />;
 }
 
 /** The arrow of a call from the kubelet to containerd. */
-export const CallArrow = memo<{ camera: Camera; drawn: number }>(({ camera, drawn }) => {
-  const from = seen(camera, KUBELET_ROOF, 20, -4);
-  const to = seen(camera, GEAR, -20, -10);
-  const way = Array.from({ length: 9 }, (_, step) => thrown(from, to, step / 8, 12));
+export const CallArrow = memo<{ camera: NodeCamera; drawn: number }>(({ camera, drawn }) => {
+  const from = toScreen(camera, KUBELET_ROOF, 20, -4);
+  const to = toScreen(camera, GEAR, -20, -10);
+  const way = Array.from({ length: 9 }, (_, step) => pointOnArc(from, to, step / 8, 12));
   return <Wire way={way} tone="kubelet" width={3} drawn={drawn} hasArrow />;
 });

@@ -21,7 +21,7 @@ export const Missing = ({ d, isFault }: { d: string; isFault?: boolean | undefin
 export const ballOutline = (radius: number): string => `M0 0a${radius} ${radius} 0 1 0-.1 0`;
 
 /** An easing function for a fall: it speeds up, lands, and bounces once. Input and output go from 0 to 1. */
-export function dropped(share: number): number {
+export function easeDrop(share: number): number {
   const landing = 0.7;
   if (share < landing) return (share / landing) ** 2;
   const bounce = (share - landing) / (1 - landing);

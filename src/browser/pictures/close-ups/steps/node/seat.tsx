@@ -3,8 +3,8 @@ import { memo } from '../../../shapes/memo.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import { Ball } from '../../kit/linux.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
-import { fitted, Text } from '../../kit/text.tsx';
-import { ballOutline, dropped } from './scenery.tsx';
+import { Text, truncateToWidth } from '../../kit/text.tsx';
+import { ballOutline, easeDrop } from './scenery.tsx';
 import { Outline } from './stage.tsx';
 
 interface SeatProps {
@@ -38,8 +38,8 @@ export const Seat = memo<SeatProps>(
             </Text>
           )}
         </At>
-        <At spot={[0, -40 * (1 - dropped(started))]} opacity={presence}>
-          <Ball tone={tone} radius={radius} name={fitted(name, 1.86 * radius)} note={note} />
+        <At spot={[0, -40 * (1 - easeDrop(started))]} opacity={presence}>
+          <Ball tone={tone} radius={radius} name={truncateToWidth(name, 1.86 * radius)} note={note} />
         </At>
       </At>
     );

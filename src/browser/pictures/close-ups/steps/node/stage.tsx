@@ -15,11 +15,11 @@ import { At } from '../../kit/place.tsx';
 import { type Backdrop, isTokenVolume } from './backdrop.ts';
 import {
   CABLE,
-  type Camera,
   CONTAINERD,
   IMAGE,
   IMAGE_SIDE,
   KUBELET,
+  type NodeCamera,
   PAUSE_SEAT,
   seatAt,
   squareAround,
@@ -32,7 +32,7 @@ const WIDTH = 300;
 const DEPTH = 272;
 
 interface NodeStageProps {
-  readonly camera: Camera;
+  readonly camera: NodeCamera;
   /** If the floor doesn't fit into the drawing, it fades out toward these edges. */
   readonly bounds?: Bounds | undefined;
   /** Parts that fade out with the floor. */
@@ -83,20 +83,20 @@ export const blockOutline = (footprint: Footprint, height: number): string =>
 
 interface BuildProgress {
   /** How far the part has replaced its outline, from 0 to 1. */
-  readonly made: number;
+  readonly built: number;
   readonly isFailed?: boolean | undefined;
 }
 
 /** Draws a placeholder outline, into which the children sink and fade in as `built` goes from 0 to 1. */
-export const Filling = ({
+export const OutlinedPart = ({
   outline,
-  made,
+  built,
   isFailed,
   children,
 }: BuildProgress & { outline: string; children: ComponentChildren }): ComponentChildren => (
   <>
-    {made < 1 && <Outline d={outline} isFailed={isFailed} />}
-    <At spot={[0, -16 * (1 - ease(made))]} opacity={made}>
+    {built < 1 && <Outline d={outline} isFailed={isFailed} />}
+    <At spot={[0, -16 * (1 - ease(built))]} opacity={built}>
       {children}
     </At>
   </>
@@ -122,18 +122,18 @@ export const Runtime = ({ turns = 0 }: { turns?: number }): ComponentChildren =>
 );
 
 export const StoredImage = memo<BuildProgress>((progress) => (
-  <Filling {...progress} outline={blockOutline(squareAround(IMAGE, IMAGE_SIDE), 32)}>
+  <OutlinedPart {...progress} outline={blockOutline(squareAround(IMAGE, IMAGE_SIDE), 32)}>
     <Layers at={IMAGE} count={5} width={IMAGE_SIDE} />
-  </Filling>
+  </OutlinedPart>
 ));
 
 export const Volume = memo<BuildProgress & { name: string; index: number }>(
   ({ name, index, ...progress }) => (
-    <Filling {...progress} outline={blockOutline(squareAround(volumeAt(index), 33, 17), 13)}>
+    <OutlinedPart {...progress} outline={blockOutline(squareAround(volumeAt(index), 33, 17), 13)}>
       <g data-tone="kubelet" transform={facing(volumeAt(index), 1.5)}>
         <VolumeDrum isToken={isTokenVolume(name)} />
       </g>
-    </Filling>
+    </OutlinedPart>
   ),
 );
 

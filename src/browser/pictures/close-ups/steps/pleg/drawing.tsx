@@ -9,25 +9,33 @@ import { Fade } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { PassOrFail } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail } from '../../kit/things.tsx';
-import { type Camera, forSize, GEAR, KUBELET, KUBELET_ROOF, seatAt, seen } from '../node/floor-plan.ts';
-import { CallArrow, EDGE, Label, Leader, LeftOut, Plate } from '../node/labels.tsx';
+import {
+  GEAR,
+  KUBELET,
+  KUBELET_ROOF,
+  type NodeCamera,
+  pickForSize,
+  seatAt,
+  toScreen,
+} from '../node/floor-plan.ts';
+import { CallArrow, EDGE, Label, LeaderLine, OmittedContainers, Plate } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
 import { BuiltSandbox, Kubelet, NodeStage, Runtime } from '../node/stage.tsx';
-import { only, type Played, playedAt } from '../pod-status/beats.ts';
-import { type Facts, isSuccess, STRIKES } from './facts.ts';
+import { beatsOfKind, type PlayedBeat, playedAt } from '../pod-status/beats.ts';
+import { FAILURE_THRESHOLD, type Facts, isSuccess } from './facts.ts';
 import { endOfWait, HISTORY_HEIGHT, History } from './history.tsx';
 import { Hourglass } from './hourglass.tsx';
 import { isWithin } from './intervals.ts';
-import { Lists } from './lists.tsx';
-import { type LifeMoment, momentOf } from './moment.ts';
-import { type Happening, stops } from './stops.tsx';
+import { PlegLists } from './lists.tsx';
+import { computeLifeMoment, type LifeMoment } from './moment.ts';
+import { type PlegBeat, stops } from './stops.tsx';
 
-const tall: Camera = { origin: [126, 216], zoom: 1.06 };
-const wide: Camera = { origin: [136, 172], zoom: 0.9 };
-const narrow: Camera = { origin: [-14, 162], zoom: 0.8 };
+const tall: NodeCamera = { origin: [126, 216], zoom: 1.06 };
+const wide: NodeCamera = { origin: [136, 172], zoom: 0.9 };
+const narrow: NodeCamera = { origin: [-14, 162], zoom: 0.8 };
 const RADIUS = 35;
 /** How many of PLEG's checks are animated during the fast-forward to the "Later" stop. */
 const LISTS_PER_MOVE = 4;
@@ -36,17 +44,17 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
   const { backdrop, container } = facts;
   const scenes = useMemo(() => stops(facts), [facts]);
   const { now, played } = playedAt(scenes, time);
-  const moment = momentOf(facts, played, now);
-  const camera = forSize({ width, height }, { tall, wide, narrow });
+  const moment = computeLifeMoment(facts, played, now);
+  const camera = pickForSize({ width, height }, { tall, wide, narrow });
   const extraHeight = height - HEIGHT;
   const { exit, wait } = facts.lives[moment.life] ?? {};
-  const report = only(played, 'report').findLast(({ share }) => share > 0.6);
+  const report = beatsOfKind(played, 'report').findLast(({ share }) => share > 0.6);
   const outage = facts.outages.find((each) => isWithin(each, now));
   const hasSandbox = facts.sandboxes.some((each) => isWithin(each, now));
   const isListed = !outage && (hasSandbox || !facts.isDeleted);
   const fetched = outage ? 0 : (moment.checked + moment.noticed + LISTS_PER_MOVE * progress('Later')) % 1;
-  const roof = seen(camera, KUBELET_ROOF);
-  const seat = seen(camera, seatAt(0, backdrop.trays), -4, 12);
+  const roof = toScreen(camera, KUBELET_ROOF);
+  const seat = toScreen(camera, seatAt(0, backdrop.trays), -4, 12);
   const isWaiting = wait !== undefined && moment.waiting > 0;
   const isBetweenChecks = moment.found === 'unnoticed' && moment.noticed === 0 && !exit?.wasStopped;
   const describeActivity = (): string => {
@@ -62,8 +70,8 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         <Kubelet isStopped={outage && outage.component !== 'containerd'} />
         <BuiltSandbox backdrop={backdrop} isStopped={!hasSandbox} />
       </NodeStage>
-      <Label at={seen(camera, KUBELET, width === WIDE ? 26 : 36, 46)} title="kubelet" tone="kubelet" />
-      <Label at={seen(camera, GEAR, 6, 57)} title="containerd" />
+      <Label at={toScreen(camera, KUBELET, width === WIDE ? 26 : 36, 46)} title="kubelet" tone="kubelet" />
+      <Label at={toScreen(camera, GEAR, 6, 57)} title="containerd" />
       <Fade to={time > 0 ? 1 : 0}>
         <CallArrow
           camera={camera}
@@ -77,7 +85,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
         />
       </Fade>
       <At
-        spot={thrown(seen(camera, GEAR), roof, eased(fetched, 0.3, 0.9))}
+        spot={pointOnArc(toScreen(camera, GEAR), roof, eased(fetched, 0.3, 0.9))}
         scale={0.6}
         opacity={clamp(3 * pulse(between(fetched, 0.2, 1)))}
       >
@@ -94,7 +102,7 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
           name={facts.probe}
           x={width - EDGE - 56}
           target={[seat[0] + 25, seat[1] - 60]}
-          probes={only(played, 'probe').filter(({ life }) => life === moment.life)}
+          probes={beatsOfKind(played, 'probe').filter(({ life }) => life === moment.life)}
         />
       )}
       {isAboutRequests(facts) && time > 1 && (
@@ -105,10 +113,10 @@ export function Drawing({ facts, time, progress, width, height }: DrawingProps<F
           works={moment.isAnswering && moment.exited < 0.5}
         />
       )}
-      <LeftOut at={[width - EDGE, 132]} anchor="end" backdrop={backdrop} drawn={[container]} />
+      <OmittedContainers at={[width - EDGE, 132]} anchor="end" backdrop={backdrop} drawn={[container]} />
       {isListed && (
         <At spot={[0, extraHeight / 2]}>
-          <Lists container={container} found={moment.found} isWide={width === WIDE} />
+          <PlegLists container={container} found={moment.found} isWide={width === WIDE} />
         </At>
       )}
       <Columns width={width} ready={report?.ready} status={report?.status} restarts={report?.restarts} />
@@ -193,7 +201,7 @@ interface ProbeResultsProps {
   readonly name: string;
   readonly x: number;
   readonly target: Spot;
-  readonly probes: readonly Played<Happening & { readonly works: boolean }>[];
+  readonly probes: readonly PlayedBeat<PlegBeat & { readonly works: boolean }>[];
 }
 
 /**
@@ -203,21 +211,21 @@ function ProbeResults({ name, x, target, probes }: ProbeResultsProps): Component
   const row = probes.at(-1)?.works
     ? probes.slice(-1)
     : probes.slice(probes.findLastIndex(({ works }) => works) + 1);
-  const spotOf = (index: number): Spot => [x + 25 * (index - (STRIKES - 1) / 2), 88];
+  const spotOf = (index: number): Spot => [x + 25 * (index - (FAILURE_THRESHOLD - 1) / 2), 88];
   return (
     <>
-      <Leader way={[[x - 48, 92], target]} tone="kubelet" />
+      <LeaderLine way={[[x - 48, 92], target]} tone="kubelet" />
       <At spot={[x - 56, 55]}>
         <Plate width={112} height={47} />
       </At>
       <Text x={x} y={67} tone="kubelet" isBold>{`${name} probe`}</Text>
-      {Array.from({ length: STRIKES }, (_, index) => (
+      {Array.from({ length: FAILURE_THRESHOLD }, (_, index) => (
         <At key={index} spot={spotOf(index)}>
           <circle r="9" class="upcoming" />
         </At>
       ))}
       {row.map(({ at, works, share }, index) => (
-        <At key={at} spot={thrown(spotOf(index), target, eased(share, 0, 0.45) - eased(share, 0.55, 1))}>
+        <At key={at} spot={pointOnArc(spotOf(index), target, eased(share, 0, 0.45) - eased(share, 0.55, 1))}>
           <circle r="8" data-tone="kubelet" fill="var(--solid)" />
           <PassOrFail isGood={works} shown={between(share, 0.45, 0.6)} />
         </At>

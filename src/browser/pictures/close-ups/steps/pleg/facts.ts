@@ -7,17 +7,23 @@ import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { isReady } from '../../../../../explain/questions/pod-state.ts';
 import { aboutPod, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
-import { type Backdrop, backdropOf } from '../node/backdrop.ts';
+import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
 import { wasDeleted } from '../node/deletion.ts';
-import { type Attempt, changesOf, type Probe, probesOf, visitsTo } from '../pod-status/attempts.ts';
+import {
+  type Attempt,
+  findAnswerChanges,
+  type ProbeAttempt,
+  readProbeResults,
+  readProxyRequests,
+} from '../pod-status/attempts.ts';
 import { msOf } from '../pod-status/spans.ts';
-import { type Interval, type Outage, outagesOf, sandboxesOf } from './intervals.ts';
+import { type Interval, type Outage, readOutages, readSandboxIntervals } from './intervals.ts';
 
 /**
  * A container's exit. `noticedAt` is when PLEG saw it, and `storedAt` when the Pod's status showed it, if
  * ever.
  */
-export interface Exit {
+export interface ContainerExit {
   readonly at: number;
   readonly code: number;
   readonly noticedAt: number | undefined;
@@ -25,22 +31,22 @@ export interface Exit {
   /** Whether the kubelet stopped the container, as opposed to it exiting by itself. */
   readonly wasStopped: boolean;
   /** The probe whose failure made the kubelet stop the container. */
-  readonly failedProbe: Probe['probe'] | undefined;
+  readonly failedProbe: ProbeAttempt['probe'] | undefined;
 }
 
 /** One instance of the container, from its start to its exit. Each restart creates a new one. */
-export interface Life {
+export interface ContainerLife {
   readonly startedAt: number;
   /** The times at which the container started or stopped answering, as seen by requests and probes. */
   readonly answers: readonly Attempt[];
   readonly probes: readonly Attempt[];
-  readonly exit: Exit | undefined;
+  readonly exit: ContainerExit | undefined;
   /** The kubelet's back-off after the exit. */
   readonly wait: { readonly at: number; readonly seconds: number } | undefined;
 }
 
 /** The columns that `kubectl get pods` shows from the time `at` on. */
-export interface Report {
+export interface StatusReport {
   readonly at: number;
   readonly ready: string;
   readonly status: string;
@@ -56,11 +62,11 @@ export interface Facts {
    * The kind of probe to show: one that got the container stopped, else one that failed, else any in the
    * spec.
    */
-  readonly probe: Probe['probe'] | undefined;
+  readonly probe: ProbeAttempt['probe'] | undefined;
   /** When PLEG first found the container running. */
   readonly seenAt: number | undefined;
-  readonly lives: readonly Life[];
-  readonly reports: readonly Report[];
+  readonly lives: readonly ContainerLife[];
+  readonly reports: readonly StatusReport[];
   readonly sandboxes: readonly Interval[];
   readonly outages: readonly Outage[];
   readonly isDeleted: boolean;
@@ -68,7 +74,7 @@ export interface Facts {
 }
 
 /** Kubernetes' default `failureThreshold`: how many failures in a row make a probe count as failed. */
-export const STRIKES = 3;
+export const FAILURE_THRESHOLD = 3;
 const MAX_LIVES = 8;
 const MAX_CHANGES = 6;
 const MAX_REPORTS = 40;
@@ -84,8 +90,8 @@ export function read(run: Run, pod: string): Facts | undefined {
   const [first] = starts;
   if (!spec || !first) return undefined;
   const end = msOf(starts[MAX_LIVES] ?? run.events.at(-1) ?? first);
-  const probes = probesOf(run, pod).filter(({ container }) => container === spec.name);
-  const visits = visitsTo(run, pod);
+  const probes = readProbeResults(run, pod).filter(({ container }) => container === spec.name);
+  const visits = readProxyRequests(run, pod);
   const exits = starts.slice(0, MAX_LIVES).map(({ data: { id } }) => {
     const exited = states.find(({ data }) => data.id === id && data.state === 'exited');
     return exited && readExit(run, pod, exited, probes);
@@ -94,13 +100,13 @@ export function read(run: Run, pod: string): Facts | undefined {
     exits.find((exit) => exit?.failedProbe)?.failedProbe ??
     probes.find(({ works }) => !works)?.probe ??
     (['liveness', 'readiness', 'startup'] as const).find((kind) => spec[`${kind}Probe`]);
-  const lives = exits.map((exit, index): Life => {
+  const lives = exits.map((exit, index): ContainerLife => {
     const [startedAt, next] = [msOf(starts[index] ?? first), starts[index + 1]];
     const isDuring = ({ at }: Attempt): boolean => at >= startedAt && at <= (exit?.at ?? end);
     const probesDuringLife = probes.filter(isDuring);
     return {
       startedAt,
-      answers: changesOf(startedAt, visits.filter(isDuring), probesDuringLife).slice(0, MAX_CHANGES),
+      answers: findAnswerChanges(startedAt, visits.filter(isDuring), probesDuringLife).slice(0, MAX_CHANGES),
       probes: withoutRepeats(probesDuringLife.filter((each) => each.probe === probe)).slice(0, MAX_CHANGES),
       exit,
       wait: exit && readBackOff(run, pod, spec.name, exit.at, next ? msOf(next) : end),
@@ -114,9 +120,9 @@ export function read(run: Run, pod: string): Facts | undefined {
     ({ data }) => data.container === first.data.id && data.type === 'ContainerStarted',
   );
   return {
-    backdrop: backdropOf(run, pod),
-    sandboxes: sandboxesOf(run, pod),
-    outages: outagesOf(run, stored?.spec.nodeName ?? ''),
+    backdrop: readBackdrop(run, pod),
+    sandboxes: readSandboxIntervals(run, pod),
+    outages: readOutages(run, stored?.spec.nodeName ?? ''),
     isDeleted: wasDeleted(run, pod),
     seenAt: seen && msOf(seen),
     container: spec.name,
@@ -132,8 +138,8 @@ function readExit(
   run: Run,
   pod: string,
   exited: TraceEvent<'container.state'>,
-  probes: readonly Probe[],
-): Exit {
+  probes: readonly ProbeAttempt[],
+): ContainerExit {
   const { id, exitCode = 0 } = exited.data;
   const at = msOf(exited);
   const noticed = ofKind(run.events.slice(exited.id), 'pleg.event').find(({ data }) => data.container === id);
@@ -165,7 +171,13 @@ const showsRunning = ({ status }: Pod, id: string): boolean =>
 /**
  * Reads the restart back-off from a sync error such as `back-off 1m20s restarting failed container=nginx`.
  */
-function readBackOff(run: Run, pod: string, container: string, from: number, to: number): Life['wait'] {
+function readBackOff(
+  run: Run,
+  pod: string,
+  container: string,
+  from: number,
+  to: number,
+): ContainerLife['wait'] {
   for (const event of ofKind(aboutPod(run, pod), 'sync.finished')) {
     const [, minutes = 0, seconds, name] =
       /back-off (?:(\d+)m)?(\d+)s restarting failed container=(\S+)/.exec(event.data.error ?? '') ?? [];
@@ -180,11 +192,13 @@ function readBackOff(run: Run, pod: string, container: string, from: number, to:
 const withoutRepeats = (probes: readonly Attempt[]): Attempt[] =>
   probes
     .filter(
-      (_, index) => index < STRIKES || probes.slice(index - STRIKES, index + 1).some(({ works }) => works),
+      (_, index) =>
+        index < FAILURE_THRESHOLD ||
+        probes.slice(index - FAILURE_THRESHOLD, index + 1).some(({ works }) => works),
     )
     .map(({ at, works }) => ({ at, works }));
 
-function reportOf(write: TraceEvent<'etcd.put'>): Report {
+function reportOf(write: TraceEvent<'etcd.put'>): StatusReport {
   const pod = write.data.value as Pod;
   const { containerStatuses = [] } = pod.status;
   return {
@@ -195,15 +209,15 @@ function reportOf(write: TraceEvent<'etcd.put'>): Report {
   };
 }
 
-const columnsIn = (report: Report | undefined): string => JSON.stringify({ ...report, at: 0 });
+const columnsIn = (report: StatusReport | undefined): string => JSON.stringify({ ...report, at: 0 });
 
-export const isSuccess = ({ code, wasStopped }: Exit): boolean => code === 0 && !wasStopped;
+export const isSuccess = ({ code, wasStopped }: ContainerExit): boolean => code === 0 && !wasStopped;
 
 /**
  * How many ms kubectl still showed the first container as running after its exit. Undefined if the status
  * never caught up.
  */
-export function wrongFor({ lives }: Facts): number | undefined {
+export function statusLagOf({ lives }: Facts): number | undefined {
   const exit = lives[0]?.exit;
   return exit?.storedAt === undefined ? undefined : exit.storedAt - exit.at;
 }

@@ -2,7 +2,7 @@
 
 import type { ComponentChildren } from 'preact';
 import { between, mix } from '../../../clock/motion.ts';
-import { Line, repeated } from '../../../shapes/block.tsx';
+import { Line, repeatPath } from '../../../shapes/block.tsx';
 import { Process } from '../../../shapes/process.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import { HEIGHT } from '../../close-up.ts';
@@ -10,7 +10,7 @@ import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import { EDGE, Plate } from '../node/labels.tsx';
 import { spansOf } from '../pod-status/spans.ts';
-import { type Facts, isSuccess, type Life } from './facts.ts';
+import { type ContainerLife, type Facts, isSuccess } from './facts.ts';
 import { CHECK_PERIOD_MILLIS } from './moment.ts';
 
 /** The height of the time axis's panel, at the bottom of the drawing. */
@@ -56,7 +56,7 @@ export function History({ facts, now, width }: HistoryProps): ComponentChildren 
             each mark is a check
           </Text>
           <Line
-            d={repeated(1 + Math.floor((now - seenAt) / CHECK_PERIOD_MILLIS), mark)}
+            d={repeatPath(1 + Math.floor((now - seenAt) / CHECK_PERIOD_MILLIS), mark)}
             color="var(--solid)"
             width={1.5}
           />
@@ -132,7 +132,7 @@ export function endOfWait({ lives, end }: Facts, life: number): number {
 }
 
 /** Splits a container's bar into spans: green while it answers, and gray while it runs without answering. */
-const barsOf = ({ startedAt, answers, exit }: Life, now: number) =>
+const barsOf = ({ startedAt, answers, exit }: ContainerLife, now: number) =>
   spansOf(
     (answers.length > 0 ? answers : [{ at: startedAt, works: true }]).map(({ at, works }) => ({
       at,

@@ -19,7 +19,7 @@ export interface Outage extends Interval {
 export const isWithin = ({ from, to = Number.POSITIVE_INFINITY }: Interval, at: number): boolean =>
   from <= at && at < to;
 
-export function sandboxesOf(run: Run, pod: string): Interval[] {
+export function readSandboxIntervals(run: Run, pod: string): Interval[] {
   const containers = new Set(containersOf(run, pod).map(({ data }) => data.id));
   const states = ofKind(aboutPod(run, pod), 'container.state').filter(({ data }) => !containers.has(data.id));
   return states
@@ -32,7 +32,7 @@ export function sandboxesOf(run: Run, pod: string): Interval[] {
 
 const stoppedIn = (fault: Fault): string | undefined => ('component' in fault ? fault.component : undefined);
 
-export const outagesOf = (run: Run, node: string): Outage[] =>
+export const readOutages = (run: Run, node: string): Outage[] =>
   ofKind(run.events, 'fault.began').flatMap((began) => {
     const stopped = stoppedIn(began.data);
     const component =

@@ -2,9 +2,9 @@
 import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
+import { Sheet } from '../../kit/basic-shapes.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
-import { fitted, Text } from '../../kit/text.tsx';
-import { Sheet } from '../../kit/things.tsx';
+import { Text, truncateToWidth } from '../../kit/text.tsx';
 import { EDGE, Label } from '../node/labels.tsx';
 import { Outline } from '../node/stage.tsx';
 
@@ -21,10 +21,10 @@ const findings = {
   exited: ['* exited', '* exited', 'no difference'],
 } as const;
 
-export type Finding = keyof typeof findings;
+export type PlegFinding = keyof typeof findings;
 
 /** Draws both lists and their difference: as a column in a wide drawing, and as a row in a narrow one. */
-export const Lists = memo<{ container: string; found: Finding; isWide: boolean }>(
+export const PlegLists = memo<{ container: string; found: PlegFinding; isWide: boolean }>(
   ({ container, found, isWide }) => {
     const [before, now, difference] = findings[found];
     const isSame = before === now;
@@ -36,7 +36,7 @@ export const Lists = memo<{ container: string; found: Finding; isWide: boolean }
           {title}
         </Text>
         <Text x={6} y={31} anchor="start" color={entry && 'var(--ink)'}>
-          {entry?.replace('*', fitted(container, width - 60)) ?? 'not here yet'}
+          {entry?.replace('*', truncateToWidth(container, width - 60)) ?? 'not here yet'}
         </Text>
       </At>
     );

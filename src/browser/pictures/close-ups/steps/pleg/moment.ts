@@ -1,8 +1,8 @@
 /** Computes the state of the newest container at a moment of step 22's animation. */
-import { only, type Played } from '../pod-status/beats.ts';
+import { beatsOfKind, type PlayedBeat } from '../pod-status/beats.ts';
 import type { Facts } from './facts.ts';
-import type { Finding } from './lists.tsx';
-import type { Happening } from './stops.tsx';
+import type { PlegFinding } from './lists.tsx';
+import type { PlegBeat } from './stops.tsx';
 
 export const CHECK_PERIOD_MILLIS = 1000;
 
@@ -16,21 +16,21 @@ export interface LifeMoment {
   readonly noticed: number;
   readonly waiting: number;
   readonly isAnswering: boolean;
-  readonly found: Finding;
+  readonly found: PlegFinding;
 }
 
-export function momentOf(
+export function computeLifeMoment(
   { lives, seenAt = 0 }: Facts,
-  played: readonly Played<Happening>[],
+  played: readonly PlayedBeat<PlegBeat>[],
   now: number,
 ): LifeMoment {
-  const life = only(played, 'start').length - 1;
+  const life = beatsOfKind(played, 'start').length - 1;
   const lifeBeats = played.filter((beat) => 'life' in beat && beat.life === life);
-  const shareOf = (kind: Happening['kind']): number => only(lifeBeats, kind)[0]?.share ?? 0;
+  const shareOf = (kind: PlegBeat['kind']): number => beatsOfKind(lifeBeats, kind)[0]?.share ?? 0;
   const { startedAt = 0, answers = [], exit } = lives[life] ?? {};
-  const checked = only(played, 'check')[0]?.share ?? 0;
+  const checked = beatsOfKind(played, 'check')[0]?.share ?? 0;
   const isRecent = (at: number): boolean => now < at + CHECK_PERIOD_MILLIS;
-  const finding = (): Finding => {
+  const finding = (): PlegFinding => {
     if (exit?.noticedAt && (now > exit.noticedAt || shareOf('notice') > 0.8))
       return isRecent(exit.noticedAt) ? 'died' : 'exited';
     if (shareOf('exit') > 0) return 'unnoticed';
@@ -46,7 +46,7 @@ export function momentOf(
     noticed: shareOf('notice'),
     waiting: shareOf('wait'),
     isAnswering:
-      (only(lifeBeats, 'answer').findLast(({ share }) => share > 0.5) ?? answers[0])?.works ?? true,
+      (beatsOfKind(lifeBeats, 'answer').findLast(({ share }) => share > 0.5) ?? answers[0])?.works ?? true,
     found: finding(),
   };
 }

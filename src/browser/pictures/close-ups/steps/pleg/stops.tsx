@@ -1,20 +1,26 @@
 /** Step 22's stops. The first container's life is shown slowly, and the later ones in fast motion. */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Beat, type Cut, only, type StopWithBeats, scenesOf } from '../pod-status/beats.ts';
-import { type Facts, type Report, wrongFor } from './facts.ts';
+import {
+  type Beat,
+  beatsOfKind,
+  groupBeatsIntoStops,
+  type StopBoundary,
+  type StopWithBeats,
+} from '../pod-status/beats.ts';
+import { type Facts, type StatusReport, statusLagOf } from './facts.ts';
 
-export type Happening = Beat &
+export type PlegBeat = Beat &
   (
     | { readonly kind: 'start' | 'exit' | 'notice' | 'wait'; readonly life: number }
     | { readonly kind: 'answer' | 'probe'; readonly life: number; readonly works: boolean }
-    | ({ readonly kind: 'report' } & Report)
+    | ({ readonly kind: 'report' } & StatusReport)
     | { readonly kind: 'check' | 'time' }
   );
 
-function buildBeats({ seenAt, lives, reports, end }: Facts): Happening[] {
-  const all: Happening[] = [];
+function buildBeats({ seenAt, lives, reports, end }: Facts): PlegBeat[] {
+  const all: PlegBeat[] = [];
   for (const [life, { startedAt, answers, probes, exit, wait }] of lives.entries()) {
     const seconds = life === 0 ? 0.9 : 0.4;
     all.push({ kind: 'start', at: startedAt, seconds: life === 1 ? 1.3 : 0.7, life });
@@ -34,21 +40,21 @@ function buildBeats({ seenAt, lives, reports, end }: Facts): Happening[] {
 /** A status update that follows an event within this time is shown in the same stop. */
 const REPORT_WINDOW_MS = 200;
 
-export function stops(facts: Facts): StopWithBeats<Happening>[] {
+export function stops(facts: Facts): StopWithBeats<PlegBeat>[] {
   const { container, probe, lives } = facts;
   const beats = buildBeats(facts);
-  const reports = only(beats, 'report');
-  const withReport = (beat: Happening | undefined): Happening | undefined =>
+  const reports = beatsOfKind(beats, 'report');
+  const withReport = (beat: PlegBeat | undefined): PlegBeat | undefined =>
     (beat && reports.find(({ at }) => at >= beat.at && at < beat.at + REPORT_WINDOW_MS)) ?? beat;
   const first = beats.filter((beat) => 'life' in beat && beat.life === 0);
-  const [start, restart] = only(beats, 'start');
-  const [change] = only(first, 'answer');
-  const failures = only(first, 'probe').filter(({ works }) => !works);
+  const [start, restart] = beatsOfKind(beats, 'start');
+  const [change] = beatsOfKind(first, 'answer');
+  const failures = beatsOfKind(first, 'probe').filter(({ works }) => !works);
   const exit = lives[0]?.exit;
-  const [wait, secondWait] = only(beats, 'wait');
+  const [wait, secondWait] = beatsOfKind(beats, 'wait');
   const kubelet = <Name tone="kubelet">kubelet</Name>;
 
-  const cuts: Cut<Happening>[] = [
+  const cuts: StopBoundary<PlegBeat>[] = [
     {
       name: 'Running',
       last: start,
@@ -56,7 +62,7 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
     },
     {
       name: 'Check',
-      last: only(beats, 'check')[0],
+      last: beatsOfKind(beats, 'check')[0],
       caption: (
         <>
           The {kubelet}’s check, PLEG, finds {container} on containerd’s list.
@@ -72,11 +78,11 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
       caption:
         probe === 'readiness'
           ? 'The readiness probe fails, so the Pod gets no requests.'
-          : `The ${probe} probe fails ${counted(failures.length, 'time')}.`,
+          : `The ${probe} probe fails ${formatCount(failures.length, 'time')}.`,
     },
     {
       name: exit?.wasStopped ? 'Stop' : exit?.code ? 'Crash' : 'Exit',
-      last: only(first, 'exit')[0],
+      last: beatsOfKind(first, 'exit')[0],
       caption: exit?.wasStopped ? (
         <>The {kubelet} stops the container.</>
       ) : (
@@ -85,10 +91,10 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
     },
     {
       name: 'Notice',
-      last: withReport(only(first, 'notice')[0]),
+      last: withReport(beatsOfKind(first, 'notice')[0]),
       caption: (
         <>
-          The {kubelet}’s check, PLEG, finds out {wrongFor(facts) ?? 'some'} ms later.
+          The {kubelet}’s check, PLEG, finds out {statusLagOf(facts) ?? 'some'} ms later.
         </>
       ),
     },
@@ -99,12 +105,12 @@ export function stops(facts: Facts): StopWithBeats<Happening>[] {
     },
     {
       name: 'Wait',
-      last: secondWait && only(beats, 'time')[0],
+      last: secondWait && beatsOfKind(beats, 'time')[0],
       caption: `${exit?.wasStopped ? 'It keeps failing' : exit?.code ? 'It crashes again' : 'It exits again'}, so the kubelet waits ${wait && lives[wait.life]?.wait?.seconds} s.`,
     },
     { name: wait ? 'Loop' : 'Later', last: beats.at(-1), caption: describeOutcome(facts) },
   ];
-  return scenesOf(beats, cuts);
+  return groupBeatsIntoStops(beats, cuts);
 }
 
 function describeOutcome({

@@ -7,7 +7,7 @@ export interface Attempt {
   readonly works: boolean;
 }
 
-export interface Probe extends Attempt {
+export interface ProbeAttempt extends Attempt {
   readonly probe: 'startup' | 'readiness' | 'liveness';
   readonly container: string;
 }
@@ -16,7 +16,7 @@ export interface Probe extends Attempt {
  * Returns the requests to a Pod through the API server's proxy, which ignores readiness. Any response from
  * the Pod is a success, even a 404. Only the API server's own errors have a `message`.
  */
-export function visitsTo({ events }: Run, pod: string): Attempt[] {
+export function readProxyRequests({ events }: Run, pod: string): Attempt[] {
   const path = `/api/v1/namespaces/${pod.replace('/', '/pods/')}/proxy`;
   const requests = new Set(
     ofKind(events, 'request.received')
@@ -31,7 +31,7 @@ export function visitsTo({ events }: Run, pod: string): Attempt[] {
 /**
  * Returns a Pod's probe results. The trace has every failure, but only the first of consecutive successes.
  */
-export const probesOf = (run: Run, pod: string): Probe[] =>
+export const readProbeResults = (run: Run, pod: string): ProbeAttempt[] =>
   ofKind(aboutPod(run, pod), 'probe.finished').map(({ at, data: { probe, container, result } }) => ({
     at: msOf({ at }),
     works: result === 'success',
@@ -43,7 +43,7 @@ export const probesOf = (run: Run, pod: string): Probe[] =>
  * Returns the times at which a program started or stopped answering. The first result is backdated to
  * `startedAt`. Failed probes are ignored, because the probe itself may be wrong.
  */
-export const changesOf = (
+export const findAnswerChanges = (
   startedAt: number,
   visits: readonly Attempt[],
   probes: readonly Attempt[],

@@ -13,7 +13,7 @@ export interface Beat {
 }
 
 /** Defines a stop by the beat that it ends with. If `last` is undefined, the stop is left out. */
-export interface Cut<Kind extends Beat> extends Pick<Stop, 'name' | 'caption'> {
+export interface StopBoundary<Kind extends Beat> extends Pick<Stop, 'name' | 'caption'> {
   readonly last: Kind | undefined;
 }
 
@@ -22,7 +22,7 @@ export interface StopWithBeats<Kind extends Beat> extends Stop {
 }
 
 /** A beat that has begun. `share` is its progress, from 0 to 1. */
-export type Played<Kind extends Beat> = Kind & { readonly share: number };
+export type PlayedBeat<Kind extends Beat> = Kind & { readonly share: number };
 
 const RUN_MS_PER_SECOND = 15_000;
 const LONGEST_SCENE_SECONDS = 7;
@@ -36,9 +36,9 @@ const lengthOf = (beats: readonly Beat[], from: number): number =>
     0,
   );
 
-export function scenesOf<Kind extends Beat>(
+export function groupBeatsIntoStops<Kind extends Beat>(
   beats: readonly Kind[],
-  cuts: readonly Cut<Kind>[],
+  cuts: readonly StopBoundary<Kind>[],
 ): StopWithBeats<Kind>[] {
   return cuts
     .flatMap(({ last, ...stop }) => (last ? [{ stop, end: beats.indexOf(last) + 1 }] : []))
@@ -56,7 +56,7 @@ export function scenesOf<Kind extends Beat>(
 export function playedAt<Kind extends Beat>(
   scenes: readonly StopWithBeats<Kind>[],
   time: number,
-): { readonly now: number; readonly played: readonly Played<Kind>[] } {
+): { readonly now: number; readonly played: readonly PlayedBeat<Kind>[] } {
   const stop = Math.floor(time);
   const played = scenes
     .slice(0, stop + 1)
@@ -76,7 +76,7 @@ export function playedAt<Kind extends Beat>(
 }
 
 /** The beats of one kind. */
-export const only = <Any extends { readonly kind: string }, Kind extends Any['kind']>(
+export const beatsOfKind = <Any extends { readonly kind: string }, Kind extends Any['kind']>(
   beats: readonly Any[],
   kind: Kind,
 ): (Any & { readonly kind: Kind })[] =>

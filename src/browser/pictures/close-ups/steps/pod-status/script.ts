@@ -1,8 +1,8 @@
 import { field } from '../../places/field.ts';
-import { mapped, type Place } from '../../places/place.ts';
+import { mapPlace, type Place } from '../../places/place.ts';
 
 /** The script in a container's `command: [sh, -c, SCRIPT]`. With '', the container has no command. */
-export const script: Place = mapped(
+export const script: Place = mapPlace(
   field('pod.yaml', 'spec.containers.0.command', { absent: [] }),
   (command) => {
     if (!Array.isArray(command)) return undefined;

@@ -5,19 +5,19 @@ export interface Period {
   readonly to: number;
 }
 
-export interface Change {
+export interface StateChange {
   readonly at: number;
   readonly state: string;
 }
 
-export interface Span extends Period {
+export interface StateSpan extends Period {
   readonly state: string;
 }
 
 export const msOf = ({ at }: { readonly at: number }): number => Math.round(at / 1000);
 
 /** Converts state changes into spans that each last until the next different state, clipped to the period. */
-export function spansOf(changes: readonly Change[], { from, to }: Period): Span[] {
+export function spansOf(changes: readonly StateChange[], { from, to }: Period): StateSpan[] {
   return changes
     .filter(({ state }, index) => state !== changes[index - 1]?.state)
     .map(({ at, state }, index, all) => ({

@@ -5,13 +5,13 @@ import { Line } from '../../../shapes/block.tsx';
 import { Document, Envelope, Slip } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { Box, Stamp, Tag } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
-import { At, along, type Spot, thrown } from '../../kit/place.tsx';
+import { At, pointAlong, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, Stamp, Tag } from '../../kit/things.tsx';
 import { Laptop, NEW_POD, ON_SCREEN, Road, Terminal } from '../client/machines.tsx';
-import { type Call, type Facts, isForSchema, type Request } from './facts.ts';
-import { roundsOf } from './stops.tsx';
+import { type Facts, isForSchema, type KubectlCall, type KubectlRequest } from './facts.ts';
+import { groupIntoRounds } from './stops.tsx';
 
 /** Requests take the upper lane, and replies the lower one. */
 const [ROAD, BACK] = [100, 126];
@@ -26,22 +26,22 @@ const [MIDWAY, INSIDE] = [0.3, 0.55];
 const RESOURCE_PATH = /^(\/api\/[^/]+|\/apis\/[^/]+\/[^/]+)(?:\/namespaces\/[^/]+)?\/([^/]+)/;
 
 interface Trip {
-  readonly call: Call;
-  readonly request: Request;
+  readonly call: KubectlCall;
+  readonly request: KubectlRequest;
   /** The round trip's progress, from 0 (not sent yet) to 1 (the reply is back). */
   readonly share: number;
 }
 
 function tripsOf({ facts, progress }: DrawingProps<Facts>): Trip[] {
-  return roundsOf(facts).flatMap(({ call, requests, stops: [sent, answered] }) => {
+  return groupIntoRounds(facts).flatMap(({ call, requests, stops: [sent, answered] }) => {
     const time = progress(sent) * (requests.length - 1 + MIDWAY) + progress(answered) * (1 - MIDWAY);
     return requests.map((request, index) => ({ call, request, share: between(time, index, index + 1) }));
   });
 }
 
-const toneOf = (request: Request): Tone =>
+const toneOf = (request: KubectlRequest): Tone =>
   request.isDiscovery || isForSchema(request) ? 'quiet' : 'kubectl';
-const isSaved = ({ isDiscovery, status = 500 }: Request): boolean => isDiscovery && status < 400;
+const isSaved = ({ isDiscovery, status = 500 }: KubectlRequest): boolean => isDiscovery && status < 400;
 
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const { facts, width } = props;
@@ -134,7 +134,7 @@ function Letter({
 }): ComponentChildren {
   const [left, entered] = [eased(share, 0, MIDWAY), eased(share, MIDWAY, INSIDE)];
   const open = left - entered;
-  const spot = entered > 0 ? thrown(way[1], way[2], entered) : thrown(way[0], way[1], left);
+  const spot = entered > 0 ? pointOnArc(way[1], way[2], entered) : pointOnArc(way[0], way[1], left);
   return (
     <At spot={spot} scale={mix(0.2, 0.85, open)}>
       <g data-tone={toneOf(request)}>
@@ -176,14 +176,14 @@ function Reply({
   if (isSaved(request))
     return (
       <At
-        spot={along([from, [to[0] + 70, from[1]], [to[0], to[1] - 20], to], back)}
+        spot={pointAlong([from, [to[0] + 70, from[1]], [to[0], to[1] - 20], to], back)}
         scale={Math.min(1, 0.3 + 5 * back)}
       >
         <Card />
       </At>
     );
   return (
-    <At spot={thrown(from, to, back)} opacity={Math.min(8 * back, 8 * (1 - back))}>
+    <At spot={pointOnArc(from, to, back)} opacity={Math.min(8 * back, 8 * (1 - back))}>
       <Tag tone="server">{`${request.status}`}</Tag>
     </At>
   );
@@ -218,7 +218,7 @@ const Card = (): ComponentChildren => (
 
 /** A command, and a line for each request that it has sent so far. The second command's outcome is stamped below them. */
 function List(props: {
-  call: Call;
+  call: KubectlCall;
   number: number;
   trips: readonly Trip[];
   width: number;

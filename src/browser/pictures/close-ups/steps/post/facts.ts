@@ -2,7 +2,7 @@
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { type Command, commandsWith, subjectsOf } from '../client/commands.ts';
 
-export interface Request {
+export interface KubectlRequest {
   readonly method: string;
   readonly path: string;
   /** Whether it's a discovery request, which asks what kinds of objects there are. */
@@ -12,12 +12,12 @@ export interface Request {
   readonly status: number | undefined;
 }
 
-export interface Call {
+export interface KubectlCall {
   readonly line: string;
   /**
    * The requests to show. A long list loses its OpenAPI requests, and then all but the first and last two.
    */
-  readonly requests: readonly Request[];
+  readonly requests: readonly KubectlRequest[];
   readonly requestCount: number;
   /** What kubectl said about the object, such as `created` or `AlreadyExists`. */
   readonly outcome: string | undefined;
@@ -30,14 +30,15 @@ export interface Call {
 
 export interface Facts {
   /** The previous command, if there is one, followed by the selected command. */
-  readonly calls: readonly Call[];
+  readonly calls: readonly KubectlCall[];
 }
 
 const REQUESTS_MAX = 4;
 
-export const isForSchema = ({ path }: Pick<Request, 'path'>): boolean => path.startsWith('/openapi');
+export const isForSchema = ({ path }: Pick<KubectlRequest, 'path'>): boolean => path.startsWith('/openapi');
 
-export const hasDiscovery = ({ requests }: Call): boolean => requests.some(({ isDiscovery }) => isDiscovery);
+export const hasDiscovery = ({ requests }: KubectlCall): boolean =>
+  requests.some(({ isDiscovery }) => isDiscovery);
 
 /**
  * Lists the commands that can be selected. The first is left out unless it's alone, as it's drawn with the
@@ -54,7 +55,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   return index < 0 ? undefined : { calls: commands.slice(Math.max(index - 1, 0), index + 1).map(readCall) };
 }
 
-function readCall({ line, events }: Command): Call {
+function readCall({ line, events }: Command): KubectlCall {
   const sent = ofKind(events, 'request.sent').map(({ data }) => data);
   const replies = ofKind(events, 'response.received').map(({ data }) => data);
   const { stdout = '', stderr = '', exitCode = 0 } = ofKind(events, 'command.finished')[0]?.data ?? {};

@@ -2,24 +2,24 @@
  * Step 4's stops. Requests are grouped into rounds. Each round has two stops: one while its last request is
  * in flight, and one after the reply.
  */
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';
-import { type Call, type Facts, hasDiscovery, type Request } from './facts.ts';
+import { type Facts, hasDiscovery, type KubectlCall, type KubectlRequest } from './facts.ts';
 
-export interface Round {
-  readonly call: Call;
-  readonly requests: readonly Request[];
+export interface RequestRound {
+  readonly call: KubectlCall;
+  readonly requests: readonly KubectlRequest[];
   readonly stops: readonly [sent: string, answered: string];
 }
 
 /**
  * Groups the requests into rounds: the first command's discovery, its other requests, and the second command.
  */
-export function roundsOf({ calls: [first, second] }: Facts): Round[] {
+export function groupIntoRounds({ calls: [first, second] }: Facts): RequestRound[] {
   if (!first) return [];
   const firstNonDiscovery = first.requests.findIndex(({ isDiscovery }) => !isDiscovery);
   const split = firstNonDiscovery < 0 ? first.requests.length : firstNonDiscovery;
-  const rounds: Round[] = [
+  const rounds: RequestRound[] = [
     { call: first, requests: first.requests.slice(0, split), stops: ['Discovery', 'Cache'] },
     { call: first, requests: first.requests.slice(split), stops: ['Request', 'Reply'] },
     ...(second ? [{ call: second, requests: second.requests, stops: ['Again', 'Done'] } as const] : []),
@@ -35,7 +35,7 @@ export function stops(facts: Facts): Stop[] {
       caption: `kubectl is connected, and hasn’t sent anything yet. Its cache is ${isCached ? 'full' : 'empty'}.`,
       shows: isCached,
     },
-    ...roundsOf(facts).flatMap((round) => {
+    ...groupIntoRounds(facts).flatMap((round) => {
       const {
         requests,
         stops: [sent, answered],
@@ -61,7 +61,7 @@ const meanings: Readonly<Record<string, string>> = {
   DELETE: 'delete this',
 };
 
-function describeRequest({ call, requests, stops: [name] }: Round): string {
+function describeRequest({ call, requests, stops: [name] }: RequestRound): string {
   const { method = '', isDiscovery } = requests.at(-1) ?? {};
   if (isDiscovery)
     return call.isCached
@@ -72,7 +72,7 @@ function describeRequest({ call, requests, stops: [name] }: Round): string {
   return `${method} means “${meanings[method] ?? method}.”`;
 }
 
-function describeReply({ call, requests, stops: [, name] }: Round, { calls }: Facts): string {
+function describeReply({ call, requests, stops: [, name] }: RequestRound, { calls }: Facts): string {
   const { status } = requests.at(-1) ?? {};
   const [first, second] = calls;
   if (call.unknownKind) return `There’s still no “${call.unknownKind},” so kubectl gives up.`;
@@ -82,20 +82,20 @@ function describeReply({ call, requests, stops: [, name] }: Round, { calls }: Fa
     return 'apply looks first, and finds nothing to change.';
   if (name === 'Done' && first && call.isCached && !hasDiscovery(call)) return describeCacheHit(first, call);
   if (name === 'Done' && first && second)
-    return `kubectl sent ${counted(first.requestCount, 'request')}, and then ${second.requestCount}.`;
+    return `kubectl sent ${formatCount(first.requestCount, 'request')}, and then ${second.requestCount}.`;
   if (status === undefined) return 'No reply comes back.';
   if (name === 'Cache' && status < 400) return 'The replies fill the cache.';
   return `The API server replies ${status}${status === 201 ? ': created' : ''}.`;
 }
 
 /** Formats a command's last request, such as `POST /api/v1/…/pods`. */
-function formatLastRequest({ requests }: Call): string {
+function formatLastRequest({ requests }: KubectlCall): string {
   const { method, path = '' } = requests.at(-1) ?? {};
   return `${method} ${path.replace(/\?.*/, '').replace('/namespaces/default/', '/…/')}`;
 }
 
 /** The last caption, if the second command found its path in the cache. */
-function describeCacheHit(first: Call, second: Call): string {
+function describeCacheHit(first: KubectlCall, second: KubectlCall): string {
   const { requestCount } = second;
   if (requestCount === 1 && formatLastRequest(second) !== formatLastRequest(first))
     return `With the cache, one request is enough: ${formatLastRequest(second)}.`;

@@ -4,10 +4,10 @@ import { between, ease, mix } from '../../../clock/motion.ts';
 import { Envelope } from '../../../shapes/document.tsx';
 import { Badge } from '../../../shapes/process.tsx';
 import { Ball } from '../../kit/linux.tsx';
-import { At, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { At, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
 import type { Period } from '../pod-status/spans.ts';
-import { type Backend, isDuring, type Request } from './facts.ts';
+import { isDuring, type RolloutBackend, type RolloutRequest } from './facts.ts';
 
 export const SLICE_Y = 24;
 export const BELT_Y = 102;
@@ -29,8 +29,8 @@ const presence = (periods: readonly Period[], now: number): number =>
   );
 
 interface Props {
-  readonly backend: Backend;
-  readonly requests: readonly Request[];
+  readonly backend: RolloutBackend;
+  readonly requests: readonly RolloutRequest[];
   readonly now: number;
   readonly x: number;
   readonly radius: number;
@@ -50,7 +50,7 @@ function xOnBelt(at: number, { backend, now, x, client, fork }: Props): number {
   return mix(client, end, between(now, departure, at));
 }
 
-export function Column(props: Props): ComponentChildren {
+export function BackendColumn(props: Props): ComponentChildren {
   const { backend, requests, now, x, radius, client } = props;
   const { label, createdAt, deletedAt = Infinity, listening, ready, routed } = backend;
   const created = ease(between(now, createdAt, createdAt + 150));
@@ -95,7 +95,7 @@ export function Column(props: Props): ComponentChildren {
             spot={
               now < at
                 ? [xOnBelt(at, props), BELT_Y - 4]
-                : thrown([x, BELT_Y - 4], top, between(now, at, at + DESCENT_MS))
+                : pointOnArc([x, BELT_Y - 4], top, between(now, at, at + DESCENT_MS))
             }
             scale={0.85}
           >
@@ -131,7 +131,7 @@ export function Column(props: Props): ComponentChildren {
         return (
           <At
             key={at}
-            spot={thrown(top, pile, bounced, 22)}
+            spot={pointOnArc(top, pile, bounced, 22)}
             scale={mix(0.85, 0.7, bounced)}
             turn={bounced * (place % 2 ? 8 : -8)}
             opacity={now < at + DESCENT_MS || (index > place && bounced === 1) ? 0 : 1}

@@ -3,12 +3,12 @@ import type { ComponentChildren } from 'preact';
 import { between, track } from '../../../clock/motion.ts';
 import { rounded } from '../../../shapes/projection.ts';
 import type { DrawingProps } from '../../close-up.ts';
+import { Sheet, Station } from '../../kit/basic-shapes.tsx';
 import { KubeProxy } from '../../kit/components.tsx';
 import { At, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Sheet, Station } from '../../kit/things.tsx';
-import { BELT_Y, Column, SLICE_Y } from './column.tsx';
-import { type Facts, inSeconds } from './facts.ts';
+import { BackendColumn, BELT_Y, SLICE_Y } from './column.tsx';
+import { type Facts, formatTenthsOfSeconds } from './facts.ts';
 import { History } from './history.tsx';
 import { stops } from './stops.tsx';
 
@@ -50,12 +50,12 @@ export function Drawing({ facts, time, width }: DrawingProps<Facts>): ComponentC
         <At spot={[CLIENT_X - 8, 140]}>
           <Timer left={1 - between(now, pending.from, pending.to)} />
           <Text x={18} anchor="start" tone="runtime" isBold>
-            {inSeconds(pending.to - now)}
+            {formatTenthsOfSeconds(pending.to - now)}
           </Text>
         </At>
       )}
       {backends.map((backend, index) => (
-        <Column
+        <BackendColumn
           key={backend.label}
           backend={backend}
           requests={requests.filter(([, target]) => target === index)}

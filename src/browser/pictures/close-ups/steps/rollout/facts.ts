@@ -5,7 +5,7 @@ import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.t
 import { writesOf } from '../../../../../explain/questions/versions.ts';
 import { msOf, type Period, spansOf } from '../pod-status/spans.ts';
 
-export interface Backend {
+export interface RolloutBackend {
   /** `old` or `new`, with a number if there are several. An old Pod was there before the first request. */
   readonly label: string;
   readonly createdAt: number;
@@ -23,20 +23,20 @@ export interface Backend {
 }
 
 /** One request to the Service. `backend` is an index into `backends`, or -1 if it went to none of them. */
-export type Request = readonly [at: number, backend: number, isAnswered: boolean];
+export type RolloutRequest = readonly [at: number, backend: number, isAnswered: boolean];
 
 /** A sync of kube-proxy on the client's node: when it learned of a change, and when the rules were written. */
-export type Sync = Period;
+export type ProxySync = Period;
 
 /** Why a request was lost: its Pod had stopped listening or hadn't started to, or the rules had no Pod. */
 export type LossReason = 'stopped' | 'early' | 'no rule' | 'other';
 
 export interface Facts {
   readonly axis: Period;
-  readonly backends: readonly Backend[];
+  readonly backends: readonly RolloutBackend[];
   readonly moreBackends: number;
-  readonly requests: readonly Request[];
-  readonly syncs: readonly Sync[];
+  readonly requests: readonly RolloutRequest[];
+  readonly syncs: readonly ProxySync[];
   /**
    * Whether every old Pod was deleted before the first new one was created, as with the strategy Recreate.
    */
@@ -85,7 +85,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   const old = histories.filter(({ createdAt }) => createdAt <= busy.from);
 
   const lost = { stopped: 0, early: 0, 'no rule': 0, other: 0 };
-  const requests = traffic.map((event): Request => {
+  const requests = traffic.map((event): RolloutRequest => {
     const { endpoint, outcome } = event.data;
     const at = sentAt(event);
     const history = histories.findLast(({ key, createdAt }) => key === endpoint?.pod && createdAt <= at);
@@ -115,7 +115,7 @@ export function read(run: Run, subject: string): Facts | undefined {
 }
 
 /** A backend whose times are still on the cluster's clock, instead of relative to the first change. */
-interface BackendHistory extends Omit<Backend, 'label'> {
+interface BackendHistory extends Omit<RolloutBackend, 'label'> {
   readonly key: string;
 }
 
@@ -218,7 +218,7 @@ function findLossReason(history: BackendHistory | undefined, at: number): LossRe
     : 'early';
 }
 
-function backendOf({ key: _key, ...history }: BackendHistory, label: string, zero: number): Backend {
+function backendOf({ key: _key, ...history }: BackendHistory, label: string, zero: number): RolloutBackend {
   const shifted = (periods: readonly Period[]): Period[] =>
     periods.slice(0, MAX_SYNCS).map(({ from, to }) => ({ from: from - zero, to: to - zero }));
   return {
@@ -236,7 +236,7 @@ function backendOf({ key: _key, ...history }: BackendHistory, label: string, zer
 /**
  * Reduces the requests to `MAX_REQUESTS`. Answered and lost ones are sampled separately, to keep rare losses.
  */
-function downsample(requests: readonly Request[]): readonly Request[] {
+function downsample(requests: readonly RolloutRequest[]): readonly RolloutRequest[] {
   if (requests.length <= MAX_REQUESTS) return requests;
   return [true, false]
     .flatMap((wanted) => {
@@ -250,7 +250,7 @@ export const isDuring = (periods: readonly Period[], at: number): boolean =>
   periods.some(({ from, to }) => from <= at && at < to);
 
 /** Returns the periods in which a Pod has a rule, but isn't listening. */
-export function gapsOf({ routed, listening }: Pick<Backend, 'routed' | 'listening'>): Period[] {
+export function gapsOf({ routed, listening }: Pick<RolloutBackend, 'routed' | 'listening'>): Period[] {
   const edges = [...routed, ...listening].flatMap(({ from, to }) => [from, to]).sort((a, b) => a - b);
   return edges.flatMap((from, index) => {
     const to = edges[index + 1] ?? from;
@@ -259,12 +259,13 @@ export function gapsOf({ routed, listening }: Pick<Backend, 'routed' | 'listenin
 }
 
 /** Whether a Pod stops listening before its rule is removed, even if no request was lost as a result. */
-export const stopsTooSoon = ({ listening, routed }: Backend): boolean =>
+export const stopsTooSoon = ({ listening, routed }: RolloutBackend): boolean =>
   listening.length > 0 && (routed.at(-1)?.to ?? -Infinity) > (listening.at(-1)?.to ?? 0);
 
 export const hasDeletion = ({ backends }: Facts): boolean =>
   backends.some(({ deletedAt }) => deletedAt !== undefined);
 
-export const lostIn = ({ lost }: Facts): number => Object.values(lost).reduce((sum, count) => sum + count);
+export const countLostRequests = ({ lost }: Facts): number =>
+  Object.values(lost).reduce((sum, count) => sum + count);
 
-export const inSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)}\u00a0s`;
+export const formatTenthsOfSeconds = (ms: number): string => `${(ms / 1000).toFixed(1)}\u00a0s`;

@@ -1,6 +1,6 @@
 /** Step 27's controls write fields of the Deployment's container. */
 import { block, field } from '../../places/field.ts';
-import { mapped, type Places, type Setting } from '../../places/place.ts';
+import { mapPlace, type Places, type Setting } from '../../places/place.ts';
 
 const FILE = 'deployment.yaml';
 const CONTAINER = 'spec.template.spec.containers.0';
@@ -19,5 +19,5 @@ export const settings: Places = {
     within: 'preStop',
   }),
   hasProbe: block(FILE, `${CONTAINER}.readinessProbe`, '{ httpGet: { port: 80 }, periodSeconds: 1 }'),
-  startSeconds: mapped(field(FILE, `${CONTAINER}.command`, { absent: [] }), delayIn, slowStart),
+  startSeconds: mapPlace(field(FILE, `${CONTAINER}.command`, { absent: [] }), delayIn, slowStart),
 };

@@ -1,16 +1,16 @@
 /** Step 27's stops are instants of the rollout. The drawing moves the cluster's time from one to the next. */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import { clamp } from '../../../clock/motion.ts';
 import type { Stop } from '../../close-up.ts';
-import { Name, unbrokenTime } from '../../kit/text.tsx';
+import { formatCaptionTime, Name } from '../../kit/text.tsx';
 import {
+  countLostRequests,
   type Facts,
+  formatTenthsOfSeconds,
   hasDeletion,
-  inSeconds,
   isDuring,
   type LossReason,
-  lostIn,
   stopsTooSoon,
 } from './facts.ts';
 
@@ -102,7 +102,7 @@ function buildChangeStops({ backends }: Facts): Instant[] {
       {
         name: 'Sync',
         at: unroutedAt + SETTLE_MS,
-        caption: `After ${inSeconds(unroutedAt - old.deletedAt)}, kube-proxy removes the old rule.`,
+        caption: `After ${formatTenthsOfSeconds(unroutedAt - old.deletedAt)}, kube-proxy removes the old rule.`,
         shows: stopsTooSoon(old),
       },
     );
@@ -117,11 +117,11 @@ const causes: Readonly<Record<LossReason, string>> = {
 };
 
 function describeOutcome(facts: Facts): ComponentChildren {
-  const lost = lostIn(facts);
+  const lost = countLostRequests(facts);
   if (lost === 0 && !hasDeletion(facts)) return 'No Pod is replaced in this run, and no request is lost.';
   if (lost === 0)
     return facts.gapMs > 0 ? (
-      `No request is lost, but for ${unbrokenTime(1000 * facts.gapMs)}, a rule led to a Pod that wasn’t listening.`
+      `No request is lost, but for ${formatCaptionTime(1000 * facts.gapMs)}, a rule led to a Pod that wasn’t listening.`
     ) : (
       <>
         <Name tone="good">No request is lost:</Name> each Pod listened while it had a rule.
@@ -131,7 +131,7 @@ function describeOutcome(facts: Facts): ComponentChildren {
   const why = cause && !other ? `: ${causes[cause]}.` : ', for more than one reason.';
   return (
     <>
-      <Name tone="bad">{counted(lost, 'request')} lost</Name>
+      <Name tone="bad">{formatCount(lost, 'request')} lost</Name>
       {facts.deletesFirst ? ': the old Pods were deleted before a new one existed.' : why}
     </>
   );

@@ -9,25 +9,25 @@ import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import type { Backdrop } from '../node/backdrop.ts';
 import {
-  type Camera,
-  forSize,
   GEAR,
   KUBELET_ROOF,
+  type NodeCamera,
   onTray,
   PAUSE_SEAT,
+  pickForSize,
   seatAt,
-  seen,
+  toScreen,
 } from '../node/floor-plan.ts';
-import { EDGE, Label, LeftOut } from '../node/labels.tsx';
+import { EDGE, Label, OmittedContainers } from '../node/labels.tsx';
 import { Seat } from '../node/seat.tsx';
 import { Kubelet, NodeStage, Runtime, Trays } from '../node/stage.tsx';
-import { type Facts, hasExited, isDeserted, type Sandbox, typesOf } from './facts.ts';
+import { type Facts, hasExited, hasNoProcesses, namespacesOwnedBy, type Sandbox } from './facts.ts';
 import { Holders } from './holders.tsx';
 
 const SNORE = 'M0 0h7l-7 8h7m5-20h10l-10 11h10';
-const tall: Camera = { origin: [8, 200], zoom: 1.3 };
-const wide: Camera = { origin: [24, 158], zoom: 1.1 };
-const narrow: Camera = { origin: [-8, 134], zoom: 0.95 };
+const tall: NodeCamera = { origin: [8, 200], zoom: 1.3 };
+const wide: NodeCamera = { origin: [24, 158], zoom: 1.1 };
+const narrow: NodeCamera = { origin: [-8, 134], zoom: 0.95 };
 
 /** The sandbox at one moment of the animation. Each number is the progress of a phase, from 0 to 1. */
 interface SandboxMoment {
@@ -68,18 +68,18 @@ function momentOf({ facts: { sandbox, previous }, progress }: DrawingProps<Facts
 export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
   const { facts, time, progress, width, height } = props;
   const { backdrop, isDeleted } = facts;
-  const camera = forSize(props, { tall, wide, narrow });
+  const camera = pickForSize(props, { tall, wide, narrow });
   const moment = momentOf(props);
   const { sandbox, network, pause, joined, exited, restarted } = moment;
-  const closed = isDeserted(sandbox) ? eased(exited, 0.6, 1) : 0;
+  const closed = hasNoProcesses(sandbox) ? eased(exited, 0.6, 1) : 0;
   const removed = isDeleted && !facts.previous ? closed : progress('Remove');
-  const grown = typesOf(sandbox, 'pod').map((type, level) =>
+  const grown = namespacesOwnedBy(sandbox, 'pod').map((type, level) =>
     sandbox.inFiles.includes(type)
       ? between(network, 0, 0.8) - removed
       : between(pause, 0.1 * level, 0.1 * level + 0.3) - closed,
   );
   const trays = grown.reduce((sum, share) => sum + share, 0);
-  const seat = (index: number): Spot => seen(camera, seatAt(index, trays));
+  const seat = (index: number): Spot => toScreen(camera, seatAt(index, trays));
   const radius = 27 * camera.zoom;
   const names = namesToDraw(sandbox, backdrop);
   const pauseEnded = sandbox.isReady ? 0 : between(exited, 0, 0.4);
@@ -112,11 +112,16 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
       <Label
         at={[callLeft, callY]}
         anchor="start"
-        to={seen(camera, KUBELET_ROOF, -10)}
+        to={toScreen(camera, KUBELET_ROOF, -10)}
         title="kubelet"
         tone="kubelet"
       />
-      <Label at={[callLeft + 232, callY]} anchor="start" to={seen(camera, GEAR, 26, -2)} title="containerd" />
+      <Label
+        at={[callLeft + 232, callY]}
+        anchor="start"
+        to={toScreen(camera, GEAR, 26, -2)}
+        title="containerd"
+      />
       {names.map((name, index) => (
         <ContainerProcess
           key={name}
@@ -138,16 +143,16 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         isFailed={pauseEnded > 0 && !isDeleted}
       />
       <At
-        spot={seen(camera, seatAt(PAUSE_SEAT, trays), 2, -66)}
+        spot={toScreen(camera, seatAt(PAUSE_SEAT, trays), 2, -66)}
         opacity={between(pause, 0.9, 1) - pauseEnded}
       >
         <Line d={SNORE} color="var(--ink)" width={1.8} />
       </At>
       <Label
-        at={[width - EDGE, seen(camera, onTray(0, 270), 0, 52)[1]]}
+        at={[width - EDGE, toScreen(camera, onTray(0, 270), 0, 52)[1]]}
         anchor="end"
         tone={trays === 0 ? 'quiet' : 'runtime'}
-        to={seen(camera, onTray(0, 250))}
+        to={toScreen(camera, onTray(0, 250))}
         title={
           trays === 0 && pause === 0
             ? 'no sandbox yet'
@@ -169,7 +174,7 @@ export function Drawing(props: DrawingProps<Facts>): ComponentChildren {
         hasPauseEnded={pauseEnded > 0.5}
         isEmpty={closed > 0.5}
       />
-      <LeftOut at={[width - EDGE, callY + 36]} anchor="end" backdrop={backdrop} drawn={names} />
+      <OmittedContainers at={[width - EDGE, callY + 36]} anchor="end" backdrop={backdrop} drawn={names} />
     </>
   );
 }

@@ -2,23 +2,23 @@
 import type { OciSpec, Pod } from '#engine';
 import {
   type CriCall,
-  cableOf,
   containerStateOf,
   containersOf,
   criCallsFor,
   sandboxOf as podOfCall,
+  readPodVeth,
   specOf,
 } from '../../../../../explain/questions/containers.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
-import { type Backdrop, backdropOf } from '../node/backdrop.ts';
+import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
 import { wasDeleted } from '../node/deletion.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
 /** Whose namespace the processes are in: the node's, one for the whole Pod, or one each. */
-export type Owner = 'node' | 'pod' | 'process';
+export type NamespaceOwner = 'node' | 'pod' | 'process';
 
-export interface Process {
+export interface SandboxProcess {
   readonly name: string;
   readonly isRunning: boolean;
   /** Whether this container replaced an earlier one with the same name. */
@@ -34,9 +34,9 @@ export interface Sandbox {
   readonly inFiles: readonly NamespaceType[];
   /** Whether containerd has torn down the sandbox's network, with CNI's DEL. */
   readonly isCleared: boolean;
-  readonly namespaces: readonly { readonly type: NamespaceType; readonly owner: Owner }[];
+  readonly namespaces: readonly { readonly type: NamespaceType; readonly owner: NamespaceOwner }[];
   /** The containers to draw, oldest first. Doesn't include pause. */
-  readonly containers: readonly Process[];
+  readonly containers: readonly SandboxProcess[];
   /** How many of the Pod's containers aren't drawn at all. */
   readonly moreContainers: number;
 }
@@ -60,7 +60,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   const [sandbox, previous] = calls.flatMap((call) => readSandbox(run, pod, call) ?? []).reverse();
   if (!sandbox) return undefined;
   return {
-    backdrop: backdropOf(run, pod),
+    backdrop: readBackdrop(run, pod),
     sandbox,
     isDeleted: wasDeleted(run, pod),
     ...(previous && { previous }),
@@ -90,7 +90,7 @@ function readSandbox(run: Run, pod: string, call: CriCall): Sandbox | undefined 
   const processes = containers.map(({ process }) => process);
   return {
     isReady: containerStateOf(run, id)?.state === 'running',
-    address: cableOf(call)?.address ?? stored?.status.hostIP ?? '',
+    address: readPodVeth(call)?.address ?? stored?.status.hostIP ?? '',
     inFiles: TYPES.filter((type) => pause.linux.namespaces.some((each) => each.type === type && each.path)),
     isCleared: ofKind(run.events, 'cni.called').some(
       ({ data }) => data.command === 'DEL' && data.env['CNI_CONTAINERID'] === id,
@@ -102,30 +102,31 @@ function readSandbox(run: Run, pod: string, call: CriCall): Sandbox | undefined 
 }
 
 /** Returns the latest instance of up to `MAX_CONTAINERS` containers, preferring those that are running. */
-function processesToDraw(all: readonly Process[]): Process[] {
+function processesToDraw(all: readonly SandboxProcess[]): SandboxProcess[] {
   const latest = [...new Map(all.map((process) => [process.name, process])).values()];
   const ranked = [...new Set([...latest.filter(({ isRunning }) => isRunning), ...latest])];
   return latest.filter((process) => ranked.indexOf(process) < MAX_CONTAINERS);
 }
 
-function ownerOf(type: NamespaceType, pause: OciSpec, container: OciSpec | undefined): Owner {
+function ownerOf(type: NamespaceType, pause: OciSpec, container: OciSpec | undefined): NamespaceOwner {
   const find = ({ linux }: OciSpec) => linux.namespaces.find((each) => each.type === type);
   if (!find(pause)) return 'node';
   if (!container) return type === 'pid' || type === 'mount' ? 'process' : 'pod';
   return find(container)?.path ? 'pod' : 'process';
 }
 
-export const typesOf = ({ namespaces }: Sandbox, owner: Owner): NamespaceType[] =>
+export const namespacesOwnedBy = ({ namespaces }: Sandbox, owner: NamespaceOwner): NamespaceType[] =>
   namespaces.filter((each) => each.owner === owner).map(({ type }) => type);
 
 export const heldByPause = (sandbox: Sandbox): NamespaceType[] =>
-  typesOf(sandbox, 'pod').filter((type) => !sandbox.inFiles.includes(type));
+  namespacesOwnedBy(sandbox, 'pod').filter((type) => !sandbox.inFiles.includes(type));
 
 /** Whether no process is left in the sandbox, which means that the namespaces that pause held are gone. */
-export const isDeserted = ({ isReady, containers }: Sandbox): boolean =>
+export const hasNoProcesses = ({ isReady, containers }: Sandbox): boolean =>
   !isReady && !containers.some(({ isRunning }) => isRunning);
 
-export const hasOwnNetwork = (sandbox: Sandbox): boolean => typesOf(sandbox, 'pod').includes('network');
+export const hasOwnNetwork = (sandbox: Sandbox): boolean =>
+  namespacesOwnedBy(sandbox, 'pod').includes('network');
 
-export const hasExited = ({ isRunning, isReplacement, isFinishedInit }: Process): boolean =>
+export const hasExited = ({ isRunning, isReplacement, isFinishedInit }: SandboxProcess): boolean =>
   !isFinishedInit && (isReplacement || !isRunning);

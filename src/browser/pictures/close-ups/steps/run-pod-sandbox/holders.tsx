@@ -12,10 +12,10 @@ import type { Tone } from '../../../shapes/tone.ts';
 import { WIDE } from '../../close-up.ts';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { type Camera, onTray, seen } from '../node/floor-plan.ts';
-import { EDGE, Leader, Plate } from '../node/labels.tsx';
+import { type NodeCamera, onTray, toScreen } from '../node/floor-plan.ts';
+import { EDGE, LeaderLine, Plate } from '../node/labels.tsx';
 import { namespaceNames } from '../node/namespaces.ts';
-import { heldByPause, type Sandbox, typesOf } from './facts.ts';
+import { heldByPause, namespacesOwnedBy, type Sandbox } from './facts.ts';
 
 const FILE: Point = [4, 180, 0];
 const CARD_WIDTH = 150;
@@ -24,7 +24,7 @@ const heightOf = (rows: number): number => 30 + ROW * rows;
 
 interface HoldersProps {
   readonly sandbox: Sandbox;
-  readonly camera: Camera;
+  readonly camera: NodeCamera;
   /** The drawing's size. */
   readonly width: number;
   readonly height: number;
@@ -39,9 +39,9 @@ interface HoldersProps {
 
 export const Holders = memo<HoldersProps>((props) => {
   const { sandbox, camera, width, height, file, pause, isFileRemoved, hasPauseEnded, isEmpty } = props;
-  const podNamespaces = typesOf(sandbox, 'pod');
+  const podNamespaces = namespacesOwnedBy(sandbox, 'pod');
   const held = heldByPause(sandbox).toReversed();
-  const nodeNamespaces = typesOf(sandbox, 'node');
+  const nodeNamespaces = namespacesOwnedBy(sandbox, 'node');
   const hasFile = sandbox.inFiles.length > 0;
   const bottom = height - EDGE;
   const right = width - EDGE - CARD_WIDTH;
@@ -51,8 +51,8 @@ export const Holders = memo<HoldersProps>((props) => {
       <Fade to={hasFile ? file : 0}>
         {!isFileRemoved && (
           <>
-            <Rope from={seen(camera, FILE, 8, -16)} to={seen(camera, [62, 196, 7])} />
-            <At spot={seen(camera, FILE)} scale={0.85 * camera.zoom}>
+            <Rope from={toScreen(camera, FILE, 8, -16)} to={toScreen(camera, [62, 196, 7])} />
+            <At spot={toScreen(camera, FILE)} scale={0.85 * camera.zoom}>
               {icon}
             </At>
           </>
@@ -64,7 +64,7 @@ export const Holders = memo<HoldersProps>((props) => {
           rows={[
             isFileRemoved
               ? { name: 'network: gone' }
-              : { name: `network, ${sandbox.address}`, to: seen(camera, FILE, -10, -5) },
+              : { name: `network, ${sandbox.address}`, to: toScreen(camera, FILE, -10, -5) },
           ]}
           tone={isFileRemoved ? 'bad' : 'runtime'}
         />
@@ -87,7 +87,7 @@ export const Holders = memo<HoldersProps>((props) => {
               ? { name: `${namespaceNames[type]}: gone` }
               : {
                   name: namespaceNames[type],
-                  to: seen(
+                  to: toScreen(
                     camera,
                     onTray(podNamespaces.indexOf(type), width === WIDE ? 168 - 26 * row : 100 - 12 * row),
                   ),
@@ -132,7 +132,7 @@ function Card({ corner: [left, bottom], title, icon, rows, tone }: CardProps): C
     <>
       {rows.map(({ name, to }, row) => {
         const y = top + yOf(row);
-        return to && <Leader key={name} way={[[left, y], [to[0], y], to]} tone={tone} />;
+        return to && <LeaderLine key={name} way={[[left, y], [to[0], y], to]} tone={tone} />;
       })}
       <At spot={[left, top]}>
         <Plate width={CARD_WIDTH} height={heightOf(rows.length)} />

@@ -5,11 +5,11 @@ import { namespaceNames } from '../node/namespaces.ts';
 import {
   type Facts,
   hasExited,
+  hasNoProcesses,
   hasOwnNetwork,
   heldByPause,
-  isDeserted,
+  namespacesOwnedBy,
   type Sandbox,
-  typesOf,
 } from './facts.ts';
 
 export function stops(facts: Facts): Stop[] {
@@ -46,7 +46,7 @@ export function stops(facts: Facts): Stop[] {
       name: 'Join',
       caption: hasOwnNetwork(first)
         ? `Later, ${joiners} the namespaces that the file and containerd’s pause hold open.`
-        : typesOf(first, 'pod').length === 0
+        : namespacesOwnedBy(first, 'pod').length === 0
           ? `Later, ${joiners} pause in the node’s own namespaces.`
           : `Later, ${joiners} pause’s namespaces, but the network is the node’s own.`,
       shows: containers.map(({ name }) => name),
@@ -78,7 +78,7 @@ function laterStops({ sandbox, previous, isDeleted }: Facts): Stop[] {
     caption:
       isDeleted && !previous
         ? 'The Pod is deleted, so the kubelet stops its containers and its sandbox.'
-        : isDeserted(previous ?? sandbox)
+        : hasNoProcesses(previous ?? sandbox)
           ? 'pause and the containers have ended, so what pause held open is gone.'
           : 'pause has ended, but a container is still running in its namespaces.',
     shows: 'pause',

@@ -1,16 +1,16 @@
 /** Draws a checklist of the four things that runc changes about a process, each with its current value. */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
+import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail } from '../../kit/things.tsx';
-import { Leader, Plate } from '../node/labels.tsx';
-import { ALL_CAPABILITIES, keepsAllPrivileges, limitsOf } from './differences.ts';
-import type { Facts, Stage } from './facts.ts';
-import { KeyBoard } from './keys.tsx';
-import { shortName } from './stops.tsx';
+import { LeaderLine, Plate } from '../node/labels.tsx';
+import { ALL_CAPABILITIES, formatLimits, keepsAllPrivileges } from './differences.ts';
+import type { Facts, RuncStage } from './facts.ts';
+import { CapabilityGrid } from './keys.tsx';
+import { baseName } from './stops.tsx';
 
-type Change = Extract<Stage, 'cgroup' | 'namespaces' | 'root' | 'privileges'>;
+type Change = Extract<RuncStage, 'cgroup' | 'namespaces' | 'root' | 'privileges'>;
 
 interface ChangesProps {
   readonly facts: Facts;
@@ -21,7 +21,7 @@ interface ChangesProps {
   readonly kept: number;
   /** The position in the drawing that each checklist item points to. */
   readonly targets: Readonly<Partial<Record<Change, Spot>>>;
-  built(stage: Stage): number;
+  built(stage: RuncStage): number;
 }
 
 export function Changes({
@@ -34,14 +34,14 @@ export function Changes({
   built,
 }: ChangesProps): ComponentChildren {
   const { processes, image, capabilities, uid } = facts;
-  const isUnchanged: Partial<Record<Stage, boolean>> = {
+  const isUnchanged: Partial<Record<RuncStage, boolean>> = {
     namespaces: processes === 'the node’s',
     privileges: keepsAllPrivileges(facts),
   };
   const rows: [stage: Change, title: string, before: string, after: string][] = [
-    ['cgroup', 'Limits', 'none of its own', limitsOf(facts).join(', ') || 'no limits set'],
+    ['cgroup', 'Limits', 'none of its own', formatLimits(facts).join(', ') || 'no limits set'],
     ['namespaces', 'View', 'the whole node', `${processes} processes`],
-    ['root', 'Files', 'the node’s', `the ${shortName(image).replace(/:latest$/, '')} image`],
+    ['root', 'Files', 'the node’s', `the ${baseName(image).replace(/:latest$/, '')} image`],
     [
       'privileges',
       'Privileges',
@@ -57,7 +57,9 @@ export function Changes({
     const target = targets[stage];
     return (
       <g key={stage}>
-        {isDone && !isUnchanged[stage] && target && <Leader way={[[left, top + 20], target]} tone={tone} />}
+        {isDone && !isUnchanged[stage] && target && (
+          <LeaderLine way={[[left, top + 20], target]} tone={tone} />
+        )}
         <At spot={[left, top]}>
           <Plate width={width} height={hasKeys ? 92 : 40} />
           <Text x={8} y={12} anchor="start" tone={tone} isBold>
@@ -72,7 +74,7 @@ export function Changes({
           </At>
           {hasKeys && (
             <At spot={[6, 42]}>
-              <KeyBoard kept={kept} width={width - 12} />
+              <CapabilityGrid kept={kept} width={width - 12} />
             </At>
           )}
         </At>

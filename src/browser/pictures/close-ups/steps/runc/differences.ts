@@ -1,13 +1,13 @@
 /** How a container differs from one whose Pod sets nothing but an image. */
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Facts } from './facts.ts';
 
 export const ALL_CAPABILITIES = 41;
 const USUAL_CAPABILITIES = 14;
 
 /** Formats the container's CPU and memory limits, such as `['0.5 CPUs', '64 MiB']`. */
-export const limitsOf = ({ cpuLimit, memoryLimitBytes }: Facts): string[] => [
-  ...(cpuLimit ? [counted(cpuLimit, 'CPU')] : []),
+export const formatLimits = ({ cpuLimit, memoryLimitBytes }: Facts): string[] => [
+  ...(cpuLimit ? [formatCount(cpuLimit, 'CPU')] : []),
   ...(memoryLimitBytes ? [`${Math.round(memoryLimitBytes / 2 ** 20)} MiB`] : []),
 ];
 
@@ -27,8 +27,8 @@ function describePrivileges(facts: Facts): string | false {
 /**
  * Returns a sentence for each difference from a default container, starting with privileges and namespaces.
  */
-export function differencesOf(facts: Facts): string[] {
-  const limits = limitsOf(facts);
+export function describeDifferences(facts: Facts): string[] {
+  const limits = formatLimits(facts);
   return [
     describePrivileges(facts),
     facts.processes !== 'its own' && `It sees ${facts.processes} processes.`,

@@ -12,23 +12,31 @@ import { Badge, Cgroup } from '../../../shapes/process.tsx';
 import { mixPoints, type Point, project, shifted } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { type DrawingProps, TALL, WIDE } from '../../close-up.ts';
+import { ErrorBox, PassOrFail } from '../../kit/basic-shapes.tsx';
 import { Ball } from '../../kit/linux.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail, Reason } from '../../kit/things.tsx';
-import { type Camera, forSize, IMAGE, onTray, seatAt, seen, squareAround } from '../node/floor-plan.ts';
-import { EDGE, Label, LeftOut, Plate } from '../node/labels.tsx';
+import {
+  IMAGE,
+  type NodeCamera,
+  onTray,
+  pickForSize,
+  seatAt,
+  squareAround,
+  toScreen,
+} from '../node/floor-plan.ts';
+import { EDGE, Label, OmittedContainers, Plate } from '../node/labels.tsx';
 import { BuiltSandbox, blockOutline, NodeStage, Outline } from '../node/stage.tsx';
 import { Changes } from './changes.tsx';
-import { ALL_CAPABILITIES, limitsOf } from './differences.ts';
-import type { Facts, Stage } from './facts.ts';
-import { KeyCount } from './keys.tsx';
-import { SEARCH_WIDTH, Search } from './search.tsx';
-import { programNameOf, shortName, stopNames } from './stops.tsx';
+import { ALL_CAPABILITIES, formatLimits } from './differences.ts';
+import type { Facts, RuncStage } from './facts.ts';
+import { CapabilityCount } from './keys.tsx';
+import { PathSearch, SEARCH_WIDTH } from './search.tsx';
+import { baseName, programNameOf, stopNames } from './stops.tsx';
 
-const tall: Camera = { origin: [-296, 272], zoom: 1.85 };
-const wide: Camera = { origin: [-256, 218], zoom: 1.65 };
-const narrow: Camera = { origin: [-318, 218], zoom: 1.45 };
+const tall: NodeCamera = { origin: [-296, 272], zoom: 1.85 };
+const wide: NodeCamera = { origin: [-256, 218], zoom: 1.65 };
+const narrow: NodeCamera = { origin: [-318, 218], zoom: 1.45 };
 /** Where the process stands until it joins the Pod's namespaces. */
 const OUTSIDE: Point = [202, 246, 0];
 const GLASS_RADIUS = 28;
@@ -39,8 +47,8 @@ const FILES_HEIGHT = 3 * LAYER_PITCH;
 export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
   const { backdrop, created, failure, program, exitCode, done } = facts;
   /** Returns a stage's progress, from 0 to 1. It stays 0 if the stage failed. */
-  const built = (stage: Stage): number => (done.includes(stage) ? progress(stopNames[stage]) : 0);
-  const camera = forSize({ width, height }, { tall, wide, narrow });
+  const built = (stage: RuncStage): number => (done.includes(stage) ? progress(stopNames[stage]) : 0);
+  const camera = pickForSize({ width, height }, { tall, wide, narrow });
   const listWidth = width === WIDE ? 176 : 150;
   const seat = seatAt(0, backdrop.trays);
   const joined = eased(built('namespaces'), 0, 0.55);
@@ -93,10 +101,10 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           />
         </Fade>
         <At spot={project(foot)}>
-          <CgroupGlass grown={built('cgroup')} hasLid={limitsOf(facts).length > 0} />
+          <CgroupGlass grown={built('cgroup')} hasLid={formatLimits(facts).length > 0} />
         </At>
       </NodeStage>
-      <At spot={seen(camera, foot, 0, 4)} scale={1 + 0.12 * pulse(eased(starts, 0.1, 0.9))}>
+      <At spot={toScreen(camera, foot, 0, 4)} scale={1 + 0.12 * pulse(eased(starts, 0.1, 0.9))}>
         <Ball
           tone={tone}
           radius={23 * camera.zoom}
@@ -104,23 +112,23 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           note={noteOf()}
         />
       </At>
-      <At spot={seen(camera, foot, 0, 4)}>
-        <KeyCount kept={kept} />
+      <At spot={toScreen(camera, foot, 0, 4)}>
+        <CapabilityCount kept={kept} />
       </At>
-      <At spot={seen(camera, foot, 0, -56)} opacity={between(built('cgroup'), 0.8, 1)}>
+      <At spot={toScreen(camera, foot, 0, -56)} opacity={between(built('cgroup'), 0.8, 1)}>
         <Text color="var(--ink)" isBold>
           cgroup
         </Text>
       </At>
       <Label
-        at={seen(camera, seat, -48, -44)}
-        to={seen(camera, seat, -34, -10)}
+        at={toScreen(camera, seat, -48, -44)}
+        to={toScreen(camera, seat, -34, -10)}
         title="image"
         opacity={between(rooted, 0.8, 1)}
       />
       <Label
-        at={seen(camera, seat, 4, 45)}
-        to={seen(camera, seat, -6, 31)}
+        at={toScreen(camera, seat, 4, 45)}
+        to={toScreen(camera, seat, -6, 31)}
         title="its own namespaces"
         opacity={unshared - error}
       />
@@ -128,7 +136,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
         <Label
           at={[EDGE, height - 18]}
           anchor="start"
-          to={seen(camera, onTray(backdrop.trays - 1, width === WIDE ? 124 : 138))}
+          to={toScreen(camera, onTray(backdrop.trays - 1, width === WIDE ? 124 : 138))}
           title="the Pod’s namespaces"
           tone="quiet"
           opacity={1 - error}
@@ -144,19 +152,19 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           kept={kept}
           built={built}
           targets={{
-            cgroup: seen(camera, foot, GLASS_RADIUS - 2, -58),
-            namespaces: seen(camera, seat, 49, -14),
-            root: seen(camera, seat, 24, -2),
+            cgroup: toScreen(camera, foot, GLASS_RADIUS - 2, -58),
+            namespaces: toScreen(camera, seat, 49, -14),
+            root: toScreen(camera, seat, 24, -2),
           }}
         />
       </Fade>
       <At spot={[width - EDGE - SEARCH_WIDTH / 2, 48]} opacity={listing}>
-        <Search facts={facts} searched={between(search, 0.2, 0.8)} />
+        <PathSearch facts={facts} searched={between(search, 0.2, 0.8)} />
       </At>
       <Label
         at={corner}
         anchor="end"
-        to={seen(camera, foot, 22, -12)}
+        to={toScreen(camera, foot, 22, -12)}
         title="an ordinary process"
         note={`on ${facts.node}`}
         maxWidth={150}
@@ -167,7 +175,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
         <Label
           at={corner}
           anchor="end"
-          title={shortName(program)}
+          title={baseName(program)}
           note={search < 0.8 ? 'Is it there?' : failure ? 'can’t be run' : 'found in its files'}
           tone={search < 0.8 ? 'runtime' : failure ? 'bad' : 'good'}
           opacity={searching}
@@ -184,10 +192,10 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           isMain
         />
       )}
-      <LeftOut at={[width - EDGE, 24]} anchor="end" backdrop={backdrop} drawn={[facts.container]} />
+      <OmittedContainers at={[width - EDGE, 24]} anchor="end" backdrop={backdrop} drawn={[facts.container]} />
       {failure && (
         <At spot={[width / 2, height - EDGE]} opacity={error}>
-          <Reason width={width - 2 * EDGE}>{failure.message}</Reason>
+          <ErrorBox width={width - 2 * EDGE}>{failure.message}</ErrorBox>
         </At>
       )}
       <Command name="runc create" x={EDGE} hasBegun ended={failed + eased(waits, 0.7, 1)} isGood={!failure} />

@@ -9,18 +9,18 @@ import {
 } from '../../../../../explain/questions/containers.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
-import { type Backdrop, backdropOf } from '../node/backdrop.ts';
-import { untilDeleted } from '../node/deletion.ts';
+import { type Backdrop, readBackdrop } from '../node/backdrop.ts';
+import { truncateAtDeletion } from '../node/deletion.ts';
 import type { NamespaceType } from '../node/namespaces.ts';
 
 export const stages = ['cgroup', 'namespaces', 'root', 'privileges', 'search', 'wait', 'execve'] as const;
-export type Stage = (typeof stages)[number];
+export type RuncStage = (typeof stages)[number];
 
 /**
  * The system call that proves that each stage is done. The search makes none, so it uses the start of the
  * wait, which only follows a successful search.
  */
-const proofs: Readonly<Record<Stage, RegExp>> = {
+const proofs: Readonly<Record<RuncStage, RegExp>> = {
   cgroup: /cgroup\.procs/,
   namespaces: /^unshare/,
   root: /^pivot_root/,
@@ -53,9 +53,9 @@ export interface Facts {
   readonly hasSeccomp: boolean;
   readonly capabilities: number;
   readonly uid: number;
-  readonly done: readonly Stage[];
+  readonly done: readonly RuncStage[];
   /** Where `runc create` failed, and the end of its message. */
-  readonly failure?: { readonly stage: Stage; readonly message: string } | undefined;
+  readonly failure?: { readonly stage: RuncStage; readonly message: string } | undefined;
   /** The container's exit code, if it started and has since exited. */
   readonly exitCode?: number | undefined;
   /** The last line of the container's log, if the run includes a `kubectl logs` for it. */
@@ -63,7 +63,7 @@ export interface Facts {
 }
 
 export function read(whole: Run, pod: string): Facts | undefined {
-  const run = untilDeleted(whole, pod);
+  const run = truncateAtDeletion(whole, pod);
   const answers = ofKind(run.events, 'runc.answered').filter(({ data }) => data.operation === 'create');
   const answerFor = (id: string) => answers.find(({ data }) => data.container === id);
   const container = containersOf(run, pod).findLast(({ data }) => answerFor(data.id));
@@ -82,7 +82,7 @@ export function read(whole: Run, pod: string): Facts | undefined {
   const path = process.env.findLast((line) => line.startsWith('PATH='))?.slice('PATH='.length);
   const folders = path && !program.includes('/') ? path.split(':') : [];
   return {
-    backdrop: backdropOf(run, pod),
+    backdrop: readBackdrop(run, pod),
     container: container.data.container,
     pod: nameOf(pod),
     node: nodeOf(container),

@@ -1,9 +1,9 @@
 /** Draws runc's search for the program: the folders in `$PATH` get a check mark or a cross, one by one. */
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
+import { Box, PassOrFail } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail } from '../../kit/things.tsx';
 import type { Facts } from './facts.ts';
 
 export const SEARCH_WIDTH = 168;
@@ -11,7 +11,7 @@ const PITCH = 20;
 const MAX_FOLDERS = 6;
 
 /** Draws the list of folders. The middle of its top edge is the origin. */
-export function Search({ facts, searched }: { facts: Facts; searched: number }): ComponentChildren {
+export function PathSearch({ facts, searched }: { facts: Facts; searched: number }): ComponentChildren {
   const { folders, foundIn, program } = facts;
   const last = foundIn === undefined ? folders.length - 1 : folders.indexOf(foundIn);
   const first = Math.max(0, last + 1 - MAX_FOLDERS);

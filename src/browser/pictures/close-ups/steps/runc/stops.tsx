@@ -1,12 +1,12 @@
 /** Step 21's stops: one for each thing that runc does to the process. */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { ALL_CAPABILITIES, differencesOf, limitsOf } from './differences.ts';
-import { type Facts, type Stage, stages } from './facts.ts';
+import { ALL_CAPABILITIES, describeDifferences, formatLimits } from './differences.ts';
+import { type Facts, type RuncStage, stages } from './facts.ts';
 
-export const stopNames: Readonly<Record<Stage, string>> = {
+export const stopNames: Readonly<Record<RuncStage, string>> = {
   cgroup: 'cgroup',
   namespaces: 'Namespaces',
   root: 'Files',
@@ -17,22 +17,22 @@ export const stopNames: Readonly<Record<Stage, string>> = {
 };
 
 /** Returns the last part of a path, such as `nginx` for `/usr/sbin/nginx`. */
-export const shortName = (program: string): string => program.slice(program.lastIndexOf('/') + 1);
+export const baseName = (program: string): string => program.slice(program.lastIndexOf('/') + 1);
 
 /**
  * Returns the process's label. An entrypoint script only starts the real program, so it gets the image's
  * name.
  */
 export const programNameOf = ({ program, image }: Facts): string =>
-  shortName(program.includes('entrypoint') ? image.replace(/[:@][^/]*$/, '') : program);
+  baseName(program.includes('entrypoint') ? image.replace(/[:@][^/]*$/, '') : program);
 
 export function stops(facts: Facts): Stop[] {
   const { done, failure, program, exitCode, joined, created, image, capabilities } = facts;
-  const limits = limitsOf(facts).join(' and ');
-  const [difference = 'The four changes stay.'] = differencesOf(facts);
-  const name = <code>{shortName(program)}</code>;
+  const limits = formatLimits(facts).join(' and ');
+  const [difference = 'The four changes stay.'] = describeDifferences(facts);
+  const name = <code>{baseName(program)}</code>;
   const shared = facts.backdrop.trays + Number(joined.includes('user'));
-  const stageStops: Record<Stage, [caption: ComponentChildren, shows: unknown]> = {
+  const stageStops: Record<RuncStage, [caption: ComponentChildren, shows: unknown]> = {
     cgroup: [
       limits
         ? `A cgroup limits the process to ${limits}.`
@@ -40,7 +40,7 @@ export function stops(facts: Facts): Stop[] {
       limits,
     ],
     namespaces: [
-      `It joins ${shared} of the Pod’s namespaces, and gets ${counted(created.length, 'new one')}.`,
+      `It joins ${shared} of the Pod’s namespaces, and gets ${formatCount(created.length, 'new one')}.`,
       [joined, created],
     ],
     root: ['Now it sees the image’s files instead of the node’s.', image],
@@ -103,7 +103,7 @@ function describeError({ failure, folders, program }: Facts): ComponentChildren 
   return (
     <>
       {create} searches {folders.length > 0 && '$PATH '}for your program, and finds no{' '}
-      <code>{shortName(program)}</code> to run.
+      <code>{baseName(program)}</code> to run.
     </>
   );
 }

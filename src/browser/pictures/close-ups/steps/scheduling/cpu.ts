@@ -5,12 +5,13 @@ import { podRequests } from '../../../../../engine/plugin-api/scheduling/pod-req
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
 
-export const requestOf = (pod: Pod | undefined): number => (pod && podRequests(pod).get('cpu')) ?? 0;
+export const cpuRequestOf = (pod: Pod | undefined): number => (pod && podRequests(pod).get('cpu')) ?? 0;
 
-export const allocatableOf = (node: Node | undefined): number =>
+export const allocatableCpuOf = (node: Node | undefined): number =>
   quantityMillis(node?.status.allocatable?.['cpu'] ?? 0);
 
-export const inCpus = (millis: number): string => `${millis / 1000}\u00a0${millis > 1000 ? 'CPUs' : 'CPU'}`;
+export const formatCpus = (millis: number): string =>
+  `${millis / 1000}\u00a0${millis > 1000 ? 'CPUs' : 'CPU'}`;
 
 /** Returns the Pods that were stored before an event, keyed by `namespace/name`. */
 export const podsBefore = (run: Run, event: number): Map<string, Pod> =>
@@ -19,7 +20,7 @@ export const podsBefore = (run: Run, event: number): Map<string, Pod> =>
   );
 
 /** Sums the CPU requests on each node before an event, including Pods that are assumed but not yet bound. */
-export function requestedBefore(run: Run, event: number): Map<string | undefined, number> {
+export function sumCpuRequestsBefore(run: Run, event: number): Map<string | undefined, number> {
   const assumed = new Map<string, string | undefined>();
   for (const { id, data } of ofKind(run.events, 'pod.assumed', 'queue.moved', 'cycle.failed'))
     if (id < event) assumed.set(data.pod, 'node' in data ? data.node : undefined);
@@ -27,7 +28,7 @@ export function requestedBefore(run: Run, event: number): Map<string | undefined
   for (const [key, pod] of podsBefore(run, event)) {
     if (pod.status.phase === 'Succeeded' || pod.status.phase === 'Failed') continue;
     const node = pod.spec.nodeName ?? assumed.get(key);
-    requested.set(node, (requested.get(node) ?? 0) + requestOf(pod));
+    requested.set(node, (requested.get(node) ?? 0) + cpuRequestOf(pod));
   }
   return requested;
 }

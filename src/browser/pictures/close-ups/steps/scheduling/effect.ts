@@ -1,5 +1,5 @@
 /** Works out how the reader's plugins affected one attempt to schedule a Pod. */
-import { type Cycle, filtersPassed } from '../../../../../explain/questions/scheduling.ts';
+import { filtersPassed, type SchedulingCycle } from '../../../../../explain/questions/scheduling.ts';
 
 export type ScoreEffect =
   | { readonly kind: 'equal'; readonly points: number }
@@ -12,7 +12,7 @@ export type ScoreEffect =
   | { readonly kind: 'outweighed'; readonly favorite: string };
 
 /** Returns how the reader's Score plugins affected the choice of node, or undefined if none of them ran. */
-export function scoreEffectOf({ started, scored, selected }: Cycle): ScoreEffect | undefined {
+export function readScoreEffect({ started, scored, selected }: SchedulingCycle): ScoreEffect | undefined {
   const readerPlugins =
     scored?.data.plugins.filter(({ plugin }) => started.data.custom?.includes(plugin)) ?? [];
   if (!scored || !selected || !readerPlugins[0]) return undefined;
@@ -43,13 +43,13 @@ export function scoreEffectOf({ started, scored, selected }: Cycle): ScoreEffect
     : { kind: 'outweighed', favorite: nodes[favorite] ?? '' };
 }
 
-export const ruledOutByReader = ({ started, filtered }: Cycle): string[] =>
+export const ruledOutByReader = ({ started, filtered }: SchedulingCycle): string[] =>
   (filtered?.data.refused ?? [])
     .flatMap(({ plugin, node }) => (started.data.custom?.includes(plugin) ? node : []))
     .sort();
 
 /** Counts the nodes that reached the reader's first Filter plugin, ignoring plugins that skipped the Pod. */
-export function countSeenByReader(cycle: Cycle): number {
+export function countSeenByReader(cycle: SchedulingCycle): number {
   const { plugins = [], skipped = [] } = cycle.filtered?.data ?? {};
   const at = plugins.findIndex(
     (name) => cycle.started.data.custom?.includes(name) && !skipped.includes(name),

@@ -8,4 +8,5 @@ export const lacksNode = (run: Run, node: string, event: number): boolean =>
     objectsOf(run, 'Node', at).every(({ metadata }) => metadata.name !== node),
   );
 
-export const FATE = 'The Pod stays Pending until a controller deletes it, after about a minute.';
+export const MISSING_NODE_OUTCOME =
+  'The Pod stays Pending until a controller deletes it, after about a minute.';

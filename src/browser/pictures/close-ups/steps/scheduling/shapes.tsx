@@ -3,9 +3,9 @@ import type { ComponentChildren } from 'preact';
 import { Line } from '../../../shapes/block.tsx';
 import { Document } from '../../../shapes/document.tsx';
 import type { Tone } from '../../../shapes/tone.ts';
+import { Box } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box } from '../../kit/things.tsx';
 
 export const MACHINE_HEIGHT = 42;
 

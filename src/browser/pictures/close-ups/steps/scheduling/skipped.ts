@@ -3,9 +3,9 @@ import type { Pod } from '#engine';
 import { podsOf } from '../../../../../explain/questions/requests.ts';
 import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
 import { writesOf } from '../../../../../explain/questions/versions.ts';
-import { FATE, lacksNode } from './missing-node.ts';
+import { lacksNode, MISSING_NODE_OUTCOME } from './missing-node.ts';
 
-export function skipped(run: Run, subject: string): string | undefined {
+export function describeSkippedScheduling(run: Run, subject: string): string | undefined {
   // Fall back to the first Pod, because `subject` is empty if a step only lists Pods that the scheduler saw.
   const pod = subject || (podsOf(run)[0] ?? '');
   const [created] = writesOf(run, pod);
@@ -13,6 +13,6 @@ export function skipped(run: Run, subject: string): string | undefined {
   if (!created || !node) return undefined;
   const sentenceStart = `${nameOf(pod)} came with nodeName: ${node}`;
   return lacksNode(run, node, created.id)
-    ? `${sentenceStart}, which doesn’t exist. ${FATE}`
+    ? `${sentenceStart}, which doesn’t exist. ${MISSING_NODE_OUTCOME}`
     : `${sentenceStart}, so it skips the scheduler and the binding.`;
 }

@@ -22,7 +22,12 @@ export const sumOf = (numbers: readonly number[]): number => numbers.reduce((sum
  * Builds a node's stack at `time`. Each plugin normally adds one brick per unit of its weight.
  * @param scale the height of one point
  */
-export function bricksOf(node: ScoredNode, { plugins, nodes }: Facts, scale: number, time: number): Brick[] {
+export function buildBricks(
+  node: ScoredNode,
+  { plugins, nodes }: Facts,
+  scale: number,
+  time: number,
+): Brick[] {
   const place = nodes.indexOf(node);
   const bricks = plugins.flatMap(({ weight, isReaders }, plugin) => {
     // The reader's plugin is called for one node after the other.
@@ -52,11 +57,11 @@ export function bricksOf(node: ScoredNode, { plugins, nodes }: Facts, scale: num
 /**
  * Builds a placeholder stack with maximum scores. It's the same for every node, to keep the winner hidden.
  */
-export function possibleBricks(node: ScoredNode, facts: Facts, height: number): Brick[] {
+export function buildPlaceholderBricks(node: ScoredNode, facts: Facts, height: number): Brick[] {
   const { plugins, nodes } = facts;
   const points = plugins.map((_, plugin) => (nodes.some((each) => each.points[plugin]) ? 100 : 0));
   const total = sumOf(plugins.map(({ weight }, plugin) => weight * (points[plugin] ?? 0)));
-  return bricksOf({ ...node, points }, facts, height / total, 0);
+  return buildBricks({ ...node, points }, facts, height / total, 0);
 }
 
 /**

@@ -1,14 +1,14 @@
 /** Step 14's drawing: the scheduler with its plugins and the Pod, and a stack of bricks on each node. */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import { eased, mix } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
-import { At, type Spot, slot, thrown } from '../../kit/place.tsx';
+import { Box, CallPill, ErrorBox, PassOrFail, Station, Tower, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot, slot } from '../../kit/place.tsx';
 import { LINE_HEIGHT, Text, widthOf } from '../../kit/text.tsx';
-import { Box, CallPill, PassOrFail, Reason, Station, Tower, UpcomingBox } from '../../kit/things.tsx';
 import { Machine, PodCopy } from '../scheduling/shapes.tsx';
-import { bricksOf, possibleBricks, sumOf } from './bricks.ts';
-import type { Facts, Plugin, ScoredNode } from './facts.ts';
+import { buildBricks, buildPlaceholderBricks, sumOf } from './bricks.ts';
+import type { Facts, ScoredNode, ScorePluginFacts } from './facts.ts';
 import { stopNameOf, toneOf } from './stops.tsx';
 
 const FLOOR = HEIGHT - 50;
@@ -27,7 +27,7 @@ const BRICK_TEXT_COLOR = '#020a09';
 const fillOf = (plugin: number): string => (plugin % 2 ? 'var(--body-top)' : 'var(--body-front)');
 
 /** Names what a brick's points are for. TaintToleration rewards a missing or tolerated taint. */
-function reasonOf(plugin: Plugin | undefined, { isTainted }: ScoredNode): string {
+function reasonOf(plugin: ScorePluginFacts | undefined, { isTainted }: ScoredNode): string {
   if (plugin?.name === 'TaintToleration') return isTainted ? 'Taint OK' : 'No taint';
   return plugin ? stopNameOf(plugin) : '';
 }
@@ -56,7 +56,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
   const brickWidth = Math.min(122, (right - left) / nodes.length - 12);
   const won = progress('Winner');
   const best = nodes.findIndex(({ name }) => name === winner);
-  const stacks = nodes.map((node) => bricksOf(node, facts, scale, time));
+  const stacks = nodes.map((node) => buildBricks(node, facts, scale, time));
   const peak: Spot = [
     nodeX(Math.max(0, best)),
     FLOOR - sumOf(stacks[best]?.map(({ height }) => height) ?? []),
@@ -111,7 +111,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
             {bricks.map(({ plugin, label, bottom, height, flown }) => (
               <At
                 key={bottom}
-                spot={thrown(pluginAt(plugin), [nodeX(index), FLOOR - bottom - height / 2], flown)}
+                spot={pointOnArc(pluginAt(plugin), [nodeX(index), FLOOR - bottom - height / 2], flown)}
                 scale={flown > 0 ? mix(0.3, 1, flown) : 0}
               >
                 <g
@@ -143,7 +143,7 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
       <At spot={[(left + right) / 2, TOP]}>
         <CallPill call={call} />
       </At>
-      {moreNodes > 0 && <Text x={right - 4} y={10} anchor="end">{`+${counted(moreNodes, 'node')}`}</Text>}
+      {moreNodes > 0 && <Text x={right - 4} y={10} anchor="end">{`+${formatCount(moreNodes, 'node')}`}</Text>}
       {nodes.length === 0 && winner !== undefined && (
         <At spot={[peak[0], FLOOR + 23]}>
           <Machine name={winner} width={140} tone={won > 0.9 ? 'good' : 'quiet'} />
@@ -154,16 +154,19 @@ export function Drawing({ facts, time, progress, width, call }: DrawingProps<Fac
           <Station title={failure.plugin ?? 'Filter'} tone="bad" width={220} />
           <At spot={[0, 135]} opacity={progress('Error')}>
             {/* Strip the plugin's own error message, which the card already shows. */}
-            <Reason width={width - 16}>
+            <ErrorBox width={width - 16}>
               {failure.message.replace(/(?<=failed) with: .*|, it should .*/s, '')}
-            </Reason>
+            </ErrorBox>
           </At>
           <At spot={[110, -14]}>
             <PassOrFail isGood={false} shown={eased(progress('Error'), 0.7, 1)} />
           </At>
         </At>
       )}
-      <At spot={thrown(roof, [peak[0] + 22, peak[1]], eased(won, 0.3, 0.95), 50)} scale={mix(1, 0.8, won)}>
+      <At
+        spot={pointOnArc(roof, [peak[0] + 22, peak[1]], eased(won, 0.3, 0.95), 50)}
+        scale={mix(1, 0.8, won)}
+      >
         <PodCopy />
       </At>
     </>
@@ -180,7 +183,7 @@ function UpcomingStack({
   facts: Facts;
   width: number;
 }): ComponentChildren {
-  const bricks = possibleBricks(node, facts, OUTLINE_HEIGHT);
+  const bricks = buildPlaceholderBricks(node, facts, OUTLINE_HEIGHT);
   const names = facts.plugins.map(stopNameOf);
   return (
     <>

@@ -3,11 +3,11 @@ import type { Node, Pod } from '#engine';
 import { nameOf, type Run } from '../../../../../explain/questions/run.ts';
 import { decidingCycleOf } from '../../../../../explain/questions/scheduling.ts';
 import { objectsOf } from '../../../../../explain/questions/versions.ts';
-import { allocatableOf, podsBefore, requestOf } from '../scheduling/cpu.ts';
-import type { Day } from '../scheduling/day/facts.ts';
-import { type ScoreEffect, scoreEffectOf } from '../scheduling/effect.ts';
+import { allocatableCpuOf, cpuRequestOf, podsBefore } from '../scheduling/cpu.ts';
+import type { DayFacts } from '../scheduling/day/facts.ts';
+import { readScoreEffect, type ScoreEffect } from '../scheduling/effect.ts';
 
-export interface Plugin {
+export interface ScorePluginFacts {
   readonly name: string;
   readonly weight: number;
   readonly isReaders: boolean;
@@ -27,7 +27,7 @@ export interface ScoredNode {
 export interface Facts {
   readonly pod: string;
   /** The reader's own plugins, and the others that gave any points. */
-  readonly plugins: readonly Plugin[];
+  readonly plugins: readonly ScorePluginFacts[];
   /** The best nodes, in the order of their names. Empty if no node was scored. */
   readonly nodes: readonly ScoredNode[];
   readonly moreNodes: number;
@@ -40,7 +40,7 @@ export interface Facts {
    */
   readonly effect?: ScoreEffect;
   readonly areNodesEmpty?: boolean;
-  readonly day?: Day;
+  readonly day?: DayFacts;
   /**
    * Why scheduling failed. `plugin` is the one that returned an error, and is unset if no node passed Filter.
    */
@@ -70,7 +70,7 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
   const objects = objectsOf<Node>(run, 'Node', scored.id);
   const stored = podsBefore(run, scored.id);
   const [scoredPod, pods] = [stored.get(pod), [...stored.values()]];
-  const effect = scoreEffectOf(cycle);
+  const effect = readScoreEffect(cycle);
   const tied = names.filter((name, at) => name !== winner && totals[at] === selected?.data.score).sort();
   // The nodes that the caption names are drawn, even if others have more points.
   const named = [
@@ -117,20 +117,20 @@ export function read(run: Run, pod: string, isEdited = false): Facts | undefined
 const DEFAULT_MILLICORES = 100;
 
 function freeCpuPercent(node: Node | undefined, pods: readonly Pod[]): number {
-  const requested = pods.reduce((sum, pod) => sum + (requestOf(pod) || DEFAULT_MILLICORES), 0);
-  return Math.max(0, Math.floor(100 - (100 * requested) / (allocatableOf(node) || 1)));
+  const requested = pods.reduce((sum, pod) => sum + (cpuRequestOf(pod) || DEFAULT_MILLICORES), 0);
+  return Math.max(0, Math.floor(100 - (100 * requested) / (allocatableCpuOf(node) || 1)));
 }
 
-export interface Lead {
+export interface WinnerLead {
   readonly second: string;
   readonly points: number;
   readonly hasMoreRoom: boolean;
   /** The plugin that adds the most to the lead. */
-  readonly thanksTo: Plugin | undefined;
+  readonly thanksTo: ScorePluginFacts | undefined;
 }
 
 /** How far the winner is ahead of the next node. */
-export function leadOf({ plugins, nodes, winner }: Facts): Lead | undefined {
+export function leadOf({ plugins, nodes, winner }: Facts): WinnerLead | undefined {
   const first = nodes.find(({ name }) => name === winner);
   const [second] = nodes.filter((node) => node !== first).sort((a, b) => b.total - a.total);
   if (!first || !second) return undefined;

@@ -1,27 +1,27 @@
 /** Where step 14's controls write their values. */
-import { codeOf } from '../../places/code.ts';
+import { scanCode } from '../../places/code.ts';
 import { formatLiteral } from '../../places/constants.ts';
 import { literal, property } from '../../places/literal.ts';
-import { type Place, type Places, Unsure } from '../../places/place.ts';
+import { AmbiguousSettingError, type Place, type Places } from '../../places/place.ts';
 
 /** The weight that a plugin gets if its file doesn't export one. */
 const DEFAULT_WEIGHT = 3;
 
 const yourWeight: Place = {
   file: 'plugin.ts',
-  older: property('const yours = {', 'weight'),
+  legacyPlace: property('const yours = {', 'weight'),
   find(text) {
     const exportedWeight =
       literal('export const weight = ').find(text) ?? literal('export const weight: number = ').find(text);
     if (exportedWeight) return exportedWeight;
-    const code = codeOf(text);
+    const code = scanCode(text);
     const declaration = code.matches('weight').find(({ isCode, first }) => {
       const parent = code.parents[first] ?? -1;
       return isCode && (parent < 0 || /^(?:export|const|let)$/.test(code.textAt(parent - 1) ?? ''));
     });
     if (declaration && !/\bexport\b[^;=]*\bweight\b/.test(text))
-      throw new Unsure('needs “export” before your weight');
-    if (declaration) throw Unsure.edited(text, declaration.range[0]);
+      throw new AmbiguousSettingError('needs “export” before your weight');
+    if (declaration) throw AmbiguousSettingError.edited(text, declaration.range[0]);
     return {
       value: DEFAULT_WEIGHT,
       write: (value) => `${text.trimEnd()}\n\nexport const weight = ${formatLiteral(value)};`,
@@ -32,10 +32,10 @@ const yourWeight: Place = {
 const favorite: Place = {
   file: 'plugin.ts',
   isSample: true,
-  older: { ...literal('node.name === '), isSample: true },
+  legacyPlace: { ...literal('node.name === '), isSample: true },
   // Ignore the constant if nothing uses it, as happens when the reader replaces the sample rule.
   find: (text) =>
-    codeOf(text).matches('favorite').length > 1 ? literal('const favorite = ').find(text) : undefined,
+    scanCode(text).matches('favorite').length > 1 ? literal('const favorite = ').find(text) : undefined,
 };
 
 /** The settings in plugin.ts, which this step shares with the workbench. */

@@ -1,11 +1,11 @@
 /** Step 14's stops: one for each plugin that gives points, and one for the winner. */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { namedOrCounted } from '../scheduling/day/words.tsx';
-import { type Facts, leadOf, type Plugin } from './facts.ts';
+import { formatNamesOrCount } from '../scheduling/day/stops.tsx';
+import { type Facts, leadOf, type ScorePluginFacts } from './facts.ts';
 
 /** A short name for some built-in plugins, and what they reward. */
 const builtInPlugins: Readonly<Record<string, readonly [stop: string, rewards: string]>> = {
@@ -18,8 +18,8 @@ const builtInPlugins: Readonly<Record<string, readonly [stop: string, rewards: s
   ImageLocality: ['Image', 'nodes that have the image'],
 };
 
-export const toneOf = ({ isReaders }: Plugin): Tone => (isReaders ? 'reader' : 'scheduler');
-export const stopNameOf = ({ name, isReaders }: Plugin): string =>
+export const toneOf = ({ isReaders }: ScorePluginFacts): Tone => (isReaders ? 'reader' : 'scheduler');
+export const stopNameOf = ({ name, isReaders }: ScorePluginFacts): string =>
   (!isReaders && builtInPlugins[name]?.[0]) || name;
 
 const longNameOf = (name: string): string => (name === 'Yours' ? 'Your plugin' : name);
@@ -52,7 +52,7 @@ export function stops(facts: Facts): Stop[] {
 }
 
 function describePluginScores(
-  { name, isReaders, weight }: Plugin,
+  { name, isReaders, weight }: ScorePluginFacts,
   { nodes, moreNodes, day }: Facts,
   at: number,
 ): string {
@@ -63,12 +63,12 @@ function describePluginScores(
   const most = Math.max(...nodes.map(({ points }) => points[at] ?? 0));
   const [best, ...others] = nodes.filter(({ points }) => points[at] === most);
   if (others.length === nodes.length - 1)
-    return `gives each ${moreNodes > 0 ? 'of these nodes' : 'node'} ${counted(most, 'point')}`;
+    return `gives each ${moreNodes > 0 ? 'of these nodes' : 'node'} ${formatCount(most, 'point')}`;
   const times = weight > 1 ? `, which count ${weight} times` : '';
-  return `gives ${others.length > 0 ? `${others.length + 1} ${moreNodes > 0 ? 'of these ' : ''}nodes` : best?.name} ${counted(most, 'point')}${times}`;
+  return `gives ${others.length > 0 ? `${others.length + 1} ${moreNodes > 0 ? 'of these ' : ''}nodes` : best?.name} ${formatCount(most, 'point')}${times}`;
 }
 
-const creditOf = (plugin: Plugin): string =>
+const creditOf = (plugin: ScorePluginFacts): string =>
   plugin.name === 'Yours' ? 'your plugin' : `its ${stopNameOf(plugin)} score`;
 
 function describeResult(facts: Facts): ComponentChildren {
@@ -87,7 +87,7 @@ function describeResult(facts: Facts): ComponentChildren {
   if (tied.length > 0)
     return (
       <>
-        {name} wins a tie with {namedOrCounted(tied, 'other node')}.
+        {name} wins a tie with {formatNamesOrCount(tied, 'other node')}.
       </>
     );
   const readerPlugins = plugins.filter(({ isReaders }) => isReaders);
@@ -128,7 +128,7 @@ function describeResult(facts: Facts): ComponentChildren {
   if (effect?.kind === 'decided')
     return (
       <>
-        {name} beats {effect.rival} by {counted(effect.lead, 'point')}, thanks to{' '}
+        {name} beats {effect.rival} by {formatCount(effect.lead, 'point')}, thanks to{' '}
         {readerPlugins.length === 1 && readerPlugins[0] ? creditOf(readerPlugins[0]) : 'your plugins'}.
       </>
     );
@@ -136,12 +136,12 @@ function describeResult(facts: Facts): ComponentChildren {
   if (credited?.name === 'NodeResourcesFit' && lead.hasMoreRoom && !facts.day?.isConfigured)
     return (
       <>
-        {name} wins by {counted(lead.points, 'point')}, because more of its CPU and memory stay free.
+        {name} wins by {formatCount(lead.points, 'point')}, because more of its CPU and memory stay free.
       </>
     );
   return (
     <>
-      {name} beats {lead.second} by {counted(lead.points, 'point')}
+      {name} beats {lead.second} by {formatCount(lead.points, 'point')}
       {credited && `, thanks to ${creditOf(credited)}`}.
     </>
   );

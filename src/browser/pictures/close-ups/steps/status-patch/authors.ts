@@ -1,11 +1,11 @@
 /** Groups a Pod's stored versions by their author. */
-import { type Facts, lostOf, type Version } from './facts.ts';
+import { type Facts, failedWhileReady, type PodStatusVersion } from './facts.ts';
 
 /** Consecutive versions by one author. `first` is the index of the first among all the Pod's versions. */
-export interface Turn {
+export interface AuthorTurn {
   readonly stop: (typeof STOPS)[number];
   readonly first: number;
-  readonly versions: readonly Version[];
+  readonly versions: readonly PodStatusVersion[];
 }
 
 const STOPS = ['You', 'Scheduler', 'Kubelet'] as const;
@@ -16,10 +16,10 @@ const MAX_VERSIONS = 5;
  * Splits the versions among the user, the scheduler and the kubelet. Returns [] unless the Pod started
  * normally and without a probe, so that other runs end on the "Requests" stop, which shows what went wrong.
  */
-export function turnsOf(facts: Facts): Turn[] {
+export function groupVersionsByAuthor(facts: Facts): AuthorTurn[] {
   const { versions, hasProbe, isDeleted } = facts;
   const isPlain =
-    versions.at(-1)?.conditions['Ready'] && !hasProbe && !isDeleted && lostOf(facts).length === 0;
+    versions.at(-1)?.conditions['Ready'] && !hasProbe && !isDeleted && failedWhileReady(facts).length === 0;
   const turns = STOPS.map((stop, index) => ({
     stop,
     first: index,

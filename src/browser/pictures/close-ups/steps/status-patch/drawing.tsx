@@ -3,12 +3,12 @@ import type { ComponentChildren } from 'preact';
 import { between, eased, mix, pop } from '../../../clock/motion.ts';
 import { Document, Envelope, Slip } from '../../../shapes/document.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { PassOrFail, Tower } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, POD_BARS } from '../../kit/components.tsx';
 import { Ball } from '../../kit/linux.tsx';
-import { At, along, type Spot, thrown, Wire } from '../../kit/place.tsx';
+import { At, pointAlong, pointOnArc, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail, Tower } from '../../kit/things.tsx';
-import { only, playedAt } from '../pod-status/beats.ts';
+import { beatsOfKind, playedAt } from '../pod-status/beats.ts';
 import type { Facts } from './facts.ts';
 import { PANEL_HEIGHT, Requests, StoredStatus, Terminal } from './panels.tsx';
 import { reportStops } from './stops.tsx';
@@ -52,14 +52,18 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
   const { laptop, server, etcd, kubelet, nginx, scale, panel, margin } =
     width === WIDE ? layouts.wide : layouts.narrow;
   const { played } = playedAt(reportStops(facts), time);
-  const versions = only(played, 'version');
-  const isGone = facts.isDeleted && only(played, 'end').length > 0;
+  const versions = beatsOfKind(played, 'version');
+  const isGone = facts.isDeleted && beatsOfKind(played, 'end').length > 0;
   const stored = isGone ? [] : versions.filter(({ share }) => share >= STORED_AT);
-  const read = only(played, 'read')[0]?.share ?? 0;
+  const read = beatsOfKind(played, 'read')[0]?.share ?? 0;
   const printed = stored.findLast(({ at }) => at !== facts.readyAt || read > 0.9);
-  const [patch, probe, visits] = [versions.at(-1), only(played, 'probe').at(-1), only(played, 'visit')];
+  const [patch, probe, visits] = [
+    versions.at(-1),
+    beatsOfKind(played, 'probe').at(-1),
+    beatsOfKind(played, 'visit'),
+  ];
   const visit = visits.at(-1);
-  const works = only(played, 'answer').at(-1)?.works ?? facts.answers[0]?.works ?? true;
+  const works = beatsOfKind(played, 'answer').at(-1)?.works ?? facts.answers[0]?.works ?? true;
   const hasEnded = /Error|BackOff|Killed|Completed/.test(patch?.status ?? '');
   const radius = width === WIDE ? 42 : 37;
   const disks: Spot = [etcd, 156];
@@ -143,7 +147,7 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
           {name}
         </Text>
       ))}
-      <At spot={[nginx, GROUND + 14]} scale={isGone ? 0 : pop(only(played, 'start')[0]?.share ?? 0)}>
+      <At spot={[nginx, GROUND + 14]} scale={isGone ? 0 : pop(beatsOfKind(played, 'start')[0]?.share ?? 0)}>
         <Ball
           tone={hasEnded ? 'bad' : works ? 'good' : 'runtime'}
           radius={radius}
@@ -154,7 +158,7 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
 
       {patch && patch.share < STORED_AT && (
         <At
-          spot={along(
+          spot={pointAlong(
             [patch.tone === 'kubelet' ? [kubelet, GROUND] : door, door, disks],
             eased(patch.share, 0, STORED_AT),
           )}
@@ -163,7 +167,7 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
         </At>
       )}
       {read > 0 && read < 0.9 && (
-        <At spot={along([disks, door, [laptop, GROUND]], eased(read, 0, 0.9))} scale={0.8}>
+        <At spot={pointAlong([disks, door, [laptop, GROUND]], eased(read, 0, 0.9))} scale={0.8}>
           <Document bars={[...POD_BARS, 'scheduler', 'kubelet']} isCopy />
         </At>
       )}
@@ -173,7 +177,7 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
             probe
           </Text>
           <At
-            spot={thrown(
+            spot={pointOnArc(
               [kubelet, GROUND - 104 * scale],
               [nginx, GROUND - radius],
               eased(probe.share, 0, 0.45) - eased(probe.share, 0.55, 1),
@@ -186,7 +190,7 @@ function Report({ facts, time, width }: DrawingProps<Facts>): ComponentChildren 
       )}
       {visit && !isGone && (
         <At
-          spot={along(
+          spot={pointAlong(
             [[laptop, GROUND], door, [mix(server, nginx, 0.5), 140], aboveNginx],
             eased(visit.share, 0, 0.7),
           )}

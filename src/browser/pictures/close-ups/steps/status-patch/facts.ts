@@ -6,11 +6,16 @@ import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/quest
 import { podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import type { Tone } from '../../../shapes/tone.ts';
 import { toneOfRole } from '../../../shapes/tone.ts';
-import { removalOf, untilDeleted } from '../node/deletion.ts';
-import { type Attempt, changesOf, probesOf, visitsTo } from '../pod-status/attempts.ts';
+import { removalOf, truncateAtDeletion } from '../node/deletion.ts';
+import {
+  type Attempt,
+  findAnswerChanges,
+  readProbeResults,
+  readProxyRequests,
+} from '../pod-status/attempts.ts';
 import { msOf } from '../pod-status/spans.ts';
 
-export interface Version {
+export interface PodStatusVersion {
   readonly at: number;
   readonly author: string;
   readonly tone: Tone;
@@ -36,7 +41,7 @@ export interface Facts {
   readonly pod: string;
   /** The condition of a readiness gate, which Ready waits for. */
   readonly gate: string | undefined;
-  readonly versions: readonly Version[];
+  readonly versions: readonly PodStatusVersion[];
   readonly hasProbe: boolean;
   /** When the first container started. */
   readonly startedAt: number | undefined;
@@ -58,7 +63,7 @@ export function read(run: Run, key: string): Facts | undefined {
   const pod = writes.at(-1)?.data.value as Pod | undefined;
   if (!pod?.status.containerStatuses) return undefined;
   const authors = new Map(podVersions(run, key).map(({ event, author }) => [event, author]));
-  const versions = writes.map((write, index): Version => {
+  const versions = writes.map((write, index): PodStatusVersion => {
     const [conditions, before] = [
       conditionsIn(write.data.value),
       conditionsIn(writes[index - 1]?.data.value),
@@ -84,10 +89,10 @@ export function read(run: Run, key: string): Facts | undefined {
   const started = ofKind(aboutPod(run, key), 'container.state').find(
     ({ data }) => data.state === 'running' && data.container === pod.spec.containers[0]?.name,
   );
-  const probes = probesOf(run, key)
+  const probes = readProbeResults(run, key)
     .filter(({ probe }) => probe === 'readiness')
     .map(({ at, works }) => ({ at, works }));
-  const visits = visitsTo(untilDeleted(run, key), key);
+  const visits = readProxyRequests(truncateAtDeletion(run, key), key);
   const gates = (pod.spec.readinessGates ?? []).map(({ conditionType }) => conditionType);
   const gate = gates.find((type) => !versions.at(-1)?.conditions[type]) ?? gates[0];
   return {
@@ -99,7 +104,7 @@ export function read(run: Run, key: string): Facts | undefined {
     hasProbe: pod.spec.containers.some(({ readinessProbe }) => readinessProbe),
     startedAt: started && msOf(started),
     readyAt: versions.find(({ conditions }) => conditions['Ready'])?.at,
-    answers: started ? changesOf(msOf(started), visits, probes).slice(0, MAX_ATTEMPTS) : [],
+    answers: started ? findAnswerChanges(msOf(started), visits, probes).slice(0, MAX_ATTEMPTS) : [],
     probes: thinOut(probes),
     visits: thinOut(visits).map((visit) => ({ ...visit, wasReady: isReadyAt(visit.at) })),
     isDeleted: removalOf(run, key) !== undefined,
@@ -110,7 +115,7 @@ export function read(run: Run, key: string): Facts | undefined {
 function summarizeChange(
   changed: readonly string[],
   pod: Pod,
-  { ready, status }: Pick<Version, 'ready' | 'status'>,
+  { ready, status }: Pick<PodStatusVersion, 'ready' | 'status'>,
 ): string {
   if (changed.includes('PodScheduled') && changed.length === 1) return `on ${pod.spec.nodeName}`;
   if (changed.includes('PodReadyToStartContainers') && changed.length === 1) return 'sandbox ready';
@@ -131,9 +136,9 @@ const thinOut = (all: readonly Attempt[]): readonly Attempt[] =>
     : all.filter(({ works }, index) => works !== all[index - 1]?.works).slice(0, MAX_ATTEMPTS);
 
 /** Requests that failed although the Pod was ready. */
-export const lostOf = ({ visits }: Facts): Visit[] =>
+export const failedWhileReady = ({ visits }: Facts): Visit[] =>
   visits.filter(({ works, wasReady }) => wasReady && !works);
 
 /** Requests that would have worked although the Pod wasn't ready. */
-export const unusedOf = ({ visits }: Facts): Visit[] =>
+export const answeredWhileNotReady = ({ visits }: Facts): Visit[] =>
   visits.filter(({ works, wasReady }) => works && !wasReady);

@@ -5,16 +5,16 @@
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
 import type { Tone } from '../../../shapes/tone.ts';
+import { Box, PassOrFail, Sheet } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet } from '../../kit/things.tsx';
-import type { Version, Visit } from './facts.ts';
+import type { PodStatusVersion, Visit } from './facts.ts';
 
 export const PANEL_HEIGHT = 92;
 
 interface PanelProps {
   /** The version of the Pod to show, or undefined if the Pod doesn't exist. */
-  readonly version: Version | undefined;
+  readonly version: PodStatusVersion | undefined;
   readonly width: number;
 }
 

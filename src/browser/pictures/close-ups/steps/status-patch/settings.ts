@@ -1,6 +1,6 @@
 /** Where step 23's controls write their values. */
 import { block, field } from '../../places/field.ts';
-import { CUSTOM, mapped, type Place, type Places } from '../../places/place.ts';
+import { CUSTOM, mapPlace, type Place, type Places } from '../../places/place.ts';
 import { script } from '../pod-status/script.ts';
 
 const PROBE = 'spec.containers.0.readinessProbe';
@@ -26,7 +26,7 @@ const probeSeconds: Place = {
 };
 
 export const settings: Places = {
-  startSeconds: mapped(
+  startSeconds: mapPlace(
     script,
     (text) => (text === '' ? 0 : Number(/^sleep ([\d.]+);/.exec(`${text}`)?.[1]) || undefined),
     (seconds) => (seconds === 0 ? '' : `sleep ${seconds}; exec nginx -g "daemon off;"`),

@@ -3,34 +3,40 @@
  * accurate.
  */
 import type { ComponentChildren } from 'preact';
-import { counted } from '../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../base/words/format-count.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import type { Attempt } from '../pod-status/attempts.ts';
-import { type Beat, only, type StopWithBeats, scenesOf } from '../pod-status/beats.ts';
-import { type Turn, turnsOf } from './authors.ts';
-import { type Facts, lostOf, unusedOf, type Version, type Visit } from './facts.ts';
+import { type Beat, beatsOfKind, groupBeatsIntoStops, type StopWithBeats } from '../pod-status/beats.ts';
+import { type AuthorTurn, groupVersionsByAuthor } from './authors.ts';
+import {
+  answeredWhileNotReady,
+  type Facts,
+  failedWhileReady,
+  type PodStatusVersion,
+  type Visit,
+} from './facts.ts';
 
-export type Happening = Beat &
+export type StatusBeat = Beat &
   (
-    | ({ readonly kind: 'version' } & Version)
+    | ({ readonly kind: 'version' } & PodStatusVersion)
     | ({ readonly kind: 'answer' | 'probe' } & Attempt)
     | ({ readonly kind: 'visit' } & Visit)
     | { readonly kind: 'start' | 'read' | 'end' }
   );
 
-function buildBeats({ versions, startedAt, readyAt, answers, probes, visits, end }: Facts): Happening[] {
-  const all: Happening[] = [
-    ...versions.map((version): Happening => {
+function buildBeats({ versions, startedAt, readyAt, answers, probes, visits, end }: Facts): StatusBeat[] {
+  const all: StatusBeat[] = [
+    ...versions.map((version): StatusBeat => {
       const seconds = version.changed.includes('Ready') && version.conditions['Ready'] ? 1.8 : 1;
       return { kind: 'version', ...version, seconds };
     }),
     ...(startedAt === undefined ? [] : [{ kind: 'start', at: startedAt, seconds: 1 } as const]),
     ...(readyAt === undefined ? [] : [{ kind: 'read', at: readyAt, seconds: 1.6 } as const]),
-    ...answers.slice(1).map((answer): Happening => ({ kind: 'answer', ...answer, seconds: 0.2 })),
-    ...probes.map((probe): Happening => ({ kind: 'probe', ...probe, seconds: 0.7 })),
+    ...answers.slice(1).map((answer): StatusBeat => ({ kind: 'answer', ...answer, seconds: 0.2 })),
+    ...probes.map((probe): StatusBeat => ({ kind: 'probe', ...probe, seconds: 0.7 })),
     ...visits.map(
-      (visit, index): Happening => ({ kind: 'visit', ...visit, seconds: index === 0 ? 1.2 : 0.45 }),
+      (visit, index): StatusBeat => ({ kind: 'visit', ...visit, seconds: index === 0 ? 1.2 : 0.45 }),
     ),
     { kind: 'end', at: end, seconds: 0.01 },
   ];
@@ -42,7 +48,7 @@ const ready = <Name tone="good">Ready</Name>;
 /** Returns the stops of the status report. If the Pod started normally, adds a stop for each author. */
 export const stops = (facts: Facts): Stop[] => [
   ...reportStops(facts),
-  ...turnsOf(facts).map((turn) => ({
+  ...groupVersionsByAuthor(facts).map((turn) => ({
     name: turn.stop,
     caption: turnCaption(turn),
     shows: turn.versions,
@@ -50,7 +56,7 @@ export const stops = (facts: Facts): Stop[] => [
   })),
 ];
 
-function turnCaption({ stop, versions }: Turn): ComponentChildren {
+function turnCaption({ stop, versions }: AuthorTurn): ComponentChildren {
   if (stop === 'You')
     return (
       <>
@@ -72,17 +78,19 @@ function turnCaption({ stop, versions }: Turn): ComponentChildren {
   );
 }
 
-export function reportStops(facts: Facts): StopWithBeats<Happening>[] {
+export function reportStops(facts: Facts): StopWithBeats<StatusBeat>[] {
   const { pod, hasProbe, startedAt = Number.POSITIVE_INFINITY } = facts;
   const beats = buildBeats(facts);
-  const versions = only(beats, 'version');
+  const versions = beatsOfKind(beats, 'version');
   const early = versions.filter(({ at, tone }) => tone === 'kubelet' && at < startedAt);
   const turnsReady = versions.find(({ conditions }) => conditions['Ready']);
-  const passed = only(beats, 'probe').find(({ works }) => works);
-  const failed = only(beats, 'probe').findLast(({ works, at }) => !works && at < (passed?.at ?? facts.end));
-  const [start] = only(beats, 'start');
+  const passed = beatsOfKind(beats, 'probe').find(({ works }) => works);
+  const failed = beatsOfKind(beats, 'probe').findLast(
+    ({ works, at }) => !works && at < (passed?.at ?? facts.end),
+  );
+  const [start] = beatsOfKind(beats, 'start');
   const kubelet = <Name tone="kubelet">kubelet</Name>;
-  return scenesOf(beats, [
+  return groupBeatsIntoStops(beats, [
     {
       name: 'Stored',
       last: start ? undefined : versions.findLast(({ at }) => at < (early[0]?.at ?? startedAt)),
@@ -117,7 +125,7 @@ export function reportStops(facts: Facts): StopWithBeats<Happening>[] {
     },
     {
       name: 'kubectl',
-      last: only(beats, 'read')[0],
+      last: beatsOfKind(beats, 'read')[0],
       caption: 'kubectl gets the stored Pod from the API server, and prints its status.',
     },
     { name: 'Requests', last: beats.at(-1), caption: describeOutcome(facts) },
@@ -126,20 +134,20 @@ export function reportStops(facts: Facts): StopWithBeats<Happening>[] {
 
 function describeOutcome(facts: Facts): ComponentChildren {
   const { pod, versions, visits, readyAt, hasProbe, isDeleted } = facts;
-  const [lost, unused] = [lostOf(facts).length, unusedOf(facts).length];
+  const [lost, unused] = [failedWhileReady(facts).length, answeredWhileNotReady(facts).length];
   if (isDeleted) return `${pod} has been deleted, so kubectl has no status to show.`;
   if (readyAt === undefined) return 'The Pod doesn’t turn Ready, so a Service would send it no requests.';
   if (lost > 0)
     return (
       <>
         {hasProbe ? <>The Pod was {ready}, but</> : <>Without a probe, {ready} only means running.</>}{' '}
-        <Name tone="bad">{counted(lost, 'request')} failed</Name>.
+        <Name tone="bad">{formatCount(lost, 'request')} failed</Name>.
       </>
     );
   if (unused > 0)
     return (
       <>
-        {ready} comes late: {pod} had already answered {counted(unused, 'request')}.
+        {ready} comes late: {pod} had already answered {formatCount(unused, 'request')}.
       </>
     );
   if (!versions.at(-1)?.conditions['Ready'])

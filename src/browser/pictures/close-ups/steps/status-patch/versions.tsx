@@ -1,6 +1,6 @@
 /** Step 23's last scene: each stored version of the Pod, and the way that it took from its author through the API server. */
 import type { ComponentChildren } from 'preact';
-import { timeWords } from '../../../../../runtime/time-words.ts';
+import { formatClusterTime } from '../../../../../runtime/format-time.ts';
 import { between, eased, pop } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document, Slip } from '../../../shapes/document.tsx';
@@ -9,13 +9,13 @@ import type { Tone } from '../../../shapes/tone.ts';
 import { LAPTOP } from '../../../world/layout.ts';
 import { Laptop } from '../../../world/scenery/outside.tsx';
 import { type DrawingProps, WIDE } from '../../close-up.ts';
+import { Box, Sheet, Tower, UpcomingSheet } from '../../kit/basic-shapes.tsx';
 import { ApiServer, Disks, POD_BARS, SERVER_ROOF } from '../../kit/components.tsx';
-import { At, along, type Spot, slot, Wire } from '../../kit/place.tsx';
+import { At, pointAlong, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Sheet, Tower, UpcomingSheet } from '../../kit/things.tsx';
 import { WatchPipe } from '../../kit/watch-pipe.tsx';
-import { type Turn, turnsOf } from './authors.ts';
-import type { Facts, Version } from './facts.ts';
+import { type AuthorTurn, groupVersionsByAuthor } from './authors.ts';
+import type { Facts, PodStatusVersion } from './facts.ts';
 
 const [SHEETS, ETCD_BOTTOM, SERVER, GROUND] = [46, 164, 256, 302];
 const SERVER_SCALE = 0.74;
@@ -54,7 +54,7 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
     [server, ETCD_BOTTOM + 2],
   ];
 
-  const drawAuthor = ({ stop, first, versions: authorVersions }: Turn): ComponentChildren => {
+  const drawAuthor = ({ stop, first, versions: authorVersions }: AuthorTurn): ComponentChildren => {
     const { at, road, verb } = authors[stop];
     const [x, move, tone] = [at * width, progress(stop), authorVersions[0]?.tone ?? 'quiet'];
     const side = x < server ? -1 : 1;
@@ -95,7 +95,7 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
             {sent > 1 ? `${verb} ×${sent}` : verb}
           </Text>
         )}
-        <At spot={along(pipe, read)} scale={read > 0 && read < 1 ? 0.6 : 0}>
+        <At spot={pointAlong(pipe, read)} scale={read > 0 && read < 1 ? 0.6 : 0}>
           <Document bars={POD_BARS} isCopy />
         </At>
         {authorVersions.map((version, nth) => {
@@ -117,7 +117,7 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
                 </At>
               </At>
               <At
-                spot={along([...way, [server, road], ...upToEtcd, [xOf(index), SHEETS + 60]], moved)}
+                spot={pointAlong([...way, [server, road], ...upToEtcd, [xOf(index), SHEETS + 60]], moved)}
                 scale={moved > 0 && moved < 1 ? 0.7 : 0}
               >
                 {first === 0 ? <Document bars={POD_BARS.slice(0, 3)} /> : <Slip tone={tone} />}
@@ -140,7 +140,7 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
       <Text x={width / 2 - 42} y={15} anchor="start" tone="server" size={15} isBold>
         your Pod in etcd
       </Text>
-      {turnsOf(facts).map(drawAuthor)}
+      {groupVersionsByAuthor(facts).map(drawAuthor)}
       <At spot={[server, SERVER]} scale={SERVER_SCALE}>
         <ApiServer />
       </At>
@@ -154,8 +154,8 @@ export function Versions({ facts, progress, width }: DrawingProps<Facts>): Compo
 
 interface StoredVersionProps {
   /** This version, and the ones before it. */
-  readonly versions: readonly Version[];
-  readonly version: Version;
+  readonly versions: readonly PodStatusVersion[];
+  readonly version: PodStatusVersion;
   readonly width: number;
 }
 
@@ -198,7 +198,7 @@ function StoredVersion({ versions, version, width }: StoredVersionProps): Compon
  * Formats a version's time relative to the Pod's creation. Times relative to the command would differ between
  * `kubectl run` and `kubectl apply`.
  */
-function formatAge({ at }: Version, { versions }: Facts): string {
+function formatAge({ at }: PodStatusVersion, { versions }: Facts): string {
   const age = at - (versions[0]?.at ?? 0);
-  return age === 0 ? 'created' : `+${timeWords(age * 1000)}`;
+  return age === 0 ? 'created' : `+${formatClusterTime(age * 1000)}`;
 }

@@ -3,13 +3,13 @@ import type { ComponentChildren } from 'preact';
 import { memo } from '../../../shapes/memo.tsx';
 import { rounded } from '../../../shapes/projection.ts';
 import { HEIGHT, NARROW, WIDE } from '../../close-up.ts';
+import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { At, slot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { PassOrFail } from '../../kit/things.tsx';
 import { EDGE, Plate } from '../node/labels.tsx';
-import { type Facts, needsOf, waitOf } from './facts.ts';
+import { type Facts, needsOf, volumeWaitOf } from './facts.ts';
 import type { Need } from './needs.ts';
-import { timeOf } from './stops.tsx';
+import { formatMillis } from './stops.tsx';
 
 /** The duration of a full-length bar. If a phase takes longer, all bars are scaled down. */
 const BAR_MILLIS = 350;
@@ -69,7 +69,7 @@ export function Checklist({ facts, needs, width, height }: ChecklistProps): Comp
             need={need}
             isColumn={isColumn}
             fullMillis={fullMillis}
-            busyMillis={(row === 0 && waitOf(facts)?.mounted) || fullMillis}
+            busyMillis={(row === 0 && volumeWaitOf(facts)?.mounted) || fullMillis}
           />
         </At>
       ))}
@@ -106,7 +106,7 @@ const Row = memo<RowProps>(({ need, isColumn, fullMillis, busyMillis }) => {
           <Text x={isColumn ? 172 : 341} anchor="end" tone={millisToCome > 0 ? undefined : tone}>
             {isFailed
               ? need.failure
-              : `${millisToCome > 0 ? '+' : ''}${timeOf(Math.round(millis + millisToCome))}`}
+              : `${millisToCome > 0 ? '+' : ''}${formatMillis(Math.round(millis + millisToCome))}`}
           </Text>
           <At spot={isColumn ? [30, 27] : [234, -3]}>
             <rect

@@ -2,32 +2,32 @@
 import type { ComponentChildren } from 'preact';
 import { between } from '../../../clock/motion.ts';
 import { type DrawingProps, HEIGHT, NARROW, TALL, WIDE } from '../../close-up.ts';
+import { ErrorBox, errorBoxHeight } from '../../kit/basic-shapes.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Reason, reasonHeight } from '../../kit/things.tsx';
 import {
-  type Camera,
-  forSize,
   GEAR,
   IMAGE,
   KUBELET,
   KUBELET_ROOF,
+  type NodeCamera,
   onTray,
   PAUSE_SEAT,
+  pickForSize,
   seatAt,
-  seen,
+  toScreen,
   volumeAt,
 } from '../node/floor-plan.ts';
 import { CallArrow, EDGE, Label } from '../node/labels.tsx';
 import type { Bounds } from '../node/soft-edges.tsx';
 import { Checklist, LIST_HEIGHT, LIST_WIDTH } from './checklist.tsx';
-import { type Facts, gapOf, isToken, needsOf } from './facts.ts';
+import { type Facts, firstIncompletePhase, isToken, needsOf } from './facts.ts';
 import { type Need, needAt } from './needs.ts';
-import { descriptionAt, otherProgramOf, Parts, shownOf } from './parts.tsx';
-import { stopNames, timeOf } from './stops.tsx';
+import { descriptionAt, differingImageNameOf, formatOverflowNote, Parts } from './parts.tsx';
+import { formatMillis, stopNames } from './stops.tsx';
 
 interface Layout {
-  readonly camera: Camera;
+  readonly camera: NodeCamera;
   readonly bounds?: Bounds;
   /**
    * Where to put the middle of an error box's bottom edge. If unset, the error replaces the checklist's other
@@ -86,13 +86,13 @@ const narrow: Layout = {
 
 export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>): ComponentChildren {
   const isWide = width === WIDE;
-  const { camera, bounds, labels, error: errorSpot } = forSize({ width, height }, { tall, wide, narrow });
+  const { camera, bounds, labels, error: errorSpot } = pickForSize({ width, height }, { tall, wide, narrow });
   const previewProgress = progress('Requests');
   const arrived = facts.isHeard ? progress('Pod') : 0;
   const needs = needsOf(facts).map((name) => needAt(facts, name, progress(stopNames[name]), previewProgress));
   const current = needs.findLast(({ called }) => called > 0);
   const elapsed = needs.reduce((sum, { millis }) => sum + millis, 0);
-  const isOver = current?.name === (gapOf(facts) ?? 'process') && current.answered > 0;
+  const isOver = current?.name === (firstIncompletePhase(facts) ?? 'process') && current.answered > 0;
   const isFailed = current?.isFailed === true;
   const error = isFailed ? (facts.mountError ?? facts.configError) : undefined;
   const report = facts.reports.findLast(({ millis }, index) => isOver || index === 0 || millis <= elapsed);
@@ -107,15 +107,15 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
   const notes: Partial<Record<Need['name'], string | false | undefined>> = {
     volumes:
       !error && isWide && facts.volumes.length === 1 && facts.volumes.every(isToken) && 'for the token',
-    process: otherProgramOf(facts) && `named ${facts.containers[0]?.name}`,
+    process: differingImageNameOf(facts) && `named ${facts.containers[0]?.name}`,
   };
   const targets: Record<Need['name'], Spot | undefined> = {
-    volumes: facts.volumes.length > 0 ? seen(camera, volumeAt(0), -10, 6) : undefined,
-    sandbox: seen(camera, onTray(0, 170)),
-    init: seen(camera, seatAt(PAUSE_SEAT, trays), 18, -6),
-    image: seen(camera, IMAGE, 20, -30),
-    container: seen(camera, descriptionAt(trays), 6, 0),
-    process: seen(camera, seatAt(0, trays), 20, -48),
+    volumes: facts.volumes.length > 0 ? toScreen(camera, volumeAt(0), -10, 6) : undefined,
+    sandbox: toScreen(camera, onTray(0, 170)),
+    init: toScreen(camera, seatAt(PAUSE_SEAT, trays), 18, -6),
+    image: toScreen(camera, IMAGE, 20, -30),
+    container: toScreen(camera, descriptionAt(trays), 6, 0),
+    process: toScreen(camera, seatAt(0, trays), 20, -48),
   };
   return (
     <>
@@ -125,9 +125,9 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
 
       <Wire
         way={[
-          seen(camera, KUBELET, 16, 24),
-          seen(camera, volumeAt(0), -48, -4),
-          seen(camera, volumeAt(0), -22, -4),
+          toScreen(camera, KUBELET, 16, 24),
+          toScreen(camera, volumeAt(0), -48, -4),
+          toScreen(camera, volumeAt(0), -22, -4),
         ]}
         tone="kubelet"
         width={3}
@@ -135,13 +135,13 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
         hasArrow
       />
       <CallArrow camera={camera} drawn={between(calling, 0, 0.4)} />
-      <At spot={seen(camera, KUBELET_ROOF, 46, -34)} opacity={isWide ? between(calling, 0.2, 0.4) : 0}>
+      <At spot={toScreen(camera, KUBELET_ROOF, 46, -34)} opacity={isWide ? between(calling, 0.2, 0.4) : 0}>
         <Text tone="kubelet" isBold>
           CRI
         </Text>
       </At>
-      <Label at={labels.kubelet} to={seen(camera, KUBELET_ROOF, -28, 0)} title="kubelet" tone="kubelet" />
-      <Label at={labels.containerd} to={seen(camera, GEAR, -4, -18)} title="containerd" />
+      <Label at={labels.kubelet} to={toScreen(camera, KUBELET_ROOF, -28, 0)} title="kubelet" tone="kubelet" />
+      <Label at={labels.containerd} to={toScreen(camera, GEAR, -4, -18)} title="containerd" />
       {needs.map(({ name, title, tone }) => (
         <Label
           key={name}
@@ -151,7 +151,7 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
           title={title}
           tone={tone}
           isMain={name === current?.name && !isFailed}
-          note={shownOf(facts, name) ?? (notes[name] || undefined)}
+          note={formatOverflowNote(facts, name) ?? (notes[name] || undefined)}
           maxWidth={name === 'process' ? 104 : 240}
         />
       ))}
@@ -187,12 +187,12 @@ export function Drawing({ facts, progress, width, height }: DrawingProps<Facts>)
             color="var(--ink)"
             size={15}
             isBold
-          >{`${timeOf(Math.round(elapsed))} so far`}</Text>
+          >{`${formatMillis(Math.round(elapsed))} so far`}</Text>
         </At>
       )}
       {error && (
-        <At spot={errorSpot ?? [width / 2, 284 + reasonHeight(error, 332) / 2]}>
-          <Reason width={332}>{error}</Reason>
+        <At spot={errorSpot ?? [width / 2, 284 + errorBoxHeight(error, 332) / 2]}>
+          <ErrorBox width={332}>{error}</ErrorBox>
         </At>
       )}
     </>

@@ -7,12 +7,12 @@ import { columnsOf } from '../../../../../explain/questions/pod-columns.ts';
 import { waitingOf } from '../../../../../explain/questions/pod-state.ts';
 import { aboutPod, nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, writesOf } from '../../../../../explain/questions/versions.ts';
-import { type Backdrop, backdropOf, hasDownloaded, isTokenVolume } from '../node/backdrop.ts';
-import { untilDeleted } from '../node/deletion.ts';
-import { type Phase, phaseNames, phasesOf } from './phases.ts';
+import { type Backdrop, hasDownloaded, isTokenVolume, readBackdrop } from '../node/backdrop.ts';
+import { truncateAtDeletion } from '../node/deletion.ts';
+import { phaseNames, readPhases, type StartupPhase } from './phases.ts';
 
 /** A volume or a container. */
-export interface Part {
+export interface PodPart {
   readonly name: string;
   /** `unused` is a volume that no container mounts, and `done` is a container that has done its job. */
   readonly state: 'there' | 'missing' | 'failed' | 'unused' | 'done';
@@ -29,12 +29,12 @@ export interface Facts {
   readonly status: string;
   /** Each change of kubectl's STATUS column, timed from when the kubelet received the Pod. */
   readonly reports: readonly { readonly millis: number; readonly status: string }[];
-  readonly volumes: readonly Part[];
+  readonly volumes: readonly PodPart[];
   /** Milliseconds from getting the Pod to mounting its last volume. */
   readonly mountedAfter?: number | undefined;
   readonly hasSandbox: boolean;
-  readonly initContainers: readonly Part[];
-  readonly containers: readonly Part[];
+  readonly initContainers: readonly PodPart[];
+  readonly containers: readonly PodPart[];
   /** The distinct images of `containers`. */
   readonly images: readonly string[];
   /** Why a volume can't be mounted. */
@@ -43,7 +43,7 @@ export interface Facts {
   readonly configError?: string | undefined;
   /** A volume with a PersistentVolumeClaim that no container mounts. */
   readonly unusedClaim?: string | undefined;
-  readonly phases: readonly Phase[];
+  readonly phases: readonly StartupPhase[];
   /** The node had to download one of the Pod's images. */
   readonly hasDownloaded: boolean;
 }
@@ -51,7 +51,7 @@ export interface Facts {
 const PLAIN_WAIT_MILLIS = 600;
 
 export function read(fullRun: Run, key: string): Facts | undefined {
-  const run = untilDeleted(fullRun, key);
+  const run = truncateAtDeletion(fullRun, key);
   const writes = writesOf(run, key);
   const pod = writes.at(-1)?.data.value as Pod | undefined;
   const node = pod?.spec.nodeName;
@@ -65,7 +65,7 @@ export function read(fullRun: Run, key: string): Facts | undefined {
   const volumes = readVolumes(pod, events, failures);
   const mounted = ofKind(events, 'volume.mounted').at(-1);
   return {
-    backdrop: backdropOf(run, key),
+    backdrop: readBackdrop(run, key),
     pod: nameOf(key),
     node,
     nodeExists: objectsOf<Node>(run, 'Node').some(({ metadata }) => metadata.name === node),
@@ -81,7 +81,7 @@ export function read(fullRun: Run, key: string): Facts | undefined {
     unusedClaim: pod.spec.volumes?.find(
       ({ persistentVolumeClaim }, index) => persistentVolumeClaim && volumes[index]?.state === 'unused',
     )?.name,
-    phases: received ? phasesOf(run, pod, received) : [],
+    phases: received ? readPhases(run, pod, received) : [],
     hasDownloaded: hasDownloaded(run, key),
   };
 }
@@ -98,12 +98,12 @@ const readStatusChanges = (
     }))
     .filter(({ status }, index, all) => status !== all[index - 1]?.status);
 
-export const isToken = ({ name }: Part): boolean => isTokenVolume(name);
+export const isToken = ({ name }: PodPart): boolean => isTokenVolume(name);
 
-export const isLacking = ({ state }: Part): boolean => state === 'missing' || state === 'failed';
+export const isLacking = ({ state }: PodPart): boolean => state === 'missing' || state === 'failed';
 
 /** The first thing that the Pod still lacks, in the order in which the kubelet works. */
-export function gapOf(facts: Facts): Phase['name'] | undefined {
+export function firstIncompletePhase(facts: Facts): StartupPhase['name'] | undefined {
   const { volumes, hasSandbox, initContainers, containers, phases, status } = facts;
   if (volumes.some(isLacking)) return 'volumes';
   if (!containers.some(isLacking)) return undefined;
@@ -120,11 +120,11 @@ export function gapOf(facts: Facts): Phase['name'] | undefined {
  * Whether the picture animates each request to containerd. It only does if one fails, or if the run ends
  * during one.
  */
-export const followsRequests = (facts: Facts): boolean =>
-  facts.isHeard && (gapOf(facts) ?? 'volumes') !== 'volumes';
+export const animatesRuntimeCalls = (facts: Facts): boolean =>
+  facts.isHeard && (firstIncompletePhase(facts) ?? 'volumes') !== 'volumes';
 
 /** The phases that this Pod needs, in order. */
-export const needsOf = ({ initContainers }: Facts): Phase['name'][] =>
+export const needsOf = ({ initContainers }: Facts): StartupPhase['name'][] =>
   phaseNames.filter((name) => name !== 'init' || initContainers.length > 0);
 
 /**
@@ -135,11 +135,11 @@ export const isStuck = ({ mountError, initContainers, phases }: Facts): boolean 
   initContainers.some(({ state }) => state === 'failed') ||
   phases.every(({ isOpen }) => !isOpen);
 
-export const millisIn = ({ phases }: Facts, name: Phase['name']): number =>
+export const millisIn = ({ phases }: Facts, name: StartupPhase['name']): number =>
   phases.find((phase) => phase.name === name)?.millis ?? 0;
 
 /** When the volumes were mounted, and when the kubelet noticed. Undefined if it didn't wait, or had to retry. */
-export function waitOf({
+export function volumeWaitOf({
   phases: [wait],
   mountedAfter,
 }: Facts): { mounted: number; noticed: number } | undefined {
@@ -165,7 +165,7 @@ function readMountFailures(run: Run, pod: Pod): Map<string, string> {
 
 const containersOf = ({ spec }: Pod) => [...(spec.initContainers ?? []), ...spec.containers];
 
-function readVolumes(pod: Pod, events: readonly TraceEvent[], failures: Map<string, string>): Part[] {
+function readVolumes(pod: Pod, events: readonly TraceEvent[], failures: Map<string, string>): PodPart[] {
   const mounted = ofKind(events, 'volume.mounted').map(({ data }) => data.volume);
   const used = containersOf(pod).flatMap(({ volumeMounts, volumeDevices }) =>
     [...(volumeMounts ?? []), ...(volumeDevices ?? [])].map(({ name }) => name),
@@ -184,7 +184,7 @@ function readRuntimeState(
   const states = ofKind(events, 'container.state').map(({ data }) => data);
   // Collect the containers' IDs. This excludes sandboxes, which have no `created` state.
   const ids = new Set(states.filter(({ state }) => state === 'created').map(({ id }) => id));
-  const partOf = ({ name }: Container, mayEnd: boolean): Part => {
+  const partOf = ({ name }: Container, mayEnd: boolean): PodPart => {
     const last = states.findLast((each) => ids.has(each.id) && each.container === name);
     if (last?.state === 'exited' && last.exitCode !== 0) return { name, state: 'failed' };
     if (last?.state === 'exited' && mayEnd) return { name, state: 'done' };

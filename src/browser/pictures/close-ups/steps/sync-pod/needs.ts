@@ -2,14 +2,14 @@
 
 import { between } from '../../../clock/motion.ts';
 import type { Tone } from '../../../shapes/tone.ts';
-import { type Facts, gapOf, isLacking, isStuck, millisIn, type Part } from './facts.ts';
-import type { Phase } from './phases.ts';
+import { type Facts, firstIncompletePhase, isLacking, isStuck, millisIn, type PodPart } from './facts.ts';
+import type { StartupPhase } from './phases.ts';
 
 /** The fraction of a stop's animation that shows the call. In the rest, the result appears on the node. */
 const CALL_FRACTION = 0.7;
 
 export interface Need {
-  readonly name: Phase['name'];
+  readonly name: StartupPhase['name'];
   /** The label, both in the checklist and on the node. */
   readonly title: string;
   /** The action that meets this need, such as "PullImage". */
@@ -37,8 +37,8 @@ export interface Need {
  * @param move the progress toward this row's stop, from 0 to 1
  * @param previewProgress the progress toward the "Requests" stop, which previews the remaining calls
  */
-export function needAt(facts: Facts, name: Phase['name'], move: number, previewProgress = 0): Need {
-  const isGap = name === gapOf(facts);
+export function needAt(facts: Facts, name: StartupPhase['name'], move: number, previewProgress = 0): Need {
+  const isGap = name === firstIncompletePhase(facts);
   const called = between(move, 0, CALL_FRACTION);
   const answered = between(move, CALL_FRACTION, 1);
   const isFailed = isGap && isStuck(facts) && answered > 0;
@@ -64,16 +64,16 @@ export function needAt(facts: Facts, name: Phase['name'], move: number, previewP
   };
 }
 
-const usedVolumes = ({ volumes }: Facts): Part[] => volumes.filter(({ state }) => state !== 'unused');
+const usedVolumes = ({ volumes }: Facts): PodPart[] => volumes.filter(({ state }) => state !== 'unused');
 
 /** Returns "failed", or a count such as "2 failed" if only some of a row's volumes or containers failed. */
-function formatFailure(facts: Facts, name: Phase['name']): string {
+function formatFailure(facts: Facts, name: StartupPhase['name']): string {
   const parts = name === 'volumes' ? usedVolumes(facts) : name === 'process' ? facts.containers : [];
   const failed = parts.filter(isLacking).length;
   return failed > 0 && failed < parts.length ? `${failed} failed` : 'failed';
 }
 
-function labelsOf(facts: Facts, name: Phase['name'], isIdle: boolean): [title: string, call: string] {
+function labelsOf(facts: Facts, name: StartupPhase['name'], isIdle: boolean): [title: string, call: string] {
   const pluralize = ({ length }: readonly unknown[], one: string): string =>
     length === 1 ? one : `${length} ${one}s`;
   switch (name) {

@@ -6,14 +6,21 @@ import { parseReference } from '../../../../../engine/api/image-reference.ts';
 import { between, eased } from '../../../clock/motion.ts';
 import { Document, SHEET } from '../../../shapes/document.tsx';
 import { facing, type Point, project, shifted } from '../../../shapes/projection.ts';
+import { PassOrFail } from '../../kit/basic-shapes.tsx';
 import { POD_BARS } from '../../kit/components.tsx';
-import { At, thrown } from '../../kit/place.tsx';
-import { PassOrFail } from '../../kit/things.tsx';
-import { type Camera, KUBELET_ROOF, MAX_VOLUMES, PAUSE_SEAT, seatAt, seen } from '../node/floor-plan.ts';
+import { At, pointOnArc } from '../../kit/place.tsx';
+import {
+  KUBELET_ROOF,
+  MAX_VOLUMES,
+  type NodeCamera,
+  PAUSE_SEAT,
+  seatAt,
+  toScreen,
+} from '../node/floor-plan.ts';
 import { Seat } from '../node/seat.tsx';
 import type { Bounds } from '../node/soft-edges.tsx';
-import { Filling, Kubelet, NodeStage, Runtime, StoredImage, Trays, Volume } from '../node/stage.tsx';
-import { type Facts, gapOf, isLacking, type Part } from './facts.ts';
+import { Kubelet, NodeStage, OutlinedPart, Runtime, StoredImage, Trays, Volume } from '../node/stage.tsx';
+import { type Facts, firstIncompletePhase, isLacking, type PodPart } from './facts.ts';
 import { type Need, needAt } from './needs.ts';
 
 /** The position of the sheet that represents a created container, next to where its process will appear. */
@@ -21,7 +28,7 @@ export const descriptionAt = (trays: number): Point => shifted(seatAt(0, trays),
 
 interface PartsProps {
   readonly facts: Facts;
-  readonly camera: Camera;
+  readonly camera: NodeCamera;
   readonly bounds: Bounds | undefined;
   readonly needs: readonly Need[];
   /** How far the Pod's copy has come on its way to the kubelet, from 0 to 1. */
@@ -29,7 +36,7 @@ interface PartsProps {
 }
 
 /** Picks up to `count` parts to draw, starting with those that hold up the Pod. */
-const pickVisibleParts = (parts: readonly Part[], count: number): Part[] =>
+const pickVisibleParts = (parts: readonly PodPart[], count: number): PodPart[] =>
   parts.toSorted((a, b) => Number(isLacking(b)) - Number(isLacking(a))).slice(0, count);
 
 export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): ComponentChildren {
@@ -40,12 +47,12 @@ export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): Co
   const sandbox = needOf('sandbox');
   const image = needOf('image');
   const container = needOf('container');
-  const seat = ({ name, state }: Part, index: number, { answered, isFailed }: Need): ComponentChildren => (
-    <At key={name} spot={seen(camera, seatAt(index, trays * sandbox.made))}>
+  const seat = ({ name, state }: PodPart, index: number, { answered, isFailed }: Need): ComponentChildren => (
+    <At key={name} spot={toScreen(camera, seatAt(index, trays * sandbox.made))}>
       <Seat
         spot={[0, 0]}
         radius={30 * camera.zoom}
-        name={(index < PAUSE_SEAT && otherProgramOf(facts)) || name}
+        name={(index < PAUSE_SEAT && differingImageNameOf(facts)) || name}
         started={state === 'there' ? answered : 0}
         isFailed={isFailed && isLacking({ name, state })}
       />
@@ -59,11 +66,14 @@ export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): Co
   return (
     <>
       <NodeStage camera={camera} bounds={bounds}>
-        <StoredImage made={isCached && gapOf(facts) !== 'image' ? 1 : image.made} isFailed={image.isFailed} />
+        <StoredImage
+          built={isCached && firstIncompletePhase(facts) !== 'image' ? 1 : image.made}
+          isFailed={image.isFailed}
+        />
         <Runtime turns={needs.slice(1).reduce((sum, { called, isIdle }) => sum + (isIdle ? 0 : called), 0)} />
         <Kubelet awake={eased(arrived, 0.3, 0.6)} isStopped={!facts.nodeExists} />
         <At
-          spot={thrown([20, -170], project(KUBELET_ROOF), eased(arrived, 0, 0.7))}
+          spot={pointOnArc([20, -170], project(KUBELET_ROOF), eased(arrived, 0, 0.7))}
           scale={0.85}
           opacity={between(arrived, 0, 0.2)}
         >
@@ -71,16 +81,16 @@ export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): Co
         </At>
         <Trays grown={Array(trays).fill(sandbox.made)} isFailed={sandbox.isFailed} />
         <g transform={facing(descriptionAt(trays * sandbox.made), 0.8)}>
-          <Filling outline={SHEET} made={container.made} isFailed={container.isFailed}>
+          <OutlinedPart outline={SHEET} built={container.made} isFailed={container.isFailed}>
             <Document bars={Array(6).fill('runtime')} />
-          </Filling>
+          </OutlinedPart>
         </g>
         {pickVisibleParts(facts.volumes, MAX_VOLUMES).map(({ name, state }, index) => (
           <Volume
             key={name}
             name={name}
             index={index}
-            made={state === 'there' ? volumes.answered : 0}
+            built={state === 'there' ? volumes.answered : 0}
             isFailed={volumes.answered > 0 && (state === 'failed' || name === facts.unusedClaim)}
           />
         ))}
@@ -97,13 +107,13 @@ export function Parts({ facts, camera, bounds, needs, arrived }: PartsProps): Co
  * Returns the image's short name, such as `redis` for `redis:8`, if the Pod's only container has a different
  * name.
  */
-export function otherProgramOf({ containers, images: [image = ''] }: Facts): string | undefined {
+export function differingImageNameOf({ containers, images: [image = ''] }: Facts): string | undefined {
   const program = parseReference(image).repository.split('/').at(-1);
   return containers.length === 1 && program !== containers[0]?.name ? program : undefined;
 }
 
 /** Returns a note such as "2 shown" if the drawing has no room for all the volumes or containers. */
-export function shownOf(facts: Facts, name: Need['name']): string | undefined {
+export function formatOverflowNote(facts: Facts, name: Need['name']): string | undefined {
   const note = ({ length }: readonly unknown[], most: number): string | undefined =>
     length > most ? `${most} shown` : undefined;
   if (name === 'volumes') return note(facts.volumes, MAX_VOLUMES);

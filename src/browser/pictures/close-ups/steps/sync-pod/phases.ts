@@ -9,17 +9,17 @@ import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
  */
 export const phaseNames = ['volumes', 'sandbox', 'init', 'image', 'container', 'process'] as const;
 
-export interface Phase {
+export interface StartupPhase {
   readonly name: (typeof phaseNames)[number];
   readonly millis: number;
   /** The run ended during this phase. */
   readonly isOpen: boolean;
 }
 
-export const millisOf = (phases: readonly Phase[]): number =>
+export const totalMillis = (phases: readonly StartupPhase[]): number =>
   phases.reduce((sum, { millis }) => sum + millis, 0);
 
-const phaseOf: Readonly<Record<string, Phase['name']>> = {
+const phaseOf: Readonly<Record<string, StartupPhase['name']>> = {
   RunPodSandbox: 'sandbox',
   PullImage: 'image',
   CreateContainer: 'container',
@@ -28,7 +28,7 @@ const phaseOf: Readonly<Record<string, Phase['name']>> = {
 /**
  * Measures the phases from when the kubelet received the Pod. The times of several containers are added up.
  */
-export function phasesOf(run: Run, { metadata, spec }: Pod, received: TraceEvent): Phase[] {
+export function readPhases(run: Run, { metadata, spec }: Pod, received: TraceEvent): StartupPhase[] {
   const key = `${metadata.namespace}/${metadata.name}`;
   const later = run.events.slice(received.id);
   const states = ofKind(later, 'container.state').filter(({ data }) => data.pod === key);
@@ -54,7 +54,7 @@ export function phasesOf(run: Run, { metadata, spec }: Pod, received: TraceEvent
     .filter(({ id }) => id <= end.id)
     .sort((a, b) => a.id - b.id);
 
-  const micros = new Map<Phase['name'], number>();
+  const micros = new Map<StartupPhase['name'], number>();
   for (const [index, { name, at }] of starts.entries())
     micros.set(name, (micros.get(name) ?? 0) + (starts[index + 1] ?? end).at - at);
   return [...micros].map(([name, sum]) => ({

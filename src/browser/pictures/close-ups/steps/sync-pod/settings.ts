@@ -1,8 +1,9 @@
 /** Where step 16's controls write their values. */
+
+import { combineSwitches } from '../../places/combine-switches.ts';
 import { block, field } from '../../places/field.ts';
 import { property } from '../../places/literal.ts';
 import { CUSTOM, type Place, type Places } from '../../places/place.ts';
-import { together } from '../../places/together.ts';
 
 const sources = { emptyDir: '{}', configMap: '{ name: pages }' };
 const mounts = block('pod.yaml', 'spec.containers.0.volumeMounts', '[{ name: data, mountPath: /data }]');
@@ -28,7 +29,7 @@ const volume: Place = {
           .find(([each]) => each === kind)
           ?.join(': ');
         return (
-          together(mounts, volumes(source))
+          combineSwitches(mounts, volumes(source))
             .find(text)
             ?.write(source !== undefined) ?? text
         );

@@ -1,21 +1,21 @@
 /** Step 16's stops: the Pod arrives, gets its volumes, and is left to containerd. If that goes wrong, each request has a stop. */
 import type { ComponentChildren } from 'preact';
-import { timeWords } from '../../../../../runtime/time-words.ts';
+import { formatClusterTime } from '../../../../../runtime/format-time.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
 import {
+  animatesRuntimeCalls,
   type Facts,
-  followsRequests,
-  gapOf,
+  firstIncompletePhase,
   isLacking,
   isToken,
   millisIn,
   needsOf,
-  waitOf,
+  volumeWaitOf,
 } from './facts.ts';
-import { millisOf, type Phase } from './phases.ts';
+import { type StartupPhase, totalMillis } from './phases.ts';
 
-export const stopNames: Readonly<Record<Phase['name'], string>> = {
+export const stopNames: Readonly<Record<StartupPhase['name'], string>> = {
   volumes: 'Volumes',
   sandbox: 'Sandbox',
   init: 'Init',
@@ -24,11 +24,11 @@ export const stopNames: Readonly<Record<Phase['name'], string>> = {
   process: 'Start',
 };
 
-export const timeOf = (millis: number): string => timeWords(millis * 1000);
+export const formatMillis = (millis: number): string => formatClusterTime(millis * 1000);
 
 export function stops(facts: Facts): Stop[] {
   const { pod, node, nodeExists, isHeard } = facts;
-  const [gap, needs] = [gapOf(facts), needsOf(facts)];
+  const [gap, needs] = [firstIncompletePhase(facts), needsOf(facts)];
   const kubelet = <Name tone="kubelet">kubelet</Name>;
   const notReceivedCaption = nodeExists
     ? `The kubelet on ${node} doesn’t know about ${pod}.`
@@ -62,12 +62,12 @@ export function stops(facts: Facts): Stop[] {
       shows: [node, isHeard, facts.volumes.length],
       seconds: 1.8,
     },
-    ...(followsRequests(facts) ? needStops : [...needStops.slice(0, 1), requests]),
+    ...(animatesRuntimeCalls(facts) ? needStops : [...needStops.slice(0, 1), requests]),
   ];
 }
 
-function phaseCaption(facts: Facts, name: Phase['name']): ComponentChildren {
-  const time = timeOf(millisIn(facts, name));
+function phaseCaption(facts: Facts, name: StartupPhase['name']): ComponentChildren {
+  const time = formatMillis(millisIn(facts, name));
   const containerd = <Name tone="runtime">containerd</Name>;
   if (name === 'volumes') return volumesCaption(facts, time);
   if (name === 'sandbox') return <>The kubelet asks {containerd} for a sandbox, a place for containers.</>;
@@ -84,9 +84,9 @@ const volumesLabel = ({ volumes }: Facts): string =>
   volumes.every(isToken) ? 'the token’s volume' : 'the volumes';
 
 function volumesCaption(facts: Facts, time: string): string {
-  const wait = waitOf(facts);
+  const wait = volumeWaitOf(facts);
   if (wait)
-    return `The ${facts.volumes.length > 1 ? 'volumes are' : 'volume is'} ready at ${timeOf(wait.mounted)}, but the kubelet doesn’t check again until ${time}.`;
+    return `The ${facts.volumes.length > 1 ? 'volumes are' : 'volume is'} ready at ${formatMillis(wait.mounted)}, but the kubelet doesn’t check again until ${time}.`;
   return facts.volumes.some(({ state }) => state === 'there')
     ? `First, it waits ${time} for ${volumesLabel(facts)}.`
     : 'With no volume, there’s nothing to wait for.';
@@ -98,15 +98,15 @@ function describeOutcome({ phases, containers, unusedClaim }: Facts): ComponentC
   return (
     <>
       In the next steps, <Name tone="runtime">containerd</Name> builds the rest, and {who} will start after{' '}
-      {timeOf(millisOf(phases))}.
+      {formatMillis(totalMillis(phases))}.
     </>
   );
 }
 
 /** Returns a sentence about the slowest phase, or undefined if the Pod didn't start cleanly. */
-export function longestPart(facts: Facts): string[] | undefined {
+export function describeLongestPhase(facts: Facts): string[] | undefined {
   const { phases, isHeard, unusedClaim } = facts;
-  if (!isHeard || unusedClaim || gapOf(facts)) return undefined;
+  if (!isHeard || unusedClaim || firstIncompletePhase(facts)) return undefined;
   const [longest] = phases.toSorted((a, b) => b.millis - a.millis);
   const part = {
     volumes: `the wait for ${volumesLabel(facts)}`,
@@ -116,10 +116,10 @@ export function longestPart(facts: Facts): string[] | undefined {
     container: 'the description',
     process: 'the start',
   }[longest?.name ?? 'process'];
-  return [`The longest part, ${timeOf(longest?.millis ?? 0)}, is ${part}.`];
+  return [`The longest part, ${formatMillis(longest?.millis ?? 0)}, is ${part}.`];
 }
 
-function gapCaption(facts: Facts, gap: Phase['name']): ComponentChildren {
+function gapCaption(facts: Facts, gap: StartupPhase['name']): ComponentChildren {
   const { mountError, initContainers, containers, status } = facts;
   if (mountError)
     return (

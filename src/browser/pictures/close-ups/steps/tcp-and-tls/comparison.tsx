@@ -2,11 +2,11 @@
 import type { ComponentChildren } from 'preact';
 import { eased, mix, pulse } from '../../../clock/motion.ts';
 import type { DrawingProps } from '../../close-up.ts';
-import { At, type Spot, thrown } from '../../kit/place.tsx';
+import { Box, PassOrFail, Sheet, Stamp, UpcomingBox } from '../../kit/basic-shapes.tsx';
+import { At, pointOnArc, type Spot } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, PassOrFail, Sheet, Stamp, UpcomingBox } from '../../kit/things.tsx';
 import { Parchment, Seal } from '../client/credentials.tsx';
-import { type Check, checks, type Facts, listed } from './facts.ts';
+import { type CertificateCheck, certificateHosts, checks, type Facts } from './facts.ts';
 import { stopNames } from './stops.tsx';
 
 const CARD = { width: 160, height: 130 };
@@ -14,7 +14,7 @@ const CARD = { width: 160, height: 130 };
 const SIDE = 95;
 const ROWS = { title: -47, dates: -24, address: 0, signature: 35 };
 
-type Values = Readonly<Record<Check, ComponentChildren>>;
+type Values = Readonly<Record<CertificateCheck, ComponentChildren>>;
 
 interface Props extends Pick<DrawingProps<Facts>, 'facts' | 'progress'> {
   /** The position that the certificate flies in from. */
@@ -31,7 +31,7 @@ export function Comparison({ facts, progress, sender }: Props): ComponentChildre
   };
   const shown: Values = {
     dates: <Value>{`until ${until}`}</Value>,
-    address: <Value>{`lists ${isListed ? host : `${listed.length} others`}`}</Value>,
+    address: <Value>{`lists ${isListed ? host : `${certificateHosts.length} others`}`}</Value>,
     signature: <Signer label="signer" isGenuine={peer !== 'forger' && failed !== 'signature'} />,
   };
   return (
@@ -54,7 +54,7 @@ export function Comparison({ facts, progress, sender }: Props): ComponentChildre
         </At>
         <Rows title="kubectl" values={known} />
       </At>
-      <At spot={thrown(sender, [SIDE, 0], arrived)} scale={mix(0.15, 1, arrived)} opacity={8 * arrived}>
+      <At spot={pointOnArc(sender, [SIDE, 0], arrived)} scale={mix(0.15, 1, arrived)} opacity={8 * arrived}>
         <Parchment {...CARD} tone={peer === 'server' ? 'server' : 'bad'} />
         <Rows title="Certificate" values={shown} />
       </At>

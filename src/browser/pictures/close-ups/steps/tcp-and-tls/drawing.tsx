@@ -4,10 +4,10 @@ import { eased, mix } from '../../../clock/motion.ts';
 import { Line } from '../../../shapes/block.tsx';
 import { Document, Envelope } from '../../../shapes/document.tsx';
 import type { DrawingProps } from '../../close-up.ts';
+import { Box, ErrorBox, Stamp } from '../../kit/basic-shapes.tsx';
 import { ApiServer } from '../../kit/components.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Reason, Stamp } from '../../kit/things.tsx';
 import { Laptop, NEW_POD, Road } from '../client/machines.tsx';
 import { Comparison } from './comparison.tsx';
 import type { Facts } from './facts.ts';
@@ -105,7 +105,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
       </At>
       {error && (
         <At spot={[width / 2, 338]} opacity={hungUp}>
-          <Reason width={width - 12}>{error}</Reason>
+          <ErrorBox width={width - 12}>{error}</ErrorBox>
         </At>
       )}
     </>

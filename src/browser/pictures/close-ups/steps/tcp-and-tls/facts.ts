@@ -8,11 +8,11 @@ import {
 } from '../../../../../engine/wire/certificates/certificate-terms.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { builtPod, type Command, commandsWith, hostOf, subjectsOf } from '../client/commands.ts';
-import { type DeadEnd, deadEndOf } from './dead-end.ts';
+import { type ConnectionFailure, readConnectionFailure } from './connection-failure.ts';
 
 /** kubectl's checks of a certificate, in order. It stops at the first one that fails. */
 export const checks = ['dates', 'address', 'signature'] as const;
-export type Check = (typeof checks)[number];
+export type CertificateCheck = (typeof checks)[number];
 
 export interface Facts {
   /** The address or name that the certificate has to list. */
@@ -27,8 +27,8 @@ export interface Facts {
    */
   readonly peer: 'server' | 'forger' | 'thief';
   readonly isUnchecked: boolean;
-  readonly failed: Check | undefined;
-  readonly deadEnd: DeadEnd | undefined;
+  readonly failed: CertificateCheck | undefined;
+  readonly deadEnd: ConnectionFailure | undefined;
   /** kubectl's message, if a check failed or there was no handshake. */
   readonly error: string | undefined;
   readonly hasPod: boolean;
@@ -37,7 +37,7 @@ export interface Facts {
 }
 
 /** The names and addresses in the API server's certificate. An impostor's has the same ones. */
-export const listed: readonly string[] = [...serverNames, ...serverAddresses];
+export const certificateHosts: readonly string[] = [...serverNames, ...serverAddresses];
 
 const dayOf = (time: string): string => time.slice(0, time.indexOf('T'));
 
@@ -45,7 +45,7 @@ const HANDSHAKE = ['connection.opened', 'handshake.failed'] as const;
 
 const commandsOf = (run: Run): Command[] =>
   commandsWith(run, ...HANDSHAKE, 'command.finished').filter(
-    ({ events }) => ofKind(events, ...HANDSHAKE).length > 0 || deadEndOf(events),
+    ({ events }) => ofKind(events, ...HANDSHAKE).length > 0 || readConnectionFailure(events),
   );
 
 export const subjects = (run: Run): string[] => subjectsOf(commandsOf(run));
@@ -55,7 +55,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   const [handshake] = ofKind(events, ...HANDSHAKE);
   const first = handshake ?? events[0];
   if (!first) return undefined;
-  const deadEnd = deadEndOf(events);
+  const deadEnd = readConnectionFailure(events);
   const data: { proxy?: string; reason?: string } = handshake?.data ?? {};
   const { reason } = data;
   const host =
@@ -64,7 +64,7 @@ export function read(run: Run, subject: string): Facts | undefined {
     hostOf(ofKind(events, 'kubeconfig.loaded')[0]?.data.server ?? '');
   return {
     host,
-    isListed: listed.includes(host.toLowerCase()),
+    isListed: certificateHosts.includes(host.toLowerCase()),
     today: dayOf(rfc3339(first.at)),
     until: dayOf((data.proxy === 'expired.crt' ? pastValidity : validity).notAfter),
     peer: data.proxy === undefined ? 'server' : data.proxy === 'impostor.crt' ? 'forger' : 'thief',
@@ -77,7 +77,7 @@ export function read(run: Run, subject: string): Facts | undefined {
   };
 }
 
-function failedCheckOf(reason: string): Check {
+function failedCheckOf(reason: string): CertificateCheck {
   if (reason.includes('expired')) return 'dates';
   return reason.includes('unknown authority') ? 'signature' : 'address';
 }

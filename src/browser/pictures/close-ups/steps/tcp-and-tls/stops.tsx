@@ -1,27 +1,27 @@
 /** Step 3's stops: the certificate, one stop for each check, and the request. */
 import type { Stop } from '../../close-up.ts';
-import type { DeadEnd } from './dead-end.ts';
-import { type Check, checks, type Facts } from './facts.ts';
+import type { ConnectionFailure } from './connection-failure.ts';
+import { type CertificateCheck, checks, type Facts } from './facts.ts';
 
-export const stopNames: Readonly<Record<Check, string>> = {
+export const stopNames: Readonly<Record<CertificateCheck, string>> = {
   dates: 'Dates',
   address: 'Address',
   signature: 'Signer',
 };
 
-const passed: Readonly<Record<Check, string>> = {
+const passed: Readonly<Record<CertificateCheck, string>> = {
   dates: 'The certificate hasn’t expired.',
   address: 'It lists the address that kubectl called.',
   signature: 'Your cluster’s certificate authority (CA) signed it.',
 };
 
-const flaws: Readonly<Record<Check, string>> = {
+const flaws: Readonly<Record<CertificateCheck, string>> = {
   dates: 'The certificate has expired',
   address: 'The certificate is for other addresses',
   signature: 'Your CA didn’t sign the certificate',
 };
 
-const deadEnds: Readonly<Record<DeadEnd, string>> = {
+const deadEnds: Readonly<Record<ConnectionFailure, string>> = {
   'plain HTTP': 'Without https://, kubectl skips the handshake. The API server only accepts TLS.',
   refused: 'Nothing listens on that port, so there’s no connection, and no certificate to check.',
   'unknown name': 'kubectl finds no address for that name, so it can’t connect.',

@@ -7,10 +7,10 @@ import { facing, onGround, type Point, project, rounded } from '../../../shapes/
 import type { Tone } from '../../../shapes/tone.ts';
 import { arrowsAlong, wayThrough } from '../../../world/way.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { CallPill, ErrorBox, PassOrFail, Tag } from '../../kit/basic-shapes.tsx';
 import { Disks, POD_BARS } from '../../kit/components.tsx';
 import { At, type Spot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { CallPill, PassOrFail, Reason, Tag } from '../../kit/things.tsx';
 import { type Facts, type Gate, isClosed, isOff } from './facts.ts';
 import { Arch, FarPost, GATE_HEIGHT, HALF_WIDTH } from './gate.tsx';
 import { PART_HEIGHT, PodParts, SHEET, topOf } from './pod-parts.tsx';
@@ -160,7 +160,7 @@ export function Drawing({ facts, progress, width, call }: DrawingProps<Facts>): 
       </At>
       {facts.rejection !== undefined && (
         <At spot={[6 + noteWidth / 2, HEIGHT - 6]} opacity={Math.max(main.refused, progress('End'))}>
-          <Reason width={noteWidth}>{extractReason(facts.rejection)}</Reason>
+          <ErrorBox width={noteWidth}>{extractReason(facts.rejection)}</ErrorBox>
         </At>
       )}
     </>

@@ -8,13 +8,13 @@ import {
   VALIDATING_WEBHOOKS,
 } from '../../../../../engine/apiserver/admission/order.ts';
 import type { FieldRead } from '../../../../../engine/apiserver/trace-events.ts';
-import { createRequestOf, podsOf } from '../../../../../explain/questions/requests.ts';
+import { podCreationEventsOf, podsOf } from '../../../../../explain/questions/requests.ts';
 import { authorOf, RESULTS } from '../../../../../explain/questions/rule-verdicts.ts';
 import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import { objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 
 /** A field of the Pod's spec or metadata, such as `containers` or `labels`. */
-export interface Part {
+export interface PodField {
   readonly name: string;
   /** A summary of the field's value, or of the last subfield that a policy read. */
   readonly content: string;
@@ -36,7 +36,7 @@ export interface Gate {
     | 'not asked'
     | 'not reached';
   /** The fields that the check read, most recent first. Unknown for a webhook. */
-  readonly reads?: readonly Part[];
+  readonly reads?: readonly PodField[];
   /** The names of the parts that a closed gate objects to. */
   readonly blames: readonly string[];
   /** PodSecurity's level. */
@@ -46,7 +46,7 @@ export interface Gate {
 export interface Facts {
   readonly pod: string;
   /** Up to `MAX_PARTS` fields to draw: those that the deciding gate read, and then the container lists. */
-  readonly parts: readonly Part[];
+  readonly parts: readonly PodField[];
   /** The line of the first warning about a policy's file. */
   readonly warnedLine?: number | undefined;
   readonly gates: readonly Gate[];
@@ -86,7 +86,7 @@ export function read(run: Run, pod: string): Facts | undefined {
 }
 
 function readPod(run: Run, pod: string): Facts | undefined {
-  const request = createRequestOf(run, pod);
+  const request = podCreationEventsOf(run, pod);
   const validated = ofKind(request, 'object.validated')[0];
   if (!validated || validated.data.causes.length > 0) return undefined;
   const results = ofKind(request, 'admission.validated', 'admission.failed').filter(
@@ -220,10 +220,10 @@ const outcomes = {
  * Groups a policy's reads by field, most recent first. Expressions short-circuit, so the last read usually
  * decided the result.
  */
-function groupReadsByField(reads: readonly FieldRead[] = []): Part[] {
+function groupReadsByField(reads: readonly FieldRead[] = []): PodField[] {
   const parts = reads
     .filter(({ path }) => path[0] === 'object')
-    .map(({ path, value }): Part => {
+    .map(({ path, value }): PodField => {
       const name = String(path[2] ?? path[1]);
       if (path.length <= 3) return { name, content: value ?? 'not set' };
       return { name, content: value === undefined ? `no ${path.at(-1)}` : `${path.at(-1)}: ${value}` };

@@ -1,5 +1,5 @@
 /** A gate across the road, with bars that rise. It's in two parts, so that a Pod can pass between them. */
-import { Block, Line, repeated } from '../../../shapes/block.tsx';
+import { Block, Line, repeatPath } from '../../../shapes/block.tsx';
 import { memo } from '../../../shapes/memo.tsx';
 import { pathThrough } from '../../../shapes/projection.ts';
 import type { Tone } from '../../../shapes/tone.ts';
@@ -22,7 +22,7 @@ export const FarPost = memo<Props>(({ u, tone }) => (
 /** Draws a gate's bars, near post and top beam. The bars rise as `open` goes from 0 to 1. */
 export const Arch = memo<Props & { open: number; isRefusing: boolean }>(({ u, tone, open, isRefusing }) => {
   const bottom = open * GATE_HEIGHT;
-  const upright = repeated(6, (bar) =>
+  const upright = repeatPath(6, (bar) =>
     pathThrough([bottom, GATE_HEIGHT].map((z) => [u + 5, bar * 17 - 42, z])),
   );
   const across = [14, 58]

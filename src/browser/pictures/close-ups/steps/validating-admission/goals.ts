@@ -3,11 +3,11 @@ import type { Admission } from '../../../../../explain/questions/admission.ts';
 import { isRefusal } from '../../../../../explain/questions/rule-verdicts.ts';
 import { ofKind, type Run } from '../../../../../explain/questions/run.ts';
 import {
+  type AdmissionsByTitle,
   type BookObjects,
   DAY_PODS,
   type Judgment,
-  judged,
-  type Requests,
+  judgeGoal,
 } from '../admission/book-objects.ts';
 
 export const twoPods: BookObjects = { titles: ['Pod nginx', 'Pod risky'], digests: ['e9894b4d'] };
@@ -18,13 +18,13 @@ export const day: BookObjects = {
 
 const UNWANTED = ['Pod risky', 'Pod two-containers', 'Pod init-container', 'Deployment agent'];
 
-export function judge(requests: Requests, { events }: Run): Record<'twoPods' | 'day', Judgment> {
+export function judge(requests: AdmissionsByTitle, { events }: Run): Record<'twoPods' | 'day', Judgment> {
   const isTrying = ofKind(events, 'manifest.sent').some(
     ({ data }) => data.purpose === 'policy' && /\.\??privileged/.test(JSON.stringify(data.object)),
   );
   return {
-    twoPods: judged(requests, twoPods, isTrying, describeMistake),
-    day: judged(requests, day, isTrying, describeMistake),
+    twoPods: judgeGoal(requests, twoPods, isTrying, describeMistake),
+    day: judgeGoal(requests, day, isTrying, describeMistake),
   };
 }
 

@@ -1,8 +1,8 @@
 /** Draws a sheet with the Pod's fields that the admission checks (gates) read, and their values. */
 import type { ComponentChildren } from 'preact';
+import { Box, Sheet } from '../../kit/basic-shapes.tsx';
 import { At } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Box, Sheet } from '../../kit/things.tsx';
 import { type Facts, type Gate, isClosed } from './facts.ts';
 import { toneOf } from './stops.tsx';
 

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import type { Tone } from '../../../shapes/tone.ts';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, type Gate, isClosed, isOff, type Part } from './facts.ts';
+import { type Facts, type Gate, isClosed, isOff, type PodField } from './facts.ts';
 
 const stopNames: Readonly<Record<string, string>> = {
   PodSecurity: 'Security',
@@ -69,7 +69,7 @@ export function stops(facts: Facts): Stop[] {
   ];
 }
 
-const formatFieldNames = (parts: readonly Part[]): string =>
+const formatFieldNames = (parts: readonly PodField[]): string =>
   parts.length > 2
     ? `${parts.length} fields`
     : parts

@@ -10,13 +10,13 @@ import { toneOfRole } from '../../../shapes/tone.ts';
 import { Pipe } from '../../../world/scenery/lanes.tsx';
 import { wayThrough } from '../../../world/way.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../close-up.ts';
+import { Tower } from '../../kit/basic-shapes.tsx';
 import { ApiServer, POD_BARS, SERVER_ROOF } from '../../kit/components.tsx';
-import { At, along, type Spot, slot, Wire } from '../../kit/place.tsx';
+import { At, pointAlong, type Spot, slot, Wire } from '../../kit/place.tsx';
 import { Text } from '../../kit/text.tsx';
-import { Tower } from '../../kit/things.tsx';
-import type { Facts, Watcher, Write } from './facts.ts';
-import { filterOf } from './filters.ts';
-import { ARRIVED, cardsOf, Inbox } from './inbox.tsx';
+import type { Facts, PodWrite, Watcher } from './facts.ts';
+import { filterLabelOf } from './filters.ts';
+import { ARRIVED, Inbox, layOutCards } from './inbox.tsx';
 import { stopNames } from './stops.tsx';
 
 const PIPE_HEIGHT = 14;
@@ -92,7 +92,7 @@ export function Drawing({ facts, progress, width }: DrawingProps<Facts>): Compon
 }
 
 /** Returns the colors of the bars on the Pod's document. Each write adds a bar in its author's color. */
-const barsOf = (writes: readonly Write[], row: number): Tone[] => [
+const barsOf = (writes: readonly PodWrite[], row: number): Tone[] => [
   ...POD_BARS.slice(1, 5),
   ...writes
     .slice(1, row + 1)
@@ -102,7 +102,7 @@ const barsOf = (writes: readonly Write[], row: number): Tone[] => [
 
 interface WatchProps {
   readonly watcher: Watcher;
-  readonly writes: readonly Write[];
+  readonly writes: readonly PodWrite[];
   /** The progress of each write's message, from 0 to 1. `later` is the progress of the delayed messages. */
   readonly shares: readonly number[];
   readonly later: number;
@@ -115,7 +115,7 @@ interface WatchProps {
 function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchProps): ComponentChildren {
   const { role, deliveries, endsOpen } = watcher;
   const [filter, end] = width === WIDE ? [186, width - 52] : [134, width - 34];
-  const cards = cardsOf(deliveries, filter + 8, [end - 28, y - 16]);
+  const cards = layOutCards(deliveries, filter + 8, [end - 28, y - 16]);
   const gap = filter + 22;
   const inside: Spot[] = [start, [bend, start[1]], [bend, y], [filter, y]];
   const firstAway = deliveries.findIndex(({ wasAway }) => wasAway);
@@ -158,7 +158,7 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
         <Line d="M-8-11v22M-2-8v16" color="var(--paper)" width={2} dashes="2 3.5" />
       </At>
       <Text x={filter - 12} y={y + 27} anchor="start" tone={role} width={end - filter - 84}>
-        {filterOf(watcher)}
+        {filterLabelOf(watcher)}
       </Text>
       <At spot={[end, y + 15]} scale={0.58}>
         <Tower tone={role} awake={awake} />
@@ -171,7 +171,7 @@ function Watch({ watcher, writes, shares, later, start, bend, y, width }: WatchP
         const cardX = cards.find(({ rows }) => rows.includes(row))?.spot[0] ?? filter;
         const beyond = eased(share, AT_FILTER, 1);
         const [x, height] =
-          share < AT_FILTER ? along(inside, share / AT_FILTER) : [mix(filter, cardX, beyond), y];
+          share < AT_FILTER ? pointAlong(inside, share / AT_FILTER) : [mix(filter, cardX, beyond), y];
         return (
           <At
             key={row}

@@ -4,7 +4,7 @@ import { nameOf, ofKind, type Run } from '../../../../../explain/questions/run.t
 import { type Author, objectsOf, podVersions, writesOf } from '../../../../../explain/questions/versions.ts';
 import { isKubeletDown, isSchedulerDown } from '../store/outages.ts';
 
-export interface Write {
+export interface PodWrite {
   readonly author: Author;
   readonly resourceVersion: number;
   readonly node?: string;
@@ -32,11 +32,11 @@ export interface Watcher {
 
 export interface Facts {
   readonly pod: string;
-  readonly writes: readonly Write[];
+  readonly writes: readonly PodWrite[];
   readonly watchers: readonly Watcher[];
 }
 
-export const readerOf = ({ watchers }: Facts): Watcher | undefined =>
+export const readerWatchOf = ({ watchers }: Facts): Watcher | undefined =>
   watchers.findLast(({ role }) => role === 'reader');
 
 /** The most writes to show. If a Pod has more, those in the middle are dropped. */
@@ -57,7 +57,7 @@ export function read(run: Run, pod: string): Facts | undefined {
   );
   const changes = [...all, ...removals].toSpliced(MAX_WRITES / 2, all.length - MAX_WRITES);
   const authors = new Map(podVersions(run, pod).map(({ event, author }) => [event, author]));
-  const writes = changes.map((change): Write => {
+  const writes = changes.map((change): PodWrite => {
     const isRemoval = change.kind === 'etcd.deleted';
     const { metadata, spec, status } = (isRemoval ? last : change).data.value as Pod;
     return {

@@ -3,12 +3,12 @@
  */
 import type { ComponentChildren } from 'preact';
 import { between, pop } from '../../../clock/motion.ts';
+import { Box } from '../../kit/basic-shapes.tsx';
 import { At, type Spot } from '../../kit/place.tsx';
 import { Text, widthOf } from '../../kit/text.tsx';
-import { Box } from '../../kit/things.tsx';
 import type { Delivery } from './facts.ts';
 
-export interface Card {
+export interface InboxCard {
   readonly type: string;
   /** Whether the messages arrived late, because the watch was closed. */
   readonly isLate: boolean;
@@ -26,7 +26,7 @@ const formatCardLabel = (type: string, count: number, isLate: boolean): string =
   `${type}${count > 1 ? `×${count}` : ''}${isLate ? ' late' : ''}`;
 
 /** Groups messages into cards, and lines those up on the pipe from the right, wrapping upward. */
-export function cardsOf(deliveries: readonly Delivery[], left: number, [right, y]: Spot): Card[] {
+export function layOutCards(deliveries: readonly Delivery[], left: number, [right, y]: Spot): InboxCard[] {
   const groups: { type: string; isLate: boolean; rows: number[] }[] = [];
   for (const [row, { type, wasAway }] of deliveries.entries()) {
     const last = groups.at(-1);
@@ -48,7 +48,7 @@ export function Inbox({
   cards,
   shares,
 }: {
-  cards: readonly Card[];
+  cards: readonly InboxCard[];
   shares: readonly number[];
 }): ComponentChildren {
   return cards.map(({ type, isLate, rows, spot, width }) => (

@@ -2,13 +2,13 @@
 import type { ComponentChildren } from 'preact';
 import type { Stop } from '../../close-up.ts';
 import { Name } from '../../kit/text.tsx';
-import { type Facts, readerOf, type Write } from './facts.ts';
+import { type Facts, type PodWrite, readerWatchOf } from './facts.ts';
 
 const scheduler = <Name tone="scheduler">scheduler</Name>;
 const yours = <Name tone="reader">Your watch</Name>;
 
 /** Returns the name of each write's stop. Writes that change neither the node nor the phase share a stop. */
-export function stopNames(writes: readonly Write[]): string[] {
+export function stopNames(writes: readonly PodWrite[]): string[] {
   const names: string[] = [];
   for (const [index, { node, phase }] of writes.entries()) {
     const before = writes[index - 1];
@@ -26,7 +26,7 @@ export function stopNames(writes: readonly Write[]): string[] {
 
 export function stops(facts: Facts): Stop[] {
   const names = stopNames(facts.writes);
-  const reader = readerOf(facts);
+  const reader = readerWatchOf(facts);
   const missed = reader?.endsOpen ? reader.deliveries.filter(({ wasAway }) => wasAway) : [];
   const late = missed.flatMap(({ type }) => type ?? []);
   const seen = facts.writes[(reader?.deliveries.findIndex(({ wasAway }) => wasAway) ?? 0) - 1];
@@ -72,8 +72,8 @@ export function stops(facts: Facts): Stop[] {
 
 function captionOf(facts: Facts, stop: string, rows: readonly number[]): ComponentChildren {
   const { pod, writes, watchers } = facts;
-  const readerDeliveries = readerOf(facts)?.deliveries.filter((_, row) => rows.includes(row)) ?? [];
-  const { node, phase } = writes[rows[0] ?? 0] as Write;
+  const readerDeliveries = readerWatchOf(facts)?.deliveries.filter((_, row) => rows.includes(row)) ?? [];
+  const { node, phase } = writes[rows[0] ?? 0] as PodWrite;
   if (readerDeliveries.some(({ wasAway }) => wasAway))
     return (
       <>
@@ -120,7 +120,7 @@ function captionOf(facts: Facts, stop: string, rows: readonly number[]): Compone
         With a node, {pod} is ADDED for one <Name tone="kubelet">kubelet</Name>.
       </>
     );
-  const all = readerOf(facts)?.deliveries ?? [];
+  const all = readerWatchOf(facts)?.deliveries ?? [];
   const receivedCount = all.filter(({ type }) => type).length;
   if (rows.includes(writes.length - 1) && receivedCount < all.length && all.every(({ wasAway }) => !wasAway))
     return (

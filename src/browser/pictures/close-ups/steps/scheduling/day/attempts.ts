@@ -6,7 +6,7 @@ import { nameOf, ofKind, PODS, type Run } from '../../../../../../explain/questi
 export const attemptsOf = (run: Run, day: number): string | undefined =>
   ofKind(run.events, 'comparison.day')[day - 1]?.data.attempts;
 
-export function runOfDay({ nodes, pods, days }: Comparison, attempts = '[]'): Run {
+export function buildDayRun({ nodes, pods, days }: Comparison, attempts = '[]'): Run {
   const events = (JSON.parse(attempts) as AttemptEvent[]).map(
     (event, index) =>
       ({

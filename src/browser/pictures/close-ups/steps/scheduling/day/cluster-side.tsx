@@ -2,12 +2,12 @@
 import type { ComponentChildren } from 'preact';
 import type { Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { between, mix } from '../../../../clock/motion.ts';
+import { Box } from '../../../kit/basic-shapes.tsx';
 import { Openable } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';
 import { Text, widthOf } from '../../../kit/text.tsx';
-import { Box } from '../../../kit/things.tsx';
-import { COLUMNS_MAX, type Column, shortened, sum } from './columns.ts';
-import { type Block, type Day, withoutNode } from './facts.ts';
+import { COLUMNS_MAX, type NodeColumn, shortenNames, sum } from './columns.ts';
+import { type ChartBlock, type DayFacts, unscheduledLabels } from './facts.ts';
 import { Tiles } from './tiles.tsx';
 
 const TOP = 28;
@@ -33,7 +33,7 @@ export const PodBlock = ({
 }): ComponentChildren => <Box {...size} radius={2.5} fill={colorOfApp(app)} />;
 
 interface Props {
-  readonly day: Day;
+  readonly day: DayFacts;
   readonly side: Side;
   readonly width: number;
   readonly top: number;
@@ -54,10 +54,10 @@ interface Layout {
   /**
    * Returns the text lines above a node. Label values are truncated, but prices only appear if they all fit.
    */
-  notesOf(column: Column): string[];
+  notesOf(column: NodeColumn): string[];
   /** How many columns the Pods without a node have. */
   readonly lanes: number;
-  xOf(column: Block['column']): number;
+  xOf(column: ChartBlock['column']): number;
 }
 
 /**
@@ -76,7 +76,7 @@ function computeLayout({ day: { columns }, width, top, bottom }: Props): Layout 
   const longest = Math.max(...columns.map(({ shortName }) => widthOf(shortName)));
   const turned = longest > pitch - 1 ? Math.min(52, longest) : 0;
   const hasPrices = columns.every(({ price = '' }) => widthOf(price) <= pitch + 1);
-  const notesOf = ({ values, price }: Column): string[] => [
+  const notesOf = ({ values, price }: NodeColumn): string[] => [
     ...values.map((value) => truncate(value, pitch)),
     ...(hasPrices && price ? [price] : []),
   ];
@@ -141,7 +141,7 @@ function Nodes({
   const spans = zones.map((zone) => columns.flatMap((column, at) => (column.zone === zone ? xOf(at) : [])));
   const zoneNames = spans.every((xs, at) => widthOf(zones[at] ?? '') <= xs.length * pitch)
     ? zones
-    : shortened(zones);
+    : shortenNames(zones);
   return (
     <>
       {columns.map(({ name, shortName, capacity, values, price, node }, at) => (
@@ -251,7 +251,7 @@ function Pods(props: Props & Layout): ComponentChildren {
           />
           <At spot={[0, lanes > 1 ? height / 2 + 11 : -height / 2 - 7]} turn={lanes > 1 ? 0 : -90}>
             <Text tone={tone} anchor={lanes > 1 ? 'middle' : 'start'}>
-              {withoutNode[state]}
+              {unscheduledLabels[state]}
             </Text>
           </At>
         </At>

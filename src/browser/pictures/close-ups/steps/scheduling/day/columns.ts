@@ -5,12 +5,12 @@
 import type { Comparison } from '#engine';
 import { quantityMillis, quantityValue } from '../../../../../../engine/api/quantities.ts';
 import { priceOf, ZONE_LABEL, zoneOf } from '../../../../../../engine/workbench/comparison/figures.ts';
-import { labelsOf, valueName } from './labels.ts';
+import { formatLabelValue, labelsOf } from './labels.ts';
 
 type ComparedNode = Comparison['nodes'][number];
 
 /** One node's column in the chart. With more than `COLUMNS_MAX` nodes, it's drawn as a tile instead. */
-export interface Column {
+export interface NodeColumn {
   readonly name: string;
   readonly shortName: string;
   readonly zone: string;
@@ -38,7 +38,7 @@ const capacityOf = (nodes: readonly ComparedNode[], resource: string): number =>
  * Lists the resources that Pods request. Those that most nodes have come first, and within each group, the
  * scarcest. Returns `['pods']` if there are none.
  */
-export function resourcesOf({ nodes, pods }: Comparison): string[] {
+export function rankResources({ nodes, pods }: Comparison): string[] {
   const names = [...new Set(pods.flatMap(({ requests }) => Object.keys(requests)))];
   const shares = names
     .map((name) => ({
@@ -51,7 +51,7 @@ export function resourcesOf({ nodes, pods }: Comparison): string[] {
   return shares.length > 0 ? shares.map(({ name }) => name) : ['pods'];
 }
 
-export const resourceWords = (resource: string): string =>
+export const formatResourceName = (resource: string): string =>
   resource.replace(/.*\/|ephemeral-/, '').replace(/^[cg]pu$/, (name) => name.toUpperCase());
 
 const LABELS_MAX = 2;
@@ -65,13 +65,13 @@ export function chartLabelsOf(comparison: Comparison): string[] {
   return comparison.nodes.some(({ metadata }) => metadata.labels?.['disk']) ? ['disk'] : [];
 }
 
-export function columnsOf(comparison: Comparison, resource: string): Column[] {
+export function buildNodeColumns(comparison: Comparison, resource: string): NodeColumn[] {
   const { nodes } = comparison;
   const shown = chartLabelsOf(comparison);
-  const shortNames = shortened(nodes.map(({ metadata }) => metadata.name ?? ''));
+  const shortNames = shortenNames(nodes.map(({ metadata }) => metadata.name ?? ''));
   const { compare } = new Intl.Collator('en', { numeric: true });
   return nodes
-    .map((node, index): Column => {
+    .map((node, index): NodeColumn => {
       const [{ name = '', labels }, price] = [node.metadata, priceOf(node)];
       return {
         name,
@@ -79,7 +79,9 @@ export function columnsOf(comparison: Comparison, resource: string): Column[] {
         zone: zoneOf(node),
         node: index,
         capacity: capacityOf([node], resource),
-        values: shown.flatMap((label) => (labels?.[label] === undefined ? [] : valueName(labels[label]))),
+        values: shown.flatMap((label) =>
+          labels?.[label] === undefined ? [] : formatLabelValue(labels[label]),
+        ),
         price: price === undefined ? undefined : `$${price}`,
       };
     })
@@ -87,7 +89,7 @@ export function columnsOf(comparison: Comparison, resource: string): Column[] {
 }
 
 /** Shortens names to unique suffixes, without the domain: `ip-10-0-1-108.ec2.internal` becomes `108`. */
-export function shortened(names: readonly string[]): string[] {
+export function shortenNames(names: readonly string[]): string[] {
   const parts = names.map((name) => name.replace(/\.[a-z].*/, '').split(/[-.]|vmss0*(?=.)/));
   for (let count = 1; count <= 3; count++) {
     const ends = parts.map((each) => each.slice(-count).join('-'));

@@ -3,22 +3,22 @@ import type { ComponentChildren } from 'preact';
 import { useMemo } from 'preact/hooks';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
 import { type DrawingProps, HEIGHT, WIDE } from '../../../close-up.ts';
+import { Box, ErrorBox } from '../../../kit/basic-shapes.tsx';
 import { ViewButton } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';
-import { fitted, Text, widthOf } from '../../../kit/text.tsx';
-import { Box, Reason } from '../../../kit/things.tsx';
+import { Text, truncateToWidth, widthOf } from '../../../kit/text.tsx';
 import { ClusterSide, PodBlock } from './cluster-side.tsx';
-import { resourceWords } from './columns.ts';
-import { type Day, viewOf } from './facts.ts';
-import { layoutOf, ROW_HEIGHT } from './figure-layout.ts';
+import { formatResourceName } from './columns.ts';
+import { type DayFacts, encodeDayView } from './facts.ts';
+import { layOutFigures, ROW_HEIGHT } from './figure-layout.ts';
 import { FigureRows } from './figure-rows.tsx';
 
 const MARGIN = 5;
 const HEADER = 14;
 
-export function DayDrawing({ facts: day, progress, width }: DrawingProps<Day>): ComponentChildren {
+export function DayDrawing({ facts: day, progress, width }: DrawingProps<DayFacts>): ComponentChildren {
   const half = (width - 3 * MARGIN) / 2;
-  const { height } = useMemo(() => layoutOf(day, width), [day, width]);
+  const { height } = useMemo(() => layOutFigures(day, width), [day, width]);
   const bottom = HEIGHT - 4 - ROW_HEIGHT - height;
   const figures = useMemo(() => <FigureRows day={day} width={width} />, [day, width]);
   return (
@@ -31,7 +31,7 @@ export function DayDrawing({ facts: day, progress, width }: DrawingProps<Day>): 
       ))}
       {day.error ? (
         <At spot={[width / 2, HEIGHT - MARGIN]} opacity={progress('Totals')}>
-          <Reason width={width - 2 * MARGIN}>{day.error}</Reason>
+          <ErrorBox width={width - 2 * MARGIN}>{day.error}</ErrorBox>
         </At>
       ) : (
         <At spot={[0, bottom + 2 + ROW_HEIGHT]} opacity={8 * progress('Pods')}>
@@ -43,7 +43,7 @@ export function DayDrawing({ facts: day, progress, width }: DrawingProps<Day>): 
 }
 
 /** The apps' colors, and the buttons that pick the resource and the day. */
-function Header({ day, width }: { readonly day: Day; readonly width: number }): ComponentChildren {
+function Header({ day, width }: { readonly day: DayFacts; readonly width: number }): ComponentChildren {
   const { number, resource, resources } = day;
   const days = day.figures.with.length;
   const dayWidth = width === WIDE ? 88 : 48;
@@ -66,7 +66,7 @@ function Header({ day, width }: { readonly day: Day; readonly width: number }): 
   return (
     <>
       {day.apps.map((app, index) => {
-        const [name, left] = [fitted(nameOf(app), 80), right];
+        const [name, left] = [truncateToWidth(nameOf(app), 80), right];
         right += widthOf(name) + 22;
         return (
           right < resourceX - 22 && (
@@ -82,15 +82,15 @@ function Header({ day, width }: { readonly day: Day; readonly width: number }): 
       {button(
         resourceX,
         62,
-        resourceWords(resource),
-        `Draw ${resourceWords(nextResource)}`,
-        viewOf(number, nextResource),
+        formatResourceName(resource),
+        `Draw ${formatResourceName(nextResource)}`,
+        encodeDayView(number, nextResource),
       )}
-      {button(dayX - dayWidth / 2 - 12, 24, '‹', 'Previous day', viewOf(number - 1 || days, resource))}
+      {button(dayX - dayWidth / 2 - 12, 24, '‹', 'Previous day', encodeDayView(number - 1 || days, resource))}
       <Text x={dayX} y={HEADER} color="var(--ink)" isBold>
         {width === WIDE ? `Day ${number} of ${days}` : `Day ${number}`}
       </Text>
-      {button(dayX + dayWidth / 2 + 12, 24, '›', 'Next day', viewOf((number % days) + 1, resource))}
+      {button(dayX + dayWidth / 2 + 12, 24, '›', 'Next day', encodeDayView((number % days) + 1, resource))}
     </>
   );
 }

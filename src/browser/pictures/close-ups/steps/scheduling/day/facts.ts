@@ -13,12 +13,12 @@ import {
 } from '../../../../../../engine/workbench/comparison/result.ts';
 import { ruleNameOf } from '../../../../../../engine/workbench/comparison/summary.ts';
 import { nameOf } from '../../../../../../explain/questions/run.ts';
-import { counted } from '../../../../../base/words/count-words.ts';
-import { COLUMNS_MAX, type Column, chartLabelsOf, columnsOf, resourcesOf } from './columns.ts';
-import { countsByLabel, type LabelCounts } from './labels.ts';
+import { formatCount } from '../../../../../base/words/format-count.ts';
+import { buildNodeColumns, COLUMNS_MAX, chartLabelsOf, type NodeColumn, rankResources } from './columns.ts';
+import { countPodsByLabel, type LabelCounts } from './labels.ts';
 
 /** A block in the chart: one Pod or, if there are too many, all of an app's Pods in one column. */
-export interface Block {
+export interface ChartBlock {
   /** The Pod's key, if the block can be opened. */
   readonly pod?: string;
   readonly title: string;
@@ -34,14 +34,14 @@ export interface OpenFigure extends Pick<Row, 'figure' | 'name'> {
   readonly members: readonly Member[];
 }
 
-export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConfigured'> {
+export interface DayFacts extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConfigured'> {
   readonly outcome: ComparisonResult['outcome'];
   readonly unusedProfiles: readonly string[];
   /** The day that's drawn, counted from 1. */
   readonly number: number;
   readonly resource: string;
   readonly resources: readonly string[];
-  readonly columns: readonly Column[];
+  readonly columns: readonly NodeColumn[];
   /** The labels whose values are on top of the columns. */
   readonly chartLabels: readonly string[];
   /** This day's Pod counts, grouped by the node labels that the plugin reads. */
@@ -52,7 +52,7 @@ export interface Day extends Pick<Comparison, 'digest' | 'plannedDays' | 'isConf
   readonly apps: readonly string[];
   readonly arrivals: number;
   /** Each side's blocks, in order of arrival. Empty if the cluster is drawn as tiles. */
-  readonly blocks: Readonly<Record<Side, readonly Block[]>>;
+  readonly blocks: Readonly<Record<Side, readonly ChartBlock[]>>;
   /** Each node's total requests, and its number of Pods without DaemonSet Pods and static Pods. */
   readonly loads: Readonly<Record<Side, readonly { amount: number; pods: number }[]>>;
   readonly open?: OpenFigure | undefined;
@@ -77,7 +77,7 @@ export const APPS_MAX = 8;
 const BLOCKS_MAX = 150;
 
 /** Encodes the selected day, resource and optional metric as a view string, such as `7 memory 2`. */
-export const viewOf = (number: number, resource: string, figure?: number | 'all'): string =>
+export const encodeDayView = (number: number, resource: string, figure?: number | 'all'): string =>
   `${number} ${resource} ${figure ?? ''}`.trim();
 
 /**
@@ -97,14 +97,14 @@ export function cachedResultOf(comparison: Comparison): ComparisonResult {
   return result;
 }
 
-export function readDay(comparison: Comparison, view: string | undefined, canOpen: boolean): Day {
+export function readDay(comparison: Comparison, view: string | undefined, canOpen: boolean): DayFacts {
   const { days, pods, nodes, digest, plannedDays, isConfigured, repeats } = comparison;
   const number = dayNumberOf(comparison, view);
   const day = days[number - 1] as ComparedDay;
-  const resources = resourcesOf(comparison);
+  const resources = rankResources(comparison);
   const [, picked, figure] = view?.split(' ') ?? [];
   const resource = resources.find((name) => name === picked) ?? resources[0] ?? '';
-  const columns = columnsOf(comparison, resource);
+  const columns = buildNodeColumns(comparison, resource);
   const hasTiles = nodes.length > COLUMNS_MAX;
   const apps = hasTiles ? [] : largestApps(pods, resources[0] ?? '');
   const stays = pods.flatMap(({ isFixed, keptBecause }, index) => (isFixed || keptBecause ? index : []));
@@ -112,7 +112,7 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
   const columnOf = new Map(columns.map(({ node }, at) => [node, at]));
   const amountOf = ({ requests }: Comparison['pods'][number]): number =>
     resource === 'pods' ? 1 : (requests[resource] ?? 0);
-  const loadsOf = (side: Side): Day['loads'][Side] => {
+  const loadsOf = (side: Side): DayFacts['loads'][Side] => {
     const loads = nodes.map(() => ({ amount: 0, pods: 0 }));
     for (const [index, pod] of pods.entries()) {
       const load = loads[Number(day[side].places[index])];
@@ -124,11 +124,11 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
   };
   const result = cachedResultOf(comparison);
   const sentence = findingOf(comparison, result, 'metric');
-  const blocksOf = (side: Side): Block[] => {
-    const blocks = arrived.flatMap((index): Block | [] => {
+  const blocksOf = (side: Side): ChartBlock[] => {
+    const blocks = arrived.flatMap((index): ChartBlock | [] => {
       const [pod, place] = [pods[index], day[side].places[index] ?? 'pending'];
       if (!pod) return [];
-      const where = typeof place === 'number' ? nodes[place]?.metadata.name : withoutNode[place];
+      const where = typeof place === 'number' ? nodes[place]?.metadata.name : unscheduledLabels[place];
       return {
         ...(canOpen && side === 'with' && !pod.isFixed && !pod.keptBecause && { pod: pod.key }),
         title: `${nameOf(pod.key)}: ${where}`,
@@ -142,8 +142,8 @@ export function readDay(comparison: Comparison, view: string | undefined, canOpe
   return {
     ...{ number, resource, resources, columns, apps, digest, plannedDays, isConfigured, repeats },
     chartLabels: chartLabelsOf(comparison),
-    labels: countsByLabel(comparison, [day]),
-    ...(figure === 'all' && { averageLabels: countsByLabel(comparison, days) }),
+    labels: countPodsByLabel(comparison, [day]),
+    ...(figure === 'all' && { averageLabels: countPodsByLabel(comparison, days) }),
     arrivals: day.order.length,
     blocks: { without: blocksOf('without'), with: blocksOf('with') },
     loads: { without: loadsOf('without'), with: loadsOf('with') },
@@ -181,7 +181,7 @@ function buildMetricDetails(
   if (kind === 'groups') {
     const members = shift?.groups.map((group) => ({
       name: group.name,
-      note: counted(group.nodes.length, 'node'),
+      note: formatCount(group.nodes.length, 'node'),
       without: meanOf(group.without),
       with: meanOf(group.with),
     }));
@@ -199,7 +199,7 @@ function buildMetricDetails(
   return { index, figure, name, members };
 }
 
-export const withoutNode = { pending: 'Pending', waiting: 'Held back' } as const;
+export const unscheduledLabels = { pending: 'Pending', waiting: 'Held back' } as const;
 
 function largestApps(pods: Comparison['pods'], resource: string): string[] {
   const sizes = new Map<string, number>();
@@ -211,11 +211,11 @@ function largestApps(pods: Comparison['pods'], resource: string): string[] {
     .map(([app]) => app);
 }
 
-function mergeBlocksByApp(blocks: readonly Block[], apps: readonly string[]): Block[] {
-  const groups = new Map<string, { block: Block; count: number }>();
+function mergeBlocksByApp(blocks: readonly ChartBlock[], apps: readonly string[]): ChartBlock[] {
+  const groups = new Map<string, { block: ChartBlock; count: number }>();
   for (const { app, column, amount } of blocks) {
     const { block, count = 0 } = groups.get(`${app} ${column}`) ?? {};
-    const title = `${apps[app] ?? 'Other apps'}: ${counted(count + 1, 'Pod')}`;
+    const title = `${apps[app] ?? 'Other apps'}: ${formatCount(count + 1, 'Pod')}`;
     groups.set(`${app} ${column}`, {
       block: { app, column, title, amount: amount + (block?.amount ?? 0) },
       count: count + 1,

@@ -10,8 +10,8 @@ import {
 } from '../../../../../../engine/workbench/comparison/metrics.ts';
 import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
 import { WIDE } from '../../../close-up.ts';
-import { LINE_HEIGHT, widthOf, wrapped } from '../../../kit/text.tsx';
-import type { Day } from './facts.ts';
+import { LINE_HEIGHT, widthOf, wrapText } from '../../../kit/text.tsx';
+import type { DayFacts } from './facts.ts';
 
 export const ROW_HEIGHT = 20;
 /** The table's normal height. It doesn't shrink with fewer rows, so the nodes above keep their size. */
@@ -43,13 +43,16 @@ const mayBeWorse = (row: Row): boolean =>
   row.hasHarm || row.verdict === 'worse' || (metricOf(row).suspect?.includes(row.verdict) ?? false);
 
 /** A comparator that puts the reader's custom metrics first. */
-export const ownFirst = (a: Pick<Row, 'figure'>, b: Pick<Row, 'figure'>): number =>
+export const compareCustomFirst = (a: Pick<Row, 'figure'>, b: Pick<Row, 'figure'>): number =>
   Number(isOwn(b)) - Number(isOwn(a));
 
-export function layoutOf({ series, leading }: Pick<Day, 'series' | 'leading'>, width: number): FigureLayout {
+export function layOutFigures(
+  { series, leading }: Pick<DayFacts, 'series' | 'leading'>,
+  width: number,
+): FigureLayout {
   const [least, most, mean] = width === WIDE ? [132, 250, 46] : [116, 200, 36];
   const sized = series.map((row, index) => {
-    const lines = wrapped(row.name, most - PADDING, LINES_MAX).length;
+    const lines = wrapText(row.name, most - PADDING, LINES_MAX).length;
     return { row, index, lines, height: ROW_HEIGHT + (lines - 1) * LINE_HEIGHT };
   });
   // A row's rank is the first condition that it meets. If space runs out, the last ranks are hidden first.
@@ -77,7 +80,7 @@ export function layoutOf({ series, leading }: Pick<Day, 'series' | 'leading'>, w
   let top = 0;
   const rows = sized
     .filter(({ index }) => visible.has(index))
-    .sort((a, b) => ownFirst(a.row, b.row))
+    .sort((a, b) => compareCustomFirst(a.row, b.row))
     .map((each) => ({ ...each, middle: (top += each.height + gap) - (each.height + gap) / 2 }));
   const longest = Math.max(least, ...rows.map(({ row }) => Math.ceil(widthOf(row.name)) + PADDING));
   return { rows, label: Math.min(most, longest), mean, height };

@@ -10,17 +10,17 @@ import {
   shownNumber,
   valueInWords,
 } from '../../../../../../engine/workbench/comparison/metrics.ts';
-import { counted } from '../../../../../base/words/count-words.ts';
-import { VIEW } from '../../../close-up.ts';
+import { formatCount } from '../../../../../base/words/format-count.ts';
+import { VIEW_SEPARATOR } from '../../../close-up.ts';
 import { PickContext } from '../../../kit/openable.tsx';
 import { DayBars } from './day-bars.tsx';
-import { type Day, type OpenFigure, viewOf } from './facts.ts';
-import { ownFirst } from './figure-layout.ts';
-import { judgmentOf } from './figure-rows.tsx';
+import { type DayFacts, encodeDayView, type OpenFigure } from './facts.ts';
+import { compareCustomFirst } from './figure-layout.ts';
+import { describeVerdict } from './figure-rows.tsx';
 import type { LabelCounts } from './labels.ts';
 
 interface PanelProps {
-  readonly day: Day;
+  readonly day: DayFacts;
   /**
    * Handles Back and Escape. The default returns to the drawing, and focuses the button that opened the
    * panel.
@@ -36,8 +36,8 @@ export function FigurePanel({ day, onClose, children }: RenderableProps<PanelPro
   useLayoutEffect(() => back.current?.focus({ preventScroll: true }), []);
   const returnToDrawing = (): void => {
     const stage = back.current?.closest('.close-up-stage');
-    const view = viewOf(day.number, day.resource, open?.index ?? 'all');
-    pick?.(VIEW + viewOf(day.number, day.resource));
+    const view = encodeDayView(day.number, day.resource, open?.index ?? 'all');
+    pick?.(VIEW_SEPARATOR + encodeDayView(day.number, day.resource));
     const buttons = [...(stage?.querySelectorAll<SVGElement>('[data-view]') ?? [])];
     requestAnimationFrame(() =>
       buttons.find(({ dataset }) => dataset['view'] === view)?.focus({ preventScroll: true }),
@@ -60,7 +60,7 @@ export function FigurePanel({ day, onClose, children }: RenderableProps<PanelPro
         <span>With {day.ruleName}</span>
       </div>
       {open && <Members day={day} open={open} />}
-      {unfolded.toSorted(ownFirst).map((each) => (
+      {unfolded.toSorted(compareCustomFirst).map((each) => (
         <Figure key={each.index} day={day} open={each} />
       ))}
       {day.averageLabels?.map((counts) => (
@@ -71,14 +71,14 @@ export function FigurePanel({ day, onClose, children }: RenderableProps<PanelPro
 }
 
 interface Props {
-  readonly day: Day;
+  readonly day: DayFacts;
   readonly open: OpenFigure;
 }
 
 function Figure({ day, open }: Props): ComponentChildren {
   const row = day.series[open.index];
   if (!row) return null;
-  const [tone, verdictText] = judgmentOf(row);
+  const [tone, verdictText] = describeVerdict(row);
   return (
     <details class="figure-row">
       <summary>
@@ -109,7 +109,7 @@ function Label({ label, values }: LabelCounts): ComponentChildren {
       {values.map(({ name, nodes, apps }) => (
         <div key={name}>
           <p>
-            {name} ({counted(nodes, 'node')}), on an average day:{apps.length === 0 && ' no Pods'}
+            {name} ({formatCount(nodes, 'node')}), on an average day:{apps.length === 0 && ' no Pods'}
           </p>
           {apps.map((each) => (
             <div key={each.app} class="figure-member">

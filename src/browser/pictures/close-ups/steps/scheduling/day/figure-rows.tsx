@@ -7,16 +7,16 @@ import { useContext } from 'preact/hooks';
 import { meanOf, type Side } from '../../../../../../engine/workbench/comparison/figures.ts';
 import { shownNumber } from '../../../../../../engine/workbench/comparison/metrics.ts';
 import type { Row } from '../../../../../../engine/workbench/comparison/result.ts';
-import { counted } from '../../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../../base/words/format-count.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import type { Tone } from '../../../../shapes/tone.ts';
-import { VIEW } from '../../../close-up.ts';
+import { VIEW_SEPARATOR } from '../../../close-up.ts';
+import { Box } from '../../../kit/basic-shapes.tsx';
 import { PickContext, ViewButton } from '../../../kit/openable.tsx';
 import { At } from '../../../kit/place.tsx';
 import { Text } from '../../../kit/text.tsx';
-import { Box } from '../../../kit/things.tsx';
-import { type Day, viewOf } from './facts.ts';
-import { layoutOf, PADDING, ROW_HEIGHT } from './figure-layout.ts';
+import { type DayFacts, encodeDayView } from './facts.ts';
+import { layOutFigures, PADDING, ROW_HEIGHT } from './figure-layout.ts';
 
 const MARGIN = 7;
 const MORE_WIDTH = 72;
@@ -35,16 +35,22 @@ const verdicts: Readonly<Record<Row['verdict'], readonly [Tone, string]>> = {
 };
 
 /** Returns the color for a metric's verdict, and a sentence that explains it. */
-export function judgmentOf({ verdict, hasHarm }: Row): readonly [Tone, string] {
+export function describeVerdict({ verdict, hasHarm }: Row): readonly [Tone, string] {
   if (!hasHarm || verdict === 'worse') return verdicts[verdict];
   return verdict === 'better'
     ? ['reader', 'Better in total, but worse for one of the apps']
     : ['bad', 'One of the apps only has this problem with your rule'];
 }
 
-export function FigureRows({ day, width }: { readonly day: Day; readonly width: number }): ComponentChildren {
+export function FigureRows({
+  day,
+  width,
+}: {
+  readonly day: DayFacts;
+  readonly width: number;
+}): ComponentChildren {
   const pick = useContext(PickContext);
-  const { rows, label, mean, height } = layoutOf(day, width);
+  const { rows, label, mean, height } = layOutFigures(day, width);
   const strip = (width - label) / 2 - mean - MARGIN;
   const pitch = (strip - 4) / day.plannedDays;
   const leftOf = (side: Side): number => (side === 'with' ? width - MARGIN - strip : MARGIN);
@@ -54,7 +60,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
     const yOf = (value: number): number =>
       most > least ? SWING * (0.5 - (value - least) / (most - least)) : 0;
     const [tone, tooltip] =
-      side === 'with' ? judgmentOf(row) : (['quiet', 'The average of all days'] as const);
+      side === 'with' ? describeVerdict(row) : (['quiet', 'The average of all days'] as const);
     const dots = row[side].map((value, index) => `M${rounded(xOf(side, index))} ${rounded(yOf(value))}h0`);
     return (
       <g key={side} data-tone={tone} data-days={dots.length}>
@@ -93,13 +99,13 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
   return (
     <>
       <Text x={width / 2} y={-ROW_HEIGHT / 2}>
-        {`Averages of ${counted(day.figures.with.length, 'day')}`}
+        {`Averages of ${formatCount(day.figures.with.length, 'day')}`}
       </Text>
       {folded > 0 && (
         <At spot={[width - MARGIN - MORE_WIDTH / 2, -ROW_HEIGHT / 2]}>
           <ViewButton
-            view={viewOf(day.number, day.resource, 'all')}
-            label={`Show ${counted(folded, 'more metric')}`}
+            view={encodeDayView(day.number, day.resource, 'all')}
+            label={`Show ${formatCount(folded, 'more metric')}`}
           >
             <Box width={MORE_WIDTH} height={2 * ROW_HEIGHT} fill="transparent" />
             <Box width={MORE_WIDTH} height={ROW_HEIGHT - 3} fill="var(--card)" />
@@ -110,7 +116,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
       {rows.map(({ row, index, lines, middle, height }) => (
         <At key={index} spot={[0, middle]}>
           <At spot={[width / 2, 0]}>
-            <ViewButton view={viewOf(day.number, day.resource, index)} label={`Open ${row.name}`}>
+            <ViewButton view={encodeDayView(day.number, day.resource, index)} label={`Open ${row.name}`}>
               <Box width={label - 2} height={height - 2} fill="var(--card)" />
               <Text width={label - PADDING} lines={lines} color="var(--ink)">
                 {row.name}
@@ -133,7 +139,7 @@ export function FigureRows({ day, width }: { readonly day: Day; readonly width: 
               rx={2}
               fill="var(--ink)"
               fill-opacity={index + 1 === day.number ? 0.12 : 0}
-              onClick={() => pick?.(VIEW + viewOf(index + 1, day.resource))}
+              onClick={() => pick?.(VIEW_SEPARATOR + encodeDayView(index + 1, day.resource))}
             >
               <title>
                 {[

@@ -2,26 +2,26 @@
  * Goals for a scheduler comparison. They must hold on most of the book's 30 days, so luck can't meet them.
  */
 import type { DayFigures } from '#engine';
-import { counted } from '../../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../../base/words/format-count.ts';
 import type { Goal } from '../../../close-up.ts';
-import type { Day } from './facts.ts';
+import type { DayFacts } from './facts.ts';
 
 /** The digest of a comparison with the book's cluster.yaml and seed. If you change that file, a test prints the new one. */
 export const BOOK_DIGEST = '34fb938a';
 const DAYS = 30;
 const GOOD_DAYS_NEEDED = 27;
 
-const usesBookSetup = (day: Day): boolean => day.digest === BOOK_DIGEST && day.plannedDays === DAYS;
+const usesBookSetup = (day: DayFacts): boolean => day.digest === BOOK_DIGEST && day.plannedDays === DAYS;
 
 /**
  * Creates a goal that's met if `isGood` holds on at least `GOOD_DAYS_NEEDED` days.
  * @param success describes a good day, such as `every Pod fits`
  */
-export function dayGoal(
+export function createDayGoal(
   text: string,
   success: string,
   isGood: (figures: DayFigures) => boolean,
-): Goal<{ readonly day?: Day }> {
+): Goal<{ readonly day?: DayFacts }> {
   const goodDays = (figures: readonly DayFigures[] = []): number => figures.filter(isGood).length;
   return {
     text,
@@ -31,7 +31,7 @@ export function dayGoal(
       usesBookSetup(day) &&
       goodDays(day.figures.with) >= GOOD_DAYS_NEEDED,
     finding: ({ day }) =>
-      `On ${goodDays(day?.figures.with)} of ${DAYS} days, ${success}. The default scheduler manages ${counted(goodDays(day?.figures.without), 'day')}.`,
+      `On ${goodDays(day?.figures.with)} of ${DAYS} days, ${success}. The default scheduler manages ${formatCount(goodDays(day?.figures.without), 'day')}.`,
     hint({ day }) {
       if (day?.repeats === undefined || day.outcome === 'untested') return undefined;
       if (!usesBookSetup(day)) return 'This goal only counts with the book’s cluster.yaml and its 30 days.';
@@ -49,7 +49,7 @@ export function dayGoal(
 }
 
 function describeFlaw({ pending, waiting, appsAtRisk, emptyNodes }: DayFigures): string {
-  if (pending > 0) return `there’s no node for ${counted(pending, 'Pod')}`;
+  if (pending > 0) return `there’s no node for ${formatCount(pending, 'Pod')}`;
   if (waiting > 0) return 'a Pod is still held back';
   if (appsAtRisk > 0) return 'an app runs in only one zone';
   return emptyNodes === 0 ? 'no node stays empty' : 'only one node stays empty';

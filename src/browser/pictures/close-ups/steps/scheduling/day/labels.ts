@@ -30,13 +30,13 @@ export const labelsOf = ({ labelsRead = [] }: Comparison): string[] =>
   labelsRead.filter((label) => !PER_NODE.includes(label));
 
 /** Formats a label's value. An empty one, as in `node-role.kubernetes.io/worker`, becomes "set". */
-export const valueName = (value: string | undefined): string =>
+export const formatLabelValue = (value: string | undefined): string =>
   value === '' ? 'set' : (value ?? 'no label');
 
 /**
  * Counts each app's Pods per node label value, averaged over `days`. Skips DaemonSet Pods and static Pods.
  */
-export function countsByLabel(comparison: Comparison, days: readonly ComparedDay[]): LabelCounts[] {
+export function countPodsByLabel(comparison: Comparison, days: readonly ComparedDay[]): LabelCounts[] {
   const { nodes, pods } = comparison;
   const all = [...new Set(pods.map(({ app }) => app))];
   return labelsOf(comparison).map((label) => {
@@ -54,9 +54,9 @@ export function countsByLabel(comparison: Comparison, days: readonly ComparedDay
         }
     return {
       label,
-      ofNodes: values.map(valueName),
+      ofNodes: values.map(formatLabelValue),
       values: [...sums].map(([value, apps]) => ({
-        name: valueName(value),
+        name: formatLabelValue(value),
         nodes: values.filter((each) => each === value).length,
         apps: [...apps].map(([app, sum]) => ({
           app: shortName(app, all),

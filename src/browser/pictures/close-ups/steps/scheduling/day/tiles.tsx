@@ -1,15 +1,15 @@
 /** The nodes of a larger cluster, as a tile each, zone by zone. A tile fills up with what its Pods request. */
 import type { ComponentChildren } from 'preact';
 import { type Side, ZONE_LABEL } from '../../../../../../engine/workbench/comparison/figures.ts';
-import { counted } from '../../../../../base/words/count-words.ts';
+import { formatCount } from '../../../../../base/words/format-count.ts';
 import { rounded } from '../../../../shapes/projection.ts';
 import { Text, widthOf } from '../../../kit/text.tsx';
-import { type Column, resourceWords, shortened } from './columns.ts';
-import { type Day, withoutNode } from './facts.ts';
+import { formatResourceName, type NodeColumn, shortenNames } from './columns.ts';
+import { type DayFacts, unscheduledLabels } from './facts.ts';
 import type { LabelCounts } from './labels.ts';
 
 interface Props {
-  readonly day: Day;
+  readonly day: DayFacts;
   readonly side: Side;
   readonly width: number;
   readonly top: number;
@@ -28,24 +28,24 @@ const ZONES_MAX = 6;
 /**
  * Finds a node label to group the tiles by instead of the zone: one that the plugin reads, with few values.
  */
-export const rowLabelOf = ({ labels }: Pick<Day, 'labels'>): LabelCounts | undefined =>
+export const findGroupingLabel = ({ labels }: Pick<DayFacts, 'labels'>): LabelCounts | undefined =>
   labels.find(({ label, values }) => label !== ZONE_LABEL && values.length > 1 && values.length <= ZONES_MAX);
 
 export function Tiles({ day, side, width, top, bottom, arrived }: Props): ComponentChildren {
   const { columns, resource } = day;
-  const label = rowLabelOf(day);
-  const rowOf = ({ zone, node }: Column): string => label?.ofNodes[node] ?? zone;
+  const label = findGroupingLabel(day);
+  const rowOf = ({ zone, node }: NodeColumn): string => label?.ofNodes[node] ?? zone;
   const all = label?.values.map(({ name }) => name) ?? [...new Set(columns.map(rowOf))];
   const zones = all.length > ZONES_MAX ? [''] : all;
   const groups = zones.map((zone) =>
     columns.filter((column) => zones.length === 1 || rowOf(column) === zone),
   );
-  const names = label ? zones : zones.length > 1 ? shortened(zones) : [''];
+  const names = label ? zones : zones.length > 1 ? shortenNames(zones) : [''];
   const left =
     PADDING +
     Math.min(label ? width / 3 : 44, Math.max(...names.map((name) => (name ? widthOf(name) + 6 : 0))));
   const [room, height] = [width - left - PADDING, bottom - top - FOOTER - ZONE_GAP * zones.length];
-  const rowsOf = (group: readonly Column[], pitch: number): number =>
+  const rowsOf = (group: readonly NodeColumn[], pitch: number): number =>
     Math.ceil(group.length / Math.floor(room / pitch));
   // Each zone gets one row, unless that would make the tiles small.
   const inOneRow = Math.floor(room / Math.max(...groups.map(({ length }) => length)));
@@ -53,14 +53,14 @@ export function Tiles({ day, side, width, top, bottom, arrived }: Props): Compon
   while (pitch > 4 && groups.reduce((rows, group) => rows + rowsOf(group, pitch), 0) * pitch > height)
     pitch--;
   const [perRow, size] = [Math.floor(room / pitch), pitch - Math.max(1.5, pitch / 8)];
-  const tile = (column: Column, x: number, y: number): ComponentChildren => {
+  const tile = (column: NodeColumn, x: number, y: number): ComponentChildren => {
     const { amount = 0, pods = 0 } = day.loads[side][column.node] ?? {};
     const share = Math.min(1, amount / (column.capacity || Number.POSITIVE_INFINITY));
     const filled = arrived * Math.max(1.5, share * size);
     const box = { x: rounded(x), width: rounded(size), rx: rounded(size / 10) };
     const load =
       pods > 0
-        ? `${counted(pods, 'Pod')}, ${Math.round(100 * share)}% of its ${resourceWords(resource)}`
+        ? `${formatCount(pods, 'Pod')}, ${Math.round(100 * share)}% of its ${formatResourceName(resource)}`
         : 'empty';
     return (
       <g key={column.name} data-node={pods > 0 ? 'used' : 'empty'}>
@@ -117,7 +117,9 @@ function Footer({
       {emptyNodes > 0 && <Text x={PADDING} y={y} anchor="start">{`${emptyNodes} empty`}</Text>}
       {pending + waiting > 0 && (
         <Text x={width - PADDING} y={y} anchor="end" tone={pending > 0 ? 'bad' : 'quiet'} isBold>
-          {pending > 0 ? `${pending} ${withoutNode.pending}` : `${waiting} ${withoutNode.waiting}`}
+          {pending > 0
+            ? `${pending} ${unscheduledLabels.pending}`
+            : `${waiting} ${unscheduledLabels.waiting}`}
         </Text>
       )}
     </>

@@ -1,16 +1,16 @@
 /** Adds the busy day to a close-up of one Pod's scheduling. That close-up then draws the Pod that the reader opens. */
 import type { Comparison } from '#engine';
-import { callsOf } from '../../../../../../explain/questions/calls.ts';
-import { comparisonOf } from '../../../../../../explain/questions/comparison.ts';
+import { readCalls } from '../../../../../../explain/questions/calls.ts';
+import { readComparison } from '../../../../../../explain/questions/comparison.ts';
 import { podsOf } from '../../../../../../explain/questions/requests.ts';
 import type { Run } from '../../../../../../explain/questions/run.ts';
 import { BUSY_DAY, type CloseUp } from '../../../close-up.ts';
-import { attemptsOf, runOfDay } from './attempts.ts';
+import { attemptsOf, buildDayRun } from './attempts.ts';
 import { DayDrawing } from './drawing.tsx';
-import { type Day, dayNumberOf, readDay } from './facts.ts';
+import { type DayFacts, dayNumberOf, readDay } from './facts.ts';
 import { FigurePanel } from './figure-panel.tsx';
-import { olderDayOf } from './older-day.ts';
-import { dayStops, type ExtensionPoint } from './words.tsx';
+import { readLegacyComparison } from './legacy-comparison.ts';
+import { dayStops, type ExtensionPoint } from './stops.tsx';
 
 /**
  * Caches each run's comparison by its last event, so that picking another day doesn't evaluate all days
@@ -18,9 +18,9 @@ import { dayStops, type ExtensionPoint } from './words.tsx';
  */
 const comparisons = new WeakMap<object, Comparison | undefined>();
 
-export function daysOf(run: Run): Comparison | undefined {
+export function cachedComparisonOf(run: Run): Comparison | undefined {
   const last = run.events.at(-1) ?? run;
-  if (!comparisons.has(last)) comparisons.set(last, comparisonOf(run) ?? olderDayOf(run));
+  if (!comparisons.has(last)) comparisons.set(last, readComparison(run) ?? readLegacyComparison(run));
   return comparisons.get(last);
 }
 
@@ -28,12 +28,12 @@ export function daysOf(run: Run): Comparison | undefined {
  * Returns a run with the scheduler's attempts on the selected day, or `run` itself if it has no comparison.
  */
 function runForView(run: Run, view: string | undefined): Run {
-  const comparison = comparisonOf(run);
-  return comparison ? runOfDay(comparison, attemptsOf(run, dayNumberOf(comparison, view))) : run;
+  const comparison = readComparison(run);
+  return comparison ? buildDayRun(comparison, attemptsOf(run, dayNumberOf(comparison, view))) : run;
 }
 
 const canOpenPods = (run: Run, days: Comparison, view: string | undefined): boolean =>
-  !comparisonOf(run) || attemptsOf(run, dayNumberOf(days, view)) !== undefined;
+  !readComparison(run) || attemptsOf(run, dayNumberOf(days, view)) !== undefined;
 
 /**
  * Whether the plugin may have been called at `point`. A large cluster's attempts aren't recorded, so that
@@ -42,14 +42,14 @@ const canOpenPods = (run: Run, days: Comparison, view: string | undefined): bool
 const mayHaveCalled = (run: Run, comparison: Comparison, point: ExtensionPoint): boolean =>
   comparison.days.some((_, index) => {
     const attempts = attemptsOf(run, index + 1);
-    return !attempts || callsOf(runOfDay(comparison, attempts)).some(({ kind }) => kind === point);
+    return !attempts || readCalls(buildDayRun(comparison, attempts)).some(({ kind }) => kind === point);
   });
 
 /**
  * Wraps `onePod`, so that it shows a comparison's busy day until the reader opens a Pod.
  * @param noPod the facts to use while no Pod is open
  */
-export function withBusyDay<Facts extends { readonly pod: string; readonly day?: Day }>(
+export function withBusyDay<Facts extends { readonly pod: string; readonly day?: DayFacts }>(
   point: ExtensionPoint,
   noPod: NoInfer<Facts>,
   onePod: CloseUp<Facts>,
@@ -57,16 +57,16 @@ export function withBusyDay<Facts extends { readonly pod: string; readonly day?:
   return {
     ...onePod,
     subjects(run, view) {
-      const days = daysOf(run);
+      const days = cachedComparisonOf(run);
       if (!days) return podsOf(run);
       const pods = canOpenPods(run, days, view)
         ? days.pods.filter(({ isFixed, keptBecause }) => !isFixed && !keptBecause)
         : [];
       return [BUSY_DAY, ...pods.map(({ key }) => key)];
     },
-    calls: (run, view) => callsOf(runForView(run, view)),
+    calls: (run, view) => readCalls(runForView(run, view)),
     read(run, subject, isEdited, view) {
-      const days = daysOf(run);
+      const days = cachedComparisonOf(run);
       if (!days) return onePod.read(run, subject, isEdited);
       const opened = subject === BUSY_DAY ? undefined : onePod.read(runForView(run, view), subject, isEdited);
       const day = readDay(days, view, canOpenPods(run, days, view));

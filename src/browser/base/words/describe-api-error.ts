@@ -1,0 +1,64 @@
+/** What the API server said no to, and why, in one sentence. */
+import { kindOf, pluralKindOf } from './kind-names.ts';
+
+export interface VerbAndResource {
+  readonly verb: string;
+  readonly resource: string;
+}
+
+/** The most characters of a reason to quote. The full text is in kubectl's output and the event's details. */
+const REASON_MAX = 70;
+
+/** Describes an error response. `message` comes from the Status object, as kubectl prints it. */
+export function describeApiError(
+  status: number,
+  message: string,
+  { verb, resource }: VerbAndResource,
+): string {
+  const kind = kindOf(resource);
+  const forbidden = /User "([^"]+)" cannot (\S+) resource "([^"]+)"[^:]*(?:: (.*))?/s.exec(message);
+  if (forbidden) {
+    const [, user = '', what = verb, of = resource, reason] = forbidden;
+    return `${negatedSubject(user)} allowed to ${what} ${pluralKindOf(of)}${formatReason(reason)}`;
+  }
+  const denied =
+    /^admission webhook "([^"]+)" denied the request(?:: (.*))?/s.exec(message) ??
+    /'([^']+)' with binding '[^']+' denied request(?:: (.*))?/s.exec(message);
+  if (denied) return `${denied[1]} rejects the ${kind}${formatReason(denied[2])}`;
+  const failed = /failed calling webhook "([^"]+)"/.exec(message);
+  if (failed) return `The API server rejects the ${kind}, because ${failed[1]} failed`;
+  const unreadable = /strict decoding error: (.*)/s.exec(message);
+  if (unreadable) return `The API server can't read the ${kind}${formatReason(unreadable[1])}`;
+  const owned = /conflict with "([^"]+)"[^:]*: (\S+)/.exec(message);
+  if (owned) return `${owned[2]} belongs to ${owned[1]}, so the change is rejected`;
+  const missing = /^([a-z]+)\S* "([^"]+)" not found/.exec(message);
+  if (missing) return `There's no ${kindOf(missing[1] ?? '')} named ${missing[2]}`;
+  const taken = /"([^"]+)" already exists/.exec(message);
+  if (taken) return `There's already a ${kind} named ${taken[1]}`;
+  switch (status) {
+    case 401:
+      return "The API server doesn't know who you are";
+    case 403:
+      return `The API server rejects the ${kind}${formatReason(/is forbidden: (.*)/s.exec(message)?.[1])}`;
+    case 409:
+      return `The ${kind} has changed in the meantime, so this change is rejected`;
+    case 422:
+      return `The ${kind} is invalid${formatReason(/is invalid: \[?(.*)/s.exec(message)?.[1])}`;
+    default:
+      return `The API server answers ${status}${formatReason(message.replace(/^\d+: /, ''))}`;
+  }
+}
+
+const negatedSubject = (user: string): string =>
+  user === 'kubernetes-admin' ? "You aren't" : `${user.slice(user.lastIndexOf(':') + 1)} isn't`;
+
+/** Returns ": " plus as many leading clauses of the reason as fit in `REASON_MAX`, or `''` if none fits. */
+function formatReason(reason = ''): string {
+  const [line = ''] = reason.trim().split(/\n|, requested: /);
+  let text = '';
+  for (const part of line.split(/(?<=: |, )/)) {
+    if (text.length + part.length > REASON_MAX) break;
+    text += part;
+  }
+  return text ? `: ${text.replace(/[:,.\s]+$/, '')}` : '';
+}

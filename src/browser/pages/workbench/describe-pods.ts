@@ -1,0 +1,81 @@
+/**
+ * Describes the side effects on the Pods that the reader's webhook or policy changed, and which checks were
+ * run.
+ */
+import { qosClass } from '../../../engine/api/qos-class.ts';
+import { capitalized, count, formatList } from '../../../explain/words.ts';
+import { groupByKey } from '../../pictures/close-ups/steps/admission/groups.ts';
+import type { TrialTable } from '../../pictures/close-ups/steps/admission/rows.ts';
+import {
+  countUnchecked,
+  formatMinutes,
+  formatSymptom,
+  type Startups,
+} from '../../pictures/close-ups/steps/admission/startups.ts';
+
+/**
+ * Describes the problems found, such as Pods that no longer start. The first sentence, if any, is the
+ * headline.
+ */
+export function describePodProblems(table: TrialTable, startups: Startups): string[] {
+  const results = [...startups.results.values()];
+  const pods = (amount: number, noun = 'Pod'): string =>
+    `${countUnchecked(table, startups) > 0 ? 'at least ' : ''}${count(amount, noun)}`;
+  const failures = groupByKey(
+    results.filter((each) => each.kind === 'fails'),
+    ({ symptom = '' }) => symptom,
+  ).sort((a, b) => b.length - a.length);
+  const needy = results.filter(({ kind }) => kind === 'needs').length;
+  const clauses = [
+    formatList(failures.map((same) => `${pods(same.length)} ${formatSymptom(same[0].symptom, same.length)}`)),
+    describeLostOwners(table),
+    needy > 0 &&
+      `${pods(needy, failures.length > 0 ? 'other Pod' : 'Pod')} ${needy === 1 ? 'needs' : 'need'} something that your cluster may lack`,
+  ].filter((clause): clause is string => Boolean(clause));
+  return clauses.map((clause, index) =>
+    index === 0 ? `With your ${table.outcome.ruleNoun}, ${clause}.` : `${capitalized(clause)}.`,
+  );
+}
+
+function describeLostOwners({ rows }: TrialTable): string {
+  const lost = rows
+    .map(({ losses = [] }) => [
+      ...new Set(losses.map(({ kind }) => (kind === 'Service' ? kind : 'controller'))),
+    ])
+    .filter(({ length }) => length > 0);
+  const clauses = groupByKey(lost, (owners) => owners).map(
+    ({ length, 0: owners }) =>
+      `${count(length, 'Pod')} ${length === 1 ? 'loses its' : 'lose their'} ${formatList(owners)}`,
+  );
+  return clauses.join(', and ');
+}
+
+/** Describes the checks that found no problem, and how many Pods couldn't be checked. */
+export function describeChecks({ rows }: TrialTable, { results }: Startups): string[] {
+  const startups = rows.flatMap(({ title, losses }) => (losses?.length ? [] : (results.get(title) ?? [])));
+  const times = startups.flatMap((each) => (each.kind === 'quiet' ? each.minutes : []));
+  const [least, most] = [Math.min(...times), Math.max(...times)];
+  const unknown = startups.filter(({ kind }) => kind === 'unknown').length;
+  const relabeled = rows.flatMap(({ losses }) => (losses ? [losses] : []));
+  const hasFindings = times.length + unknown < results.size;
+  const ran = count(times.length, hasFindings ? 'other Pod' : 'Pod');
+  return [
+    times.length > 0
+      ? `We ran ${ran} for ${least < most ? 'at least ' : ''}${formatMinutes(least)}, and saw no new problem.`
+      : [],
+    unknown > 0 ? `We couldn’t check ${count(unknown, unknown < results.size ? 'other Pod' : 'Pod')}.` : [],
+    relabeled.length > 0 && relabeled.every(({ length }) => length === 0)
+      ? 'No Pod loses its controller or Service.'
+      : [],
+  ].flat();
+}
+
+export function describeQosChanges({ rows }: TrialTable): string[] {
+  const changes = rows
+    .flatMap(({ pod }) => (pod ? [[qosClass(pod.before), qosClass(pod.after)]] : []))
+    .filter(([before, after]) => before !== after);
+  return groupByKey(changes, (classes) => classes).map(
+    ({ length, 0: [before, after] }) =>
+      `The QoS class of ${count(length, 'Pod')} changes from ${before} to ${after}.`,
+  );
+}

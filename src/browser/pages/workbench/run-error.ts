@@ -1,0 +1,54 @@
+/**
+ * Chooses the error that replaces a workbench's headline. It's debounced, because half-typed code usually has
+ * errors.
+ */
+import { effect, type ReadonlySignal, signal } from '@preact/signals';
+import { isYaml } from '../../../runtime/card-text.ts';
+import type { CardResultData } from '../../widgets/cell/runs.ts';
+
+export interface RunErrorSummary {
+  readonly headline: string;
+  readonly message: string;
+}
+
+/** How long the reader has to stop typing before an error is shown. */
+export const TYPING_PAUSE_MS = 1_500;
+
+function readRunError(
+  { outputs, problems = [] }: CardResultData,
+  isSetAside: boolean,
+): RunErrorSummary | undefined {
+  const error = outputs.find((output) => output.kind === 'error')?.error;
+  const where = error?.file && isYaml(error.file) ? error.file : 'program';
+  if (error?.failure) return { headline: 'Couldn’t run your program.', message: error.message };
+  if (error)
+    return {
+      headline: error.longerMs ? 'Your program took too long.' : `Your ${where} has an error.`,
+      message: error.message,
+    };
+  const [problem] = problems;
+  if (!isSetAside) return undefined;
+  return { headline: `Your ${problem?.file ?? 'YAML'} has an error.`, message: problem?.message ?? '' };
+}
+
+/**
+ * Returns a signal with the error to show. To avoid flicker, an error stays until a run succeeds.
+ * @param isSetAside Whether `result` is newer than the run that the picture shows.
+ */
+export function debounceRunError(
+  text: ReadonlySignal<string>,
+  result: ReadonlySignal<CardResultData | undefined>,
+  isSetAside: ReadonlySignal<boolean>,
+): ReadonlySignal<RunErrorSummary | undefined> {
+  const shown = signal<RunErrorSummary | undefined>(undefined);
+  effect(() => {
+    const [last, code] = [result.value, text.value];
+    if (last?.code !== code) return undefined;
+    const runError = readRunError(last, isSetAside.value);
+    const show = (): void => void (shown.value = runError);
+    if (!runError || last.wasAskedFor) return show();
+    const timer = setTimeout(show, TYPING_PAUSE_MS);
+    return () => clearTimeout(timer);
+  });
+  return shown;
+}

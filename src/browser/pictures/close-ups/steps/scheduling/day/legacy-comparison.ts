@@ -1,0 +1,61 @@
+/**
+ * Supports a legacy kind of program in saved work and links, which runs a busy day on two full clusters.
+ * Converts its run into a one-day comparison.
+ */
+import type { Comparison, DayOutcome, Node, Pod } from '#engine';
+import { podRequests } from '../../../../../../engine/plugin-api/scheduling/pod-requests.ts';
+import { figuresOf } from '../../../../../../engine/workbench/comparison/figures.ts';
+import { ofKind, type Run } from '../../../../../../explain/questions/run.ts';
+import { readCycles } from '../../../../../../explain/questions/scheduling.ts';
+import { objectsOf } from '../../../../../../explain/questions/versions.ts';
+import { podsBefore } from '../cpu.ts';
+import { readScoreEffect, ruledOutByReader } from '../effect.ts';
+
+/**
+ * Returns the node that a Pod got without the plugin, from an annotation. Skips a controller's Pods, because
+ * they all share their template's annotation.
+ */
+const baselineNodeOf = ({ metadata }: Pod): string | undefined =>
+  metadata.ownerReferences ? undefined : metadata.annotations?.['without-your-plugin'];
+
+export function readLegacyComparison(run: Run): Comparison | undefined {
+  const stored = [...podsBefore(run, Number.POSITIVE_INFINITY)].filter(
+    ([, pod]) => baselineNodeOf(pod) !== undefined,
+  );
+  if (stored.length === 0) return undefined;
+  const nodes = objectsOf<Node>(run, 'Node');
+  const pods = stored.map(([key, pod]) => ({
+    key,
+    app: pod.metadata.labels?.['app'] ?? pod.spec.containers[0]?.name ?? '',
+    requests: Object.fromEntries(podRequests(pod)),
+    isFixed: false,
+  }));
+  const indexes = new Map(nodes.map(({ metadata }, index) => [metadata.name, index]));
+  const hasPluginActed = readCycles(run).some(
+    (cycle) => ruledOutByReader(cycle).length > 0 || (readScoreEffect(cycle)?.kind ?? 'equal') !== 'equal',
+  );
+  const outcome = (nodeOf: (pod: Pod) => string | undefined, waiting: string[] = []): DayOutcome => {
+    const places = stored.map(
+      ([key, pod]) => indexes.get(nodeOf(pod)) ?? (waiting.includes(key) ? 'waiting' : 'pending'),
+    );
+    return { places, figures: figuresOf({ nodes, pods }, places), hasPluginActed };
+  };
+  const assumed = ofKind(run.events, 'pod.assumed').map(({ data }) => data.pod);
+  const error = ofKind(run.events, 'cycle.failed').find(({ data }) => data.reason === 'SchedulerError')?.data
+    .message;
+  const day = {
+    order: [...pods.keys()],
+    without: outcome(baselineNodeOf),
+    with: { ...outcome(({ spec }) => spec.nodeName, assumed), ...(error && { error }) },
+  };
+  return {
+    nodes,
+    pods,
+    seed: 0,
+    digest: '',
+    isConfigured: false,
+    plannedDays: 1,
+    days: [day],
+    repeats: true,
+  };
+}

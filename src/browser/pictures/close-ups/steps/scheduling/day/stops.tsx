@@ -1,0 +1,57 @@
+/** A busy day's stops, which end with what the reader's rule changed, or why it changed nothing. */
+import { nameOf } from '../../../../../../explain/questions/run.ts';
+import { formatCount } from '../../../../../base/words/format-count.ts';
+import type { Stop } from '../../../close-up.ts';
+import { COLUMNS_MAX, formatResourceName } from './columns.ts';
+import type { DayFacts } from './facts.ts';
+
+export type ExtensionPoint = 'filter' | 'score';
+
+/** Lists up to two names, and counts more than that: "node-1", "node-1 and node-2", "3 nodes". */
+export const formatNamesOrCount = (names: readonly string[], thing: string): string =>
+  names.length > 2 ? formatCount(names.length, thing) : names.map(nameOf).join(' and ');
+
+export function dayStops(day: DayFacts, point: ExtensionPoint): Stop[] {
+  const resource = formatResourceName(day.resource);
+  const heights =
+    day.columns.length > COLUMNS_MAX
+      ? ` A tile is a node, and shows how much of its ${resource} is taken.`
+      : ` Taller blocks request more ${resource}.`;
+  return [
+    {
+      name: 'Empty',
+      caption: `Each day runs twice: without ${day.ruleName}, and with it.`,
+    },
+    {
+      name: 'Pods',
+      caption: `Each day has ${formatCount(day.arrivals, 'Pod')}, in a new order.${day.resource === 'pods' ? '' : heights}`,
+      shows: [day.blocks, day.loads],
+      seconds: 1.4,
+    },
+    { name: 'Totals', caption: describeResult(day, point), seconds: 0.3 },
+  ];
+}
+
+function describeResult(day: DayFacts, point: ExtensionPoint): string {
+  if (day.outcome === 'untested') return day.sentence;
+  if (day.repeats === false) return `${day.sentence} Day 1 didn’t repeat.`;
+  if (day.error) return `Your plugin failed on day ${day.number}, so the comparison stopped there.`;
+  return day.outcome === 'unmoved' ? explainNoMoves(day, point).join(' ') : day.sentence;
+}
+
+/** Explains, in one or two sentences, why the reader's rule didn't move any Pod. */
+export function explainNoMoves(day: DayFacts, point: ExtensionPoint): string[] {
+  if (day.isConfigured)
+    return day.unusedProfiles.length > 0
+      ? [`No Pod went elsewhere, and none asks for the profile ${day.unusedProfiles.join(' or ')}.`]
+      : ['Both sides are the same, and we can’t tell why.', `This cluster may not test ${day.ruleName}.`];
+  if (day.hasPluginActed)
+    return point === 'score'
+      ? ['Your plugin never changed the winner, so no Pod moved.', 'Try more points, or more weight.']
+      : ['Your plugin never ruled out the winner, so no Pod moved.'];
+  if (day.isNeverCalled) return [`Your plugin was never called to ${point} a node, so no Pod moved.`];
+  return [
+    `Your plugin ${point === 'score' ? 'preferred no node' : 'let every node through'}.`,
+    'Edit it, or try a starter.',
+  ];
+}

@@ -1,0 +1,48 @@
+/**
+ * Decides which card opens a saved or shared text. A text from an earlier release can have a lesson's key but
+ * use Busy day, and then it opens on the workbench. Its stored key isn't changed, because older releases may
+ * share the database.
+ */
+import { workbenchAfter, workbenchKey } from '../../../explain/workbenches.ts';
+import { fileIn, splitFiles, withFile } from '../../../runtime/card-text.ts';
+import type { Revision } from './revision.ts';
+
+/** Returns the key of the card that opens this text: `key` itself, or the key of the lesson's workbench. */
+export function owningCardOf(key: string, text = ''): string {
+  const workbench = workbenchAfter(key);
+  return workbench && hasBusyDayOn(splitFiles(text).first) ? workbenchKey(workbench) : key;
+}
+
+export const withOwningCard = (revision: Revision): Revision => ({
+  ...revision,
+  cell: owningCardOf(revision.cell, revision.text),
+});
+
+/** Switches an earlier release's lesson program from its one-Pod mode to its Busy day mode. */
+export const switchToBusyDay = (text: string): string =>
+  withFile(
+    text,
+    undefined,
+    (fileIn(text) ?? '')
+      .replace(/^await\s+onePod\b/m, 'await busyDay')
+      .replace(/^(const busyDay = )false/m, '$1true'),
+  );
+
+/**
+ * Whether a workbench program is from an earlier release. Those all declare `busyDay`, whatever else was
+ * added.
+ */
+export const isOlderWorkbenchProgram = (constants: object): boolean => 'busyDay' in constants;
+
+const STRING_OR_COMMENT = /(['"`])(?:\\.|[^\\\n])*?\1|\/\/.*|\/\*[\s\S]*?\*\//g;
+
+/**
+ * Whether a program runs Busy day. The oldest ones set a constant. Later ones call `busyDay`, or send
+ * objects.yaml.
+ */
+function hasBusyDayOn(program: string): boolean {
+  const code = program.replace(STRING_OR_COMMENT, (whole, quote) => (quote ? whole : ''));
+  const constant = /^const busyDay\s*=\s*(true|false)\b/m.exec(code);
+  if (constant) return constant[1] === 'true';
+  return /\bawait\s+busyDay\s*\(|\.sendEach\(\s*['"`]objects\.yaml/.test(code);
+}

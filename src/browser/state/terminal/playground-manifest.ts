@@ -1,0 +1,48 @@
+/**
+ * Passes a manifest and its cluster setup from the story to the Playground. It may contain Secrets, so it's
+ * only stored in sessionStorage.
+ */
+import type { ClusterFit } from '../../../explain/manifest/fit.ts';
+import { browserStorage } from '../../base/dom/browser-storage.ts';
+import { createClusterStorage } from '../run/saved-cluster.ts';
+import { loadTerminalFiles } from './page-files.ts';
+
+const KEY = 'one-pod.playground.brought';
+const HASH = '#your-manifest';
+
+export interface PlaygroundManifest extends Pick<ClusterFit, 'options' | 'objects'> {
+  /** The manifest's file name in the terminal, chosen not to clash with the reader's saved files. */
+  readonly name: string;
+  readonly text: string;
+}
+
+/** Makes a link to the Playground open this manifest on a new cluster. */
+export function attachManifestToLink(
+  link: HTMLAnchorElement,
+  manifest: Omit<PlaygroundManifest, 'name'>,
+): void {
+  const existingFiles = loadTerminalFiles(browserStorage());
+  let name = 'your.yaml';
+  for (let count = 2; name in existingFiles; count++) name = `your-${count}.yaml`;
+  link.hash = HASH;
+  try {
+    sessionStorage.removeItem(KEY);
+    sessionStorage.setItem(KEY, JSON.stringify({ ...manifest, name }));
+    createClusterStorage(link.pathname).write(undefined);
+  } catch {
+    // Storage is full or blocked. The Playground will say that the manifest is missing.
+  }
+}
+
+/**
+ * Loads the manifest. Returns undefined if the page wasn't opened by a link from `attachManifestToLink`, and
+ * null if the manifest wasn't stored.
+ */
+export function loadPlaygroundManifest(): PlaygroundManifest | null | undefined {
+  if (location.hash !== HASH) return undefined;
+  try {
+    return JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
+  } catch {
+    return null;
+  }
+}

@@ -1,0 +1,61 @@
+/**
+ * Finds the reader's position on a step's page: the section (opening, what-if, card or ending), and the cue,
+ * which is a paragraph that advances the picture.
+ */
+import { type PagePart, whatIfPart } from '../../pictures/close-ups/shown-run.ts';
+
+/**
+ * The minimum scroll distance, in px, for which the last cue stays active, so that one mouse wheel notch
+ * can't skip it.
+ */
+const LAST_CUE_MIN = 150;
+
+export const queryAll = (selector: string, within: ParentNode = document): HTMLElement[] => [
+  ...within.querySelectorAll<HTMLElement>(selector),
+];
+export const topOf = (element: Element | null | undefined): number =>
+  element?.getBoundingClientRect().top ?? Number.POSITIVE_INFINITY;
+const bottomOf = (element: Element | null | undefined): number =>
+  element?.getBoundingClientRect().bottom ?? 0;
+
+/** Returns the visible elements that match, leaving out those in a closed `<details>` or a hidden answer. */
+export const queryVisible = (selector: string): HTMLElement[] =>
+  queryAll(selector).filter((element) => !element.closest('details:not([open])') && element.offsetHeight > 0);
+
+export function partAt(line: number, card: Element): PagePart {
+  if (topOf(document.getElementById('try-it')) <= line) return bottomOf(card) > line ? 'card' : '#ending';
+  // A what-if's section ends at the next what-if, heading or outside cue. It counts once its button is
+  // pressed, or always if it's `.open`.
+  const whatIf = queryVisible(
+    '.lesson :is(h2, .what-if.asked, .what-if.open .told, [data-cue]:not(.what-if *) + *)',
+  )
+    .findLast((element) => topOf(element) <= line)
+    ?.closest<HTMLElement>('.what-if');
+  return whatIf ? whatIfPart(queryAll('.what-if').indexOf(whatIf)) : '#opening';
+}
+
+/** The first paragraph of a what-if's answer. */
+export const answerOf = (whatIf: Element | undefined): Element | null | undefined =>
+  whatIf?.querySelector('.told > :not([data-cue])');
+
+export const whatIfOf = (part: PagePart | undefined): Element | undefined =>
+  queryAll('.what-if').find((_, index) => whatIfPart(index) === part);
+
+/**
+ * Returns the active `<Cue>` for a reading position, `line` px from the top of the screen. If there's none,
+ * returns whether the picture should be at its start or its end.
+ */
+export function cueAt(line: number, part: PagePart): HTMLElement | 'start' | 'end' {
+  if (part === 'card') return 'end';
+  const hasReached = (cue: HTMLElement): boolean => topOf(cue.nextElementSibling) <= line;
+  const [whatIf, mainCues] = [whatIfOf(part), queryAll('main [data-cue]:not(.what-if *)')];
+  const [isOpening, tryIt] = [part === '#opening', topOf(document.getElementById('try-it'))];
+  const cues = whatIf
+    ? queryAll('[data-cue]', whatIf)
+    : mainCues.filter((cue) => topOf(cue.nextElementSibling) < tryIt === isOpening);
+  if (!isOpening) return cues.findLast(hasReached) ?? cues[0] ?? 'end';
+  // Only play to the end after the page's last cue, which may be in the ending section.
+  const last = mainCues.at(-1)?.nextElementSibling;
+  if (Math.max(bottomOf(last), topOf(last) + LAST_CUE_MIN) < line) return 'end';
+  return cues.findLast(hasReached) ?? 'start';
+}

@@ -1,0 +1,45 @@
+/** Shows the instructor a submission as text, without running or projecting it. */
+import type { Signal } from '@preact/signals';
+import type { VNode } from 'preact';
+import { useEffect, useRef } from 'preact/hooks';
+import { type Files, isRule } from '../../runtime/card-text.ts';
+
+export interface OpenedSubmission {
+  readonly title: string;
+  readonly note?: string;
+  readonly files: Files;
+}
+
+export function SubmissionDialog({
+  reading,
+}: {
+  readonly reading: Signal<OpenedSubmission | undefined>;
+}): VNode {
+  const dialog = useRef<HTMLDialogElement>(null);
+  const shown = reading.value;
+  useEffect(() => shown && dialog.current?.showModal(), [shown]);
+  const files = Object.entries(shown?.files ?? {}).sort(([a], [b]) => Number(isRule(b)) - Number(isRule(a)));
+  return (
+    <dialog ref={dialog} aria-label={shown?.title} onClose={() => (reading.value = undefined)}>
+      {shown && (
+        <>
+          <form method="dialog">
+            <h2>{shown.title}</h2>
+            <button type="submit">Close</button>
+          </form>
+          <p>{shown.note}</p>
+          <div class="files">
+            {files.map(([name, text]) => (
+              <figure key={name}>
+                <figcaption>{name}</figcaption>
+                <pre tabIndex={0} translate={false}>
+                  {text}
+                </pre>
+              </figure>
+            ))}
+          </div>
+        </>
+      )}
+    </dialog>
+  );
+}

@@ -1,0 +1,50 @@
+/** Tells the server that a participant is online, and whether they're trying the current task or have an error in it. */
+import type { ReadonlySignal } from '@preact/signals';
+import { unfinishedSeeds } from '../../browser/state/saved-work/mystery-attempts.ts';
+import type { CellElement } from '../../browser/widgets/cell/cell-element.tsx';
+import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
+import { sendClassRequest } from '../client/class-api.ts';
+import { HEARTBEAT_MS, type RowLink, type Seat } from '../protocol/room.ts';
+
+/**
+ * How often to check the card. Half-typed code often fails, so an error only counts if the text hasn't
+ * changed since the previous check.
+ */
+const CHECK_INTERVAL_MS = 2_000;
+
+/** Starts reporting the participant's activity. Returns a function that stops reporting. */
+export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefined>): () => void {
+  /** Each card's text at the previous check. */
+  const texts = new WeakMap<object, string>();
+  /** The cards that the reader has worked on. They still count as `trying` after Reset. */
+  const tried = new WeakSet<object>();
+  let last = { report: '{}', at: performance.now() };
+
+  const activityOn = ({ key = '', cell: program }: RowLink): 'trying' | 'error' | undefined => {
+    if (!program) return unfinishedSeeds().has(key) ? 'trying' : undefined;
+    const { cell } = (document.getElementById(program) ?? {}) as Partial<CellElement>;
+    if (!cell) return undefined;
+    const [text, result] = [cell.text.peek(), cell.runs.result.peek()];
+    const isSettled = texts.get(cell) === text && result?.code === text;
+    const isEdited = text !== cell.source.original;
+    texts.set(cell, text);
+    // A terminal command (`store.answer`) also counts, because some exercises are solved in the terminal.
+    if (isEdited || result?.wasAskedFor || cell.store.answer.peek()) tried.add(cell);
+    if (isEdited && isSettled && result?.outputs.some(({ kind }) => kind === 'error')) return 'error';
+    return tried.has(cell) ? 'trying' : undefined;
+  };
+
+  const checkActivity = (): void => {
+    // Report no task from a hidden tab. Its event stream is closed, so `seat` may be stale.
+    const { moment, link } = (!document.hidden && seat.peek()) || {};
+    const task = moment?.kind === 'task' ? moment.id : moment?.kind === 'finale' && CONTEST_TASK_ID;
+    const activity = task && link && activityOn(link);
+    const body = activity ? { task, activity } : {};
+    const now = { report: JSON.stringify(body), at: performance.now() };
+    if (now.report === last.report && now.at - last.at < HEARTBEAT_MS) return;
+    last = now;
+    void sendClassRequest('PUT', 'activity', token, body);
+  };
+  const timer = setInterval(checkActivity, CHECK_INTERVAL_MS);
+  return () => clearInterval(timer);
+}

@@ -1,0 +1,46 @@
+/** The instructor's editable copy of a built-in agenda. The slides use its last valid text. */
+import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
+import { agendaKey } from '../../browser/state/saved-work/agendas.ts';
+import { Draft } from '../../browser/state/saved-work/draft.ts';
+import type { YamlProblem } from '../../explain/yaml-file/file-format.ts';
+import { readPickedFile } from '../../explain/yaml-file/file-text.ts';
+import type { BookAgenda } from '../agenda/catalog.ts';
+import { agendaFormat } from '../agenda/format.ts';
+import { parseAgenda } from '../agenda/parse.ts';
+import type { Slideshow } from './show.ts';
+
+export class EditableAgenda {
+  readonly file: BookAgenda;
+  readonly draft: Draft;
+  readonly problems: ReadonlySignal<readonly YamlProblem[]>;
+  /** The error message if the last file couldn't be opened, or `''`. */
+  readonly openError: Signal<string> = signal('');
+  readonly #show: Slideshow;
+
+  constructor(show: Slideshow, file: BookAgenda) {
+    this.#show = show;
+    this.file = file;
+    this.draft = new Draft({ key: agendaKey(file.id), original: file.text });
+    this.problems = computed(() => {
+      const parsed = parseAgenda(this.draft.text.value, show.catalog.value);
+      return 'problems' in parsed ? parsed.problems : [];
+    });
+  }
+
+  /** Starts applying each valid edit to the slides. Call this after the draft has loaded its saved text. */
+  syncToSlides(): void {
+    this.problems.subscribe((problems) => {
+      this.openError.value = '';
+      // If the browser's database is unavailable, the draft starts from the book's text. Don't let that
+      // overwrite the edited text in the presenter's state.
+      const isDraftLost = this.draft.saveError.peek() && this.draft.history.peek().length === 0;
+      if (problems.length === 0 && !isDraftLost) this.#show.setAgendaText(this.file, this.draft.text.peek());
+    });
+  }
+
+  async openFile(file: File): Promise<void> {
+    const text = await readPickedFile(file, agendaFormat);
+    if (typeof text === 'string') this.draft.write(text, 'restored');
+    else this.openError.value = `${file.name} wasn’t opened. ${text.error}`;
+  }
+}

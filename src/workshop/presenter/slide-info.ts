@@ -1,0 +1,51 @@
+/**
+ * Derives two things from a slide: the `RoomMoment` for the class server, and the label of the Next button.
+ */
+
+import type { Agenda } from '../agenda/agenda.ts';
+import type { Slide } from '../agenda/slides.ts';
+import type { RoomMoment } from '../protocol/room.ts';
+
+export function momentOf({ rows }: Agenda, slide: Slide): RoomMoment {
+  const row = rows[slide.row];
+  switch (row?.kind) {
+    case 'finale':
+      // Once the ranking runs, it's too late to send a plugin.
+      return { kind: slide.kind === 'last-call' ? 'finale' : 'pause' };
+    case 'story':
+    case 'end':
+      return { kind: row.kind };
+    case 'step':
+      return { kind: 'step', id: row.step.id };
+    case 'task':
+      return { kind: 'task', id: row.task.id };
+    case 'question':
+      return { kind: 'question', id: row.question.id, isOpen: slide.kind !== 'answer' };
+    default:
+      return { kind: 'pause' };
+  }
+}
+
+/** Returns the text after "Next:" on the button that leads to `slide`. */
+export function describeNextSlide({ rows }: Agenda, slide: Slide): string {
+  const row = rows[slide.row];
+  if (slide.part === 0) return row?.title ?? '';
+  switch (slide.kind) {
+    case 'scene':
+      return (row?.kind === 'story' && row.scenes[slide.scene]) || '';
+    case 'stop':
+      return slide.step.stops[slide.stop] ?? '';
+    case 'guess':
+      return slide.step.whatIfs[slide.whatIf]?.question ?? '';
+    case 'outcome':
+      return slide.step.whatIfs[slide.whatIf]?.button ?? '';
+    case 'votes':
+      return 'Show the votes';
+    case 'answer':
+      return 'Show the answer';
+    case 'ranking':
+      return slide.isFinale ? 'Show the final ranking' : 'Compare the bills';
+    default:
+      return '';
+  }
+}

@@ -1,0 +1,92 @@
+/** Looks up an agenda row's step, question or task, in the book's catalog and the instructor's mysteries. */
+
+import { progressKey } from '../../explain/mystery-keys.ts';
+import { type Catalog, type CatalogQuestion, CONTEST_TASK_ID } from '../agenda/catalog.ts';
+import type { AskedQuestion, RoomMoment, RowLink, Seat } from '../protocol/room.ts';
+import type { MysterySource } from './course.ts';
+
+export type RowCatalog = Pick<Catalog, 'steps' | 'questions' | 'tasks' | 'publicAddress'>;
+
+export class RowLookup {
+  readonly #catalog: RowCatalog;
+  readonly #folder: MysterySource;
+
+  constructor(catalog: RowCatalog | undefined, folder: MysterySource) {
+    this.#catalog = catalog ?? { steps: [], questions: [], tasks: [] };
+    this.#folder = folder;
+  }
+
+  /**
+   * Parses a request body as a `RoomMoment`, or returns undefined if there's no such row. Drops any other
+   * fields, because anyone can fetch the result.
+   */
+  parseMoment({ kind, id, isOpen }: Readonly<Record<string, unknown>>): RoomMoment | undefined {
+    if (kind === 'pause' || kind === 'story' || kind === 'finale' || kind === 'end') return { kind };
+    if (typeof id !== 'string') return undefined;
+    if (kind === 'step' || kind === 'task') return this.linkOf({ kind, id }) && { kind, id };
+    if (kind !== 'question' || typeof isOpen !== 'boolean') return undefined;
+    return this.questionOf({ kind, id, isOpen }) && { kind, id, isOpen };
+  }
+
+  questionOf(moment: RoomMoment): CatalogQuestion | undefined {
+    return moment.kind === 'question'
+      ? this.#catalog.questions.find(({ id }) => id === moment.id)
+      : undefined;
+  }
+
+  linkOf(moment: RoomMoment): RowLink | undefined {
+    switch (moment.kind) {
+      case 'story':
+        return { title: 'The story', path: '' };
+      case 'step': {
+        const step = this.#catalog.steps.find(({ id }) => id === moment.id);
+        return step && { title: step.title, path: step.path };
+      }
+      case 'task':
+        return this.#findTaskLink(moment.id);
+      case 'finale':
+        return this.#findTaskLink(CONTEST_TASK_ID);
+      default:
+        return undefined;
+    }
+  }
+
+  /** Builds the part of a `Seat` that's the same for all participants. */
+  buildSharedSeat(moment: RoomMoment): Seat {
+    const question = this.questionOf(moment);
+    return {
+      moment,
+      link: this.linkOf(moment),
+      question: question && toAskedQuestion(question, 'isOpen' in moment && moment.isOpen),
+      publicAddress: moment.kind === 'end' ? this.#catalog.publicAddress : undefined,
+    };
+  }
+
+  #findTaskLink(id: string): RowLink | undefined {
+    const task = this.#catalog.tasks.find((each) => each.id === id);
+    if (task) {
+      const { title, path, key, cell } = task;
+      return { title, path, ...(key && { key }), ...(cell && { cell }) };
+    }
+    const instructorMystery = this.#folder.all.find((mystery) => `mysteries/${mystery.id}` === id);
+    return (
+      instructorMystery && {
+        title: instructorMystery.title,
+        path: `mysteries/play/#${instructorMystery.id}/1`,
+        key: progressKey(instructorMystery.id),
+      }
+    );
+  }
+}
+
+function toAskedQuestion(
+  { key, title, commands, choices, proof }: CatalogQuestion,
+  isOpen: boolean,
+): AskedQuestion {
+  const answer = {
+    right: choices.findIndex(({ isRight }) => isRight),
+    reasons: choices.map(({ because }) => because),
+    proof,
+  };
+  return { key, title, commands, choices: choices.map(({ says }) => says), ...(!isOpen && { answer }) };
+}

@@ -1,0 +1,12 @@
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { expect, test } from 'vitest';
+import { TextWithCode } from '../../../../src/browser/base/code/text-with-code.tsx';
+
+test.each([
+  ["Add .ts, as in './loop.ts'. It's the file's name.", "Add .ts, as in './loop.ts'. It’s the file’s name."],
+  ["Pass '/pods' or '/nodes'.", "Pass '/pods' or '/nodes'."],
+  ["The nodes' rules aren't the Pods' rules.", 'The nodes’ rules aren’t the Pods’ rules.'],
+])('only apostrophes are curled: %s', (of, shown) => {
+  expect(renderToString(h(TextWithCode, { of }))).toBe(shown);
+});

@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import type { StoreLog } from '../../../../content/cells/small/driver/store-log.ts';
+import { bookCluster } from '../../../../src/browser/pages/small/book-cluster.ts';
+import {
+  describeEdit,
+  describeNginxFailure,
+  readChallengeVerdict,
+} from '../../../../src/browser/pages/small/messages.ts';
+import { buildNginxProgram } from '../../../../src/browser/pages/small/programs.ts';
+import { readLogOrError } from '../../../../src/browser/pages/small/run-in-background.ts';
+import { runAtBuild } from '../../../../src/build/prerender/prerender.ts';
+
+async function nginxOn(text: string) {
+  const program = buildNginxProgram(text);
+  return readLogOrError((await runAtBuild(program.entry, { program })).outputs);
+}
+
+test.for([
+  ['room > 0', 'room >= 1', 'Your edit moved no Pod.', undefined],
+  ["team: 'web'", "team: 'data'", 'Your edit changed the log, and moved no Pod.', undefined],
+  ['const [best]', 'const [, best]', 'With your edit, nginx is on node-2.', undefined],
+  ['room > 0', 'room > 3', 'With your edit, nginx is without a node.', 'It stays Pending, without a node.'],
+  [
+    "['web', 'data']",
+    '[]',
+    'With your edit, nginx is gone.',
+    `Error from server (Forbidden): there's no team "web"`,
+  ],
+] as const)('%s becomes %s', async ([text, replacement, headline, why]) => {
+  const [before, after] = [await nginxOn(bookCluster), await nginxOn(bookCluster.replace(text, replacement))];
+  expect(describeEdit(before.log as StoreLog, after.log as StoreLog)).toBe(headline);
+  expect(describeNginxFailure(after)).toBe(why && `Plain nginx wouldn’t start on this cluster. ${why}`);
+});
+
+test('a check that doesn’t get to its end solves nothing', () => {
+  const error = { name: 'SyntaxError', message: 'A } is missing.', file: 'small/custom.ts', line: 4 };
+  expect(readChallengeVerdict({ log: undefined, error })).toEqual({
+    isSolved: false,
+    words: 'custom.ts, line 4: A } is missing.',
+  });
+  expect(readChallengeVerdict({ log: undefined, error: undefined }).isSolved).toBe(false);
+});

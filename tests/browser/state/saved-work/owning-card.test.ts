@@ -1,0 +1,42 @@
+import { expect, test } from 'vitest';
+import { owningCardOf } from '../../../../src/browser/state/saved-work/owning-card.ts';
+import { readWorkFile } from '../../../../src/browser/state/saved-work/work-file.ts';
+import { releases } from '../../../released/recordings.ts';
+
+const homes: Readonly<Record<string, string>> = {
+  'steps/mutating-admission.ts': 'workbench/mutate.ts',
+  'steps/validating-admission.ts': 'workbench/validate.ts',
+  'steps/filter.ts': 'workbench/filter.ts',
+  'steps/score.ts': 'workbench/score.ts',
+};
+
+test.each(releases.slice(0, 3))(
+  'a text of release $name opens where its Busy day switch points',
+  ({ workFile }) => {
+    const moved = new Set<string>();
+    for (const { cell, text } of readWorkFile(workFile).revisions) {
+      const isOn = /^(?:const busyDay = true|await busyDay\(\)|display\(await cluster.sendEach)/m.test(text);
+      expect(owningCardOf(cell, text)).toBe(isOn ? homes[cell] : cell);
+      if (isOn) moved.add(cell);
+    }
+    expect([...moved]).toEqual(Object.keys(homes));
+  },
+);
+
+test('the texts of release 5c7b100b open under their own keys', () => {
+  for (const { cell, text } of readWorkFile(releases[3]?.workFile ?? '').revisions)
+    expect(owningCardOf(cell, text)).toBe(cell);
+});
+
+test.each([
+  ['await onePod();\n// await busyDay();', 'steps/score.ts'],
+  ['await onePod();\n/*\nawait busyDay();\n*/', 'steps/score.ts'],
+  ['await onePod();\n//# file=cluster.yaml\n# await busyDay();', 'steps/score.ts'],
+  ["display('http://*'); await  busyDay( )\r\n", 'workbench/score.ts'],
+  ['function score( {\nawait busyDay();', 'workbench/score.ts'],
+])('%j opens in %s', (text, home) => expect(owningCardOf('steps/score.ts', text)).toBe(home));
+
+test('a workbench keeps its own texts, and so does any other program', () => {
+  expect(owningCardOf('workbench/score.ts', 'await onePod();')).toBe('workbench/score.ts');
+  expect(owningCardOf('steps/bind.ts', 'await busyDay();')).toBe('steps/bind.ts');
+});

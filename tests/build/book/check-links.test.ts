@@ -1,0 +1,46 @@
+import { expect, test } from 'vitest';
+import { findBrokenLinks } from '../../../src/build/book/check-links.ts';
+
+const files = ['src/engine/scheduler', 'content/steps/score.mdx', 'src/build/pages/glossary.astro'];
+const mistakes = (text: string) => findBrokenLinks('a.mdx', text, (path) => files.includes(path));
+
+test('text without a mistake has none', () => {
+  expect(
+    mistakes(
+      '<EngineSource path="src/engine/scheduler" />\n[one](/3-handoff/score/) [two](/glossary/#taint)',
+    ),
+  ).toEqual([]);
+});
+
+test('a source that is not there is told with its line and what to write instead', () => {
+  expect(
+    mistakes('\n<EngineSource path="src/engine/scheduler/score.ts" /><EngineSource path="scheduler" />'),
+  ).toEqual([
+    'a.mdx:2: there is no src/engine/scheduler/score.ts; name the file or folder that does this step',
+    'a.mdx:2: "scheduler" is not under src/engine/; write the path from the root',
+  ]);
+});
+
+test('a link to a page that is not there is told, and so is one that only works from one page', () => {
+  expect(mistakes('[one](/3-handoff/scoring/) [two](/nowhere/)\n[three](../3-handoff/score/)')).toEqual([
+    "a.mdx:1: there's no page /3-handoff/scoring/",
+    "a.mdx:1: there's no page /nowhere/",
+    "a.mdx:2: ../3-handoff/score/ isn't a page; write /3-handoff/score/ or /glossary/",
+  ]);
+});
+
+test.for([
+  ['![Our logo](./acme.png)', undefined],
+  ['![](acme.png "Acme") and [a page](/glossary/)', undefined],
+  ['[![](<our logo.png>)](/glossary/) ![](our%20logo.png)', undefined],
+  ['![](../acme.png)', "there's no image content/acme.png"],
+  [
+    '![](https://acme.example/a.png)',
+    'save https://acme.example/a.png in content/chapters, and write ./a.png',
+  ],
+] as const)('an image is a file next to its text: %s', ([text, mistake]) => {
+  const all = [...files, 'content/chapters/acme.png', 'content/chapters/our logo.png'];
+  expect(findBrokenLinks('content/chapters/a.mdx', text, (path) => all.includes(path))).toEqual(
+    mistake ? [`content/chapters/a.mdx:1: ${mistake}`] : [],
+  );
+});

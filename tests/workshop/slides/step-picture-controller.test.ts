@@ -1,0 +1,84 @@
+/** A step's picture follows its slides, and what a control changes lasts until the next one. */
+import { expect, test } from 'vitest';
+import { readSettings } from '../../../src/browser/pictures/close-ups/settings.ts';
+import { slidePartsOf } from '../../../src/build/book/slide-parts.ts';
+import { bookSteps } from '../../../src/build/book/steps.ts';
+import { closeUpOf, prerenderCloseUp, prerenderWhatIfs } from '../../../src/build/book/still-close-up.ts';
+import type { AgendaRow } from '../../../src/workshop/agenda/agenda.ts';
+import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
+import {
+  StepPictureController,
+  type StepSlideContent,
+} from '../../../src/workshop/slides/step-picture-controller.ts';
+import { nodeStore } from '../../browser/state/run/node-sandbox.ts';
+
+async function showOf(id: string) {
+  const text = bookSteps().find(({ name }) => name === id);
+  if (!text) throw new Error(`There's no step ${id}.`);
+  const built = {
+    ...(await prerenderCloseUp(id)),
+    closeUp: await closeUpOf(id),
+    whatIfs: await prerenderWhatIfs(text),
+  };
+  const step = { id, number: text.number, title: '', path: '', notes: '', ...(await slidePartsOf(id)) };
+  const row: AgendaRow = {
+    kind: 'step',
+    step,
+    title: '',
+    start: 0,
+    minutes: 1,
+    notes: '',
+    isOptional: false,
+  };
+  const slides = buildSlides({ title: '', about: '', rows: [row] }) as StepSlideContent[];
+  const { store, started } = nodeStore();
+  const show = new StepPictureController(built, store, {
+    nextFrame: () => () => {},
+    prefersReducedMotion: () => false,
+  });
+  const go = (kind: StepSlideContent['kind'], index = 0): void =>
+    show.show(slides.filter((slide) => slide.kind === kind).at(index) as StepSlideContent);
+  return { ...show.playback, built, show, go, started };
+}
+
+test('Next plays the way to a stop, Back cuts to it, and neither runs a program', async () => {
+  const { go, clock, started } = await showOf('score');
+  go('stop', 0);
+  go('stop', 1);
+  expect([clock.time.value, clock.target.value]).toEqual([0, 1]);
+  go('stop', 3);
+  go('stop', 2);
+  expect([clock.time.value, clock.target.value, started]).toEqual([2, undefined, []]);
+});
+
+test('a guess shows the run before its what-if, and only the outcome shows the what-if', async () => {
+  const { built, go, scene, clock } = await showOf('filter');
+  go('guess', 0);
+  expect(scene.value).toBe(built.scene);
+  expect(clock.time.value).toBe(clock.end.value);
+  go('outcome', 0);
+  expect(scene.value).toBe(built.whatIfs[0]?.scene);
+  expect(clock.target.value).toBe(clock.end.value);
+  go('guess', 1);
+  expect(scene.value, 'this what-if goes on from the first').toBe(built.whatIfs[0]?.scene);
+});
+
+test('a what-if that replaces the value of the one before it starts from the book’s run', async () => {
+  const { built, go, scene } = await showOf('pleg');
+  go('guess', 1);
+  expect(scene.value).toBe(built.scene);
+});
+
+test('a control runs a copy of the program, which the next slide drops', async () => {
+  const { built, show, go, scene, clock } = await showOf('score');
+  const [whatIf] = built.whatIfs;
+  go('stop', 0);
+  await show.state.value.set(whatIf?.set ?? {});
+  expect(scene.value.facts).toEqual(whatIf?.scene.facts);
+  expect(readSettings(show.state.value.program.value, built.closeUp.settings)).toMatchObject(
+    whatIf?.set ?? {},
+  );
+  go('stop', 1);
+  expect(scene.value).toBe(built.scene);
+  expect([clock.time.value, show.state.value.program.value]).toEqual([1, built.program]);
+});
