@@ -46,7 +46,7 @@ export const RemoveContainer: Method<'RemoveContainer'> = async (node, { contain
   return {};
 };
 
-/** Creates a log file again. It also starts a deferred server, so that its log gets written. */
+/** Reopens a container's log file. Starts a lazily simulated server first, so that its log gets written. */
 export const ReopenContainerLog: Method<'ReopenContainerLog'> = async (node, { containerId }) => {
   const task = taskById(node, containerId);
   if (task.state !== 'CONTAINER_RUNNING') return {};
@@ -57,21 +57,21 @@ export const ReopenContainerLog: Method<'ReopenContainerLog'> = async (node, { c
   return {};
 };
 
-const streaming = (node: Node): Promise<typeof import('./tasks/exec.ts')> =>
+const loadStreaming = (node: Node): Promise<typeof import('./tasks/exec.ts')> =>
   node.sim.load(() => import('./tasks/exec.ts'));
 
 export const ExecSync: Method<'ExecSync'> = async (node, request) =>
-  (await streaming(node)).execSync(node, taskById(node, request.containerId), request);
+  (await loadStreaming(node)).execSync(node, taskById(node, request.containerId), request);
 
 export const Exec: Method<'Exec'> = async (node, request) =>
-  (await streaming(node)).exec(node, taskById(node, request.containerId), request);
+  (await loadStreaming(node)).exec(node, taskById(node, request.containerId), request);
 
 export const Attach: Method<'Attach'> = async (node, request) =>
-  (await streaming(node)).attach(node, taskById(node, request.containerId));
+  (await loadStreaming(node)).attach(node, taskById(node, request.containerId));
 
 export const PortForward: Method<'PortForward'> = async (node, { podSandboxId }) => {
   const sandbox = sandboxById(node, podSandboxId);
-  return (await streaming(node)).portForward(node, sandbox);
+  return (await loadStreaming(node)).portForward(node, sandbox);
 };
 
 export const UpdateContainerResources: Method<'UpdateContainerResources'> = async (node, request) => {
@@ -90,7 +90,10 @@ export const UpdatePodSandboxResources: Method<'UpdatePodSandboxResources'> = as
   return {};
 };
 
-/** Reports each running container's usage. A deferred server counts as idle. */
+/**
+ * Reports each running container's usage. A server that isn't simulated yet (deferred-program.ts) counts as
+ * idle.
+ */
 export const ListContainerStats: Method<'ListContainerStats'> = async ({ sim, tasks }) => {
   await sim.sleep(STATUS_MICROS);
   const timestamp = String(EPOCH_SECONDS * 1e9 + sim.now * 1e3);
@@ -104,7 +107,7 @@ export const ListContainerStats: Method<'ListContainerStats'> = async ({ sim, ta
           usageCoreNanoSeconds: { value: String(Math.round((processes?.cgroup.cpuTime ?? 0) * 1e3)) },
         },
         memory: { timestamp, workingSetBytes: { value: String(processes?.cgroup.memory ?? IDLE_BYTES) } },
-        // It takes a walk through all files, so it's only measured if it's read.
+        // This is a getter because measuring the layer walks all of its files.
         get writableLayer() {
           return { timestamp, usedBytes: { value: String(writtenBytes?.() ?? 0) } };
         },
@@ -112,7 +115,7 @@ export const ListContainerStats: Method<'ListContainerStats'> = async ({ sim, ta
   };
 };
 
-/** The network is ready if the node has a CNI configuration. */
+/** Reports the runtime's conditions. `NetworkReady` is true if the node has a valid CNI configuration. */
 export const Status: Method<'Status'> = async ({ cni }) => {
   const runtime = { type: 'RuntimeReady', status: true };
   try {

@@ -15,8 +15,8 @@ import { answerHead, damaged, type Puller } from './images/registry-errors.ts';
 const CONCURRENT_DOWNLOADS = 3;
 /** These delays and speeds make a pull take about as long as a real one (golden/story/timings.json). */
 const RESOLVE_MICROS = millis(14);
-const FOUND_MICROS_MIN = millis(11);
-const FOUND_SPREAD_MICROS = millis(20);
+const CACHED_MICROS_MIN = millis(11);
+const CACHED_SPREAD_MICROS = millis(20);
 const REQUEST_MICROS = millis(9);
 const DOWNLOAD_BYTES_PER_MICRO = 100;
 const UNPACK_BYTES_PER_MICRO = 35;
@@ -33,13 +33,13 @@ export async function pullImage(store: ImageStore, name: string, auth?: AuthConf
   const id = image.config.digest;
   if (images.has(id)) {
     // Vary the duration, as real pulls do. Otherwise the "Pulled" Events would be identical and get merged.
-    await sim.spend(micros(FOUND_MICROS_MIN + sim.random('pulls').below(FOUND_SPREAD_MICROS)));
+    await sim.spend(micros(CACHED_MICROS_MIN + sim.random('pulls').below(CACHED_SPREAD_MICROS)));
     return image;
   }
 
   // 2. Download three JSON files: the index points to a manifest, which points to the config.
-  const index: Index = parsed(await download(puller, image, 'manifests', image.index));
-  const manifest: Manifest = parsed(await download(puller, image, 'manifests', index.manifests[0]));
+  const index: Index = parseJson(await download(puller, image, 'manifests', image.index));
+  const manifest: Manifest = parseJson(await download(puller, image, 'manifests', index.manifests[0]));
   await download(puller, image, 'blobs', manifest.config);
 
   // 3. Download the missing layers, and unpack them from the bottom up.
@@ -106,7 +106,7 @@ async function unpack(store: ImageStore, { digest, size }: Descriptor): Promise<
 }
 
 /** Parses JSON, and caches the result because every node downloads the same documents. */
-const parsed = memoized(JSON.parse);
+const parseJson = memoized(JSON.parse);
 
 type Index = { readonly manifests: readonly [Descriptor] };
 type Manifest = Pick<RegistryImage, 'config' | 'layers'>;

@@ -33,15 +33,19 @@ export interface ContainerdEvents {
     readonly pod: string;
     readonly container: string;
     readonly id: string;
-    /** Such as `SIGTERM`. */
+    /** The signal's name, such as `SIGTERM`. */
     readonly signal: string;
     readonly effect: 'handled' | 'dropped' | 'fatal';
-    /** How far a shell has got with the trap for an earlier signal. A trap waits for the current command to end. */
+    /**
+     * The state of a shell's trap handler for an earlier signal. A trap waits for the current command to end.
+     */
     readonly trap?: 'waiting' | 'running' | 'returned';
-    /** The container's processes, the first one first. Empty for a server that nothing has looked at. */
+    /**
+     * The container's processes, main one first. Empty if they were never simulated (deferred-program.ts).
+     */
     readonly processes: readonly { readonly pid: number; readonly command: string }[];
   };
-  /** runc has started a client's command in a container. */
+  /** runc has started an extra command in a container, as for `kubectl exec`. */
   'exec.started': {
     readonly pod: string;
     readonly container: string;
@@ -50,7 +54,7 @@ export interface ContainerdEvents {
     /** The container's log at this moment, unless its file is missing. */
     readonly log?: LogSummary;
   };
-  /** That command has ended. The event's cause is its `exec.started`. */
+  /** A command from `exec.started` has ended. That event is this one's cause. */
   'exec.finished': {
     readonly pod: string;
     readonly container: string;
@@ -71,7 +75,7 @@ export interface ContainerdEvents {
     readonly port?: number;
     /** The interface that the node's routes chose, and whether both of its ends were up. */
     readonly link?: { readonly name: string; readonly isUp: boolean };
-    /** If the packet was lost: the names of all the node's interfaces. */
+    /** The names of all the node's interfaces. Only set if the packet was lost. */
     readonly interfaces?: readonly string[];
     readonly outcome: 'answered' | 'refused' | 'lost';
   };
@@ -82,12 +86,14 @@ export interface ContainerdEvents {
     readonly name: string;
     /** The full names that its resolver tried, in order. */
     readonly tried: readonly string[];
-    /** Empty if there's no such name. */
+    /** The resolved IP addresses. Empty if there's no such name. */
     readonly addresses: readonly string[];
   };
   /** A connection from a Pod, or from a node to a Service, has been accepted or has failed. */
   'traffic.sent': {
-    /** The Pod that opened it, such as `default/client`. */
+    /**
+     * The Pod that opened the connection, such as `default/client`. Undefined for a node's own connection.
+     */
     readonly client?: string;
     /** The client's node. */
     readonly node: string;

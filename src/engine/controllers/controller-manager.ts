@@ -1,6 +1,6 @@
 /**
  * kube-controller-manager: starts each controller when the first object that it acts on is written. On a real cluster, all
- * of them run from the beginning. Starting one leaves no trace, so that a run looks the same.
+ * of them run from the beginning. Startup isn't traced, so the trace looks as if they did here too.
  *
  * To add a controller:
  * 1. Write its file, named as kube-controller-manager names it. It exports `startController`, which gets a
@@ -33,7 +33,7 @@ const NAME = 'kube-controller-manager';
 export class ControllerManager {
   readonly #options: ControllerManagerOptions;
   readonly #informers: SharedInformers;
-  readonly #idle = new Set(controllers);
+  readonly #notStarted = new Set(controllers);
 
   constructor(options: ControllerManagerOptions) {
     this.#options = options;
@@ -45,9 +45,9 @@ export class ControllerManager {
    * its kind, such as `deployments`.
    */
   written(folder: string, object: KubeObject | undefined): void {
-    const needed = [...this.#idle].filter((controller) => controller.actsOn(folder, object));
+    const needed = [...this.#notStarted].filter((controller) => controller.actsOn(folder, object));
     if (needed.length === 0) return;
-    for (const controller of needed) this.#idle.delete(controller);
+    for (const controller of needed) this.#notStarted.delete(controller);
     this.#options.sim.spawn(NAME, () => this.#start(needed));
   }
 
@@ -56,7 +56,7 @@ export class ControllerManager {
     await this.#untraced(async () => {
       for (const controller of needed) {
         const { startController } = await this.#options.sim.load(controller.load);
-        await startController(this.#context(controller, queues));
+        await startController(this.#createContext(controller, queues));
       }
       await this.#informers.start();
     });
@@ -71,7 +71,7 @@ export class ControllerManager {
     sim.cause = cause;
   }
 
-  #context(controller: Controller, queues: WorkQueue[]): ControllerContext {
+  #createContext(controller: Controller, queues: WorkQueue[]): ControllerContext {
     const { name, account = name, component = name, isAddOn, rateLimit = DEFAULT_RATE_LIMIT } = controller;
     const { sim, connect } = this.#options;
     const groups = ['system:serviceaccounts', 'system:serviceaccounts:kube-system'];

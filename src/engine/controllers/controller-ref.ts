@@ -33,17 +33,17 @@ export function ownerOf<T extends KubeObject>(
 ): T | undefined {
   const reference = controllerOf(object);
   if (reference?.kind !== kind) return undefined;
-  const found = cache.get(`${object.metadata.namespace}/${reference.name}`);
-  return found?.metadata.uid === reference.uid ? found : undefined;
+  const owner = cache.get(`${object.metadata.namespace}/${reference.name}`);
+  return owner?.metadata.uid === reference.uid ? owner : undefined;
 }
 
 /** An object that selects other objects by their labels, such as a Deployment or a Job. */
-interface Selecting extends KubeObject {
+interface ObjectWithSelector extends KubeObject {
   readonly spec?: { readonly selector?: LabelSelector | Labels };
 }
 
 /** Whether an object is in the owner's namespace and matches the owner's selector. */
-export function selects({ kind, metadata, spec }: Selecting, object: KubeObject): boolean {
+export function selects({ kind, metadata, spec }: ObjectWithSelector, object: KubeObject): boolean {
   if (metadata.namespace !== object.metadata.namespace) return false;
   const selector =
     kind === 'ReplicationController'
@@ -62,18 +62,18 @@ interface ClaimOptions<T> {
 /** Returns the objects that belong to the owner. Adopts orphans that match, and releases objects that no longer do. */
 export async function claimed<T extends KubeObject>(
   client: ApiClient,
-  owner: Selecting,
+  owner: ObjectWithSelector,
   candidates: Iterable<T>,
   { fits = () => true, finalizer }: ClaimOptions<T> = {},
 ): Promise<T[]> {
-  const kept: T[] = [];
+  const owned: T[] = [];
   let ownerIsChecked = false;
   for (const object of [...candidates]) {
     const reference = controllerOf(object);
     if (object.metadata.namespace !== owner.metadata.namespace) continue;
     if (reference && reference.uid !== owner.metadata.uid) continue;
     const matches = selects(owner, object) && fits(object);
-    if (reference && matches) kept.push(object);
+    if (reference && matches) owned.push(object);
     else if (owner.metadata.deletionTimestamp || (!reference && !matches)) continue;
     else if (reference) {
       await patchOwners(client, object, {
@@ -87,10 +87,10 @@ export async function claimed<T extends KubeObject>(
         ownerReferences: [controllerRef(owner)],
         ...(finalizer && { finalizers: [finalizer] }),
       };
-      if (await patchOwners(client, object, change)) kept.push(object);
+      if (await patchOwners(client, object, change)) owned.push(object);
     }
   }
-  return kept;
+  return owned;
 }
 
 /** Reads the owner again, because the cache may be stale. An owner that's being deleted must not adopt anything. */

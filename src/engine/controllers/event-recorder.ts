@@ -22,7 +22,7 @@ const REFILL_SPAN = seconds(300);
 
 export type EventType = 'Normal' | 'Warning';
 
-interface Observed {
+interface QueuedEvent {
   readonly regarding: ObjectReference;
   readonly type: EventType;
   readonly reason: string;
@@ -31,7 +31,7 @@ interface Observed {
 }
 
 /** An Event that has been sent. A duplicate increases its count. */
-interface Sent {
+interface SentEvent {
   readonly name: string;
   count: number;
 }
@@ -40,10 +40,10 @@ export class EventRecorder {
   readonly #sim: Simulation;
   readonly #client: ApiClient;
   readonly #component: string;
-  readonly #queue: Channel<Observed>;
-  readonly #sent = new BoundedMap<Sent>();
+  readonly #queue: Channel<QueuedEvent>;
+  readonly #sent = new BoundedMap<SentEvent>();
   readonly #similar = new BoundedMap<{ readonly messages: Set<string>; at: Micros }>();
-  /** The rate limit for each object and Event type, as the time up to which its budget has been spent. */
+  /** A token bucket for each object and Event type, stored as the time at which the bucket was empty. */
   readonly #spent = new BoundedMap<number>();
   #recorded = 0;
   #started = false;
@@ -56,7 +56,7 @@ export class EventRecorder {
     this.#queue = new Channel(sim, 'an Event to send');
   }
 
-  /** Returns at once. An Event that the server rejects is lost. */
+  /** Queues an Event, without waiting for it to be sent. If the API server rejects it, it's dropped. */
   event(regarding: DeepReadonly<KubeObject>, type: EventType, reason: string, message: string): void {
     this.#queue.send({ regarding: objectReference(regarding), type, reason, message, at: this.#sim.now });
     if (this.#started) return;
@@ -67,7 +67,7 @@ export class EventRecorder {
     });
   }
 
-  async #send(event: Observed): Promise<void> {
+  async #send(event: QueuedEvent): Promise<void> {
     const { regarding, type, reason, at } = event;
     const { key, message } = this.#correlate(event);
     if (this.#isSpam(`${regarding.uid}\n${type}`, at)) return;
@@ -98,7 +98,7 @@ export class EventRecorder {
   }
 
   /** Returns the key that duplicates of this Event share, and the message to send. */
-  #correlate({ regarding, type, reason, message, at }: Observed): { key: string; message: string } {
+  #correlate({ regarding, type, reason, message, at }: QueuedEvent): { key: string; message: string } {
     const group = [regarding.uid, type, reason].join('\n');
     let similar = this.#similar.get(group);
     if (!similar || at - similar.at > SIMILAR_SPAN) similar = { messages: new Set(), at };

@@ -15,7 +15,7 @@ interface Expected {
   readonly since: Micros;
 }
 
-/** Each `owner` is the key of the object that owns the Pods, such as `default/web`. */
+/** The pending Pod creations and deletions of each `owner`, such as the ReplicaSet `default/web`. */
 export class Expectations {
   readonly #sim: Simulation;
   readonly #expected = new Map<string, Expected>();

@@ -6,21 +6,21 @@
 import { type KubeObject, objectKey } from '../api/object.ts';
 
 interface Expected {
-  /** The key of the object that this one belongs to. */
+  /** The key of the written object's owner, such as an EndpointSlice's Service. */
   readonly owner: string;
-  /** Infinity after a deletion. */
+  /** The resourceVersion to wait for, or Infinity when waiting for a deletion. */
   readonly version: number;
 }
 
 export class ExpectedVersions {
   readonly #expected = new Map<string, Expected>();
 
-  /** Expects a write to show up in the cache (`copies`), unless it's already there. */
-  wrote(owner: string, object: KubeObject, copies: ReadonlyMap<string, KubeObject>): void {
+  /** Expects a write to show up in the cache, unless it's already there. */
+  wrote(owner: string, object: KubeObject, cache: ReadonlyMap<string, KubeObject>): void {
     const key = objectKey(object);
-    const copy = copies.get(key);
+    const cached = cache.get(key);
     const version = versionOf(object);
-    if (!copy || versionOf(copy) < version) this.#expected.set(key, { owner, version });
+    if (!cached || versionOf(cached) < version) this.#expected.set(key, { owner, version });
   }
 
   deletes(owner: string, object: KubeObject): void {

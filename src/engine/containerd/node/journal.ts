@@ -1,5 +1,5 @@
 /**
- * A node's journal. It's worked out from the trace: when systemd started and stopped each service, and the kubelet's errors.
+ * Builds a node's systemd journal from the trace: service starts and stops, and the kubelet's errors.
  * Source: pkg/kubelet/pod_workers.go and pleg/generic.go, 1.36.4.
  */
 
@@ -12,16 +12,16 @@ import { type Node, nodeNameOf } from '../tasks/task.ts';
 import { kernelOf } from './kernel.ts';
 import { serviceOf, services, units } from './units.ts';
 
-/** From the most urgent to the least. */
+/** The syslog priorities, most urgent first. */
 export const priorities = ['emerg', 'alert', 'crit', 'err', 'warning', 'notice', 'info', 'debug'] as const;
 
 export interface Entry {
   readonly at: Micros;
-  /** The service that it's from or about. The kernel has none. */
+  /** The service that the entry is from or about. Undefined for kernel messages. */
   readonly unit?: string;
   readonly program: string;
   readonly pid?: number;
-  /** All that a service prints is `info`, even its errors. */
+  /** The syslog priority. Everything that a service prints is `info`, even its errors. */
   readonly priority: (typeof priorities)[number];
   readonly message: string;
 }
@@ -29,24 +29,24 @@ export interface Entry {
 export function journalOf(node: Node): Entry[] {
   const name = nodeNameOf(node);
   const { daemons, kernelLog } = kernelOf(node);
-  const journal = kernelLog.map(fromKernel);
-  const bySystemd = (at: Micros, verb: string, component: string): void => {
+  const journal = kernelLog.map(parseKernelLine);
+  const addSystemdEntry = (at: Micros, verb: string, component: string): void => {
     for (const [unit, description] of units) {
       if (component !== name && component !== `${unit}/${name}`) continue;
       const message = `${verb} ${unit}.service - ${description}.`;
       journal.push({ at, unit, program: 'systemd', pid: 1, priority: 'info', message });
     }
   };
-  bySystemd(micros(0), 'Started', name);
+  addSystemdEntry(micros(0), 'Started', name);
   // We only know the process ids of the first kubelet and the newest one.
   let pid: number = services.kubelet.pid;
   for (const event of node.trace) {
     const { at, kind, actor, data } = event;
     if (actor === 'operator' && 'component' in data)
-      bySystemd(at, kind === 'fault.began' ? 'Stopped' : 'Started', String(data.component));
+      addSystemdEntry(at, kind === 'fault.began' ? 'Stopped' : 'Started', String(data.component));
     if (actor !== `kubelet/${name}`) continue;
     if (kind === 'kubelet.started') pid = daemons.get('kubelet')?.hostPid ?? pid;
-    const error = errorOf(event);
+    const error = formatKubeletError(event);
     if (!error) continue;
     const [, month, day, time] = rfc3339Micro(at).split(/[-TZ]/);
     const message = `E${month}${day} ${time} ${String(pid).padStart(7)} ${error}`;
@@ -68,7 +68,7 @@ export function journalOf(node: Node): Entry[] {
   return journal.sort((a, b) => a.at - b.at);
 }
 
-function errorOf({ kind, data }: TraceEvent): string | undefined {
+function formatKubeletError({ kind, data }: TraceEvent): string | undefined {
   if (kind === 'sync.finished' && data.error)
     return `pod_workers.go:1338] "Error syncing pod, skipping" err=${goQuote(data.error)} pod="${data.pod}"`;
   if (kind === 'pleg.checked' && data.error)
@@ -76,11 +76,11 @@ function errorOf({ kind, data }: TraceEvent): string | undefined {
   return undefined;
 }
 
-function fromKernel(line: string): Entry {
+function parseKernelLine(line: string): Entry {
   const [, time = '0', message = line] = /^\[ *([\d.]+)\] (.*)/.exec(line) ?? [];
   return { at: seconds(Number(time)), program: 'kernel', priority: 'err', message };
 }
 
-/** An entry as journalctl prints it by default. */
+/** Formats an entry as journalctl prints it by default. */
 export const lineOf = (node: Node, entry: Entry, time: string = formatDate(entry.at, '%b %d %T')): string =>
   `${time} ${nodeNameOf(node)} ${entry.program}${entry.pid ? `[${entry.pid}]` : ''}: ${entry.message}`;

@@ -19,24 +19,27 @@ export async function journalctl(
   args: readonly string[],
 ): Promise<number> {
   const flags = readToolFlags(withTimesJoined(args), FLAGS);
-  const matches = filterOf(flags, node.sim.now);
-  const format = formatOf(node, flags.get('output') ?? 'short');
+  const matches = buildFilter(flags, node.sim.now);
+  const format = createFormatter(node, flags.get('output') ?? 'short');
   const entries = (): Entry[] => journalOf(node).filter(matches);
-  let known = entries();
-  const lines = lastOf(known, lineCount(flags)).map(format);
+  let seenEntries = entries();
+  const lines = lastOf(seenEntries, lineCount(flags)).map(format);
   if (flags.has('reverse')) lines.reverse();
   if (!flags.has('follow'))
     return process.finish(joined(lines) || (flags.has('quiet') ? '' : '-- No entries --\n'));
   await process.print(joined(lines));
   for (;;) {
     await process.sleep('1s');
-    const { length } = known;
-    known = entries();
-    await process.print(joined(known.slice(length).map(format)));
+    const { length } = seenEntries;
+    seenEntries = entries();
+    await process.print(joined(seenEntries.slice(length).map(format)));
   }
 }
 
-/** ssh drops the quotes in `ssh node-1 journalctl --since "5 min ago"`. Unlike the real one, we put the words together again. */
+/**
+ * Rejoins the words of a `--since` or `--until` value, because ssh drops the quotes in `ssh node-1 journalctl
+ * --since "5 min ago"`. The real journalctl doesn't do this.
+ */
 function withTimesJoined(args: readonly string[]): string[] {
   const words: string[] = [];
   for (const word of args) {
@@ -55,18 +58,18 @@ function lineCount(flags: ToolFlags): number {
   return flags.has('pager-end') ? 1_000 : Number.POSITIVE_INFINITY;
 }
 
-function filterOf(flags: ToolFlags, now: Micros): (entry: Entry) => boolean {
+function buildFilter(flags: ToolFlags, now: Micros): (entry: Entry) => boolean {
   const [operand] = flags.operands;
   if (operand?.includes('=')) throw new UsageError(`${unsimulated('Matching by field')} Use -u or -t.`);
   if (operand) throw new UsageError(`Failed to add match '${operand}': Invalid argument`);
-  // 1 is the first boot, and 0 the latest.
+  // Only one boot is simulated, so it's both the first (`-b 1`) and the latest (`-b 0`).
   if (!['', '0', '-0', '1', 'all'].includes(flags.get('boot') ?? ''))
     throw new UsageError(unsimulated('The journal of another boot'));
   const wanted = flags.all('unit').flatMap(unitsLike);
   const programs = flags.has('dmesg') ? ['kernel'] : flags.all('identifier');
-  const since = timeIn(flags.get('since'), now) ?? 0;
-  const until = timeIn(flags.get('until'), now) ?? Number.POSITIVE_INFINITY;
-  const allowed = prioritiesIn(flags.get('priority') ?? 'debug');
+  const since = parseTime(flags.get('since'), now) ?? 0;
+  const until = parseTime(flags.get('until'), now) ?? Number.POSITIVE_INFINITY;
+  const allowed = parsePriorities(flags.get('priority') ?? 'debug');
   const grep = flags.get('grep') ?? '';
   const pattern = patternIn(grep, grep === grep.toLowerCase() ? 'i' : '');
   return ({ at, unit = '', program, priority, message }) =>
@@ -78,8 +81,10 @@ function filterOf(flags: ToolFlags, now: Micros): (entry: Entry) => boolean {
     pattern.test(message);
 }
 
-/** `err` or `3` includes all that's more urgent, and `err..info` is a range. */
-function prioritiesIn(text: string): readonly string[] {
+/**
+ * Parses `--priority`. A level such as `err` or `3` includes all more urgent levels. `err..info` is a range.
+ */
+function parsePriorities(text: string): readonly string[] {
   const levels = text
     .split('..')
     .map((level) => priorities.findIndex((name, index) => level === name || level === String(index)));
@@ -96,8 +101,8 @@ const daysFromToday: ReadonlyMap<string, number> = new Map([
   ['tomorrow', 1],
 ]);
 
-/** Reads `5 min ago`, `-1h30m`, `now`, `today`, `21:30` and `2026-11-23 21:30:00`. */
-function timeIn(text: string | undefined, now: Micros): Micros | undefined {
+/** Parses a time such as `5 min ago`, `-1h30m`, `now`, `today`, `21:30` or `2026-11-23 21:30:00`. */
+function parseTime(text: string | undefined, now: Micros): Micros | undefined {
   if (text === undefined) return undefined;
   if (text === 'now') return now;
   const span = (/^-(.+)$/.exec(text) ?? /^(.+) ago$/.exec(text))?.[1];
@@ -117,7 +122,7 @@ function timeIn(text: string | undefined, now: Micros): Micros | undefined {
   return seconds(unix - EPOCH_SECONDS + (days ?? 0) * 86_400);
 }
 
-function formatOf(node: Node, name: string): (entry: Entry) => string {
+function createFormatter(node: Node, name: string): (entry: Entry) => string {
   const fieldsOf = ({ at, unit, program, pid, priority, message }: Entry): object => ({
     __REALTIME_TIMESTAMP: String(EPOCH_SECONDS * 1e6 + at),
     _HOSTNAME: nodeNameOf(node),

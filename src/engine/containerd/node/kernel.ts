@@ -1,4 +1,4 @@
-/** What a node's kernel keeps for its containers: process ids, cgroups, and the numbers of namespaces. */
+/** The kernel state of a node: process IDs, cgroups and namespace IDs. */
 import { Cgroup } from '../../linux/cgroup.ts';
 import { type Directory, directory, file, makeDirectories } from '../../linux/files.ts';
 import { nodeNamespaces } from '../../linux/proc.ts';
@@ -8,7 +8,7 @@ import { type Node, nodeNameOf, type Sandbox, type Task, tasksIn } from '../task
 
 export interface Kernel {
   readonly pids: PidNamespace<LinuxProcess>;
-  /** systemd and its services, by name. Each is the newest process of its kind, and may have ended. */
+  /** The newest process of systemd and of each service, by name. A process may have exited. */
   readonly daemons: Map<string, LinuxProcess>;
   readonly uts: { hostname: string };
   readonly kernelLog: string[];
@@ -33,10 +33,10 @@ export function kernelOf(node: Node): Kernel {
 
 export const sandboxOf = (owner: Sandbox | Task): Sandbox => ('sandbox' in owner ? owner.sandbox : owner);
 
-/** The cgroup of a container, or of pause. */
+/** Returns the cgroup of a container or of a sandbox's pause process, and creates it on first use. */
 export function cgroupOf(node: Node, owner: Sandbox | Task): Cgroup {
-  const known = cgroups.get(owner);
-  if (known) return known;
+  const cached = cgroups.get(owner);
+  if (cached) return cached;
   const cgroup = new Cgroup(node.sim, owner.spec.linux.cgroupsPath, podCgroup(node, sandboxOf(owner)));
   cgroups.set(owner, cgroup);
   applyResources(node, owner);
@@ -56,7 +56,8 @@ export function applyResources(node: Node, owner: Sandbox | Task): void {
   if (all.length > 0) {
     pod.write('memory.max', String(total(all.map(({ memory }) => memory?.limit))));
     pod.write('cpu.max', String(total(all.map(({ cpu }) => cpu.quota))));
-    // The kubelet converts shares on a straight line, unlike runc. Source: pkg/kubelet/cm, `getCPUWeight`.
+    // The kubelet maps shares (2–262,144) to a weight (1–10,000) linearly, unlike runc.
+    // Source: pkg/kubelet/cm, `getCPUWeight`.
     const shares = all.reduce((sum, { cpu }) => sum + cpu.shares, 0);
     pod.write('cpu.weight', String(1 + Math.floor(((Math.min(shares, 262_144) - 2) * 9_999) / 262_142)));
   }
@@ -76,7 +77,7 @@ export const runningOn = ({ sandboxes, tasks }: Node): (Sandbox | Task)[] =>
     ({ state }) => state === 'SANDBOX_READY' || state === 'CONTAINER_RUNNING',
   );
 
-/** The node's /sys/fs/cgroup. A container's folder goes away when the container ends, and the Pod's folder stays. */
+/** Builds the node's /sys/fs/cgroup, with a folder for each running container and for its Pod. */
 export function cgroupTree(node: Node): Directory {
   const root = directory();
   for (const qosClass of ['besteffort', 'burstable']) makeDirectories(root, `/kubepods/${qosClass}`);
@@ -89,7 +90,7 @@ export function cgroupTree(node: Node): Directory {
   return root;
 }
 
-/** Whose namespace a path such as `/proc/616/ns/pid` is. */
+/** Finds the container or sandbox that owns the namespace at a path such as `/proc/616/ns/pid`. */
 export function ownerOfNamespace(node: Node, sandbox: Sandbox, path: string): Sandbox | Task {
   const owns = ({ id }: Task) =>
     path.startsWith(`/proc/${node.runc.pid(id)}/`) && node.runc.containers.has(id);
@@ -99,14 +100,18 @@ export function ownerOfNamespace(node: Node, sandbox: Sandbox, path: string): Sa
 const FIRST_NAMESPACE = 4_026_532_000;
 const specTypes: Readonly<Record<string, string>> = { mnt: 'mount', net: 'network' };
 
-/** The number of each namespace that a container is in. Two processes with the same number share the namespace. */
+/** Returns the inode number of each of a container's namespaces. Equal numbers mean a shared namespace. */
 export function namespacesOf(node: Node, owner: Sandbox | Task): Record<string, number> {
   return Object.fromEntries(
-    Object.entries(nodeNamespaces).map(([name, ofNode], index) => {
-      const asked = owner.spec.linux.namespaces.find(({ type }) => type === (specTypes[name] ?? name));
-      if (!asked) return [name, ofNode];
-      if (!asked.path?.startsWith('/proc/')) return [name, FIRST_NAMESPACE + node.runc.pid(owner.id) + index];
-      return [name, namespacesOf(node, ownerOfNamespace(node, sandboxOf(owner), asked.path))[name] ?? ofNode];
+    Object.entries(nodeNamespaces).map(([name, hostInode], index) => {
+      const requested = owner.spec.linux.namespaces.find(({ type }) => type === (specTypes[name] ?? name));
+      if (!requested) return [name, hostInode];
+      if (!requested.path?.startsWith('/proc/'))
+        return [name, FIRST_NAMESPACE + node.runc.pid(owner.id) + index];
+      return [
+        name,
+        namespacesOf(node, ownerOfNamespace(node, sandboxOf(owner), requested.path))[name] ?? hostInode,
+      ];
     }),
   );
 }

@@ -51,7 +51,10 @@ export function nodeFiles(node: Node): Directory {
   return disk;
 }
 
-/** @param key a layer's digest, or a container's id */
+/**
+ * Returns the files of an unpacked layer. `key` is a layer's digest, or a container's ID for its writable
+ * layer.
+ */
 function snapshot({ tasks, images }: Node, key: string): Directory {
   const task = tasks.get(key);
   if (task) return writtenBy(task);

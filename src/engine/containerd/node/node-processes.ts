@@ -1,6 +1,7 @@
 /**
- * A node's own processes: systemd, its two services, and a shim for each sandbox. They appear when a process looks at the
- * whole node. Source: the kubeadm and containerd unit files; containerd 2.1, core/runtime/v2/shim.go.
+ * A node's own processes: systemd, the kubelet, containerd, and a shim for each sandbox. They're created
+ * lazily, once a shell on the node or a `hostPID` container could see them.
+ * Source: the kubeadm and containerd unit files; containerd 2.1, core/runtime/v2/shim.go.
  */
 import { Cgroup } from '../../linux/cgroup.ts';
 import { superuser } from '../../linux/credentials.ts';
@@ -19,32 +20,33 @@ import { failureOf, isStopped, serviceOf, services, setUnit } from './units.ts';
 interface Daemon {
   readonly line: string;
   readonly cgroup: string;
-  /** Without these, it starts now and gets the next process id. */
+  /** The process ID. Defaults to the next free one. */
   readonly pid?: number | undefined;
+  /** The start time. Defaults to now. */
   readonly since?: Micros;
 }
 
 const BOOT = micros(0);
 const INIT: Daemon = { line: '/sbin/init', cgroup: '/init.scope', pid: 1, since: BOOT };
 
-/** The shim starts just before the `runc create` for pause, which uses this many process ids. */
+/** How far a shim's PID is below its pause process's. `runc create` uses the PIDs in between. */
 const PIDS_BEFORE_PAUSE = 8;
 
-/** Brings the node's own processes up to date. The containers' processes have to be there already. */
+/** Starts or ends the node's own processes to match its state. Start the containers' processes first. */
 export function runNodeProcesses(node: Node, wake: Wake): void {
   const { daemons } = kernelOf(node);
-  const start = (daemon: Daemon, whenEnded?: () => Promise<void>): LinuxProcess =>
-    startDaemon(node, wake, daemon, whenEnded);
+  const start = (daemon: Daemon, onExit?: () => Promise<void>): LinuxProcess =>
+    startDaemon(node, wake, daemon, onExit);
   if (!daemons.has('init')) daemons.set('init', start(INIT));
   for (const [unit, { line, pid, restartAfter }] of Object.entries(services)) {
-    const known = daemons.get(unit);
+    const previous = daemons.get(unit);
     const isDown = isStopped(node, unit) || failureOf(node, unit) !== undefined;
-    if (isDown) known?.exit();
-    if (known?.isAlive || isDown) continue;
+    if (isDown) previous?.exit();
+    if (previous?.isAlive || isDown) continue;
     const daemon = {
       line: serviceOf(node, unit)?.commandLine ?? line,
       cgroup: `/system.slice/${unit}.service`,
-      ...(!known && { pid, since: BOOT }),
+      ...(!previous && { pid, since: BOOT }),
     };
     const restart = async (): Promise<void> => {
       if (isStopped(node, unit)) return;
@@ -83,7 +85,7 @@ export function hostGroup(node: Node, wake: Wake): ProcessGroup {
   });
 }
 
-function startDaemon(node: Node, wake: Wake, daemon: Daemon, whenEnded?: () => Promise<void>): LinuxProcess {
+function startDaemon(node: Node, wake: Wake, daemon: Daemon, onExit?: () => Promise<void>): LinuxProcess {
   const { sim } = node;
   const { line, cgroup, pid, since } = daemon;
   const group = hostGroup(node, wake).with({ cgroup: new Cgroup(sim, cgroup) });
@@ -101,7 +103,7 @@ function startDaemon(node: Node, wake: Wake, daemon: Daemon, whenEnded?: () => P
   );
   sim.spawn(`${node.name} process ${process.pid}`, async () => {
     await process.run(() => process.waitForSignal());
-    await whenEnded?.();
+    await onExit?.();
   });
   return process;
 }

@@ -19,10 +19,13 @@ import { executeOnNode } from './node-tools.ts';
 import { shellNetwork } from './shell-network.ts';
 import { tracedNetwork } from './traced-network.ts';
 
-/** A command such as `ping` would otherwise run forever in a program, where there's no Ctrl-C. */
+/** The time limit for a command. Without it, `ping` would run forever when there's no one to press Ctrl-C. */
 const COMMAND_MICROS_MAX = seconds(300);
 
-/** With a client, the output goes there as it's written, and the result has none. */
+/**
+ * Runs a command line on a node. If there's a `client`, the output is streamed to it instead of being
+ * returned.
+ */
 export async function runOnNode(
   node: Node,
   line: string,
@@ -38,7 +41,7 @@ export async function runOnNode(
     network: tracedNetwork(node, shellNetwork(node, host.network)),
     execute: (process) => client?.execute(process) ?? executeOnNode(node, process),
   });
-  // The shell still works if a reader has put something else at these paths.
+  // Ignore mount errors, so that the shell still works if a reader has replaced these directories.
   errnoOf(() => files.mount('/proc', procOf(group), false, 'proc'));
   errnoOf(() => files.mount('/sys/fs/cgroup', files.find('/sys/fs/cgroup').node, false, 'cgroup2'));
   const [output, errors] = [new Collected(), new Collected()];
@@ -68,6 +71,7 @@ export async function runOnNode(
   return { stdout: output.text, stderr: errors.text, exitCode };
 }
 
+/** Runs one line of an interactive ssh session, and saves the shell's state for the next line. */
 async function continueLogin(runner: Shell, line: string, login: Login): Promise<number> {
   for (const [name, value] of login.variables) runner.set(name, value);
   runner.status = login.status;
@@ -75,7 +79,7 @@ async function continueLogin(runner: Shell, line: string, login: Login): Promise
     login.status = await runner.evaluate(line);
   } catch (error) {
     if (!(error instanceof Leave)) throw error;
-    // A mistake only ends the line that has it.
+    // `exit` leaves the innermost shell. An error only aborts the current line.
     if (error.what === 'shell') login.hasEnded = login.innerShells-- === 0;
     login.status = error.status;
   } finally {

@@ -1,4 +1,6 @@
-/** The programs that only a node has, and its answer for those that aren't simulated. */
+/**
+ * Runs the tools that only exist on a node, such as crictl. Prints an error for tools that aren't simulated.
+ */
 import { Errno } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { execute, isUnsimulated } from '../../userland/execute.ts';

@@ -1,4 +1,7 @@
-/** How the processes of a Pod reach others: by address, through the nodes' routes. */
+/**
+ * The network as a Pod's processes see it: listening ports, DNS lookups, and connections to Pods and
+ * Services.
+ */
 
 import { forwardedPort, NODE_GATEWAY, networkOf } from '../../cni/node-network.ts';
 import { serviceNetworkOf } from '../../linux/cluster-network.ts';
@@ -23,12 +26,12 @@ import { noteReached, TrafficEvents } from './traffic-events.ts';
 
 export const CONNECT_MICROS: Micros = millis(1);
 
-/** Starts the deferred servers in a sandbox, so that they can be reached. */
+/** Starts a sandbox's lazily simulated servers (deferred-program.ts), so that they can be reached. */
 export type Wake = (node: Node, sandbox: Sandbox) => void;
 
 const ports = new WeakMap<NetworkStack, Map<number, Listener>>();
 
-/** Returns the program that accepts a new connection to this port. Throws a ConnectionError. */
+/** Returns the listener for a new connection to this port. Throws a ConnectionError if there's none. */
 export function acceptAt(stack: NetworkStack, address: string, port: number): Listener {
   const listener = portsOf(stack).get(port) ?? portsOf(stack).get(ANY_PORT);
   if (!listener || listener.addresses?.includes(address) === false) throw new ConnectionError('refused');
@@ -36,20 +39,20 @@ export function acceptAt(stack: NetworkStack, address: string, port: number): Li
   return listener;
 }
 
-/** What listens in a network namespace, by port. */
+/** Returns the listeners in a network namespace, by port. */
 function portsOf(stack: NetworkStack): Map<number, Listener> {
-  let found = ports.get(stack);
-  if (!found) ports.set(stack, (found = new Map()));
-  return found;
+  let listeners = ports.get(stack);
+  if (!listeners) ports.set(stack, (listeners = new Map()));
+  return listeners;
 }
 
 const podAddress = ({ network }: Sandbox): string => network?.result?.ips?.[0]?.address.split('/')[0] ?? '';
 
-/** Without a sandbox, or with `hostNetwork`, it's the node's address. */
+/** Returns the sandbox's IP address, or the node's if there's no sandbox or it uses `hostNetwork`. */
 export const addressOf = (node: Node, sandbox: Sandbox | undefined): string =>
   sandbox?.network ? podAddress(sandbox) : node.cni.nodeAddress;
 
-/** A Pod's sandbox by its address, on whichever node. */
+/** Finds the ready sandbox with this Pod IP, on any reachable node. */
 export function sandboxAt(sim: Simulation, address: string): { node: Node; sandbox: Sandbox } | undefined {
   for (const [name, other] of runtimes(sim)) {
     if (sim.outages.has(name)) continue;
@@ -64,27 +67,27 @@ export function sandboxAt(sim: Simulation, address: string): { node: Node; sandb
 export function checkCable(node: Node, sandbox: Sandbox): void {
   const gateway = sandbox.network?.result?.ips?.[0]?.gateway;
   if (!gateway) return;
-  const there = follow(networkOf(node.cni).host, podAddress(sandbox), () => 'timeout');
-  if (there === 'unreachable') throw new ConnectionError(there);
-  if (typeof there === 'string' || !there.routeTo(gateway)) throw new ConnectionError('timeout');
+  const podStack = follow(networkOf(node.cni).host, podAddress(sandbox), () => 'timeout');
+  if (podStack === 'unreachable') throw new ConnectionError(podStack);
+  if (typeof podStack === 'string' || !podStack.routeTo(gateway)) throw new ConnectionError('timeout');
 }
 
 /**
- * The network of a sandbox's processes or, without a sandbox, of the node's own.
- * @param now the time as those processes see it
+ * Creates the network API for a sandbox's processes, or for the node's own if `ownSandbox` is undefined.
+ * @param now the processes' clock, which lags while a lazily started server catches up
  */
 export function podNetwork(
   node: Node,
-  own: Sandbox | undefined,
+  ownSandbox: Sandbox | undefined,
   files: MountNamespace,
   wake: Wake,
   now: () => Micros = () => node.sim.now,
 ): NetworkNamespace {
   const { sim } = node;
-  const events = new TrafficEvents(node, own);
-  const address = addressOf(node, own);
+  const events = new TrafficEvents(node, ownSandbox);
+  const address = addressOf(node, ownSandbox);
   const reach = (target: string): ReturnType<typeof roundTrip> =>
-    roundTrip({ node, stack: stackOf(node, own) }, address, target);
+    roundTrip({ node, stack: stackOf(node, ownSandbox) }, address, target);
   const timeout = (wait: Wait, span: Micros): Promise<void> =>
     wait<void>('an answer', (end) => sim.after(span, () => end(undefined)));
   const fail = async (reason: keyof typeof failureMicros, wait: Wait): Promise<never> => {
@@ -100,13 +103,13 @@ export function podNetwork(
     await timeout(wait, CONNECT_MICROS);
     for (const sandbox of other.sandboxes.values())
       if (stackOf(other, sandbox) === stack) wake(other, sandbox);
-    // A program that starts now has listened for as long as its container has run.
+    // Let any server that was just woken catch up and open its ports.
     await sim.settled();
     return acceptAt(stack, target, port);
   };
-  // No policy applies to a Pod's own node.
+  // NetworkPolicies don't apply to traffic from a node to its own Pods.
   const allows = async (connection: Omit<Connection, 'from'>): Promise<boolean> =>
-    (!own?.network && stackOf(node).routeTo(connection.to)?.link.peer !== undefined) ||
+    (!ownSandbox?.network && stackOf(node).routeTo(connection.to)?.link.peer !== undefined) ||
     (await serviceNetworkOf(sim))?.allows({ from: address, ...connection }) !== false;
   const deliver = async (
     target: { readonly address: string; readonly port: number },
@@ -114,7 +117,7 @@ export function podNetwork(
     listener: Listener | undefined,
     wait: Wait,
   ): Promise<Listener> => {
-    // It's the node that changes the address, so the packet has to get there first.
+    // The node rewrites the destination address (DNAT), so the packet has to reach the node first.
     if (route || listener) await arrive(node.cni.nodeAddress, wait);
     if (route?.drops) return fail('timeout', wait);
     const end = route ? route.endpoint : target;
@@ -125,24 +128,24 @@ export function podNetwork(
   return {
     address,
     get stack() {
-      return stackOf(node, own);
+      return stackOf(node, ownSandbox);
     },
     get ports() {
-      return events.ports(portsOf(stackOf(node, own)), now);
+      return events.ports(portsOf(stackOf(node, ownSandbox)), now);
     },
     ...resolver({
       sim,
       files,
       events,
-      settings: own?.config.dnsConfig ?? { searches: [], servers: [NODE_GATEWAY] },
+      settings: ownSandbox?.config.dnsConfig ?? { searches: [], servers: [NODE_GATEWAY] },
       reaches: async (server) =>
         typeof reach(node.cni.nodeAddress) !== 'string' &&
         (await allows({ to: server, port: 53, protocol: 'UDP' })) &&
         (await serviceNetworkOf(sim))?.answersDns(server, nodeNameOf(node)) !== false,
     }),
-    connect: async (written, port, wait) => {
-      const target = written === '0.0.0.0' ? LOOPBACK : written;
-      if (own?.network && stackOf(node, own).owns(target)) return open(target, port, wait);
+    connect: async (destination, port, wait) => {
+      const target = destination === '0.0.0.0' ? LOOPBACK : destination;
+      if (ownSandbox?.network && stackOf(node, ownSandbox).owns(target)) return open(target, port, wait);
       const services = await serviceNetworkOf(sim);
       const other = target.startsWith('127.') ? node : nodesOf(sim).get(target);
       const listener = target === OUTSIDE_ADDRESS ? outside : services?.apiServerAt(target, port);
@@ -158,12 +161,12 @@ export function podNetwork(
       const place = reach(target);
       const answers =
         place === 'outside' ? [OUTSIDE_ADDRESS, NODE_GATEWAY].includes(target) : typeof place !== 'string';
-      return stackOf(node, own).owns(target) || (answers && allows({ to: target }));
+      return stackOf(node, ownSandbox).owns(target) || (answers && allows({ to: target }));
     },
   };
 }
 
-/** The server that all outside names lead to. */
+/** The fake server that stands in for every host on the internet. */
 const outside: Listener = {
   tls: 'either',
   http: ({ headers }) => ({
@@ -173,5 +176,5 @@ const outside: Listener = {
   }),
 };
 
-/** How long the kernel tries before it gives up. */
+/** How long a connection attempt takes to fail, by reason. */
 const failureMicros = { 'no network': millis(0), unreachable: millis(3_070), timeout: seconds(127) };

@@ -54,14 +54,14 @@ export function resolver(parts: ResolverParts): Required<Pick<NetworkNamespace, 
       return { ...result, status: 'timeout' };
     }
     const cluster = server === DNS_SERVER ? await serviceNetworkOf(sim) : undefined;
-    const answers = candidates(name, settings).map((full) => ({
+    const answers = expandSearchDomains(name, settings).map((full) => ({
       name: full,
       records: cluster ? cluster.lookUp(full, type, upstream) : upstream(full, type),
     }));
-    // The resolver goes on until a name has records.
-    const found = answers.find(({ records }) => records?.length);
-    const tried = answers.slice(0, found && answers.indexOf(found) + 1).map((each) => each.name);
-    const best = found ?? answers.find(({ records }) => records);
+    // The resolver tries each candidate name in turn, and stops at the first that has records.
+    const firstHit = answers.find(({ records }) => records?.length);
+    const tried = answers.slice(0, firstHit && answers.indexOf(firstHit) + 1).map((each) => each.name);
+    const best = firstHit ?? answers.find(({ records }) => records);
     const records = best?.records ?? [];
     if (cluster && type === 'A') events.lookedUp(name, tried, addressesIn(records));
     return best ? { server, name: best.name, status: 'NOERROR', records } : result;
@@ -70,7 +70,7 @@ export function resolver(parts: ResolverParts): Required<Pick<NetworkNamespace, 
   return {
     ask,
     async resolve(name, wait) {
-      const listed = isIpv4(name) ? name : inHostsFile(files, name.toLowerCase());
+      const listed = isIpv4(name) ? name : findInHostsFile(files, name.toLowerCase());
       if (listed) return { name, addresses: [listed] };
       const { status, records } = await ask({ name, type: 'A' }, wait);
       const addresses = addressesIn(records);
@@ -83,7 +83,7 @@ export function resolver(parts: ResolverParts): Required<Pick<NetworkNamespace, 
 const addressesIn = (records: DnsResult['records']): string[] =>
   records.flatMap(({ type, value }) => (type === 'A' ? value : []));
 
-const inHostsFile = (files: MountNamespace, name: string): string | undefined =>
+const findInHostsFile = (files: MountNamespace, name: string): string | undefined =>
   (errnoOf(() => files.read('/etc/hosts', superuser)) ? '' : files.read('/etc/hosts', superuser))
     .toLowerCase()
     .split('\n')
@@ -91,7 +91,7 @@ const inHostsFile = (files: MountNamespace, name: string): string | undefined =>
     .find(([first = '#', ...names]) => /^\d/.test(first) && names.includes(name))?.[0];
 
 /** The full names that a name can stand for, in the order in which the resolver tries them. */
-function candidates(name: string, { searches, options = [] }: Settings): string[] {
+function expandSearchDomains(name: string, { searches, options = [] }: Settings): string[] {
   if (name.endsWith('.')) return [name.slice(0, -1)];
   const ndots = Number(/ndots:(\d+)/.exec(options.join())?.[1] ?? 1);
   const searched = searches.map((domain) => `${name}.${domain.replace(/\.$/, '')}`);

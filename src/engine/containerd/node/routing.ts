@@ -13,11 +13,11 @@ export interface Place {
 const stacks = new WeakMap<Sandbox, NetworkStack>();
 const routed = new WeakSet<Node>();
 
-/** The network namespace of a sandbox. Without one, or with `hostNetwork`, it's the node's own. */
+/** Returns a sandbox's network namespace, or the node's if there's no sandbox or it uses `hostNetwork`. */
 export function stackOf(node: Node, sandbox?: Sandbox): NetworkStack {
   if (!sandbox?.network) return hostStack(node);
-  const known = stacks.get(sandbox);
-  if (known) return known;
+  const cached = stacks.get(sandbox);
+  if (cached) return cached;
   const stack = networkOf(node.cni).pods.get(sandbox.id) ?? new NetworkStack();
   for (const [name, value] of Object.entries(sandbox.spec.linux.sysctl ?? {}))
     stack.sysctls.set(name, value.replace(' ', '\t'));
@@ -25,7 +25,10 @@ export function stackOf(node: Node, sandbox?: Sandbox): NetworkStack {
   return stack;
 }
 
-/** The network add-on gives each node a route to the Pods of every other node. */
+/**
+ * Returns the node's network namespace. On first use, adds routes to other nodes' Pods, as a network add-on
+ * would.
+ */
 function hostStack(node: Node): NetworkStack {
   const { host } = networkOf(node.cni);
   if (routed.has(node)) return host;
@@ -51,12 +54,14 @@ function send(from: Place, address: string): Place | Extract<Arrival, string> {
   return typeof stack === 'string' ? stack : { node, stack };
 }
 
-/** Where a packet arrives, if the answer finds its way back to `source`. */
+/**
+ * Routes a packet to `address`, and a reply back to `source`. Returns the destination, or why that failed.
+ */
 export function roundTrip(from: Place, source: string, address: string): Place | Extract<Arrival, string> {
-  const there = send(from, address);
-  if (typeof there === 'string' || there.stack === from.stack) return there;
-  const back = send(there, source);
-  return typeof back !== 'string' && back.stack === from.stack ? there : 'timeout';
+  const destination = send(from, address);
+  if (typeof destination === 'string' || destination.stack === from.stack) return destination;
+  const back = send(destination, source);
+  return typeof back !== 'string' && back.stack === from.stack ? destination : 'timeout';
 }
 
 /** The nodes, by their addresses. */

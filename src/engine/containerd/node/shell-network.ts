@@ -1,4 +1,7 @@
-/** What a shell on a node sees besides the Pods' network: the other nodes' names, and the ports of the node's services. */
+/**
+ * Extends the network for a shell on a node with the other nodes' hostnames, and the ports of the kubelet and
+ * containerd.
+ */
 import { ConnectionError, type Listener, LOOPBACK, type NetworkNamespace } from '../../linux/network.ts';
 import { type Node, runtimes } from '../tasks/task.ts';
 import { kernelOf } from './kernel.ts';
@@ -9,7 +12,7 @@ interface Socket {
   /** Whether only the node itself can connect. */
   readonly isLocal?: true;
   readonly tls?: true;
-  /** Its answer to a client without credentials. */
+  /** Returns the HTTP response that a client without credentials gets. */
   readonly answer: (path: string) => readonly [status: number, body: string];
 }
 

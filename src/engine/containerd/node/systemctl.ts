@@ -1,4 +1,6 @@
-/** systemctl and `service`, for a node's two services. Source: systemctl(1), systemd 257. */
+/**
+ * The `systemctl` and `service` commands, for the kubelet and containerd. Source: systemctl(1), systemd 257.
+ */
 import type { LinuxProcess } from '../../linux/process.ts';
 import { UsageError } from '../../userland/options.ts';
 import { columns, joined } from '../../userland/program.ts';
@@ -23,10 +25,10 @@ interface Call {
   readonly flags: ToolFlags;
 }
 
-/** Returns the exit status. */
+/** A subcommand that acts on one unit, such as `start`. Returns the exit status. */
 type UnitCommand = (call: Call, unit: string) => Promise<number>;
 
-const change =
+const startStopCommand =
   (...verbs: readonly ('start' | 'stop')[]): UnitCommand =>
   async ({ node }, unit) => {
     for (const verb of verbs) await setUnit(node, verb, unit);
@@ -34,39 +36,39 @@ const change =
     return 0;
   };
 
-const enable =
+const enableCommand =
   (isWanted: boolean): UnitCommand =>
   async (call, unit) => {
-    const said = setEnabled(nodeFiles(call.node), unit, isWanted);
-    if (said && !call.flags.has('quiet')) await call.process.complain(said);
-    return call.flags.has('now') ? change(isWanted ? 'start' : 'stop')(call, unit) : 0;
+    const message = setEnabled(nodeFiles(call.node), unit, isWanted);
+    if (message && !call.flags.has('quiet')) await call.process.complain(message);
+    return call.flags.has('now') ? startStopCommand(isWanted ? 'start' : 'stop')(call, unit) : 0;
   };
 
-const ask =
-  (answerOf: (node: Node, unit: string) => string, yes: string, statusIfNot: number): UnitCommand =>
+const queryCommand =
+  (answerOf: (node: Node, unit: string) => string, successValue: string, statusIfNot: number): UnitCommand =>
   ({ node, process, flags }, unit) => {
     const answer = answerOf(node, unit);
-    return process.finish(flags.has('quiet') ? '' : `${answer}\n`, answer === yes ? 0 : statusIfNot);
+    return process.finish(flags.has('quiet') ? '' : `${answer}\n`, answer === successValue ? 0 : statusIfNot);
   };
 
 const activeState = (node: Node, unit: string): string => stateOf(node, unit)[0];
 
 const unitCommands: ReadonlyMap<string, UnitCommand> = new Map(
   Object.entries({
-    start: change('start'),
-    stop: change('stop'),
-    restart: change('stop', 'start'),
-    'reload-or-restart': change('stop', 'start'),
+    start: startStopCommand('start'),
+    stop: startStopCommand('stop'),
+    restart: startStopCommand('stop', 'start'),
+    'reload-or-restart': startStopCommand('stop', 'start'),
     reload: ({ process }, unit) =>
       process.fail(
         `Failed to reload ${unit}.service: Job type reload is not applicable for unit ${unit}.service.`,
         NOT_RUNNING,
       ),
-    enable: enable(true),
-    disable: enable(false),
-    'is-active': ask(activeState, 'active', NOT_RUNNING),
-    'is-failed': ask(activeState, 'failed', 1),
-    'is-enabled': ask(fileStateOf, 'enabled', 1),
+    enable: enableCommand(true),
+    disable: enableCommand(false),
+    'is-active': queryCommand(activeState, 'active', NOT_RUNNING),
+    'is-failed': queryCommand(activeState, 'failed', 1),
+    'is-enabled': queryCommand(fileStateOf, 'enabled', 1),
     status: ({ node, process, flags }, unit) =>
       process.finish(
         statusOf(node, unit, countIn(flags.get('lines') ?? '10')),
@@ -92,7 +94,7 @@ const unitCommands: ReadonlyMap<string, UnitCommand> = new Map(
 
 export async function systemctl(node: Node, process: LinuxProcess, args: readonly string[]): Promise<number> {
   const flags = readToolFlags(args, FLAGS);
-  // A service may have started or failed since the line began.
+  // Refresh the node's processes, because a service may have started or failed earlier in this command line.
   runEverything(node);
   const call = { node, process, flags };
   const [verb = 'list-units', ...names] = flags.operands;
@@ -109,9 +111,9 @@ export async function systemctl(node: Node, process: LinuxProcess, args: readonl
   if (names.length === 0) throw new UsageError('Too few arguments.');
   const statuses: number[] = [];
   for (const name of names) {
-    const found = unitsLike(name);
-    if (found.length === 0) statuses.push(await noSuchUnit(process, verb, name));
-    for (const unit of found) {
+    const matches = unitsLike(name);
+    if (matches.length === 0) statuses.push(await noSuchUnit(process, verb, name));
+    for (const unit of matches) {
       if (statuses.length > 0 && ['status', 'cat', 'show'].includes(verb)) await process.print('\n');
       if (/start|stop|status|cat/.test(verb) && serviceOf(node, unit)?.needsReload?.())
         await process.complain(
@@ -120,7 +122,7 @@ export async function systemctl(node: Node, process: LinuxProcess, args: readonl
       statuses.push(await command(call, unit));
     }
   }
-  // For a question such as is-active, one yes is enough.
+  // A query such as `is-active` succeeds if any unit passes. Other commands fail if any unit fails.
   return verb.startsWith('is-') ? Math.min(...statuses) : Math.max(...statuses);
 }
 

@@ -5,26 +5,27 @@ import { unsimulated } from '../../userland/unsimulated.ts';
 export interface ToolFlags {
   readonly operands: readonly string[];
   has(name: string): boolean;
-  /** The last value. */
+  /** Returns the flag's value, or its last value if the flag was repeated. */
   get(name: string): string | undefined;
   all(name: string): readonly string[];
 }
 
-/** What a flag with `?` takes from the next word, as in `-n 20`, `-n all` and `-b -1`. */
+/** Matches the words that a flag with an optional value consumes, as in `-n 20`, `-n all` and `-b -1`. */
 const OPTIONAL_VALUE = /^([-+]?\d+|all)$/;
 
 /**
- * Throws a UsageError for any other flag, because leaving it out would change the answer.
- * @param known such as `all,a unit,u: lines,n?`. Ask for a flag by its first name. It needs a value with `:`, and can have
- * a number with `?`.
+ * Parses a tool's arguments. An unknown flag throws a UsageError, because ignoring it could give wrong
+ * output.
+ * @param spec the accepted flags, such as `all,a unit,u: lines,n?`. `:` marks a required value, and `?` an
+ * optional number. Look up a flag in the result by its first name.
  */
-export function readToolFlags(args: readonly string[], known: string): ToolFlags {
+export function readToolFlags(args: readonly string[], spec: string): ToolFlags {
   const values = new Map<string, string[]>();
   const operands: string[] = [];
   const rest = [...args];
-  /** Returns whether the flag takes a value. */
+  /** Records one flag and its value. Returns whether the flag takes a value. */
   const read = (typed: string, attached: string | undefined): boolean => {
-    const entry = known.split(' ').find((each) => namesIn(each).includes(typed.replace(/^--?/, '')));
+    const entry = spec.split(' ').find((each) => namesIn(each).includes(typed.replace(/^--?/, '')));
     if (!entry) throw new UsageError(unsimulated(`The flag ${typed}`));
     const [name = ''] = namesIn(entry);
     const takesNext = entry.endsWith(':') || (entry.endsWith('?') && OPTIONAL_VALUE.test(rest[0] ?? ''));
@@ -52,13 +53,13 @@ export function readToolFlags(args: readonly string[], known: string): ToolFlags
 
 const namesIn = (entry: string): string[] => entry.replace(/[:?]$/, '').split(',');
 
-/** Throws a UsageError if the text isn't a whole number. */
+/** Parses an integer, or throws a UsageError. */
 export function countIn(text: string): number {
   if (!/^-?\d+$/.test(text)) throw new UsageError(`"${text}" isn't a number.`);
   return Number(text);
 }
 
-/** Throws a UsageError if the text isn't a regular expression. */
+/** Compiles a regular expression, or throws a UsageError. */
 export function patternIn(text: string, flags = ''): RegExp {
   try {
     return new RegExp(text, flags);

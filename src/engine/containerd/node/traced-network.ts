@@ -8,9 +8,9 @@ import { stackOf } from './routing.ts';
 export function tracedNetwork(node: Node, network: NetworkNamespace): NetworkNamespace {
   const record = (packet: Omit<ContainerdEvents['packet.sent'], 'link'>): void => {
     const link = stackOf(node).routeTo(packet.to)?.link;
-    const way = link && { link: { name: link.name, isUp: hasCarrier(link) } };
+    const egress = link && { link: { name: link.name, isUp: hasCarrier(link) } };
     const lost = packet.outcome === 'lost' && { interfaces: [...stackOf(node).links.keys()] };
-    node.emit('packet.sent', 18, { ...packet, ...way, ...lost }, { aside: true });
+    node.emit('packet.sent', 18, { ...packet, ...egress, ...lost }, { aside: true });
   };
   return {
     ...network,

@@ -10,21 +10,21 @@ type Traffic = ContainerdEvents['traffic.sent'];
 const ASIDE = { aside: true };
 
 /**
- * For each listener that hasn't had a connection yet, the function that records it. An idle server only runs once
- * something looks at it (deferred-program.ts), and that mustn't show in the trace.
+ * The pending `port.opened` event of each listener, which is emitted on its first connection. Idle servers
+ * start lazily (deferred-program.ts), and the trace must be the same no matter when that happens.
  */
-const unreached = new WeakMap<Listener, () => void>();
+const pendingOpenEvents = new WeakMap<Listener, () => void>();
 
 export function noteReached(listener: Listener): void {
-  unreached.get(listener)?.();
-  unreached.delete(listener);
+  pendingOpenEvents.get(listener)?.();
+  pendingOpenEvents.delete(listener);
 }
 
 export class TrafficEvents {
   readonly #node: Node;
   readonly #emit: Emit;
   readonly #emitDns: Emit;
-  /** Undefined for the node's own programs. */
+  /** The Pod's `namespace/name`, or undefined for the node's own programs. */
   readonly #pod: string | undefined;
   readonly #answers = new Map<string, string>();
 
@@ -35,7 +35,9 @@ export class TrafficEvents {
     this.#pod = sandbox && podKey(sandbox.config);
   }
 
-  /** A client in a loop asks for the same name again and again, so only a new answer gets an event. */
+  /**
+   * Records a DNS lookup, unless the answer is the same as last time, so that a loop doesn't flood the trace.
+   */
   lookedUp(name: string, tried: readonly string[], addresses: readonly string[]): void {
     if (!this.#pod || this.#answers.get(name) === addresses.join()) return;
     this.#answers.set(name, addresses.join());
@@ -48,7 +50,8 @@ export class TrafficEvents {
     route: ServiceRoute | undefined,
     connect: () => Promise<Listener>,
   ): Promise<Listener> {
-    // The node's other connections are `packet.sent`.
+    // Skip a node's own connections unless they go to a Service. traced-network.ts records them as
+    // `packet.sent`.
     if (!this.#pod && !route) return connect();
     const sent = {
       ...(this.#pod && { client: this.#pod }),
@@ -72,7 +75,9 @@ export class TrafficEvents {
     }
   }
 
-  /** @param now the time as the programs see it */
+  /**
+   * Wraps a Pod's port table so that it emits `port.opened` and `port.closed`. `now` is its programs' clock.
+   */
   ports(listeners: Map<number, Listener>, now: () => Micros): Ports {
     const pod = this.#pod;
     if (!pod) return listeners;
@@ -83,13 +88,13 @@ export class TrafficEvents {
         const since = now();
         const opened = () => this.#emit('port.opened', 21, { pod, port, since }, ASIDE);
         if (listener.isTraced) opened();
-        else unreached.set(listener, opened);
+        else pendingOpenEvents.set(listener, opened);
         listeners.set(port, listener);
       },
       delete: (port) => {
         const listener = listeners.get(port);
         listeners.delete(port);
-        if (listener && !unreached.has(listener)) this.#emit('port.closed', 21, { pod, port }, ASIDE);
+        if (listener && !pendingOpenEvents.has(listener)) this.#emit('port.closed', 21, { pod, port }, ASIDE);
       },
     };
   }

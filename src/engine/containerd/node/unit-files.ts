@@ -26,13 +26,13 @@ WantedBy=multi-user.target
   }
 }
 
-/** The paths of the files that add to a unit, in the order in which systemd reads them. */
+/** Lists the paths of a unit's drop-in files, in the order in which systemd reads them. */
 export function dropInsOf(disk: Directory, unit: string): string[] {
   // A local file replaces a packaged one with the same name.
   const byName = new Map<string, string>();
   for (const folder of [PACKAGED, LOCAL].map((parent) => `${parent}/${unit}.service.d`)) {
-    const found = nodeAt(disk, folder);
-    for (const name of found?.kind === 'directory' ? found.entries.keys() : [])
+    const entry = nodeAt(disk, folder);
+    for (const name of entry?.kind === 'directory' ? entry.entries.keys() : [])
       if (name.endsWith('.conf')) byName.set(name, `${folder}/${name}`);
   }
   return [...byName].sort().map(([, path]) => path);
@@ -41,7 +41,7 @@ export function dropInsOf(disk: Directory, unit: string): string[] {
 export const isEnabled = (disk: Directory, unit: string): boolean =>
   nodeAt(disk, `${WANTED}/${unit}.service`, { follow: false }) !== undefined;
 
-/** Returns what systemctl says about the change, or undefined if nothing has changed. */
+/** Enables or disables a unit. Returns systemctl's message, or undefined if nothing changed. */
 export function setEnabled(disk: Directory, unit: string, wanted: boolean): string | undefined {
   if (isEnabled(disk, unit) === wanted) return undefined;
   const { entries } = makeDirectories(disk, WANTED);

@@ -25,7 +25,7 @@ export function stateOf(node: Node, unit: string): readonly [active: string, det
 export const fileStateOf = (node: Node, unit: string): string =>
   isEnabled(nodeFiles(node), unit) ? 'enabled' : 'disabled';
 
-/** What `systemctl show` prints. */
+/** Returns the properties that `systemctl show` prints. */
 export function propertiesOf(node: Node, unit: string): Readonly<Record<string, string>> {
   const [ActiveState, SubState] = stateOf(node, unit);
   return {
@@ -41,7 +41,7 @@ export function propertiesOf(node: Node, unit: string): Readonly<Record<string, 
   };
 }
 
-/** What `systemctl status` prints. It ends with the last lines of the service's journal. */
+/** Formats the output of `systemctl status`, which ends with the service's last `lineCount` journal lines. */
 export function statusOf(node: Node, unit: string, lineCount: number): string {
   const [active, detail] = stateOf(node, unit);
   const journal = journalOf(node).filter((entry) => entry.unit === unit);
@@ -58,7 +58,7 @@ export function statusOf(node: Node, unit: string, lineCount: number): string {
       field(index === 0 ? 'Drop-In' : '', parentOf(path)),
       field('', `└─${baseName(path)}`),
     ]),
-    field('Active', `${state} since ${formatDate(since, '%a %F %T %Z')}; ${ago(node, since)}`),
+    field('Active', `${state} since ${formatDate(since, '%a %F %T %Z')}; ${formatAge(node, since)}`),
     ...(failure
       ? [
           field(
@@ -78,7 +78,7 @@ export function statusOf(node: Node, unit: string, lineCount: number): string {
   ]);
 }
 
-function ago({ sim }: Node, then: Micros): string {
+function formatAge({ sim }: Node, then: Micros): string {
   const seconds = Math.floor((sim.now - then) / 1e6);
   const minutes = Math.floor(seconds / 60);
   if (minutes >= 60) return `${Math.floor(minutes / 60)}h ${minutes % 60}min ago`;

@@ -1,4 +1,4 @@
-/** The two services that systemd runs on a node, and how they start and stop. */
+/** Starts and stops a node's two systemd services, containerd and the kubelet. */
 import { type KubeletService, kubeletService } from '../../linux/kubelet-service.ts';
 import { type Node, nodeNameOf, systemd } from '../tasks/task.ts';
 import { kernelOf } from './kernel.ts';
@@ -9,7 +9,7 @@ export const units: ReadonlyMap<string, string> = new Map([
   ['kubelet', 'kubelet: The Kubernetes Node Agent'],
 ]);
 
-/** systemd starts a service again if something else ends it. */
+/** Each service's command line, its PID at boot, and how long systemd waits to restart it after a crash. */
 export const services = {
   containerd: { line: '/usr/bin/containerd', pid: 104, restartAfter: '5s' },
   kubelet: {
@@ -28,10 +28,10 @@ export async function setUnit(node: Node, verb: 'start' | 'stop', unit: string):
 export const isStopped = (node: Node, unit: string): boolean =>
   node.sim.outages.has(`${unit}/${nodeNameOf(node)} stopped`);
 
-/** What the kubelet has told systemd. containerd has nothing to tell. */
+/** Returns the kubelet service's command line, log and last failure. Undefined for containerd. */
 export const serviceOf = (node: Node, unit: string): KubeletService | undefined =>
   unit === 'kubelet' ? kubeletService(node.sim, nodeNameOf(node)) : undefined;
 
-/** Defined while the service exits right after each start. */
+/** Returns the service's last startup failure while it's in a crash loop, and otherwise undefined. */
 export const failureOf = (node: Node, unit: string): KubeletService['failure'] =>
   isStopped(node, unit) ? undefined : serviceOf(node, unit)?.failure;

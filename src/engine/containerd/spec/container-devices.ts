@@ -5,14 +5,14 @@ import { diskOf } from '../../linux/machine.ts';
 import { type Node, nodeNameOf, type Task } from '../tasks/task.ts';
 import { devices as denyAll } from './oci-spec.ts';
 
-interface AskedDevice {
+interface RequestedDevice {
   readonly file: DeviceFile;
   readonly access: string;
   readonly device: Device;
 }
 
 /** The node's devices that the kubelet asks for, each with its path in the container. */
-export function askedDevices(node: Node, { config }: Task): AskedDevice[] {
+export function askedDevices(node: Node, { config }: Task): RequestedDevice[] {
   return (config.devices ?? []).flatMap(({ containerPath: path, hostPath, permissions: access }) => {
     const device = nodeAt(diskOf(node.sim, nodeNameOf(node)), hostPath);
     if (device?.kind !== 'device' || !device.block) return [];
@@ -21,13 +21,13 @@ export function askedDevices(node: Node, { config }: Task): AskedDevice[] {
   });
 }
 
-/** The files that runc makes, and which devices the container's cgroup allows. */
+/** Returns the device files that runc should create, and the cgroup's rules for device access. */
 export function devicesOf(node: Node, task: Task): { files: DeviceFile[]; rules: typeof denyAll } {
-  const asked = askedDevices(node, task);
-  const files = asked.map(({ file }) => file);
+  const requested = askedDevices(node, task);
+  const files = requested.map(({ file }) => file);
   if (task.config.linux.securityContext.privileged)
     return { files: [...files, ...nodeDevices], rules: [{ allow: true, access: 'rwm' }] };
-  const allowed = asked.map(({ file, access }) => {
+  const allowed = requested.map(({ file, access }) => {
     const { type, major, minor } = file;
     return { allow: true, type, major, minor, access };
   });

@@ -68,8 +68,8 @@ const bind = (destination: string, source: string, options: readonly string[]): 
   source,
   options,
 });
-const inSandbox = ['rbind', 'ro', 'nosuid', 'nodev', 'noexec'];
-const inContainer = ['rbind', 'rprivate', 'rw'];
+const sandboxBindOptions = ['rbind', 'ro', 'nosuid', 'nodev', 'noexec'];
+const containerBindOptions = ['rbind', 'rprivate', 'rw'];
 
 export const volatileDirectory = (sandboxId: string): string =>
   `/run/containerd/io.containerd.grpc.v1.cri/sandboxes/${sandboxId}`;
@@ -108,8 +108,8 @@ export function sandboxSpec(id: string, config: SandboxConfig, pause: ImageSetti
     hostname: config.hostname,
     mounts: [
       ...kernelMounts,
-      bind('/dev/shm', `${volatileDirectory(id)}/shm`, inSandbox),
-      bind('/etc/resolv.conf', `${stableDirectory(id)}/resolv.conf`, inSandbox),
+      bind('/dev/shm', `${volatileDirectory(id)}/shm`, sandboxBindOptions),
+      bind('/etc/resolv.conf', `${stableDirectory(id)}/resolv.conf`, sandboxBindOptions),
     ],
     annotations: {
       'io.kubernetes.cri.container-type': 'sandbox',
@@ -189,9 +189,9 @@ export function containerSpec(
       // The `sort` below puts parent directories first, so `/data` is mounted before `/data/logs`.
       ...[
         ...config.mounts.map(mountOf),
-        bind('/etc/hostname', `${stableDirectory(sandbox.id)}/hostname`, inContainer),
-        bind('/etc/resolv.conf', `${stableDirectory(sandbox.id)}/resolv.conf`, inContainer),
-        bind('/dev/shm', `${volatileDirectory(sandbox.id)}/shm`, inContainer),
+        bind('/etc/hostname', `${stableDirectory(sandbox.id)}/hostname`, containerBindOptions),
+        bind('/etc/resolv.conf', `${stableDirectory(sandbox.id)}/resolv.conf`, containerBindOptions),
+        bind('/dev/shm', `${volatileDirectory(sandbox.id)}/shm`, containerBindOptions),
       ].sort((a, b) => a.destination.split(/\/./).length - b.destination.split(/\/./).length),
     ],
     annotations: {
@@ -226,4 +226,4 @@ export function programOf(config: DeepReadonly<ContainerConfig>, image: ImageSet
 // endregion
 
 const mountOf = ({ containerPath, hostPath, readonly }: DeepReadonly<ContainerConfig>['mounts'][number]) =>
-  bind(containerPath, hostPath, readonly ? ['rbind', 'rprivate', 'ro'] : inContainer);
+  bind(containerPath, hostPath, readonly ? ['rbind', 'rprivate', 'ro'] : containerBindOptions);

@@ -9,8 +9,8 @@ import { volatileDirectory } from './oci-spec.ts';
 import { checkLevel, idMappings, userOf } from './security-context.ts';
 
 /** Applies the Pod's settings to the sandbox's config.json. An invalid SELinux level throws a CriError. */
-export function securedSandboxSpec(id: string, spec: OciSpec, { linux: asked }: SandboxConfig): OciSpec {
-  const { namespaceOptions, runAsUser, privileged, selinuxOptions } = asked.securityContext;
+export function securedSandboxSpec(id: string, spec: OciSpec, { linux: requested }: SandboxConfig): OciSpec {
+  const { namespaceOptions, runAsUser, privileged, selinuxOptions } = requested.securityContext;
   const { user: name = '', role = '', type = '', level } = selinuxOptions ?? {};
   checkLevel(
     selinuxOptions,
@@ -38,7 +38,7 @@ export function securedSandboxSpec(id: string, spec: OciSpec, { linux: asked }: 
     process: {
       ...spec.process,
       user: userOf(
-        { ...asked.securityContext, supplementalGroups: [] },
+        { ...requested.securityContext, supplementalGroups: [] },
         user.uid,
         runAsUser ? {} : { [user.uid]: user.gid },
       ),
@@ -47,7 +47,7 @@ export function securedSandboxSpec(id: string, spec: OciSpec, { linux: asked }: 
       ...(privileged ? withoutSeccomp : spec.linux),
       ...mappings,
       namespaces,
-      sysctl: { ...sysctl, ...asked.sysctls },
+      sysctl: { ...sysctl, ...requested.sysctls },
     },
   };
 }

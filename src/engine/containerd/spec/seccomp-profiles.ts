@@ -5,7 +5,7 @@ import { errnoOf } from '../../linux/errno.ts';
 import { type Directory, find } from '../../linux/files.ts';
 import { runtimeDefault } from './oci-spec.ts';
 
-const always = `accept accept4 access adjtimex alarm bind brk cachestat capget capset chdir chmod chown chown32
+const alwaysAllowed = `accept accept4 access adjtimex alarm bind brk cachestat capget capset chdir chmod chown chown32
   clock_adjtime clock_adjtime64 clock_getres clock_getres_time64 clock_gettime clock_gettime64
   clock_nanosleep clock_nanosleep_time64 close close_range connect copy_file_range creat dup dup2 dup3
   epoll_create epoll_create1 epoll_ctl epoll_ctl_old epoll_pwait epoll_pwait2 epoll_wait epoll_wait_old
@@ -44,7 +44,7 @@ const always = `accept accept4 access adjtimex alarm bind brk cachestat capget c
   uname unlink unlinkat utime utimensat utimensat_time64 utimes vfork vmsplice wait4 waitid waitpid write
   writev`;
 
-/** A container with the capability can make these calls, too. */
+/** The extra system calls that each capability allows. */
 const withCapability: Readonly<Record<string, string>> = {
   CAP_BPF: 'bpf',
   CAP_DAC_READ_SEARCH: 'open_by_handle_at',
@@ -77,11 +77,11 @@ const allowIf = (name: string, op: string, value: number): SeccompRule => ({
   args: [{ index: 0, value, op: `SCMP_CMP_${op}` }],
 });
 
-/** RuntimeDefault, for a container with these capabilities. */
+/** Builds the RuntimeDefault profile for a container with these capabilities. */
 export const defaultProfile = (bounding: readonly string[] = []): SeccompProfile => ({
   ...runtimeDefault,
   syscalls: [
-    allow(always),
+    allow(alwaysAllowed),
     allowIf('socket', 'NE', AF_VSOCK),
     ...PERSONALITIES.map((value) => allowIf('personality', 'EQ', value)),
     allow('process_vm_readv process_vm_writev ptrace'),
@@ -96,7 +96,7 @@ export const defaultProfile = (bounding: readonly string[] = []): SeccompProfile
   ],
 });
 
-/** A profile in a file on the node. Throws a CriError if it's missing, or isn't one. */
+/** Reads a `Localhost` profile from the node's disk. Throws a CriError if the file is missing or invalid. */
 export function localhostProfile(disk: Directory, path: string): SeccompProfile {
   const failure = (why: string): CriError =>
     new CriError('Unknown', `failed to create containerd container: ${why}`);

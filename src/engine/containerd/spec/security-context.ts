@@ -28,24 +28,24 @@ type OciUser = OciSpec['process']['user'];
 /** Returns the container's final config.json. Throws a CriError if a setting can't be applied. */
 export async function securedSpec(node: Node, task: Task): Promise<OciSpec> {
   const { spec, config, image } = task;
-  const asked = config.linux.securityContext;
+  const requested = config.linux.securityContext;
   checkLevel(
-    asked.selinuxOptions,
+    requested.selinuxOptions,
     `failed to generate container "${task.id}" spec: failed to generate spec opts`,
   );
-  if (asked.apparmor && asked.apparmor.profileType !== 'Unconfined')
+  if (requested.apparmor && requested.apparmor.profileType !== 'Unconfined')
     throw new CriError(
       'Unknown',
       'failed to get container spec opts: failed to generate apparmor spec opts: apparmor is not supported',
     );
   const { process } = spec;
   const { maskedPaths = [], readonlyPaths = [], ...linux } = spec.linux;
-  const kept = asked.privileged
+  const granted = requested.privileged
     ? everyCapability
-    : keptCapabilities(process.capabilities.bounding ?? [], asked.capabilities);
-  const seccomp = await seccompOf(node, asked, kept);
+    : resolveCapabilities(process.capabilities.bounding ?? [], requested.capabilities);
+  const seccomp = await seccompOf(node, requested, granted);
   const devices =
-    asked.privileged || config.devices?.length
+    requested.privileged || config.devices?.length
       ? (await node.sim.load(() => import('./container-devices.ts'))).devicesOf(node, task)
       : { files: [], rules: denyAll };
   const resources = { ...linux.resources, devices: devices.rules };
@@ -61,21 +61,21 @@ export async function securedSpec(node: Node, task: Task): Promise<OciSpec> {
       ...process,
       env: environmentOf(node, task),
       cwd: config.workingDir ?? workingDirectoryOf(image) ?? process.cwd,
-      user: userOf(asked, imageUser, { ...systemGroups, ...image.settings.groups }),
-      capabilities: kept.length > 0 ? { bounding: kept, effective: kept, permitted: kept } : {},
-      ...(asked.noNewPrivs && { noNewPrivileges: true }),
+      user: userOf(requested, imageUser, { ...systemGroups, ...image.settings.groups }),
+      capabilities: granted.length > 0 ? { bounding: granted, effective: granted, permitted: granted } : {},
+      ...(requested.noNewPrivs && { noNewPrivileges: true }),
     },
-    root: { ...spec.root, ...(asked.readonlyRootfs && { readonly: true }) },
+    root: { ...spec.root, ...(requested.readonlyRootfs && { readonly: true }) },
     mounts,
     linux: {
       ...linux,
       resources,
-      ...idMappings(asked.namespaceOptions),
+      ...idMappings(requested.namespaceOptions),
       namespaces: namespacesFor(node, task),
       ...(rootfsPropagation && { rootfsPropagation }),
       ...(seccomp && { seccomp }),
       ...(devices.files.length > 0 && { devices: devices.files }),
-      ...(!asked.privileged && maskedPaths.length > 0 && { maskedPaths, readonlyPaths }),
+      ...(!requested.privileged && maskedPaths.length > 0 && { maskedPaths, readonlyPaths }),
     },
   };
 }
@@ -85,16 +85,16 @@ export async function securedSpec(node: Node, task: Task): Promise<OciSpec> {
  * on nodes like ours, where SELinux is off.
  * Source: server/helpers_linux.go.
  */
-export function checkLevel(options: RequestedSecurity['selinuxOptions'], doing: string): void {
+export function checkLevel(options: RequestedSecurity['selinuxOptions'], errorPrefix: string): void {
   const level = options?.level;
   if (level && !/^s\d(-s\d)?(:c\d{1,4}(\.c\d{1,4})?(,c\d{1,4}(\.c\d{1,4})?)*)?$/.test(level))
-    throw new CriError('Unknown', `${doing}: the format of 'level' "${level}" is not correct`);
+    throw new CriError('Unknown', `${errorPrefix}: the format of 'level' "${level}" is not correct`);
 }
 
 /** Returns a process's user and group ids. The `groups` parameter lists each user's primary group. */
-export function userOf(asked: RequestedUser, ofImage: number, groups: ImageSettings['groups']): OciUser {
-  const { runAsUser, runAsGroup, supplementalGroups = [] } = asked;
-  const uid = Number(runAsUser?.value ?? ofImage);
+export function userOf(requested: RequestedUser, imageUid: number, groups: ImageSettings['groups']): OciUser {
+  const { runAsUser, runAsGroup, supplementalGroups = [] } = requested;
+  const uid = Number(runAsUser?.value ?? imageUid);
   const gid = Number(runAsGroup?.value ?? groups?.[uid] ?? 0);
   const additionalGids = [...new Set([gid, ...supplementalGroups.map(Number)])].sort((a, b) => a - b);
   return { uid, gid, additionalGids };
@@ -181,27 +181,27 @@ function mountsOf({ config, sandbox }: Task, mounts: readonly OciMount[]): OciMo
   const { privileged, readonlyRootfs, namespaceOptions } = config.linux.securityContext;
   return mounts.flatMap((mount) => {
     const { destination, source, type, options } = mount;
-    const replacing = (before: string, after: string): OciMount => ({
+    const replaceOption = (before: string, after: string): OciMount => ({
       ...mount,
       options: options.map((option) => (option === before ? after : option)),
     });
-    const asked = config.mounts.find(({ containerPath }) => containerPath === destination);
+    const requested = config.mounts.find(({ containerPath }) => containerPath === destination);
     // Drop containerd's default mount if the Pod mounts its own volume at the same `destination`.
-    if (asked && asked.hostPath !== source) return [];
-    if (asked?.image) {
-      const folder = imageVolumeDirectory(sandbox.id, asked.image.image);
-      return { ...mount, source: asked.imageSubPath ? `${folder}/${asked.imageSubPath}` : folder };
+    if (requested && requested.hostPath !== source) return [];
+    if (requested?.image) {
+      const folder = imageVolumeDirectory(sandbox.id, requested.image.image);
+      return { ...mount, source: requested.imageSubPath ? `${folder}/${requested.imageSubPath}` : folder };
     }
-    if (asked)
+    if (requested)
       return {
-        ...(asked.propagation ? replacing('rprivate', propagations[asked.propagation]) : mount),
-        ...(asked.recursiveReadOnly && replacing('ro', 'rro')),
+        ...(requested.propagation ? replaceOption('rprivate', propagations[requested.propagation]) : mount),
+        ...(requested.recursiveReadOnly && replaceOption('ro', 'rro')),
         ...idMappings(namespaceOptions),
       };
     if (destination === '/dev/shm' && namespaceOptions.ipc) return { ...mount, source: destination };
-    if (type !== 'bind') return privileged ? replacing('ro', 'rw') : mount;
+    if (type !== 'bind') return privileged ? replaceOption('ro', 'rw') : mount;
     if (!destination.startsWith('/etc/')) return mount;
-    return { ...(readonlyRootfs ? replacing('rw', 'ro') : mount), ...idMappings(namespaceOptions) };
+    return { ...(readonlyRootfs ? replaceOption('rw', 'ro') : mount), ...idMappings(namespaceOptions) };
   });
 }
 
@@ -210,10 +210,16 @@ function mountsOf({ config, sandbox }: Task, mounts: readonly OciMount[]): OciMo
  * first, so you can drop `ALL` and then add single capabilities. If both lists name a capability, `drop`
  * wins.
  */
-function keptCapabilities(byDefault: readonly string[], asked: RequestedSecurity['capabilities']): string[] {
+function resolveCapabilities(
+  byDefault: readonly string[],
+  requested: RequestedSecurity['capabilities'],
+): string[] {
   const capabilities = (names: readonly string[] = []): string[] =>
     names.map((name) => `CAP_${name.toUpperCase()}`);
-  const [added, dropped] = [capabilities(asked?.addCapabilities), capabilities(asked?.dropCapabilities)];
+  const [added, dropped] = [
+    capabilities(requested?.addCapabilities),
+    capabilities(requested?.dropCapabilities),
+  ];
   const base = dropped.includes(ALL) ? [] : added.includes(ALL) ? everyCapability : byDefault;
   return [...new Set([...base, ...added])].filter((name) => name !== ALL && !dropped.includes(name));
 }

@@ -7,25 +7,28 @@ import { millis } from '../../sim/time.ts';
 import { identityOf, type Node, nanos, podKey, type Sandbox, type Task, tasksIn } from './task.ts';
 
 const EXIT_MICROS = millis(14);
-/** containerd tries again this much later if it can't handle an exit. */
+/** How long containerd waits before it retries handling an exit. */
 const RETRY_MICROS = millis(1_000);
 
 /** What containerd reports if it can't find out how a process ended. Source: internal/cri/server/restart.go. */
 export const UNKNOWN_EXIT_CODE = 255;
 
-/** The program has ended: the shim kills what is left in the container and deletes it. */
+/**
+ * Handles the exit of a container's main process: records it, kills the other processes, and deletes the
+ * container.
+ */
 export async function exitContainer(node: Node, task: Task, exitCode: number): Promise<void> {
   const { sim, runc } = node;
   if (task.state !== 'CONTAINER_RUNNING') return;
   noteExit(node, task, exitCode);
   await sim.sleep(EXIT_MICROS);
-  await killRest(node, task);
+  await killRemainingProcesses(node, task);
   await remove(runc, task.id);
   if (task.isRecovered) await ensureRemoved(runc, task.id);
 }
 
-async function killRest({ runc }: Node, { id, spec }: Sandbox | Task): Promise<void> {
-  // In a PID namespace that isn't its own, the container's other processes don't end with the first one.
+async function killRemainingProcesses({ runc }: Node, { id, spec }: Sandbox | Task): Promise<void> {
+  // A shared PID namespace needs an extra kill, because the other processes don't die with the main one.
   if (!spec.linux.namespaces.some(({ type, path }) => type === 'pid' && !path))
     await kill(runc, id, SIGKILL, true);
   await kill(runc, id, SIGKILL, true);
@@ -40,28 +43,30 @@ export function noteExit(node: Node, task: Task, exitCode: number): void {
   endIdleShim(node, task.sandbox);
 }
 
-/** A shim ends with the last of its containers. */
+/** Stops a sandbox's shim process once pause and all of its containers have exited. */
 function endIdleShim(node: Node, sandbox: Sandbox): void {
   if (!sandbox.shim || sandbox.state === 'SANDBOX_READY') return;
   if (tasksIn(node, sandbox).every(({ state }) => state !== 'CONTAINER_RUNNING'))
     sandbox.shim.signal(SIGKILL);
 }
 
-/** The shim deletes the pause container, and then ends itself. */
+/** Deletes the pause container after its process has exited. */
 export async function exitSandbox(node: Node, sandbox: Sandbox): Promise<void> {
-  await killRest(node, sandbox);
+  await killRemainingProcesses(node, sandbox);
   await remove(node.runc, sandbox.id);
   await ensureRemoved(node.runc, sandbox.id);
 }
 
-/** Something other than containerd has ended pause. The sandbox keeps its network until it's stopped. */
+/** Handles an unexpected exit of the pause process. The sandbox keeps its network until it's stopped. */
 export async function pauseEnded(node: Node, sandbox: Sandbox, exitCode: number): Promise<void> {
   if (sandbox.state !== 'SANDBOX_READY' || sandbox.stopping) return;
   noteSandboxExit(node, sandbox, exitCode);
   await exitSandbox(node, sandbox);
 }
 
-/** Something has killed the shim. containerd removes pause, but it can't reach the Pod's other containers anymore. */
+/**
+ * Handles the death of a shim. containerd removes pause, but can no longer reach the Pod's other containers.
+ */
 export async function shimEnded(node: Node, sandbox: Sandbox): Promise<void> {
   const orphans = tasksIn(node, sandbox).filter(({ state }) => state === 'CONTAINER_RUNNING');
   for (const task of orphans) task.isOrphaned = true;

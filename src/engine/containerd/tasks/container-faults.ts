@@ -1,4 +1,6 @@
-/** What happens to a node's containers without a request from the kubelet, and what they leave behind. */
+/**
+ * Simulates failures that hit a node's containers, such as `kill -9`, a power loss or a containerd restart.
+ */
 
 import { networkOf } from '../../cni/node-network.ts';
 import { SIGKILL } from '../../linux/signals.ts';
@@ -20,9 +22,12 @@ export function destroyCgroup(node: Node, uid: string): void {
     if (sandboxOf(owner).config.metadata.uid === uid) processesOf(node, owner).killAll();
 }
 
-/** All processes end at once. Addresses stay reserved until the kubelet stops their sandboxes. */
+/**
+ * Simulates a power loss, which ends all containers. Pod IPs stay reserved until the kubelet stops the
+ * sandboxes.
+ */
 export async function powerOff(node: Node): Promise<void> {
-  // A deferred server has yet to write the log that it leaves behind.
+  // Start the lazily simulated servers first, so that their logs are on the disk afterward.
   for (const sandbox of node.sandboxes.values()) runPrograms(node, sandbox);
   await node.sim.settled();
   for (const task of node.tasks.values()) {
@@ -34,13 +39,15 @@ export async function powerOff(node: Node): Promise<void> {
   for (const sandbox of node.sandboxes.values()) noteSandboxExit(node, sandbox, UNKNOWN_EXIT_CODE);
 }
 
-/** containerd has stopped. It writes no more logs, and forgets the grace periods that are running. */
+/**
+ * Stops containerd. It writes no more logs, and abandons the StopContainer calls that are in a grace period.
+ */
 export function halt(node: Node): void {
   node.stoppedAt = node.sim.now;
   for (const { abortStop } of node.tasks.values()) abortStop?.();
 }
 
-/** containerd has started again, and asks the shims what's still running. Source: core/runtime/v2/shim_load.go. */
+/** Restarts containerd, which asks the shims what's still running. Source: core/runtime/v2/shim_load.go. */
 export async function recover(node: Node): Promise<void> {
   node.stoppedAt = undefined;
   for (const { log, processes } of node.tasks.values()) if (processes?.exitCode === undefined) log?.resume();
@@ -49,7 +56,7 @@ export async function recover(node: Node): Promise<void> {
     if (!('sandbox' in owner)) continue;
     owner.isRecovered = true;
     if (owner.processes?.exitCode === undefined) continue;
-    // It has ended in the meantime. containerd removes it without asking how.
+    // The container exited while containerd was down. containerd removes it without learning the exit code.
     owner.reason = 'Unknown';
     noteExit(node, owner, UNKNOWN_EXIT_CODE);
     await remove(node.runc, owner.id);
@@ -57,7 +64,10 @@ export async function recover(node: Node): Promise<void> {
   }
 }
 
-/** Everything that the node holds for Pods, one line each. It's empty when all Pods are gone. */
+/**
+ * Lists the resources that the node holds for Pods, to detect leaks. It should be empty once all Pods are
+ * gone.
+ */
 export function leftovers(node: Node): string[] {
   const { sandboxes, tasks, runc, cni, images } = node;
   const { pids, daemons } = kernelOf(node);

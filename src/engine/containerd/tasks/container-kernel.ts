@@ -1,3 +1,6 @@
-/** The simulated kernel and the programs in images, as one download for `start-container.ts`. */
+/**
+ * The entry point through which start-container.ts lazily loads the simulated kernel and the images'
+ * programs.
+ */
 export { runEverything, runPrograms } from './container-processes.ts';
 export { findProgram } from './missing-program.ts';

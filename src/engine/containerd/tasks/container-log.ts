@@ -13,13 +13,18 @@ import { notesOf, notSimulated } from '../../sim/notes.ts';
 import { type Micros, rfc3339Micro } from '../../sim/time.ts';
 import { type Node, nodeNameOf, type Task } from './task.ts';
 
-/** Protects the page's memory from a log that grows faster than the kubelet rotates it. */
+/**
+ * The maximum size of a log. It protects the browser's memory if a log grows faster than the kubelet rotates
+ * it.
+ */
 const LENGTH_MAX = 32 * 1_048_576;
-/** A longer line is split (`max_container_log_line_size`). */
+/** The size at which containerd splits a line (`max_container_log_line_size`). */
 const LINE_BYTES_MAX = 16_384;
-/** containerd only measures an unfinished line when its read buffer is full. */
+/**
+ * The size of containerd's read buffer. An unfinished line's length is only checked when the buffer is full.
+ */
 const BUFFER_BYTES = 4_096;
-/** What fits into the two pipes between a container and containerd. */
+/** The capacity of the two pipes between a container and containerd. When they're full, the writer blocks. */
 const UNREAD_LENGTH_MAX = 2 * 65_536;
 
 type Stream = 'stdout' | 'stderr';
@@ -35,7 +40,7 @@ export class ContainerLog {
   readonly #task: Task;
   #file: RegularFile = file('');
   readonly #now: () => Micros;
-  /** Text of each stream that has no end of line yet. */
+  /** Each stream's unfinished last line. */
   readonly #rest = { stdout: '', stderr: '' };
   /** What the container has printed while containerd was stopped. */
   readonly #unread = { stdout: '', stderr: '' };
@@ -49,7 +54,10 @@ export class ContainerLog {
     loggedContainers(node.sim).add(task.id);
   }
 
-  /** Creates the file if it's missing. Until then, lines go to the file that was removed or renamed. */
+  /**
+   * Opens or creates the log file. After a rotation or deletion, lines go to the old file until this is
+   * called.
+   */
   reopen(): void {
     const disk = diskOf(this.#node.sim, nodeNameOf(this.#node));
     const path = logPathOf(this.#task);
@@ -81,7 +89,7 @@ export class ContainerLog {
     this.#add(stream, [...entries, ...parts]);
   }
 
-  /** containerd is back. The lines that have waited for it get the current time. */
+  /** Resumes logging after containerd restarts. The buffered lines are written with the current time. */
   resume(): void {
     this.reopen();
     for (const stream of ['stdout', 'stderr'] as const) {
@@ -119,7 +127,9 @@ export class ContainerLog {
   }
 }
 
-/** An entry's tag is F if a line break follows it, and P (partial) otherwise. */
+/**
+ * Splits a line into log entries. An entry's tag is F if a line break follows it, and P (partial) otherwise.
+ */
 function entriesOf(line: string, lastTag: 'F' | 'P'): string[] {
   const { parts, rest } = splitLine(line, LINE_BYTES_MAX);
   return [...parts, `${lastTag} ${rest}`];

@@ -30,7 +30,9 @@ import { healthyApp, runAsHealthy } from './healthy-stand-in.ts';
 import { rootFilesystem } from './root-filesystem.ts';
 import { IDLE_BYTES, type Node, type Sandbox, type Task, tasksIn } from './task.ts';
 
-/** Even a command that exits at once takes this long, so the kubelet sees its container running, as recorded. */
+/**
+ * The minimum lifetime of a command. As on a real node, the kubelet then sees even a short command running.
+ */
 const LIFE_MICROS_MIN = millis(40);
 const PAUSE_BYTES = 212_992;
 
@@ -38,12 +40,16 @@ const PAUSE_BYTES = 212_992;
 export function runProgram(node: Node, task: Task): ProcessGroup {
   if (task.processes) return task.processes;
   const { sim } = node;
-  const group = (task.processes = processGroup(node, task, (task.files ??= rootFilesystem(node, task))));
+  const group = (task.processes = createProcessGroup(
+    node,
+    task,
+    (task.files ??= rootFilesystem(node, task)),
+  ));
   group.app = healthyApp(node, task);
   task.writtenBytes = () => bytesIn(writtenBy(task));
-  let inFiles = 0;
+  let tmpfsBytes = 0;
   group.files.charge = (bytes) => {
-    inFiles += bytes;
+    tmpfsBytes += bytes;
     group.cgroup.charge(bytes);
   };
   const log = (task.log = new ContainerLog(node, task, () => group.now));
@@ -69,17 +75,17 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
     const exitCode = await runToEnd(init);
     group.killAll();
     init.terminal?.close();
-    if (inFiles >= 1_048_576)
+    if (tmpfsBytes >= 1_048_576)
       init.notSimulated(
         'the memory of files in a tmpfs once their container has ended',
         "On a real node, they count toward the Pod's limit until they're deleted.",
       );
-    group.cgroup.charge(-inFiles);
+    group.cgroup.charge(-tmpfsBytes);
     log.end();
     group.exitCode = exitCode;
     for (const listener of group.whenOver) listener(exitCode);
     if (group.cgroup.oomKills > 0) task.reason = 'OOMKilled';
-    // While containerd is stopped, nobody takes note of the end.
+    // If containerd is stopped, it doesn't notice the exit until it restarts.
     if (!task.stopping && !isStopped(node, 'containerd')) await exitContainer(node, task, exitCode);
   });
   return group;
@@ -89,7 +95,7 @@ export function runProgram(node: Node, task: Task): ProcessGroup {
 function runPause(node: Node, sandbox: Sandbox): ProcessGroup {
   if (sandbox.processes) return sandbox.processes;
   const files = new MountNamespace(node.sim, directory(), true);
-  const group = (sandbox.processes = processGroup(node, sandbox, files));
+  const group = (sandbox.processes = createProcessGroup(node, sandbox, files));
   if (sandbox.state !== 'SANDBOX_READY') return group;
   const pause = new LinuxProcess(group, {
     ...surroundings(sandbox.spec),
@@ -103,7 +109,7 @@ function runPause(node: Node, sandbox: Sandbox): ProcessGroup {
   return group;
 }
 
-/** The processes of a container, or pause. */
+/** Returns the processes of a container or a sandbox, and starts them if necessary. */
 export const processesOf = (node: Node, owner: Sandbox | Task): ProcessGroup =>
   'sandbox' in owner ? runProgram(node, owner) : runPause(node, owner);
 
@@ -113,29 +119,32 @@ export async function runToEnd(process: LinuxProcess): Promise<number> {
   const began = group.now;
   const timeLeft = () => micros(Math.max(0, began + LIFE_MICROS_MIN - group.now));
   const exitCode = await process.runAlone(async () => {
-    const status = await runAsHealthy(process, () => executeOrComplain(process));
+    const status = await runAsHealthy(process, () => execveOrReport(process));
     if (process === group.main) await process.sleep(timeLeft());
     return status;
   });
-  // Another process is done by now, even if it has made the container end, as `nginx -s quit` does.
+  // An exec'd process waits after it exits. It then keeps its exit code even if it stops the container, as
+  // `nginx -s quit` does.
   if (process !== group.main) await sim.sleep(timeLeft());
   return exitCode;
 }
 
-/** runc's last act is execve. If that fails, runc's message is the container's whole log. */
-async function executeOrComplain(process: LinuxProcess): Promise<number> {
+/**
+ * Runs the command, like runc's final execve. If it can't be executed, prints runc's error and returns 255.
+ */
+async function execveOrReport(process: LinuxProcess): Promise<number> {
   const { name, argv, environment, files } = process;
   const path = locate(process, name);
-  const complain = ({ message }: Errno): Promise<number> =>
+  const reportError = ({ message }: Errno): Promise<number> =>
     process.fail(`exec ${name.includes('/') ? name : (path ?? name)}: ${message.toLowerCase()}`, 255);
   const variables = [...environment].map((pair) => pair.join('='));
   const code = execveError(path ? files.find(path).node : undefined, [...argv, ...variables]);
-  if (code) return complain(new Errno(code));
+  if (code) return reportError(new Errno(code));
   try {
     return await execute(process);
   } catch (error) {
     if (!(error instanceof NotExecutable)) throw error;
-    return complain(error);
+    return reportError(error);
   }
 }
 
@@ -144,7 +153,10 @@ export function runPrograms(node: Node, sandbox: Sandbox): void {
   for (const task of tasksIn(node, sandbox)) if (task.state === 'CONTAINER_RUNNING') runProgram(node, task);
 }
 
-/** Runs everything on the node, for a process that can see all of it. */
+/**
+ * Starts all of the node's lazily simulated processes. Needed before a node shell or `hostPID` container
+ * runs.
+ */
 export function runEverything(node: Node): void {
   for (const owner of runningOn(node)) processesOf(node, owner);
   runNodeProcesses(node, runPrograms);
@@ -157,7 +169,7 @@ export function surroundings({ process, linux }: OciSpec): ProcessOptions {
     uid,
     gid,
     groups: additionalGids,
-    // execve takes them from anyone but root, because Kubernetes doesn't set ambient capabilities.
+    // execve clears a non-root user's capabilities, because Kubernetes doesn't set ambient capabilities.
     capabilities: uid === 0 ? (process.capabilities.effective ?? []) : [],
     bounding: process.capabilities.bounding ?? [],
     noNewPrivileges: process.noNewPrivileges === true,
@@ -172,22 +184,26 @@ export function surroundings({ process, linux }: OciSpec): ProcessOptions {
   return { argv: process.args, environment, cwd: process.cwd, user };
 }
 
-function processGroup(node: Node, owner: Sandbox | Task, files: MountNamespace): ProcessGroup {
+function createProcessGroup(node: Node, owner: Sandbox | Task, files: MountNamespace): ProcessGroup {
   const { spec } = owner;
   const kernel = kernelOf(node);
-  /** The node's namespace or another container's. Undefined if the spec asks for a new one. */
-  const joined = (wanted: 'pid' | 'uts'): Pick<ProcessGroup, 'pids' | 'uts'> | undefined => {
-    const asked = spec.linux.namespaces.find(({ type }) => type === wanted);
-    if (!asked) return kernel;
-    return asked.path ? processesOf(node, ownerOfNamespace(node, sandboxOf(owner), asked.path)) : undefined;
+  /**
+   * Returns the owner of a shared namespace: the node or another container. Undefined for a new namespace.
+   */
+  const findNamespaceOwner = (wanted: 'pid' | 'uts'): Pick<ProcessGroup, 'pids' | 'uts'> | undefined => {
+    const requested = spec.linux.namespaces.find(({ type }) => type === wanted);
+    if (!requested) return kernel;
+    return requested.path
+      ? processesOf(node, ownerOfNamespace(node, sandboxOf(owner), requested.path))
+      : undefined;
   };
   const now = () => owner.processes?.now ?? node.sim.now;
   return new ProcessGroup({
     sim: node.sim,
     files,
     network: podNetwork(node, sandboxOf(owner), files, runPrograms, now),
-    uts: joined('uts')?.uts ?? { hostname: spec.hostname ?? '' },
-    pids: joined('pid')?.pids ?? new PidNamespace(kernel.pids),
+    uts: findNamespaceOwner('uts')?.uts ?? { hostname: spec.hostname ?? '' },
+    pids: findNamespaceOwner('pid')?.pids ?? new PidNamespace(kernel.pids),
     image: originalOf(owner.image.reference),
     mayHave: (program) => mayHave(owner.image, program),
     execute,

@@ -13,7 +13,7 @@ const ownNamespaces = { pid: 'CONTAINER' };
 /** An environment with this many characters is well within the limits of execve. */
 const SMALL_ENVIRONMENT = 32_768;
 
-/** Tests replace this method, to compare a run with one in which nothing is put off. */
+/** Wraps `canDefer` so that tests can replace it, and compare runs with and without deferral. */
 export const deferral = { canDefer };
 
 /** Whether the simulator can put off running this container's program until something uses the container. */
@@ -23,7 +23,7 @@ function canDefer(node: Node, task: Task): boolean {
   const environment = spec.process.env.join();
   return (
     onlyWaitsForRequests(image.reference) &&
-    // With this option, the trace shows when each port opens, even if nothing connects.
+    // With `standIns.server`, the trace must show when each port opens, even if nothing connects.
     !standInsOf(node.sim).options.server &&
     !(config.command ?? config.args ?? config.stdin ?? config.devices ?? config.workingDir) &&
     // Only defer a container that has default mounts and security settings, a plain environment and enough memory.
@@ -36,7 +36,7 @@ function canDefer(node: Node, task: Task): boolean {
     deepEqual(security, { namespaceOptions: ownNamespaces, seccomp: { profileType: 'Unconfined' } }) &&
     deepEqual(sandbox.config.linux.securityContext, { namespaceOptions: ownNamespaces, seccomp: {} }) &&
     environment.length < SMALL_ENVIRONMENT &&
-    // The entrypoint reads these variables.
+    // These variables change what nginx's entrypoint script does.
     !config.envs.some(({ key }) => /^PATH$|^NGINX_/.test(key)) &&
     !environment.includes('\0') &&
     !sandbox.config.linux.sysctls &&

@@ -25,7 +25,10 @@ import { identityOf, type Node, type Sandbox, type Task } from './task.ts';
 
 type Descriptors = Pick<ProcessOptions, 'input' | 'output' | 'errors' | 'terminal' | 'isProbe'>;
 
-/** Rejects with a CriError if the program can't start, or takes longer than it may. */
+/**
+ * Runs a command in a container and returns its output. Rejects with a CriError if it can't start or times
+ * out.
+ */
 export async function execSync(
   node: Node,
   task: Task,
@@ -34,14 +37,14 @@ export async function execSync(
   const [output, errors] = [new Collected(), new Collected()];
   const process = await start(node, task, cmd, { output, errors, isProbe: true });
   const limit = seconds(Number(timeout ?? 0));
-  let late = false;
+  let timedOut = false;
   const cancel = node.sim.after(limit, () => {
-    late = limit > 0;
-    if (late) process.signal(9);
+    timedOut = limit > 0;
+    if (timedOut) process.signal(9); // SIGKILL
   });
   const exitCode = await runToEnd(process);
   cancel();
-  if (late) throw tooLong(limit);
+  if (timedOut) throw timeoutError(limit);
   return {
     ...(output.text && { stdout: output.text }),
     ...(errors.text && { stderr: errors.text }),
@@ -55,8 +58,8 @@ export async function exec(
   { cmd, tty = false }: CriRequest<'Exec'>,
 ): Promise<CriResponse<'Exec'>> {
   checkRunning(task);
-  return offer(streamUrls(node.sim), node, 'exec', async (stdin, more) => {
-    const stream = new Connection(node, new ClientInput(), stdin, more);
+  return registerStream(streamUrls(node.sim), node, 'exec', async (stdin, hasMoreInput) => {
+    const stream = new Connection(node, new ClientInput(), stdin, hasMoreInput);
     const { input, output } = stream.descriptors;
     const descriptors: Descriptors =
       tty && task.state === 'CONTAINER_RUNNING'
@@ -68,13 +71,13 @@ export async function exec(
     } catch (error) {
       descriptors.terminal?.close();
       if (!(error instanceof CriError)) throw error;
-      // The stream is already open. containerd says "Internal error", and the kubelet says it again.
+      // Report the error through the open stream. containerd and the kubelet each add the same prefix.
       stream.error = `${'Internal error occurred: '.repeat(2)}error executing command in container: ${error.message}`;
       stream.end(undefined);
       return stream;
     }
     if (tty) process.environment.set('TERM', 'xterm');
-    stream.close = () => process.signal(1);
+    stream.close = () => process.signal(1); // SIGHUP
     const cause = node.emit('exec.started', { ...withLog(node, task), command: cmd });
     node.sim.spawn(`${node.name} exec ${cmd[0]}`, async () => {
       const exitCode = await runToEnd(process);
@@ -94,17 +97,17 @@ function withLog(node: Node, task: Task): ReturnType<typeof identityOf> & { log?
 
 export async function attach(node: Node, task: Task): Promise<CriResponse<'Attach'>> {
   checkRunning(task);
-  return offer(streamUrls(node.sim), node, 'attach', async (stdin, more) => {
+  return registerStream(streamUrls(node.sim), node, 'attach', async (stdin, hasMoreInput) => {
     const group = runProgram(node, task);
-    const terminal = stdin || more ? group.terminal : undefined;
-    const stream = new Connection(node, terminal?.input ?? new ClientInput(), stdin, more);
+    const terminal = stdin || hasMoreInput ? group.terminal : undefined;
+    const stream = new Connection(node, terminal?.input ?? new ClientInput(), stdin, hasMoreInput);
     const { output, errors } = stream.descriptors;
-    // The client tells its terminal's size, so a shell shows its prompt again.
+    // Repeat the shell's prompt. A real shell redraws it when the attaching client sends its terminal size.
     const line = terminal?.line();
     if (line) stream.output.send({ stream: 'stdout', text: line });
-    const leave = group.listen(output, errors);
+    const unsubscribe = group.listen(output, errors);
     stream.close = () => {
-      leave();
+      unsubscribe();
       if (task.config.stdinOnce) stream.endInput();
       stream.end(0);
     };
@@ -114,9 +117,12 @@ export async function attach(node: Node, task: Task): Promise<CriResponse<'Attac
   });
 }
 
-/** Connections start inside the sandbox. With `fromNode`, as for a probe, they have to cross its veth pair. */
+/**
+ * Returns a URL for connecting to the sandbox's ports. Connections normally start inside the sandbox. With
+ * `fromNode`, which probes use, they have to cross its veth pair.
+ */
 export function portForward(node: Node, sandbox: Sandbox): CriResponse<'PortForward'> {
-  return offer(portForwardUrls(node.sim), node, 'portforward', async (port, fromNode) => {
+  return registerStream(portForwardUrls(node.sim), node, 'portforward', async (port, fromNode) => {
     await node.sim.sleep(CONNECT_MICROS);
     try {
       return await connectInside(node, sandbox, port, fromNode);
@@ -140,7 +146,7 @@ export async function connectInside(
     ? [sandbox]
     : [...node.sandboxes.values()].filter(({ network }) => !network);
   for (const each of sharers) runPrograms(node, each);
-  // A program that starts now has listened for as long as its container has run.
+  // Let any server that was just started catch up and open its ports.
   await node.sim.settled();
   return acceptAt(stackOf(node, sandbox), fromNode ? addressOf(node, sandbox) : LOOPBACK, port);
 }
@@ -149,7 +155,12 @@ const forwardingError = ({ id, network }: Sandbox, port: number): string =>
   `failed to execute portforward in network namespace "${network?.netns ?? 'host'}": failed to connect to localhost:${port} inside namespace "${id}", IPv4: dial tcp4 127.0.0.1:${port}: connect: connection refused IPv6 dial tcp6 [::1]:${port}: connect: connection refused `;
 
 /** Registers a stream under a new URL of containerd's streaming server. The kubelet then connects to that URL. */
-function offer<T>(urls: Map<string, T>, node: Node, action: string, connect: NoInfer<T>): { url: string } {
+function registerStream<T>(
+  urls: Map<string, T>,
+  node: Node,
+  action: string,
+  connect: NoInfer<T>,
+): { url: string } {
   const url = `http://127.0.0.1:41875/${action}/${node.random.hex(8)}`;
   urls.set(url, connect);
   return { url };
@@ -163,7 +174,7 @@ class Connection implements ProcessStream {
   close: () => void = () => {};
   readonly reads: Channel<true>;
 
-  constructor({ sim }: Node, input: ClientInput, stdin: string, more: boolean) {
+  constructor({ sim }: Node, input: ClientInput, stdin: string, hasMoreInput: boolean) {
     this.output = new Channel(sim, 'output of a process');
     this.reads = new Channel(sim, 'reads of a process');
     input.whenAwaited = () => this.reads.send(true);
@@ -173,7 +184,7 @@ class Connection implements ProcessStream {
     });
     this.descriptors = { input, output: to('stdout'), errors: to('stderr') };
     if (stdin) input.append(stdin);
-    if (!more) this.endInput();
+    if (!hasMoreInput) this.endInput();
   }
 
   write(text: string): void {
@@ -208,16 +219,16 @@ async function start(
   await runcExec(runc, task.id, bundleOf(task.id), id);
   checkRunning(task);
   if (!group.pids.parent) runEverything(node);
-  const found = lookPath(group.files, task.spec, cmd[0] ?? '');
-  if ('path' in found || (/not found|no such file/.test(found.error) && group.mayHave(cmd[0] ?? '')))
+  const lookup = lookPath(group.files, task.spec, cmd[0] ?? '');
+  if ('path' in lookup || (/not found|no such file/.test(lookup.error) && group.mayHave(cmd[0] ?? '')))
     return new LinuxProcess(group, { ...surroundings(task.spec), argv: cmd, ...descriptors });
   throw new CriError(
     'Unknown',
-    `failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${found.error}`,
+    `failed to exec in container: failed to start exec "${id}": OCI runtime exec failed: exec failed: unable to start container process: ${lookup.error}`,
   );
 }
 
-const tooLong = (limit: Micros): CriError =>
+const timeoutError = (limit: Micros): CriError =>
   new CriError(
     'DeadlineExceeded',
     `failed to exec in container: timeout ${formatDuration(limit)} exceeded: context deadline exceeded`,

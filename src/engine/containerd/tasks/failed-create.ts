@@ -4,7 +4,10 @@ import type { Node } from './task.ts';
 
 export interface CreateFailure {
   readonly why: string;
-  /** runc stops just before the first system call that matches this pattern. Without it, runc refuses config.json. */
+  /**
+   * Matches the system call that runc stops just before. If omitted, runc rejects config.json before any
+   * call.
+   */
   readonly before?: RegExp;
 }
 

@@ -11,7 +11,7 @@ import type { Node } from './task.ts';
 const INT_MAX = 2_147_483_647;
 const PORT_MAX = 65_535;
 
-/** The range of a sysctl's numbers, and how many it has. Other sysctls have one 32-bit number. */
+/** The valid range of each sysctl's numbers, and how many it takes. Other sysctls take one 32-bit number. */
 const ranges: Readonly<Record<string, readonly [min: number, max: number, count?: number]>> = {
   'kernel.shm_rmid_forced': [0, 1],
   'net.ipv4.ip_local_port_range': [1, PORT_MAX, 2],
@@ -50,7 +50,7 @@ function sysctlFailure({ linux: { sysctl = {} } }: OciSpec): CreateFailure | und
   return { why, before: /^openat/ };
 }
 
-/** If runc can't create the sandbox, plays the failed attempt and rejects with a CriError. */
+/** If runc can't create the sandbox, simulates the failed attempt and rejects with a CriError. */
 export async function checkSandbox(node: Node, id: string, spec: OciSpec, hasMemory: boolean): Promise<void> {
   const failure = hasMemory ? sysctlFailure(spec) : OUT_OF_MEMORY;
   if (!failure) return;

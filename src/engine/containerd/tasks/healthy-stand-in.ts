@@ -1,7 +1,7 @@
 /**
- * With the option `standIns.healthy`, a container whose image we don't have behaves like a healthy app of its kind.
- * Its command still runs, so that a `sleep` takes its time and a file gets written. But the image's own files are
- * missing, so if the command fails, that proves nothing, and the stand-in takes over.
+ * Implements the option `standIns.healthy`, which makes a container with an unknown image act like a healthy
+ * app. Its command still runs, so that `sleep` takes time and files get written. The command may fail just
+ * because we lack the image's files, so a placeholder program (the stand-in) takes over after a failure.
  */
 import { declaredPorts } from '../../api/declared-ports.ts';
 import type { Pod } from '../../api/generated/core-v1.ts';
@@ -20,7 +20,7 @@ export function healthyApp({ sim }: Node, { sandbox, config, image: pulled }: Ta
   if (!container || componentPrograms(sim).has(pulled.reference.repository)) return undefined;
   const { name, image = '', ports = [] } = container;
   const isInit = initContainers.includes(container);
-  // A bare Pod with `restartPolicy: Never` may well be a server.
+  // Count a container with ports as a server even with `restartPolicy: Never`, unless it belongs to a Job.
   const isServer = restartPolicy === 'Always' || (ports.length > 0 && !sandbox.config.labels?.['job-name']);
   const isReplaced = options.replaced?.includes(`${name}=${image}`) === true;
   const morePorts = options.ports?.[`${name}=${image}`] ?? [];
@@ -31,7 +31,7 @@ export function healthyApp({ sim }: Node, { sandbox, config, image: pulled }: Ta
   };
 }
 
-/** Whether a stand-in's program is in a writable volume, where the real init container may have put it. */
+/** Whether a missing program's path is in a writable volume, where a real init container may have put it. */
 export function mayComeFromVolume(node: Node, task: Task, program: string): boolean {
   const { command = 'run' } = healthyApp(node, task) ?? {};
   return (
@@ -44,21 +44,21 @@ export function mayComeFromVolume(node: Node, task: Task, program: string): bool
   );
 }
 
-/** A script that ends like this is meant to fail, unless it has an earlier way out. */
+/** Matches a script that ends in `exit 1` or `false`, and so is probably meant to fail. */
 const FAILS = /(?:^|[;\n]|&&|-c)\s*(?:exit [1-9]\d*|(?:\/bin\/)?false)[\s;]*$/;
 
 /** Runs a container's command, or that of a probe or a hook. Returns its exit code. */
 export async function runAsHealthy(process: LinuxProcess, run: () => Promise<number>): Promise<number> {
   const { app, main } = process.group;
-  const isOwn = process === main || process.isProbe;
+  const isMainOrProbe = process === main || process.isProbe;
   const line = process.argv.join(' ');
   const isMeantToFail = FAILS.test(line) && !/\bexit 0\b|\bexec /.test(line) && app?.command !== 'skipped';
-  if (!app || !isOwn || isMeantToFail) return run();
+  if (!app || !isMainOrProbe || isMeantToFail) return run();
   const isSkipped = app.command === 'skipped' && !(process.isProbe && /\bsleep\b/.test(line));
   const exitCode = isSkipped ? 1 : await run();
   if (app.command === 'run' && !app.hasSkipped) return exitCode;
   if (process.isProbe || app.finishes) return 0;
-  // A server has been stopped, or a script has only used the shell.
+  // Accept a clean exit if the container has already run a server, or if none of its programs were skipped.
   if (exitCode === 0 && (app.hasServed || !app.hasSkipped)) return 0;
   return unknownServer(process, []);
 }

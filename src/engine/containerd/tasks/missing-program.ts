@@ -15,7 +15,7 @@ import { mayComeFromVolume } from './healthy-stand-in.ts';
 import { MountError, rootFilesystem } from './root-filesystem.ts';
 import { IDLE_BYTES, type Node, type Task } from './task.ts';
 
-/** Go's zero time as a time of the simulation. */
+/** The Unix epoch in simulated time, which is the start time of a container that never started. */
 const NEVER = micros(-EPOCH_SECONDS * 1_000_000);
 
 /** Mounts the container's files, and returns the path of its command. On failure, ends the container and rejects. */
@@ -41,17 +41,17 @@ export async function findProgram(node: Node, task: Task): Promise<string | unde
       before: /^openat/,
     });
   const [name = ''] = spec.process.args;
-  const found = lookPath(task.files, spec, name);
-  if ('path' in found) return found.path;
+  const lookup = lookPath(task.files, spec, name);
+  if ('path' in lookup) return lookup.path;
   if (mayComeFromVolume(node, task, name)) return name;
-  return fail({ why: `error during container init: ${found.error}`, before: /^openat/ });
+  return fail({ why: `error during container init: ${lookup.error}`, before: /^openat/ });
 }
 
 type Lookup = { path: string } | { error: string };
 
 /** Finds a program as Go's `exec.LookPath` does, with its errors. */
 export function lookPath(files: MountNamespace, { process }: OciSpec, name: string): Lookup {
-  const objection = (path: string): string | undefined => {
+  const whyNotExecutable = (path: string): string | undefined => {
     const full = absolutePath(path, process.cwd);
     if (!files.exists(full)) return `stat ${path}: no such file or directory`;
     const { kind, mode } = files.find(full).node;
@@ -61,9 +61,9 @@ export function lookPath(files: MountNamespace, { process }: OciSpec, name: stri
   const variable = process.env.findLast((line) => line.startsWith('PATH='));
   const folders = variable?.slice('PATH='.length).split(':') ?? [];
   const candidates = name.includes('/') ? [name] : folders.map((folder) => `${folder}/${name}`);
-  const path = candidates.find((each) => !objection(each));
+  const path = candidates.find((each) => !whyNotExecutable(each));
   if (path) return { path };
-  const why = name.includes('/') ? objection(name) : 'executable file not found in $PATH';
+  const why = name.includes('/') ? whyNotExecutable(name) : 'executable file not found in $PATH';
   return { error: `exec: ${goQuote(name)}: ${why}` };
 }
 

@@ -29,52 +29,56 @@ import { askedDevices } from '../spec/container-devices.ts';
 import { bundleOf, stableDirectory, volatileDirectory } from '../spec/oci-spec.ts';
 import { type Node, nodeNameOf, type Sandbox, type Task } from './task.ts';
 
-/** runc can't set up the container's files. */
+/** Thrown when runc can't set up the container's files. */
 export class MountError extends Error {
   override readonly name = 'MountError';
 }
 
-/** Throws a MountError. */
+/** Builds a container's filesystem from its image and mounts. Throws a MountError if a mount fails. */
 export function rootFilesystem(node: Node, task: Task): MountNamespace {
   const { root, mounts, linux, process } = task.spec;
   const files = new MountNamespace(node.sim, imageFiles(task), root.readonly === true);
   const readOnlyVolumes = new Set<string>();
-  // A privileged container can mount the node's disk.
+  // Create the node's files now, because a privileged container can mount the node's disk.
   if (task.config.linux.securityContext.privileged) nodeFiles(node);
   for (const mount of mounts) {
     const { source, destination, options } = mount;
     const isReadOnly = options.some((option) => /^r?ro$/.test(option));
-    const what = `error mounting "${source}" to rootfs at "${destination}"`;
-    const content = attempt(`${what}: ${mountCall(mount)}`, () => contentOf(node, task, mount));
+    const prefix = `error mounting "${source}" to rootfs at "${destination}"`;
+    const content = withMountError(`${prefix}: ${formatMountCall(mount)}`, () =>
+      contentOf(node, task, mount),
+    );
     const blocked = blockedPath(files, destination, readOnlyVolumes);
     if (blocked) {
       const call = content.kind === 'directory' ? `mkdirat ${bundleOf(task.id)}/rootfs${blocked}: ` : '';
       throw new MountError(
-        `${what}: create mountpoint for ${destination} mount: make mountpoint "${destination}": ${call}read-only file system`,
+        `${prefix}: create mountpoint for ${destination} mount: make mountpoint "${destination}": ${call}read-only file system`,
       );
     }
-    attempt(`${what}: ${mountCall(mount)}`, () =>
+    withMountError(`${prefix}: ${formatMountCall(mount)}`, () =>
       files.mount(destination, content, isReadOnly, typeOf(mount)),
     );
     if (isReadOnly && isContentKnown(node, mount)) readOnlyVolumes.add(files.find(destination).path);
   }
   for (const { file, access, device } of askedDevices(node, task)) {
     const allowed = access.includes('w') ? { ...device, isRestricted: false } : readOnly(device);
-    attempt(`error creating device nodes: mknod ${file.path}`, () => place(files.root, file.path, allowed));
+    withMountError(`error creating device nodes: mknod ${file.path}`, () =>
+      place(files.root, file.path, allowed),
+    );
   }
   for (const path of linux.readonlyPaths ?? []) files.protect(path);
   const blocked = blockedPath(files, process.cwd, readOnlyVolumes);
   if (blocked) throw new MountError(`mkdir ${blocked}: read-only file system`);
-  attempt(`mkdir ${process.cwd}`, () => makeDirectories(files.root, process.cwd));
+  withMountError(`mkdir ${process.cwd}`, () => makeDirectories(files.root, process.cwd));
   return files;
 }
 
-/** Makes system calls, and turns their Errno into a MountError that starts with `what`. */
-function attempt<T>(what: string, calls: () => T): T {
+/** Runs `calls`, and converts an Errno into a MountError whose message starts with `prefix`. */
+function withMountError<T>(prefix: string, calls: () => T): T {
   try {
     return calls();
   } catch (error) {
-    throw error instanceof Errno ? new MountError(`${what}: ${error.message.toLowerCase()}`) : error;
+    throw error instanceof Errno ? new MountError(`${prefix}: ${error.message.toLowerCase()}`) : error;
   }
 }
 
@@ -92,7 +96,10 @@ function blockedPath(
   return isBlocked ? `${parent}/${baseName(missing)}` : undefined;
 }
 
-/** Our /sys is empty, and a stand-in for an app doesn't fill its volumes, so a missing folder there proves nothing. */
+/**
+ * Whether we know all of a mount's files, so that a missing folder would also be missing on a real node.
+ * That's not true for /sys, which is empty here, or for a volume that an unsimulated app would have filled.
+ */
 const isContentKnown = ({ sim }: Node, { type, source }: OciMount): boolean =>
   type === 'bind' &&
   !/^\/sys\b/.test(source) &&
@@ -106,8 +113,8 @@ const readOnly = (device: Device): Device => ({
   },
 });
 
-/** How runc describes a mount(2) that has failed. */
-const mountCall = ({ source, destination, options }: OciMount): string =>
+/** Formats a failed mount(2) call, as runc's error message does. */
+const formatMountCall = ({ source, destination, options }: OciMount): string =>
   `mount src=${source}, dst=${destination}, dstFd=/proc/thread-self/fd/14, flags=${options.includes('ro') ? 'MS_RDONLY|' : ''}MS_BIND|MS_REC`;
 
 function typeOf({ type, source }: OciMount): string {
@@ -116,15 +123,15 @@ function typeOf({ type, source }: OciMount): string {
 }
 
 function contentOf(node: Node, task: Task, { type, source, destination }: OciMount): FileNode {
-  const asked = task.config.mounts.find(({ containerPath }) => containerPath === destination);
-  const image = asked?.image && node.images.find(asked.image.image);
-  if (image) return find(layersOf(image).reduce(overlay), asked.imageSubPath ?? '/').node;
+  const requested = task.config.mounts.find(({ containerPath }) => containerPath === destination);
+  const image = requested?.image && node.images.find(requested.image.image);
+  if (image) return find(layersOf(image).reduce(overlay), requested.imageSubPath ?? '/').node;
   const { maskedPaths, namespaces, devices: listed } = task.spec.linux;
   switch (type) {
     case 'bind':
-      // The folder starts with what the image has at that path.
+      // A Dockerfile's `VOLUME` starts out with the image's files at that path.
       if (source.startsWith(volumesDirectory(task.id))) return find(imageFiles(task), destination).node;
-      return sandboxFiles(node, task.sandbox).get(source) ?? onDisk(node, source);
+      return sandboxFiles(node, task.sandbox).get(source) ?? ensureHostPath(node, source);
     case 'proc':
       return liveDirectory(() => (task.processes ? procOf(task.processes, maskedPaths).entries : []));
     case 'cgroup':
@@ -145,12 +152,15 @@ function contentOf(node: Node, task: Task, { type, source, destination }: OciMou
 
 const SHM_BYTES = 64 * 1_048_576;
 
-const ofSandboxes = new WeakMap<Sandbox, ReadonlyMap<string, FileNode>>();
+const sandboxFilesCache = new WeakMap<Sandbox, ReadonlyMap<string, FileNode>>();
 
-/** The files that containerd writes for a sandbox, by their paths on the node. They go away with it. */
+/**
+ * The files that containerd writes for a sandbox, by their paths on the node. They're deleted with the
+ * sandbox.
+ */
 function sandboxFiles(node: Node, sandbox: Sandbox): ReadonlyMap<string, FileNode> {
-  const known = ofSandboxes.get(sandbox);
-  if (known) return known;
+  const cached = sandboxFilesCache.get(sandbox);
+  if (cached) return cached;
   const { id, config } = sandbox;
   const { servers, searches, options } = config.dnsConfig;
   const resolver = [
@@ -166,17 +176,19 @@ function sandboxFiles(node: Node, sandbox: Sandbox): ReadonlyMap<string, FileNod
     ],
     [`${volatileDirectory(id)}/shm`, { ...directory([], 0o1777), capacity: SHM_BYTES }],
   ]);
-  ofSandboxes.set(sandbox, files);
+  sandboxFilesCache.set(sandbox, files);
   return files;
 }
 
-/** What's at a path of the node. containerd makes a folder if there's nothing. */
-function onDisk(node: Node, path: string): FileNode {
-  const ofKubelet = path.startsWith('/var/lib/kubelet/pods/');
-  const disk = ofKubelet ? diskOf(node.sim, nodeNameOf(node)) : nodeFiles(node);
-  const found = nodeAt(disk, path);
-  if (found) return found;
-  // The kubelet only fills in its two files when they're needed.
-  if (ofKubelet && path.endsWith('/etc-hosts')) return place(disk, path, file(''));
-  return place(disk, path, ofKubelet && path.includes('/containers/') ? file('', 0o666) : directory());
+/**
+ * Returns the file or folder at a path on the node. Like containerd, creates a folder if the path is missing.
+ */
+function ensureHostPath(node: Node, path: string): FileNode {
+  const isKubeletPath = path.startsWith('/var/lib/kubelet/pods/');
+  const disk = isKubeletPath ? diskOf(node.sim, nodeNameOf(node)) : nodeFiles(node);
+  const existing = nodeAt(disk, path);
+  if (existing) return existing;
+  // The kubelet's hosts file and termination log are written lazily, so create those as files, not folders.
+  if (isKubeletPath && path.endsWith('/etc-hosts')) return place(disk, path, file(''));
+  return place(disk, path, isKubeletPath && path.includes('/containers/') ? file('', 0o666) : directory());
 }

@@ -1,5 +1,5 @@
 /**
- * How containers and sandboxes are stopped. Each function can be called again, also while it's still at work.
+ * Stops containers and sandboxes. Each function is idempotent, and safe to call concurrently.
  * Source: containerd 2.1, internal/cri/server/{container_stop,sandbox_stop}.go.
  */
 import { CriError } from '../../api/types/cri-v1.ts';
@@ -42,7 +42,7 @@ export async function killContainer(node: Node, task: Task): Promise<void> {
   while (task.state === 'CONTAINER_CREATED' && task.starting) await sim.sleep(RETRY_MICROS);
   if (task.isOrphaned) giveUp(node, task);
   if (task.state === 'CONTAINER_RUNNING') await stop(node, task, SIGKILL, millis(0));
-  // Its shim ended before it could clean up.
+  // `Unknown` means that the shim may have died before it could delete the container, as in a power loss.
   if (task.reason === 'Unknown' && runc.containers.has(task.id)) await ensureRemoved(runc, task.id);
 }
 
@@ -52,7 +52,7 @@ export async function stopContainer(node: Node, task: Task, timeout: Micros): Pr
   await stop(node, task, timeout > 0 ? signal : SIGKILL, timeout);
 }
 
-/** The stop signal, then SIGKILL when the time is up. */
+/** Sends the stop signal, and then SIGKILL if the container is still running after the grace period. */
 async function stop(node: Node, task: Task, signal: number, grace: Micros): Promise<void> {
   const { runc } = node;
   // Only the first request sends the stop signal. Signal 0 does nothing.
@@ -60,23 +60,28 @@ async function stop(node: Node, task: Task, signal: number, grace: Micros): Prom
   if (sent) await kill(runc, task.id, sent, false);
   if (task.state !== 'CONTAINER_RUNNING') return;
   task.stopping = true;
-  let exitCode = await endAfter(node, task, sent, grace);
+  let exitCode = await signalAndWait(node, task, sent, grace);
   if (exitCode === undefined) {
     await kill(runc, task.id, SIGKILL, false);
-    exitCode = await endAfter(node, task, SIGKILL, grace);
+    exitCode = await signalAndWait(node, task, SIGKILL, grace);
   }
   await exitContainer(node, task, exitCode ?? 128 + SIGKILL);
 }
 
 /**
- * The exit code with which the program ends after a signal, or undefined if it goes on. Rejects with a CriError if
- * containerd is stopped in the meantime.
+ * Sends a signal and waits for the exit code. Returns undefined if the program outlives the grace period.
+ * Rejects with a CriError if containerd is stopped in the meantime.
  */
-async function endAfter(node: Node, task: Task, signal: number, grace: Micros): Promise<number | undefined> {
+async function signalAndWait(
+  node: Node,
+  task: Task,
+  signal: number,
+  grace: Micros,
+): Promise<number | undefined> {
   const { sim } = node;
   const { processes } = task;
-  if (signal && processes?.exitCode === undefined) noteSignal(node, task, signal);
-  // A server that nobody has looked at ends like any other.
+  if (signal && processes?.exitCode === undefined) traceSignal(node, task, signal);
+  // The server was never simulated (deferred-program.ts), so return the exit code that it would have had.
   if (!processes) return signal === SIGKILL ? 128 + SIGKILL : 0;
   if (processes.exitCode !== undefined) return processes.exitCode;
   const outcome = await sim.block<number | 'aborted' | undefined>('a container to end', (wake) => {
@@ -95,7 +100,7 @@ async function endAfter(node: Node, task: Task, signal: number, grace: Micros): 
   throw new CriError('Unavailable', 'error reading from server: EOF');
 }
 
-function noteSignal({ emit }: Node, task: Task, signal: number): void {
+function traceSignal({ emit }: Node, task: Task, signal: number): void {
   const { processes } = task;
   const members = [...(processes?.processes.values() ?? [])]
     .filter(({ group }) => group.cgroup === processes?.cgroup)

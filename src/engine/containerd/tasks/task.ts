@@ -57,6 +57,7 @@ export interface Sandbox {
   stopping?: boolean;
 }
 
+/** containerd's record of one container. */
 export interface Task {
   readonly id: string;
   readonly sandbox: Sandbox;

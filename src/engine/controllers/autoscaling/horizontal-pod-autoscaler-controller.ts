@@ -24,14 +24,14 @@ import { collectionPath, deletableResources } from '../served-resources.ts';
 import { type PodUsage, type Proposal, proposeReplicas, type ResourceTarget } from './replica-calculator.ts';
 import { ScalingLimits } from './scaling-limits.ts';
 
-const SYNC_SPAN = seconds(15);
+const SYNC_PERIOD = seconds(15);
 
 interface PodMetrics extends KubeObject {
   readonly containers: readonly { readonly name: string; readonly usage: Record<string, Quantity> }[];
 }
 
 /** The number of replicas that the metrics call for, and the metric that decided it. */
-interface Wanted {
+interface Recommendation {
   readonly replicas: number;
   readonly metric: string;
   readonly statuses: MetricStatus[];
@@ -55,7 +55,7 @@ export function startController(context: ControllerContext): void {
   const work = queue({ workers: 5, sync });
   const limits = new Map<string, ScalingLimits>();
   const enqueue = (autoscaler: HorizontalPodAutoscaler): void => {
-    work.addAfter(objectKey(autoscaler), SYNC_SPAN);
+    work.addAfter(objectKey(autoscaler), SYNC_PERIOD);
     if (
       autoscaler.spec?.metrics?.some((each) => (each.resource ?? each.containerResource)?.name === 'memory')
     )
@@ -71,7 +71,7 @@ export function startController(context: ControllerContext): void {
   async function sync(key: string): Promise<void> {
     const autoscaler = autoscalers.get(key);
     if (!autoscaler?.spec) return;
-    work.addAfter(key, SYNC_SPAN);
+    work.addAfter(key, SYNC_PERIOD);
     const status = await reconcile(autoscaler);
     if (deepEqual(status, autoscaler.status)) return;
     try {
@@ -116,7 +116,7 @@ export function startController(context: ControllerContext): void {
       why = 'Current number of replicas below Spec.MinReplicas';
       desired = minReplicas;
     } else {
-      let wanted: Wanted;
+      let wanted: Recommendation;
       try {
         wanted = await computeReplicas(autoscaler, scale, conditions);
       } catch (error) {
@@ -172,7 +172,7 @@ export function startController(context: ControllerContext): void {
     autoscaler: HorizontalPodAutoscaler,
     scale: Scale,
     conditions: Conditions,
-  ): Promise<Wanted> {
+  ): Promise<Recommendation> {
     const metrics = autoscaler.spec?.metrics ?? [];
     const current = scale.spec?.replicas ?? 0;
     const statuses: MetricStatus[] = [];
@@ -180,9 +180,9 @@ export function startController(context: ControllerContext): void {
     let most: { replicas: number; metric: string } | undefined;
     for (const metric of metrics) {
       try {
-        const found = await measure(autoscaler, metric, scale);
-        statuses.push(found.status);
-        if (!most || found.replicas > most.replicas) most = found;
+        const result = await measure(autoscaler, metric, scale);
+        statuses.push(result.status);
+        if (!most || result.replicas > most.replicas) most = result;
       } catch (error) {
         if (!(error instanceof MetricError)) throw error;
         events.event(autoscaler, 'Warning', error.reason, error.message);
@@ -207,12 +207,12 @@ export function startController(context: ControllerContext): void {
 
   async function measure(
     { metadata }: HorizontalPodAutoscaler,
-    { type, resource, containerResource, pods: own, object, external }: MetricSpec,
+    { type, resource, containerResource, pods: podsMetric, object, external }: MetricSpec,
     scale: Scale,
   ): Promise<{ replicas: number; metric: string; status: MetricStatus }> {
     const source = resource ?? containerResource;
     if (!source) {
-      const metric = (own ?? object ?? external)?.metric.name ?? '';
+      const metric = (podsMetric ?? object ?? external)?.metric.name ?? '';
       const api = external ? 'external' : 'custom';
       throw new MetricError(
         `FailedGet${type}Metric`,
@@ -243,12 +243,12 @@ export function startController(context: ControllerContext): void {
   async function propose(namespace: string, scale: Scale, target: ResourceTarget): Promise<Proposal> {
     const labelSelector = scale.status?.selector ?? '';
     const selector = parseLabelSelector(labelSelector);
-    const covered = [...pods.values()].filter(
+    const selectedPods = [...pods.values()].filter(
       ({ metadata }) => metadata.namespace === namespace && selector.matches(metadata.labels),
     );
     try {
-      const usage = await usageOf(namespace, labelSelector, target);
-      return proposeReplicas(scale.spec?.replicas ?? 0, covered, usage, target, sim.now);
+      const usage = await fetchUsage(namespace, labelSelector, target);
+      return proposeReplicas(scale.spec?.replicas ?? 0, selectedPods, usage, target, sim.now);
     } catch (error) {
       const reason =
         target.container === undefined ? 'FailedGetResourceMetric' : 'FailedGetContainerResourceMetric';
@@ -258,7 +258,7 @@ export function startController(context: ControllerContext): void {
     }
   }
 
-  async function usageOf(
+  async function fetchUsage(
     namespace: string,
     labelSelector: string,
     target: ResourceTarget,
@@ -312,8 +312,8 @@ class Conditions {
     this.#time = time;
   }
 
-  set(type: string, is: boolean, reason: string, message = messages[reason] ?? ''): void {
-    const status = is ? 'True' : 'False';
+  set(type: string, isTrue: boolean, reason: string, message = messages[reason] ?? ''): void {
+    const status = isTrue ? 'True' : 'False';
     const before = this.all.find((other) => other.type === type);
     const lastTransitionTime = (before?.status === status && before.lastTransitionTime) || this.#time;
     const next = { type, status, lastTransitionTime, reason, message };

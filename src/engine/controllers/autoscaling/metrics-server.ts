@@ -1,7 +1,7 @@
 /**
- * Asks each kubelet every 15 seconds what its containers use, and serves that as metrics.k8s.io. The autoscaler and
- * `kubectl top` read it. On a real cluster, someone has to install it; here, it's there as soon as there's an autoscaler or
- * its APIService, which the prompt creates for `top`.
+ * metrics-server scrapes each kubelet every 15 seconds, and serves the usage as metrics.k8s.io, for the
+ * autoscaler and `kubectl top`. On a real cluster, you have to install it. Here, it starts as soon as a
+ * HorizontalPodAutoscaler or the metrics APIService is created.
  * Source: kubernetes-sigs/metrics-server.
  */
 
@@ -40,7 +40,7 @@ const apiService: APIService = {
   },
 };
 
-/** In cores and bytes. */
+/** CPU usage in cores, and memory usage in bytes. */
 interface Usage {
   readonly cpu: number;
   readonly memory: number;
@@ -50,7 +50,7 @@ interface Sample {
   readonly at: Micros;
   readonly cpuSeconds: number;
   readonly memory: number;
-  /** The fraction of its usage that fits into its node. */
+  /** The factors (at most 1) that scale this usage down so that all containers fit on the node. */
   shares?: Usage;
 }
 
@@ -68,13 +68,13 @@ export async function startController({ sim, client, watch, queue }: ControllerC
       { resource: 'nodes', kind: 'NodeMetrics', namespaced: false, verbs: ['get', 'list'] },
       { resource: 'pods', kind: 'PodMetrics', namespaced: true, verbs: ['get', 'list'] },
     ],
-    answer: async (request) => answer(request),
+    answer: async (request) => handleRequest(request),
   });
   const install = queue({
     workers: 1,
     async sync() {
       const stored = await ifFound(client.get<APIService>(`${SERVICES}/${NAME}`));
-      const found = stored ?? (await client.create<APIService>(SERVICES, apiService));
+      const service = stored ?? (await client.create<APIService>(SERVICES, apiService));
       const condition = {
         type: 'Available',
         status: 'True',
@@ -82,7 +82,7 @@ export async function startController({ sim, client, watch, queue }: ControllerC
         reason: 'Passed',
         message: 'all checks passed',
       };
-      await updateStatus(client, found, { conditions: [condition] });
+      await updateStatus(client, service, { conditions: [condition] });
       await scrape();
     },
   });
@@ -97,26 +97,29 @@ export async function startController({ sim, client, watch, queue }: ControllerC
       const kubelet = kubeletServers(sim).get(component);
       if (!kubelet || sim.outages.has(component)) continue;
       const { body } = await kubelet({ path: '/metrics/resource', query: {}, command: [], stdin: '' });
-      const own = samplesOf(String(body), sim.now);
-      for (const [container, sample] of own) {
+      const nodeSamples = parseSamples(String(body), sim.now);
+      for (const [container, sample] of nodeSamples) {
         seen.add(container);
         samples.set(container, [samples.get(container)?.[1], sample]);
       }
-      fitInto(node, own);
+      scaleToCapacity(node, nodeSamples);
     }
     for (const container of samples.keys()) if (!seen.has(container)) samples.delete(container);
   }
 
-  /** Programs here don't compete for a node's CPU and memory, so together they can use more than it has. */
-  function fitInto({ status }: Node, own: ReadonlyMap<string, Sample>): void {
-    const usages = [...own.keys()].flatMap((container) => usageOf(container) ?? []);
+  /**
+   * Scales a node's samples down to its capacity. Simulated programs don't compete for CPU and memory, so
+   * their total can exceed it.
+   */
+  function scaleToCapacity({ status }: Node, nodeSamples: ReadonlyMap<string, Sample>): void {
+    const usages = [...nodeSamples.keys()].flatMap((container) => usageOf(container) ?? []);
     const share = (resource: keyof Usage): number => {
       const room = quantityMillis(status.allocatable?.[resource] ?? 0) / 1_000 - systemUsage[resource];
       const wanted = usages.reduce((sum, usage) => sum + usage[resource], 0);
       return room > 0 && wanted > room ? room / wanted : 1;
     };
     const shares = { cpu: share('cpu'), memory: share('memory') };
-    for (const sample of own.values()) sample.shares = shares;
+    for (const sample of nodeSamples.values()) sample.shares = shares;
     if (shares.cpu < 1)
       notesOf(sim).add(
         notSimulated(
@@ -138,7 +141,7 @@ export async function startController({ sim, client, watch, queue }: ControllerC
     };
   }
 
-  function answer({ path, query = {} }: ApiRequest): unknown {
+  function handleRequest({ path, query = {} }: ApiRequest): unknown {
     const [, , , , ...rest] = path.split('/');
     const namespace = rest[0] === 'namespaces' ? rest[1] : undefined;
     const [plural, name] = namespace === undefined ? rest : rest.slice(2);
@@ -158,7 +161,7 @@ export async function startController({ sim, client, watch, queue }: ControllerC
     return { kind, apiVersion, ...items[0] };
   }
 
-  function described({ metadata }: KubeObject): object {
+  function commonFields({ metadata }: KubeObject): object {
     const { name, namespace, labels } = metadata;
     const time = rfc3339(scrapedAt);
     return {
@@ -175,21 +178,21 @@ export async function startController({ sim, client, watch, queue }: ControllerC
     }));
     if (containers.some(({ usage }) => !usage)) return undefined;
     return {
-      ...described(pod),
+      ...commonFields(pod),
       containers: containers.map(({ name, usage }) => ({ name, usage: asQuantities(usage) })),
     };
   }
 
   function nodeMetrics(node: Node): object {
-    const own = [...pods.values()].filter(({ spec }) => spec.nodeName === node.metadata.name);
-    const usages = own.flatMap((pod) =>
+    const nodePods = [...pods.values()].filter(({ spec }) => spec.nodeName === node.metadata.name);
+    const usages = nodePods.flatMap((pod) =>
       pod.spec.containers.flatMap(({ name }) => usageOf(`${objectKey(pod)}/${name}`) ?? []),
     );
     const total = [systemUsage, ...usages].reduce((sum, { cpu, memory }) => ({
       cpu: sum.cpu + cpu,
       memory: sum.memory + memory,
     }));
-    return { ...described(node), usage: asQuantities(total) };
+    return { ...commonFields(node), usage: asQuantities(total) };
   }
 }
 
@@ -198,14 +201,14 @@ const asQuantities = ({ cpu, memory }: Usage = { cpu: 0, memory: 0 }): object =>
   memory: `${Math.ceil(memory / 1_024)}Ki`,
 });
 
-/** Reads the lines of /metrics/resource. */
-function samplesOf(text: string, at: Micros): Map<string, Sample> {
-  const found = new Map<string, Sample>();
+/** Parses a kubelet's /metrics/resource response into samples, keyed by `namespace/pod/container`. */
+function parseSamples(text: string, at: Micros): Map<string, Sample> {
+  const samples = new Map<string, Sample>();
   const line = /^container_(cpu|memory)\w+{container="(.*?)",namespace="(.*?)",pod="(.*?)"} (\S+)$/gm;
   for (const [, what, container, namespace, pod, value] of text.matchAll(line)) {
     const key = `${namespace}/${pod}/${container}`;
-    const sample = found.get(key) ?? { at, cpuSeconds: 0, memory: 0 };
-    found.set(key, { ...sample, [what === 'cpu' ? 'cpuSeconds' : 'memory']: Number(value) });
+    const sample = samples.get(key) ?? { at, cpuSeconds: 0, memory: 0 };
+    samples.set(key, { ...sample, [what === 'cpu' ? 'cpuSeconds' : 'memory']: Number(value) });
   }
-  return found;
+  return samples;
 }

@@ -19,21 +19,22 @@ const WINDOW = seconds(15);
 
 export interface ResourceTarget {
   readonly resource: string;
-  /** Only this container counts. */
+  /** The container to measure. Defaults to all of the Pod's containers. */
   readonly container?: string;
-  /** Percent of what the Pods request, or an amount for each Pod in thousandths. */
+  /** The target usage, as a percentage of the Pods' requests. */
   readonly utilization?: number;
+  /** The target usage per Pod, in milli-units such as millicores. Used if `utilization` isn't set. */
   readonly average?: number;
 }
 
 export interface Proposal {
   readonly replicas: number;
   readonly utilization?: number;
-  /** In thousandths. */
+  /** The measured average usage per Pod, in milli-units such as millicores. */
   readonly average: number;
 }
 
-/** What each Pod uses, in thousandths, by its name. */
+/** Each Pod's usage in milli-units such as millicores, by Pod name. */
 export type PodUsage = ReadonlyMap<string, number>;
 
 /** Proposes a replica count. Throws an Error with the reason if it can't be calculated. */
@@ -49,22 +50,24 @@ export function proposeReplicas(
   const requests = target.utilization === undefined ? undefined : requestsOf(pods, target);
   const usage = new Map([...measured].filter(([name]) => !ignored.includes(name)));
   if (usage.size === 0) throw new Error('did not receive metrics for any ready pods');
-  const { ratio, ...measuredNow } = compare(usage, requests, target);
-  const stay = { ...measuredNow, replicas: current };
+  const { ratio, ...measuredNow } = computeUsageRatio(usage, requests, target);
+  const unchanged = { ...measuredNow, replicas: current };
   const countsIgnored = ignored.length > 0 && ratio > 1;
   if (!countsIgnored && missing.length === 0)
-    return isClose(ratio) ? stay : { ...measuredNow, replicas: Math.ceil(ratio * ready) };
-  const full = (name: string): number => requests?.get(name) ?? target.average ?? 0;
-  if (ratio !== 1) for (const name of missing) usage.set(name, ratio < 1 ? full(name) : 0);
+    return isWithinTolerance(ratio) ? unchanged : { ...measuredNow, replicas: Math.ceil(ratio * ready) };
+  const fullUsageOf = (name: string): number => requests?.get(name) ?? target.average ?? 0;
+  if (ratio !== 1) for (const name of missing) usage.set(name, ratio < 1 ? fullUsageOf(name) : 0);
   if (countsIgnored) for (const name of ignored) usage.set(name, 0);
-  const { ratio: careful } = compare(usage, requests, target);
-  const replicas = Math.ceil(careful * usage.size);
-  const turns = (ratio < 1 && careful > 1) || (ratio > 1 && careful < 1);
-  const contradicts = (careful < 1 && replicas > current) || (careful > 1 && replicas < current);
-  return isClose(careful) || turns || contradicts ? stay : { ...measuredNow, replicas };
+  const { ratio: adjustedRatio } = computeUsageRatio(usage, requests, target);
+  const replicas = Math.ceil(adjustedRatio * usage.size);
+  const changesDirection = (ratio < 1 && adjustedRatio > 1) || (ratio > 1 && adjustedRatio < 1);
+  const contradicts = (adjustedRatio < 1 && replicas > current) || (adjustedRatio > 1 && replicas < current);
+  return isWithinTolerance(adjustedRatio) || changesDirection || contradicts
+    ? unchanged
+    : { ...measuredNow, replicas };
 }
 
-const isClose = (ratio: number): boolean => Math.abs(1 - ratio) <= TOLERANCE;
+const isWithinTolerance = (ratio: number): boolean => Math.abs(1 - ratio) <= TOLERANCE;
 
 function groupPods(pods: readonly Pod[], measured: PodUsage, { resource }: ResourceTarget, now: Micros) {
   const groups = { ready: 0, ignored: [] as string[], missing: [] as string[] };
@@ -103,7 +106,7 @@ function requestsOf(pods: readonly Pod[], { resource, container }: ResourceTarge
   );
 }
 
-function compare(
+function computeUsageRatio(
   usage: PodUsage,
   requests: PodUsage | undefined,
   { utilization, average = 1 }: ResourceTarget,

@@ -61,10 +61,10 @@ export class ScalingLimits {
     now: Micros,
   ): Omit<Limited, 'stabilized'> {
     const upMax = behavior
-      ? Math.max(current, furthest(current, this.#ups, behavior.scaleUp, 1, now))
+      ? Math.max(current, computePolicyLimit(current, this.#ups, behavior.scaleUp, 1, now))
       : Math.max(2 * current, 4);
     const downMin = behavior
-      ? Math.min(current, furthest(current, this.#downs, behavior.scaleDown, -1, now))
+      ? Math.min(current, computePolicyLimit(current, this.#downs, behavior.scaleDown, -1, now))
       : 0;
     const max = Math.min(maxReplicas, upMax);
     const min = Math.max(minReplicas, downMin);
@@ -77,7 +77,7 @@ export class ScalingLimits {
 }
 
 /** The most extreme replica count that the policies allow in one direction, given the changes in their periods. */
-function furthest(
+function computePolicyLimit(
   current: number,
   changes: readonly Change[],
   { policies = [], selectPolicy }: HPAScalingRules = {},

@@ -1,6 +1,6 @@
 /**
- * Makes certificates as the cluster's authority does (X.509, RFC 5280). This controller doesn't have the authority's key, so the
- * signature has the right length and is random. Source: pkg/controller/certificates/authority, 1.36.4.
+ * Issues X.509 certificates (RFC 5280) as the cluster's CA does. This code doesn't have the CA's key, so the
+ * signature is random bytes of the right length. Source: pkg/controller/certificates/authority, 1.36.4.
  */
 import { base64OfBytes } from '../../api/encoding/base64.ts';
 import {
@@ -33,7 +33,14 @@ const NULL = 0x05;
 const [VERSION, EXTENSIONS, KEY_IDENTIFIER] = [0xa0, 0xa3, 0x80];
 
 const SHA256_WITH_RSA = '1.2.840.113549.1.1.11';
-/** The order in which Go writes a name. */
+const OID_KEY_USAGE = '2.5.29.15';
+const OID_EXTENDED_KEY_USAGE = '2.5.29.37';
+const OID_BASIC_CONSTRAINTS = '2.5.29.19';
+const OID_AUTHORITY_KEY_ID = '2.5.29.35';
+/**
+ * The OIDs of a subject's attributes, in the order that they're written: C, O, OU, L, ST, street, postal
+ * code, CN and serial number.
+ */
 const subjectOrder = [
   ...['2.5.4.6', attributes.organization, '2.5.4.11', '2.5.4.7', '2.5.4.8', '2.5.4.9', '2.5.4.17'],
   ...[attributes.commonName, '2.5.4.5'],
@@ -106,12 +113,12 @@ function extensions({ alternativeNames }: CertificateRequest, usages: readonly s
   const extended = usages.flatMap((usage) => purposes[usage] ?? []).sort();
   const authority = AUTHORITY_KEY_ID.match(/../g)?.map((byte) => Number.parseInt(byte, 16)) ?? [];
   return [
-    ...(bits.length > 0 ? [extension('2.5.29.15', der(tags.bitString, [7 - last, set]), true)] : []),
+    ...(bits.length > 0 ? [extension(OID_KEY_USAGE, der(tags.bitString, [7 - last, set]), true)] : []),
     ...(extended.length > 0
-      ? [extension('2.5.29.37', der(tags.sequence, ...extended.map(objectIdentifier)))]
+      ? [extension(OID_EXTENDED_KEY_USAGE, der(tags.sequence, ...extended.map(objectIdentifier)))]
       : []),
-    extension('2.5.29.19', der(tags.sequence), true),
-    extension('2.5.29.35', der(tags.sequence, der(KEY_IDENTIFIER, authority))),
+    extension(OID_BASIC_CONSTRAINTS, der(tags.sequence), true),
+    extension(OID_AUTHORITY_KEY_ID, der(tags.sequence, der(KEY_IDENTIFIER, authority))),
     ...(alternativeNames.length > 0
       ? [extension(SUBJECT_ALT_NAME, der(tags.sequence, ...alternativeNames))]
       : []),

@@ -1,5 +1,5 @@
 /**
- * Approves the requests of kubelets for client certificates, if the user who made them may have such a certificate.
+ * Approves kubelets' requests for client certificates, if a SubjectAccessReview allows the requester.
  * Source: pkg/controller/certificates/approver, 1.36.4.
  */
 
@@ -26,9 +26,12 @@ export function startController({ client, watch, queue }: ControllerContext): vo
     if (status.certificate || conditions.some(({ type }) => type === 'Approved' || type === 'Denied')) return;
     const request = parseRequest(spec.request);
     if (kubeletError(request, spec.usages ?? [], 'client auth')) return;
-    const isOwn = request.subject.get(attributes.commonName)?.at(-1) === spec.username;
-    const ways = [...(isOwn ? [['selfnodeclient', 'self kubelet']] : []), ['nodeclient', 'kubelet']];
-    for (const [subresource = '', whose] of ways) {
+    const isForRequester = request.subject.get(attributes.commonName)?.at(-1) === spec.username;
+    const recognizers = [
+      ...(isForRequester ? [['selfnodeclient', 'self kubelet']] : []),
+      ['nodeclient', 'kubelet'],
+    ];
+    for (const [subresource = '', whose] of recognizers) {
       if (!(await isAllowed(spec, subresource))) continue;
       const approved = {
         type: 'Approved',

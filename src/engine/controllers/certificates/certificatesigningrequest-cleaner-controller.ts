@@ -1,6 +1,6 @@
 /**
- * Deletes old CertificateSigningRequests: once an hour, those that were decided more than an hour ago, and those that
- * have waited for a decision for a day. Source: pkg/controller/certificates/cleaner, 1.36.4.
+ * Deletes old CertificateSigningRequests once an hour. A request is old an hour after it's issued or denied,
+ * or after it has been pending for a day. Source: pkg/controller/certificates/cleaner, 1.36.4.
  */
 
 import type { CertificateSigningRequest } from '../../api/generated/certificates-v1.ts';

@@ -36,7 +36,7 @@ function clientError(usages: readonly string[]): string | undefined {
     : 'missing required usage for client certificate: client auth';
 }
 
-/** Gives a certificate a real signature, which real clients need. Both are PEM. It never rejects. */
+/** Replaces a PEM certificate's fake signature with a real one, which real clients need. Must not reject. */
 export type OutsideSigner = (certificate: string) => Promise<string>;
 
 export function startController({ sim, client, watch, queue }: ControllerContext): void {
@@ -70,5 +70,5 @@ export function startController({ sim, client, watch, queue }: ControllerContext
   }
 }
 
-/** Only `one-pod serve` sets `sign`. */
+/** Holds the function that adds real signatures to certificates. Only `one-pod serve` sets it. */
 export const outsideSigner: PerSimulation<{ sign?: OutsideSigner | undefined }> = perSimulation(() => ({}));

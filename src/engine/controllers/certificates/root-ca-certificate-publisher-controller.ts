@@ -16,18 +16,18 @@ export function startController({ client, watch, queue }: ControllerContext): vo
       if (namespaces.get(namespace)?.status?.phase !== 'Active') return;
       const wanted = rootCaConfigMap(namespace);
       const path = `/api/v1/namespaces/${namespace}/configmaps`;
-      const found = configMaps.get(`${namespace}/${wanted.metadata.name}`);
-      if (!found) await client.create(path, wanted);
-      else if (!deepEqual(found.data, wanted.data))
-        await client.update(`${path}/${wanted.metadata.name}`, { ...found, data: wanted.data });
+      const existing = configMaps.get(`${namespace}/${wanted.metadata.name}`);
+      if (!existing) await client.create(path, wanted);
+      else if (!deepEqual(existing.data, wanted.data))
+        await client.update(`${path}/${wanted.metadata.name}`, { ...existing, data: wanted.data });
     },
   });
-  const changed = ({ metadata }: ConfigMap): void => {
+  const onConfigMapChange = ({ metadata }: ConfigMap): void => {
     if (metadata.name === 'kube-root-ca.crt') work.add(metadata.namespace ?? '');
   };
   const namespaces = watch<Namespace>('/api/v1/namespaces', onAddOrUpdate(work.enqueue));
   const configMaps = watch<ConfigMap>('/api/v1/configmaps', {
-    updated: (_, after) => changed(after),
-    deleted: changed,
+    updated: (_, after) => onConfigMapChange(after),
+    deleted: onConfigMapChange,
   });
 }

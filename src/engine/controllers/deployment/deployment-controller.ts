@@ -1,11 +1,11 @@
 /**
- * Brings the Pods of a Deployment from one template to the next. It never touches a Pod: it creates a ReplicaSet for each
- * template and changes how many Pods each of them should have.
+ * Rolls out changes to a Deployment's Pod template. The controller never touches a Pod. It creates one
+ * ReplicaSet for each template, and scales those ReplicaSets.
  *
- * Each change of the Deployment, or of one of its ReplicaSets, leads to a sync, which does the next small step: find or
- * create the ReplicaSet of the current template (deployment-replica-sets.ts), take one step of the strategy
- * (deployment-strategies.ts), or, if the Deployment has been scaled, share out the difference (deployment-scale.ts). At the
- * end, it writes the status (deployment-status.ts).
+ * Any change to the Deployment or its ReplicaSets triggers a sync, which makes one small step. It finds or
+ * creates the current template's ReplicaSet (deployment-replica-sets.ts). Then it either advances the rollout
+ * (deployment-strategies.ts) or applies a new replica count (deployment-scale.ts). Finally, it writes the
+ * status (deployment-status.ts).
  *
  * Source: pkg/controller/deployment, 1.36.4.
  */
@@ -46,7 +46,10 @@ export function startController(context: ControllerContext): void {
   });
   const podsOf = (set: ReplicaSet): Pod[] => [...pods.values()].filter((pod) => isControlledBy(pod, set));
   const pods = watch<Pod>('/api/v1/pods', {
-    /** With the strategy Recreate, new Pods wait until the last old one is gone. */
+    /**
+     * Syncs a Deployment with the Recreate strategy once its last Pod is gone, so that the new Pods can
+     * start.
+     */
     deleted(pod) {
       const set = ownerOf(pod, 'ReplicaSet', sets);
       const owner = set && ownerOf(set, 'Deployment', deployments);

@@ -1,6 +1,6 @@
 /**
- * The ReplicaSets of a Deployment: one for each template that it has had, numbered in the annotation for revisions.
- * `kubectl rollout undo` puts an old template back, so the ReplicaSet that has it becomes the new one again.
+ * Manages a Deployment's ReplicaSets. There's one for each template that it has had, each with a revision
+ * number. `kubectl rollout undo` restores an old template, which makes that ReplicaSet the current one again.
  * Source: pkg/controller/deployment/sync.go and util/deployment_util.go, 1.36.4.
  */
 
@@ -21,7 +21,7 @@ const REVISION_HISTORY = 'deployment.kubernetes.io/revision-history';
 const DESIRED_REPLICAS = 'deployment.kubernetes.io/desired-replicas';
 export const MAX_REPLICAS = 'deployment.kubernetes.io/max-replicas';
 /** Annotations of the Deployment that its ReplicaSets don't get. */
-const OWN_ANNOTATIONS = [
+const ANNOTATIONS_TO_SKIP = [
   'kubectl.kubernetes.io/last-applied-configuration',
   REVISION,
   REVISION_HISTORY,
@@ -34,9 +34,9 @@ const NAME_CHARACTERS_MAX = 253;
 const INT32_MAX = 2_147_483_647;
 
 export interface DeploymentSets {
-  /** The one with the Deployment's template, if it exists. */
+  /** The ReplicaSet with the Deployment's current template, if it exists. */
   readonly current: ReplicaSet | undefined;
-  /** The others, the oldest first. */
+  /** The ReplicaSets of earlier templates, oldest first. */
   readonly old: readonly ReplicaSet[];
 }
 
@@ -65,12 +65,12 @@ const revisionOf = ({ metadata }: ReplicaSet): number => Number(metadata.annotat
 export async function setsOf(sync: DeploymentSync): Promise<DeploymentSets> {
   const sets = [...sync.sets].sort(byAge);
   const { template } = sync.deployment.spec ?? {};
-  const found = sets.find(({ spec }) => isSameTemplate(spec?.template, template));
-  const old = sets.filter((set) => set !== found);
-  return { current: found && (await renewed(sync, found, old)), old };
+  const match = sets.find(({ spec }) => isSameTemplate(spec?.template, template));
+  const old = sets.filter((set) => set !== match);
+  return { current: match && (await syncRevision(sync, match, old)), old };
 }
 
-/** Like `setsOf`, but creates the ReplicaSet for the current template if it's missing. */
+/** Like `syncReplicaSets`, but creates the ReplicaSet for the current template if it's missing. */
 export async function setsWithCurrent(sync: DeploymentSync): Promise<RolloutSets> {
   const { current, old } = await setsOf(sync);
   return { current: current ?? (await createSet(sync, old)), old };
@@ -89,7 +89,7 @@ function withoutHash({ metadata = {}, spec }: PodTemplateSpec = {}): unknown {
 const nextRevision = (old: readonly ReplicaSet[]): number => Math.max(0, ...old.map(revisionOf)) + 1;
 
 /** Gives an existing ReplicaSet the newest revision, and then records that revision in the Deployment. */
-async function renewed(sync: DeploymentSync, set: ReplicaSet, old: ReplicaSet[]): Promise<ReplicaSet> {
+async function syncRevision(sync: DeploymentSync, set: ReplicaSet, old: ReplicaSet[]): Promise<ReplicaSet> {
   const { deployment } = sync;
   const { minReadySeconds = 0 } = deployment.spec ?? {};
   const annotations = annotationsFor(deployment, set.metadata.annotations, nextRevision(old));
@@ -124,7 +124,7 @@ function annotationsFor(
 ): Record<string, string> {
   const annotations = { ...before };
   for (const [key, value] of Object.entries(metadata.annotations ?? {}))
-    if (!OWN_ANNOTATIONS.includes(key)) annotations[key] = value;
+    if (!ANNOTATIONS_TO_SKIP.includes(key)) annotations[key] = value;
   const former = before[REVISION];
   if (Number(former ?? 0) >= revision) return annotations;
   annotations[REVISION] = String(revision);
@@ -170,14 +170,14 @@ async function createSet(sync: DeploymentSync, old: readonly ReplicaSet[]): Prom
   let created: ReplicaSet;
   try {
     created = await context.client.create<ReplicaSet>(path, draft);
-    if (replicas > 0) noteScaling(sync, created, 0, replicas);
+    if (replicas > 0) recordScalingEvent(sync, created, 0, replicas);
     if (hasProgressDeadline(deployment)) {
       const message = `Created new replica set "${created.metadata.name}"`;
       sync.setCondition({ type: 'Progressing', status: 'True', reason: 'NewReplicaSetCreated', message });
     }
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
-    created = await existing(sync, draft, error);
+    created = await handleCreateError(sync, draft, error);
   }
   setRevision(deployment, revision);
   await sync.updateStatus();
@@ -185,12 +185,16 @@ async function createSet(sync: DeploymentSync, old: readonly ReplicaSet[]): Prom
 }
 
 /** Handles a failed create. Returns the ReplicaSet if it exists and the cache was stale, or else rethrows the error. */
-async function existing(sync: DeploymentSync, draft: ReplicaSet, error: StatusError): Promise<ReplicaSet> {
+async function handleCreateError(
+  sync: DeploymentSync,
+  draft: ReplicaSet,
+  error: StatusError,
+): Promise<ReplicaSet> {
   const { context, deployment } = sync;
   if (error.status.reason === 'AlreadyExists') {
-    const found = await context.client.get<ReplicaSet>(pathOf(draft));
-    const isSame = isSameTemplate(found.spec?.template, deployment.spec?.template);
-    if (isControlledBy(found, deployment) && isSame) return found;
+    const match = await context.client.get<ReplicaSet>(pathOf(draft));
+    const isSame = isSameTemplate(match.spec?.template, deployment.spec?.template);
+    if (isControlledBy(match, deployment) && isSame) return match;
     // Two templates have the same hash. A higher collision count gives the next attempt a different hash.
     const status = (deployment.status ??= {});
     status.collisionCount = (status.collisionCount ?? 0) + 1;
@@ -207,7 +211,7 @@ async function existing(sync: DeploymentSync, draft: ReplicaSet, error: StatusEr
   throw error;
 }
 
-/** How many Pods the current ReplicaSet may have now, if it has `size`. */
+/** Returns how many replicas the current ReplicaSet can grow to from `size`, without exceeding maxSurge. */
 export function newReplicas(sync: DeploymentSync, size: number, all: readonly ReplicaSet[]): number {
   const { deployment, replicas } = sync;
   if (deployment.spec?.strategy?.type === 'Recreate') return replicas;
@@ -215,7 +219,7 @@ export function newReplicas(sync: DeploymentSync, size: number, all: readonly Re
   return room <= 0 ? size : size + Math.min(room, replicas - size);
 }
 
-/** Changes how many Pods a ReplicaSet should have, and notes the Deployment's size in it. */
+/** Sets a ReplicaSet's replica count, and records the Deployment's size in its annotations. */
 export async function resize(sync: DeploymentSync, set: ReplicaSet, replicas: number): Promise<ReplicaSet> {
   const before = replicasOf(set);
   const annotations = { ...set.metadata.annotations, ...sizeAnnotations(sync) };
@@ -225,11 +229,11 @@ export async function resize(sync: DeploymentSync, set: ReplicaSet, replicas: nu
     metadata: { ...set.metadata, annotations },
     spec: { ...set.spec, replicas },
   });
-  if (before !== replicas) noteScaling(sync, set, before, replicas);
+  if (before !== replicas) recordScalingEvent(sync, set, before, replicas);
   return resized;
 }
 
-function noteScaling(sync: DeploymentSync, { metadata }: ReplicaSet, from: number, to: number): void {
+function recordScalingEvent(sync: DeploymentSync, { metadata }: ReplicaSet, from: number, to: number): void {
   const direction = from < to ? 'up' : 'down';
   const message = `Scaled ${direction} replica set ${metadata.name} from ${from} to ${to}`;
   sync.context.events.event(sync.deployment, 'Normal', 'ScalingReplicaSet', message);
@@ -250,7 +254,7 @@ export const isSaturated = ({ replicas }: DeploymentSync, set: ReplicaSet | unde
   Number(set.metadata.annotations?.[DESIRED_REPLICAS]) === replicas &&
   (set.status?.availableReplicas ?? 0) === replicas;
 
-/** Deletes the oldest ReplicaSets without Pods when there are more than the Deployment wants to remember. */
+/** Deletes the oldest ReplicaSets beyond `revisionHistoryLimit`, unless they still have Pods. */
 export async function cleanUp(sync: DeploymentSync, old: readonly ReplicaSet[]): Promise<void> {
   const { context, deployment } = sync;
   const limit = deployment.spec?.revisionHistoryLimit ?? INT32_MAX;

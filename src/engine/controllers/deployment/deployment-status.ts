@@ -17,12 +17,12 @@ import { allSets, type DeploymentSets, replicasOf, sumOf } from './deployment-re
 import type { DeploymentSync } from './deployment-sync.ts';
 import { unavailableOf } from './rolling-limits.ts';
 
-/** Writes the numbers, and whether enough Pods are available. */
+/** Writes the replica counts and the Available condition to the Deployment's status. */
 export async function writeStatus(sync: DeploymentSync, sets: DeploymentSets): Promise<void> {
-  await write(sync, statusOf(sync, sets));
+  await writeIfChanged(sync, calculateStatus(sync, sets));
 }
 
-async function write(sync: DeploymentSync, status: DeploymentStatus): Promise<boolean> {
+async function writeIfChanged(sync: DeploymentSync, status: DeploymentStatus): Promise<boolean> {
   if (deepEqual(sync.deployment.status ?? {}, status)) return false;
   sync.deployment.status = status;
   await sync.updateStatus();
@@ -33,7 +33,7 @@ async function write(sync: DeploymentSync, status: DeploymentStatus): Promise<bo
 export async function writeRolloutStatus(sync: DeploymentSync, sets: DeploymentSets): Promise<void> {
   const { context, deployment } = sync;
   const { now } = context.sim;
-  const status = statusOf(sync, sets);
+  const status = calculateStatus(sync, sets);
   let { conditions = [] } = status;
   const before = deploymentCondition(deployment.status, 'Progressing');
   const wasComplete =
@@ -46,7 +46,7 @@ export async function writeRolloutStatus(sync: DeploymentSync, sets: DeploymentS
       : `Deployment "${deployment.metadata.name}"`;
     const condition = { type: 'Progressing', ...progress, message: `${name} ${progress.message}` };
     if (progress.reason === 'ReplicaSetUpdated') {
-      // Each step renews the time of the last update, even if nothing else changes.
+      // Remove the old condition first, so that `lastUpdateTime` is refreshed even if nothing else changes.
       conditions = withoutCondition(conditions, 'Progressing');
       const since = before?.status === 'True' ? before.lastTransitionTime : rfc3339(now);
       conditions = setCondition(conditions, { ...condition, lastTransitionTime: since }, now);
@@ -56,12 +56,12 @@ export async function writeRolloutStatus(sync: DeploymentSync, sets: DeploymentS
   conditions = failure
     ? setCondition(conditions, { ...failure, lastUpdateTime: failure.lastTransitionTime }, now)
     : withoutCondition(conditions, 'ReplicaFailure');
-  const changed = await write(sync, { ...status, conditions });
-  if (!changed) lookAgain(sync, status, now);
+  const changed = await writeIfChanged(sync, { ...status, conditions });
+  if (!changed) requeueAtDeadline(sync, status, now);
 }
 
 /** Schedules a sync for the progress deadline, in case nothing else triggers one. */
-function lookAgain(sync: DeploymentSync, status: DeploymentStatus, now: Micros): void {
+function requeueAtDeadline(sync: DeploymentSync, status: DeploymentStatus, now: Micros): void {
   const { deployment, queue } = sync;
   const progressing = deploymentCondition(deployment.status, 'Progressing');
   if (!hasProgressDeadline(deployment) || !progressing || isComplete(deployment, status)) return;
@@ -73,7 +73,10 @@ function lookAgain(sync: DeploymentSync, status: DeploymentStatus, now: Micros):
 const deadlineOf = ({ spec }: Deployment, lastUpdateTime: string | undefined): Micros =>
   micros(timeOf(lastUpdateTime) + seconds(spec?.progressDeadlineSeconds ?? 0));
 
-function statusOf({ context, deployment, replicas }: DeploymentSync, sets: DeploymentSets): DeploymentStatus {
+function calculateStatus(
+  { context, deployment, replicas }: DeploymentSync,
+  sets: DeploymentSets,
+): DeploymentStatus {
   const all = allSets(sets);
   const sum = (count: (set: ReplicaSet) => number | undefined): number => sumOf(all, count);
   const available = sum(({ status }) => status?.availableReplicas);

@@ -1,5 +1,6 @@
 /**
- * The next step from the old ReplicaSets to the new one. Source: pkg/controller/deployment/rolling.go and recreate.go, 1.36.4.
+ * The RollingUpdate and Recreate strategies, which replace old ReplicaSets with the new one, a step per sync.
+ * Source: pkg/controller/deployment/rolling.go and recreate.go, 1.36.4.
  */
 
 import type { Pod } from '../../api/generated/core-v1.ts';
@@ -70,14 +71,14 @@ async function shrink(
 
 /** One step of Recreate: new Pods only start once the last old Pod is gone. */
 export async function recreate(sync: DeploymentSync, podsOf: (set: ReplicaSet) => Pod[]): Promise<void> {
-  const found = await setsOf(sync);
-  const shrinking = active(found.old);
+  const existing = await setsOf(sync);
+  const shrinking = active(existing.old);
   for (const set of shrinking) await resize(sync, set, 0);
   const oldAreGone =
     shrinking.length === 0 &&
-    found.old.every((set) => (set.status?.replicas ?? 0) === 0 && podsOf(set).every(isTerminal));
-  if (!oldAreGone) return writeRolloutStatus(sync, found);
-  const sets = found.current ? { ...found, current: found.current } : await setsWithCurrent(sync);
+    existing.old.every((set) => (set.status?.replicas ?? 0) === 0 && podsOf(set).every(isTerminal));
+  if (!oldAreGone) return writeRolloutStatus(sync, existing);
+  const sets = existing.current ? { ...existing, current: existing.current } : await setsWithCurrent(sync);
   if (replicasOf(sets.current) !== sync.replicas) await resize(sync, sets.current, sync.replicas);
   if (isComplete(sync.deployment, sync.deployment.status)) await cleanUp(sync, sets.old);
   await writeRolloutStatus(sync, sets);

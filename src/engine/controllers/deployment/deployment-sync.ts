@@ -15,7 +15,7 @@ export class DeploymentSync {
    * and the Deployment is synced again.
    */
   readonly deployment: Deployment;
-  /** The ReplicaSets that belong to the Deployment, as they were at first. */
+  /** The Deployment's ReplicaSets, as they were at the start of this sync. */
   readonly sets: readonly ReplicaSet[];
 
   constructor(context: ControllerContext, queue: WorkQueue, deployment: Deployment, sets: ReplicaSet[]) {

@@ -9,29 +9,33 @@ import { goType } from '../../api/go-types/go-types.ts';
 import type { PodTemplateSpec } from '../../api/types/apps-v1.ts';
 import { goDump } from '../workloads/go-dump.ts';
 
-/** No vowels, so that no words come out, and no digits that look like letters. */
+/** The alphabet for hashes. It has no vowels, so that a hash can't spell a word, and no vowel-like digits. */
 const SAFE = 'bcdfghjklmnpqrstvwxz2456789';
-const OFFSET = 0x811c9dc5;
-const PRIME = 0x01000193;
+const FNV_OFFSET_BASIS = 0x811c9dc5;
+const FNV_PRIME = 0x01000193;
 
-/** It may need parts of the engine that load on demand, so call it within `complete`. */
+/**
+ * Hashes a Pod template with FNV-1a. Call it within `sim.complete`, since it may need code that loads on
+ * demand.
+ */
 export function podTemplateHash(template: PodTemplateSpec, collisionCount: number | undefined): string {
-  let hash = OFFSET;
+  let hash = FNV_OFFSET_BASIS;
   const write = (byte: number): void => {
-    hash = Math.imul(hash ^ byte, PRIME);
+    hash = Math.imul(hash ^ byte, FNV_PRIME);
   };
   for (const byte of utf8(goDump(goType('core.PodTemplateSpec'), template))) write(byte);
+  // Like Kubernetes, append the count as a little-endian uint32, padded to 8 bytes.
   if (collisionCount !== undefined)
     for (let index = 0; index < 8; index++) write(index < 4 ? (collisionCount >>> (8 * index)) & 0xff : 0);
-  return safeEncoded(hash);
+  return safeEncode(hash);
 }
 
-/** The hash of a ControllerRevision, which multiplies first. Source: pkg/controller/history `HashControllerRevision`. */
+/** Hashes a ControllerRevision with FNV-1. Source: pkg/controller/history `HashControllerRevision`. */
 export function revisionHash(data: string, collisionCount: number): string {
-  let hash = OFFSET;
-  for (const byte of utf8(`${data}${collisionCount}`)) hash = Math.imul(hash, PRIME) ^ byte;
-  return safeEncoded(hash);
+  let hash = FNV_OFFSET_BASIS;
+  for (const byte of utf8(`${data}${collisionCount}`)) hash = Math.imul(hash, FNV_PRIME) ^ byte;
+  return safeEncode(hash);
 }
 
-const safeEncoded = (hash: number): string =>
+const safeEncode = (hash: number): string =>
   [...String(hash >>> 0)].map((digit) => SAFE[digit.charCodeAt(0) % SAFE.length]).join('');

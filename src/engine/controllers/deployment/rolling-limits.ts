@@ -24,6 +24,6 @@ function limits({ spec = {} }: Deployment): { readonly surge: number; readonly u
 /** How many Pods may exist beyond `replicas`. */
 export const surgeOf = (deployment: Deployment): number => limits(deployment).surge;
 
-/** How many of the wanted Pods may be missing. */
+/** How many of the desired Pods may be unavailable. */
 export const unavailableOf = (deployment: Deployment): number =>
   Math.min(limits(deployment).unavailable, deployment.spec?.replicas ?? 1);

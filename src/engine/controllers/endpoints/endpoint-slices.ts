@@ -1,5 +1,5 @@
 /**
- * Which EndpointSlices a Service should have, and the fewest writes that lead there.
+ * Works out which EndpointSlices a Service needs, and plans as few writes as possible to get there.
  * Source: k8s.io/endpointslice/reconciler.go, utils.go and trafficdist, 1.36.4.
  */
 
@@ -29,7 +29,10 @@ export interface SlicePlan {
 /** Whether the slice is managed by the EndpointSlice controller. */
 export const isKeptHere = ({ metadata }: EndpointSlice): boolean => metadata.labels?.[MANAGED_BY] === NAME;
 
-/** One plan for each family of addresses. Slices of a family that the Service has lost are deleted last. */
+/**
+ * Plans the writes for each IP family. A final plan deletes the slices of families that the Service no longer
+ * has.
+ */
 export function planSlices(
   service: Service,
   pods: readonly Pod[],
@@ -64,11 +67,11 @@ function planFamily(
   }
   const created: EndpointSlice[] = [];
   const updated: EndpointSlice[] = [];
-  const isOwn = ({ metadata }: EndpointSlice): boolean =>
+  const isOwnedByService = ({ metadata }: EndpointSlice): boolean =>
     metadata.ownerReferences?.some(({ uid }) => uid === service.metadata.uid) ?? false;
-  const deleted = slices.filter((slice) => !isOwn(slice) || !wanted.has(portsKey(slice)));
+  const deleted = slices.filter((slice) => !isOwnedByService(slice) || !wanted.has(portsKey(slice)));
   for (const [key, { ports, endpoints }] of wanted) {
-    const existing = slices.filter((slice) => isOwn(slice) && portsKey(slice) === key);
+    const existing = slices.filter((slice) => isOwnedByService(slice) && portsKey(slice) === key);
     const plan = planPorts(existing, endpoints, newSlice(service, family, ports));
     created.push(...plan.created);
     updated.push(...plan.updated);
@@ -78,36 +81,39 @@ function planFamily(
   if (deleted.length === slices.length && created.length === 0) {
     const [only, ...others] = deleted;
     const isEmpty =
-      only && others.length === 0 && isOwn(only) && !only.endpoints?.length && !only.ports?.length;
+      only && others.length === 0 && isOwnedByService(only) && !only.endpoints?.length && !only.ports?.length;
     const placeholder = newSlice(service, family, []);
     if (isEmpty && deepEqual(only.metadata.labels, placeholder.metadata.labels)) deleted.pop();
     else created.push(placeholder);
   }
-  return reuse({ created, updated, deleted }, isOwn);
+  return recycleSlices({ created, updated, deleted }, isOwnedByService);
 }
 
 /** Turns pairs of a delete and a create into one update, which is cheaper. */
-function reuse(plan: SlicePlan, isOwn: (slice: EndpointSlice) => boolean): SlicePlan {
+function recycleSlices(plan: SlicePlan, isOwnedByService: (slice: EndpointSlice) => boolean): SlicePlan {
   const { created, updated, deleted } = plan;
   const left = [...created];
   const renamed: EndpointSlice[] = [];
-  const doomed = deleted.filter((slice) => {
-    const next = isOwn(slice) ? left.pop() : undefined;
+  const stillDeleted = deleted.filter((slice) => {
+    const next = isOwnedByService(slice) ? left.pop() : undefined;
     const { name } = slice.metadata;
     if (next && name) renamed.push({ ...next, metadata: { ...next.metadata, name } });
     return !next;
   });
-  return { created: left, updated: [...updated, ...renamed], deleted: doomed };
+  return { created: left, updated: [...updated, ...renamed], deleted: stillDeleted };
 }
 
-/** Keeps endpoints where they are, and adds new ones to slices that are written anyway, if there's room. */
+/**
+ * Plans the slices for one set of ports. Existing endpoints stay in their slices. New ones preferably go into
+ * slices that have to be updated anyway.
+ */
 function planPorts(slices: EndpointSlice[], endpoints: Endpoint[], empty: EndpointSlice): SlicePlan {
   const left = new Map(endpoints.map((endpoint) => [endpointKey(endpoint), endpoint]));
-  const kept = slices.map((slice) => {
+  const drafts = slices.map((slice) => {
     const next = (slice.endpoints ?? []).flatMap((endpoint) => {
-      const found = left.get(endpointKey(endpoint));
+      const desired = left.get(endpointKey(endpoint));
       left.delete(endpointKey(endpoint));
-      return found ?? [];
+      return desired ?? [];
     });
     const isChanged = !deepEqual(next, slice.endpoints ?? []);
     return { slice, next, isChanged, isGone: isChanged && next.length === 0 };
@@ -119,13 +125,13 @@ function planPorts(slices: EndpointSlice[], endpoints: Endpoint[], empty: Endpoi
       left.delete(key);
     }
   };
-  const open = kept.filter(({ isGone }) => !isGone);
+  const open = drafts.filter(({ isGone }) => !isGone);
   const byLength = [...open].sort((a, b) => b.next.length - a.next.length);
   for (const { next, isChanged } of byLength) if (isChanged) add(next);
-  const roomy = byLength.find(
+  const sliceWithRoom = byLength.find(
     ({ next, isChanged }) => !isChanged && next.length + left.size <= ENDPOINTS_MAX,
   );
-  if (roomy && left.size > 0) add(roomy.next);
+  if (sliceWithRoom && left.size > 0) add(sliceWithRoom.next);
   const created: EndpointSlice[] = [];
   while (left.size > 0) {
     const next: Endpoint[] = [];
@@ -139,10 +145,10 @@ function planPorts(slices: EndpointSlice[], endpoints: Endpoint[], empty: Endpoi
       ? []
       : [{ ...slice, metadata: { ...slice.metadata, ...(labels && { labels }) }, endpoints: next }];
   });
-  return { created, updated, deleted: kept.filter(({ isGone }) => isGone).map(({ slice }) => slice) };
+  return { created, updated, deleted: drafts.filter(({ isGone }) => isGone).map(({ slice }) => slice) };
 }
 
-/** Has the same text as the JSON of `portsOf`, if the ports are the same. */
+/** A key for a slice's ports. It must equal `JSON.stringify(portsOf(…))` for the same ports. */
 const portsKey = ({ ports }: EndpointSlice): string => JSON.stringify((ports ?? []).map(comparablePort));
 
 const comparablePort = ({ name = '', port, protocol, appProtocol }: EndpointPort) => ({

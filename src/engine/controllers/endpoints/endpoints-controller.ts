@@ -1,5 +1,6 @@
 /**
- * Keeps the Endpoints of each Service, the older form of its EndpointSlices. It only has Pods that aren't being deleted.
+ * Maintains each Service's Endpoints object, the predecessor of EndpointSlices. Terminating Pods are left
+ * out, unless the Service sets `publishNotReadyAddresses`.
  * Source: pkg/controller/endpoint/endpoints_controller.go, 1.36.4.
  */
 
@@ -81,7 +82,7 @@ export function startController(context: ControllerContext): void {
   }
 }
 
-/** Pods with the same ports share a subset. Source: pkg/api/v1/endpoints `RepackSubsets`. */
+/** Groups a Service's Pods into subsets with the same ports. Source: pkg/api/v1/endpoints `RepackSubsets`. */
 function subsetsOf(service: Service, pods: readonly Pod[]): EndpointSubset[] {
   const { ports: servicePorts = [], publishNotReadyAddresses } = service.spec ?? {};
   type Group = { ports: EndpointPort[]; ready: EndpointAddress[]; notReady: EndpointAddress[] };

@@ -1,6 +1,6 @@
 /**
- * Keeps the EndpointSlices of each Service: the addresses of its Pods and whether they're ready. kube-proxy and DNS go by
- * them. A slice has at most 100 Pods, all with the same ports.
+ * Maintains each Service's EndpointSlices, which list its Pods' addresses and readiness for kube-proxy and
+ * DNS. A slice has at most 100 Pods, all with the same ports.
  * Source: pkg/controller/endpointslice and k8s.io/endpointslice/reconciler.go, 1.36.4.
  */
 
@@ -23,7 +23,7 @@ import {
 } from './service-pods.ts';
 
 /** If another client changes a slice, the controller waits this long before it undoes the change. */
-const CHANGE_SPAN = seconds(1);
+const RESYNC_DELAY = seconds(1);
 
 export function startController(context: ControllerContext): void {
   const { client, watch, queue, events } = context;
@@ -33,13 +33,13 @@ export function startController(context: ControllerContext): void {
   const expected = new ExpectedVersions();
   const serviceOf = ({ metadata }: EndpointSlice): string =>
     `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME]}`;
-  const seen = (slice: EndpointSlice): void => {
-    if (isKeptHere(slice) && !expected.saw(slice)) work.addAfter(serviceOf(slice), CHANGE_SPAN);
+  const onSliceChange = (slice: EndpointSlice): void => {
+    if (isKeptHere(slice) && !expected.saw(slice)) work.addAfter(serviceOf(slice), RESYNC_DELAY);
   };
   const slices = watch<EndpointSlice>('/apis/discovery.k8s.io/v1/endpointslices', {
-    ...onAddOrUpdate(seen),
+    ...onAddOrUpdate(onSliceChange),
     deleted(slice) {
-      if (isKeptHere(slice) && !expected.sawDeletion(slice)) work.addAfter(serviceOf(slice), CHANGE_SPAN);
+      if (isKeptHere(slice) && !expected.sawDeletion(slice)) work.addAfter(serviceOf(slice), RESYNC_DELAY);
     },
   });
   const nodes = watch('/api/v1/nodes');
@@ -48,7 +48,7 @@ export function startController(context: ControllerContext): void {
     const service = members.services.get(key);
     if (!service) return triggerTimes.forget(key);
     if (!isManaged(service)) return;
-    const own = [...slices.values()].filter(
+    const serviceSlices = [...slices.values()].filter(
       (slice) => isKeptHere(slice) && serviceOf(slice) === key && !slice.metadata.deletionTimestamp,
     );
     if (expected.isWaiting(key))
@@ -56,7 +56,8 @@ export function startController(context: ControllerContext): void {
     const pods = members.of(service);
     const triggerTime = triggerTimes.next(service, pods);
     try {
-      for (const plan of planSlices(service, pods, own, nodes)) await write(service, plan, triggerTime);
+      for (const plan of planSlices(service, pods, serviceSlices, nodes))
+        await write(service, plan, triggerTime);
     } catch (error) {
       if (isNamespaceTerminating(error)) return;
       if (error instanceof StatusError) {
@@ -74,7 +75,7 @@ export function startController(context: ControllerContext): void {
     const bodyOf = (slice: EndpointSlice): object => ({
       ...slice,
       metadata: withTriggerTime(slice.metadata, triggerTime),
-      // Controllers send protobuf, which doesn't have empty lists.
+      // Send null for an empty list. The real controller uses protobuf, which can't tell the two apart.
       endpoints: slice.endpoints?.length ? slice.endpoints : null,
       ports: slice.ports?.length ? slice.ports : null,
     });

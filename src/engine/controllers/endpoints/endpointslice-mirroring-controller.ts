@@ -32,7 +32,7 @@ export function startController({ client, watch, queue }: ControllerContext): vo
     const path = `/apis/discovery.k8s.io/v1/namespaces/${namespace}/endpointslices`;
     if (expected.isWaiting(key))
       throw new Retry(`The copies of the EndpointSlices of ${key} are out of date`);
-    const left = [...slices.values()].filter(
+    const unmatched = [...slices.values()].filter(
       ({ metadata }) =>
         metadata.labels?.[MANAGED_BY] === NAME &&
         `${metadata.namespace}/${metadata.labels[SERVICE_NAME]}` === key,
@@ -43,17 +43,17 @@ export function startController({ client, watch, queue }: ControllerContext): vo
       source && service && !service.spec?.selector && source.metadata.labels?.[SKIP] !== 'true';
     const wanted = isMirrored ? slicesOf(source) : [];
     for (const slice of wanted) {
-      const same = left.findIndex(
+      const same = unmatched.findIndex(
         ({ addressType, ports }) => addressType === slice.addressType && deepEqual(ports, slice.ports),
       );
-      const [old] = same < 0 ? [] : left.splice(same, 1);
+      const [old] = same < 0 ? [] : unmatched.splice(same, 1);
       if (!old) expected.wrote(key, await client.create(path, slice), slices);
       else if (!deepEqual(old.endpoints, slice.endpoints)) {
         const next = { ...old, endpoints: slice.endpoints };
         expected.wrote(key, await client.update(`${path}/${old.metadata.name}`, next), slices);
       }
     }
-    for (const slice of left) {
+    for (const slice of unmatched) {
       expected.deletes(key, slice);
       await client.delete(`${path}/${slice.metadata.name}`);
     }
@@ -63,7 +63,7 @@ export function startController({ client, watch, queue }: ControllerContext): vo
 /** Builds one slice for each subset and IP family. */
 function slicesOf(source: Endpoints): EndpointSlice[] {
   const { namespace = '', name = '', labels, annotations } = source.metadata;
-  const { [TRIGGER_TIME]: _, ...kept } = annotations ?? {};
+  const { [TRIGGER_TIME]: _, ...copiedAnnotations } = annotations ?? {};
   return (source.subsets ?? []).flatMap(({ addresses = [], notReadyAddresses = [], ports = [] }) =>
     ['IPv4', 'IPv6'].flatMap((addressType): EndpointSlice | [] => {
       const endpointsOf = (all: readonly EndpointAddress[], ready: boolean): Endpoint[] =>
@@ -77,7 +77,7 @@ function slicesOf(source: Endpoints): EndpointSlice[] {
           generateName: `${name}-`,
           namespace,
           labels: { ...labels, [MANAGED_BY]: NAME, [SERVICE_NAME]: name },
-          ...(Object.keys(kept).length > 0 && { annotations: kept }),
+          ...(Object.keys(copiedAnnotations).length > 0 && { annotations: copiedAnnotations }),
           ownerReferences: [controllerRef(source)],
         },
         addressType,

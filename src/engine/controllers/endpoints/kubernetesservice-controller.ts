@@ -1,6 +1,6 @@
 /**
- * Brings back the Service `kubernetes`, by which Pods reach the API server, and its endpoints. On a real cluster, this is
- * part of kube-apiserver, which looks every ten seconds.
+ * Recreates the `kubernetes` Service and its endpoints if they're deleted. Pods use it to reach the API
+ * server. On a real cluster, this is part of kube-apiserver, which checks every ten seconds.
  * Source: pkg/controlplane/controller/kubernetesservice, 1.36.4.
  */
 import { type KubeObject, objectKey } from '../../api/object.ts';
@@ -8,7 +8,7 @@ import { ownEndpointSlice, ownEndpoints } from '../../api/own-endpoints.ts';
 import { micros, seconds } from '../../sim/time.ts';
 import type { ControllerContext } from '../controller-context.ts';
 
-const SPAN = seconds(10);
+const CHECK_INTERVAL = seconds(10);
 const NAME = 'default/kubernetes';
 
 const service: KubeObject = {
@@ -29,11 +29,11 @@ const service: KubeObject = {
 } as KubeObject;
 
 export function startController({ sim, client, watch, queue }: ControllerContext): void {
-  const nextLook = () => micros(SPAN - (sim.now % SPAN));
+  const timeUntilNextCheck = () => micros(CHECK_INTERVAL - (sim.now % CHECK_INTERVAL));
   const deleted = (object: KubeObject): void => {
-    if (objectKey(object) === NAME) work.addAfter(NAME, nextLook());
+    if (objectKey(object) === NAME) work.addAfter(NAME, timeUntilNextCheck());
   };
-  const kept = [
+  const managedObjects = [
     { path: '/api/v1', resource: 'services', object: service },
     { path: '/api/v1', resource: 'endpoints', object: ownEndpoints },
     { path: '/apis/discovery.k8s.io/v1', resource: 'endpointslices', object: ownEndpointSlice },
@@ -41,10 +41,10 @@ export function startController({ sim, client, watch, queue }: ControllerContext
   const work = queue({
     workers: 1,
     async sync() {
-      for (const { path, resource, object, known } of kept)
+      for (const { path, resource, object, known } of managedObjects)
         if (!known.has(NAME)) await client.create(`${path}/namespaces/default/${resource}`, object);
     },
   });
   // A deletion is what started this controller, so the handler above has missed it.
-  work.addAfter(NAME, nextLook());
+  work.addAfter(NAME, timeUntilNextCheck());
 }

@@ -1,5 +1,5 @@
 /**
- * Which Pods a Service selects, and which Services must be looked at when a Pod changes.
+ * Tracks which Pods a Service selects, and queues the affected Services when a Pod changes.
  * Source: k8s.io/endpointslice/util, controller_utils.go and trigger_time_tracker.go, 1.36.4.
  */
 
@@ -43,7 +43,7 @@ export class ServicePods {
     this.#pods = watch<Pod>('/api/v1/pods', {
       added: (pod) => enqueueSelecting(pod),
       updated(before, after) {
-        if (!deepEqual(membership(before), membership(after))) enqueueSelecting(before, after);
+        if (!deepEqual(endpointFieldsOf(before), endpointFieldsOf(after))) enqueueSelecting(before, after);
       },
       deleted: (pod) => enqueueSelecting(pod),
     });
@@ -63,7 +63,7 @@ const selects = (service: Service, { metadata }: Pod): boolean =>
   service.spec?.selector !== undefined &&
   selectorFromSet(service.spec.selector).matches(metadata.labels);
 
-const membership = (pod: Pod): unknown => {
+const endpointFieldsOf = (pod: Pod): unknown => {
   const { metadata, spec, status } = pod;
   const isDeleted = metadata.deletionTimestamp !== undefined;
   return [metadata.labels ?? {}, spec.hostname, spec.subdomain, isDeleted, isReady(pod), status.podIPs ?? []];
@@ -72,7 +72,9 @@ const membership = (pod: Pod): unknown => {
 /** Whether the Pod has an address and may still use it. */
 export const hasEndpoint = (pod: Pod): boolean => !isTerminal(pod) && Boolean(pod.status.podIP);
 
-/** Only a Pod that belongs to the Service by its subdomain has a name in DNS. */
+/**
+ * Returns the hostname for a Pod's DNS record. It's undefined unless the Pod's `subdomain` names the Service.
+ */
 export const hostnameOf = ({ metadata, spec }: Pod, service: Service): string | undefined =>
   spec.hostname &&
   spec.subdomain === service.metadata.name &&
@@ -91,14 +93,17 @@ export function targetPort(
   const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
   return [...spec.containers, ...sidecars]
     .flatMap(({ ports }) => ports ?? [])
-    .find(({ name, protocol: own = 'TCP' }) => name === target && own === protocol)?.containerPort;
+    .find(({ name, protocol: portProtocol = 'TCP' }) => name === target && portProtocol === protocol)
+    ?.containerPort;
 }
 
 /** Finds the time of the earliest change since a Service's last sync. */
 export class TriggerTimes {
   readonly #seen = new Map<string, ReadonlyMap<string, Micros>>();
 
-  /** The value of the annotation, or undefined if it should be removed. */
+  /**
+   * Records a sync, and returns the new value of the `TRIGGER_TIME` annotation, or undefined to remove it.
+   */
   next(service: Service, pods: readonly Pod[]): string | undefined {
     const key = objectKey(service);
     const before = this.#seen.get(key);

@@ -1,11 +1,11 @@
 /**
- * Deletes what has lost its owner. How an owner is deleted decides the order:
- * - in the background, which is the default: the owner goes at once, and its dependents follow.
- * - in the foreground: the owner stays, with the finalizer `foregroundDeletion`, until its dependents are gone.
- * - with orphans: the finalizer `orphan` keeps it until its dependents have forgotten it. They stay.
+ * Deletes objects whose owners are gone. The propagation policy of the owner's deletion decides what happens:
+ * - Background (the default): the owner is deleted at once, and its dependents follow.
+ * - Foreground: the finalizer `foregroundDeletion` keeps the owner until its dependents are gone.
+ * - Orphan: the finalizer `orphan` keeps the owner until no dependent refers to it. The dependents stay.
  *
- * It watches every kind that can be deleted (owner-graph.ts). Before it deletes anything, it asks the API server whether the
- * owners are really gone. Source: pkg/controller/garbagecollector, 1.36.4.
+ * The controller watches the deletable kinds (owner-graph.ts). Before it deletes anything, it asks the API
+ * server whether the owners are really gone. Source: pkg/controller/garbagecollector, 1.36.4.
  */
 
 import { untilAccepted } from '../../api/client/retry.ts';
@@ -29,7 +29,10 @@ import {
 
 const FOREGROUND = 'foregroundDeletion';
 const ORPHAN = 'orphan';
-/** Events have no owner. Neither have the nodes' Leases, which change all the time. */
+/**
+ * The resources that aren't watched. Events have no owner, and neither do our nodes' frequently updated
+ * Leases.
+ */
 const IGNORED = ['events', 'leases'];
 /** How long it may take until objects of a new custom resource are watched. */
 const DISCOVERY_SPAN = seconds(30);
@@ -38,7 +41,10 @@ export async function startController(context: ControllerContext): Promise<void>
   const { sim, client, events, watch, queue } = context;
   const graph = new OwnerGraph();
   const resources = new Map<string, ServedResource>();
-  /** Owners that are known to be gone. A wrong reference mustn't hide the real owner, so see `absenceKey`. */
+  /**
+   * A cache of owners that are known to be gone. The key (`absenceKey`) has more than the UID, so that a
+   * reference with a wrong name or namespace can't mark the real owner as gone.
+   */
   const absent = new BoundedMap<true>();
   const toDelete = queue({ workers: 20, sync: attemptToDelete });
   const toOrphan = queue({ workers: 20, sync: orphanDependents });
@@ -73,7 +79,7 @@ export async function startController(context: ControllerContext): Promise<void>
   function observe(before: KubeObject | undefined, object: KubeObject): void {
     const { node, unseen, mismatches } = graph.put(object);
     for (const owner of unseen) toDelete.add(owner.uid);
-    for (const mismatch of mismatches) doubt(mismatch);
+    for (const mismatch of mismatches) handleMismatch(mismatch);
     // If this object no longer blocks an owner's deletion, check that owner again.
     for (const { uid, blockOwnerDeletion } of before?.metadata.ownerReferences ?? []) {
       const isBlocked = node.owners.some((owner) => owner.uid === uid && owner.blockOwnerDeletion);
@@ -85,8 +91,8 @@ export async function startController(context: ControllerContext): Promise<void>
     else if (begins(FOREGROUND)) for (const { uid } of [...node.dependents, node]) toDelete.add(uid);
   }
 
-  /** Queues a dependent whose reference may lead nowhere. */
-  function doubt(mismatch: Mismatch): void {
+  /** Queues a dependent whose owner reference doesn't match the owner. Warns if the namespaces differ. */
+  function handleMismatch(mismatch: Mismatch): void {
     const { dependent, reference, owner } = mismatch;
     toDelete.add(dependent.uid);
     if (!owner.isObserved || !isInOtherNamespace(mismatch)) return;
@@ -113,20 +119,20 @@ export async function startController(context: ControllerContext): Promise<void>
   async function attemptToDelete(uid: string): Promise<void> {
     const node = graph.get(uid);
     if (!node || (node.isBeingDeleted && !node.isDeletingDependents)) return;
-    if (isOutOfReach(node, node.namespace)) return;
+    if (hasInvalidScope(node, node.namespace)) return;
     const path = pathOf(node, node.namespace);
     const latest = await find(path);
-    // In the meantime, the object may have turned up somewhere else.
+    // Stop if a watch event corrected the node's name, kind or namespace during the request.
     if (path !== pathOf(node, node.namespace)) return;
     if (latest?.metadata.uid !== uid) return forget(node);
     if (node.isDeletingDependents) return finishForeground(node);
     const { ownerReferences = [] } = latest.metadata;
-    if (ownerReferences.some((reference) => isOutOfReach(reference, node.namespace))) return;
+    if (ownerReferences.some((reference) => hasInvalidScope(reference, node.namespace))) return;
     const { solid, gone, waiting } = await classify(node, ownerReferences);
     if (solid.length > 0) {
       if (gone.length + waiting.length > 0) await removeOwners(node, [...gone, ...waiting]);
     } else if (waiting.length > 0 && node.dependents.size > 0) {
-      await unblockCircle(node);
+      await breakOwnerCycle(node);
       await remove(node, latest, 'Foreground');
     } else if (gone.length + waiting.length > 0) {
       const { finalizers = [] } = latest.metadata;
@@ -154,7 +160,10 @@ export async function startController(context: ControllerContext): Promise<void>
     await removeFinalizer(node, ORPHAN);
   }
 
-  /** Which owners still count, which are gone, and which wait for this object to be deleted. */
+  /**
+   * Sorts an object's owners into existing (`solid`), deleted (`gone`), and in foreground deletion
+   * (`waiting`).
+   */
   async function classify(node: GraphNode, references: readonly OwnerReference[]) {
     const solid: OwnerReference[] = [];
     const gone: OwnerReference[] = [];
@@ -175,8 +184,10 @@ export async function startController(context: ControllerContext): Promise<void>
     return resources.get(`${apiVersion.replace(/\/?[^/]*$/, '')} ${kind}`);
   }
 
-  /** An object without a namespace can't name an owner that has one. Such an object is never collected. */
-  function isOutOfReach(reference: OwnerReference, namespace: string): boolean {
+  /**
+   * Whether a cluster-scoped object refers to a namespaced owner. That's invalid, so it's never collected.
+   */
+  function hasInvalidScope(reference: OwnerReference, namespace: string): boolean {
     return namespace === '' && resourceOf(reference)?.namespaced === true;
   }
 
@@ -222,15 +233,21 @@ export async function startController(context: ControllerContext): Promise<void>
     );
   }
 
-  /** If two objects own each other, each would wait for the other one forever. */
-  async function unblockCircle(node: GraphNode): Promise<void> {
+  /**
+   * Clears `blockOwnerDeletion` if there may be an ownership cycle, in which foreground deletions would
+   * deadlock.
+   */
+  async function breakOwnerCycle(node: GraphNode): Promise<void> {
     if (![...node.dependents].some(({ isDeletingDependents }) => isDeletingDependents)) return;
     const unblocked = (reference: OwnerReference) => ({ ...reference, blockOwnerDeletion: false });
     const blocking = node.owners.filter(({ blockOwnerDeletion }) => blockOwnerDeletion);
     await patchOwners(node, blocking.map(unblocked), unblocked);
   }
 
-  /** Custom resources don't take strategic merge patches, so they get the whole list. */
+  /**
+   * Changes an object's owner references with a strategic merge patch. Custom resources don't support that,
+   * so the fallback applies `change` to each reference and sends the whole list.
+   */
   async function patchOwners(
     node: GraphNode,
     ownerReferences: readonly object[],

@@ -1,6 +1,6 @@
 /**
- * Empties a namespace that's being deleted, and then lets it go by taking away its finalizer. Pods come first, and everything
- * else waits until they're gone. The namespace's conditions say what's left.
+ * Deletes everything in a terminating namespace, and then removes its finalizer. Pods are deleted first, and
+ * everything else waits until they're gone. The namespace's conditions say what's left.
  * Source: pkg/controller/namespace and pkg/controller/namespace/deletion, 1.36.4.
  */
 
@@ -64,7 +64,7 @@ export function startController({ sim, client, watch, queue }: ControllerContext
     for (const resource of all.filter(isPods))
       await deleteCollection(resource, name, remaining, (sim.now - deletedAt) / 1_000_000);
     if (remaining.resources.size > 0) {
-      // The real controller doesn't mention Pods that are left, either.
+      // Like the real controller, don't report the remaining Pods in the namespace's conditions.
       remaining.resources.clear();
       remaining.finalizers.clear();
       return remaining;
@@ -110,7 +110,7 @@ export function startController({ sim, client, watch, queue }: ControllerContext
     }
   }
 
-  /** How long the Pods that still run may take to end. */
+  /** Returns the longest termination grace period among the Pods that haven't finished. */
   async function podGraceSeconds(path: string): Promise<number> {
     const { items } = await client.list<Pod>(path);
     const running = items.filter((pod) => !isTerminal(pod));
@@ -141,9 +141,9 @@ function withConditions(
   { resources, finalizers, errors }: Remaining,
   now: string,
 ): Namespace['status'] {
-  const listed = (counts: ReadonlyMap<string, number>, words: string): string =>
+  const formatCounts = (counts: ReadonlyMap<string, number>, connector: string): string =>
     [...counts]
-      .map(([name, count]) => `${name} ${words} ${count} resource instances`)
+      .map(([name, count]) => `${name} ${connector} ${count} resource instances`)
       .sort()
       .join(', ');
   const problems: Readonly<Record<string, readonly [reason: string, message: string] | false>> = {
@@ -153,11 +153,11 @@ function withConditions(
     ],
     NamespaceContentRemaining: resources.size > 0 && [
       'SomeResourcesRemain',
-      `Some resources are remaining: ${listed(resources, 'has')}`,
+      `Some resources are remaining: ${formatCounts(resources, 'has')}`,
     ],
     NamespaceFinalizersRemaining: finalizers.size > 0 && [
       'SomeFinalizersRemain',
-      `Some content in the namespace has finalizers remaining: ${listed(finalizers, 'in')}`,
+      `Some content in the namespace has finalizers remaining: ${formatCounts(finalizers, 'in')}`,
     ],
   };
   const before = status.conditions ?? [];
