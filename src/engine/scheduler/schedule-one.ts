@@ -20,7 +20,7 @@ import { chooseNode } from './score.ts';
  */
 const SCHEDULING_CYCLE_MICROS = millis(2);
 
-const onFailure = ({ sim }: SchedulingContext): Promise<typeof import('./scheduling-failure.ts')> =>
+const loadFailureHandlers = ({ sim }: SchedulingContext): Promise<typeof import('./scheduling-failure.ts')> =>
   sim.load(() => import('./scheduling-failure.ts'));
 
 export async function scheduleOne(context: SchedulingContext, queued: QueuedPodInfo): Promise<void> {
@@ -42,7 +42,7 @@ export async function scheduleOne(context: SchedulingContext, queued: QueuedPodI
   const result = await schedulePod(context, state, pod);
   await sim.sleep(SCHEDULING_CYCLE_MICROS);
   if (result.outcome !== 'scheduled') {
-    const { failureOf, handleSchedulingFailure } = await onFailure(context);
+    const { failureOf, handleSchedulingFailure } = await loadFailureHandlers(context);
     return handleSchedulingFailure(context, queued, await failureOf(context, state, pod, result));
   }
 
@@ -50,7 +50,7 @@ export async function scheduleOne(context: SchedulingContext, queued: QueuedPodI
   emit('pod.assumed', { pod: objectKey(pod), node: result.node });
   const refusal = await reserveAndPermit(context, assumed, result.node, state);
   if (refusal) {
-    const { placementRefused } = await onFailure(context);
+    const { placementRefused } = await loadFailureHandlers(context);
     return placementRefused(context, queued, [assumed, result.node, state], refusal);
   }
   sim.spawn(`kube-scheduler binding ${objectKey(pod)}`, () =>
@@ -76,11 +76,11 @@ export async function schedulePod(
     const { OpportunisticBatch } = await context.sim.load(() => import('./opportunistic-batch.ts'));
     context.batch = new OpportunisticBatch(context.framework, context.cache.snapshot);
   }
-  const found = await findNodesThatFitPod(context, state, pod, list, cycle);
-  if ('error' in found) return { outcome: 'error', status: found.error };
-  if (found.feasible.length === 0)
-    return { outcome: 'unfit', diagnosis: found.diagnosis, nodeCount: list.length };
-  return chooseNode(context, state, pod, found, cycle);
+  const filtered = await findNodesThatFitPod(context, state, pod, list, cycle);
+  if ('error' in filtered) return { outcome: 'error', status: filtered.error };
+  if (filtered.feasible.length === 0)
+    return { outcome: 'unfit', diagnosis: filtered.diagnosis, nodeCount: list.length };
+  return chooseNode(context, state, pod, filtered, cycle);
 }
 
 /** Counts the Pod as already on the node, so the next Pod can be scheduled before this one is bound. */

@@ -73,7 +73,7 @@ export class Scheduler {
   readonly #startNodeIndex = new Map<string, number>();
   readonly #pods: Informer<Pod>;
   readonly #nodes: Informer<Node>;
-  readonly #others: WatchedObjects;
+  readonly #otherObjects: WatchedObjects;
   #wake: (() => void) | undefined;
   /** The queues that have a timer set to retry their Pods, such as `backoffQ`. */
   readonly #armedFlushes = new Set<string>();
@@ -85,7 +85,7 @@ export class Scheduler {
     this.#emit = trace.emitter('kube-scheduler');
     this.#pods = new Informer<Pod>(sim, client, '/api/v1/pods', { fieldSelector: UNFINISHED });
     this.#nodes = new Informer<Node>(sim, client, '/api/v1/nodes');
-    this.#others = new WatchedObjects(sim, client, (event, before, after) => {
+    this.#otherObjects = new WatchedObjects(sim, client, (event, before, after) => {
       this.#queue.moveAll(event, before, after);
       this.#queueChanged();
     });
@@ -104,7 +104,7 @@ export class Scheduler {
     };
     const handles = new Map<string, Handle>();
     const handleOf = (name: string): Handle => {
-      const handle = handles.get(name) ?? this.#handle(client, writer, () => this.#contextOf(name));
+      const handle = handles.get(name) ?? this.#createHandle(client, writer, () => this.#contextOf(name));
       handles.set(name, handle);
       return handle;
     };
@@ -125,10 +125,10 @@ export class Scheduler {
       now: () => sim.now,
       less: first?.less ?? (() => false),
       preEnqueue: (pod) => frameworkOf(pod)?.runPreEnqueue(pod),
-      registered: this.#registeredBy(profiles),
+      registered: this.#collectRegisteredEvents(profiles),
       initialBackoffMicros: seconds(setup.podInitialBackoffSeconds),
       maxBackoffMicros: seconds(setup.podMaxBackoffSeconds),
-      namespaceLabels: (namespace) => this.#others.store('namespaces')?.get(namespace)?.metadata.labels,
+      namespaceLabels: (namespace) => this.#otherObjects.store('namespaces')?.get(namespace)?.metadata.labels,
       emit: this.#emit,
     });
     const hostname = options.hostname ?? 'control-plane';
@@ -173,16 +173,16 @@ export class Scheduler {
       updated: (before, after) => this.#podChanged(before, after),
       deleted: (pod) => this.#podChanged(pod, undefined),
     });
-    await this.#others.start();
+    await this.#otherObjects.start();
     await this.#nodes.start();
     await this.#pods.start();
     this.#sim.spawn('kube-scheduler', async () => {
-      for (const copies of [this.#others, this.#nodes, this.#pods]) await copies.synced();
+      for (const informer of [this.#otherObjects, this.#nodes, this.#pods]) await informer.synced();
       await this.#run();
     });
   }
 
-  /** The plugins of the profile with this name. */
+  /** Returns the framework that runs the plugins of the profile with this name. */
   frameworkOf(schedulerName: string): Framework {
     return this.#contextOf(schedulerName).framework;
   }
@@ -196,10 +196,11 @@ export class Scheduler {
       const { framework } = this.#contextOf(schedulerName);
       const running = ({ name }: Plugin) =>
         framework.plugins.find(({ builtIn, plugin }) => builtIn && plugin.name === name);
-      const kept = plugins.map((made) => (made.builtIn ? (running(made.plugin) ?? made) : made));
-      framework.use(kept, order);
+      const merged = plugins.map((entry) => (entry.builtIn ? (running(entry.plugin) ?? entry) : entry));
+      framework.use(merged, order);
     }
-    if (first) this.#queue.use({ less: first.framework.less, registered: this.#registeredBy(profiles) });
+    if (first)
+      this.#queue.use({ less: first.framework.less, registered: this.#collectRegisteredEvents(profiles) });
   }
 
   /** Explains the last attempt to schedule a Pod: which node won and why, or why no node fit. */
@@ -222,7 +223,7 @@ export class Scheduler {
       cache: this.#cache.copy(),
       context,
       nextStartNodeIndex: this.#startNodeIndex.get(pod.metadata.uid ?? '') ?? context.nextStartNodeIndex,
-      handle: this.#handle(this.#options.client, context.writer, () => context),
+      handle: this.#createHandle(this.#options.client, context.writer, () => context),
       profile: (handle) => {
         const profiles = this.#setup.makeProfiles(this.#options, () => handle);
         return profiles.find((profile) => profile.schedulerName === schedulerName) as Profile;
@@ -305,13 +306,13 @@ export class Scheduler {
     const [was, is] = [this.#placeOf(before), this.#placeOf(after)];
     if (before && was === 'queue' && is !== 'queue') {
       this.#queue.delete(before);
-      if (is !== 'cache') this.#waitingDeleted(before);
+      if (is !== 'cache') this.#onPendingPodDeleted(before);
     }
     if (after && is === 'queue') {
-      if (before && was === 'queue') this.#waitingUpdated(before, after);
+      if (before && was === 'queue') this.#onPendingPodUpdated(before, after);
       else this.#queue.add(after);
     }
-    if (after && is === 'cache') this.#assignedChanged(was === 'cache' ? before : undefined, after);
+    if (after && is === 'cache') this.#onAssignedPodChanged(was === 'cache' ? before : undefined, after);
     if (before && !after) this.#startNodeIndex.delete(before.metadata.uid ?? '');
     if (before && was === 'cache' && is !== 'cache') {
       this.#cache.removePod(before);
@@ -327,8 +328,8 @@ export class Scheduler {
   }
 
   /** Frees any room that the scheduler was holding for a Pod that was deleted before it was bound. */
-  #waitingDeleted(pod: ReadonlyPod): void {
-    if (this.#cache.isAssumed(pod)) this.#assumedDeleted(pod);
+  #onPendingPodDeleted(pod: ReadonlyPod): void {
+    if (this.#cache.isAssumed(pod)) this.#onAssumedPodDeleted(pod);
     else if (pod.status?.nominatedNodeName) this.#nominationEnded(pod);
   }
 
@@ -336,7 +337,7 @@ export class Scheduler {
    * Frees the room held for a Pod that was deleted after the scheduler chose its node, but before it was
    * bound. The attempt to bind the Pod continues, and will fail.
    */
-  #assumedDeleted(pod: ReadonlyPod): void {
+  #onAssumedPodDeleted(pod: ReadonlyPod): void {
     const assumed = this.#cache.assumed(pod);
     const waiting = this.#contexts.get(schedulerNameOf(pod))?.framework.waitingPod(pod.metadata.uid ?? '');
     if (waiting) waiting.reject('', 'removed');
@@ -350,9 +351,10 @@ export class Scheduler {
     this.#queue.moveAll(assignedPodDeleted, pod, undefined, wasBlocked);
   }
 
-  #waitingUpdated(before: ReadonlyPod, after: ReadonlyPod): void {
+  #onPendingPodUpdated(before: ReadonlyPod, after: ReadonlyPod): void {
     if (this.#cache.isAssumed(after)) {
-      if (after.metadata.deletionTimestamp && !before.metadata.deletionTimestamp) this.#assumedDeleted(after);
+      if (after.metadata.deletionTimestamp && !before.metadata.deletionTimestamp)
+        this.#onAssumedPodDeleted(after);
       return;
     }
     this.#queue.update(before, after);
@@ -360,14 +362,14 @@ export class Scheduler {
     if (nominated && nominated !== after.status?.nominatedNodeName) this.#nominationEnded(before);
   }
 
-  #assignedChanged(before: ReadonlyPod | undefined, after: ReadonlyPod): void {
+  #onAssignedPodChanged(before: ReadonlyPod | undefined, after: ReadonlyPod): void {
     this.#cache.addPod(after);
     if (!before) return this.#queue.moveAll(assignedPodAdded, undefined, after);
     if (!this.#queue.hasWaitingPods) return;
     for (const event of podUpdateEvents(before, after)) this.#queue.moveAll(event, before, after);
   }
 
-  #registeredBy(profiles: readonly Profile[]): QueueOptions['registered'] {
+  #collectRegisteredEvents(profiles: readonly Profile[]): QueueOptions['registered'] {
     const all = new Map(profiles.map((each) => [each.schedulerName, registeredEvents(each.plugins)]));
     this.#extenders?.register(all);
     return all;
@@ -381,10 +383,14 @@ export class Scheduler {
 
   #store(resource: ListedResource): ReadonlyMap<string, DeepReadonly<KubeObject>> | undefined {
     if (resource === 'nodes') return this.#nodes.store;
-    return resource === 'pods' ? this.#pods.store : this.#others.store(resource);
+    return resource === 'pods' ? this.#pods.store : this.#otherObjects.store(resource);
   }
 
-  #handle(client: ApiClient, writer: SchedulingContext['writer'], context: () => SchedulingContext): Handle {
+  #createHandle(
+    client: ApiClient,
+    writer: SchedulingContext['writer'],
+    context: () => SchedulingContext,
+  ): Handle {
     const framework = (): Framework => context().framework;
     const sim = this.#sim;
     const snapshot = this.#cache.snapshot;

@@ -21,12 +21,15 @@ export interface SearchContext {
   readonly framework: Framework;
   readonly cache: SchedulerCache;
   readonly queue: Pick<SchedulingQueue, 'schedulingCycle'>;
-  /** With 0, the percentage depends on the number of nodes. */
+  /**
+   * The search stops once this percentage of the nodes is found to fit. 0 means a default based on the
+   * cluster's size.
+   */
   readonly percentageOfNodesToScore: number;
   nextStartNodeIndex: number;
   /** Whether OpportunisticBatching is on. */
   readonly mayBatch?: true;
-  /** The ranking that the next Pod may reuse. It's created for the first Pod that has a signature. */
+  /** The node ranking that an identical Pod may reuse. It's created for the first Pod that can be batched. */
   batch?: OpportunisticBatch;
   readonly extenders?: Extenders | undefined;
 }
@@ -38,7 +41,7 @@ export interface SchedulingContext extends SearchContext {
   /** Loads the status writer, which most simulations never need. */
   writer(): Promise<StatusWriter>;
   readonly recorder: EventRecorder;
-  /** The pod as the scheduler's copy has it now, or undefined when it is gone. */
+  /** Returns the latest version of the Pod from the informer's cache, or undefined if the Pod is gone. */
   livePod(pod: ReadonlyPod): ReadonlyPod | undefined;
 }
 

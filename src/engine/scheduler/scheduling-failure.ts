@@ -32,7 +32,7 @@ export async function placementRefused(
   status: Status,
 ): Promise<void> {
   await release(context, placement);
-  await handleSchedulingFailure(context, queued, onOneNode(status, placement[1]));
+  await handleSchedulingFailure(context, queued, singleNodeFailure(status, placement[1]));
 }
 
 /** Handles a failed binding. The room that the Pod had reserved may now help other Pods. */
@@ -47,7 +47,7 @@ export async function bindingFailed(
   const mayUseRoom = (other: ReadonlyPod): boolean =>
     !status.rejected || other.metadata.uid !== pod.metadata.uid;
   context.queue.moveAll({ resource: 'AssignedPod', action: 'Delete' }, pod, undefined, mayUseRoom);
-  await handleSchedulingFailure(context, queued, onOneNode(status, node));
+  await handleSchedulingFailure(context, queued, singleNodeFailure(status, node));
 }
 
 /** Runs Unreserve, and removes the assumed Pod from the cache. */
@@ -87,7 +87,7 @@ export async function failureOf(
 }
 
 /** Describes a rejection after the node was chosen. The message reads as if the cluster had one node. */
-function onOneNode(status: Status, node: string): Failure {
+function singleNodeFailure(status: Status, node: string): Failure {
   if (!status.rejected) return [status, undefined, ''];
   const diagnosis = newDiagnosis();
   diagnosis.nodeToStatus.nodes.set(node, status);
@@ -125,23 +125,23 @@ export async function handleSchedulingFailure(
   const uid = tried.metadata.uid ?? '';
   emit('cycle.failed', failedCycle(tried, failure));
   const live = livePod(tried);
-  const waits = live !== undefined && !live.spec.nodeName;
+  const isStillPending = live !== undefined && !live.spec.nodeName;
   // The Pod has been replaced by another Pod with the same name.
-  if (waits && live.metadata.uid !== uid) return queue.done(tried);
-  if (waits) {
+  if (isStillPending && live.metadata.uid !== uid) return queue.done(tried);
+  if (isStillPending) {
     queued.unschedulablePlugins = new Set(diagnosis?.unschedulablePlugins);
     queued.pendingPlugins = new Set(diagnosis?.pendingPlugins);
     queue.addUnschedulable(Object.assign(queued, { pod: live, info: podInfoOf(live) }));
   } else queue.done(tried);
-  const pod = waits ? live : tried;
+  const pod = isStillPending ? live : tried;
   if (nominatedNodeName !== undefined) queue.nominate(pod, nominatedNodeName);
-  const note = truncated(status.message);
+  const note = truncateNote(status.message);
   recorder.event(pod, undefined, 'Warning', 'FailedScheduling', 'Scheduling', note);
   await (await writer()).unscheduled(pod, reasonOf(status), status.message, nominatedNodeName);
 }
 
-/** The API refuses longer notes. */
+/** The longest `note` that the API server accepts in an Event. */
 const NOTE_LENGTH_MAX = 1_024;
 
-const truncated = (note: string): string =>
+const truncateNote = (note: string): string =>
   note.length <= NOTE_LENGTH_MAX ? note : `${note.slice(0, NOTE_LENGTH_MAX - 4)} ...`;

@@ -23,12 +23,14 @@ export class StatusWriter {
   /** Sets PodScheduled=False, and the nominated node if given. Like kube-scheduler, it ignores API errors. */
   async unscheduled(pod: ReadonlyPod, reason: string, message: string, nodeName?: string): Promise<void> {
     const status = this.withCondition(pod, { type: 'PodScheduled', status: 'False', reason, message });
-    await errorCodeOf(() => this.patch(pod, nodeName === undefined ? status : nominated(status, nodeName)));
+    await errorCodeOf(() =>
+      this.patch(pod, nodeName === undefined ? status : withNominatedNode(status, nodeName)),
+    );
   }
 
   /** Sets the Pod's `nominatedNodeName`. An empty name removes it. */
   async nominate(pod: ReadonlyPod, nominatedNodeName: string): Promise<void> {
-    await errorCodeOf(() => this.patch(pod, nominated(pod.status ?? {}, nominatedNodeName)));
+    await errorCodeOf(() => this.patch(pod, withNominatedNode(pod.status ?? {}, nominatedNodeName)));
   }
 
   /** The pod's status with a condition added or changed. Source: pkg/api/v1/pod/util.go, `UpdatePodCondition`. */
@@ -52,7 +54,10 @@ export class StatusWriter {
     return { ...pod.status, conditions: conditions.map((one) => (one === before ? condition : one)) };
   }
 
-  /** Sends what differs from the pod's status. Rejects with a StatusError if the server refuses. */
+  /**
+   * Patches the fields in which `wanted` differs from the Pod's status. Rejects with a StatusError if the
+   * server refuses.
+   */
   async patch({ metadata, status }: ReadonlyPod, wanted: DeepReadonly<PodStatus>): Promise<void> {
     const patch = createStatusPatch({ status: status ?? {} }, { status: wanted });
     if (Object.keys(patch).length === 0) return;
@@ -61,7 +66,10 @@ export class StatusWriter {
   }
 }
 
-function nominated(status: DeepReadonly<PodStatus>, nominatedNodeName: string): DeepReadonly<PodStatus> {
+function withNominatedNode(
+  status: DeepReadonly<PodStatus>,
+  nominatedNodeName: string,
+): DeepReadonly<PodStatus> {
   const { nominatedNodeName: _, ...rest } = status;
   return nominatedNodeName === '' ? rest : { ...rest, nominatedNodeName };
 }

@@ -16,7 +16,7 @@ export interface ScoreColumn {
   readonly normalized: readonly number[];
 }
 
-/** The error of a plugin that ended an attempt. `message` is the plugin's own. */
+/** A plugin's error that ended a scheduling attempt. `message` is the text that the plugin gave. */
 export interface PluginError {
   readonly plugin: string;
   readonly point: 'PreFilter' | 'Filter' | 'PreScore' | 'Score' | 'Reserve' | 'Permit' | 'PreBind' | 'Bind';
@@ -28,9 +28,9 @@ export interface SchedulerEvents {
     readonly pod: string;
     readonly queue: string;
     readonly event: string;
-    /** The PreEnqueue plugin that keeps it among the unschedulable pods. */
+    /** The PreEnqueue plugin that holds the Pod back in the unschedulable set. */
     readonly gatedBy?: string;
-    /** When its back-off is over. */
+    /** The time at which the Pod's backoff ends. */
     readonly until?: number;
   };
   /** A Pod has left the queue, because its attempt is over or because it was deleted while waiting. */
@@ -53,7 +53,7 @@ export interface SchedulerEvents {
   'nodes.filtered': {
     readonly pod: string;
     readonly evaluated: number;
-    /** The Filter plugins in their order, and those of them that had nothing to check for this Pod. */
+    /** All Filter plugins, in order. `skipped` lists the ones that had nothing to check for this Pod. */
     readonly plugins: readonly string[];
     readonly skipped: readonly string[];
     readonly feasible: readonly string[];
@@ -72,7 +72,7 @@ export interface SchedulerEvents {
     readonly plugins: readonly ScoreColumn[];
     readonly totals: readonly number[];
   };
-  /** An extender is asked about the nodes that are left. */
+  /** The scheduler has sent the remaining candidate nodes to an extender (a webhook). */
   'extender.called': { readonly pod: string; readonly url: string; readonly args: unknown };
   /** The extender's answer, or the reason why there wasn't one. */
   'extender.answered': {

@@ -36,10 +36,10 @@ export interface NodeChange {
 
 /** What a what-if needs from the scheduler. The scheduler itself isn't changed. */
 export interface WhatIfBasis {
-  /** A copy that the what-if may change. */
+  /** A copy of the scheduler's cache, which the what-if may change. */
   readonly cache: SchedulerCache;
   readonly context: Pick<SearchContext, 'sim' | 'percentageOfNodesToScore' | 'extenders'>;
-  /** Where the pod's last cycle began its search. */
+  /** The index in the node list at which the Pod's last cycle began its search. */
   readonly nextStartNodeIndex: number;
   readonly handle: Handle;
   /** Creates the Pod's profile, and gives its plugins this handle. */
@@ -61,9 +61,9 @@ export async function whatIf(pod: ReadonlyPod, change: NodeChange, basis: WhatIf
   const changed = changedNode(node, change);
   const waiting = beforeScheduling(pod);
   cache.removePod(pod);
-  const before = await cycle(waiting, basis);
+  const before = await runCycle(waiting, basis);
   cache.updateNode(changed);
-  return compareDecisions(before, await cycle(waiting, basis));
+  return compareDecisions(before, await runCycle(waiting, basis));
 }
 
 export const noSuchPod = (podKey: string): Error =>
@@ -97,11 +97,11 @@ function beforeScheduling(pod: ReadonlyPod): ReadonlyPod {
   return deepFreeze(draft);
 }
 
-async function cycle(pod: ReadonlyPod, basis: WhatIfBasis): Promise<Decision> {
+async function runCycle(pod: ReadonlyPod, basis: WhatIfBasis): Promise<Decision> {
   const { sim, percentageOfNodesToScore, extenders } = basis.context;
   const trace = new Trace(sim);
   const { cache } = basis;
-  const handle = handleBeside(basis, pod, () => framework);
+  const handle = createReadOnlyHandle(basis, pod, () => framework);
   const { plugins, order } = basis.profile(handle);
   const framework = new Framework(sim, plugins, handle.nominatedPods, undefined, order);
   await framework.isolate();
@@ -132,7 +132,7 @@ async function cycle(pod: ReadonlyPod, basis: WhatIfBasis): Promise<Decision> {
 }
 
 /** A read-only version of the scheduler's handle that uses the copied nodes. */
-function handleBeside(basis: WhatIfBasis, pod: ReadonlyPod, framework: () => Framework): Handle {
+function createReadOnlyHandle(basis: WhatIfBasis, pod: ReadonlyPod, framework: () => Framework): Handle {
   const { cache, handle } = basis;
   const { snapshot } = cache;
   const uid = pod.metadata.uid;

@@ -1,4 +1,6 @@
-/** Tracks what processes await from outside the simulation, such as a server's response. */
+/**
+ * Tracks arrivals: values that processes await from outside the simulation, such as a real server's response.
+ */
 
 interface Arrival {
   readonly id: number;
@@ -22,7 +24,10 @@ export class Arrivals {
   #count = 0;
   #interrupt = (): void => {};
 
-  /** @param replay the injections of the run that's being repeated, for all ports */
+  /**
+   * @param replay the recorded outside messages of the run that's being replayed. Only those for `port` are
+   * used.
+   */
   constructor(replay: readonly { readonly port: string; readonly message: unknown }[], port: string) {
     const recorded = replay.filter((injection) => injection.port === port);
     this.#recorded = new Set(recorded.map(({ message }) => (message as RecordedArrival).id));
@@ -37,7 +42,10 @@ export class Arrivals {
     return this.#awaited.find(({ here }) => here);
   }
 
-  /** @param record is called with the arrival, and returns whether it will wake the process itself */
+  /**
+   * Starts an outside operation with `begin`, unless its result is replayed. `wake` later gets the result.
+   * @param record is called when the value arrives, and returns true if it takes over waking the process
+   */
   add<T>(
     begin: () => Promise<T>,
     wake: (value: T) => void,

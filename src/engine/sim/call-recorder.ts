@@ -1,9 +1,12 @@
-/** How the engine reports the calls of custom plugins and hooks to a host that shows them. None of this is in the trace. */
+/**
+ * The interface for reporting calls of custom plugins and hooks, so that a page can show them. They aren't in
+ * the trace.
+ */
 
 export interface CallLabel {
   /** The name of the plugin or hook. */
   readonly callee: string;
-  /** Such as `score` or `review`. */
+  /** The method that was called, such as `score` or `review`. */
   readonly method: string;
   /** The name of the Pod or other object that the call is about. */
   readonly object: string;
@@ -13,14 +16,18 @@ export interface CallLabel {
 
 export interface CallRecorder {
   /**
-   * Makes a call, and returns or throws what it does.
-   * @param copyArguments returns the arguments by name, in a form that won't change. It only runs if the call is kept.
+   * Runs `call`, records it, and passes on its result or error.
+   * @param copyArguments returns a snapshot of the arguments by name. It only runs if the recorder saves this
+   * call.
    */
   record<T>(label: CallLabel, copyArguments: () => object, call: () => T): T;
   /** Returns a scheduler plugin that acts like this one, and records its calls. */
   wrapPlugin<Plugin extends { readonly name: string }>(plugin: Plugin): Plugin;
-  /** Says which call the next `host.readerError` is about, if that may not be the last one. */
+  /** Attributes the next `host.readerError` to this call, instead of to the most recent one. */
   blame(callee: string, input: string): void;
-  /** The next calls belong to this day of a comparison, counted from 1. Without a day, they aren't kept. */
+  /**
+   * Sets the day (a round of a scheduler comparison, from 1) that later calls belong to. Without a day, they
+   * aren't saved.
+   */
   setDay(day?: number): void;
 }

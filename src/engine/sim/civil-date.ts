@@ -7,6 +7,7 @@ export interface CivilDate {
   readonly day: number;
 }
 
+/** An era is 400 years, after which the calendar repeats. */
 const DAYS_PER_ERA = 146_097;
 /** The number of days from March 1 of the year 0 to January 1, 1970. */
 const BEFORE_1970 = 719_468;

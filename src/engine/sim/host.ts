@@ -18,14 +18,14 @@ declare const MessageChannel: new () => {
 declare const setImmediate: ((callback: () => void) => void) | undefined;
 declare const console: Record<'log' | 'warn', (text: string) => void>;
 
-/** Node.js has this. It's saved, because a program's host replaces the global one with a message for the reader. */
-const immediately = typeof setImmediate === 'undefined' ? undefined : setImmediate;
+/** Node's `setImmediate`. It's captured early, because the program runner replaces the global with a stub. */
+const nativeSetImmediate = typeof setImmediate === 'undefined' ? undefined : setImmediate;
 let channel: InstanceType<typeof MessageChannel> | undefined;
 const waiting: (() => void)[] = [];
 
 /** Waits for the event loop's next task. Avoids `setTimeout(0)`, which browsers can delay by 4 ms or more. */
 function nextMacrotask(): Promise<void> {
-  if (immediately) return new Promise((resolve) => immediately(resolve));
+  if (nativeSetImmediate) return new Promise((resolve) => nativeSetImmediate(resolve));
   const { port1, port2 } = (channel ??= new MessageChannel());
   port1.onmessage ??= () => waiting.shift()?.();
   port2.postMessage(null);
@@ -46,7 +46,9 @@ export const host = {
   checkpoint: async (): Promise<void> => {},
   entering: (_name: string): void => {},
   readerError: ignoreReaderError,
-  /** Only set where a reader can open a call. */
+  /**
+   * Records the calls of custom plugins and hooks. Only set by hosts that let the reader inspect those calls.
+   */
   calls: undefined as CallRecorder | undefined,
   clockMoved: (_now: number): void => {},
   /** The simulation that was created or ran last. `Date` reads its clock. */

@@ -3,11 +3,11 @@
 export interface HttpRequest {
   /** For example, `http://localhost:9443/add-team?timeout=10s`. */
   readonly url: string;
-  /** JSON. It's sent with POST. */
+  /** The JSON body, which is sent with POST. */
   readonly body: string;
   /** The timeout in real time, not on the cluster's clock. */
   readonly timeoutMs: number;
-  /** For a URL with `https://`. */
+  /** The TLS settings for an `https://` URL. */
   readonly tls?: TlsConfig | undefined;
 }
 

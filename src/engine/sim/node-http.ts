@@ -22,7 +22,7 @@ declare const atob: (base64: string) => string;
 declare const AbortSignal: { timeout(ms: number): unknown };
 
 /** Imports a Node.js module. The name is a variable, so that the bundler doesn't try to resolve it. */
-const builtIn = <T>(name: string): Promise<T> => import(/* @vite-ignore */ name);
+const importNodeModule = <T>(name: string): Promise<T> => import(/* @vite-ignore */ name);
 
 /** Whether the engine runs in Node.js. In a browser, it can't send requests. */
 export const hasNode = typeof process !== 'undefined';
@@ -34,20 +34,20 @@ export async function sendByNode({ url, body, timeoutMs, tls = {} }: HttpRequest
     throw new Error(
       "a WebContainer doesn't have TLS. Use http://localhost, or run the program with Node.js on your machine.",
     );
-  const { request } = await builtIn<NodeHttp>(secure ? 'node:https' : 'node:http');
+  const { request } = await importNodeModule<NodeHttp>(secure ? 'node:https' : 'node:http');
   const tlsOptions = secure && (await tlsOptionsOf(tls));
   return new Promise((resolve) => {
     const fail = ({ name, code }: Error & { code?: string }): void => {
       if (/CERT|SIGNATURE/.test(String(code))) return resolve({ failure: 'untrusted' });
-      const late = name === 'AbortError' || name === 'TimeoutError';
-      resolve({ failure: late ? 'timeout' : code === 'ECONNREFUSED' ? 'refused' : 'closed' });
+      const timedOut = name === 'AbortError' || name === 'TimeoutError';
+      resolve({ failure: timedOut ? 'timeout' : code === 'ECONNREFUSED' ? 'refused' : 'closed' });
     };
     const options = {
       ...tlsOptions,
       method: 'POST',
       headers: { 'content-type': 'application/json', accept: 'application/json' },
       signal: AbortSignal.timeout(timeoutMs),
-      // A connection that's kept would keep the program from ending.
+      // Don't pool the connection, because an open socket would keep the program from exiting.
       agent: false,
     };
     request(url, options, (incoming) => {
@@ -66,7 +66,7 @@ export async function sendByNode({ url, body, timeoutMs, tls = {} }: HttpRequest
 }
 
 async function tlsOptionsOf(tls: TlsConfig): Promise<object> {
-  const { readFileSync } = await builtIn<{ readFileSync(path: string): unknown }>('node:fs');
+  const { readFileSync } = await importNodeModule<{ readFileSync(path: string): unknown }>('node:fs');
   const pem = (data?: string, file?: string): unknown => (data ? atob(data) : file && readFileSync(file));
   return {
     ca: pem(tls.caData, tls.caFile),

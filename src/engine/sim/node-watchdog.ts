@@ -7,7 +7,7 @@
 export interface Watchdog {
   enter(name: string): void;
   leave(): void;
-  /** Shows that the thread isn't stuck. */
+  /** Signals to the watchdog that the main thread isn't stuck. */
   showLife(): void;
 }
 
@@ -73,7 +73,7 @@ export function nodeWatchdog(): Watchdog | undefined {
   const showLife = (): void => void Atomics.add(shared, 0, 1);
   const worker = new threads.Worker(watcher, { eval: true, workerData: shared, execArgv: [] });
   worker.on('message', showLife);
-  // Programs also run where Node.js has no inspector.
+  // Ignore a watchdog that fails to start, so that programs still run where Node.js has no inspector.
   worker.on('error', () => {});
   worker.unref();
   watchdog = {

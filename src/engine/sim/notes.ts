@@ -3,21 +3,24 @@ import { host } from './host.ts';
 import { type PerSimulation, perSimulation } from './per-simulation.ts';
 
 export class Notes {
-  readonly #said = new Set<string>();
+  readonly #reportedTopics = new Set<string>();
 
-  /** The notes that the prompt hasn't shown yet. Undefined until the prompt is used. */
+  /** The notes that the interactive prompt hasn't shown yet. Undefined until it runs its first command. */
   #forPrompt: string[] | undefined;
   #isPrompting = false;
 
-  /** Says it once. Of several notes with the same `topic`, only the first is said. */
+  /** Reports a note, unless one with the same `topic` has already been reported. */
   add(note: string, topic: string = note): void {
-    if (this.#said.has(topic)) return;
-    this.#said.add(topic);
+    if (this.#reportedTopics.has(topic)) return;
+    this.#reportedTopics.add(topic);
     this.#forPrompt?.push(note);
     if (!this.#isPrompting) host.note(note);
   }
 
-  /** Runs a command for the prompt. Also returns the notes since the last one, which aren't printed while it runs. */
+  /**
+   * Runs a command for the interactive prompt, and returns its result with the notes added since the previous
+   * command. Notes aren't printed while the command runs.
+   */
   async atPrompt<T>(run: () => Promise<T>): Promise<[result: T, notes: string[]]> {
     const notes = (this.#forPrompt ??= []);
     this.#isPrompting = true;
@@ -31,6 +34,6 @@ export class Notes {
 
 export const notesOf: PerSimulation<Notes> = perSimulation(() => new Notes());
 
-/** @param instead what happens here, as a sentence */
+/** Builds the note for a missing feature. `instead` is a sentence that says what happens in its place. */
 export const notSimulated = (what: string, instead = 'It has no effect here.'): string =>
   `This cluster doesn't simulate ${what}. ${instead}`;

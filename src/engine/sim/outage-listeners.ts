@@ -1,4 +1,7 @@
 import { type PerSimulation, perSimulation } from './per-simulation.ts';
 
-/** Each is called when a fault has changed `sim.outages`, before the component stops or starts. */
+/**
+ * Listeners that are called after a fault changes `sim.outages`, and before the affected component stops or
+ * starts.
+ */
 export const outageListeners: PerSimulation<Set<() => void>> = perSimulation(() => new Set());

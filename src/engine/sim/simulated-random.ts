@@ -4,7 +4,7 @@ interface Bits {
   bits(): number;
 }
 
-/** The part of the engine's `host` that this needs. */
+/** The part of the engine's `host` that `simulateRandom` needs. */
 export interface RandomHost {
   readonly simulation?: { readonly running: string | undefined; random(name: string): Bits } | undefined;
   hasSeededRandom: boolean;
@@ -12,7 +12,8 @@ export interface RandomHost {
 
 /**
  * Replaces `Math.random`. Code that a simulation calls, such as a plugin, gets that simulation's numbers.
- * @param outside the numbers for all other code. Without them, that code keeps the computer's.
+ * @param outside returns the generator for all other code. By default, that code gets the native
+ * `Math.random`.
  */
 export function simulateRandom(host: RandomHost, outside?: () => Bits): void {
   if (host.hasSeededRandom && !outside) return;

@@ -53,7 +53,7 @@ const HOW_TO_WAIT = "by the Cluster's methods, such as cluster.sleep('2s')";
 /** What a process is waiting for: a description, or a length of time. */
 type WaitsFor = string | Micros;
 
-const inWords = (waitsFor: WaitsFor): string =>
+const describeWait = (waitsFor: WaitsFor): string =>
   typeof waitsFor === 'string' ? waitsFor : `${formatDuration(waitsFor)} to pass`;
 
 export class Process {
@@ -149,7 +149,7 @@ export class Simulation {
   readonly injections: Injection[] = [];
   readonly outages: Outages = new Outages(this);
   readonly #instances = new Map<unknown, unknown>();
-  /** What each function that was passed to `load` has returned. */
+  /** Caches the modules that `load` has imported, keyed by the import function. */
   readonly #modules = new WeakMap<() => unknown, unknown>();
   /** Components call this function to log errors that aren't fatal. By default, it does nothing. */
   log: (line: string) => void = () => {};
@@ -158,11 +158,12 @@ export class Simulation {
   #busySince = 0;
   #now = 0 as Micros;
   #seq = 0;
+  /** The pending timers, as a binary min-heap. */
   #timers: Timer[] = [];
   #firstReady: Turn | undefined;
   #lastReady: Turn | undefined;
   #current: Process | undefined;
-  #outside = new Set<OutsideCall>();
+  #outsideCalls = new Set<OutsideCall>();
   /** Tracks the responses that processes expect from outside the simulation. Created on first use. */
   #arrivals: Arrivals | undefined;
   readonly #replay: readonly Injection[];
@@ -233,7 +234,7 @@ export class Simulation {
     return this.#current?.name;
   }
 
-  /** The running process itself, since several can have the same name. */
+  /** The running process. Use it to tell apart processes that have the same name. */
   get process(): unknown {
     return this.#current;
   }
@@ -259,7 +260,7 @@ export class Simulation {
   sleep(span: Duration): Promise<void> {
     const length = parseDuration(span);
     return this.block<void>(length, (wake) =>
-      this.#push(micros(this.#now + Math.max(0, length)), false, wake),
+      this.#pushTimer(micros(this.#now + Math.max(0, length)), false, wake),
     );
   }
 
@@ -272,7 +273,7 @@ export class Simulation {
     const isAlone =
       this.#current?.state === 'running' &&
       !this.#firstReady &&
-      this.#outside.size > 0 &&
+      this.#outsideCalls.size > 0 &&
       !this.#clock &&
       !this.#arrivals;
     if (!isAlone || span <= 0 || (this.#timers[0]?.at ?? at + 1) <= at) return this.sleep(span);
@@ -282,12 +283,12 @@ export class Simulation {
 
   /** Waits until everything else that's due at this instant has run. */
   settled(): Promise<void> {
-    return this.block<void>('this instant to end', (wake) => this.#push(this.#now, true, wake));
+    return this.block<void>('this instant to end', (wake) => this.#pushTimer(this.#now, true, wake));
   }
 
   /** Calls `fire` after a delay of `span`. `fire` can't wait for anything, but it can wake or spawn processes. */
   after(span: Micros, fire: () => void): Cancel {
-    const timer = this.#push(micros(this.#now + Math.max(0, span)), false, fire);
+    const timer = this.#pushTimer(micros(this.#now + Math.max(0, span)), false, fire);
     return () => {
       timer.fire = undefined;
     };
@@ -300,11 +301,11 @@ export class Simulation {
   block<T>(waitsFor: WaitsFor, register: (wake: (value: T) => void) => void): Promise<T> {
     const process = this.#current;
     if (!process) {
-      const message = `only a process can wait for ${inWords(waitsFor)}; a program waits ${HOW_TO_WAIT}`;
+      const message = `only a process can wait for ${describeWait(waitsFor)}; a program waits ${HOW_TO_WAIT}`;
       return Promise.reject(new Error(message));
     }
     if (process.state !== 'running') {
-      const message = `process "${process.name}" waits for two things at once: ${inWords(process.waitsFor)} and ${inWords(waitsFor)}; await the first, or spawn a process for each and join them`;
+      const message = `process "${process.name}" waits for two things at once: ${describeWait(process.waitsFor)} and ${describeWait(waitsFor)}; await the first, or spawn a process for each and join them`;
       return Promise.reject(new ProcessError(process.name, message));
     }
     process.state = 'blocked';
@@ -331,7 +332,7 @@ export class Simulation {
       const once =
         <V>(pass: (value: V) => void) =>
         (value: V): void => {
-          if (!this.#outside.delete(call)) return;
+          if (!this.#outsideCalls.delete(call)) return;
           pass(value);
           this.#yield();
         };
@@ -341,9 +342,9 @@ export class Simulation {
         name,
         meanwhile: this.#arrivals?.any,
         madeAt,
-        fail: (error) => fail(calledFrom(madeAt, error)),
+        fail: (error) => fail(attachCallSite(madeAt, error)),
       };
-      this.#outside.add(call);
+      this.#outsideCalls.add(call);
       const answer = once(resolve);
       this.#start(process, body, (outcome) =>
         'error' in outcome ? call.fail(outcome.error) : answer(outcome.value),
@@ -363,14 +364,14 @@ export class Simulation {
    * A new `Simulation.call` starts the simulation again.
    */
   async letGo(): Promise<void> {
-    this.#outside.clear();
+    this.#outsideCalls.clear();
     do await host.macrotask();
     while (this.#current);
   }
 
   /** The calls into the simulation that haven't returned yet. */
   get outstanding(): readonly { readonly name: string; readonly madeAt: Error }[] {
-    return [...this.#outside];
+    return [...this.#outsideCalls];
   }
 
   /**
@@ -411,7 +412,7 @@ export class Simulation {
       return module as T;
     } finally {
       this.#phase = phase;
-      this.#watch();
+      this.#watchForStuckProcess();
     }
   }
 
@@ -450,7 +451,7 @@ export class Simulation {
 
   /** Delivers the messages that `inject` sent in another run, at their original times. */
   replay(injections: readonly Injection[]): void {
-    for (const injection of injections) this.#push(injection.at, true, () => this.#deliver(injection));
+    for (const injection of injections) this.#pushTimer(injection.at, true, () => this.#deliver(injection));
   }
 
   /**
@@ -513,8 +514,12 @@ export class Simulation {
     this.#dispatch();
   }
 
+  /**
+   * Starts the simulation if it's idle and has work to do. Otherwise, interrupts its wait for real time or an
+   * outside result.
+   */
   #drive(): void {
-    if (this.#phase === 'idle' && (this.#outside.size > 0 || this.#serving)) return this.#yield();
+    if (this.#phase === 'idle' && (this.#outsideCalls.size > 0 || this.#serving)) return this.#yield();
     this.#clock?.interrupt();
     this.#arrivals?.interrupt();
   }
@@ -529,16 +534,17 @@ export class Simulation {
     void until.then(() => {
       this.#phase = 'driving';
       this.#busySince = this.#clock?.now() ?? 0;
-      this.#watch();
+      this.#watchForStuckProcess();
       if (!this.#current) this.#dispatch();
     });
   }
 
+  /** The main loop. Resumes the next ready process, or fires timers until a process is ready. */
   #dispatch(): void {
     host.simulation = this;
     while (this.#phase === 'driving' && !this.#current) {
       const next = this.#firstReady;
-      if (this.#outside.size === 0 && !this.#serving) {
+      if (this.#outsideCalls.size === 0 && !this.#serving) {
         this.#phase = 'idle'; // Ready processes wait for the calling program's next call.
       } else if (next) {
         this.#firstReady = next.next;
@@ -555,15 +561,15 @@ export class Simulation {
       } else if (this.#clock && this.#clock.now() - this.#busySince > BUSY_MICROS_MAX) {
         this.#yield();
       } else {
-        const arrival = this.#clock ? undefined : this.#arrivals?.next(this.#outside);
+        const arrival = this.#clock ? undefined : this.#arrivals?.next(this.#outsideCalls);
         if (arrival) this.#pause(arrival);
-        else if (!this.#advance()) this.#stall();
+        else if (!this.#fireNextTimer()) this.#failStalledCalls();
       }
     }
   }
 
-  #advance(): boolean {
-    const timer = this.#pop();
+  #fireNextTimer(): boolean {
+    const timer = this.#popTimer();
     if (!timer) return false;
     if (timer.fire) {
       if (timer.at > this.#now) this.#moveClock(timer.at);
@@ -584,8 +590,8 @@ export class Simulation {
   }
 
   /** Rejects pending calls such as `cluster.sleep()`. Nothing is left to run, so they would never finish. */
-  #stall(): void {
-    for (const call of [...this.#outside]) {
+  #failStalledCalls(): void {
+    for (const call of [...this.#outsideCalls]) {
       const message = `${call.name} waits for ever: nothing is left in the cluster that could happen`;
       call.fail(new ProcessError(call.name, message));
     }
@@ -595,13 +601,13 @@ export class Simulation {
    * Detects a process that awaits something outside the simulation, such as `fetch`. Such a process never
    * hands control back, so it's still `#current` on the next turn of the event loop.
    */
-  #watch(): void {
+  #watchForStuckProcess(): void {
     if (this.#watched) return;
     this.#watched = true;
     void host.macrotask().then(() => {
       this.#watched = false;
       if (this.#phase !== 'driving' || !this.#current) return;
-      this.#watch();
+      this.#watchForStuckProcess();
       this.#unstick(this.#current);
     });
   }
@@ -634,7 +640,7 @@ export class Simulation {
   #fail(process: Process, error: unknown): void {
     const message = `process "${process.name}" failed: ${error instanceof Error ? error.message : String(error)}`;
     const failure = error instanceof ProcessError ? error : new ProcessError(process.name, message, error);
-    for (const call of [...this.#outside]) call.fail(failure);
+    for (const call of [...this.#outsideCalls]) call.fail(failure);
   }
 
   #deliver(injection: Injection): void {
@@ -644,14 +650,14 @@ export class Simulation {
     this.spawn(injection.port, () => handler(injection.message));
   }
 
-  #push(at: Micros, outside: boolean, fire: () => void): Timer {
+  #pushTimer(at: Micros, outside: boolean, fire: () => void): Timer {
     const timer: Timer = { at, outside, seq: this.#seq++, fire };
     const heap = this.#timers;
     heap.push(timer);
     let child = heap.length - 1;
     while (child > 0) {
       const parent = (child - 1) >> 1;
-      if (!earlier(timer, heap[parent] as Timer)) break;
+      if (!firesBefore(timer, heap[parent] as Timer)) break;
       heap[child] = heap[parent] as Timer;
       child = parent;
     }
@@ -659,7 +665,7 @@ export class Simulation {
     return timer;
   }
 
-  #pop(): Timer | undefined {
+  #popTimer(): Timer | undefined {
     const heap = this.#timers;
     const top = heap[0];
     const last = heap.pop();
@@ -668,8 +674,8 @@ export class Simulation {
     for (;;) {
       let child = 2 * parent + 1;
       if (child >= heap.length) break;
-      if (child + 1 < heap.length && earlier(heap[child + 1] as Timer, heap[child] as Timer)) child++;
-      if (!earlier(heap[child] as Timer, last)) break;
+      if (child + 1 < heap.length && firesBefore(heap[child + 1] as Timer, heap[child] as Timer)) child++;
+      if (!firesBefore(heap[child] as Timer, last)) break;
       heap[parent] = heap[child] as Timer;
       parent = child;
     }
@@ -679,13 +685,13 @@ export class Simulation {
 }
 
 /** Attaches the caller's stack as `calledAt`. The error's own stack only shows lines inside the engine. */
-function calledFrom(madeAt: Error, error: unknown): unknown {
+function attachCallSite(madeAt: Error, error: unknown): unknown {
   if (error instanceof Error && Object.isExtensible(error) && !('calledAt' in error))
     Object.defineProperty(error, 'calledAt', { value: madeAt });
   return error;
 }
 
-function earlier(a: Timer, b: Timer): boolean {
+function firesBefore(a: Timer, b: Timer): boolean {
   if (a.at !== b.at) return a.at < b.at;
   if (a.outside !== b.outside) return b.outside;
   return a.seq < b.seq;

@@ -1,19 +1,25 @@
 import { type PerSimulation, perSimulation } from './per-simulation.ts';
 
-/** What the cluster assumes about images and machines that it doesn't have. Everything is off by default. */
+/**
+ * Options for stand-ins: placeholders for the images, drivers and servers that the cluster doesn't simulate.
+ * All are off by default.
+ */
 export interface StandInOptions {
   /**
-   * Whether a stand-in behaves like a healthy app of its kind. It then finishes as an init container or in a Job.
-   * Otherwise, it listens on the ports that its container declares, or on all of them if there are none.
+   * Whether an unknown program behaves like a healthy app. In an init container or a Job, it then finishes.
+   * Elsewhere, it listens on the ports that its container declares, or on every port if none are declared.
    */
   readonly healthy?: boolean;
-  /** With `healthy`: the containers whose command doesn't run at all, as `NAME=IMAGE`. */
+  /** The containers whose command is skipped in favor of a stand-in, as `NAME=IMAGE`. Requires `healthy`. */
   readonly replaced?: readonly string[];
-  /** With `healthy`: more ports that a container listens on, by `NAME=IMAGE`. */
+  /** Extra ports that a container listens on, keyed by `NAME=IMAGE`. Requires `healthy`. */
   readonly ports?: Readonly<Record<string, readonly number[]>>;
-  /** With `healthy`: how many seconds a server takes to listen, and how many it keeps listening after SIGTERM. */
+  /**
+   * How long a server takes to start listening, and how long it keeps listening after SIGTERM. Requires
+   * `healthy`.
+   */
   readonly server?: { readonly startSeconds: number; readonly stopSeconds: number };
-  /** The images whose own user isn't root. */
+  /** The images whose default user isn't root. */
   readonly nonRoot?: readonly string[];
   /** More files on each node, with their type as in a hostPath volume: `{ '/run/app.sock': 'Socket' }`. */
   readonly hostPaths?: Readonly<Record<string, string>>;
@@ -25,7 +31,7 @@ export interface StandInOptions {
 
 interface StandIns {
   options: StandInOptions;
-  /** Finds a Pod by `namespace/name`. A real program knows what it's for, but a stand-in has to look that up. */
+  /** Finds a Pod by `namespace/name`. A stand-in program reads its Pod to decide how to behave. */
   pod(key: string): unknown;
 }
 

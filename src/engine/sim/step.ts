@@ -1,4 +1,4 @@
-/** The number of a step, from 1 to 23. Their titles are in trace/steps.ts. */
+/** The number of a textbook step, from 1 to 23. The steps' titles are in trace/steps.ts. */
 export type Step =
   | 1
   | 2

@@ -12,7 +12,7 @@ export const micros = (count: number): Micros => Math.round(count) as Micros;
 export const millis = (count: number): Micros => micros(count * 1_000);
 export const seconds = (count: number): Micros => micros(count * 1_000_000);
 
-/** Go accepts both the micro sign and the Greek letter mu. */
+/** Nanoseconds per unit. Microseconds appear with both the micro sign and the Greek letter mu, as in Go. */
 const unitNanos: Readonly<Record<string, number>> = {
   ns: 1,
   us: 1e3,
@@ -43,10 +43,10 @@ export function scanDuration(text: string): bigint | string {
 
 /** Parses a duration such as `1m30s` or `1.5h`, as Go does. Throws an Error if it's invalid. */
 export function parseDuration(duration: Duration): Micros {
-  return typeof duration === 'number' ? duration : lengthOf(String(duration));
+  return typeof duration === 'number' ? duration : parseDurationText(String(duration));
 }
 
-const lengthOf = memoized((duration): Micros => {
+const parseDurationText = memoized((duration): Micros => {
   const nanos = scanDuration(duration);
   if (typeof nanos === 'string')
     throw new Error(
@@ -76,27 +76,27 @@ export const EPOCH_SECONDS = 1_795_469_068;
 
 /** Formats a virtual time like the API's `metav1.Time`: RFC 3339 in UTC, with whole seconds. */
 export function rfc3339(at: Micros): string {
-  return `${civil(EPOCH_SECONDS + Math.floor(at / 1_000_000))}Z`;
+  return `${formatUnixTime(EPOCH_SECONDS + Math.floor(at / 1_000_000))}Z`;
 }
 
 /** Formats a virtual time like the API's `metav1.MicroTime`: RFC 3339 in UTC, with microseconds. */
 export function rfc3339Micro(at: Micros): string {
   const fraction = String(at % 1_000_000).padStart(6, '0');
-  return `${civil(EPOCH_SECONDS + Math.floor(at / 1_000_000))}.${fraction}Z`;
+  return `${formatUnixTime(EPOCH_SECONDS + Math.floor(at / 1_000_000))}.${fraction}Z`;
 }
 
-/** Caches the last result of `civil`, because most calls ask for the same second again. */
-let printed = { unixSeconds: 0, text: '1970-01-01T00:00:00' };
+/** Caches the last result of `formatUnixTime`, because most calls ask for the same second again. */
+let lastFormatted = { unixSeconds: 0, text: '1970-01-01T00:00:00' };
 
 /** Formats seconds since 1970 as `YYYY-MM-DDTHH:MM:SS`. */
-function civil(unixSeconds: number): string {
-  if (unixSeconds === printed.unixSeconds) return printed.text;
+function formatUnixTime(unixSeconds: number): string {
+  if (unixSeconds === lastFormatted.unixSeconds) return lastFormatted.text;
   const days = Math.floor(unixSeconds / 86_400);
   const { year, month, day } = civilDate(days);
   const rest = unixSeconds - days * 86_400;
   const two = (n: number): string => String(n).padStart(2, '0');
   const text = `${year}-${two(month)}-${two(day)}T${two(Math.floor(rest / 3_600))}:${two(Math.floor((rest % 3_600) / 60))}:${two(rest % 60)}`;
-  printed = { unixSeconds, text };
+  lastFormatted = { unixSeconds, text };
   return text;
 }
 

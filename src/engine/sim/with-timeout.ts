@@ -11,7 +11,7 @@ export async function within<T>(
   body: () => Promise<T>,
 ): Promise<T | undefined> {
   let outcome: { readonly value?: T } | { readonly error: unknown } = {};
-  const asked = sim.spawn(`${sim.running}, with a time limit`, async () => {
+  const task = sim.spawn(`${sim.running}, with a time limit`, async () => {
     try {
       outcome = { value: await body() };
     } catch (error) {
@@ -20,7 +20,7 @@ export async function within<T>(
   });
   await sim.block<void>('an answer, or the end of its time', (wake) => {
     const cancel = sim.after(limit, () => wake(undefined));
-    asked.whenOver(() => {
+    task.whenOver(() => {
       cancel();
       wake(undefined);
     });

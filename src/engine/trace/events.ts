@@ -9,8 +9,8 @@ import type { Micros } from '../sim/time.ts';
 export type Actor = string;
 
 /**
- * `recorded` means that a recording of the real 1.36.4 shows the same thing. `modelled` means that it's only
- * plausible, like latencies, sizes and ids.
+ * Whether an event is backed by evidence. `recorded` means that a recording of the real Kubernetes 1.36.4
+ * shows the same thing. `modelled` means that it's only plausible, like latencies, sizes and ids.
  */
 export type Basis = 'recorded' | 'modelled';
 
@@ -34,9 +34,15 @@ interface Envelope<K extends EventKind> {
   readonly cause?: number;
   readonly data: Readonly<EventData[K]>;
   readonly basis: Basis;
-  /** The file under src/engine that emitted it. Empty if the engine runs from its source files instead of a bundle. */
+  /**
+   * The file under src/engine that emitted the event. Empty if the engine runs from its source files instead
+   * of a bundle.
+   */
   readonly source: string;
-  /** Which of that file's calls for this kind emitted it, if it isn't the first one. */
+  /**
+   * The index of the `emit` call among the calls in `source` for this kind of event. Omitted for the first
+   * one.
+   */
   readonly call?: number;
 }
 

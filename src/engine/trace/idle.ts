@@ -1,14 +1,17 @@
-/** Periodic work that goes on whether or not anything happens: a kubelet renews its Lease and checks its containers. */
+/**
+ * Finds a trace's idle work: periodic activity, such as a kubelet renewing its Lease or checking its
+ * containers.
+ */
 import type { TraceEvent } from './events.ts';
 
 export interface IdleWork {
-  /** By the id of the first event of each stretch of idle work: how many events the stretch has. */
+  /** The length of each run of consecutive idle events, keyed by the id of the run's first event. */
   readonly stretches: ReadonlyMap<number, number>;
-  /** The ids of the remaining events in each stretch. They're hidden when a stretch is shown as one event. */
+  /** The ids of all but the first event in each run. They're hidden when a run is shown as one event. */
   readonly folded: ReadonlySet<number>;
 }
 
-/** Stretches of events that follow from periodic work alone, without another event between. */
+/** Finds the runs of consecutive events that were caused by periodic work. */
 export function idleWork(events: readonly TraceEvent[]): IdleWork {
   const idle = new Set<number>();
   const stretches = new Map<number, number>();

@@ -15,7 +15,7 @@ import { formatEvent } from './text.ts';
  */
 export type Emit = <K extends EventKind>(
   kind: K,
-  ...said:
+  ...args:
     | [data: EventData[K], options?: EmitOptions]
     | [step: Step, data: EventData[K], options?: EmitOptions]
 ) => number;

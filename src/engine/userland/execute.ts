@@ -84,7 +84,7 @@ const programs: Readonly<Record<string, Program>> = {
 
 const PATH = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
 
-/** The file of a program: what the name says, or the first of that name in `$PATH`. */
+/** Returns the path of a program's file, if it exists. A name without a slash is searched for in `$PATH`. */
 export function locate(process: LinuxProcess, name: string): string | undefined {
   const { group, environment } = process;
   const candidates = name.includes('/')
@@ -96,14 +96,17 @@ export function locate(process: LinuxProcess, name: string): string | undefined 
 async function which(process: LinuxProcess, names: readonly string[]): Promise<number> {
   let status = 0;
   for (const name of names) {
-    const found = locate(process, name);
-    if (found) await process.print(`${found}\n`);
+    const path = locate(process, name);
+    if (path) await process.print(`${path}\n`);
     else status = 1;
   }
   return status;
 }
 
-/** Whether the process names a program that the engine doesn't have. A script isn't one, and neither is a wrong path. */
+/**
+ * Whether the process's program is one that the engine doesn't implement. False for scripts and for paths
+ * that don't exist.
+ */
 export function isUnsimulated(process: LinuxProcess): boolean {
   const path = locate(process, process.name);
   if (path === undefined) return !process.name.includes('/');
@@ -112,13 +115,16 @@ export function isUnsimulated(process: LinuxProcess): boolean {
   return isBinary && ![path, real].some((each) => Object.hasOwn(programs, baseName(each)));
 }
 
-/** Throws NotExecutable if there's no such program, or if it can't be executed. */
+/**
+ * Runs the program in `process.argv`, and returns its exit status. Throws NotExecutable if it's missing or
+ * can't be executed.
+ */
 export async function execute(process: LinuxProcess): Promise<number> {
   const [name = '', ...args] = process.argv;
   const path = locate(process, name);
   if (path === undefined) {
     if (!process.group.mayHave(name)) throw new NotExecutable('ENOENT', name);
-    return standIn(process, args, 'may be');
+    return runStandIn(process, args, 'may be');
   }
   const { node, path: real } = process.files.find(path);
   if (node.kind !== 'file' || (node.mode & 0o111) === 0) throw new NotExecutable('EACCES', name);
@@ -128,15 +134,15 @@ export async function execute(process: LinuxProcess): Promise<number> {
   const base = path.split('/').pop() ?? '';
   const program =
     ownValue(programs, base) ?? ownValue(programs, real.split('/').pop() ?? '') ?? databaseOf(base);
-  if (program) return attempt(process, program, args);
-  return standIn(process, args, 'is');
+  if (program) return runAndReportErrors(process, program, args);
+  return runStandIn(process, args, 'is');
 }
 
 /** Runs the interpreter that a script's first line names. `argv` is the script's path and its arguments. */
 function runScript(process: LinuxProcess, script: string, argv: readonly string[]): Promise<number> {
   const [interpreter, ...argument] = interpreterOf(script) ?? [];
   // Linux refuses a script without `#!`, so the shell that tried to start it runs it itself.
-  if (interpreter === undefined) return attempt(process, shell, argv);
+  if (interpreter === undefined) return runAndReportErrors(process, shell, argv);
   const path = process.path(interpreter);
   const node = nodeAt(process.files.root, path);
   if (!node && !(interpreter.startsWith('/') && process.group.mayHave(path)))
@@ -152,12 +158,15 @@ function runScript(process: LinuxProcess, script: string, argv: readonly string[
   const args = [...argument, ...argv];
   process.argv = [interpreter, ...args];
   return Object.hasOwn(programs, name)
-    ? attempt(process, programs[name] as Program, args)
-    : standIn(process, args, node ? 'is' : 'may be');
+    ? runAndReportErrors(process, programs[name] as Program, args)
+    : runStandIn(process, args, node ? 'is' : 'may be');
 }
 
-/** For a program that the engine doesn't have. It passes a probe, and as a container's program it runs as a server. */
-async function standIn(
+/**
+ * Runs a placeholder for a program that the engine doesn't implement. As a probe, it succeeds. As the
+ * container's main program, it runs as a server.
+ */
+async function runStandIn(
   process: LinuxProcess,
   args: readonly string[],
   certainty: 'is' | 'may be',
@@ -168,15 +177,16 @@ async function standIn(
   const component = componentPrograms(process.sim).get(process.group.image.repository);
   const running = process === main && component?.(process, args);
   if (running) return running;
-  // A script also expects a program to finish if it takes that program's output.
-  if (app && firstOf(process) === main && (app.finishes || process.output !== main.output)) {
+  // Exit successfully if the app is meant to finish, as in a Job, or if a script captures the output and so
+  // waits for the end.
+  if (app && rootAncestorOf(process) === main && (app.finishes || process.output !== main.output)) {
     app.hasSkipped = true;
     return 0;
   }
   if (isServer(process, main)) {
     noteMemoryNeeds(process);
     noteReadOnlyFolders(process);
-    return attempt(process, appOf(process) ?? (isNode ? nodeStandIn : unknownServer), args);
+    return runAndReportErrors(process, appOf(process) ?? (isNode ? nodeStandIn : unknownServer), args);
   }
   return process.fail(
     `${process.name} ${certainty} in this image, but it doesn't run on this page. Try cat, ls, env, ps, wget, or another everyday command.`,
@@ -184,9 +194,13 @@ async function standIn(
   );
 }
 
-const firstOf = (process: LinuxProcess): LinuxProcess => (process.parent ? firstOf(process.parent) : process);
+const rootAncestorOf = (process: LinuxProcess): LinuxProcess =>
+  process.parent ? rootAncestorOf(process.parent) : process;
 
-/** Whether it's the container's program: the first process, its child, or a later one that writes to the log. */
+/**
+ * Whether the process is the container's main program: the first process, its child, or another one that
+ * writes to the container's log.
+ */
 const isServer = (process: LinuxProcess, main: LinuxProcess | undefined): boolean =>
   main !== undefined && (process === main || process.parent === main || process.output === main.output);
 
@@ -196,22 +210,27 @@ function standInEntrypoint(process: LinuxProcess, args: readonly string[]): Prom
   const path = first && locate(process, first);
   // The web servers need files that only their own images have.
   if (!path && Object.hasOwn(programs, first) && !/nginx|httpd/.test(first))
-    return attempt(process, programs[first] as Program, args.slice(1));
+    return runAndReportErrors(process, programs[first] as Program, args.slice(1));
   const node = path ? process.files.find(path).node : undefined;
   const isCommand =
     node?.kind === 'file' && (node.text.startsWith('#!') || Object.hasOwn(programs, baseName(first)));
-  if (!isCommand) return standIn(process, args, 'is');
+  if (!isCommand) return runStandIn(process, args, 'is');
   process.argv = args;
   return execute(process);
 }
 
-async function attempt(process: LinuxProcess, program: Program, args: readonly string[]): Promise<number> {
+async function runAndReportErrors(
+  process: LinuxProcess,
+  program: Program,
+  args: readonly string[],
+): Promise<number> {
   noteFlags(process, args);
   const caller = baseName(process.name);
   try {
     return await program(process, args);
   } catch (error) {
-    // Such as a pattern that JavaScript can't read. The message would differ between browsers.
+    // Hide the text of JavaScript's own errors, such as for an invalid regular expression, because it differs
+    // between browsers.
     if (error instanceof Error && isLanguageError(error)) {
       process.noteFailure(error);
       return process.fail(`${process.name}: this page can't run that`, 2);
@@ -220,13 +239,15 @@ async function attempt(process: LinuxProcess, program: Program, args: readonly s
       throw error;
     if (error instanceof UnknownOption) noteFlag(process, error.flag);
     if (!(error instanceof NotExecutable)) return process.fail(`${process.name}: ${error.message}`, 1);
-    const what = couldNotRun(caller, error.program.replace('\r', '\\r'), isBusybox(process));
+    const what = describeExecFailure(caller, error.program.replace('\r', '\\r'), isBusybox(process));
     return process.fail(`${caller}: ${what}: ${error.message}`, error.code === 'ENOENT' ? 127 : 126);
   }
 }
 
-/** How a program names another one that it was to run, as in `timeout 5 nope`. */
-function couldNotRun(caller: string, program: string, isInBusybox: boolean): string {
+/**
+ * Returns the error text with which `caller` reports that it couldn't run `program`, as in `timeout 5 nope`.
+ */
+function describeExecFailure(caller: string, program: string, isInBusybox: boolean): string {
   if (caller === 'xargs') return program;
   if (isInBusybox) return `can't execute '${program}'`;
   if (caller === 'env' || caller === 'nice') return `'${program}'`;

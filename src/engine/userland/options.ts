@@ -1,16 +1,16 @@
 /** Reads a program's options, as getopt does. */
 export interface Options {
-  /** By letter or long name. One without a value has an empty text. */
+  /** Each flag's value, keyed by its letter or long name. A flag without a value maps to an empty string. */
   readonly flags: ReadonlyMap<string, string>;
   readonly operands: readonly string[];
 }
 
-/** The program can't use its arguments. */
+/** Thrown when a program gets invalid arguments. */
 export class UsageError extends Error {
   override readonly name = 'UsageError';
 }
 
-/** The real program may have this option. */
+/** Thrown for a flag that the simulated program doesn't know, although the real one may. */
 export class UnknownOption extends UsageError {
   readonly flag: string;
 
@@ -21,8 +21,9 @@ export class UnknownOption extends UsageError {
 }
 
 /**
- * @param letters that the program has, with a colon after each that takes a value
- * @param long names of options that take a value: `--max-time 5`
+ * Splits arguments into flags and operands. Throws UnknownOption for an unknown short flag.
+ * @param letters the short flags, with a colon after each that takes a value, such as `qn:`
+ * @param long the long flags that take a value, as in `--max-time 5`
  */
 export function readOptions(args: readonly string[], letters: string, long: readonly string[] = []): Options {
   const flags = new Map<string, string>();
@@ -42,7 +43,10 @@ export function readOptions(args: readonly string[], letters: string, long: read
   return { flags, operands };
 }
 
-/** The value of the last of these flags: `-h db`, `-hdb`, `--host db` or `--host=db`. Other flags are skipped. */
+/**
+ * Returns the last value given for any of `flags`, in a form such as `-h db`, `-hdb`, `--host db` or
+ * `--host=db`.
+ */
 export function optionOf(args: readonly string[], ...flags: readonly string[]): string | undefined {
   const values = args.flatMap((argument, index) =>
     flags.flatMap((flag) => {

@@ -1,10 +1,13 @@
-/** `printf` of a shell. The format is repeated for the rest of the values. Pure. Source: POSIX.1-2024, XCU printf. */
+/**
+ * Formats values like the shell's `printf`, reusing the format until all are consumed. Source: POSIX.1-2024,
+ * XCU printf.
+ */
 export function printf(format: string, values: readonly string[]): string {
   const rest = [...values];
   let text = '';
   do {
     const before = rest.length;
-    text += once(format, rest);
+    text += applyFormat(format, rest);
     if (rest.length === before) break;
   } while (rest.length > 0);
   return text;
@@ -22,26 +25,26 @@ const escapes: Readonly<Record<string, string>> = {
   '\\': '\\',
 };
 
-const unescaped = (text: string): string =>
+const expandEscapes = (text: string): string =>
   text.replaceAll(/\\(0?[0-7]{1,3}|x[0-9a-fA-F]{1,2}|.)/gs, (whole, code: string) => {
     if (/^[0-7]/.test(code)) return String.fromCharCode(Number.parseInt(code, 8));
     if (/^x./.test(code)) return String.fromCharCode(Number.parseInt(code.slice(1), 16));
     return escapes[code] ?? whole;
   });
 
-function once(format: string, values: string[]): string {
+function applyFormat(format: string, values: string[]): string {
   return format.replaceAll(
     /%([-0+ #]*)(\d+|\*)?(?:\.(\d+))?([%a-zA-Z])|\\(?:0?[0-7]{1,3}|x[0-9a-fA-F]{1,2}|.)/gs,
     (whole: string, flags: string, width: string, precision: string, kind: string) => {
-      if (kind === undefined) return unescaped(whole);
+      if (kind === undefined) return expandEscapes(whole);
       if (kind === '%') return '%';
       const size = width === '*' ? Number(values.shift() ?? 0) : Number(width ?? 0);
-      return padded(formatted(kind, values.shift(), precision), size, flags);
+      return padded(formatValue(kind, values.shift(), precision), size, flags);
     },
   );
 }
 
-function formatted(kind: string, value: string | undefined, precision: string | undefined): string {
+function formatValue(kind: string, value: string | undefined, precision: string | undefined): string {
   const number = Number(value ?? 0) || 0;
   switch (kind) {
     case 'd':
@@ -60,7 +63,7 @@ function formatted(kind: string, value: string | undefined, precision: string | 
     case 'c':
       return (value ?? '').slice(0, 1);
     case 'b':
-      return unescaped(value ?? '');
+      return expandEscapes(value ?? '');
     default:
       return precision === undefined ? (value ?? '') : (value ?? '').slice(0, Number(precision));
   }

@@ -6,10 +6,10 @@ import type { LinuxProcess } from '../linux/process.ts';
 import { chunksOf, type Input, TEXT_LENGTH_MAX } from '../linux/streams.ts';
 import { UsageError } from './options.ts';
 
-/** Returns the exit status. */
+/** A simulated program, such as `ls`. It returns its exit status. */
 export type Program = (process: LinuxProcess, args: readonly string[]) => number | Promise<number>;
 
-/** A process names a program that isn't there, or that it may not execute. */
+/** Thrown when a program doesn't exist, or the process isn't allowed to execute it. */
 export class NotExecutable extends Errno {
   readonly program: string;
 
@@ -24,7 +24,8 @@ export async function forEachOperand(
   process: LinuxProcess,
   operands: readonly string[],
   each: (operand: string, path: string) => void | Promise<void>,
-  words: (operand: string, error: Errno) => string = (operand, { message }) => `${operand}: ${message}`,
+  describeError: (operand: string, error: Errno) => string = (operand, { message }) =>
+    `${operand}: ${message}`,
 ): Promise<number> {
   let status = 0;
   for (const operand of operands) {
@@ -32,24 +33,27 @@ export async function forEachOperand(
       await each(operand, process.path(operand));
     } catch (error) {
       if (!(error instanceof Errno)) throw error;
-      await process.complain(`${process.name}: ${words(operand, error)}`);
+      await process.complain(`${process.name}: ${describeError(operand, error)}`);
       status = 1;
     }
   }
   return status;
 }
 
-/** Makes system calls, and reports their error in the program's words. Returns the exit status. */
+/** Runs `calls`. If a system call fails, prints the message from `describeError`. Returns the exit status. */
 export async function reportErrno(
   process: LinuxProcess,
   calls: () => unknown,
-  words: (error: Errno) => string,
+  describeError: (error: Errno) => string,
 ): Promise<number> {
   const error = errnoOf(calls);
-  return error ? process.fail(`${process.name}: ${words(error)}`) : 0;
+  return error ? process.fail(`${process.name}: ${describeError(error)}`) : 0;
 }
 
-/** Goes on in the background, unless this is the container's first process: the container ends with that. */
+/**
+ * Runs `body` in a background process. Does nothing for the container's first process, whose exit ends the
+ * container.
+ */
 export function daemonize(process: LinuxProcess, body: (daemon: LinuxProcess) => Promise<number>): void {
   if (process === process.group.main) return;
   const daemon = process.fork({});
@@ -60,7 +64,10 @@ export function daemonize(process: LinuxProcess, body: (daemon: LinuxProcess) =>
 
 export const tooMuchText = (): UsageError => new UsageError("this page can't hold more than 32 MiB of text");
 
-/** Everything that can be read from files, or from standard input if there are none. */
+/**
+ * Reads and concatenates the files in `operands`, or standard input if there are none. `status` is 1 if any
+ * read failed.
+ */
 export async function readAll(
   process: LinuxProcess,
   operands: readonly string[],
@@ -84,10 +91,10 @@ export async function readAll(
   return { text, status };
 }
 
-/** busybox and the GNU programs word their errors differently. */
+/** Whether the image uses busybox, whose error messages differ from those of the GNU programs. */
 export const isBusybox = ({ files }: LinuxProcess): boolean => files.exists('/bin/busybox');
 
-/** How a program's error message begins when something fails. */
+/** Returns "can't" for busybox or "cannot" for GNU, for use in error messages. */
 export const cannot = (process: LinuxProcess): string => (isBusybox(process) ? "can't" : 'cannot');
 
 export const users: Readonly<Record<number, string>> = {

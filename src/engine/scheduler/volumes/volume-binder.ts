@@ -83,11 +83,11 @@ export class ClaimBinder implements VolumeBinderInterface {
     const [first] = volumes.filter((volume) => !volume || !isReachable(volume, node.labels));
     const missing = volumes.includes(undefined) && first === undefined;
     const reasons = first ? [reasonNodeConflict] : [];
-    const found = this.#match(claims, node);
-    if (found instanceof Status) return found;
-    if (typeof found === 'string') reasons.push(found);
+    const matched = this.#match(claims, node);
+    if (matched instanceof Status) return matched;
+    if (typeof matched === 'string') reasons.push(matched);
     if (missing) reasons.push(reasonVolumeMissing);
-    return typeof found === 'string' || reasons.length > 0 ? reasons : found;
+    return typeof matched === 'string' || reasons.length > 0 ? reasons : matched;
   }
 
   assume(pod: ReadonlyPod, nodeName: string, chosen: PodVolumes): boolean {
@@ -127,10 +127,10 @@ export class ClaimBinder implements VolumeBinderInterface {
     }
     for (let waited = 0; waited < this.#timeoutMicros; waited += POLL_MICROS) {
       await this.#handle.sleep(POLL_MICROS);
-      const state = this.#stateOf(pod, nodeName, chosen);
+      const state = this.#checkBindings(pod, nodeName, chosen);
       if (state !== 'pending') return state === 'bound' ? undefined : state;
     }
-    return failed('context deadline exceeded');
+    return bindingError('context deadline exceeded');
   }
 
   #waitsForConsumer(claim: Claim): boolean | Status {
@@ -205,24 +205,27 @@ export class ClaimBinder implements VolumeBinderInterface {
    * Checks whether the volume controller has bound the claims yet. Returns an Error status if the binding can
    * no longer succeed, such as when the node is gone.
    */
-  #stateOf(pod: ReadonlyPod, nodeName: string, chosen: PodVolumes): 'bound' | 'pending' | Status {
+  #checkBindings(pod: ReadonlyPod, nodeName: string, chosen: PodVolumes): 'bound' | 'pending' | Status {
     const node = this.#handle.get('nodes', nodeName) as DeepReadonly<Node> | undefined;
-    if (!node) return failed(`failed to get node "${nodeName}": node "${nodeName}" not found`);
+    if (!node) return bindingError(`failed to get node "${nodeName}": node "${nodeName}" not found`);
     const labels = node.metadata.labels ?? {};
     if (!this.#handle.get('pods', objectKey(pod)))
-      return failed(`pod does not exist any more: pod "${pod.metadata.name}" not found`);
+      return bindingError(`pod does not exist any more: pod "${pod.metadata.name}" not found`);
     const unreachable = (name: string): Status =>
-      failed(`pv "${name}" node affinity doesn't match node "${nodeName}": no matching NodeSelectorTerms`);
+      bindingError(
+        `pv "${name}" node affinity doesn't match node "${nodeName}": no matching NodeSelectorTerms`,
+      );
     for (const { volume, claim } of chosen.bindings) {
       const name = volume.metadata.name ?? '';
       const stored = this.#handle.get('persistentvolumes', name) as Volume | undefined;
-      if (!stored) return failed(`failed to check binding: persistentvolumes "${name}" not found`);
+      if (!stored) return bindingError(`failed to check binding: persistentvolumes "${name}" not found`);
       const key = objectKey(claim);
       const storedClaim = this.#handle.get('persistentvolumeclaims', key) as Claim | undefined;
-      if (!storedClaim) return failed(`failed to check binding: persistentvolumeclaims "${key}" not found`);
+      if (!storedClaim)
+        return bindingError(`failed to check binding: persistentvolumeclaims "${key}" not found`);
       if (isNewer(volume, stored)) return 'pending';
       if (!isReachable(stored, labels)) return unreachable(name);
-      if (!stored.spec?.claimRef?.uid) return failed(`ClaimRef got reset for pv "${name}"`);
+      if (!stored.spec?.claimRef?.uid) return bindingError(`ClaimRef got reset for pv "${name}"`);
       if (!isFullyBound(storedClaim)) return 'pending';
     }
     for (const claim of chosen.provisions) {
@@ -230,11 +233,12 @@ export class ClaimBinder implements VolumeBinderInterface {
       const key = objectKey(claim);
       const stored = this.#handle.get('persistentvolumeclaims', key) as Claim | undefined;
       if (!stored)
-        return failed(`failed to check provisioning pvc: persistentvolumeclaims "${key}" not found`);
+        return bindingError(`failed to check provisioning pvc: persistentvolumeclaims "${key}" not found`);
       if (isNewer(claim, stored)) return 'pending';
       const { annotations } = stored.metadata;
-      if (!annotations) return failed(`selectedNode annotation reset for PVC "${name}"`);
-      if (annotations[selectedNode] !== nodeName) return failed(`provisioning failed for PVC "${name}"`);
+      if (!annotations) return bindingError(`selectedNode annotation reset for PVC "${name}"`);
+      if (annotations[selectedNode] !== nodeName)
+        return bindingError(`provisioning failed for PVC "${name}"`);
       const volumeName = stored.spec?.volumeName;
       if (volumeName) {
         const volume = this.#handle.get('persistentvolumes', volumeName) as Volume | undefined;
@@ -261,7 +265,7 @@ export class ClaimBinder implements VolumeBinderInterface {
   }
 }
 
-const failed = (why: string): Status => Status.error(`binding volumes: ${why}`);
+const bindingError = (why: string): Status => Status.error(`binding volumes: ${why}`);
 
 const versionOf = ({ metadata }: Volume | Claim): bigint => BigInt(metadata.resourceVersion || 0);
 

@@ -6,7 +6,7 @@ import { forEachOperand, isBusybox, type Program, tooMuchText } from '../program
 
 const units: Readonly<Record<string, number>> = { K: 1_024, M: 1_048_576, G: 1_073_741_824 };
 
-/** `250M`, `1Gi`, `512` */
+/** Parses a size such as `250M`, `1Gi` or `512` into bytes. All units are powers of 1024. */
 export function bytesOf(text: string): number {
   const [, count, unit = ''] = /^(\d+)([KMG]?)I?B?$/.exec(text.toUpperCase()) ?? [];
   if (count === undefined) throw new UsageError(`invalid number '${text}'`);
@@ -31,25 +31,25 @@ export async function copy(
   return copied;
 }
 
-/** It holds one block in memory, so a large `bs` can get it killed. */
+/** The `dd` command. It holds one block in memory, so a large `bs` can get it OOM-killed. */
 export const dd: Program = async (process, args) => {
   const { user, files } = process;
-  const given = new Map(args.map((argument) => argument.split('=') as [string, string]));
+  const operands = new Map(args.map((argument) => argument.split('=') as [string, string]));
   const streams: { input: Input; output: Output } = { input: process.input, output: process.output };
   const status = await forEachOperand(
     process,
-    ['if', 'of'].filter((name) => given.has(name)),
+    ['if', 'of'].filter((name) => operands.has(name)),
     (name) => {
-      const path = process.path(given.get(name) ?? '');
+      const path = process.path(operands.get(name) ?? '');
       if (name === 'if') streams.input = files.open(path, user);
       else streams.output = files.create(path, user);
     },
     (name, { message }) =>
-      `${isBusybox(process) ? "can't" : 'failed to'} open '${given.get(name)}': ${message}`,
+      `${isBusybox(process) ? "can't" : 'failed to'} open '${operands.get(name)}': ${message}`,
   );
   if (status !== 0) return status;
-  const block = bytesOf(given.get('bs') ?? '512') || 1;
-  const count = given.get('count');
+  const block = bytesOf(operands.get('bs') ?? '512') || 1;
+  const count = operands.get('count');
   await process.sleep(FILL_MICROS);
   process.allocate(block);
   const limit = count ? block * bytesOf(count) : undefined;

@@ -1,4 +1,4 @@
-/** Times as programs print them. Containers have the time zone UTC. */
+/** Formats dates and parses durations for simulated programs. Containers always use UTC. */
 import type { LinuxProcess } from '../../linux/process.ts';
 import { civilDate } from '../../sim/civil-date.ts';
 import { EPOCH_SECONDS, type Micros } from '../../sim/time.ts';
@@ -19,11 +19,14 @@ const months = [
   'December',
 ];
 
-/** `format` as strftime has it. */
+/**
+ * Formats a virtual time with a strftime format, such as `%Y-%m-%d`. Unknown specifiers are left as they are.
+ */
 export function formatDate(now: Micros, format: string): string {
   const total = EPOCH_SECONDS + Math.floor(now / 1_000_000);
   const sinceEpoch = Math.floor(total / 86_400);
   const { year, month, day } = civilDate(sinceEpoch);
+  // January 1, 1970 was a Thursday, which has index 4.
   const weekday = days[(sinceEpoch + 4) % 7] ?? '';
   const inDay = total % 86_400;
   const [hours, minutes, seconds] = [Math.floor(inDay / 3_600), Math.floor((inDay % 3_600) / 60), inDay % 60];
@@ -60,7 +63,9 @@ export function formatDate(now: Micros, format: string): string {
   return format.replaceAll(/%(.)/g, (whole, letter: string) => parts[letter]?.() ?? whole);
 }
 
-/** For a program that prints local times. */
+/**
+ * Warns that time zones aren't simulated, if the container sets one. Call it before printing a local time.
+ */
 export function noteTimeZone(process: LinuxProcess): void {
   const zone = process.environment.get('TZ');
   const isSet =

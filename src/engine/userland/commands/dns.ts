@@ -16,8 +16,13 @@ const phrases: Readonly<Record<RecordType, readonly [nslookup: string, host: str
   TXT: ['text =', 'descriptive text'],
 };
 
-/** For an address, it asks for the name. */
-async function ask(process: LinuxProcess, name: string, asked = 'A', server?: string): Promise<DnsResult> {
+/** Sends a DNS query. If `name` is an IP address, does a reverse (PTR) lookup. */
+async function queryDns(
+  process: LinuxProcess,
+  name: string,
+  asked = 'A',
+  server?: string,
+): Promise<DnsResult> {
   const type = asked.toUpperCase() as RecordType;
   if (!Object.hasOwn(phrases, type)) throw new UsageError(`this cluster doesn't simulate ${type} records`);
   if (!process.network.ask) throw new UsageError("this machine can't reach the cluster's DNS");
@@ -28,7 +33,7 @@ async function ask(process: LinuxProcess, name: string, asked = 'A', server?: st
   return result;
 }
 
-function noteOthers(process: LinuxProcess, flags: readonly string[], known: RegExp): void {
+function noteUnknownFlags(process: LinuxProcess, flags: readonly string[], known: RegExp): void {
   for (const flag of flags)
     if (!known.test(flag)) process.notSimulated(`the flag ${flag} of ${process.name}`);
 }
@@ -36,10 +41,10 @@ function noteOthers(process: LinuxProcess, flags: readonly string[], known: RegE
 export const nslookup: Program = async (process, args) => {
   const typeFlag = /^-(?:type|ty|q|query|querytype)=(.*)/;
   const flags = args.filter((argument) => argument.startsWith('-'));
-  noteOthers(process, flags, typeFlag);
+  noteUnknownFlags(process, flags, typeFlag);
   const type = flags.flatMap((flag) => typeFlag.exec(flag)?.[1] ?? []).at(-1);
-  const [asked = '', given] = args.filter((argument) => !flags.includes(argument));
-  const { server, name, status, records } = await ask(process, asked, type, given);
+  const [asked = '', serverArgument] = args.filter((argument) => !flags.includes(argument));
+  const { server, name, status, records } = await queryDns(process, asked, type, serverArgument);
   if (status === 'timeout')
     return process.finish(';; connection timed out; no servers could be reached\n\n', 1);
   if (isNewBusybox(process) && asked.includes('.') && name.startsWith(`${asked}.`))
@@ -59,9 +64,9 @@ export const nslookup: Program = async (process, args) => {
 const isNewBusybox = (process: LinuxProcess): boolean =>
   isBusybox(process) && !/^1\.2[0-8]\b/.test(process.group.image.tag);
 
-/** A name is taken as it is, without the domains to search. */
+/** The `dig` command. Unlike nslookup, it only tries the search domains if `+search` is given. */
 export const dig: Program = async (process, args) => {
-  noteOthers(
+  noteUnknownFlags(
     process,
     args.filter((word) => /^[-+]/.test(word)),
     /^(-[xt4]|\+(short|search|noall|answer))$/,
@@ -72,8 +77,8 @@ export const dig: Program = async (process, args) => {
   const isReverse = args.includes('-x');
   const wanted =
     isReverse || (args.includes('+search') && !isIpv4(asked)) ? asked : asked.replace(/\.?$/, '.');
-  const given = args.find((word) => word.startsWith('@'))?.slice(1);
-  const { server, name, status, records } = await ask(process, wanted, type, given);
+  const serverArgument = args.find((word) => word.startsWith('@'))?.slice(1);
+  const { server, name, status, records } = await queryDns(process, wanted, type, serverArgument);
   if (status === 'timeout')
     return process.finish(
       `;; communications error to ${server}#53: timed out\n;; no servers could be reached\n`,
@@ -89,14 +94,14 @@ export const dig: Program = async (process, args) => {
 };
 
 export const host: Program = async (process, args) => {
-  noteOthers(
+  noteUnknownFlags(
     process,
     args.filter((word) => word.startsWith('-')),
     /^-[t4]$/,
   );
   const type = args.find((_, at) => args[at - 1] === '-t');
   const [asked = '', server] = args.filter((word, at) => !word.startsWith('-') && args[at - 1] !== '-t');
-  const { name, status, records } = await ask(process, asked, type, server);
+  const { name, status, records } = await queryDns(process, asked, type, server);
   if (status === 'timeout') return process.finish(';; no servers could be reached\n', 1);
   if (status === 'NXDOMAIN')
     return process.finish(`Host ${name}${isIpv4(asked) ? '.' : ''} not found: 3(NXDOMAIN)\n`, 1);
@@ -107,7 +112,7 @@ export const host: Program = async (process, args) => {
 export const getent: Program = async (process, [database, name = '']) => {
   if (database !== 'hosts' || !name || isIpv4(name))
     throw new UsageError('this cluster only simulates `getent hosts NAME`');
-  const found = await process.network.resolve(name, process.wait);
-  const lines = found?.addresses.map((address) => `${address.padEnd(15)} ${found.name}`) ?? [];
+  const resolved = await process.network.resolve(name, process.wait);
+  const lines = resolved?.addresses.map((address) => `${address.padEnd(15)} ${resolved.name}`) ?? [];
   return process.finish(joined(lines), lines.length > 0 ? 0 : 2);
 };

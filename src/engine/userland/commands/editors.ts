@@ -6,43 +6,45 @@ import { expressionSource } from '../shell/patterns.ts';
 import { unsimulated } from '../unsimulated.ts';
 
 interface Edit {
-  /** Whether it's for a line, by its number from 1. */
+  /** Whether the edit applies to a line. Line numbers start at 1. */
   readonly applies: (line: string, number: number, last: boolean) => boolean;
   readonly command: string;
   readonly change?: (line: string) => string;
 }
 
-/** An edit ends at a semicolon, unless that's in a pattern or a replacement. */
+/** Matches one sed command. It ends at a newline or semicolon, except inside a pattern or a replacement. */
 const ONE_EDIT = /(?:\/(?:\\.|[^/\\])*\/|s([^\w\s;\\])(?:(?:\\.|(?!\1)[^\\])*\1){2}|[^;\n])+/g;
 
-/** What's attached to `-i` is the suffix of a backup. */
+/** Matches the in-place flag and its optional backup suffix, as in `-i.bak`. */
 const IN_PLACE = /^(?:(-[nEr]*i)|--in-place=?)(.*)$/s;
 
 export const sed: Program = async (process, typed) => {
   const suffix = typed.map((word) => IN_PLACE.exec(word)?.[2]).find(Boolean);
   const args = typed.map((word) => word.replace(IN_PLACE, (_, letters?: string) => letters ?? '-i'));
   const { flags, operands } = readOptions(args, 'nErie:f:');
-  const given = args.filter((_, at) => args[at - 1] === '-e');
-  const script = given.length > 1 ? given.join('\n') : (flags.get('e') ?? operands[0] ?? '');
+  const expressions = args.filter((_, at) => args[at - 1] === '-e');
+  const script = expressions.length > 1 ? expressions.join('\n') : (flags.get('e') ?? operands[0] ?? '');
   const files = flags.has('e') ? operands : operands.slice(1);
   const extended = flags.has('E') || flags.has('r');
   // A range remembers where it began, so each file gets its own edits.
   const edits = (): Edit[] =>
-    (script.match(ONE_EDIT) ?? []).filter((text) => text.trim()).map((text) => editOf(text.trim(), extended));
+    (script.match(ONE_EDIT) ?? [])
+      .filter((text) => text.trim())
+      .map((text) => parseEdit(text.trim(), extended));
   const unknown = edits().find(({ command }) => !'spdq'.includes(command));
   if (unknown) return process.fail(`sed: ${unsimulated(`The command ${unknown.command}`)} Use s, p, d or q.`);
   if (!flags.has('i')) {
     const { text, status } = await readAll(process, files);
-    return process.finish(edited(text, edits(), flags.has('n')), status);
+    return process.finish(applyEdits(text, edits(), flags.has('n')), status);
   }
   return forEachOperand(process, files, (_, path) => {
     const text = process.files.read(path, process.user);
     if (suffix) process.files.write(path + suffix, process.user, text);
-    process.files.write(path, process.user, edited(text, edits(), flags.has('n')));
+    process.files.write(path, process.user, applyEdits(text, edits(), flags.has('n')));
   });
 };
 
-function edited(text: string, edits: readonly Edit[], isQuiet: boolean): string {
+function applyEdits(text: string, edits: readonly Edit[], isQuiet: boolean): string {
   const lines = linesOf(text);
   const output: string[] = [];
   for (const [index, line] of lines.entries()) {
@@ -89,7 +91,7 @@ function selectorOf(from: string, to: string | undefined, extended: boolean): Ed
   };
 }
 
-function editOf(text: string, extended: boolean): Edit {
+function parseEdit(text: string, extended: boolean): Edit {
   const [, from, to, not, rest = ''] = COMMAND.exec(text) ?? [];
   const selects = from === undefined ? () => true : selectorOf(from, to, extended);
   const applies: Edit['applies'] = (...line) => selects(...line) !== (not === '!');
@@ -110,7 +112,10 @@ function editOf(text: string, extended: boolean): Edit {
   return { applies, command, change: (line) => line.replace(expression, by) };
 }
 
-/** `awk -F: '/pattern/ {print $1, $NF}'`, with BEGIN and END for a text. */
+/**
+ * A minimal `awk` that only runs `print` rules, such as `awk -F: '/pattern/ {print $1, $NF}'`, including
+ * BEGIN and END.
+ */
 export const awk: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'F:v:');
   const [script = '', ...files] = operands;

@@ -23,7 +23,9 @@ export const ls: Program = async (process, args) => {
   const sorted = operands.toSorted();
   const line = (name: string, node: FileNode): string => {
     const target = node.kind === 'link' && node.target && flags.has('l') ? ` -> ${node.target}` : '';
-    return flags.has('l') ? `${longEntry(node, flags.has('h'), process.sim.now)} ${name}${target}` : name;
+    return flags.has('l')
+      ? `${formatLongEntry(node, flags.has('h'), process.sim.now)} ${name}${target}`
+      : name;
   };
   const show = async (path: string): Promise<void> => {
     const entries = files
@@ -58,7 +60,7 @@ export const ls: Program = async (process, args) => {
 
 const HALF_A_YEAR_MICROS = 15_552_000_000_000;
 
-function longEntry(node: FileNode, human: boolean, now: Micros): string {
+function formatLongEntry(node: FileNode, human: boolean, now: Micros): string {
   const letters = { file: '-', directory: 'd', link: 'l', device: 'c' };
   const kind = node.kind === 'device' && node.block ? 'b' : letters[node.kind];
   const mode = [...'rwxrwxrwx']
@@ -185,11 +187,11 @@ export const chmod: Program = async (process, args) => {
   return forEachOperand(process, names, (_, path) => {
     permit(process.user, isBusybox(process) ? 'chmod' : 'fchmodat');
     const node = process.files.change(path, process.user);
-    node.mode = /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : symbolicMode(mode, node.mode);
+    node.mode = /^[0-7]+$/.test(mode) ? Number.parseInt(mode, 8) : applySymbolicMode(mode, node.mode);
   });
 };
 
-function symbolicMode(text: string, before: number): number {
+function applySymbolicMode(text: string, before: number): number {
   let mode = before;
   for (const clause of text.split(',')) {
     const [, who = '', operator = '', what = ''] = /^([ugoa]*)([-+=])([rwxX]*)$/.exec(clause) ?? [];
@@ -228,7 +230,7 @@ export const chown: Program = async (process, args) => {
   );
 };
 
-/** The filesystems that `stat` doesn't call what `mount` does. */
+/** The names that `stat -f` prints for filesystem types, where they differ from those in `mount`. */
 const filesystemNames: Readonly<Record<string, string>> = {
   cgroup2: 'cgroup2fs',
   ext4: 'ext2/ext3',
@@ -271,22 +273,22 @@ export const find: Program = async (process, args) => {
   };
   const [pattern, kind] = [option('-name'), option('-type')];
   const depth = Number(option('-maxdepth') ?? Number.POSITIVE_INFINITY);
-  const found: string[] = [];
+  const matches: string[] = [];
   const visit = (path: string, node: FileNode, level: number): void => {
     const isKind = kind === undefined || { f: 'file', d: 'directory', l: 'link' }[kind] === node.kind;
-    if (isKind && (pattern === undefined || matchesPattern(pattern, baseName(path)))) found.push(path);
+    if (isKind && (pattern === undefined || matchesPattern(pattern, baseName(path)))) matches.push(path);
     if (node.kind !== 'directory' || level >= depth) return;
     for (const [name, entry] of node.entries) visit(`${path === '/' ? '' : path}/${name}`, entry, level + 1);
   };
   const status = await forEachOperand(process, places.length > 0 ? places : ['.'], (operand, path) =>
     visit(operand, process.files.find(path).node, 0),
   );
-  return process.finish(joined(found), status);
+  return process.finish(joined(matches), status);
 };
 
 const DISK = { size: 101_430_960, used: 12_483_916 };
 
-/** Source: busybox 1.37, coreutils/df.c. */
+/** The `df` command. Source: busybox 1.37, coreutils/df.c. */
 export const df: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'hkmPTai');
   const readable = (size: number): string =>

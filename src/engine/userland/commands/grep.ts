@@ -13,10 +13,10 @@ interface Search {
 
 export const grep: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'ivncqEFlowhHrRe:A:B:C:m:');
-  const given = flags.get('e');
+  const patternFlag = flags.get('e');
   const [first = '', ...rest] = operands;
-  const pattern = given ?? first;
-  const named = given === undefined ? rest : operands;
+  const pattern = patternFlag ?? first;
+  const named = patternFlag === undefined ? rest : operands;
   const source = flags.has('F')
     ? pattern.replaceAll(/[\\^$.*+?()[\]{}|]/g, '\\$&')
     : expressionSource(pattern, flags.has('E') || process.name === 'egrep');
@@ -27,22 +27,24 @@ export const grep: Program = async (process, args) => {
     : named;
   const showsNames = flags.has('H') || (!flags.has('h') && (files.length > 1 || files[0] !== named[0]));
 
-  let [found, hasFailed] = [0, false];
+  let [matchCount, hasFailed] = [0, false];
   for (const file of descends || files.length > 0 ? files : [undefined]) {
     const name = file ?? '(standard input)';
     const count = await searchIn({ process, flags, expression }, file, showsNames ? name : undefined);
     hasFailed ||= count === undefined;
-    found += count ?? 0;
+    matchCount += count ?? 0;
     if (flags.has('c') && count !== undefined)
       await process.print(`${showsNames ? `${name}:` : ''}${count}\n`);
     if (flags.has('l') && count) await process.print(`${name}\n`);
   }
-  return hasFailed ? 2 : found > 0 ? 0 : 1;
+  return hasFailed ? 2 : matchCount > 0 ? 0 : 1;
 };
 
 export { grep as egrep };
 
-/** The regular files in a folder and below it. Anything else that's named stands for itself. */
+/**
+ * Lists the regular files in a folder, recursively. If `name` isn't a readable folder, returns just `name`.
+ */
 function filesBelow(process: LinuxProcess, name: string): string[] {
   const { files, user } = process;
   const path = process.path(name);
@@ -62,7 +64,7 @@ async function searchIn(
   const matches = (line: string): boolean => expression.test(line) !== flags.has('v');
   const isSilent = flags.has('q') || flags.has('c') || flags.has('l');
   const everyMatch = new RegExp(expression, `${expression.flags}g`);
-  const shown = (line: string, index: number): string[] => {
+  const formatLine = (line: string, index: number): string[] => {
     const mark = matches(line) ? ':' : '-';
     const texts = flags.has('o') ? (line.match(everyMatch) ?? []).filter(Boolean) : [line];
     return texts.map(
@@ -72,14 +74,14 @@ async function searchIn(
   const around = Number(flags.get('C') ?? 0);
   const [before, after] = [Number(flags.get('B') ?? around), Number(flags.get('A') ?? around)];
   if (file === undefined && before + after === 0) {
-    // A line is written as soon as it's there: `tail -f log | grep error`.
+    // Print each match as it arrives, so that `tail -f log | grep error` works.
     let [index, count] = [-1, 0];
     for await (const line of process.lines()) {
       index++;
       if (!matches(line)) continue;
       count++;
       if (flags.has('q')) break;
-      if (!isSilent) await process.print(joined(shown(line, index)));
+      if (!isSilent) await process.print(joined(formatLine(line, index)));
     }
     return count;
   }
@@ -90,6 +92,8 @@ async function searchIn(
     hits.has(index) ||
     (before + after > 0 && [...hits].some((hit) => index >= hit - before && index <= hit + after));
   if (!isSilent)
-    await process.print(joined(lines.flatMap((line, index) => (isNear(index) ? shown(line, index) : []))));
+    await process.print(
+      joined(lines.flatMap((line, index) => (isNear(index) ? formatLine(line, index) : []))),
+    );
   return status ? undefined : hits.size;
 }

@@ -16,7 +16,10 @@ import type { LinuxProcess } from '../../linux/process.ts';
 import { UsageError } from '../options.ts';
 import { isBusybox, joined, type Program } from '../program.ts';
 
-/** `ip route add default via 10.244.1.1` has the verb `add`, and the rest as `words`. */
+/**
+ * A parsed `ip` command. In `ip route add default via 10.244.1.1`, `verb` is `add`, and `words` is what
+ * follows.
+ */
 interface Request {
   readonly stack: NetworkStack;
   readonly verb: string;
@@ -28,25 +31,28 @@ interface Request {
 
 const stackOf = ({ network }: LinuxProcess): NetworkStack => network.stack ?? new NetworkStack();
 
-/** Words can be shortened: `ip r`, `ip link del`. */
-const inFull = (word: string, choices: readonly string[]): string =>
+/** Expands an abbreviation, such as `del` in `ip link del`, to the first choice that starts with it. */
+const expandAbbreviation = (word: string, choices: readonly string[]): string =>
   choices.find((choice) => choice.startsWith(word)) ?? word;
 
 export const ip: Program = async (process, args) => {
   const [object = '?', verb = 'show', ...words] = args.filter((word) => !/^-(4|br|brief|c)$/.test(word));
-  const answer = Object.entries({ address: addresses, route: routes, link: links }).find(([name]) =>
-    name.startsWith(object),
+  const subcommand = Object.entries({ address: runIpAddress, route: runIpRoute, link: runIpLink }).find(
+    ([name]) => name.startsWith(object),
   )?.[1];
   const request: Request = {
     stack: stackOf(process),
-    verb: inFull(verb, ['show', 'list', 'set', 'add', 'delete', 'get', 'flush']).replace('list', 'show'),
+    verb: expandAbbreviation(verb, ['show', 'list', 'set', 'add', 'delete', 'get', 'flush']).replace(
+      'list',
+      'show',
+    ),
     words,
     brief: args.some((word) => word.startsWith('-br')),
     mayChange: () => permit(process.user, 'sendmsg', 'NET_ADMIN'),
   };
   try {
-    if (!answer) throw unsupported();
-    return await process.finish(joined(answer(request)));
+    if (!subcommand) throw unsupported();
+    return await process.finish(joined(subcommand(request)));
   } catch (error) {
     if (!(error instanceof Errno)) throw error;
     return process.fail(`${isBusybox(process) ? 'ip: ' : ''}RTNETLINK answers: ${error.message}`, 2);
@@ -58,50 +64,52 @@ const unsupported = (): UsageError =>
     'on this page, use address (show, add, del, flush), link (show, set up, set down, del) or route (show, get, add, del)',
   );
 
-const after = (words: readonly string[], keyword: string): string | undefined =>
+const wordAfter = (words: readonly string[], keyword: string): string | undefined =>
   words.includes(keyword) ? words[words.indexOf(keyword) + 1] : undefined;
 
-function linkIn({ stack, words }: Request): Link {
-  const name = after(words, 'dev') ?? words[0] ?? '';
+function findLink({ stack, words }: Request): Link {
+  const name = wordAfter(words, 'dev') ?? words[0] ?? '';
   const link = stack.links.get(name);
   if (!link) throw new UsageError(`Cannot find device "${name}"`);
   return link;
 }
 
-function range(word = ''): string {
+function parsePrefix(word = ''): string {
   if (word === 'default') return DEFAULT_ROUTE;
   if (!/^\d{1,3}(\.\d{1,3}){3}(\/([12]?\d|3[0-2]))?$/.test(word))
     throw new UsageError(`any valid prefix is expected rather than "${word}"`);
   return word.replace('/32', '');
 }
 
-function links(request: Request): string[] {
+function runIpLink(request: Request): string[] {
   const { stack, verb, words } = request;
-  if (verb === 'show') return show(request, false);
+  if (verb === 'show') return formatLinks(request, false);
   request.mayChange();
-  if (verb === 'delete') stack.removeLink(linkIn(request));
+  if (verb === 'delete') stack.removeLink(findLink(request));
   else if (verb === 'set' && /^(up|down)$/.test(words.at(-1) ?? ''))
-    stack.setUp(linkIn(request), words.includes('up'));
+    stack.setUp(findLink(request), words.includes('up'));
   else throw unsupported();
   return [];
 }
 
-function addresses(request: Request): string[] {
+function runIpAddress(request: Request): string[] {
   const { stack, verb, words } = request;
-  if (verb === 'show') return show(request, true);
+  if (verb === 'show') return formatLinks(request, true);
   request.mayChange();
-  const link = linkIn(request);
-  if (verb === 'add') link.addresses.push(range(words[0]).replace(/^[^/]+$/, '$&/32'));
+  const link = findLink(request);
+  if (verb === 'add') link.addresses.push(parsePrefix(words[0]).replace(/^[^/]+$/, '$&/32'));
   else if (verb === 'delete')
-    link.addresses = link.addresses.filter((each) => withoutPrefix(each) !== withoutPrefix(range(words[0])));
+    link.addresses = link.addresses.filter(
+      (each) => withoutPrefix(each) !== withoutPrefix(parsePrefix(words[0])),
+    );
   else if (verb === 'flush') link.addresses = [];
   else throw unsupported();
   if (link.addresses.length === 0) stack.routes = stack.routes.filter((route) => route.link !== link);
   return [];
 }
 
-function show(request: Request, withAddresses: boolean): string[] {
-  const shown = request.words.length > 0 ? [linkIn(request)] : [...request.stack.links.values()];
+function formatLinks(request: Request, withAddresses: boolean): string[] {
+  const shown = request.words.length > 0 ? [findLink(request)] : [...request.stack.links.values()];
   return shown.flatMap((link) => {
     const { index, mac, peer, up } = link;
     const isLoopback = link.name === 'lo';
@@ -132,14 +140,15 @@ function show(request: Request, withAddresses: boolean): string[] {
 const broadcastOf = (address: string): string =>
   addressText(addressValue(address) | (rangeSize(address) - 1));
 
-function routes(request: Request): string[] {
+function runIpRoute(request: Request): string[] {
   const { stack, verb, words } = request;
   const isWanted = ({ link, destination }: Route): boolean =>
-    words.length === 0 || (words[0] === 'dev' ? link === linkIn(request) : destination === range(words[0]));
+    words.length === 0 ||
+    (words[0] === 'dev' ? link === findLink(request) : destination === parsePrefix(words[0]));
   const byAddress = (a: Route, b: Route): number => addressValue(a.destination) - addressValue(b.destination);
   if (verb === 'show') return stack.routes.filter(isWanted).sort(byAddress).map(routeLine);
   if (!['get', 'add', 'delete'].includes(verb)) throw unsupported();
-  const destination = range(words[0]);
+  const destination = parsePrefix(words[0]);
   if (verb === 'get') {
     if (stack.owns(destination)) return [`local ${destination} dev lo src ${destination} `];
     const route = stack.routeTo(destination);
@@ -160,9 +169,9 @@ function routes(request: Request): string[] {
 }
 
 function newRoute(request: Request, destination: string): Route {
-  const via = after(request.words, 'via');
-  if (!via) return { destination, link: linkIn(request), scope: 'link' };
-  const toGateway = request.stack.routeTo(range(via));
+  const via = wordAfter(request.words, 'via');
+  if (!via) return { destination, link: findLink(request), scope: 'link' };
+  const toGateway = request.stack.routeTo(parsePrefix(via));
   if (!toGateway || toGateway.via) throw new UsageError('Nexthop has invalid gateway.');
   return { destination, link: toGateway.link, via };
 }

@@ -82,7 +82,9 @@ export const umount: Program = (process, args) =>
     (operand, { message }) => `can't unmount ${operand}: ${message}`,
   );
 
-/** Unless the container is privileged, its cgroup keeps it from opening most of the files that it can make. */
+/**
+ * Creates a device file. Unless the container is privileged, its cgroup still blocks opening most devices.
+ */
 export const mknod: Program = (process, args) => {
   const [name = '', type, major, minor] = readOptions(args, 'm:').operands;
   if (type !== 'b' && type !== 'c') throw new UsageError('on this page, use NAME b|c MAJOR MINOR');
@@ -126,29 +128,33 @@ const cloneFlags: readonly (readonly [short: string, long: string, flag: number]
 ];
 const NOBODY = 65_534;
 
-/** Anyone can create a user namespace, so only a seccomp filter prevents that. */
+/**
+ * Runs a command in new namespaces. A user namespace needs no capability, so only a seccomp filter can block
+ * it.
+ */
 export const unshare: Program = async (process, args) => {
   const end = [...args, ''].findIndex((argument) => !argument.startsWith('-'));
   const { flags } = readOptions(args.slice(0, end), 'Urumipnf');
-  const asked = cloneFlags.reduce(
+  const cloneMask = cloneFlags.reduce(
     (sum, [short, long, flag]) => (flags.has(short) || flags.has(long) ? sum | flag : sum),
     0,
   );
   const { group, user } = process;
   const status = await reportErrno(
     process,
-    () => permit(user, 'unshare', asked & CLONE_NEWUSER || !asked ? undefined : 'SYS_ADMIN', [asked]),
+    () =>
+      permit(user, 'unshare', cloneMask & CLONE_NEWUSER || !cloneMask ? undefined : 'SYS_ADMIN', [cloneMask]),
     ({ message }) =>
-      `${isBusybox(process) ? `unshare(0x${asked.toString(16)})` : 'unshare failed'}: ${message}`,
+      `${isBusybox(process) ? `unshare(0x${cloneMask.toString(16)})` : 'unshare failed'}: ${message}`,
   );
   if (status !== 0) return status;
-  if (![0, CLONE_NEWUSER, CLONE_NEWUTS].includes(asked))
+  if (![0, CLONE_NEWUSER, CLONE_NEWUTS].includes(cloneMask))
     throw new UsageError(
       'the kernel would allow this, but on this page, you can only use either --user or --uts',
     );
   const appearsAs = flags.has('r') || flags.has('map-root-user') ? 0 : NOBODY;
-  const childUser = asked === CLONE_NEWUSER ? { ...user, appearsAs, capabilities: [] } : user;
-  const childGroup = asked === CLONE_NEWUTS ? group.with({ uts: { ...group.uts } }) : group;
+  const childUser = cloneMask === CLONE_NEWUSER ? { ...user, appearsAs, capabilities: [] } : user;
+  const childGroup = cloneMask === CLONE_NEWUTS ? group.with({ uts: { ...group.uts } }) : group;
   return process.fork({ argv: orShell(args.slice(end)), user: childUser }, childGroup).run();
 };
 

@@ -1,4 +1,4 @@
-/** Programs that connect to others. Source: busybox 1.37, curl 8.14. */
+/** Network clients: wget, curl, nc and ping. Source: busybox 1.37, curl 8.14. */
 
 import { piecesOf } from '../../api/client/open-body.ts';
 import { errnoOf } from '../../linux/errno.ts';
@@ -16,22 +16,22 @@ import { parseSeconds } from './dates.ts';
 interface Fetched {
   readonly address: string;
   readonly response: HttpResponse;
-  /** Waits until the client's timeout at most. */
+  /** The wait function for reading the rest of the response. It enforces the client's timeout. */
   readonly wait: Wait;
 }
 
-interface Sent {
+interface RequestOptions {
   readonly method: string;
   readonly headers: Readonly<Record<string, string>>;
   readonly body: string;
   /** Whether the client accepts the server's certificate. */
-  readonly trusting: boolean;
+  readonly trustsServer: boolean;
   /** How long the client waits before it gives up. */
   readonly timeoutSeconds: number;
   /** A shorter limit for opening the connection. */
   readonly connectSeconds?: number;
   /** Whether the DNS lookup is exempt from the timeout. */
-  readonly isPatientWithNames?: true;
+  readonly dnsIgnoresTimeout?: true;
 }
 
 const NEEDS_TLS = { status: 400, headers: {}, body: 'Client sent an HTTP request to an HTTPS server.\n' };
@@ -42,25 +42,28 @@ class AnswerTimeout extends ConnectionError {
 }
 
 /** Sends an HTTP request. Rejects with a ConnectionError. */
-async function fetchUrl(process: LinuxProcess, target: Target, sent: Sent): Promise<Fetched> {
+async function fetchUrl(process: LinuxProcess, target: Target, options: RequestOptions): Promise<Fetched> {
   const { host, port, path, secure } = target;
   const { network } = process;
   openClientSocket(process);
-  const wait = waitUntil(process, sent.timeoutSeconds);
-  const connecting = sent.connectSeconds ? waitUntil({ sim: process.sim, wait }, sent.connectSeconds) : wait;
-  const address = (await network.resolve(host, sent.isPatientWithNames ? process.wait : connecting))
+  const wait = waitUntil(process, options.timeoutSeconds);
+  const connecting = options.connectSeconds
+    ? waitUntil({ sim: process.sim, wait }, options.connectSeconds)
+    : wait;
+  const address = (await network.resolve(host, options.dnsIgnoresTimeout ? process.wait : connecting))
     ?.addresses[0];
   if (address === undefined) throw new ConnectionError('unknown host');
   const listener = await network.connect(address, port, connecting);
   if (!listener.http) throw new ConnectionError('refused');
   if (secure && !listener.tls) throw new ConnectionError('not TLS');
-  if (listener.tls === true && secure && !sent.trusting) throw new ConnectionError('unknown authority');
+  if (listener.tls === true && secure && !options.trustsServer)
+    throw new ConnectionError('unknown authority');
   if (listener.tls === true && !secure) return { address, response: NEEDS_TLS, wait };
   const request = {
-    method: sent.method,
+    method: options.method,
     path,
-    headers: { host: port === 80 ? host : `${host}:${port}`, ...sent.headers },
-    body: sent.body,
+    headers: { host: port === 80 ? host : `${host}:${port}`, ...options.headers },
+    body: options.body,
     client: address.startsWith('127.') ? address : network.address,
   };
   try {
@@ -95,13 +98,18 @@ async function writeRest(
 const REDIRECTS_MAX = 20;
 
 /** Like `fetchUrl`, but follows redirects. */
-async function fetchFinal(process: LinuxProcess, target: Target, sent: Sent, hops = 0): Promise<Fetched> {
-  const fetched = await fetchUrl(process, target, sent);
+async function fetchWithRedirects(
+  process: LinuxProcess,
+  target: Target,
+  options: RequestOptions,
+  hops = 0,
+): Promise<Fetched> {
+  const fetched = await fetchUrl(process, target, options);
   const { status, headers } = fetched.response;
   const location = status >= 300 && status < 400 && headers['Location'];
   if (!location || hops === REDIRECTS_MAX) return fetched;
   const next = location.startsWith('/') ? { ...target, path: location } : parseUrl(location);
-  return fetchFinal(process, next, sent, hops + 1);
+  return fetchWithRedirects(process, next, options, hops + 1);
 }
 
 export const wget: Program = async (process, args) => {
@@ -116,12 +124,12 @@ export const wget: Program = async (process, args) => {
     (target.path.split('/').pop()?.split('?')[0] || 'index.html');
   const fail = (message: string): Promise<number> => process.fail(`wget: ${message}`);
   try {
-    const fetched = await fetchFinal(process, target, {
+    const fetched = await fetchWithRedirects(process, target, {
       method: flags.has('post-data') ? 'POST' : 'GET',
       headers: { 'user-agent': 'Wget', connection: 'close', ...headersOf(args) },
       body: flags.get('post-data') ?? '',
-      trusting: true,
-      isPatientWithNames: true,
+      trustsServer: true,
+      dnsIgnoresTimeout: true,
       timeoutSeconds: parseSeconds(flags.get('T') ?? flags.get('timeout') ?? '900') ?? 900,
     });
     const { address, response } = fetched;
@@ -181,20 +189,20 @@ export const curl: Program = async (process, args) => {
   const began = process.sim.now;
   const isVerbose = flags.has('v') || flags.has('verbose');
   const agent = flags.get('A') ?? flags.get('user-agent') ?? 'curl/8.14.1';
-  const fetch = flags.has('L') || flags.has('location') ? fetchFinal : fetchUrl;
+  const fetch = flags.has('L') || flags.has('location') ? fetchWithRedirects : fetchUrl;
   const headers = { 'user-agent': agent, accept: '*/*', ...headersOf(args) };
   let fetched: Fetched | undefined;
-  let failure: readonly [status: number, words: string] | undefined;
+  let failure: readonly [status: number, message: string] | undefined;
   try {
     fetched = await fetch(process, target, {
       method,
       headers,
       body,
-      trusting: ['k', 'insecure', 'cacert'].some((name) => flags.has(name)),
+      trustsServer: ['k', 'insecure', 'cacert'].some((name) => flags.has(name)),
       timeoutSeconds,
       connectSeconds: Number(flags.get('connect-timeout')) || 135,
     });
-    if (isVerbose) await process.complain(exchange(target, method, headers, fetched));
+    if (isVerbose) await process.complain(formatVerboseLog(target, method, headers, fetched));
     const { status } = fetched.response;
     if (status >= 400 && (flags.has('f') || flags.has('fail')))
       failure = [22, `The requested URL returned error: ${status}`];
@@ -204,13 +212,13 @@ export const curl: Program = async (process, args) => {
     failure = curlFailure(error, target, Math.floor((process.sim.now - began) / 1_000));
     if (isVerbose) await process.complain(`* ${failure[1]}`);
   }
-  const [exitCode = 0, words = ''] = failure ?? [];
+  const [exitCode = 0, errorMessage = ''] = failure ?? [];
   const silent = (flags.has('s') || flags.has('silent')) && !flags.has('S') && !flags.has('show-error');
-  if (failure && !silent) await process.complain(`curl: (${exitCode}) ${words}`);
+  if (failure && !silent) await process.complain(`curl: (${exitCode}) ${errorMessage}`);
   const code = String(fetched?.response.status ?? '000');
   await writeOut(process, flags.get('w') ?? flags.get('write-out') ?? '', {
     content_type: fetched?.response.headers['Content-Type'] ?? '',
-    errormsg: words,
+    errormsg: errorMessage,
     exitcode: String(exitCode),
     http_code: code,
     remote_ip: fetched?.address ?? '',
@@ -222,7 +230,7 @@ export const curl: Program = async (process, args) => {
   return exitCode;
 };
 
-/** `curl -w` prints its format whether or not the request has worked. */
+/** Prints the format of `curl -w` with its variables filled in. curl does this even if the request failed. */
 function writeOut(
   process: LinuxProcess,
   format: string,
@@ -237,15 +245,15 @@ function writeOut(
   return process.print(format.replace(/%\{([^}]*)\}|%%|\\[nrt]/g, filled));
 }
 
-/** What `curl -v` says about a request that got a response. */
-function exchange(
+/** Formats the request and response headers as `curl -v` prints them. */
+function formatVerboseLog(
   { host, port, path }: Target,
   method: string,
-  headers: Sent['headers'],
+  headers: RequestOptions['headers'],
   { address, response }: Fetched,
 ): string {
   const capitalized = (name: string): string => name.replace(/\b[a-z]/g, (letter) => letter.toUpperCase());
-  const lines = (mark: string, first: string, all: Sent['headers']): string[] => {
+  const lines = (mark: string, first: string, all: RequestOptions['headers']): string[] => {
     const fields = Object.entries(all).map(([name, value]) => `${capitalized(name)}: ${value}`);
     return [first, ...fields, ''].map((line) => `${mark} ${line}`);
   };
@@ -292,7 +300,7 @@ function curlFailure(error: ConnectionError, { host, port }: Target, millis: num
   return [7, `Failed to connect to ${host} port ${port} after ${millis} ms: Could not connect to server`];
 }
 
-/** `-H` may come more than once. */
+/** Collects the headers from every `-H` and `--header` flag, with their names in lowercase. */
 function headersOf(args: readonly string[]): Record<string, string> {
   const headers: Record<string, string> = {};
   for (const [index, argument] of args.entries()) {
@@ -348,11 +356,11 @@ export const nc: Program = async (process, args) => {
   }
 };
 
-/** `nc -l`: prints what it's sent. */
+/** Implements `nc -l`: listens on a port, and prints the lines that it receives. */
 async function listen(process: LinuxProcess, port: number, host?: string): Promise<number> {
   const addresses = bind(process, port, host);
   const text = (line: string): string => {
-    // The client doesn't wait for this, and a closed pipe isn't its problem.
+    // Print in the background and ignore errors, so that a blocked or closed pipe doesn't affect the client.
     const show = async (): Promise<void> => process.output.write(`${line}\n`, () => new Promise(() => {}));
     show().catch(() => {});
     return '';
@@ -362,7 +370,10 @@ async function listen(process: LinuxProcess, port: number, host?: string): Promi
 
 const TTL = 64;
 
-/** Each node on the way is a router. A node's Pods all have addresses in the same /24. */
+/**
+ * Counts the routers on the way to an address, for ping's TTL. Each node is a router, and its Pods share a
+ * /24.
+ */
 function routersTo({ network }: LinuxProcess, address: string): number {
   const subnetOf = (each: string): string => each.slice(0, each.lastIndexOf('.'));
   if (address === network.address || address.startsWith('127.')) return 0;

@@ -1,4 +1,6 @@
-/** `sh`, `bash` and the other names of a shell: a command line, a script, or what somebody types. */
+/**
+ * The program behind `sh`, `bash` and other shells. It runs a `-c` command, a script file, or standard input.
+ */
 import { errnoOf } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { isBusybox, type Program, userName } from '../program.ts';
@@ -10,7 +12,7 @@ import { Leave } from '../shell/state.ts';
 import type { Dialect } from '../shell/syntax.ts';
 
 export const shell: Program = async (process, args) => {
-  // `-euo pipefail` is followed by the name of an option.
+  // Find where the flags end. The word after `-o`, as in `-euo pipefail`, still belongs to them.
   const end = args.findIndex(
     (argument, at) => !/^--?[a-z]+$/i.test(argument) && !/^-[a-z]*o$/i.test(args[at - 1] ?? ''),
   );
@@ -19,15 +21,15 @@ export const shell: Program = async (process, args) => {
   const name = process.name.split('/').pop() ?? 'sh';
   const isCommand = options.some((option) => /^-.*c/.test(option));
   const dialect = dialectOf(process, name);
-  const mistake = optionMistake(dialect, args[end], isCommand && first === undefined);
-  if (mistake) return process.fail(`${process.name}: ${mistake}`, 2);
+  const usageError = optionMistake(dialect, args[end], isCommand && first === undefined);
+  if (usageError) return process.fail(`${process.name}: ${usageError}`, 2);
   let script = first;
   if (!isCommand && first !== undefined) {
     const error = errnoOf(() => (script = process.files.read(process.path(first), process.user)));
     if (error) return cannotOpen(process, dialect, first, error.message);
   }
-  const own = (isCommand ? rest[0] : first) ?? process.name;
-  const runner = new Shell(process, own, dialect, cannotRun(dialect, script));
+  const scriptName = (isCommand ? rest[0] : first) ?? process.name;
+  const runner = new Shell(process, scriptName, dialect, cannotRun(dialect, script));
   await builtins.set?.(runner, [...options, '--', ...rest.slice(Number(isCommand))]);
   if (script === undefined) return interact(process, runner, name);
   return runner.runScript(script, isCommand);
@@ -58,7 +60,7 @@ async function interact(process: LinuxProcess, runner: Shell, name: string): Pro
       await runner.evaluate(script);
     } catch (error) {
       if (!(error instanceof Leave)) throw error;
-      // A mistake only ends the line that has it.
+      // Only stop if the whole shell exits. An error just aborts the current line.
       if (error.what === 'shell') {
         if (process.isTerminal(0) && name === 'bash') await process.print('exit\n');
         return error.status;

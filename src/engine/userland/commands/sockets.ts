@@ -5,9 +5,9 @@ import { readOptions } from '../options.ts';
 import { columns, joined, type Program } from '../program.ts';
 
 interface Socket {
-  /** Its address and port. */
+  /** The local address and port, such as `0.0.0.0:80`. */
   readonly local: string;
-  /** Undefined if the viewer can't see the process. */
+  /** The listening process, or undefined if it's outside the caller's PID namespace. */
   readonly owner: { readonly command: string; readonly pid: number } | undefined;
 }
 
@@ -15,8 +15,8 @@ function socketsSeenBy({ network, group }: LinuxProcess): Socket[] {
   return [...network.ports.entries()]
     .filter(([port]) => port !== ANY_PORT)
     .flatMap(([port, { addresses = ['0.0.0.0'], hostPid }]) => {
-      const [pid = 0, found] = [...group.processes].find(([, each]) => each.hostPid === hostPid) ?? [];
-      const owner = found && { command: found.command, pid };
+      const [pid = 0, listener] = [...group.processes].find(([, each]) => each.hostPid === hostPid) ?? [];
+      const owner = listener && { command: listener.command, pid };
       return addresses.map((address) => ({ local: `${address}:${port}`, owner }));
     });
 }
@@ -37,7 +37,7 @@ export const ss: Program = (process, args) => {
   const listens = has('l', 'listening', 'a', 'all') || operands.includes('listening');
   if (!listens) process.notSimulated('open connections in ss', 'Use ss -tlnp to see what listens.');
   const [tcp, udp] = [has('t', 'tcp'), has('u', 'udp')];
-  // A filter such as `sport = :6443`.
+  // Take the port from a filter such as `sport = :6443`.
   const port = /:\d+/.exec(operands.join(' '))?.[0] ?? '';
   const rows = socketsSeenBy(process)
     .filter(({ local }) => listens && (tcp || !udp) && local.endsWith(port))
@@ -47,6 +47,6 @@ export const ss: Program = (process, args) => {
     });
   const titles = ['Netid', 'State', 'Recv-Q', 'Send-Q', 'Local Address:Port', 'Peer Address:Port', 'Process'];
   const table = has('H') ? rows : [titles, ...rows];
-  // With one protocol, there's no column for it.
+  // ss omits the Netid column if only one protocol was requested.
   return process.finish(columns(tcp === udp ? table : table.map((row) => row.slice(1))));
 };

@@ -21,8 +21,9 @@ import { formatDate, noteTimeZone, parseSeconds } from './dates.ts';
 export const date: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'uRId:r:s:');
   if (flags.has('s')) {
-    const words = ({ message }: Errno): string => `${cannot(process)} set date: ${message}`;
-    if (await reportErrno(process, () => permit(process.user, 'clock_settime', 'SYS_TIME'), words)) return 1;
+    const describeError = ({ message }: Errno): string => `${cannot(process)} set date: ${message}`;
+    if (await reportErrno(process, () => permit(process.user, 'clock_settime', 'SYS_TIME'), describeError))
+      return 1;
     throw new UsageError("the kernel would allow this, but this page's clock can't be set");
   }
   const usual = args.includes('-R') ? '%a, %d %b %Y %T %z' : '%a %b %e %H:%M:%S UTC %Y';
@@ -79,7 +80,7 @@ export const id: Program = async (process, args) => {
   const { appearsAs } = process.user;
   const { uid, gid, groups } =
     appearsAs === undefined ? process.user : { uid: appearsAs, gid: appearsAs, groups: [] };
-  // The kernel keeps them in order.
+  // Sort the group ids, as the kernel does.
   const all = [...new Set([gid, ...groups])].sort((a, b) => a - b);
   const named = (number: number): string =>
     userName(number) === String(number) ? String(number) : `${number}(${userName(number)})`;
@@ -153,7 +154,10 @@ export const kill: Program = async (process, args) => {
   return pids.includes(String(process.pid)) && process.killedBy ? 128 + process.killedBy : status;
 };
 
-/** Another user's process takes CAP_KILL. From inside a container, SIGKILL doesn't reach its first process. */
+/**
+ * Sends a signal, which needs CAP_KILL if the target belongs to another user. From inside a container,
+ * SIGKILL has no effect on PID 1.
+ */
 function sendSignal({ group, user }: LinuxProcess, pid: number, signal: number): void {
   const target = group.processes.get(pid);
   if (!target) throw new Errno('ESRCH');
@@ -161,8 +165,8 @@ function sendSignal({ group, user }: LinuxProcess, pid: number, signal: number):
   if (signal > 0 && (pid !== 1 || signal !== 9)) target.signal(signal);
 }
 
-/** `pkill`, `killall` and `pgrep`: processes by a part of their name. */
-const byName =
+/** Creates `pkill` (if `kills` is true) or `pgrep`. Both match processes by a substring of their name. */
+const createProcessMatcher =
   (kills: boolean): Program =>
   async (process, args) => {
     const { flags, operands } = readOptions(
@@ -181,35 +185,35 @@ const byName =
       .filter(([, other]) => matches(other))
       .map(([pid]) => pid)
       .sort((a, b) => a - b);
-    const found = flags.has('o') ? all.slice(0, 1) : flags.has('n') ? all.slice(-1) : all;
+    const pids = flags.has('o') ? all.slice(0, 1) : flags.has('n') ? all.slice(-1) : all;
     const status = await forEachOperand(
       process,
-      found.map(String),
+      pids.map(String),
       async (pid) => {
         if (!kills) await process.print(`${pid}\n`);
         else if (group.processes.has(Number(pid))) sendSignal(process, Number(pid), signal);
       },
       (pid, { message }) => `killing pid ${pid} failed: ${message}`,
     );
-    return found.length > 0 ? status : 1;
+    return pids.length > 0 ? status : 1;
   };
 
-export const pkill: Program = byName(true);
-export const pgrep: Program = byName(false);
+export const pkill: Program = createProcessMatcher(true);
+export const pgrep: Program = createProcessMatcher(false);
 
 export const timeout: Program = async (process, args) => {
   const { operands } = readOptions(args[0]?.startsWith('-') ? args.slice(0, 3) : args.slice(0, 1), 's:k:t:');
   const rest = args.slice(args.indexOf(operands[0] ?? '') + 1);
   const child = process.fork({ argv: rest });
   if (!isBusybox(process)) forwardSignals(process, child);
-  let late = false;
+  let timedOut = false;
   const cancel = process.sim.after(micros((parseSeconds(operands[0] ?? '0') ?? 0) * 1_000_000), () => {
-    late = true;
+    timedOut = true;
     child.signal(15);
   });
   const status = await child.run();
   cancel();
-  if (!late) return status;
+  if (!timedOut) return status;
   return isBusybox(process) ? 143 : 124;
 };
 
@@ -217,14 +221,16 @@ function forwardSignals(process: LinuxProcess, child: LinuxProcess): void {
   for (const signal of SERVER_STOP_SIGNALS) process.handlers.set(signal, () => child.signal(signal));
 }
 
-/** An init program. It's PID 1, so that its child isn't, and it passes signals on. */
+/**
+ * A minimal init program. It runs as PID 1, starts the command as its child, and forwards stop signals to it.
+ */
 export const tini: Program = (process, args) => {
   const child = process.fork({ argv: args.slice(args.findIndex((argument) => !argument.startsWith('-'))) });
   forwardSignals(process, child);
   return child.run();
 };
 
-/** The command takes this program's place. */
+/** Replaces this process with the given command. The priority is ignored. */
 export const nice: Program = (process, args) => process.exec(args.slice(args[0] === '-n' ? 2 : 0));
 
 export const time: Program = async (process, args) => {
@@ -237,7 +243,10 @@ export const time: Program = async (process, args) => {
 
 const WATCH_SECONDS_MIN = 0.1;
 
-/** Prints each frame at once, under a heading. The book's terminal shows only the last one. */
+/**
+ * Reruns a command forever, and prints each run's output in one write, under a heading. The book's terminal
+ * shows only the latest output.
+ */
 export const watch: Program = async (process, args) => {
   const words = [...args];
   let interval = '2';

@@ -72,7 +72,7 @@ function extract(process: LinuxProcess, folder: string, entries: readonly TarEnt
     [...byName.keys()],
     (name) => {
       const { kind, mode, text } = byName.get(name) as TarEntry;
-      // A name with `..` stays inside the folder.
+      // Normalize the name first, so that `..` can't escape the target folder.
       const path = absolutePath(folder + absolutePath(name));
       files.makeDirectory(kind === 'directory' ? path : parentOf(path), user, true);
       if (kind !== 'directory') files.add(path, user, kind === 'link' ? link(text) : file(text, mode));
@@ -85,6 +85,6 @@ function extract(process: LinuxProcess, folder: string, entries: readonly TarEnt
 async function finish(process: LinuxProcess, status: number): Promise<number> {
   if (status === 0) return 0;
   const busybox = isBusybox(process);
-  const words = busybox ? 'error exit delayed from' : 'Exiting with failure status due to';
-  return process.fail(`tar: ${words} previous errors`, busybox ? 1 : 2);
+  const message = busybox ? 'error exit delayed from' : 'Exiting with failure status due to';
+  return process.fail(`tar: ${message} previous errors`, busybox ? 1 : 2);
 }

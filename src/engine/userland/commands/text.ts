@@ -11,8 +11,11 @@ import { forEachOperand, isBusybox, joined, linesOf, type Program, readAll } fro
 import { classSource } from '../shell/patterns.ts';
 import { bytesOf, copy } from './bytes.ts';
 
-/** A program that reads all of its input first. */
-const filter =
+/**
+ * Creates a program that reads all of its input, and then prints what `body` returns. `letters` lists its
+ * flags, as for getopt.
+ */
+const createFilter =
   (letters: string, body: (lines: string[], flags: ReadonlyMap<string, string>) => string): Program =>
   async (process, args) => {
     const { flags, operands } = readOptions(args, letters);
@@ -34,7 +37,7 @@ export const cat: Program = async (process, args) => {
   return process.finish(flags.has('n') ? numbered(linesOf(text)) : text, status);
 };
 
-/** `-5` means `-n 5`. */
+/** Expands the shorthand `-5` to `-n 5`. */
 const withCount = (args: readonly string[]): string[] =>
   args.flatMap((argument) => (/^-\d+$/.test(argument) ? ['-n', argument.slice(1)] : [argument]));
 
@@ -72,7 +75,7 @@ export const head: Program = async (process, args) => {
 export const tail: Program = async (process, args) => {
   const { flags, operands } = readOptions(withCount(args), 'n:c:fFqv');
   const [operand] = operands;
-  // It keeps everything that could be its last lines, and there's no end.
+  // /dev/zero is one endless line, so tail buffers it until it runs out of memory.
   if (operand === '/dev/zero') {
     for (;;) {
       await process.sleep('40ms');
@@ -93,7 +96,10 @@ export const tail: Program = async (process, args) => {
   return status;
 };
 
-/** A count of `3` means the last three lines, and `+3` means from the third line on. */
+/**
+ * Selects the lines for `tail -n`. A count of `3` means the last three lines, and `+3` means from the third
+ * line on.
+ */
 function lastLines(lines: readonly string[], count: string): string[] {
   if (count.startsWith('+')) return lines.slice(Number(count) - 1);
   return Number(count) === 0 ? [] : lines.slice(-Number(count));
@@ -119,7 +125,7 @@ async function follow(process: LinuxProcess, operand: string, length: number): P
   }
 }
 
-export const cut: Program = filter('d:f:c:sb:', (lines, flags) => {
+export const cut: Program = createFilter('d:f:c:sb:', (lines, flags) => {
   const list = flags.get('f') ?? flags.get('c') ?? flags.get('b') ?? '1-';
   const ranges = list.split(',').map((range) => {
     const [from = '', to = from] = range.split('-');
@@ -136,7 +142,7 @@ export const cut: Program = filter('d:f:c:sb:', (lines, flags) => {
   );
 });
 
-export const sort: Program = filter('nruk:t:hV', (lines, flags) => {
+export const sort: Program = createFilter('nruk:t:hV', (lines, flags) => {
   const field = Number.parseInt(flags.get('k') ?? '0', 10);
   const key = (line: string): string =>
     field ? (line.split(flags.get('t') ?? /\s+/)[field - 1] ?? '') : line;
@@ -148,18 +154,18 @@ export const sort: Program = filter('nruk:t:hV', (lines, flags) => {
   return joined(flags.has('u') ? [...new Set(sorted)] : sorted);
 });
 
-export const uniq: Program = filter('cdu', (lines, flags) => {
+export const uniq: Program = createFilter('cdu', (lines, flags) => {
   const groups: { line: string; count: number }[] = [];
   for (const line of lines) {
     const last = groups.at(-1);
     if (last?.line === line) last.count++;
     else groups.push({ line, count: 1 });
   }
-  const kept = groups.filter(
+  const selected = groups.filter(
     ({ count }) => (!flags.has('d') || count > 1) && (!flags.has('u') || count === 1),
   );
   return joined(
-    kept.map(({ line, count }) => (flags.has('c') ? `${String(count).padStart(7)} ${line}` : line)),
+    selected.map(({ line, count }) => (flags.has('c') ? `${String(count).padStart(7)} ${line}` : line)),
   );
 });
 
@@ -179,7 +185,7 @@ export const wc: Program = async (process, args) => {
 
 export const tr: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'dscC');
-  const [from = [], to = []] = operands.map(characters);
+  const [from = [], to = []] = operands.map(expandSet);
   const inverted = flags.has('c') || flags.has('C');
   const translate = (letter: string): string => {
     const index = from.indexOf(letter);
@@ -202,8 +208,8 @@ export const tr: Program = async (process, args) => {
   return 0;
 };
 
-/** `a-z\n[:upper:]` as single characters. */
-function characters(set: string): string[] {
+/** Expands a `tr` set, such as `a-z\n[:upper:]`, into its characters. */
+function expandSet(set: string): string[] {
   const text = classSource(set.replaceAll(/\[(:\w+:)\]/g, '[$1]'))
     .replaceAll('\\\\n', '\n')
     .replaceAll('\\\\t', '\t')
@@ -295,8 +301,10 @@ function firstOperand(args: readonly string[]): number {
   return args.length;
 }
 
-export const tac: Program = filter('', (lines) => joined(lines.reverse()));
-export const rev: Program = filter('', (lines) => joined(lines.map((line) => [...line].reverse().join(''))));
-export const nl: Program = filter('b:', numbered);
+export const tac: Program = createFilter('', (lines) => joined(lines.reverse()));
+export const rev: Program = createFilter('', (lines) =>
+  joined(lines.map((line) => [...line].reverse().join(''))),
+);
+export const nl: Program = createFilter('b:', numbered);
 
 export { cat as less, cat as more };

@@ -1,16 +1,19 @@
-/** Programs that examples run to have something to do: they compute, or use memory. */
+/** Programs that examples use to generate CPU or memory load. */
 
 import type { LinuxProcess } from '../../linux/process.ts';
 import { readOptions } from '../options.ts';
 import type { Program } from '../program.ts';
 import { bytesOf } from './bytes.ts';
 
-/** `perl -Mbignum=bpi -wle 'print bpi(2000)'`, the Job of Kubernetes' documentation, and simple prints. */
+/**
+ * A minimal `perl`. It prints a string literal, or runs `print bpi(2000)` from the Job example in the
+ * Kubernetes docs.
+ */
 export const perl: Program = async (process, args) => {
   const script = args.at(-1) ?? '';
   const digits = /\bbpi\((\d+)\)/.exec(script)?.[1];
   if (digits !== undefined) {
-    // It takes some seconds for 2,000 digits.
+    // Use 2 ms of CPU time per digit, so that 2,000 digits take a few seconds.
     await process.compute(`${Number(digits) * 2}ms`);
     return process.finish(`${piDigits(Number(digits))}\n`);
   }
@@ -20,7 +23,7 @@ export const perl: Program = async (process, args) => {
   return process.finish(text.replaceAll('\\n', '\n') + end);
 };
 
-/** With Machin's formula: 16 arctan(1/5) - 4 arctan(1/239). */
+/** Computes `count` digits of pi with Machin's formula: 16 arctan(1/5) - 4 arctan(1/239). */
 function piDigits(count: number): string {
   const unit = BigInt(`1${'0'.repeat(count + 9)}`);
   const arctan = (inverse: bigint): bigint => {
@@ -33,7 +36,7 @@ function piDigits(count: number): string {
   return `${digits[0]}.${digits.slice(1)}`;
 }
 
-/** `stress --vm 1 --vm-bytes 250M`. */
+/** Generates CPU and memory load, as in `stress --vm 1 --vm-bytes 250M`. */
 export const stress: Program = async (process, args) => {
   const { flags } = readOptions(args, 'c:m:i:d:t:v', ['vm', 'vm-bytes', 'vm-hang', 'cpu', 'io', 'timeout']);
   const workers = Number(flags.get('vm') ?? flags.get('m') ?? 0);

@@ -1,6 +1,6 @@
 /**
- * Small web servers that tutorials use, by the repository of their image. What they answer is what their source says:
- * kubernetes/kubernetes test/images/agnhost, GoogleCloudPlatform/kubernetes-engine-samples, hashicorp/http-echo.
+ * Small web servers that tutorials use, keyed by their image's repository. Source: kubernetes/kubernetes
+ * test/images/agnhost, GoogleCloudPlatform/kubernetes-engine-samples, hashicorp/http-echo.
  */
 
 import { ownValue } from '../../api/own-value.ts';
@@ -21,11 +21,11 @@ interface App {
   readonly portVariable?: string;
   /** Where the real program reads its configuration, which this one ignores. */
   readonly configuration?: string;
-  /** The flags that it acts on. */
+  /** The command-line flags that are simulated. Any other flag triggers a "not simulated" note. */
   readonly flags?: readonly string[];
-  /** Node.js has no handler for SIGTERM, unless the script sets one. */
+  /** True if the app has no SIGTERM handler, which is the default in Node.js. */
   readonly lacksHandler?: true;
-  /** What it logs when it starts. */
+  /** Returns the app's startup log message. */
   readonly started?: (process: LinuxProcess, address: string) => string;
   /** The CPU time that each request needs. */
   readonly work?: Micros;
@@ -43,7 +43,7 @@ const bootcamp: App = {
 
 const hostnameOnly = (port: number): App => ({ port, answer: ({ group }) => group.hostname });
 
-/** The paths of `agnhost netexec` that do something that this one doesn't. */
+/** The HTTP paths of `agnhost netexec` that aren't simulated. */
 const AGNHOST_GAPS = /^\/(clientip|dial|envvar|exit|header|redirect|serverport|shell|shutdown|upload)$/;
 
 const agnhost: App = {
@@ -109,7 +109,7 @@ const apps: Readonly<Record<string, App>> = {
     flags: ['text', 'listen'],
     started: ({ group }, address) =>
       `${formatDate(group.now, '%Y/%m/%d %T')} [INFO] server is listening on ${address}\n`,
-    answer: (_, __, args) => `${option(args, 'text') ?? 'hello-world'}\n`,
+    answer: (_, __, args) => `${goFlagValue(args, 'text') ?? 'hello-world'}\n`,
   },
   'nginxdemos/hello': {
     port: 80,
@@ -118,8 +118,8 @@ const apps: Readonly<Record<string, App>> = {
   },
 };
 
-/** `-text=hi` or `-text hi` of a Go program. */
-function option(args: readonly string[], name: string): string | undefined {
+/** Returns the value of a Go-style flag, such as `-text=hi` or `-text hi`. */
+function goFlagValue(args: readonly string[], name: string): string | undefined {
   const pattern = new RegExp(`^--?${name}=(.*)$`, 's');
   const pairs = args.map((word, at) => (word.includes('=') ? word : `${word}=${args[at + 1] ?? ''}`));
   return pairs.map((pair) => pattern.exec(pair)?.[1]).find((value) => value !== undefined);
@@ -127,7 +127,7 @@ function option(args: readonly string[], name: string): string | undefined {
 
 export const isApp = (repository: string): boolean => Object.hasOwn(apps, repository);
 
-/** The web server that an image is for, or undefined. */
+/** Returns the simulated web server for the process's image, if there is one. */
 export function appOf({ group, argv }: LinuxProcess): Program | undefined {
   const { repository } = group.image;
   const isLiveness = argv.includes('liveness') || (repository === 'liveness' && argv.includes('/server'));
@@ -145,9 +145,11 @@ async function serveApp(process: LinuxProcess, app: App, args: readonly string[]
     process.notSimulated(`the command ${command} of agnhost`, 'It runs netexec instead.');
   if (app.configuration && process.files.exists(app.configuration))
     process.notSimulated(`the configuration in ${app.configuration}`);
-  const asked =
-    option(args, 'http-port') ?? option(args, 'listen') ?? process.environment.get(app.portVariable ?? '');
-  const [host, port] = hostAndPort(asked ?? String(app.port));
+  const listenAddress =
+    goFlagValue(args, 'http-port') ??
+    goFlagValue(args, 'listen') ??
+    process.environment.get(app.portVariable ?? '');
+  const [host, port] = hostAndPort(listenAddress ?? String(app.port));
   const addresses = bind(process, port, host);
   await process.print(app.started?.(process, `${host}:${port}`) ?? '');
   const http: Listener['http'] = async (request, wait) => {

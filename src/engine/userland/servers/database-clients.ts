@@ -1,5 +1,5 @@
 /**
- * Clients of databases, as far as probes and tutorials use them to find out whether a database answers.
+ * Minimal database clients, enough for probes and tutorials to check that a database is up.
  * Source: postgresql 18, src/bin/scripts/pg_isready.c; mysql 8.4, client/mysqladmin.cc.
  */
 import { ConnectionError } from '../../linux/network.ts';
@@ -7,7 +7,7 @@ import type { LinuxProcess } from '../../linux/process.ts';
 import { optionOf } from '../options.ts';
 import { addressOf, type Program } from '../program.ts';
 
-async function answers(process: LinuxProcess, host: string, port: number): Promise<boolean> {
+async function canConnect(process: LinuxProcess, host: string, port: number): Promise<boolean> {
   const address = host === 'localhost' ? '127.0.0.1' : await addressOf(process, host);
   if (address === undefined) return false;
   try {
@@ -22,14 +22,14 @@ async function answers(process: LinuxProcess, host: string, port: number): Promi
 const pgIsReady: Program = async (process, args) => {
   const host = optionOf(args, '-h', '--host');
   const port = Number(optionOf(args, '-p', '--port') ?? 5432);
-  const isReady = await answers(process, host ?? 'localhost', port);
+  const isReady = await canConnect(process, host ?? 'localhost', port);
   const state = isReady ? 'accepting connections' : 'no response';
   return process.finish(`${host ?? '/var/run/postgresql'}:${port} - ${state}\n`, isReady ? 0 : 2);
 };
 
 const mysqlAdmin: Program = async (process, args) => {
   const host = optionOf(args, '-h', '--host') ?? 'localhost';
-  if (await answers(process, host, Number(optionOf(args, '-P', '--port') ?? 3306)))
+  if (await canConnect(process, host, Number(optionOf(args, '-P', '--port') ?? 3306)))
     return process.finish('mysqld is alive\n');
   return process.fail(`mysqladmin: connect to server at '${host}' failed`);
 };
@@ -39,7 +39,7 @@ const sqlClient =
   (option: readonly [string, string], port: number, show: (value: string) => string): Program =>
   async (process, args) => {
     const host = optionOf(args, '-h', '--host') ?? 'localhost';
-    if (!(await answers(process, host, port)))
+    if (!(await canConnect(process, host, port)))
       return process.fail(`${process.name}: can't connect to the server on '${host}' (port ${port})`, 2);
     const [, value] = /^\s*select\s+(\d+)\s*;?\s*$/i.exec(optionOf(args, ...option) ?? '') ?? [];
     if (value !== undefined) return process.finish(show(value));

@@ -1,5 +1,6 @@
 /**
- * Databases, as far as a Pod shows them: what they need to start, their port, and whether they answer. Redis keeps keys.
+ * Minimal database servers that check their startup requirements and listen on a port. Only Redis stores
+ * data.
  * Source: docker-library's entrypoints, redis 8.
  */
 
@@ -14,13 +15,16 @@ import { noteReadOnlyFolders } from './written-folders.ts';
 
 interface Database {
   readonly port: number;
-  /** The flags that change the port, and the address that it listens on. */
+  /** The flags that set the port. `addressFlags` set the listen address. */
   readonly portFlags: readonly string[];
   readonly addressFlags: readonly string[];
-  /** Variables of which one has to be set. */
+  /**
+   * At least one of these environment variables must be set. Otherwise, the server prints `refusal` and
+   * exits.
+   */
   readonly needs?: readonly string[];
   readonly refusal?: string;
-  /** Its error if it finds a new disk's `lost+found` where it wants an empty folder. */
+  /** Returns an error message if the data folder must be empty, but contains a new disk's `lost+found`. */
   readonly checkFolder?: (process: LinuxProcess, args: readonly string[]) => string | undefined;
   readonly ready: string;
 }
@@ -47,7 +51,7 @@ const databases: Readonly<Record<string, Database>> = {
     needs: ['MYSQL_ROOT_PASSWORD', 'MYSQL_ALLOW_EMPTY_PASSWORD', 'MYSQL_RANDOM_ROOT_PASSWORD'],
     refusal:
       '[ERROR] [Entrypoint]: Database is uninitialized and password option is not specified\n    Set MYSQL_ROOT_PASSWORD.\n',
-    // MySQL 8 ignores the folder.
+    // Only MySQL 5 fails. MySQL 8 ignores `lost+found`.
     checkFolder: ({ files, group }, args) =>
       /^5\b/.test(group.image.tag ?? '') &&
       files.exists('/var/lib/mysql/lost+found') &&
@@ -65,7 +69,7 @@ const databases: Readonly<Record<string, Database>> = {
   memcached: { port: 11_211, portFlags: ['-p', '--port'], addressFlags: ['-l', '--listen'], ready: '' },
 };
 
-/** A database by the name of its program, or undefined. */
+/** Returns the database server with this program name, such as `mysqld`, if there is one. */
 export function databaseOf(name: string): Program | undefined {
   const database = ownValue(databases, name);
   if (!database) return undefined;
@@ -105,18 +109,18 @@ const REDIS_PORT = 6379;
 
 export const redisServer: Program = async (process, args) => {
   if (asksVersion(args)) return refuseVersion(process);
-  const settings = redisSettings(process, args);
+  const settings = readRedisSettings(process, args);
   const port = Number(settings.get('port') ?? REDIS_PORT);
   const addresses = bind(process, port, settings.get('bind'));
   const keys = new Map<string, string>();
   noteMemoryNeeds(process);
   await process.print('* Ready to accept connections tcp\n');
-  const text = (line: string): string => redisAnswer(keys, line.match(/"[^"]*"|\S+/g) ?? []);
+  const text = (line: string): string => runRedisCommand(keys, line.match(/"[^"]*"|\S+/g) ?? []);
   return serve(process, [port], { text, addresses }, STOP_SIGNALS);
 };
 
-/** The lines of a configuration file, and then the flags, which have the same names. */
-function redisSettings(process: LinuxProcess, args: readonly string[]): Map<string, string> {
+/** Reads Redis's settings from its configuration file and its flags. Flags override the file. */
+function readRedisSettings(process: LinuxProcess, args: readonly string[]): Map<string, string> {
   const [path = '', ...flags] = args.join(' ').split(/(?:^| )--/);
   const text = path ? process.files.read(process.path(path), process.user) : '';
   const settingOf = (line: string) => line.trim().split(/\s+(.*)/, 2) as [string, string];
@@ -132,7 +136,7 @@ function redisSettings(process: LinuxProcess, args: readonly string[]): Map<stri
   return new Map([...inFile, ...flags.map(settingOf)]);
 }
 
-function redisAnswer(keys: Map<string, string>, words: readonly string[]): string {
+function runRedisCommand(keys: Map<string, string>, words: readonly string[]): string {
   const [command = '', key = '', value = ''] = words.map((word) => word.replaceAll('"', ''));
   const stored = keys.get(key);
   switch (command.toUpperCase()) {
@@ -157,7 +161,7 @@ function redisAnswer(keys: Map<string, string>, words: readonly string[]): strin
   }
 }
 
-/** One command, or one for each line of standard input. */
+/** Sends the command in the arguments to Redis. Without one, sends each line of standard input. */
 export const redisCli: Program = async (process, args) => {
   const { flags, operands } = readOptions(args, 'h:p:a:n:');
   const host = flags.get('h') ?? '127.0.0.1';

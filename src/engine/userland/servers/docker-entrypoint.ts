@@ -4,7 +4,7 @@ import { ownValue } from '../../api/own-value.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import { isBusybox, NotExecutable } from '../program.ts';
 
-/** The entrypoints of these images put their server before arguments that start with a flag. */
+/** The server that each image's entrypoint runs if the arguments start with a flag or a `.conf` file. */
 const servers: Readonly<Record<string, string>> = {
   'library/memcached': 'memcached',
   'library/mongo': 'mongod',
@@ -14,8 +14,11 @@ const servers: Readonly<Record<string, string>> = {
   'library/redis': 'redis-server',
 };
 
-/** In nginx's script. The others change with each version, so our messages leave their line out. */
-const LINE = 47;
+/**
+ * The line of `exec "$@"` in nginx's script, for error messages. Other images get no line number, because
+ * theirs varies by version.
+ */
+const NGINX_EXEC_LINE = 47;
 
 export async function execArguments(process: LinuxProcess, args: readonly string[]): Promise<number> {
   const [first] = args;
@@ -23,7 +26,10 @@ export async function execArguments(process: LinuxProcess, args: readonly string
   const server = ownValue(servers, process.group.image.repository);
   const [script, line] = server
     ? ['/usr/local/bin/docker-entrypoint.sh', 'exec']
-    : ['/docker-entrypoint.sh', isBusybox(process) ? `exec: line ${LINE}` : `${LINE}: exec`];
+    : [
+        '/docker-entrypoint.sh',
+        isBusybox(process) ? `exec: line ${NGINX_EXEC_LINE}` : `${NGINX_EXEC_LINE}: exec`,
+      ];
   // Unlike dash, busybox's shell reads flags after `exec`.
   if (!server && isBusybox(process) && /^-[^-a]/.test(first))
     return process.fail(`${script}: ${line}: illegal option ${first.slice(0, 2)}`, 2);

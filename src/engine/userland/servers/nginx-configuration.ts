@@ -14,10 +14,10 @@ import {
 } from './nginx-directives.ts';
 import { findUpstreams, type Upstream } from './nginx-proxy.ts';
 
-/** A `server` block, as one of its `listen` directives sees it. */
+/** A `server` block, paired with one of its `listen` directives. */
 export interface NginxServer {
   readonly port: number;
-  /** Empty for all addresses. */
+  /** The address to listen on, or an empty string for all addresses. */
   readonly host: string;
   /** What follows the port, such as `default_server` or `ssl`. */
   readonly parameters: readonly string[];
@@ -28,11 +28,11 @@ export interface NginxConfiguration {
   readonly main: readonly Directive[];
   readonly http: readonly Directive[];
   readonly servers: readonly NginxServer[];
-  /** By the URL in `proxy_pass`. */
+  /** The backend servers, keyed by the URL in `proxy_pass`. */
   readonly upstreams: ReadonlyMap<string, Upstream>;
 }
 
-/** Returns the configuration, or nginx's message about it. */
+/** Parses and validates the configuration. Returns nginx's error message if it's invalid. */
 export async function readConfiguration(
   process: LinuxProcess,
   path: string,
@@ -58,7 +58,7 @@ function serversOf({ block = [] }: Directive): NginxServer[] {
   const listens = named(block, 'listen').map(({ values }) => values);
   return (listens.length > 0 ? listens : [['80']]).map(([address = '', ...parameters]) => {
     const [host, port] = hostAndPort(/(^|:)\d+$/.test(address) ? address : `${address}:80`);
-    // Only programs in the Pod can reach a socket for IPv6, through `localhost`.
+    // Treat an IPv6-only socket as `::1`, because only the Pod's own programs can reach it.
     const isIpv6 = host.startsWith('[') && !parameters.includes('ipv6only=off');
     return { port, host: isIpv6 ? '::1' : host, parameters, block };
   });
@@ -69,21 +69,24 @@ function readCommandLine(process: LinuxProcess): Directive[] {
   const text = optionOf(process.argv, '-g') ?? '';
   if (!/^(?:.*;)?\s*$/s.test(text))
     throw new ConfigurationError(`unexpected end of parameter, expecting ";" in ${COMMAND_LINE}`);
-  const directives = readBlock(tokensOf(text), COMMAND_LINE, false);
-  return directives.flatMap((directive) => included(process, { ...directive, place: COMMAND_LINE }));
+  const directives = readBlock(tokenize(text), COMMAND_LINE, false);
+  return directives.flatMap((directive) => expandIncludes(process, { ...directive, place: COMMAND_LINE }));
 }
 
-/** Throws a ConfigurationError. */
+/**
+ * Parses a configuration file and the files that it includes. Throws a ConfigurationError if one is missing
+ * or malformed.
+ */
 function readFile(process: LinuxProcess, path: string): Directive[] {
   if (!process.files.exists(path))
     throw new ConfigurationError(`open() "${path}" failed (2: No such file or directory)`);
-  const tokens = tokensOf(process.files.read(path, process.user));
-  return readBlock(tokens, path, false).flatMap((directive) => included(process, directive));
+  const tokens = tokenize(process.files.read(path, process.user));
+  return readBlock(tokens, path, false).flatMap((directive) => expandIncludes(process, directive));
 }
 
-function included(process: LinuxProcess, directive: Directive): Directive[] {
+function expandIncludes(process: LinuxProcess, directive: Directive): Directive[] {
   if (directive.block)
-    return [{ ...directive, block: directive.block.flatMap((inner) => included(process, inner)) }];
+    return [{ ...directive, block: directive.block.flatMap((inner) => expandIncludes(process, inner)) }];
   if (directive.name !== 'include') return [directive];
   const [pattern = ''] = directive.values;
   const path = pattern.startsWith('/') ? pattern : `/etc/nginx/${pattern}`;
@@ -102,8 +105,10 @@ interface Token {
   readonly quoted: boolean;
 }
 
-/** Inside a word, `}` is an ordinary character, and so is `{` after `$`. */
-function tokensOf(text: string): Token[] {
+/**
+ * Splits a configuration into tokens. Inside a word, `}` is an ordinary character, and so is `{` after `$`.
+ */
+function tokenize(text: string): Token[] {
   const tokens: Token[] = [];
   let line = 1;
   for (const [whole, comment, double, single, plain] of text.matchAll(
@@ -143,7 +148,7 @@ function readBlock(tokens: Token[], path: string, inner: boolean): Directive[] {
     const [name, ...values] = words;
     if (!name) throw new ConfigurationError(`unexpected "${token.text}" in ${path}:${token.line}`);
     const texts = values.map(({ text }) => text);
-    // A location's modifier needs no space after it.
+    // Split off a modifier that has no space after it, as in `location =/health`.
     const joined = name.text === 'location' && texts.length === 1 && /^(=|~\*?)(.+)/.exec(`${texts}`);
     const directive = {
       name: name.text,

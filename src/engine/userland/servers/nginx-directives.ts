@@ -1,29 +1,32 @@
-/** The directives of nginx's configuration. Any that isn't listed here gets a note. */
+/**
+ * Validates the directives in nginx's configuration. Any that isn't listed here triggers a "not simulated"
+ * note.
+ */
 import type { LinuxProcess } from '../../linux/process.ts';
 
 export interface Directive {
   readonly name: string;
   readonly values: readonly string[];
   readonly block?: readonly Directive[];
-  /** Its file and line. */
+  /** Where the directive was written, as `file:line` or `COMMAND_LINE`. */
   readonly place: string;
 }
 
 export const COMMAND_LINE = 'command line';
 
-/** Its message is in nginx's words. */
+/** An error in the configuration, with the message that the real nginx prints. */
 export class ConfigurationError extends Error {
   override readonly name = 'ConfigurationError';
 }
 
 /** The directives that take exactly one value. A missing semicolon gives them more. */
-const single =
+const singleValueDirectives =
   'alias daemon default_type pid proxy_connect_timeout proxy_pass proxy_read_timeout root worker_processes worker_shutdown_timeout'.split(
     ' ',
   );
 
-/** The minimum and maximum number of arguments, for nginx directives that aren't in `single`. */
-const counts: readonly (readonly [RegExp, number, number])[] = [
+/** The minimum and maximum number of arguments, for directives that aren't in `singleValueDirectives`. */
+const argumentCounts: readonly (readonly [RegExp, number, number])[] = [
   [/^(gzip|sendfile|tcp_no.*|worker_connections)$/, 1, 1],
   [/^(location|return|user|keepalive_timeout)$/, 1, 2],
   [/^(listen|server_name|index|access_log)$/, 1, Number.POSITIVE_INFINITY],
@@ -33,13 +36,16 @@ const counts: readonly (readonly [RegExp, number, number])[] = [
 ];
 
 export const simulatedDirectives: readonly string[] = [
-  ...single,
+  ...singleValueDirectives,
   ...'access_log add_header error_page events http include index listen location proxy_set_header return server server_name try_files upstream'.split(
     ' ',
   ),
 ].sort();
 
-/** Directives that tune nginx, or that only choose its files. Short requests get the same answers without them. */
+/**
+ * Directives that are accepted silently, because they only tune nginx or set file paths. They don't affect
+ * simple responses.
+ */
 const HARMLESS =
   /^(user|error_log|types|use|multi_accept|charset|sendfile|gzip(_.*)?|tcp_no(delay|push)|keepalive(_timeout|_requests)?|worker_(connections|rlimit_nofile)|.*_temp_path|.*_hash_.*|.*_buffer.*|proxy_(http_version|send_timeout|redirect))$/;
 
@@ -77,21 +83,24 @@ export const withVariables = (text: string, variables: Readonly<Record<string, s
     KNOWN_VARIABLE.test(name) ? (variables[name] ?? '') : whole,
   );
 
-/** Notes what isn't simulated. Throws a ConfigurationError if nginx wouldn't start. */
+/**
+ * Validates a block recursively, and warns about unsimulated features. Throws a ConfigurationError if nginx
+ * wouldn't start.
+ */
 export function checkDirectives(process: LinuxProcess, block: readonly Directive[], context = 'main'): void {
   for (const directive of block) {
     const { name, values, place, block: inner } = directive;
-    // The image's own format is called `main`.
+    // Accept `log_format main`, which is in the image's default configuration.
     const isHarmless = HARMLESS.test(name) || (name === 'log_format' && values[0] === 'main');
     if (!isHarmless && !simulatedDirectives.includes(name)) {
       process.notSimulated(`the directive ${name} in nginx's configuration`);
       continue;
     }
-    const mistake = mistakeIn(directive, block, context);
-    if (mistake) throw new ConfigurationError(`${mistake} in ${place}`);
+    const error = findDirectiveError(directive, block, context);
+    if (error) throw new ConfigurationError(`${error} in ${place}`);
     if (isHarmless) continue;
     const [pattern = ''] = name === 'location' && values[0]?.startsWith('~') ? values.slice(1) : [];
-    if (!isPattern(pattern))
+    if (!isValidRegExp(pattern))
       throw new ConfigurationError(`pcre2_compile() failed in "${pattern}" in ${place}`);
     const detail = unsimulatedPart(name, values, inner !== undefined);
     if (detail)
@@ -100,25 +109,32 @@ export function checkDirectives(process: LinuxProcess, block: readonly Directive
   }
 }
 
-function mistakeIn(directive: Directive, block: readonly Directive[], context: string): string | undefined {
+function findDirectiveError(
+  directive: Directive,
+  block: readonly Directive[],
+  context: string,
+): string | undefined {
   const { name, values } = directive;
   const allowed = contexts.find(([names]) => names.test(name))?.[1].split(' ');
   if (!allowed?.includes(context)) return `"${name}" directive is not allowed here`;
   const opens = name === 'server' ? context === 'http' : /^(events|http|location|types|upstream)$/.test(name);
   if (opens !== (directive.block !== undefined))
     return `directive "${name}" ${opens ? 'has no opening "{"' : 'is not terminated by ";"'}`;
-  const [, least = 0, most = values.length] = single.includes(name)
+  const [, least = 0, most = values.length] = singleValueDirectives.includes(name)
     ? [name, 1, 1]
-    : (counts.find(([names]) => names.test(name)) ?? []);
+    : (argumentCounts.find(([names]) => names.test(name)) ?? []);
   if (values.length < least || values.length > most)
     return `invalid number of arguments in "${name}" directive`;
   const [first = ''] = values;
-  const wrongValue = valueMistake(directive);
+  const wrongValue = findValueError(directive);
   if (wrongValue) return wrongValue;
   const isSame = (other: Directive): boolean => `${other.values}` === `${values}`;
   if (name === 'location' && !/^[~@]/.test(first) && named(block, name).find(isSame) !== directive)
     return `duplicate location "${values.at(-1)}"`;
-  if ([...single, 'events', 'http', 'user'].includes(name) && named(block, name)[0] !== directive)
+  if (
+    [...singleValueDirectives, 'events', 'http', 'user'].includes(name) &&
+    named(block, name)[0] !== directive
+  )
     return `"${name}" directive is duplicate`;
   if (/^(daemon|gzip|sendfile|tcp_no.*)$/.test(name) && !/^(on|off)$/i.test(first))
     return `invalid value "${first}" in "${name}" directive, it must be "on" or "off"`;
@@ -129,7 +145,7 @@ const WITH_VARIABLES =
   /^(access_log|add_header|alias|error_page|index|proxy_pass|proxy_set_header|return|root|try_files)$/;
 
 /** Finds a value that nginx can't read, such as a shell's `${PORT:-80}`, which envsubst leaves in a template. */
-function valueMistake({ name, values }: Directive): string | undefined {
+function findValueError({ name, values }: Directive): string | undefined {
   const [first = ''] = values;
   if (name === 'listen' && hasInvalidPort(first))
     return `invalid port in "${first}" of the "listen" directive`;
@@ -164,7 +180,7 @@ function unsimulatedPart(name: string, values: readonly string[], hasBlock: bool
   return variables.find(([, variable = '']) => !KNOWN_VARIABLE.test(variable))?.[0];
 }
 
-function isPattern(text: string): boolean {
+function isValidRegExp(text: string): boolean {
   try {
     return Boolean(new RegExp(text));
   } catch {

@@ -6,13 +6,16 @@ import { filesIn, fillInTemplates, logSetup } from './nginx-templates.ts';
 
 const FOLDER = '/docker-entrypoint.d';
 
-/** `/docker-entrypoint.sh`: prepares the configuration if the command is nginx, and becomes the command. */
+/** `/docker-entrypoint.sh`: runs the setup scripts if the command is nginx, and then execs the command. */
 export const dockerEntrypoint: Program = async (process, args) => {
   if (/^nginx(-debug)?$/.test(args[0] ?? '')) await runScripts(process);
   return execArguments(process, args);
 };
 
-/** The image's own scripts are empty files here. The other two do nothing by default. */
+/**
+ * Implementations of the image's setup scripts, whose files are empty here. Its two other scripts do nothing
+ * by default.
+ */
 const imageScripts: Readonly<Record<string, (process: LinuxProcess) => Promise<void>>> = {
   [`${FOLDER}/10-listen-on-ipv6-by-default.sh`]: listenOnIpv6,
   [`${FOLDER}/20-envsubst-on-templates.sh`]: fillInTemplates,
@@ -51,11 +54,11 @@ function byVersion(a: string, b: string): number {
 }
 
 async function listenOnIpv6(process: LinuxProcess): Promise<void> {
-  const result = ipv6Result(process, '/etc/nginx/conf.d/default.conf');
+  const result = enableIpv6(process, '/etc/nginx/conf.d/default.conf');
   await logSetup(process, result.replaceAll(/^/gm, '10-listen-on-ipv6-by-default.sh: info: '));
 }
 
-function ipv6Result({ files, user }: LinuxProcess, path: string): string {
+function enableIpv6({ files, user }: LinuxProcess, path: string): string {
   if (!files.exists(path)) return `${path} is not a file or does not exist`;
   const text = files.read(path, user);
   try {

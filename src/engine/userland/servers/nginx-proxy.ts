@@ -6,13 +6,16 @@ import type { Wait } from '../../linux/streams.ts';
 import { parseUrl } from '../url.ts';
 import { ConfigurationError, type Directive, named } from './nginx-directives.ts';
 
-/** The servers behind a `proxy_pass`. They take turns. */
+/** The servers behind a `proxy_pass`. `turn` is the round-robin counter. */
 export interface Upstream {
   readonly servers: readonly { readonly address: string; readonly port: number }[];
   turn: number;
 }
 
-/** nginx looks up each name once, when it reads its configuration. Rejects with a ConfigurationError. */
+/**
+ * Resolves the servers of every `proxy_pass`, which nginx only does when it loads its configuration. Rejects
+ * with a ConfigurationError for a bad URL or an unknown host.
+ */
 export async function findUpstreams(
   process: LinuxProcess,
   http: readonly Directive[],
@@ -47,11 +50,14 @@ const proxyPasses = (block: readonly Directive[]): Directive[] =>
 export interface ProxiedRequest extends HttpRequest {
   readonly connectSeconds: number;
   readonly readSeconds: number;
-  /** How the client waits. It rejects if the client gives up, or if nginx ends. */
+  /** The client's wait function. It rejects if the client gives up, or if nginx exits. */
   readonly wait: Wait;
 }
 
-/** Returns the first answer of a server, or else nginx's own status, and a line for its error log. */
+/**
+ * Tries the upstream's servers in turn, and returns the first response. If all fail, returns 502 or 504 with
+ * a line for the error log.
+ */
 export async function forward(
   { network, sim }: LinuxProcess,
   upstream: Upstream,
@@ -59,7 +65,8 @@ export async function forward(
 ): Promise<HttpResponse | { readonly status: number; readonly error: string }> {
   let failure = { status: 502, error: 'no live upstreams while connecting to upstream' };
   const first = upstream.turn++ % upstream.servers.length;
-  // An error from `wait` ends the request. Any other is the upstream's.
+  // Tell apart errors from `wait`, which abort the request, and upstream errors, after which the next server
+  // is tried.
   let isAbandoned = false;
   const watched: Wait = (waitsFor, register) =>
     wait(waitsFor, register).catch((error: unknown) => {

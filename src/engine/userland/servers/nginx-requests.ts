@@ -28,16 +28,16 @@ export interface Exchange {
 
 export interface ServedRequest {
   readonly response: HttpResponse;
-  /** For the error log. */
+  /** A message for the error log. */
   readonly error?: string | undefined;
-  /** False after `access_log off`. */
+  /** Whether the request goes into the access log. False with `access_log off`. */
   readonly isLogged: boolean;
 }
 
-/** What a location makes of a request. Without a body, nginx sends its page for the status. */
+/** The response from a `location` block. If it has no body, nginx sends its error page for the status. */
 type LocationResponse = Partial<HttpResponse> & { readonly status: number; readonly error?: string };
 
-/** A request in a location. */
+/** A request, with the `location` that it matched and its nginx variables. */
 interface Scope extends Exchange {
   readonly uri: string;
   readonly location: Directive | undefined;
@@ -50,14 +50,16 @@ const REDIRECTS_MAX = 10;
 
 export async function respond(exchange: Exchange): Promise<ServedRequest> {
   const { process, request } = exchange;
-  const [scope, outcome] = await handle(exchange, uriOf(request.path));
+  const [scope, outcome] = await handle(exchange, normalizeUri(request.path));
   const { status, error } = outcome;
   const page = scope
     .inherited('error_page')
     .find((values) => values.includes(String(status)))
     ?.at(-1);
-  const [, own] = page?.startsWith('/') && outcome.body === undefined ? await handle(exchange, page) : [];
-  const { body = errorPage(process, status), headers: given } = own?.status === 200 ? own : outcome;
+  const [, customPage] =
+    page?.startsWith('/') && outcome.body === undefined ? await handle(exchange, page) : [];
+  const { body = errorPage(process, status), headers: responseHeaders } =
+    customPage?.status === 200 ? customPage : outcome;
   const added = scope
     .inherited('add_header')
     .filter(([, , always]) => always || status < 400)
@@ -68,7 +70,7 @@ export async function respond(exchange: Exchange): Promise<ServedRequest> {
     'Content-Type': 'text/html',
     'Content-Length': String(body.length),
     Connection: 'keep-alive',
-    ...given,
+    ...responseHeaders,
     ...Object.fromEntries(added),
   };
   return {
@@ -78,24 +80,31 @@ export async function respond(exchange: Exchange): Promise<ServedRequest> {
   };
 }
 
-/** nginx decodes a request's path, merges its slashes, and resolves its dots. */
-function uriOf(target: string): string {
+/**
+ * Normalizes a request's path as nginx does: drops the query, decodes `%XX`, merges slashes, and resolves `.`
+ * and `..`.
+ */
+function normalizeUri(target: string): string {
   const path = target.replace(/\?.*/s, '').replace(/(?:%[\da-f]{2})+/gi, (escapes) => {
     try {
       return decodeURIComponent(escapes);
     } catch {
-      // Our files' names are UTF-8, so these bytes match none.
+      // Leave invalid UTF-8 encoded. It couldn't match a simulated file's name anyway.
       return escapes;
     }
   });
   return absolutePath(path).replace(/\/?$/, /(?:^|\/)\.{0,2}$/.test(path) ? '/' : '');
 }
 
-/** `index` and `try_files` can start over with another URI, or with a location's name such as `@app`. */
+/**
+ * Routes a request, following the internal redirects of `index` and `try_files`. A step that returns a string
+ * redirects to that URI or named location, such as `@app`.
+ */
 async function handle(exchange: Exchange, first: string): Promise<[Scope, LocationResponse]> {
   let scope = scopeOf(exchange, first, first);
   for (let count = 0; count < REDIRECTS_MAX; count++) {
-    const outcome = returned(scope) ?? tryFiles(scope) ?? (await proxied(scope)) ?? fileAt(scope, scope.uri);
+    const outcome =
+      handleReturn(scope) ?? tryFiles(scope) ?? (await handleProxyPass(scope)) ?? serveFile(scope, scope.uri);
     if (typeof outcome !== 'string') return [scope, outcome];
     scope = scopeOf(exchange, outcome, outcome.startsWith('@') ? scope.uri : outcome);
   }
@@ -113,7 +122,7 @@ function scopeOf(exchange: Exchange, target: string, uri: string): Scope {
   const host = (request.headers.host ?? '').replace(/:\d+$/, '').toLowerCase();
   const servers = configuration.servers.filter((each) => each.port === port);
   const server = serverFor(servers, host)?.block ?? [];
-  // A `return` in the server comes before all locations.
+  // A `return` in the `server` block takes precedence over all locations.
   const locations = valuesOf(server, 'return') ? [] : locationsFor(server, target);
   const blocks = [...locations.map(({ block = [] }) => block), server, configuration.http];
   const headers = Object.entries(request.headers).map(([name, value]) => [
@@ -156,7 +165,10 @@ function serverFor(servers: readonly NginxServer[], host: string): NginxServer |
 
 const pathOf = ({ values }: Directive): string => values.at(-1) ?? '/';
 
-/** An exact match wins, then the first regular expression, then the longest prefix. The innermost comes first. */
+/**
+ * Finds the nested locations that match a URI, innermost first. An exact match wins, then the first regular
+ * expression, then the longest prefix. With `^~`, that prefix beats regular expressions.
+ */
 function locationsFor(block: readonly Directive[], uri: string): Directive[] {
   const all = named(block, 'location');
   const exact = all.find((each) => each.values[0] === '=' && pathOf(each) === uri);
@@ -167,23 +179,26 @@ function locationsFor(block: readonly Directive[], uri: string): Directive[] {
     ({ values: [kind = '', source = ''] }) =>
       kind.startsWith('~') && new RegExp(source, kind === '~*' ? 'i' : '').test(uri),
   );
-  const found = exact ?? (prefix?.values[0] === '^~' ? prefix : (pattern ?? prefix));
-  return found ? [...locationsFor(found.block ?? [], uri), found] : [];
+  const match = exact ?? (prefix?.values[0] === '^~' ? prefix : (pattern ?? prefix));
+  return match ? [...locationsFor(match.block ?? [], uri), match] : [];
 }
 
 const defaultType = ({ inherited }: Scope): string => inherited('default_type')[0]?.[0] ?? 'text/plain';
 
-function returned(scope: Scope): LocationResponse | undefined {
+function handleReturn(scope: Scope): LocationResponse | undefined {
   const [values] = scope.inherited('return');
   if (!values) return undefined;
-  const [code, given] = /^\d+$/.test(values[0] ?? '') ? values : ['302', ...values];
-  const [status, text] = [Number(code), given && withVariables(given, scope.variables)];
+  const [code, template] = /^\d+$/.test(values[0] ?? '') ? values : ['302', ...values];
+  const [status, text] = [Number(code), template && withVariables(template, scope.variables)];
   if (status >= 300 && status < 400) return redirect(scope, status, text ?? '');
   if (text === undefined && status >= 400) return { status };
   return { status, body: text ?? '', headers: { 'Content-Type': defaultType(scope) } };
 }
 
-/** nginx names the port that it listens on, even if the client asked a Service for another. */
+/**
+ * Builds a redirect. A relative target gets nginx's own port, even if the client connected to a Service on
+ * another port.
+ */
 function redirect(
   { port, variables: { scheme, host } }: Scope,
   status: number,
@@ -193,7 +208,7 @@ function redirect(
   return { status, headers: { Location: to.startsWith('/') ? origin + to : to } };
 }
 
-async function proxied(scope: Scope): Promise<LocationResponse | undefined> {
+async function handleProxyPass(scope: Scope): Promise<LocationResponse | undefined> {
   const { process, configuration, request, location, wait, inherited } = scope;
   const [url] = valuesOf(location?.block ?? [], 'proxy_pass') ?? [];
   if (!location || url === undefined) return undefined;
@@ -224,15 +239,15 @@ function tryFiles(scope: Scope): LocationResponse | string | undefined {
   )?.map((each) => withVariables(each, scope.variables));
   const fallback = tries?.pop();
   if (fallback === undefined) return undefined;
-  const found = tries?.find((uri) => {
+  const match = tries?.find((uri) => {
     const file = fileOf(scope, uri);
     return files.exists(file) && (files.find(file).node.kind === 'directory') === uri.endsWith('/');
   });
-  if (found) return fileAt(scope, found === `${scope.uri}/` ? scope.uri : found);
+  if (match) return serveFile(scope, match === `${scope.uri}/` ? scope.uri : match);
   return fallback.startsWith('=') ? { status: Number(fallback.slice(1)) } : fallback.replace(/\?.*/, '');
 }
 
-function fileAt(scope: Scope, uri: string): LocationResponse | string {
+function serveFile(scope: Scope, uri: string): LocationResponse | string {
   const { process, inherited } = scope;
   const { files } = process;
   const file = fileOf(scope, uri);

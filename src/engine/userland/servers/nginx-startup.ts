@@ -1,4 +1,7 @@
-/** What nginx asks of the kernel before it can serve. Each function returns nginx's message if a call fails. */
+/**
+ * The steps that nginx takes before it can serve, such as binding ports. A step that fails returns nginx's
+ * error message.
+ */
 import { permit, superuser, type User } from '../../linux/credentials.ts';
 import { errnoOf } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
@@ -8,12 +11,12 @@ import { optionOf } from '../options.ts';
 const NGINX_ID = 101;
 const BIND_TRIES = 5;
 
-function attempt(call: string, body: () => void): string | undefined {
+function trySystemCall(call: string, body: () => void): string | undefined {
   const error = errnoOf(body);
   return error && `${call} failed (${error.number}: ${error.message})`;
 }
 
-/** nginx takes only options. Source: src/core/nginx.c, `ngx_get_options`. */
+/** Validates nginx's arguments, which must all be options. Source: src/core/nginx.c, `ngx_get_options`. */
 export function commandLineMistake([first, ...rest]: readonly string[]): string | undefined {
   if (first === undefined) return undefined;
   if (!first.startsWith('-')) return `invalid option: "${first}"`;
@@ -37,14 +40,14 @@ export function setting(process: LinuxProcess, name: string): string | undefined
 
 export const pidFile = (process: LinuxProcess): string => setting(process, 'pid') ?? '/run/nginx.pid';
 
-/** Only a master that runs as root gives its workers another user. */
+/** The user that the workers run as: `nginx` if the master is root, and otherwise the master's user. */
 export const workerUser = ({ user }: LinuxProcess): User =>
   user.uid === 0 ? { ...user, uid: NGINX_ID, gid: NGINX_ID, groups: [NGINX_ID], capabilities: [] } : user;
 
 export const switchUser = ({ user }: LinuxProcess): string | undefined =>
   user.uid === 0
-    ? (attempt(`setgid(${NGINX_ID})`, () => permit(user, 'setgid', 'SETGID')) ??
-      attempt(`setuid(${NGINX_ID})`, () => permit(user, 'setuid', 'SETUID')))
+    ? (trySystemCall(`setgid(${NGINX_ID})`, () => permit(user, 'setgid', 'SETGID')) ??
+      trySystemCall(`setuid(${NGINX_ID})`, () => permit(user, 'setuid', 'SETUID')))
     : undefined;
 
 /** Makes the folders for temporary files, and hands them to the workers' user. */
@@ -54,8 +57,8 @@ export function makeFolders(process: LinuxProcess): string | undefined {
     const path =
       setting(process, `${name}_temp_path`) ?? `/var/cache/nginx/${name.replace('_body', '')}_temp`;
     const why =
-      attempt(`mkdir() "${path}"`, () => files.makeDirectory(path, user, files.exists(path))) ??
-      attempt(`chown("${path}", ${NGINX_ID})`, () => {
+      trySystemCall(`mkdir() "${path}"`, () => files.makeDirectory(path, user, files.exists(path))) ??
+      trySystemCall(`chown("${path}", ${NGINX_ID})`, () => {
         if (user.uid === 0 && files.find(path).node.uid !== NGINX_ID) files.chown(path, user, NGINX_ID);
       });
     if (why) return why;
@@ -63,16 +66,16 @@ export function makeFolders(process: LinuxProcess): string | undefined {
   return undefined;
 }
 
-/** `nginx -t` only checks that the file can be opened. */
+/** Writes the master's PID file. With `isTest` (`nginx -t`), only checks that the file can be opened. */
 export function writePidFile(process: LinuxProcess, isTest = false): string | undefined {
   const { files, user, pid } = process;
   const path = pidFile(process);
-  return attempt(`open() "${path}"`, () =>
+  return trySystemCall(`open() "${path}"`, () =>
     isTest ? files.create(path, user, true) : files.write(path, user, `${pid}\n`),
   );
 }
 
-/** If another program has one of the ports, nginx reports that and tries again. */
+/** Binds the servers' ports. If one is in use, reports that and retries, up to `BIND_TRIES` attempts. */
 export async function bindPorts(
   process: LinuxProcess,
   servers: readonly { readonly host: string; readonly port: number }[],
@@ -81,7 +84,7 @@ export async function bindPorts(
   for (let tries = 0; tries < BIND_TRIES; tries++) {
     const why = servers
       .map(({ host, port }) =>
-        attempt(`bind() to ${host || '0.0.0.0'}:${port}`, () => bind(process, port, host)),
+        trySystemCall(`bind() to ${host || '0.0.0.0'}:${port}`, () => bind(process, port, host)),
       )
       .find(Boolean);
     if (!why?.includes('in use')) return why;

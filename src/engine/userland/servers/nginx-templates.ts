@@ -32,7 +32,7 @@ export async function logSetup(process: LinuxProcess, text: string): Promise<voi
   if (!process.environment.get('NGINX_ENTRYPOINT_QUIET_LOGS')) await process.print(`${text}\n`);
 }
 
-/** The paths of all files in a folder, also of those that links lead to. */
+/** Lists the paths of all files in a folder, recursively and following symbolic links. */
 export function filesIn(process: LinuxProcess, folder: string): string[] {
   const { files, user } = process;
   return files.list(folder, user).flatMap(([name]) => {

@@ -28,8 +28,8 @@ import {
 } from './nginx-startup.ts';
 
 export const nginx: Program = async (process, args) => {
-  const mistake = commandLineMistake(args);
-  if (mistake) return process.fail(`nginx: ${mistake}`);
+  const usageError = commandLineMistake(args);
+  if (usageError) return process.fail(`nginx: ${usageError}`);
   if (args.includes('-v') || args.includes('-V')) {
     await process.complain(`nginx version: ${versionOf(process)}`);
     return 0;
@@ -52,8 +52,8 @@ export const nginx: Program = async (process, args) => {
     );
   const configuration = await readConfiguration(process, file);
   if (typeof configuration === 'string') return fail(configuration);
-  const objection = makeFolders(process) ?? (isTest ? writePidFile(process, true) : undefined);
-  if (objection) return fail(objection);
+  const setupError = makeFolders(process) ?? (isTest ? writePidFile(process, true) : undefined);
+  if (setupError) return fail(setupError);
   if (isTest) {
     await process.complain(`nginx: the configuration file ${file} syntax is ok`);
     await process.complain(`nginx: configuration file ${file} test is successful`);
@@ -61,8 +61,8 @@ export const nginx: Program = async (process, args) => {
       `# configuration file ${path}:\n${process.files.read(path, process.user)}\n`;
     return process.finish(args.includes('-T') ? filesOf(configuration.main).map(dump).join('') : '');
   }
-  const obstacle = (await bindPorts(process, configuration.servers, fail)) ?? writePidFile(process);
-  if (obstacle) return fail(obstacle);
+  const startError = (await bindPorts(process, configuration.servers, fail)) ?? writePidFile(process);
+  if (startError) return fail(startError);
   await log('notice', 'using the "epoll" event method');
   await log('notice', versionOf(process));
   await log('notice', 'built by gcc 14.2.0 (Debian 14.2.0-19) ');
@@ -76,6 +76,11 @@ export const nginx: Program = async (process, args) => {
   });
   return 0;
 };
+
+const SIGHUP = 1;
+const SIGINT = 2;
+const SIGQUIT = 3;
+const SIGTERM = 15;
 
 type Log = (level: string, text: string, pid?: number) => Promise<void>;
 
@@ -115,7 +120,7 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
   noteMemoryNeeds(process);
   const requests = new OpenRequests(process);
   const worker = fatal ? undefined : workers[0];
-  const handle = worker ? handler(process, worker, requests) : neverAnswer;
+  const handle = worker ? createRequestHandler(process, worker, requests) : neverAnswer;
   const listening = new Set<number>();
   const listen = (): void => {
     for (const port of new Set(configuration.servers.map((server) => server.port))) {
@@ -139,7 +144,7 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
   listen();
   let stop: ((signal: number) => void) | undefined;
   const received: number[] = [];
-  for (const signal of [1, 3, 15])
+  for (const signal of [SIGHUP, SIGQUIT, SIGTERM])
     process.handlers.set(signal, () => (stop ? stop(signal) : received.push(signal)));
   try {
     for (;;) {
@@ -149,13 +154,13 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
       });
       const name = `SIG${signalNames[signal - 1]}`;
       await log('notice', `signal ${signal} (${name}) received from ${process.pid}, ${reactions[signal]}`);
-      if (signal === 3 && worker) {
+      if (signal === SIGQUIT && worker) {
         // A graceful shutdown: nginx accepts no new connections, and answers the requests that it has.
         close();
         const limit = parseSeconds(valuesOf(configuration.main, 'worker_shutdown_timeout')?.[0] ?? '');
-        await requests.finish([2, 15], seconds(limit ?? 0));
+        await requests.finish([SIGINT, SIGTERM], seconds(limit ?? 0));
       }
-      if (signal !== 1) return 0;
+      if (signal !== SIGHUP) return 0;
       const next = await readConfiguration(process, mainFile(process));
       if (typeof next === 'string') await log('emerg', next);
       else {
@@ -171,14 +176,19 @@ async function serve(process: LinuxProcess, initial: NginxConfiguration): Promis
   }
 }
 
-/** Without workers, the master keeps the ports open. Linux completes a connection, and its request just waits. */
+/**
+ * Handles a request when nginx has no workers. The master's ports still accept connections, so the request
+ * hangs.
+ */
 const neverAnswer = ({ wait }: Exchange): Promise<HttpResponse> => wait('an answer', () => {});
 
-/** More than this many requests at once get a 500. That ends a proxy that leads back to itself. */
+/**
+ * Concurrent requests beyond this number get a 500. This stops an endless loop if nginx proxies to itself.
+ */
 const REQUESTS_MAX = 512;
 
 /** Returns a function that answers requests, and logs them. */
-function handler(
+function createRequestHandler(
   process: LinuxProcess,
   worker: LinuxProcess,
   open: OpenRequests,
@@ -203,7 +213,7 @@ function handler(
 /** What nginx logs when it gets SIGHUP, SIGQUIT and SIGTERM. */
 const reactions: Readonly<Record<number, string>> = { 1: 'reconfiguring', 3: 'shutting down', 15: 'exiting' };
 
-/** `worker_processes auto`: one for each CPU of the node. */
+/** The number of workers for `worker_processes auto`: one for each of the node's CPUs. */
 const WORKERS = 4;
 
 function accessLine({ group }: LinuxProcess, request: HttpRequest, { status, body }: HttpResponse): string {

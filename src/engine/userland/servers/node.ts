@@ -5,7 +5,7 @@ import type { Program } from '../program.ts';
 import { answerEverything } from './unknown-server.ts';
 
 export const nodeStandIn: Program = async (process, args) => {
-  // Without a script or a terminal, it reads an empty input, and ends.
+  // Without a script or a terminal, node reads an empty standard input and exits.
   if (args.length === 0 && !process.group.terminal && !process.isTerminal(0)) return 0;
   const path = process.path(args.find((argument) => !argument.startsWith('-')) ?? '');
   const isFile = process.files.exists(path) && process.files.find(path).node.kind === 'file';
