@@ -50,20 +50,20 @@ async function execute(
   const { sim } = environment;
   let session: Session | undefined;
   let failure: Omit<CommandResult, 'stdout'> | undefined;
-  let ended: (() => void) | undefined;
+  let stopPacing: (() => void) | undefined;
   try {
     const invocation = await invocationOf(words, environment, sim);
-    session = new Session(environment, invocation, emit, (own) => new RestClient(own));
+    session = new Session(environment, invocation, emit, (newSession) => new RestClient(newSession));
     session.clientConfig = await clientConfig(session);
     if (environment.terminal || environment.interruptAfter !== undefined) {
       const { pace } = await sim.load(() => import('./terminal/pacing.ts'));
-      ended = pace(session, startedAt);
+      stopPacing = pace(session, startedAt);
     }
     await invocation.body(session);
   } catch (error) {
     failure = (await sim.load(() => import('./errors/error-messages.ts'))).failureOf(error);
   } finally {
-    ended?.();
+    stopPacing?.();
   }
   // Return the command's output and the files that it wrote, even if the command failed.
   const { stdout = '', stderr = '', files, turns = [] } = session ?? {};

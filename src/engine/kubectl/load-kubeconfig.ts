@@ -11,7 +11,7 @@ import type { Session } from './session.ts';
 const HOME = '/home/user';
 const WORKING_DIRECTORY = `${HOME}/work`;
 
-const isAtHome = (path: string): boolean => absolute(path) === `${HOME}/.kube/config`;
+const isDefaultPath = (path: string): boolean => absolute(path) === `${HOME}/.kube/config`;
 
 /** The files that a command can read, by absolute path. */
 export class Files {
@@ -64,7 +64,7 @@ export async function loadConfig(session: Session, files: Files): Promise<Loaded
   const { environment, flags } = session;
   // region: precedence
   const explicit = flags.get('kubeconfig');
-  if (explicit && !files.has(explicit) && !(isAtHome(explicit) && environment.kubeconfig.context))
+  if (explicit && !files.has(explicit) && !(isDefaultPath(explicit) && environment.kubeconfig.context))
     throw new CommandError(`stat ${explicit}: no such file or directory`);
   const listed = environment.env?.KUBECONFIG ?? '';
   const named = explicit ? [explicit] : listed ? [...new Set(listed.split(':'))] : ['~/.kube/config'];
@@ -83,14 +83,17 @@ export async function loadConfig(session: Session, files: Files): Promise<Loaded
 async function readConfig(name: string, files: Files, session: Session): Promise<Config | undefined> {
   const { kubeconfig, sim } = session.environment;
   const path = absolute(name);
-  if (!files.has(path)) return isAtHome(path) && kubeconfig.context ? configOf(kubeconfig) : undefined;
+  if (!files.has(path)) return isDefaultPath(path) && kubeconfig.context ? configOf(kubeconfig) : undefined;
   return sim.load(async () =>
     (await import('./clientcmd/config-decoding.ts')).parseConfig(session, shownPath(name), files.read(path)),
   );
 }
 
 // region: merge
-/** If two files define a cluster, user or context with the same name, the first file's whole entry wins. */
+/**
+ * Merges the files. If two define a cluster, user or context with the same name, the first one's whole entry
+ * wins.
+ */
 function merge(configs: readonly Config[]): Config {
   const first = <T>(maps: readonly ReadonlyMap<string, T>[]): ReadonlyMap<string, T> =>
     new Map(maps.toReversed().flatMap((map) => [...map]));

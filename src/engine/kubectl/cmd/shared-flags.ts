@@ -11,10 +11,10 @@ export const deletionFlags: FlagSpecs = {
   wait: { kind: 'bool' },
 };
 
-/** The values of a flag that can be repeated, and that also takes a list with commas. */
+/** Returns all values of a flag that can be repeated and also takes a comma-separated list. */
 export const listFlag = (flags: Flags, name: string): string[] =>
   flags.all(name).flatMap((list) => list.split(','));
 
-/** Shared flags, minus those that one command doesn't have. */
+/** Returns `specs` without the named flags, for a command that only has part of a shared set. */
 export const withoutFlags = (specs: FlagSpecs, ...names: readonly string[]): FlagSpecs =>
   Object.fromEntries(Object.entries(specs).filter(([name]) => !names.includes(name)));

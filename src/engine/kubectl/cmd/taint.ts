@@ -22,8 +22,8 @@ export const taintFlags: FlagSpecs = {
   validate: { kind: 'string', initial: 'strict', bare: 'strict' },
 };
 
-/** A taint to remove may leave out the effect. */
-type Removed = Pick<Taint, 'key'> & { readonly effect: string };
+/** A taint to remove. An empty `effect` matches every taint with this key. */
+type TaintToRemove = Pick<Taint, 'key'> & { readonly effect: string };
 
 const isTaint = (word: string): boolean => /[=:]|-$/.test(word);
 
@@ -38,7 +38,7 @@ export async function taint(session: Session): Promise<void> {
   if (kind === undefined)
     throw new CommandError('one or more resources must be specified as <resource> <name>');
   if (words.length === 0) throw new CommandError('at least one taint update is required');
-  const { added, removed } = taintsOf(words, command);
+  const { added, removed } = parseTaints(words, command);
   const type = await withTypes(session, (types) => findType(kind, types)).catch(withoutPrefix);
   if (type.kind !== 'Node')
     throw new CommandError(`invalid resource type ${kind}, only node types are supported`);
@@ -54,7 +54,7 @@ export async function taint(session: Session): Promise<void> {
   const { dryRun, report } = await reportingOf(session, true, false);
   const { infos, errors } = await infosOf(session, ['nodes', ...names]);
   await forEach(infos, errors, async (info) => {
-    const { taints, operation } = changed(info, added, removed, flags.on('overwrite'));
+    const { taints, operation } = applyTaintChanges(info, added, removed, flags.on('overwrite'));
     const { spec } = info.object as unknown as Node;
     const wanted = { ...info.object, spec: { ...spec, taints } } as KubeObject;
     if (dryRun === 'client') return report(wanted, operation);
@@ -64,21 +64,26 @@ export async function taint(session: Session): Promise<void> {
   });
 }
 
-function changed(info: Info, added: readonly Taint[], removed: readonly Removed[], overwrites: boolean) {
+function applyTaintChanges(
+  info: Info,
+  added: readonly Taint[],
+  removed: readonly TaintToRemove[],
+  overwrites: boolean,
+) {
   const { name, object } = info;
   const before = (object as unknown as Node).spec?.taints ?? [];
-  const isSame = (a: Removed, b: Removed): boolean => a.key === b.key && a.effect === b.effect;
-  const there = added.filter((one) => before.some((old) => isSame(old, one))).map(({ key }) => key);
-  if (there.length > 0 && !overwrites)
+  const isSame = (a: TaintToRemove, b: TaintToRemove): boolean => a.key === b.key && a.effect === b.effect;
+  const conflictingKeys = added.filter((one) => before.some((old) => isSame(old, one))).map(({ key }) => key);
+  if (conflictingKeys.length > 0 && !overwrites)
     throw new CommandError(
-      `node ${name} already has ${there.join(',')} taint(s) with same effect(s) and --overwrite is false`,
+      `node ${name} already has ${conflictingKeys.join(',')} taint(s) with same effect(s) and --overwrite is false`,
     );
   let taints: Taint[] = [...added, ...before.filter((old) => !added.some((one) => isSame(old, one)))];
   const grew = taints.length !== before.length;
   const missing: string[] = [];
   for (const one of removed) {
     const left = taints.filter((taint) => (one.effect ? !isSame(taint, one) : taint.key !== one.key));
-    if (left.length === taints.length) missing.push(`taint ${quote(textOf(one))} not found`);
+    if (left.length === taints.length) missing.push(`taint ${quote(formatTaint(one))} not found`);
     taints = left;
   }
   if (missing.length > 0) throw new CommandError(missing.join(', '));
@@ -86,11 +91,14 @@ function changed(info: Info, added: readonly Taint[], removed: readonly Removed[
   return { taints, operation };
 }
 
-const textOf = ({ key, effect }: Removed): string => (effect ? `${key}:${effect}` : key);
+const formatTaint = ({ key, effect }: TaintToRemove): string => (effect ? `${key}:${effect}` : key);
 
-function taintsOf(words: readonly string[], command: string): { added: Taint[]; removed: Removed[] } {
+function parseTaints(
+  words: readonly string[],
+  command: string,
+): { added: Taint[]; removed: TaintToRemove[] } {
   const added: Taint[] = [];
-  const removed: Removed[] = [];
+  const removed: TaintToRemove[] = [];
   const wrong = (why: string): Error => usageError(command, why);
   for (const word of words) {
     const removes = word.endsWith('-');

@@ -37,8 +37,8 @@ interface Usage {
 
 const ROOT = '/apis/metrics.k8s.io/v1beta1';
 
-/** One object, or those that the selectors find. */
-async function metricsOf<T extends KubeObject>(session: Session, path: string): Promise<readonly T[]> {
+/** Fetches the metrics of the named object, or of all objects that match the selectors. */
+async function fetchMetrics<T extends KubeObject>(session: Session, path: string): Promise<readonly T[]> {
   const { flags } = session;
   const [name] = flags.args;
   if (!['', 'cpu', 'memory'].includes(flags.get('sort-by')))
@@ -56,8 +56,9 @@ async function metricsOf<T extends KubeObject>(session: Session, path: string): 
   return (await sendGet<KubeList<T>>(session, ROOT + path, { query })).items;
 }
 
-const cpuText = ({ cpu = '0' }: Usage): string => `${quantityMillis(cpu)}m`;
-const memoryText = ({ memory = '0' }: Usage): string => `${Math.floor(quantityValue(memory) / 1_048_576)}Mi`;
+const formatCpu = ({ cpu = '0' }: Usage): string => `${quantityMillis(cpu)}m`;
+const formatMemory = ({ memory = '0' }: Usage): string =>
+  `${Math.floor(quantityValue(memory) / 1_048_576)}Mi`;
 
 const total = (items: readonly Measured[]): Usage => ({
   cpu: `${items.reduce((sum, { usage }) => sum + quantityMillis(usage.cpu ?? '0'), 0)}m`,
@@ -72,15 +73,19 @@ interface Measured {
 }
 
 /** Sorts by the usage that `--sort-by` names, greatest first, and then by namespace and name. */
-function ordered<T extends Measured>({ flags }: Session, items: readonly T[]): T[] {
+function sortByUsage<T extends Measured>({ flags }: Session, items: readonly T[]): T[] {
   const byName = sortByKey(items, ({ namespace = '', name }) => `${namespace}\0${name}`);
   const amount = ({ usage: { cpu = '0', memory = '0' } }: T): number =>
     flags.get('sort-by') === 'cpu' ? quantityMillis(cpu) : quantityValue(memory);
   return flags.get('sort-by') ? byName.sort((a, b) => amount(b) - amount(a)) : byName;
 }
 
-/** Each value of a line ends with a tab, also the last one. */
-const lines = (session: Session, header: readonly string[], rows: readonly (readonly string[])[]): string =>
+/** Formats the table. As in the real kubectl, the last column is padded too. */
+const formatTable = (
+  session: Session,
+  header: readonly string[],
+  rows: readonly (readonly string[])[],
+): string =>
   alignColumns((session.flags.on('no-headers') ? rows : [header, ...rows]).map((row) => [...row, '']));
 
 type PodMetrics = KubeObject & { readonly containers: readonly Measured[] };
@@ -89,17 +94,21 @@ export async function topPod(session: Session): Promise<void> {
   const { flags } = session;
   const everywhere = flags.on('all-namespaces');
   const path = everywhere ? '/pods' : `/namespaces/${session.namespace}/pods`;
-  const found = await metricsOf<PodMetrics>(session, path);
-  if (found.length === 0) return sayNothingFound(session);
-  const pods = found.map(({ metadata: { name = '', namespace = '' }, containers }) => {
+  const metrics = await fetchMetrics<PodMetrics>(session, path);
+  if (metrics.length === 0) return sayNothingFound(session);
+  const pods = metrics.map(({ metadata: { name = '', namespace = '' }, containers }) => {
     return { name, namespace, containers, usage: total(containers) };
   });
   const byContainer = flags.on('containers');
-  const cells = ({ name, usage }: Measured): string[] => [name, cpuText(usage), memoryText(usage)];
-  const rows = ordered(session, pods).flatMap((pod) => {
+  const cells = ({ name, usage }: Measured): string[] => [name, formatCpu(usage), formatMemory(usage)];
+  const rows = sortByUsage(session, pods).flatMap((pod) => {
     const before = everywhere ? [pod.namespace] : [];
     if (!byContainer) return [[...before, ...cells(pod)]];
-    return ordered(session, pod.containers).map((container) => [...before, pod.name, ...cells(container)]);
+    return sortByUsage(session, pod.containers).map((container) => [
+      ...before,
+      pod.name,
+      ...cells(container),
+    ]);
   });
   const header = ['NAME', 'CPU(cores)', 'MEMORY(bytes)'];
   if (byContainer) header.unshift('POD');
@@ -109,40 +118,40 @@ export async function topPod(session: Session): Promise<void> {
   const sum = flags.on('sum')
     ? [
         [...blank, '________', '________'],
-        [...blank, cpuText(all), memoryText(all)],
+        [...blank, formatCpu(all), formatMemory(all)],
       ]
     : [];
-  // No node here has swap.
+  // Simulated nodes have no swap.
   if (flags.on('show-swap')) {
     header.push('SWAP(bytes)');
     for (const row of [...rows, ...sum]) row.push(row === sum[0] ? '________' : '0Mi');
   }
-  session.stdout += lines(session, header, [...rows, ...sum]);
+  session.stdout += formatTable(session, header, [...rows, ...sum]);
 }
 
 type NodeMetrics = KubeObject & { readonly usage: Usage };
 
 export async function topNode(session: Session): Promise<void> {
-  const found = await metricsOf<NodeMetrics>(session, '/nodes');
-  if (found.length === 0) throw new CommandError('metrics not available yet');
+  const metrics = await fetchMetrics<NodeMetrics>(session, '/nodes');
+  if (metrics.length === 0) throw new CommandError('metrics not available yet');
   const query = omitEmpty({ labelSelector: session.flags.get('selector') });
   const { items: nodes } = await sendGet<KubeList<Node>>(session, '/api/v1/nodes', { query });
   const share = (part: number, whole: number): string =>
     `${whole === 0 ? 0 : Math.floor((part / whole) * 100)}%`;
-  const measured = found.map(({ metadata, usage }) => ({ name: metadata.name ?? '', usage }));
-  const rows = ordered(session, measured).map(({ name, usage }) => {
+  const measured = metrics.map(({ metadata, usage }) => ({ name: metadata.name ?? '', usage }));
+  const rows = sortByUsage(session, measured).map(({ name, usage }) => {
     const status = nodes.find((node) => node.metadata.name === name)?.status;
-    const has = (session.flags.on('show-capacity') ? status?.capacity : status?.allocatable) ?? {};
+    const available = (session.flags.on('show-capacity') ? status?.capacity : status?.allocatable) ?? {};
     return [
       name,
-      cpuText(usage),
-      share(quantityMillis(usage.cpu ?? '0'), quantityMillis(has['cpu'] ?? '0')),
-      memoryText(usage),
-      share(quantityValue(usage.memory ?? '0'), quantityValue(has['memory'] ?? '0')),
+      formatCpu(usage),
+      share(quantityMillis(usage.cpu ?? '0'), quantityMillis(available['cpu'] ?? '0')),
+      formatMemory(usage),
+      share(quantityValue(usage.memory ?? '0'), quantityValue(available['memory'] ?? '0')),
       ...(session.flags.on('show-swap') ? ['<unknown>', '<unknown>'] : []),
     ];
   });
   const header = ['NAME', 'CPU(cores)', 'CPU(%)', 'MEMORY(bytes)', 'MEMORY(%)'];
   if (session.flags.on('show-swap')) header.push('SWAP(bytes)', 'SWAP(%)');
-  session.stdout += lines(session, header, rows);
+  session.stdout += formatTable(session, header, rows);
 }

@@ -1,4 +1,4 @@
-/** `kubectl version`. The client is the build that the recordings were made with. */
+/** `kubectl version`. Reports the same client build as the real kubectl that made our recordings. */
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';
@@ -25,19 +25,19 @@ const clientVersion = {
 };
 const kustomizeVersion = 'v5.8.1';
 
-const serverVersionOf = (session: Session): Promise<typeof clientVersion> =>
+const fetchServerVersion = (session: Session): Promise<typeof clientVersion> =>
   sendGet(session, '/version', { query: { timeout: '32s' }, accept: accept.any, client: 'discovery' });
 
-/** The client's version is printed even if the server doesn't answer. */
+/** Prints the client and server versions. The client's is printed even if the server doesn't answer. */
 export async function version(session: Session): Promise<void> {
   const { flags } = session;
   const output = flags.get('output');
   if (flags.args.length > 0) throw new CommandError(`extra arguments: [${flags.args.join(' ')}]`);
   if (!['', 'json', 'yaml'].includes(output)) throw new CommandError(`--output must be 'yaml' or 'json'`);
-  const asks = !flags.on('client') && session.config.server !== '';
+  const shouldAskServer = !flags.on('client') && session.config.server !== '';
   let serverVersion: typeof clientVersion | undefined;
   try {
-    if (asks) serverVersion = await serverVersionOf(session);
+    if (shouldAskServer) serverVersion = await fetchServerVersion(session);
   } finally {
     const all = { clientVersion, kustomizeVersion, ...(serverVersion && { serverVersion }) };
     if (output) session.stdout += `${output === 'json' ? goJson(all, '  ', false) : toYaml(all)}\n`;
@@ -48,9 +48,11 @@ export async function version(session: Session): Promise<void> {
   }
 }
 
-/** `--match-server-version`: the server must be built from the same commit. */
+/**
+ * Implements `--match-server-version`: throws unless the server was built from the same commit as kubectl.
+ */
 export async function matchVersion(session: Session): Promise<void> {
-  const server = await wrapped("couldn't read version from server: ", serverVersionOf(session));
+  const server = await wrapped("couldn't read version from server: ", fetchServerVersion(session));
   const compared = ['gitVersion', 'gitCommit', 'gitTreeState'] as const;
   if (compared.every((key) => server[key] === clientVersion[key])) return;
   throw new CommandError(

@@ -1,5 +1,6 @@
 /**
- * `kubectl wait`, and how `delete` waits until objects are gone: on the simulation's clock.
+ * `kubectl wait`. `kubectl delete` also uses this code to wait until objects are gone. Waits use simulated
+ * time.
  * Source: k8s.io/kubectl/pkg/cmd/wait.
  */
 
@@ -58,8 +59,8 @@ type Condition = (object: KubeObject) => boolean;
 
 export async function wait(session: Session): Promise<void> {
   const { flags } = session;
-  const given = flags.changed('for') && !flags.all('for').length ? [''] : flags.all('for');
-  const conditions = given.map(parseCondition);
+  const forValues = flags.changed('for') && !flags.all('for').length ? [''] : flags.all('for');
+  const conditions = forValues.map(parseCondition);
   if (conditions.length === 0) throw new CommandError('unrecognized condition: []');
   const deletes = conditions.includes('delete');
   const printer = await printerFor(session, { sorted: true });
@@ -71,7 +72,7 @@ export async function wait(session: Session): Promise<void> {
   // With a timeout of zero, kubectl only checks once.
   const deadline =
     flags.micros('timeout') === 0 ? undefined : patienceUntil(session, flags.micros('timeout'));
-  if (conditions.includes('create')) await untilCreated(session, targets, deadline);
+  if (conditions.includes('create')) await waitUntilCreated(session, targets, deadline);
   let visited = 0;
   await forEach(visit(session, targets, errors, deletes), errors, async ({ object, type }) => {
     visited++;
@@ -80,7 +81,7 @@ export async function wait(session: Session): Promise<void> {
     let met = object;
     for (const condition of conditions) {
       if (condition === 'delete') await untilGone(session, subject, deadline);
-      else if (condition !== 'create') met = await untilMet(session, subject, condition, deadline);
+      else if (condition !== 'create') met = await waitUntilMet(session, subject, condition, deadline);
       printResult(session, printer, met, 'condition met');
     }
   });
@@ -111,7 +112,9 @@ function parseCondition(text: string): Condition | 'delete' | 'create' {
   throw new CommandError(`unrecognized condition: ${quote(text)}`);
 }
 
-/** The status of a condition that is not older than the object's spec. */
+/**
+ * Returns a condition's status, or undefined if the condition is missing or describes an older generation.
+ */
 function conditionStatus(object: KubeObject, type: string): string | undefined {
   const { status } = object as {
     status?: {
@@ -119,11 +122,11 @@ function conditionStatus(object: KubeObject, type: string): string | undefined {
       conditions?: { type: string; status: string; observedGeneration?: number }[];
     };
   };
-  const found = status?.conditions?.find((condition) => condition.type.toLowerCase() === type.toLowerCase());
+  const match = status?.conditions?.find((condition) => condition.type.toLowerCase() === type.toLowerCase());
   const { generation } = object.metadata;
-  const observed = found?.observedGeneration ?? status?.observedGeneration;
+  const observed = match?.observedGeneration ?? status?.observedGeneration;
   if (observed !== undefined && generation !== undefined && observed < generation) return undefined;
-  return found?.status;
+  return match?.status;
 }
 
 function jsonPathCondition(input: string): Condition {
@@ -142,9 +145,9 @@ function jsonPathCondition(input: string): Condition {
   }
   const path = new JsonPath(template, { allowMissingKeys: true });
   return (object) => {
-    const found = path.find(object);
-    if (found.length > 1) throw new CommandError('given jsonpath expression matches more than one list');
-    const [value, ...others] = found[0] ?? [];
+    const results = path.find(object);
+    if (results.length > 1) throw new CommandError('given jsonpath expression matches more than one list');
+    const [value, ...others] = results[0] ?? [];
     if (value === undefined) return false;
     if (others.length > 0) throw new CommandError('given jsonpath expression matches more than one value');
     if (expected === undefined) return true;
@@ -155,10 +158,10 @@ function jsonPathCondition(input: string): Condition {
   };
 }
 
-/** `==` belongs to a filter, so only a single `=` separates the value. */
+/** Splits `EXPRESSION=VALUE` at a single `=`. A `==` is part of a JSONPath filter, and doesn't split. */
 const splitAtEquals = (input: string): string[] => input.split(/(?<=(?:^|[^=])(?:==)*)=(?!=)/);
 
-async function untilCreated(session: Session, targets: readonly Target[], deadline?: Patience) {
+async function waitUntilCreated(session: Session, targets: readonly Target[], deadline?: Patience) {
   const { sim } = session.environment;
   for (;;) {
     try {
@@ -179,11 +182,11 @@ async function untilCreated(session: Session, targets: readonly Target[], deadli
   }
 }
 
-async function untilMet(session: Session, subject: Subject, condition: Condition, deadline?: Patience) {
+async function waitUntilMet(session: Session, subject: Subject, condition: Condition, deadline?: Patience) {
   if (deadline === undefined) {
     const now = await read(session, subject);
     if (condition(now)) return now;
-    throw new CommandError(`condition not met for ${shown(subject)}`);
+    throw new CommandError(`condition not met for ${formatSubject(subject)}`);
   }
   let exists = false;
   const isMet = (change: string, now: KubeObject): boolean => {
@@ -192,7 +195,7 @@ async function untilMet(session: Session, subject: Subject, condition: Condition
     exists = true;
     return ['ADDED', 'MODIFIED'].includes(change) && condition(now);
   };
-  return follow(session, subject, deadline, isMet, () => "doesn't meet the condition");
+  return watchUntil(session, subject, deadline, isMet, () => "doesn't meet the condition");
 }
 
 /** Waits until the object is deleted. A new object with the same name doesn't count. */
@@ -200,7 +203,7 @@ export async function untilGone(session: Session, subject: Subject, deadline?: P
   const isOther = (now: KubeObject): boolean => subject.uid !== undefined && now.metadata.uid !== subject.uid;
   const current = await ifFound(read(session, subject));
   if (!current || isOther(current)) return;
-  if (deadline === undefined) throw new CommandError(`condition not met for ${shown(subject)}`);
+  if (deadline === undefined) throw new CommandError(`condition not met for ${formatSubject(subject)}`);
   let seen: KubeObject | undefined;
   const isGone = (change: string, now: KubeObject): boolean => {
     // The bookmark follows the initial events. If they didn't include the object, it was already gone.
@@ -208,16 +211,16 @@ export async function untilGone(session: Session, subject: Subject, deadline?: P
     seen = now;
     return change === 'DELETED' || isOther(now);
   };
-  await follow(session, subject, deadline, isGone, () => whyStillThere(seen));
+  await watchUntil(session, subject, deadline, isGone, () => whyStillThere(seen));
 }
 
-/** What may still use an object with this finalizer. */
-const users: StringMap = {
+/** Maps a protection finalizer to the kind of object that may still be using the protected one. */
+const usersByFinalizer: StringMap = {
   'kubernetes.io/pvc-protection': 'a Pod',
   'kubernetes.io/pv-protection': 'a PersistentVolumeClaim',
 };
 
-/** Completes the sentence "pods/nginx …". */
+/** Explains why a deleted object still exists, as the rest of a sentence that starts with "pods/nginx". */
 function whyStillThere(object: KubeObject | undefined): string {
   const { finalizers = [], deletionTimestamp } = object?.metadata ?? {};
   const { conditions = [] } =
@@ -226,32 +229,32 @@ function whyStillThere(object: KubeObject | undefined): string {
   if (object?.kind === 'Namespace' && left.length > 0) return `isn't empty. ${left.join('. ')}`;
   if (!deletionTimestamp || finalizers.length === 0) return 'is still there';
   const [first = ''] = finalizers;
-  if (ownValue(users, first)) return `is still used by ${users[first]}`;
+  if (ownValue(usersByFinalizer, first)) return `is still used by ${usersByFinalizer[first]}`;
   return `still has the finalizer ${finalizers.join(', ')}. The program that set it has to remove it before the object can go`;
 }
 
-/** Watches one object until `done` says so; throws when the deadline passes first. */
-async function follow(
+/** Watches one object until `done` returns true. Throws if the deadline passes first. */
+async function watchUntil(
   session: Session,
   subject: Subject,
-  patience: Patience,
+  deadline: Patience,
   done: (change: string, object: KubeObject) => boolean,
   state: () => string,
 ): Promise<KubeObject> {
   const { explain } = session.environment;
   const path = resourcePath({ type: subject.type }, subject.namespace);
   const informed = { path, name: subject.name, goType: '*unstructured.Unstructured' } as const;
-  for await (const { type, object } of eventsOf(session, informed, patience.until))
+  for await (const { type, object } of eventsOf(session, informed, deadline.until))
     if (done(type, object)) return object;
   const why = await explain?.(subject.type.plural, subject.namespace, subject.name);
   const more = why ? `\n${why}` : '';
-  throw patience.isOver(
-    `${shown(subject)} ${state()}`,
-    `timed out waiting for the condition on ${shown(subject)}${more}`,
+  throw deadline.isOver(
+    `${formatSubject(subject)} ${state()}`,
+    `timed out waiting for the condition on ${formatSubject(subject)}${more}`,
   );
 }
 
-const shown = ({ type, name }: Subject): string => `${type.plural}/${name}`;
+const formatSubject = ({ type, name }: Subject): string => `${type.plural}/${name}`;
 
 const read = (session: Session, subject: Subject): Promise<KubeObject> =>
   sendGet(session, resourcePath(subject, subject.namespace), { client: 'dynamic' });

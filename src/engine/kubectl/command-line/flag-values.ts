@@ -4,7 +4,7 @@ import { durationError } from '../../api/encoding/go-duration.ts';
 import { boolOf, quote, type ValueReader } from './flags.ts';
 
 export const readValue: ValueReader = (kind, value, flag) => {
-  const number = kind === 'int' ? intOf(value) : undefined;
+  const number = kind === 'int' ? parseGoInt(value) : undefined;
   const error =
     (kind === 'bool' && boolOf(value) === undefined && syntaxError('Bool', value)) ||
     (kind === 'int' && intError(value, number)) ||
@@ -18,7 +18,7 @@ const syntaxError = (type: 'Bool' | 'Int', value: string): string =>
   `strconv.Parse${type}: parsing ${quote(value)}: invalid syntax`;
 
 /** Parses an integer in Go's syntax, such as `0x1f`, `0b11` or `1_000`. A leading zero means octal. */
-function intOf(text: string): bigint | undefined {
+function parseGoInt(text: string): bigint | undefined {
   const [, sign, digits] =
     /^([-+]?)(0x(?:_?[\da-f])+|0b(?:_?[01])+|0o(?:_?[0-7])+|0(?:_?[0-7])*|[1-9](?:_?\d)*)$/i.exec(text) ?? [];
   if (!digits) return undefined;

@@ -56,6 +56,7 @@ export class Flags {
     return [...this.#values.keys()];
   }
 
+  /** Whether the flag was set explicitly, like pflag's `Changed`. */
   changed(name: string): boolean {
     return this.#values.has(name);
   }
@@ -64,6 +65,7 @@ export class Flags {
     return this.#values.get(name)?.at(-1) ?? this.#specs[name]?.initial ?? '';
   }
 
+  /** Returns all values of a repeatable flag. A single empty value counts as none. */
   all(name: string): readonly string[] {
     const values = this.#values.get(name) ?? [];
     return values.join() ? values : [];
@@ -89,7 +91,7 @@ export class Flags {
   }
 }
 
-/** Go's `strconv.ParseBool`. */
+/** Parses a boolean like Go's `strconv.ParseBool`. Returns undefined if the text is invalid. */
 export const boolOf = (text: string): boolean | undefined =>
   /^(1|t|T|true|True|TRUE)$/.test(text) || (/^(0|f|F|false|False|FALSE)$/.test(text) ? false : undefined);
 
@@ -110,8 +112,8 @@ export function parseFlags(
         flags.args.push(...words.slice(at + 1));
         break;
       }
-      if (word.startsWith('--')) at += long(flags, specs, word, words[at + 1]);
-      else if (word.startsWith('-') && word.length > 1) at += short(flags, specs, word, words[at + 1]);
+      if (word.startsWith('--')) at += parseLong(flags, specs, word, words[at + 1]);
+      else if (word.startsWith('-') && word.length > 1) at += parseShort(flags, specs, word, words[at + 1]);
       else flags.args.push(word);
     }
     // endregion
@@ -122,7 +124,7 @@ export function parseFlags(
 }
 
 /** Parses a long flag. Returns 1 if the flag used the next word as its value, and 0 otherwise. */
-function long(flags: Flags, specs: FlagSpecs, word: string, next: string | undefined): 0 | 1 {
+function parseLong(flags: Flags, specs: FlagSpecs, word: string, next: string | undefined): 0 | 1 {
   const equals = word.indexOf('=');
   const name = word.slice(2, equals < 0 ? undefined : equals).replaceAll('_', '-');
   if (name === '' || name.startsWith('-')) throw new Error(`bad flag syntax: ${word}`);
@@ -139,7 +141,7 @@ function long(flags: Flags, specs: FlagSpecs, word: string, next: string | undef
  * Parses one or more short flags, such as `-it` or `-oyaml`. Returns 1 if a flag used the next word as its
  * value, and 0 otherwise.
  */
-function short(flags: Flags, specs: FlagSpecs, word: string, next: string | undefined): 0 | 1 {
+function parseShort(flags: Flags, specs: FlagSpecs, word: string, next: string | undefined): 0 | 1 {
   for (let at = 1; at < word.length; at++) {
     const letter = word[at];
     const rest = word.slice(at + 1);
@@ -163,6 +165,7 @@ function short(flags: Flags, specs: FlagSpecs, word: string, next: string | unde
   return 0;
 }
 
+/** Returns the value of a flag that's typed without one, or undefined if the flag requires a value. */
 export const bareOf = (spec: FlagSpec): string | undefined => (spec.kind === 'bool' ? 'true' : spec.bare);
 
 /** Quotes a string like Go's `%q`. */

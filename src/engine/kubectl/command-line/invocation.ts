@@ -18,7 +18,7 @@ import type { Invocation } from './verb.ts';
 import { hasVerb, loadVerb } from './verbs.ts';
 
 /** The commands that still accept `--record`, although their help doesn't list it. */
-const recording =
+const commandsWithRecordFlag =
   /^(annotate|apply|autoscale|create|edit|expose|label|patch|replace|run|scale|set (image|resources|se.*))$/;
 
 /** The valid values of `--profile`. */
@@ -27,32 +27,34 @@ const profiles = /^(|none|allocs|block|cpu|goroutine|heap|mutex|threadcreate|tra
 /** Finds and loads a command line's verb, and parses its flags. Throws a CommandError if either is invalid. */
 export async function invocationOf(
   words: readonly string[],
-  around: CommandOptions,
+  options: CommandOptions,
   sim: Pick<Simulation, 'load'>,
 ): Promise<Invocation> {
-  const mayPrefer = /kuberc/i.test([...Object.keys({ ...around.files, ...around.env }), ...words].join());
-  const preferred = mayPrefer
-    ? (await sim.load(() => import('../kuberc/kuberc.ts'))).preferred(words, around)
+  const mayHaveKuberc = /kuberc/i.test(
+    [...Object.keys({ ...options.files, ...options.env }), ...words].join(),
+  );
+  const preferences = mayHaveKuberc
+    ? (await sim.load(() => import('../kuberc/kuberc.ts'))).preferred(words, options)
     : undefined;
-  const { name, rest } = preferred?.path ?? findCommand(words);
-  const command = `kubectl ${preferred?.alias ?? name}`.trim();
+  const { name, rest } = preferences?.path ?? findCommand(words);
+  const command = `kubectl ${preferences?.alias ?? name}`.trim();
   const verb = hasVerb(name)
     ? await loadVerb(name, sim)
     : (await sim.load(() => import('./unknown-command.ts'))).group(name, rest);
   const specs: FlagSpecs = {
     ...globalFlags,
     ...verb.flags,
-    ...(recording.test(name) && { record: { kind: 'bool' } }),
+    ...(commandsWithRecordFlag.test(name) && { record: { kind: 'bool' } }),
   };
   const flags = parseFlags(rest, specs, command, readValue);
-  preferred?.setDefaults(flags, specs);
+  preferences?.setDefaults(flags, specs);
   const helpText = async (): Promise<string> => {
     const { helpOf } = await sim.load(() => import('../help/help.ts'));
     return helpOf(name ? name.split(' ') : flags.args.filter((word) => notHere(word)), sim);
   };
   const help = flags.on('help') && (await helpText());
   const body = async (session: Session): Promise<void> => {
-    preferred?.report(session);
+    preferences?.report(session);
     if (help) {
       session.stdout += help;
       return;

@@ -1,4 +1,7 @@
-/** Finds where the objects end in `kubectl label` and `kubectl set`. Source: k8s.io/kubectl/pkg/cmd/util/helpers.go. */
+/**
+ * Separates resource names from `KEY=VALUE` arguments, for `kubectl label` and `kubectl set`.
+ * Source: k8s.io/kubectl/pkg/cmd/util/helpers.go.
+ */
 import { CommandError } from '../errors/errors.ts';
 
 const isPair = (word: string): boolean =>

@@ -5,19 +5,19 @@ export function shellWords(line: string): string[] | undefined {
   const text = line.trim();
   const words: string[] = [];
   let word: string | undefined;
-  let mark = '';
+  let openQuote = '';
   for (let at = 0; at < text.length; at++) {
     const char = text[at] as string;
-    if (mark ? mark === char : char === "'" || char === '"') {
-      mark = mark ? '' : char;
+    if (openQuote ? openQuote === char : char === "'" || char === '"') {
+      openQuote = openQuote ? '' : char;
       word ??= '';
-    } else if (char === '\\' && mark !== "'") {
+    } else if (char === '\\' && openQuote !== "'") {
       const next = text[++at];
-      if (mark && !/["\\$`\n]/.test(next ?? '')) word += char;
+      if (openQuote && !/["\\$`\n]/.test(next ?? '')) word += char;
       if (next !== '\n') word = (word ?? '') + (next ?? char);
-    } else if (mark !== "'" && (char === '`' || /^\$[\w{('"?$!@*#-]/.test(text.slice(at, at + 2)))) {
+    } else if (openQuote !== "'" && (char === '`' || /^\$[\w{('"?$!@*#-]/.test(text.slice(at, at + 2)))) {
       return undefined;
-    } else if (mark) {
+    } else if (openQuote) {
       word += char;
     } else if (char === ' ' || char === '\t') {
       if (word !== undefined) words.push(word);
@@ -30,7 +30,7 @@ export function shellWords(line: string): string[] | undefined {
       word = (word ?? '') + char;
     }
   }
-  if (mark) return undefined;
+  if (openQuote) return undefined;
   if (word !== undefined) words.push(word);
   return words;
 }

@@ -1,4 +1,4 @@
-/** What kubectl says when a line names no verb. */
+/** Handles a command line that names nothing to run, such as `kubectl`, `kubectl rollout` or a typo. */
 import { editDistance } from '../../api/validation/spelling.ts';
 import { notHere } from '../cmd/unsupported-commands.ts';
 import { CommandError, ExitError, usageError } from '../errors/errors.ts';
@@ -9,13 +9,16 @@ import { quote } from './flags.ts';
 import { globalFlags } from './global-flags.ts';
 import type { Verb } from './verb.ts';
 
-/** A hidden group of commands, which is empty. */
+/** `kubectl alpha` is a hidden command group, which is empty in this version. */
 const ALPHA = 'alpha';
 
-/** kubectl itself, or a group of commands such as `rollout`. It prints its help. */
+/**
+ * Returns a verb that prints the help for a command group such as `rollout`, or for kubectl itself if `name`
+ * is ''. Throws if the top-level command is unknown.
+ */
 export function group(name: string, rest: readonly string[]): Verb {
   const word = rest[verbIndex(rest, globalFlags)];
-  // Here, kubectl takes the value of a flag for the command.
+  // Like the real kubectl, this check mistakes a flag's value for the command, as in `kubectl -n web help`.
   const asksForHelp = rest.find((each) => !each.startsWith('-')) === 'help';
   const isKnown = word === undefined || word === ALPHA || (word === 'help' ? asksForHelp : isCommand(word));
   if (!name && !isKnown) throw unknownCommand(word, rest);
@@ -28,30 +31,30 @@ export function group(name: string, rest: readonly string[]): Verb {
         session.stderr += 'No alpha commands are available in this version of kubectl\n';
         return;
       }
-      const lacking = notHere(name || (word ?? ''));
-      if (lacking) throw new CommandError(lacking);
+      const unsupportedMessage = notHere(name || (word ?? ''));
+      if (unsupportedMessage) throw new CommandError(unsupportedMessage);
       if (name && word) throw usageError(command, `unknown command ${quote(flags.args.join(' '))}`);
       if (name && name !== 'certificate') {
         session[name === 'rollout' ? 'stdout' : 'stderr'] += await help(name.split(' '));
         throw new ExitError(1);
       }
       const topic = name ? [name] : word === 'help' ? flags.args.slice(1) : flags.args;
-      const found = findCommand(topic).name;
+      const topicCommand = findCommand(topic).name;
       if (topic[0] && !isCommand(topic[0]))
         session.stderr += `Unknown help topic [${topic.map((each) => `\`${each}\``).join(' ')}]\n${await help([])}`;
-      else session.stdout += await help(found ? found.split(' ') : topic);
+      else session.stdout += await help(topicCommand ? topicCommand.split(' ') : topic);
     },
   };
 }
 
 function unknownCommand(word: string, [first = '']: readonly string[]): CommandError {
-  // kubectl takes an unknown word for a plugin.
+  // kubectl assumes that an unknown command is a plugin.
   if (first.startsWith('-'))
     return new PrintedError(`Error: flags cannot be placed before plugin name: ${first}`);
-  return new CommandError(`unknown command ${quote(word)} for "kubectl"${suggestions(word)}`);
+  return new CommandError(`unknown command ${quote(word)} for "kubectl"${formatSuggestions(word)}`);
 }
 
-/** What other programs call these commands. */
+/** Names that other tools use for kubectl's commands. For example, `kubectl ls` suggests `get`. */
 const otherNames: Readonly<Record<string, readonly string[]>> = {
   delete: ['rm', 'remove'],
   describe: ['inspect'],
@@ -59,8 +62,8 @@ const otherNames: Readonly<Record<string, readonly string[]>> = {
   top: ['stats'],
 };
 
-/** Source: github.com/spf13/cobra, `SuggestionsFor`. */
-function suggestions(typed: string): string {
+/** Returns the "Did you mean this?" text for a typo. Source: github.com/spf13/cobra, `SuggestionsFor`. */
+function formatSuggestions(typed: string): string {
   const near = topCommands.filter(
     (name) =>
       editDistance(typed.toLowerCase(), name) <= 2 ||

@@ -7,9 +7,9 @@ export interface Verb {
   readonly body: (session: Session) => Promise<void>;
 }
 
-/** A command line that has been read. */
+/** A parsed command line, ready to run. */
 export interface Invocation {
-  /** `kubectl rollout status`. */
+  /** The command's full name, such as `kubectl rollout status`. */
   readonly command: string;
   readonly flags: Flags;
   readonly body: Verb['body'];

@@ -4,7 +4,7 @@ import { goJson } from '../../api/encoding/go-values.ts';
 import { hexadecimal, sha256 } from '../../api/encoding/sha256.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
 
-/** Without vowels and the digits that look like them, a hash can't spell a word. */
+/** Replaces vowels and the digits that look like vowels, so that a hash can't spell a word. */
 const replacements: Readonly<Record<string, string>> = { 0: 'g', 1: 'h', 3: 'k', a: 'm', e: 't' };
 
 export function contentHash({ kind, name, data = {}, type = '' }: Readonly<Record<string, unknown>>): string {

@@ -15,7 +15,7 @@ export const configMap: Generator = {
   },
 };
 
-const encoded = (data: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
+const encodeValues = (data: Readonly<Record<string, string>>): Readonly<Record<string, string>> =>
   Object.fromEntries(Object.entries(data).map(([key, text]) => [key, base64(text)]));
 
 const FAILURE = 'failed to create secret ';
@@ -26,11 +26,11 @@ export const genericSecret: Generator = {
   build(session, name) {
     const data = dataOf(session, { kind: 'Secret', name });
     const type = session.flags.get('type');
-    return { ...(Object.keys(data).length > 0 && { data: encoded(data) }), ...(type && { type }) };
+    return { ...(Object.keys(data).length > 0 && { data: encodeValues(data) }), ...(type && { type }) };
   },
 };
 
-function pemFile(session: Session, path: string): string {
+function readPemFile(session: Session, path: string): string {
   if (new Files(session.environment.files).has(path)) return fileText(session, path);
   throw new CommandError(`Cannot read file ${path}, open ${path}: no such file or directory`);
 }
@@ -41,16 +41,16 @@ export const tlsSecret: Generator = {
   build(session) {
     const [cert, key] = [session.flags.get('cert'), session.flags.get('key')];
     if (!cert || !key) throw new CommandError('key and cert must be specified');
-    const [certificate, secret] = [pemFile(session, cert), pemFile(session, key)];
+    const [certificate, secret] = [readPemFile(session, cert), readPemFile(session, key)];
     if (!certificate.includes('-----BEGIN CERTIFICATE-----'))
       throw new CommandError('tls: failed to find any PEM data in certificate input');
     if (!/-----BEGIN [A-Z ]*PRIVATE KEY-----/.test(secret))
       throw new CommandError('tls: failed to find any PEM data in key input');
-    return { data: encoded({ 'tls.crt': certificate, 'tls.key': secret }), type: 'kubernetes.io/tls' };
+    return { data: encodeValues({ 'tls.crt': certificate, 'tls.key': secret }), type: 'kubernetes.io/tls' };
   },
 };
 
-const DOCKER = '.dockerconfigjson';
+const DOCKER_CONFIG_KEY = '.dockerconfigjson';
 
 export const registrySecret: Generator = {
   flags: {
@@ -66,7 +66,11 @@ export const registrySecret: Generator = {
     const { flags } = session;
     const [file] = flags.all('from-file');
     const type = 'kubernetes.io/dockerconfigjson';
-    if (file) return { data: encoded({ [DOCKER]: fileText(session, file.replace(/^[^=]*=/, '')) }), type };
+    if (file)
+      return {
+        data: encodeValues({ [DOCKER_CONFIG_KEY]: fileText(session, file.replace(/^[^=]*=/, '')) }),
+        type,
+      };
     const [username, password, email, server] = ['username', 'password', 'email', 'server'].map((name) =>
       flags.get(`docker-${name}`),
     );
@@ -75,6 +79,9 @@ export const registrySecret: Generator = {
         'either --from-file or the combination of --docker-username, --docker-password and --docker-server is required',
       );
     const entry = { username, password, ...(email && { email }), auth: base64(`${username}:${password}`) };
-    return { data: encoded({ [DOCKER]: JSON.stringify({ auths: { [server]: entry } }) }), type };
+    return {
+      data: encodeValues({ [DOCKER_CONFIG_KEY]: JSON.stringify({ auths: { [server]: entry } }) }),
+      type,
+    };
   },
 };

@@ -46,7 +46,7 @@ const generators: Readonly<Record<Creatable, () => Promise<Generator>>> = {
   serviceaccount: async () => ({ ...plain, failure: 'failed to create serviceaccount: ' }),
 };
 
-/** The verb `create KIND`. */
+/** Loads a kind's generator, and returns the verb that runs `kubectl create KIND`. */
 export async function createKind(kind: Creatable): Promise<Verb> {
   const generator = await generators[kind]();
   return {
@@ -66,14 +66,14 @@ async function create(session: Session, generator: Generator, kind: Creatable): 
   const type = findType(kind === 'quota' ? 'resourcequota' : kind.replace(/ .*/, ''));
   const { namespace } = session;
   const { metadata, ...content } = await generator.build(session, name, words);
-  const own = type.namespaced && flags.changed('namespace') ? { namespace } : {};
+  const namespaceField = type.namespaced && flags.changed('namespace') ? { namespace } : {};
   const suffix = flags.on('append-hash')
     ? `-${(await session.environment.sim.load(() => import('./content-hash.ts'))).contentHash({ ...content, kind: type.kind, name })}`
     : '';
   const built = asGoPrints(type.group, {
     kind: type.kind,
     apiVersion: apiVersionOf(type),
-    metadata: { name: name + suffix, ...own, ...metadata },
+    metadata: { name: name + suffix, ...namespaceField, ...metadata },
     ...content,
   });
   const object = whole(session, built);

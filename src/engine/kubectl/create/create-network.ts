@@ -7,10 +7,10 @@ import { type FlagSpecs, quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
 import type { Generator } from './generator.ts';
 
-/** `create service TYPE`. */
-function service(type: string, own: FlagSpecs): Generator {
+/** Returns the generator for `kubectl create service TYPE`. */
+function serviceGenerator(type: string, extraFlags: FlagSpecs): Generator {
   return {
-    flags: { tcp: { kind: 'strings' }, ...own },
+    flags: { tcp: { kind: 'strings' }, ...extraFlags },
     required: type === 'ExternalName' ? ['external-name'] : [],
     failure: `failed to create ${type} service: `,
     build({ flags }, name) {
@@ -25,7 +25,7 @@ function service(type: string, own: FlagSpecs): Generator {
       const ports = pairs.map((pair) => ({
         name: pair.replaceAll(':', '-'),
         protocol: 'TCP',
-        ...portsOf(pair),
+        ...parsePorts(pair),
         ...(nodePort > 0 && { nodePort }),
       }));
       const spec = omitEmpty({ ports, selector: { app: name }, clusterIP: address, type, externalName });
@@ -34,15 +34,15 @@ function service(type: string, own: FlagSpecs): Generator {
   };
 }
 
-export const clusterIP = service('ClusterIP', { clusterip: { kind: 'string' } });
-export const nodePort = service('NodePort', { 'node-port': { kind: 'int' } });
-export const loadBalancer = service('LoadBalancer', {});
-export const externalName = service('ExternalName', { 'external-name': { kind: 'string' } });
+export const clusterIP = serviceGenerator('ClusterIP', { clusterip: { kind: 'string' } });
+export const nodePort = serviceGenerator('NodePort', { 'node-port': { kind: 'int' } });
+export const loadBalancer = serviceGenerator('LoadBalancer', {});
+export const externalName = serviceGenerator('ExternalName', { 'external-name': { kind: 'string' } });
 
 const isPort = (text: string): boolean => /^\d+$/.test(text) && Number(text) <= 65_535;
 
-/** `PORT` or `PORT:TARGET`. */
-function portsOf(pair: string): { port: number; targetPort: number | string } {
+/** Parses a `--tcp` value: `PORT` or `PORT:TARGET`. */
+function parsePorts(pair: string): { port: number; targetPort: number | string } {
   const [port = '', target = port] = pair.split(':');
   if (!/^\d+$/.test(port))
     throw new CommandError(`strconv.ParseUint: parsing ${quote(port)}: invalid syntax`);
@@ -57,7 +57,7 @@ function portsOf(pair: string): { port: number; targetPort: number | string } {
   return { port: Number(port), targetPort: Number(target) };
 }
 
-/** `HOST/PATH=SERVICE:PORT`, with `,tls` or `,tls=SECRET`. */
+/** Matches a `--rule` value: `HOST/PATH=SERVICE:PORT`, optionally followed by `,tls` or `,tls=SECRET`. */
 const rulePattern = /^([\w*.-]*)(\/.*)=([\w-]+):([\w-]+)(?:,tls(?:=([\w-]+))?)?/;
 
 export const ingress: Generator = {
@@ -75,7 +75,7 @@ export const ingress: Generator = {
       throw new CommandError(
         'not enough information provided: every ingress has to either specify a default-backend (which catches all traffic) or a list of rules (which catch specific paths)',
       );
-    const read = rules.map(readRule);
+    const read = rules.map(parseRule);
     const wrong = annotations.find((text) => !text.includes('='));
     if (wrong) throw new CommandError(`annotation ${wrong} is invalid and should be in format key=[value]`);
     if (fallback && fallback.split(':').length !== 2)
@@ -94,11 +94,11 @@ export const ingress: Generator = {
 interface Rule {
   readonly host: string;
   readonly path: object;
-  /** Undefined without TLS, '' for the default certificate. */
+  /** The TLS Secret's name. It's '' for the default certificate, and undefined if the rule has no TLS. */
   readonly secret: string | undefined;
 }
 
-function readRule(text: string): Rule {
+function parseRule(text: string): Rule {
   const [, host = '', path = '', name = '', port = '', secret = ''] = rulePattern.exec(text) ?? [];
   if (!path)
     throw new CommandError(

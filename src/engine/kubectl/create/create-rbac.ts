@@ -19,7 +19,7 @@ const roleFlags: FlagSpecs = {
 
 export const role: Generator = {
   flags: roleFlags,
-  build: async (session) => ({ rules: await rulesOf(session, 'role') }),
+  build: async (session) => ({ rules: await buildRules(session, 'role') }),
 };
 
 export const clusterRole: Generator = {
@@ -38,7 +38,7 @@ export const clusterRole: Generator = {
       const matchLabels = Object.fromEntries(labels.split(',').map((pair) => pair.split('=')));
       return { rules: null, aggregationRule: { clusterRoleSelectors: [{ matchLabels }] } };
     }
-    return { rules: await rulesOf(session, 'clusterrole') };
+    return { rules: await buildRules(session, 'clusterrole') };
   },
 };
 
@@ -52,26 +52,26 @@ const bindingFlags: FlagSpecs = {
 export const roleBinding: Generator = {
   flags: { ...bindingFlags, role: { kind: 'string' } },
   failure: 'failed to create rolebinding: ',
-  build: ({ flags }) => bindingOf(flags, 'rolebinding'),
+  build: ({ flags }) => buildBinding(flags, 'rolebinding'),
 };
 
 export const clusterRoleBinding: Generator = {
   flags: bindingFlags,
   required: ['clusterrole'],
   failure: 'failed to create clusterrolebinding: ',
-  build: ({ flags }) => bindingOf(flags, 'clusterrolebinding'),
+  build: ({ flags }) => buildBinding(flags, 'clusterrolebinding'),
 };
 
-const RBAC = 'rbac.authorization.k8s.io';
+const RBAC_GROUP = 'rbac.authorization.k8s.io';
 
-function bindingOf(flags: Flags, kind: string): Json {
+function buildBinding(flags: Flags, kind: string): Json {
   const [role, clusterRole] = [flags.get('role'), flags.get('clusterrole')];
   if (kind === 'clusterrolebinding' && !clusterRole)
     throw new CommandError('exactly one of clusterrole must be specified');
   if ((role === '') === (clusterRole === ''))
     throw new CommandError('exactly one of clusterrole or role must be specified');
   const named = (kindOfSubject: string, names: readonly string[]): Subject[] =>
-    names.map((name) => ({ kind: kindOfSubject, apiGroup: RBAC, name }));
+    names.map((name) => ({ kind: kindOfSubject, apiGroup: RBAC_GROUP, name }));
   const subjects: Subject[] = [
     ...named('User', flags.all('user')),
     ...named('Group', flags.all('group')),
@@ -83,7 +83,7 @@ function bindingOf(flags: Flags, kind: string): Json {
     }),
   ];
   const roleRef = role ? { kind: 'Role', name: role } : { kind: 'ClusterRole', name: clusterRole };
-  return { ...(subjects.length > 0 && { subjects }), roleRef: { apiGroup: RBAC, ...roleRef } };
+  return { ...(subjects.length > 0 && { subjects }), roleRef: { apiGroup: RBAC_GROUP, ...roleRef } };
 }
 
 const standardVerbs =
@@ -93,7 +93,7 @@ const standardVerbs =
 
 const urlVerbs = '* get post put delete patch head options'.split(' ');
 
-async function rulesOf(session: Session, kind: string): Promise<unknown[]> {
+async function buildRules(session: Session, kind: string): Promise<unknown[]> {
   const { flags } = session;
   const distinct = (flag: string): string[] => [...new Set(listFlag(flags, flag))];
   const all = distinct('verb');
@@ -113,10 +113,10 @@ async function rulesOf(session: Session, kind: string): Promise<unknown[]> {
   for (const text of resources) {
     const [word = '', subresource] = text.split('/', 2);
     if (word === '') throw new CommandError('resource must be specified if apiGroup/subresource specified');
-    // kubectl doesn't find a type called `*`, so it asks the server.
+    // The real kubectl finds no type called `*` in its discovery cache, so it runs discovery again.
     if (word.startsWith('*')) await typesNow(session);
-    const found = withTypes(session, (types) => resourceOf(word, verbs, types));
-    const { group, plural } = await found.catch(withoutPrefix);
+    const resolved = withTypes(session, (types) => resolveResource(word, verbs, types));
+    const { group, plural } = await resolved.catch(withoutPrefix);
     const resource = subresource ? `${plural}/${subresource}` : plural;
     byGroup.set(group, [...new Set(byGroup.get(group)).add(resource)]);
   }
@@ -140,19 +140,19 @@ async function rulesOf(session: Session, kind: string): Promise<unknown[]> {
 /** The verbs that only apply to certain resources. With such a verb, the server doesn't have to serve the resource. */
 const specialVerbs: Readonly<Record<string, readonly string[]>> = {
   use: ['podsecuritypolicies.policy', 'podsecuritypolicies.extensions'],
-  bind: [`roles.${RBAC}`, `clusterroles.${RBAC}`],
-  escalate: [`roles.${RBAC}`, `clusterroles.${RBAC}`],
+  bind: [`roles.${RBAC_GROUP}`, `clusterroles.${RBAC_GROUP}`],
+  escalate: [`roles.${RBAC_GROUP}`, `clusterroles.${RBAC_GROUP}`],
   impersonate: ['users', 'serviceaccounts', 'groups', 'userextras.authentication.k8s.io'],
 };
 
-function resourceOf(word: string, verbs: readonly string[], types: readonly ResourceType[]) {
+function resolveResource(word: string, verbs: readonly string[], types: readonly ResourceType[]) {
   const isSpecial = verbs.some((verb) => ownValue(specialVerbs, verb)?.includes(word));
   const [plural = '', group = ''] = word.split(/\.(.*)/s);
   if (plural === '*') return { group, plural };
-  const found = isSpecial ? { group, plural } : findType(word, types);
-  const full = found.group ? `${found.plural}.${found.group}` : found.plural;
+  const resolved = isSpecial ? { group, plural } : findType(word, types);
+  const full = resolved.group ? `${resolved.plural}.${resolved.group}` : resolved.plural;
   const wrong = verbs.find((verb) => ownValue(specialVerbs, verb)?.includes(full) === false);
   if (wrong)
-    throw new CommandError(`can not perform '${wrong}' on '${found.plural}' in group '${found.group}'`);
-  return found;
+    throw new CommandError(`can not perform '${wrong}' on '${resolved.plural}' in group '${resolved.group}'`);
+  return resolved;
 }

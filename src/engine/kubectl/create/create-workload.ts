@@ -35,7 +35,10 @@ export const deployment: Generator = {
   },
 };
 
-/** Names a container after its image. Any `_` or `.` becomes a hyphen, and then a random suffix is added. */
+/**
+ * Names a container after its image. If the name has `_` or `.`, they become hyphens and a random suffix is
+ * added.
+ */
 function containerName({ environment: { sim } }: Session, image: string): string {
   const name = (image.split('/').at(-1) ?? '').replace(/[:@].*/, '');
   if (!/[_.]/.test(name)) return name;
@@ -58,12 +61,12 @@ export const job: Generator = {
     if (Boolean(image) === Boolean(from))
       throw new CommandError('either --image or --from must be specified');
     if (from && command.length > 0) throw new CommandError('cannot specify --from and command');
-    if (from) return ofCronJob(session, from);
+    if (from) return buildJobFromCronJob(session, from);
     return { spec: { template: { spec: podSpec(name, image, command, 'Never') } } };
   },
 };
 
-async function ofCronJob(session: Session, from: string) {
+async function buildJobFromCronJob(session: Session, from: string) {
   session.accept = accept.any;
   const { infos, errors } = await infosOf(session, [from]);
   session.accept = accept.protobuf;

@@ -1,5 +1,5 @@
 /**
- * What `--from-literal`, `--from-file` and `--from-env-file` put into a ConfigMap or a Secret.
+ * Reads the data for a ConfigMap or Secret from `--from-literal`, `--from-file` and `--from-env-file`.
  * Source: k8s.io/kubectl/pkg/cmd/create/create_{configmap,secret}.go, pkg/util/util.go.
  */
 
@@ -48,9 +48,9 @@ export function dataOf(session: Session, holder: Holder): Record<string, string>
       );
     setOwn(data, key, value);
   };
-  for (const source of files) for (const entry of inFile(session, source)) add(entry);
+  for (const source of files) for (const entry of readFileSource(session, source)) add(entry);
   for (const literal of literals) add(inLiteral(literal));
-  for (const file of variables) for (const entry of inEnvironmentFile(fileText(session, file))) add(entry);
+  for (const file of variables) for (const entry of parseEnvFile(fileText(session, file))) add(entry);
   return Object.fromEntries(sortedEntries(data));
 }
 
@@ -60,8 +60,11 @@ export function inLiteral(literal: string): [string, string] {
   return [literal.slice(0, equals), literal.slice(equals + 1)];
 }
 
-/** `FILE`, `KEY=FILE`, or a folder, all of whose files are meant. */
-function inFile(session: Session, source: string): [string, string][] {
+/**
+ * Returns the entries for a `--from-file` value: `FILE`, `KEY=FILE`, or a folder, which gives one entry per
+ * file.
+ */
+function readFileSource(session: Session, source: string): [string, string][] {
   const [first = '', path, ...more] = source.split('=');
   if (more.length > 0) throw new CommandError("key names or file paths cannot contain '='");
   if (path !== undefined && first === '') throw new CommandError(`key name for file path ${path} missing`);
@@ -90,7 +93,7 @@ export const invalidVariableName = (quoted: string): CommandError =>
     `${quoted} is not a valid key name: a valid environment variable name must consist of alphabetic characters, digits, '_', '-', or '.', and must not start with a digit (e.g. 'my.env-name',  or 'MY_ENV.NAME',  or 'MyEnvName1', regex used for validation is '[-._a-zA-Z][-._a-zA-Z0-9]*')`,
   );
 
-function inEnvironmentFile(text: string): [string, string][] {
+function parseEnvFile(text: string): [string, string][] {
   return text
     .replace(/^\ufeff/, '')
     .split(/\r?\n/)

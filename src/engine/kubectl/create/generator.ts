@@ -22,7 +22,9 @@ export interface Generator {
   readonly required?: readonly string[];
   /** The prefix for an error from the server, such as `failed to create deployment: `. */
   readonly failure?: string;
-  /** @param command the arguments after the name */
+  /**
+   * Builds the object's fields. `command` has the arguments after the name, such as a container's command.
+   */
   build(session: Session, name: string, command: readonly string[]): Content | Promise<Content>;
 }
 
@@ -39,7 +41,7 @@ export function asGoPrints(group: string, object: Json): Json {
   }
 }
 
-/** A response as Go prints it. Protobuf leaves out the empty fields that JSON has. */
+/** Adds the empty fields that Go prints in JSON, which a protobuf response leaves out. */
 export function withEmptyFields(group: string, object: KubeObject): KubeObject {
   const { kind, apiVersion } = object;
   const struct = kindType(group, kind, apiVersion.split('/').at(-1));

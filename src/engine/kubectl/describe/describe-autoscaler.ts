@@ -11,26 +11,26 @@ import type {
 import { longTime } from './describe-object.ts';
 import type { Described } from './describer.ts';
 
-export function describeAutoscaler(about: Described): void {
-  const { text } = about;
-  const { metadata, spec, status } = about.object as HorizontalPodAutoscaler;
+export function describeAutoscaler(description: Described): void {
+  const { text } = description;
+  const { metadata, spec, status } = description.object as HorizontalPodAutoscaler;
   const { metrics = [], minReplicas, maxReplicas = 0, behavior } = spec ?? {};
   const target = spec?.scaleTargetRef ?? { kind: '', name: '' };
-  about.head();
-  about.line('CreationTimestamp', longTime(metadata.creationTimestamp));
-  about.line('Reference', `${target.kind}/${target.name}`);
-  about.line('Metrics', '( current / target )');
+  description.head();
+  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+  description.line('Reference', `${target.kind}/${target.name}`);
+  description.line('Metrics', '( current / target )');
   for (const [index, metric] of metrics.entries())
     text.line(1, metricText(metric, status?.currentMetrics?.[index]));
-  about.line('Min replicas', minReplicas ?? '<unset>');
-  about.line('Max replicas', maxReplicas);
+  description.line('Min replicas', minReplicas ?? '<unset>');
+  description.line('Max replicas', maxReplicas);
   if (behavior) {
     text.line(0, 'Behavior:');
-    rulesLines(about, 'Scale Up', behavior.scaleUp);
-    rulesLines(about, 'Scale Down', behavior.scaleDown);
+    writeScalingRules(description, 'Scale Up', behavior.scaleUp);
+    writeScalingRules(description, 'Scale Down', behavior.scaleDown);
   }
   const { currentReplicas = 0, desiredReplicas = 0, conditions = [] } = status ?? {};
-  about.line(`${target.kind} pods`, `${currentReplicas} current / ${desiredReplicas} desired`);
+  description.line(`${target.kind} pods`, `${currentReplicas} current / ${desiredReplicas} desired`);
   if (conditions.length > 0) {
     text.line(0, 'Conditions:');
     const rows = conditions.map((one) => [one.type, one.status, one.reason ?? '', one.message ?? '']);
@@ -38,7 +38,7 @@ export function describeAutoscaler(about: Described): void {
   }
 }
 
-/** `resource cpu on pods  (as a percentage of request):	<unknown> / 50%`. */
+/** Formats a metric's current and target values, such as `resource cpu on pods: 10m / 50m`. */
 function metricText(metric: MetricSpec, status: MetricStatus | undefined): string {
   const { resource, containerResource, pods, object, external } = metric;
   if (resource)
@@ -75,7 +75,7 @@ const valueText = (target: MetricTarget, current?: MetricValueStatus): string =>
     ? `(target value):\t${current?.value ?? '<unknown>'} / ${target.value}`
     : `(target average value):\t${current?.averageValue ?? '<unknown>'} / ${target.averageValue}`;
 
-function rulesLines({ text }: Described, direction: string, rules: HPAScalingRules | undefined): void {
+function writeScalingRules({ text }: Described, direction: string, rules: HPAScalingRules | undefined): void {
   if (!rules) return;
   const { stabilizationWindowSeconds: window, policies = [], selectPolicy = 'Max' } = rules;
   text.line(1, `${direction}:`);

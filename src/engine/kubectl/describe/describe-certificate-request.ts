@@ -21,25 +21,25 @@ const subjectLists = {
   PostalCode: '2.5.4.17',
 };
 
-/** The kinds of alternative names, with their tags. */
+/** The DER tag byte for each kind of subject alternative name. */
 const nameTags = { 'DNS Names': 130, 'Email Addresses': 129, URIs: 134, 'IP Addresses': 135 };
 
-export async function describeCertificateRequest(about: Described): Promise<void> {
-  const { text } = about;
-  const { metadata, spec, status } = about.object as Required<CertificateSigningRequest>;
-  await about.readEvents();
-  const { subject, alternativeNames } = requestIn(spec.request);
+export async function describeCertificateRequest(description: Described): Promise<void> {
+  const { text } = description;
+  const { metadata, spec, status } = description.object as Required<CertificateSigningRequest>;
+  await description.readEvents();
+  const { subject, alternativeNames } = parseRequestOrFail(spec.request);
   const listLines = (title: string, values: readonly string[] = []): void => {
     if (values.length > 0) text.line(0, `\t${title}:\t${values.join('\n\t\t')}`);
   };
-  about.line('Name', metadata.name);
-  about.line('Labels', labelsText(metadata.labels));
-  about.line('Annotations', labelsText(metadata.annotations));
-  about.line('CreationTimestamp', longTime(metadata.creationTimestamp));
-  about.line('Requesting User', spec.username ?? '');
-  about.line('Signer', spec.signerName);
-  if (spec.expirationSeconds) about.line('Requested Duration', humanDuration(spec.expirationSeconds));
-  about.line('Status', statusText(status));
+  description.line('Name', metadata.name);
+  description.line('Labels', labelsText(metadata.labels));
+  description.line('Annotations', labelsText(metadata.annotations));
+  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+  description.line('Requesting User', spec.username ?? '');
+  description.line('Signer', spec.signerName);
+  if (spec.expirationSeconds) description.line('Requested Duration', humanDuration(spec.expirationSeconds));
+  description.line('Status', statusText(status));
   text.line(0, 'Subject:');
   listLines('Common Name', [subject.get(attributes.commonName)?.at(-1) ?? '']);
   listLines('Serial Number', [subject.get(SERIAL_NUMBER)?.at(-1) ?? '']);
@@ -49,7 +49,7 @@ export async function describeCertificateRequest(about: Described): Promise<void
     listLines(title, alternativeNames.filter(([first]) => first === tag).map(nameText));
 }
 
-function requestIn(request: string): CertificateRequest {
+function parseRequestOrFail(request: string): CertificateRequest {
   try {
     return parseRequest(request);
   } catch (error) {
@@ -58,8 +58,13 @@ function requestIn(request: string): CertificateRequest {
 }
 
 function statusText({ conditions = [], certificate }: CertificateSigningRequest['status'] = {}): string {
-  const found = (wanted: string): string | undefined => conditions.find(({ type }) => type === wanted)?.type;
-  const words = [found('Denied') ?? found('Approved') ?? 'Pending', found('Failed'), certificate && 'Issued'];
+  const findCondition = (wanted: string): string | undefined =>
+    conditions.find(({ type }) => type === wanted)?.type;
+  const words = [
+    findCondition('Denied') ?? findCondition('Approved') ?? 'Pending',
+    findCondition('Failed'),
+    certificate && 'Issued',
+  ];
   return words.filter(Boolean).join(',');
 }
 
@@ -71,7 +76,7 @@ function nameText(der: readonly number[]): string {
   const groups = content.flatMap((byte, at) =>
     at % 2 ? [] : (byte * 256 + (content[at + 1] ?? 0)).toString(16),
   );
-  // The longest run of zeros is left out.
+  // In an IPv6 address, `::` replaces the longest run of zero groups.
   const address = groups.join(':');
   const [zeros] = address.match(/(^|:)0(:0)+(:|$)/g)?.sort((a, b) => b.length - a.length) ?? [];
   return zeros ? address.replace(zeros, '::') : address;

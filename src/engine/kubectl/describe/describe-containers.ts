@@ -40,19 +40,22 @@ export function podTemplateLines(text: TabbedText, template: PodTemplateSpec): v
   tolerationLines(text, spec.tolerations, '  ');
 }
 
-/** @param own the Pod and the statuses of its containers, which a template doesn't have */
+/**
+ * Writes a section that describes these containers. `live` has the Pod and its container statuses, and is
+ * omitted for a Pod template.
+ */
 export function containerLines(
   text: TabbedText,
   title: string,
   containers: readonly Container[],
-  own?: { readonly pod: Pod; readonly statuses?: readonly ContainerStatus[] },
+  live?: { readonly pod: Pod; readonly statuses?: readonly ContainerStatus[] },
 ): void {
   text.line(0, `${title}:${containers.length === 0 ? ' <none>' : ''}`);
   const indent = title.startsWith(' ') ? ' ' : '';
   for (const container of containers) {
     text.line(1, `${indent}${container.name}:`);
-    const status = own?.statuses?.find(({ name }) => name === container.name);
-    describeContainer(text, container, own?.pod, status);
+    const status = live?.statuses?.find(({ name }) => name === container.name);
+    describeContainer(text, container, live?.pod, status);
   }
 }
 
@@ -78,8 +81,8 @@ function describeContainer(text: TabbedText, container: Container, pod?: Pod, st
     for (const word of words.flatMap((each) => each.split('\n'))) text.line(3, word);
   }
   if (status) {
-    stateLines(text, 'State', status.state);
-    if (status.lastState?.terminated) stateLines(text, 'Last State', status.lastState);
+    writeState(text, 'State', status.state);
+    if (status.lastState?.terminated) writeState(text, 'Last State', status.lastState);
     line('Ready', status.ready ? 'True' : 'False');
     line('Restart Count', status.restartCount ?? 0);
   }
@@ -109,7 +112,7 @@ function describeContainer(text: TabbedText, container: Container, pod?: Pod, st
   for (const { devicePath, name } of devices ?? []) text.line(3, `${devicePath} from ${name}`);
 }
 
-function stateLines(text: TabbedText, title: string, state: ContainerState | undefined): void {
+function writeState(text: TabbedText, title: string, state: ContainerState | undefined): void {
   if (state?.running) {
     text.line(2, `${title}:\tRunning`);
     text.fields(3, { Started: longTime(state.running.startedAt) });

@@ -1,5 +1,5 @@
 /**
- * Volumes of a cloud or a storage system in `kubectl describe`, for the drivers that older manifests still name.
+ * Describes volumes that use a legacy in-tree driver, such as `rbd` or `azureDisk`, for `kubectl describe`.
  * Source: k8s.io/kubectl/pkg/describe/describe.go, `printRBDVolumeSource` and the functions next to it.
  */
 import { goText } from '../../api/encoding/go-values.ts';
@@ -9,7 +9,10 @@ type Source = Readonly<Record<string, unknown>>;
 const MOUNT = "mount on the host that shares a pod's lifetime";
 const BOUND = 'mount on the host and bind mount to the pod';
 
-/** Each driver's type and its lines. A line's field is its title in camel case, unless `=` names another. */
+/**
+ * Each driver's description, and the space-separated titles of its lines. The title `DiskName` shows the
+ * field `diskName`, and `FSType=fsType` names its field explicitly.
+ */
 const drivers: Readonly<Record<string, readonly [type: string, lines: string]>> = {
   azureDisk: [
     `AzureDisk (an Azure Data Disk ${BOUND})`,
@@ -34,20 +37,23 @@ const drivers: Readonly<Record<string, readonly [type: string, lines: string]>> 
   ],
 };
 
-const missing: Source = { readOnly: false, options: {}, secretRef: 'nil', endpointsNamespace: '<unset>' };
+const defaults: Source = { readOnly: false, options: {}, secretRef: 'nil', endpointsNamespace: '<unset>' };
 
-/** The fields to show for one of these drivers. Only a PersistentVolume can refer to another namespace. */
+/**
+ * Returns the fields to show for a volume, or undefined if its driver isn't in `drivers`. Namespace fields
+ * are only shown for a PersistentVolume, because only it can refer to another namespace.
+ */
 export function driverSourceOf(volume: object, isPersistent: boolean): object | undefined {
-  const found = Object.entries(drivers).find(([name]) => name in volume);
-  if (!found) return undefined;
-  const [name, [type, lines]] = found;
+  const driver = Object.entries(drivers).find(([name]) => name in volume);
+  if (!driver) return undefined;
+  const [name, [type, lines]] = driver;
   const source = (volume as Source)[name] as Source;
   const shown = lines.split(' ').filter((line) => isPersistent || !line.endsWith('Namespace'));
   const fields = shown.map((line): [string, string] => {
     const [title = '', field = title.replace(/^./, (first) => first.toLowerCase())] = line.split('=');
     const value = source[field];
     if (field === 'secretRef' && value) return [title, referenceText(value as Source, isPersistent)];
-    return [title, goText(value ?? missing[field] ?? '')];
+    return [title, goText(value ?? defaults[field] ?? '')];
   });
   return { Type: type, ...Object.fromEntries(fields) };
 }

@@ -1,10 +1,10 @@
-/** A container's environment variables in a description. Source: `describeContainerEnvVars`. */
+/** A container's environment variables in `kubectl describe`. Source: `describeContainerEnvVars`. */
 
 import type { Container, EnvVar, Pod, ResourceFieldSelector } from '../../api/generated/core-v1.ts';
 import { quantityMillis } from '../../api/quantities.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
-/** @param pod undefined for the containers of a template */
+/** Writes one environment variable. `pod` is undefined for a container in a Pod template. */
 export function environmentLines(text: TabbedText, variable: EnvVar, container: Container, pod?: Pod): void {
   const { name, value = '', valueFrom } = variable;
   if (!valueFrom) return text.list(3, name, value.split('\n'));
@@ -23,11 +23,17 @@ export function environmentLines(text: TabbedText, variable: EnvVar, container: 
   }
 }
 
-/** kubectl only works out these two fields. Source: `DefaultMetaV1FieldSelectorConversion`. */
+/**
+ * Resolves a `fieldRef`. kubectl only resolves the name and namespace, and shows other fields as empty.
+ * Source: `DefaultMetaV1FieldSelectorConversion`.
+ */
 const fieldOf = (pod: Pod | undefined, path: string): string =>
   ({ 'metadata.name': pod?.metadata.name, 'metadata.namespace': pod?.metadata.namespace })[path] ?? '';
 
-/** A whole number of the divisor, rounded up. Without a limit, the container may use all that the node has. */
+/**
+ * Resolves a `resourceFieldRef`: the request or limit divided by `divisor`, rounded up. A missing CPU or
+ * memory limit gives `node allocatable`.
+ */
 function amountOf(container: Container, { resource, divisor = '1' }: ResourceFieldSelector): number | string {
   const [which, name = ''] = resource.split(/\.(.*)/);
   const amount = container.resources?.[which === 'limits' ? 'limits' : 'requests']?.[name] ?? '0';

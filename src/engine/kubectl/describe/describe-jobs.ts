@@ -8,16 +8,16 @@ import { podTemplateLines } from './describe-containers.ts';
 import { longTime } from './describe-object.ts';
 import { type Described, yesOrNo } from './describer.ts';
 
-/** How much of a long list of indexes is shown. */
+/** The length after which the list of completed indexes is truncated. */
 const INDEXES_CHARS_MAX = 50;
 
-export function describeJob(about: Described): void {
-  const { spec, status = {} } = about.object as Job;
-  about.name();
-  about.line('Selector', selectorText(spec?.selector));
-  about.labels();
-  about.controller();
-  about.text.fields(0, {
+export function describeJob(description: Described): void {
+  const { spec, status = {} } = description.object as Job;
+  description.name();
+  description.line('Selector', selectorText(spec?.selector));
+  description.labels();
+  description.controller();
+  description.text.fields(0, {
     Parallelism: spec?.parallelism,
     Completions: spec?.completions ?? '<unset>',
     'Completion Mode': spec?.completionMode,
@@ -26,50 +26,56 @@ export function describeJob(about: Described): void {
     'TTL Seconds After Finished': spec?.ttlSecondsAfterFinished,
   });
   const { startTime, completionTime } = status;
-  if (startTime) about.line('Start Time', longTime(startTime));
-  if (completionTime) about.line('Completed At', longTime(completionTime));
+  if (startTime) description.line('Start Time', longTime(startTime));
+  if (completionTime) description.line('Completed At', longTime(completionTime));
   if (startTime && completionTime) {
     const seconds = (parseRfc3339(completionTime) ?? 0) - (parseRfc3339(startTime) ?? 0);
-    about.line('Duration', humanDuration(seconds));
+    description.line('Duration', humanDuration(seconds));
   }
   if (spec?.activeDeadlineSeconds !== undefined)
-    about.line('Active Deadline Seconds', `${spec.activeDeadlineSeconds}s`);
+    description.line('Active Deadline Seconds', `${spec.activeDeadlineSeconds}s`);
   const { active = 0, ready, succeeded = 0, failed = 0 } = status;
   const readyOnes = ready === undefined ? '' : ` (${ready} Ready)`;
-  about.line('Pods Statuses', `${active} Active${readyOnes} / ${succeeded} Succeeded / ${failed} Failed`);
+  description.line(
+    'Pods Statuses',
+    `${active} Active${readyOnes} / ${succeeded} Succeeded / ${failed} Failed`,
+  );
   if (spec?.completionMode === 'Indexed')
-    about.line('Completed Indexes', shortened(status.completedIndexes ?? ''));
-  podTemplateLines(about.text, spec?.template ?? {});
+    description.line('Completed Indexes', truncateIndexes(status.completedIndexes ?? ''));
+  podTemplateLines(description.text, spec?.template ?? {});
 }
 
 /** Cuts a long list at the first comma after the limit. */
-function shortened(indexes: string): string {
+function truncateIndexes(indexes: string): string {
   const comma = indexes.indexOf(',', INDEXES_CHARS_MAX);
   return comma < 0 ? indexes || '<none>' : `${indexes.slice(0, comma + 1)}...`;
 }
 
-export function describeCronJob(about: Described): void {
-  const { spec, status } = about.object as CronJob;
+export function describeCronJob(description: Described): void {
+  const { spec, status } = description.object as CronJob;
   const orUnset = (value: unknown, unit = ''): string =>
     value === undefined ? '<unset>' : `${value}${unit}`;
-  about.head();
-  about.line('Schedule', spec?.schedule);
-  about.line('Concurrency Policy', spec?.concurrencyPolicy ?? '');
-  about.line('Suspend', yesOrNo(spec?.suspend));
-  about.line('Time Zone', orUnset(spec?.timeZone));
-  about.line('Successful Job History Limit', orUnset(spec?.successfulJobsHistoryLimit));
-  about.line('Failed Job History Limit', orUnset(spec?.failedJobsHistoryLimit));
-  about.line('Starting Deadline Seconds', orUnset(spec?.startingDeadlineSeconds, 's'));
-  jobTemplateLines(about, spec?.jobTemplate.spec);
-  about.line('Last Schedule Time', status?.lastScheduleTime ? longTime(status.lastScheduleTime) : '<unset>');
-  about.line('Active Jobs', (status?.active ?? []).map(({ name }) => name).join(', ') || '<none>');
+  description.head();
+  description.line('Schedule', spec?.schedule);
+  description.line('Concurrency Policy', spec?.concurrencyPolicy ?? '');
+  description.line('Suspend', yesOrNo(spec?.suspend));
+  description.line('Time Zone', orUnset(spec?.timeZone));
+  description.line('Successful Job History Limit', orUnset(spec?.successfulJobsHistoryLimit));
+  description.line('Failed Job History Limit', orUnset(spec?.failedJobsHistoryLimit));
+  description.line('Starting Deadline Seconds', orUnset(spec?.startingDeadlineSeconds, 's'));
+  writeJobTemplate(description, spec?.jobTemplate.spec);
+  description.line(
+    'Last Schedule Time',
+    status?.lastScheduleTime ? longTime(status.lastScheduleTime) : '<unset>',
+  );
+  description.line('Active Jobs', (status?.active ?? []).map(({ name }) => name).join(', ') || '<none>');
 }
 
-function jobTemplateLines(about: Described, spec: JobSpec | undefined): void {
-  about.line('Selector', spec?.selector ? selectorText(spec.selector) : '<unset>');
-  about.line('Parallelism', spec?.parallelism ?? '<unset>');
-  about.line('Completions', spec?.completions ?? '<unset>');
+function writeJobTemplate(description: Described, spec: JobSpec | undefined): void {
+  description.line('Selector', spec?.selector ? selectorText(spec.selector) : '<unset>');
+  description.line('Parallelism', spec?.parallelism ?? '<unset>');
+  description.line('Completions', spec?.completions ?? '<unset>');
   if (spec?.activeDeadlineSeconds !== undefined)
-    about.line('Active Deadline Seconds', `${spec.activeDeadlineSeconds}s`);
-  podTemplateLines(about.text, spec?.template ?? {});
+    description.line('Active Deadline Seconds', `${spec.activeDeadlineSeconds}s`);
+  podTemplateLines(description.text, spec?.template ?? {});
 }

@@ -1,5 +1,6 @@
 /**
- * `kubectl describe` for Namespaces and what limits the objects in them. Source: k8s.io/kubectl/pkg/describe/describe.go.
+ * `kubectl describe` for Namespaces, LimitRanges, ResourceQuotas and PodDisruptionBudgets.
+ * Source: k8s.io/kubectl/pkg/describe/describe.go.
  */
 import { canonicalQuantity } from '../../api/canonical-quantities.ts';
 import type { LimitRange, LimitRangeItem, Namespace, ResourceQuota } from '../../api/generated/core-v1.ts';
@@ -10,21 +11,21 @@ import { type StringMap, sortByKey, sortedEntries } from '../cmd/records.ts';
 import { conditionTable } from './describe-object.ts';
 import type { Described } from './describer.ts';
 
-export async function describeNamespace(about: Described): Promise<void> {
-  const { text } = about;
-  const { metadata, status } = about.object as Namespace;
+export async function describeNamespace(description: Described): Promise<void> {
+  const { text } = description;
+  const { metadata, status } = description.object as Namespace;
   const path = `/api/v1/namespaces/${metadata.name}`;
-  const quotas = await about.list<ResourceQuota>(`${path}/resourcequotas`, {});
-  const limits = await about.list<LimitRange>(`${path}/limitranges`, {});
-  about.line('Name', metadata.name);
-  about.labels();
-  about.line('Status', status?.phase ?? '');
+  const quotas = await description.list<ResourceQuota>(`${path}/resourcequotas`, {});
+  const limits = await description.list<LimitRange>(`${path}/limitranges`, {});
+  description.line('Name', metadata.name);
+  description.labels();
+  description.line('Status', status?.phase ?? '');
   conditionTable(text, 'Conditions:', status?.conditions);
   text.line(0, '');
   text.line(0, quotas.length > 0 ? 'Resource Quotas' : 'No resource quota.');
   for (const quota of sortByKey(quotas, ({ metadata }) => metadata.name ?? '')) {
     text.line(1, `Name:\t${quota.metadata.name}`);
-    scopeLines(about, quota, 1, '* ');
+    writeScopes(description, quota, 1, '* ');
     text.line(1, 'Resource\tUsed\tHard\n  --------\t---\t---');
     for (const row of amountsOf(quota)) text.line(1, row.join('\t'));
   }
@@ -48,7 +49,7 @@ const limitTitles = [
   'Max Limit/Request Ratio',
 ];
 
-/** A row for each resource with what is set for it. */
+/** Returns a table row for each resource in a LimitRange item, with `-` for unset values. */
 function limitRows(item: LimitRangeItem): string[][] {
   const columns = [item.min, item.max, item.defaultRequest, item.default, item.maxLimitRequestRatio];
   const resources = new Set(columns.flatMap((column) => Object.keys(column ?? {})));
@@ -57,22 +58,26 @@ function limitRows(item: LimitRangeItem): string[][] {
     .map((resource) => [item.type, resource, ...columns.map((column) => column?.[resource] ?? '-')]);
 }
 
-export function describeLimitRange(about: Described): void {
-  const { spec } = about.object as LimitRange;
-  about.name();
-  about.text.table(0, limitTitles, (spec?.limits ?? []).flatMap(limitRows));
+export function describeLimitRange(description: Described): void {
+  const { spec } = description.object as LimitRange;
+  description.name();
+  description.text.table(0, limitTitles, (spec?.limits ?? []).flatMap(limitRows));
 }
 
-export function describeResourceQuota(about: Described): void {
-  const quota = about.object as ResourceQuota;
-  about.name();
-  scopeLines(about, quota, 0, ' * ');
-  const rows = amountsOf(quota).map(([name, used = '', hard = '']) => [name, inFormOf(hard, used), hard]);
-  about.text.table(0, ['Resource', 'Used', 'Hard'], rows);
+export function describeResourceQuota(description: Described): void {
+  const quota = description.object as ResourceQuota;
+  description.name();
+  writeScopes(description, quota, 0, ' * ');
+  const rows = amountsOf(quota).map(([name, used = '', hard = '']) => [
+    name,
+    formatLikeLimit(hard, used),
+    hard,
+  ]);
+  description.text.table(0, ['Resource', 'Used', 'Hard'], rows);
 }
 
-/** What's used is shown in the same kind of unit as the limit, binary or decimal. */
-function inFormOf(hard: string, used: string): string {
+/** Formats the used amount in the same kind of unit as the hard limit: binary (`Mi`) or decimal (`M`). */
+function formatLikeLimit(hard: string, used: string): string {
   if (hard.endsWith('i') === used.endsWith('i')) return used;
   const amount = quantityValue(used);
   if (!hard.endsWith('i') || amount < 1_024) return canonicalQuantity(String(amount));
@@ -95,19 +100,19 @@ const scopes: StringMap = {
     'Matches all pods that have at least one resource requirement set. These pods have a burstable or guaranteed quality of service.',
 };
 
-function scopeLines({ text }: Described, { spec }: ResourceQuota, level: number, bullet: string): void {
+function writeScopes({ text }: Described, { spec }: ResourceQuota, level: number, bullet: string): void {
   const names = [...(spec?.scopes ?? [])].sort();
   if (names.length > 0) text.line(level, `Scopes:\t${names.join(', ')}`);
   for (const name of names) if (scopes[name]) text.line(level, `${bullet}${scopes[name]}`);
 }
 
-export function describePodDisruptionBudget(about: Described): void {
-  const { text } = about;
-  const { spec = {}, status = {} } = about.object as PodDisruptionBudget;
-  about.name();
-  if (spec.minAvailable !== undefined) about.line('Min available', spec.minAvailable);
-  else if (spec.maxUnavailable !== undefined) about.line('Max unavailable', spec.maxUnavailable);
-  about.line('Selector', spec.selector ? selectorText(spec.selector) || '<none>' : '<unset>');
+export function describePodDisruptionBudget(description: Described): void {
+  const { text } = description;
+  const { spec = {}, status = {} } = description.object as PodDisruptionBudget;
+  description.name();
+  if (spec.minAvailable !== undefined) description.line('Min available', spec.minAvailable);
+  else if (spec.maxUnavailable !== undefined) description.line('Max unavailable', spec.maxUnavailable);
+  description.line('Selector', spec.selector ? selectorText(spec.selector) || '<none>' : '<unset>');
   text.line(0, 'Status:');
   text.line(2, `Allowed disruptions:\t${status.disruptionsAllowed ?? 0}`);
   text.line(2, `Current:\t${status.currentHealthy ?? 0}`);

@@ -16,18 +16,20 @@ import { annotationLines, conditionTable, labelLines } from './describe-object.t
 import { endpointText, slicesOf } from './describe-service.ts';
 import type { Described } from './describer.ts';
 
-export async function describeIngress(about: Described): Promise<void> {
-  const { text } = about;
-  const { metadata, spec = {}, status } = about.object as Ingress;
-  await about.readEvents();
-  about.line('Name', metadata.name);
+export async function describeIngress(description: Described): Promise<void> {
+  const { text } = description;
+  const { metadata, spec = {}, status } = description.object as Ingress;
+  await description.readEvents();
+  description.line('Name', metadata.name);
   labelLines(text, 'Labels', metadata.labels);
-  about.line('Namespace', metadata.namespace);
+  description.line('Namespace', metadata.namespace);
   const addresses = (status?.loadBalancer?.ingress ?? []).map(({ ip, hostname }) => ip || hostname);
-  about.line('Address', addresses.filter(Boolean).join(','));
-  about.line('Ingress Class', spec.ingressClassName ?? '<none>');
-  const otherwise = spec.defaultBackend ? await backendText(about, spec.defaultBackend) : '<default>';
-  about.line('Default backend', otherwise);
+  description.line('Address', addresses.filter(Boolean).join(','));
+  description.line('Ingress Class', spec.ingressClassName ?? '<none>');
+  const otherwise = spec.defaultBackend
+    ? await describeBackend(description, spec.defaultBackend)
+    : '<default>';
+  description.line('Default backend', otherwise);
   if (spec.tls?.length) text.line(0, 'TLS:');
   for (const { secretName, hosts = [] } of spec.tls ?? [])
     text.line(1, `${secretName ? `${secretName} terminates` : 'SNI routes'} ${hosts.join(',')}`);
@@ -37,23 +39,26 @@ export async function describeIngress(about: Described): Promise<void> {
   for (const { host, http } of rules) {
     text.line(1, `${host || '*'}\t`);
     for (const { path = '', backend } of http?.paths ?? [])
-      text.line(2, `\t${path} \t${await backendText(about, backend)}`);
+      text.line(2, `\t${path} \t${await describeBackend(description, backend)}`);
   }
   if (rules.length === 0) text.line(1, `*\t*\t${otherwise}`);
   annotationLines(text, metadata.annotations);
 }
 
-/** `web:80 (10.244.0.5:80)`. */
-async function backendText(about: Described, { service, resource }: IngressBackend): Promise<string> {
+/** Fetches an Ingress backend's endpoints, and returns a text such as `web:80 (10.244.0.5:80)`. */
+async function describeBackend(
+  description: Described,
+  { service, resource }: IngressBackend,
+): Promise<string> {
   if (resource)
     return `APIGroup: ${resource.apiGroup ?? '<none>'}, Kind: ${resource.kind}, Name: ${resource.name}`;
   if (!service) return '';
   const { name, port } = service;
   const title = `${name}:${port?.number || port?.name || ''}`;
   try {
-    const slices = await slicesOf(about, name);
-    const { namespace } = about.object.metadata;
-    const { spec } = await about.get<Service>(`/api/v1/namespaces/${namespace}/services/${name}`);
+    const slices = await slicesOf(description, name);
+    const { namespace } = description.object.metadata;
+    const { spec } = await description.get<Service>(`/api/v1/namespaces/${namespace}/services/${name}`);
     const served = spec?.ports?.findLast((one) =>
       port?.number ? port.number === one.port : port?.name && port.name === one.name,
     );
@@ -64,35 +69,39 @@ async function backendText(about: Described, { service, resource }: IngressBacke
   }
 }
 
-export function describeIngressClass(about: Described): void {
-  const { spec } = about.object as IngressClass;
-  about.head();
-  about.line('Controller', spec?.controller ?? '');
+export function describeIngressClass(description: Described): void {
+  const { spec } = description.object as IngressClass;
+  description.head();
+  description.line('Controller', spec?.controller ?? '');
   const { apiGroup, kind, name } = spec?.parameters ?? {};
-  if (spec?.parameters) about.text.section(0, 'Parameters', { APIGroup: apiGroup, Kind: kind, Name: name });
+  if (spec?.parameters)
+    description.text.section(0, 'Parameters', { APIGroup: apiGroup, Kind: kind, Name: name });
 }
 
-export function describeServiceCidr(about: Described): void {
-  const { spec, status } = about.object as ServiceCIDR;
-  about.head();
-  about.line('CIDRs', spec?.cidrs?.join(', ') ?? '');
-  conditionTable(about.text, 'Status:\nConditions:', status?.conditions);
+export function describeServiceCidr(description: Described): void {
+  const { spec, status } = description.object as ServiceCIDR;
+  description.head();
+  description.line('CIDRs', spec?.cidrs?.join(', ') ?? '');
+  conditionTable(description.text, 'Status:\nConditions:', status?.conditions);
 }
 
-export function describeIpAddress(about: Described): void {
-  const { spec } = about.object as { spec?: { parentRef?: Readonly<Record<string, string>> } };
-  about.head();
-  about.text.line(0, 'Parent Reference:');
+export function describeIpAddress(description: Described): void {
+  const { spec } = description.object as { spec?: { parentRef?: Readonly<Record<string, string>> } };
+  description.head();
+  description.text.line(0, 'Parent Reference:');
   for (const title of ['Group', 'Resource', 'Namespace', 'Name'])
-    about.text.line(1, `${title}:\t${spec?.parentRef?.[title.toLowerCase()] ?? ''}`);
+    description.text.line(1, `${title}:\t${spec?.parentRef?.[title.toLowerCase()] ?? ''}`);
 }
 
-export function describeNetworkPolicy(about: Described): void {
-  const { text } = about;
-  const { metadata, spec } = about.object as NetworkPolicy;
-  about.name();
-  about.line('Created on', (metadata.creationTimestamp ?? '').replace('T', ' ').replace('Z', ' +0000 UTC'));
-  about.labels();
+export function describeNetworkPolicy(description: Described): void {
+  const { text } = description;
+  const { metadata, spec } = description.object as NetworkPolicy;
+  description.name();
+  description.line(
+    'Created on',
+    (metadata.creationTimestamp ?? '').replace('T', ' ').replace('Z', ' +0000 UTC'),
+  );
+  description.labels();
   text.line(0, 'Spec:');
   const selected =
     selectorText(spec?.podSelector) || '<none> (Allowing the specific traffic to all pods in this namespace)';
@@ -100,7 +109,7 @@ export function describeNetworkPolicy(about: Described): void {
   const { policyTypes = [] } = spec ?? {};
   for (const type of ['Ingress', 'Egress'] as const) {
     const direction = type === 'Ingress' ? 'ingress' : 'egress';
-    if (policyTypes.includes(type)) ruleLines(about, direction, spec?.[direction]);
+    if (policyTypes.includes(type)) writeRules(description, direction, spec?.[direction]);
     else text.line(1, `Not affecting ${direction} traffic`);
   }
   text.line(1, `Policy Types: ${policyTypes.join(', ') || '<none>'}`);
@@ -108,7 +117,7 @@ export function describeNetworkPolicy(about: Described): void {
 
 type Rule = NetworkPolicyIngressRule & NetworkPolicyEgressRule;
 
-function ruleLines({ text }: Described, direction: 'ingress' | 'egress', rules: readonly Rule[] = []): void {
+function writeRules({ text }: Described, direction: 'ingress' | 'egress', rules: readonly Rule[] = []): void {
   const [title, end] = direction === 'ingress' ? ['From', 'source'] : ['To', 'destination'];
   text.line(1, `Allowing ${direction} traffic:`);
   if (rules.length === 0) text.line(2, `<none> (Selected pods are isolated for ${direction} connectivity)`);

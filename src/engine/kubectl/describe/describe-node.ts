@@ -24,28 +24,30 @@ interface ResourceSlice extends KubeObject {
   readonly spec: { driver: string; pool: { name: string }; devices?: unknown[] };
 }
 
-export async function describeNode(about: Described): Promise<void> {
-  const { text } = about;
-  const { metadata, spec = {}, status = {} } = about.object as Node;
+export async function describeNode(description: Described): Promise<void> {
+  const { text } = description;
+  const { metadata, spec = {}, status = {} } = description.object as Node;
   const { name = '' } = metadata;
   const alive = `spec.nodeName=${name},status.phase!=Succeeded,status.phase!=Failed`;
-  const pods = await about.list<Pod>('/api/v1/pods', { fieldSelector: alive }).catch((error: unknown) => {
-    if (!(error instanceof StatusError) || error.status.code !== 403) throw error;
-  });
+  const pods = await description
+    .list<Pod>('/api/v1/pods', { fieldSelector: alive })
+    .catch((error: unknown) => {
+      if (!(error instanceof StatusError) || error.status.code !== 403) throw error;
+    });
   // In their events, the controllers refer to a node by its UID, and the kubelet by its name.
-  await about.readEvents();
-  await about.readEvents(name);
+  await description.readEvents();
+  await description.readEvents(name);
   const slicesPath = '/apis/resource.k8s.io/v1/resourceslices';
   const onNode = { fieldSelector: `spec.nodeName=${name}` };
-  const slices = await unlessFailed(about.listWhole<ResourceSlice>(slicesPath, onNode));
-  about.line('Name', name);
-  about.line('Roles', rolesOf(metadata.labels).join(',') || '<none>');
-  about.labels();
-  about.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+  const slices = await unlessFailed(description.listWhole<ResourceSlice>(slicesPath, onNode));
+  description.line('Name', name);
+  description.line('Roles', rolesOf(metadata.labels).join(',') || '<none>');
+  description.labels();
+  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
   const taints = sortByKey(spec.taints ?? [], ({ effect, key }) => `${effect},${key}`);
   text.list(0, 'Taints', taints.map(taintText));
-  about.line('Unschedulable', spec.unschedulable ?? false);
-  await leaseLines(about, name);
+  description.line('Unschedulable', spec.unschedulable ?? false);
+  await writeLease(description, name);
   if (status.conditions?.length) {
     text.line(0, 'Conditions:\n  Type\tStatus\tLastHeartbeatTime\tLastTransitionTime\tReason\tMessage');
     text.line(1, '----\t------\t-----------------\t------------------\t------\t-------');
@@ -59,7 +61,7 @@ export async function describeNode(about: Described): Promise<void> {
   for (const { type, address } of status.addresses ?? []) text.line(1, `${type}:\t${address}`);
   amountLines(text, 0, 'Capacity', status.capacity);
   amountLines(text, 0, 'Allocatable', status.allocatable);
-  sliceLines(about, slices ?? []);
+  writeResourceSlices(description, slices ?? []);
   text.line(0, 'System Info:');
   const info = status.nodeInfo;
   const system = {
@@ -74,14 +76,14 @@ export async function describeNode(about: Described): Promise<void> {
     'Kubelet Version': info?.kubeletVersion,
   };
   for (const [title, value = ''] of Object.entries(system)) text.line(1, `${title}:\t${value}`);
-  if (spec.podCIDR) about.line('PodCIDR', spec.podCIDR);
-  if (spec.podCIDRs?.length) about.line('PodCIDRs', spec.podCIDRs.join(','));
-  if (spec.providerID) about.line('ProviderID', spec.providerID);
-  if (pods) podLines(about, pods, status.allocatable ?? status.capacity ?? {});
-  else about.line('Pods', 'not authorized');
+  if (spec.podCIDR) description.line('PodCIDR', spec.podCIDR);
+  if (spec.podCIDRs?.length) description.line('PodCIDRs', spec.podCIDRs.join(','));
+  if (spec.providerID) description.line('ProviderID', spec.providerID);
+  if (pods) writePods(description, pods, status.allocatable ?? status.capacity ?? {});
+  else description.line('Pods', 'not authorized');
 }
 
-/** Source: `findNodeRoles`. */
+/** Returns a node's roles, such as `control-plane`, from its labels. Source: `findNodeRoles`. */
 function rolesOf(labels: StringMap = {}): string[] {
   const prefix = 'node-role.kubernetes.io/';
   const roles = Object.entries(labels).flatMap(([key, value]) =>
@@ -92,11 +94,11 @@ function rolesOf(labels: StringMap = {}): string[] {
 
 const taintText = ({ key, value, effect }: Taint): string => `${key}${value ? `=${value}` : ''}:${effect}`;
 
-async function leaseLines(about: Described, name: string): Promise<void> {
-  const { text } = about;
+async function writeLease(description: Described, name: string): Promise<void> {
+  const { text } = description;
   const path = `/apis/coordination.k8s.io/v1/namespaces/kube-node-lease/leases/${name}`;
   try {
-    const { spec } = await about.get<Lease>(path);
+    const { spec } = await description.get<Lease>(path);
     const time = (value: Time | undefined): string => (value ? longTime(value) : '<unset>');
     text.line(0, 'Lease:');
     text.line(1, `HolderIdentity:\t${spec?.holderIdentity ?? '<unset>'}`);
@@ -104,14 +106,14 @@ async function leaseLines(about: Described, name: string): Promise<void> {
     text.line(1, `RenewTime:\t${time(spec?.renewTime)}`);
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
-    about.line('Lease', `Failed to get lease: ${error.message}`);
+    description.line('Lease', `Failed to get lease: ${error.message}`);
   }
 }
 
 /** How many pools of devices are shown. */
 const POOLS_MAX = 10;
 
-function sliceLines({ text }: Described, slices: readonly ResourceSlice[]): void {
+function writeResourceSlices({ text }: Described, slices: readonly ResourceSlice[]): void {
   if (slices.length === 0) return;
   const pools = new Map<string, { slices: number; devices: number }>();
   for (const { spec } of slices) {
@@ -125,22 +127,27 @@ function sliceLines({ text }: Described, slices: readonly ResourceSlice[]): void
   if (rows.length > POOLS_MAX) text.line(1, `...and ${rows.length - POOLS_MAX} more pools`);
 }
 
-function podLines(about: Described, pods: readonly Pod[], allocatable: ResourceList): void {
-  const { text, now } = about;
-  /** `100m (5%)`: the amount and its part of what the node can give. */
-  const part = (amounts: ResourceList, resource: string): string => {
+function writePods(description: Described, pods: readonly Pod[], allocatable: ResourceList): void {
+  const { text, now } = description;
+  /** Formats an amount with its percentage of the node's allocatable amount, such as `100m (5%)`. */
+  const withPercent = (amounts: ResourceList, resource: string): string => {
     const amount: Quantity = amounts[resource] ?? '0';
     const whole = quantityMillis(allocatable[resource] ?? '0');
     return `${amount} (${whole === 0 ? 0 : Math.trunc((quantityMillis(amount) / whole) * 100)}%)`;
   };
-  about.line('Non-terminated Pods', `(${pods.length} in total)`);
+  description.line('Non-terminated Pods', `(${pods.length} in total)`);
   text.line(1, 'Namespace\tName\t\tCPU Requests\tCPU Limits\tMemory Requests\tMemory Limits\tAge');
   text.line(1, '---------\t----\t\t------------\t----------\t---------------\t-------------\t---');
   const requests = pods.map((pod) => podResources(pod, 'requests'));
   const limits = pods.map((pod) => podResources(pod, 'limits'));
   pods.forEach(({ metadata }, index) => {
     const [asked = {}, limit = {}] = [requests[index], limits[index]];
-    const amounts = [part(asked, 'cpu'), part(limit, 'cpu'), part(asked, 'memory'), part(limit, 'memory')];
+    const amounts = [
+      withPercent(asked, 'cpu'),
+      withPercent(limit, 'cpu'),
+      withPercent(asked, 'memory'),
+      withPercent(limit, 'memory'),
+    ];
     const since = age(metadata.creationTimestamp, now);
     text.line(1, `${metadata.namespace}\t${metadata.name}\t\t${amounts.join('\t')}\t${since}`);
   });
@@ -153,7 +160,7 @@ function podLines(about: Described, pods: readonly Pod[], allocatable: ResourceL
   const huge = others.filter((name) => name.startsWith('hugepages-'));
   const extended = others.filter((name) => !huge.includes(name));
   const rows = [
-    ...[...usual, ...huge].map((name) => [name, part(asked, name), part(limit, name)]),
+    ...[...usual, ...huge].map((name) => [name, withPercent(asked, name), withPercent(limit, name)]),
     ...extended.map((name) => [name, asked[name] ?? '0', limit[name] ?? '0']),
   ];
   text.table(1, ['Resource', 'Requests', 'Limits'], rows);

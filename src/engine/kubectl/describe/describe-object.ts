@@ -1,4 +1,7 @@
-/** The parts that all descriptions share, such as labels and events, and the description for unknown kinds. */
+/**
+ * The sections of `kubectl describe` that all kinds share, such as labels and events, and the fallback for
+ * unknown kinds.
+ */
 
 import { goText } from '../../api/encoding/go-values.ts';
 import { utf8 } from '../../api/encoding/utf8.ts';
@@ -25,25 +28,24 @@ export function annotationLines(text: TabbedText, annotations?: StringMap, title
   const lines = shown.flatMap(([key, whole]) => {
     const value = (whole ?? '').replace(/\n$/, '');
     const fits = utf8(`${key}: ${value}`).length <= ANNOTATION_BYTES_MAX && !value.includes('\n');
-    return fits
-      ? `${key}: ${value}`
-      : [`${key}:`, ...value.split('\n').map((line) => `  ${shortened(line)}`)];
+    return fits ? `${key}: ${value}` : [`${key}:`, ...value.split('\n').map((line) => `  ${truncate(line)}`)];
   });
   text.list(0, title, lines);
 }
 
-function shortened(line: string): string {
+function truncate(line: string): string {
   const [bytes, max] = [utf8(line), ANNOTATION_BYTES_MAX - 2];
   return bytes.length > max ? `${textUpTo(bytes, max)}...` : line;
 }
 
 const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 
-/** `Mon, 23 Nov 2026 21:20:09 +0000`, as Go's RFC1123Z. */
+/** Formats a timestamp like Go's RFC1123Z: `Mon, 23 Nov 2026 21:20:09 +0000`. */
 export function longTime(time: string | null | undefined): string {
   const seconds = time ? parseRfc3339(time) : undefined;
   if (!time || seconds === undefined) return 'Mon, 01 Jan 0001 00:00:00 +0000';
   const [, year, month, day, clock] = /^(\d+)-(\d+)-(\d+)T([\d:]{8})/.exec(time) ?? [];
+  // The Unix epoch was on a Thursday, which has index 4.
   const weekday = weekdays[(Math.floor(seconds / 86_400) + 4) % 7];
   return `${weekday}, ${day} ${monthName(month)} ${year} ${clock} +0000`;
 }
@@ -75,10 +77,10 @@ export function eventLines(text: TabbedText, events: readonly Event[], now: Micr
   }
 }
 
-/** Without its `Z`, a time in UTC sorts correctly whether or not it has fractions of a second. */
+/** Strips the `Z` from a UTC timestamp, so that it sorts correctly with or without fractional seconds. */
 export const sortableTime = (time: string): string => time.replace('Z', '');
 
-/** `5m`, or `10s (x3 over 5m)` for one that came more than once. */
+/** Formats an event's age: `5m`, or `10s (x3 over 5m)` for a repeated event. */
 export function agesOf(event: Event, now: Micros): string {
   const first = age(event.eventTime || event.firstTimestamp, now);
   if (event.series)
@@ -95,25 +97,28 @@ export function describeObject(text: TabbedText, object: KubeObject): void {
   text.line(0, `Namespace:\t${namespace ?? ''}`);
   labelLines(text, 'Labels', labels);
   annotationLines(text, annotations);
-  fields(text, 0, { apiVersion, kind, metadata: other, ...rest });
+  writeFields(text, 0, { apiVersion, kind, metadata: other, ...rest });
 }
 
-function fields(text: TabbedText, level: number, value: Json): void {
+function writeFields(text: TabbedText, level: number, value: Json): void {
   for (const [key, field] of sortedEntries(value)) {
     if (typeof field !== 'object' || field === null) {
-      text.line(level, `${titled(key)}:\t${goText(field)}`);
+      text.line(level, `${formatTitle(key)}:\t${goText(field)}`);
       continue;
     }
-    text.line(level, `${titled(key)}:`);
+    text.line(level, `${formatTitle(key)}:`);
     for (const item of Array.isArray(field) ? field : [field]) {
-      if (isJsonObject(item)) fields(text, level + 1, item);
+      if (isJsonObject(item)) writeFields(text, level + 1, item);
       else text.line(level + 1, goText(item));
     }
   }
 }
 
-/** `creationTimestamp` is `Creation Timestamp`, `uid` is `UID`. Source: `smartLabelFor`. */
-function titled(field: string): string {
+/**
+ * Turns a field name into a title: `creationTimestamp` gives `Creation Timestamp`, and `uid` gives `UID`.
+ * Source: `smartLabelFor`.
+ */
+function formatTitle(field: string): string {
   if (/[^A-Za-z-]/.test(field)) return field;
   // Two or more capitals stay together with a word that follows them, as in `HTTPPort`.
   const words = field.match(/[A-Z]{2,}[A-Z][a-z]+|[A-Z]?[a-z]+|[A-Z]+(?![a-z])|-+/g) ?? [];

@@ -10,21 +10,21 @@ import { volumeLines } from './describe-volumes.ts';
 import type { Described } from './describer.ts';
 import type { TabbedText } from './tabbed-text.ts';
 
-export async function describePod(about: Described): Promise<void> {
-  const { text, now } = about;
-  const pod = about.object as Pod;
+export async function describePod(description: Described): Promise<void> {
+  const { text, now } = description;
+  const pod = description.object as Pod;
   const { metadata, spec, status } = pod;
-  const line = (title: string, value: unknown): void => about.line(title, value);
+  const line = (title: string, value: unknown): void => description.line(title, value);
   // The events of a static Pod have the kubelet's own UID for the Pod, which is in this annotation.
-  await about.readEvents(metadata.annotations?.['kubernetes.io/config.mirror']);
-  about.name();
+  await description.readEvents(metadata.annotations?.['kubernetes.io/config.mirror']);
+  description.name();
   if (spec.priority !== undefined) line('Priority', spec.priority);
   if (spec.priorityClassName) line('Priority Class Name', spec.priorityClassName);
   if (spec.runtimeClassName) line('Runtime Class Name', spec.runtimeClassName);
   if (spec.serviceAccountName) line('Service Account', spec.serviceAccountName);
   line('Node', spec.nodeName ? `${spec.nodeName}/${status.hostIP ?? ''}` : '<none>');
   if (status.startTime) line('Start Time', longTime(status.startTime));
-  about.labels();
+  description.labels();
   if (metadata.deletionTimestamp && !hasEnded(pod)) {
     line('Status', `Terminating (lasts ${age(metadata.deletionTimestamp, now)})`);
     line('Termination Grace Period', `${metadata.deletionGracePeriodSeconds}s`);
@@ -40,7 +40,7 @@ export async function describePod(about: Described): Promise<void> {
   if (!status.podIPs?.length) line('IPs', '<none>');
   else text.line(0, 'IPs:');
   for (const { ip } of status.podIPs ?? []) text.line(1, `IP:\t${ip}`);
-  about.controller();
+  description.controller();
   if (status.nominatedNodeName) line('NominatedNodeName', status.nominatedNodeName);
   if (spec.resources) text.line(0, 'Resources:');
   resourceLines(text, spec.resources, 1);
@@ -50,8 +50,8 @@ export async function describePod(about: Described): Promise<void> {
   containers('Init Containers', spec.initContainers, status.initContainerStatuses);
   containers('Containers', spec.containers, status.containerStatuses);
   containers('Ephemeral Containers', spec.ephemeralContainers, status.ephemeralContainerStatuses);
-  conditionLines(text, 'Readiness Gates', readinessGates(pod));
-  conditionLines(text, 'Conditions', status.conditions);
+  writeConditions(text, 'Readiness Gates', readinessGates(pod));
+  writeConditions(text, 'Conditions', status.conditions);
   volumeLines(text, spec.volumes);
   line('QoS Class', status.qosClass || qosClass(pod));
   labelLines(text, 'Node-Selectors', spec.nodeSelector);
@@ -67,7 +67,7 @@ const readinessGates = ({ spec, status }: Pod): { type: string; status: string }
     status: status.conditions?.find(({ type }) => type === conditionType)?.status ?? '<none>',
   }));
 
-function conditionLines(text: TabbedText, title: string, conditions?: { type: string; status: string }[]) {
+function writeConditions(text: TabbedText, title: string, conditions?: { type: string; status: string }[]) {
   if (!conditions?.length) return;
   text.line(0, `${title}:\n  Type\tStatus`);
   for (const { type, status } of conditions) text.line(1, `${type} \t${status} `);

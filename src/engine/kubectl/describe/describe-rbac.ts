@@ -12,15 +12,15 @@ interface Row {
   readonly verbs: string[];
 }
 
-export function describeRole(about: Described): void {
-  const { rules } = about.object as Role;
-  about.line('Name', about.object.metadata.name);
-  about.labels();
-  about.text.line(0, 'PolicyRule:');
+export function describeRole(description: Described): void {
+  const { rules } = description.object as Role;
+  description.line('Name', description.object.metadata.name);
+  description.labels();
+  description.text.line(0, 'PolicyRule:');
   const rows = rowsOf(rules ?? []).map(({ group, resource, url, name, verbs }) => {
     return [withGroup(resource, group), `[${url}]`, `[${name}]`, `[${verbs.join(' ')}]`];
   });
-  about.text.table(1, ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'], rows);
+  description.text.table(1, ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'], rows);
 }
 
 /** Makes one row for each resource, name or URL, with all the verbs that are allowed on it. */
@@ -40,23 +40,23 @@ function rowsOf(rules: readonly PolicyRule[]): Row[] {
             add({ group, resource, url: '', name }, verb);
       for (const url of nonResourceURLs) add({ group: '', resource: '', url, name: '' }, verb);
     }
-  // Go sorts them by how it would print them, brackets included.
+  // kubectl sorts the rules by their printed form, including the brackets.
   const order = ({ verbs, group, resource, name, url }: Row): string =>
     `[${verbs.join(' ')}],[${group}],[${resource}],[${name}],[${url}]`;
   return sortByKey(rows.values(), order);
 }
 
-/** `deployments.apps/scale`. */
+/** Inserts the API group after the resource's name, as in `deployments.apps/scale`. */
 function withGroup(resource: string, group: string): string {
   const [name, subresource] = resource.split(/\/(.*)/);
   return `${name}${group && `.${group}`}${subresource === undefined ? '' : `/${subresource}`}`;
 }
 
-export function describeRoleBinding(about: Described): void {
-  const { text } = about;
-  const { metadata, roleRef, subjects = [] } = about.object as RoleBinding;
-  about.line('Name', metadata.name);
-  about.labels();
+export function describeRoleBinding(description: Described): void {
+  const { text } = description;
+  const { metadata, roleRef, subjects = [] } = description.object as RoleBinding;
+  description.line('Name', metadata.name);
+  description.labels();
   text.section(0, 'Role', { Kind: roleRef.kind, Name: roleRef.name });
   text.line(0, 'Subjects:');
   const rows = subjects.map(({ kind, name, namespace = '' }) => [kind, name, namespace]);

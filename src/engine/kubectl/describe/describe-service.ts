@@ -7,51 +7,51 @@ import { labelsText } from '../../api/selector-text.ts';
 import { unlessFailed } from '../errors/printed-error.ts';
 import type { Described } from './describer.ts';
 
-export async function describeService(about: Described): Promise<void> {
-  const { metadata, spec = {}, status = {} } = about.object as Service;
-  const slices = (await unlessFailed(slicesOf(about, metadata.name ?? ''))) ?? [];
-  const given = (title: string, value: unknown): void => {
-    if (value) about.line(title, value);
+export async function describeService(description: Described): Promise<void> {
+  const { metadata, spec = {}, status = {} } = description.object as Service;
+  const slices = (await unlessFailed(slicesOf(description, metadata.name ?? ''))) ?? [];
+  const lineIfSet = (title: string, value: unknown): void => {
+    if (value) description.line(title, value);
   };
-  about.head();
-  about.line('Selector', labelsText(spec.selector));
-  about.line('Type', spec.type ?? '');
-  given('IP Family Policy', spec.ipFamilyPolicy);
-  about.line('IP Families', spec.ipFamilies?.join(',') || '<none>');
-  about.line('IP', spec.clusterIP ?? '');
-  about.line('IPs', spec.clusterIPs?.join(',') || '<none>');
-  given('External IPs', spec.externalIPs?.join(','));
-  given('Desired LoadBalancer IP', spec.loadBalancerIP);
-  given('External Name', spec.externalName);
+  description.head();
+  description.line('Selector', labelsText(spec.selector));
+  description.line('Type', spec.type ?? '');
+  lineIfSet('IP Family Policy', spec.ipFamilyPolicy);
+  description.line('IP Families', spec.ipFamilies?.join(',') || '<none>');
+  description.line('IP', spec.clusterIP ?? '');
+  description.line('IPs', spec.clusterIPs?.join(',') || '<none>');
+  lineIfSet('External IPs', spec.externalIPs?.join(','));
+  lineIfSet('Desired LoadBalancer IP', spec.loadBalancerIP);
+  lineIfSet('External Name', spec.externalName);
   const balanced = (status.loadBalancer?.ingress ?? []).map(({ ip, ipMode, hostname = '' }) =>
     ip ? `${ip}${ipMode ? ` (${ipMode})` : ''}` : hostname,
   );
-  given('LoadBalancer Ingress', balanced.join(', '));
+  lineIfSet('LoadBalancer Ingress', balanced.join(', '));
   for (const { name = '', port, protocol = '', targetPort, appProtocol, nodePort } of spec.ports ?? []) {
-    about.line('Port', `${name || '<unset>'}\t${port}/${protocol}`);
-    about.line('TargetPort', `${targetPort ?? 0}/${protocol}`);
-    given('AppProtocol', appProtocol);
-    if (nodePort) about.line('NodePort', `${name || '<unset>'}\t${nodePort}/${protocol}`);
-    about.line('Endpoints', endpointText(slices, name));
+    description.line('Port', `${name || '<unset>'}\t${port}/${protocol}`);
+    description.line('TargetPort', `${targetPort ?? 0}/${protocol}`);
+    lineIfSet('AppProtocol', appProtocol);
+    if (nodePort) description.line('NodePort', `${name || '<unset>'}\t${nodePort}/${protocol}`);
+    description.line('Endpoints', endpointText(slices, name));
   }
-  about.line('Session Affinity', spec.sessionAffinity ?? '');
-  given('External Traffic Policy', spec.externalTrafficPolicy);
-  given('Internal Traffic Policy', spec.internalTrafficPolicy);
-  given('HealthCheck NodePort', spec.healthCheckNodePort);
-  given('LoadBalancer Source Ranges', spec.loadBalancerSourceRanges?.join(','));
-  given('Traffic Distribution', spec.trafficDistribution);
+  description.line('Session Affinity', spec.sessionAffinity ?? '');
+  lineIfSet('External Traffic Policy', spec.externalTrafficPolicy);
+  lineIfSet('Internal Traffic Policy', spec.internalTrafficPolicy);
+  lineIfSet('HealthCheck NodePort', spec.healthCheckNodePort);
+  lineIfSet('LoadBalancer Source Ranges', spec.loadBalancerSourceRanges?.join(','));
+  lineIfSet('Traffic Distribution', spec.trafficDistribution);
 }
 
-export const slicesOf = (about: Described, service: string): Promise<EndpointSlice[]> =>
-  about.listWhole<EndpointSlice>(
-    `/apis/discovery.k8s.io/v1/namespaces/${about.object.metadata.namespace}/endpointslices`,
+export const slicesOf = (description: Described, service: string): Promise<EndpointSlice[]> =>
+  description.listWhole<EndpointSlice>(
+    `/apis/discovery.k8s.io/v1/namespaces/${description.object.metadata.namespace}/endpointslices`,
     { labelSelector: `kubernetes.io/service-name=${service}` },
   );
 
-/** How many endpoints are shown by their addresses. */
+/** The number of endpoint addresses that are listed before `+ N more...`. */
 const ENDPOINTS_SHOWN_MAX = 3;
 
-/** The ready endpoints of a Service's port, the first ones by address. */
+/** Formats the ready endpoints of a Service's port: the first few addresses, and a count of the rest. */
 export function endpointText(slices: readonly EndpointSlice[], portName: string): string {
   if (slices.length === 0) return '<none>';
   const all = slices.flatMap((slice) => {
@@ -76,10 +76,10 @@ export function endpointText(slices: readonly EndpointSlice[], portName: string)
   return hasMore ? `${addresses} + ${ready.length - shown.length} more...` : addresses;
 }
 
-export function describeEndpoints(about: Described): void {
-  const { text } = about;
-  const { subsets = [] } = about.object as Endpoints;
-  about.head();
+export function describeEndpoints(description: Described): void {
+  const { text } = description;
+  const { subsets = [] } = description.object as Endpoints;
+  description.head();
   text.line(0, 'Subsets:');
   for (const { addresses = [], notReadyAddresses = [], ports = [] } of subsets) {
     text.line(1, `Addresses:\t${addresses.map(({ ip }) => ip).join(',') || '<none>'}`);
@@ -93,13 +93,13 @@ export function describeEndpoints(about: Described): void {
   }
 }
 
-export function describeEndpointSlice(about: Described): void {
-  const { text } = about;
-  const { addressType, ...slice } = about.object as EndpointSlice;
-  // Empty lists are null.
+export function describeEndpointSlice(description: Described): void {
+  const { text } = description;
+  const { addressType, ...slice } = description.object as EndpointSlice;
+  // The API returns null for these lists when they're empty.
   const [ports, endpoints] = [slice.ports ?? [], slice.endpoints ?? []];
-  about.head();
-  about.line('AddressType', addressType);
+  description.head();
+  description.line('AddressType', addressType);
   text.line(0, ports.length > 0 ? 'Ports:' : 'Ports: <unset>');
   if (ports.length > 0) {
     const rows = ports.map(({ name, port, protocol }) => [name || '<unset>', port ?? '<unset>', protocol]);

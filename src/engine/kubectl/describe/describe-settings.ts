@@ -1,6 +1,6 @@
 /**
- * `kubectl describe` for what Pods are given: ConfigMaps, Secrets, service accounts and priority classes. Source:
- * k8s.io/kubectl/pkg/describe/describe.go.
+ * `kubectl describe` for ConfigMaps, Secrets, ServiceAccounts and PriorityClasses.
+ * Source: k8s.io/kubectl/pkg/describe/describe.go.
  */
 import { fromBase64, fromUtf8 } from '../../api/encoding/base64-text.ts';
 import type { ConfigMap, Secret, ServiceAccount } from '../../api/generated/core-v1.ts';
@@ -9,10 +9,10 @@ import type { PriorityClass } from '../../api/types/scheduling-v1.ts';
 import { sortedEntries } from '../cmd/records.ts';
 import type { Described } from './describer.ts';
 
-export function describeConfigMap(about: Described): void {
-  const { text } = about;
-  const { data, binaryData } = about.object as ConfigMap;
-  about.head();
+export function describeConfigMap(description: Described): void {
+  const { text } = description;
+  const { data, binaryData } = description.object as ConfigMap;
+  description.head();
   text.line(0, '\nData\n====');
   for (const [key, value] of sortedEntries(data)) text.line(0, `${key}:\n----\n${value}\n`);
   text.line(0, '\nBinaryData\n====');
@@ -21,11 +21,14 @@ export function describeConfigMap(about: Described): void {
   text.line(0, '');
 }
 
-/** Shows how long the values are, not what they say, except for a service account's token. */
-export function describeSecret(about: Described): void {
-  const { text } = about;
-  const { data, type = '' } = about.object as Secret;
-  about.head();
+/**
+ * Describes a Secret. Shows only the size of each value, except that a service account's token is shown in
+ * full.
+ */
+export function describeSecret(description: Described): void {
+  const { text } = description;
+  const { data, type = '' } = description.object as Secret;
+  description.head();
   text.line(0, `\nType:\t${type}`);
   text.line(0, '\nData\n====');
   for (const [key, value] of sortedEntries(data)) {
@@ -35,22 +38,28 @@ export function describeSecret(about: Described): void {
   }
 }
 
-export function describeServiceAccount(about: Described): void {
-  const { imagePullSecrets = [] } = about.object as ServiceAccount;
+export function describeServiceAccount(description: Described): void {
+  const { imagePullSecrets = [] } = description.object as ServiceAccount;
   const title = 'Image pull secrets:';
-  about.head();
-  if (imagePullSecrets.length === 0) about.text.line(0, `${title}\t<none>`);
+  description.head();
+  if (imagePullSecrets.length === 0) description.text.line(0, `${title}\t<none>`);
   imagePullSecrets.forEach(({ name }, index) => {
-    about.text.line(0, `${index === 0 ? title : ' '.repeat(title.length)}\t${name}`);
+    description.text.line(0, `${index === 0 ? title : ' '.repeat(title.length)}\t${name}`);
   });
 }
 
-export function describePriorityClass(about: Described): void {
-  const { metadata, value, globalDefault, preemptionPolicy, description } = about.object as PriorityClass;
-  about.line('Name', metadata.name);
-  about.line('Value', value);
-  about.line('GlobalDefault', globalDefault ?? false);
-  about.line('PreemptionPolicy', preemptionPolicy ?? '');
-  about.line('Description', description ?? '');
-  about.line('Annotations', labelsText(metadata.annotations));
+export function describePriorityClass(description: Described): void {
+  const {
+    metadata,
+    value,
+    globalDefault,
+    preemptionPolicy,
+    description: classDescription,
+  } = description.object as PriorityClass;
+  description.line('Name', metadata.name);
+  description.line('Value', value);
+  description.line('GlobalDefault', globalDefault ?? false);
+  description.line('PreemptionPolicy', preemptionPolicy ?? '');
+  description.line('Description', classDescription ?? '');
+  description.line('Annotations', labelsText(metadata.annotations));
 }

@@ -24,41 +24,41 @@ const modes: Readonly<Record<string, string>> = {
   ReadWriteOncePod: 'RWOP',
 };
 
-/** `RWO,RWX`, each once and always in this order. */
-const modesText = (given: readonly string[] = []): string =>
+/** Abbreviates access modes, such as `RWO,RWX`, in a fixed order and without duplicates. */
+const modesText = (accessModes: readonly string[] = []): string =>
   Object.entries(modes)
-    .flatMap(([mode, short]) => (given.includes(mode) ? short : []))
+    .flatMap(([mode, short]) => (accessModes.includes(mode) ? short : []))
     .join(',');
 
 const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 
 type VolumeOrClaim = PersistentVolume | PersistentVolumeClaim;
 
-function classAndStatusLines(about: Described, { metadata, spec, status }: VolumeOrClaim): void {
+function writeClassAndStatus(description: Described, { metadata, spec, status }: VolumeOrClaim): void {
   const { annotations, deletionTimestamp } = metadata;
-  const terminating = deletionTimestamp && `Terminating (lasts ${age(deletionTimestamp, about.now)})`;
-  about.line('StorageClass', annotations?.[CLASS_ANNOTATION] ?? spec?.storageClassName ?? '');
-  about.line('Status', terminating || (status?.phase ?? ''));
+  const terminating = deletionTimestamp && `Terminating (lasts ${age(deletionTimestamp, description.now)})`;
+  description.line('StorageClass', annotations?.[CLASS_ANNOTATION] ?? spec?.storageClassName ?? '');
+  description.line('Status', terminating || (status?.phase ?? ''));
 }
 
-export function describePersistentVolume(about: Described): void {
-  const { text } = about;
-  const volume = about.object as PersistentVolume;
+export function describePersistentVolume(description: Described): void {
+  const { text } = description;
+  const volume = description.object as PersistentVolume;
   const { metadata, spec = {}, status } = volume;
-  about.head();
-  about.line('Finalizers', `[${(metadata.finalizers ?? []).join(' ')}]`);
-  classAndStatusLines(about, volume);
-  about.line('Claim', spec.claimRef ? `${spec.claimRef.namespace}/${spec.claimRef.name}` : '');
-  about.line('Reclaim Policy', spec.persistentVolumeReclaimPolicy ?? '');
-  about.line('Access Modes', modesText(spec.accessModes));
-  if (spec.volumeMode) about.line('VolumeMode', spec.volumeMode);
-  about.line('Capacity', spec.capacity?.['storage'] ?? '0');
+  description.head();
+  description.line('Finalizers', `[${(metadata.finalizers ?? []).join(' ')}]`);
+  writeClassAndStatus(description, volume);
+  description.line('Claim', spec.claimRef ? `${spec.claimRef.namespace}/${spec.claimRef.name}` : '');
+  description.line('Reclaim Policy', spec.persistentVolumeReclaimPolicy ?? '');
+  description.line('Access Modes', modesText(spec.accessModes));
+  if (spec.volumeMode) description.line('VolumeMode', spec.volumeMode);
+  description.line('Capacity', spec.capacity?.['storage'] ?? '0');
   const terms = spec.nodeAffinity?.required?.nodeSelectorTerms;
-  about.line('Node Affinity', terms ? '' : '<none>');
+  description.line('Node Affinity', terms ? '' : '<none>');
   if (terms) text.line(1, `Required Terms:\t${terms.length === 0 ? '<none>' : ''}`);
   for (const [index, { matchExpressions = [] }] of (terms ?? []).entries())
     text.list(2, `Term ${index}`, matchExpressions.map(requirementText));
-  about.line('Message', status?.message ?? '');
+  description.line('Message', status?.message ?? '');
   text.line(0, 'Source:');
   sourceLines(text, persistentSourceOf(spec));
 }
@@ -79,19 +79,19 @@ function persistentSourceOf(spec: PersistentVolumeSpec): object | undefined {
   });
 }
 
-export async function describePersistentVolumeClaim(about: Described): Promise<void> {
-  const { text } = about;
-  const claim = about.object as PersistentVolumeClaim;
+export async function describePersistentVolumeClaim(description: Described): Promise<void> {
+  const { text } = description;
+  const claim = description.object as PersistentVolumeClaim;
   const { metadata, spec = {}, status = {} } = claim;
-  const pods = await about.list<Pod>(`/api/v1/namespaces/${metadata.namespace}/pods`, {});
-  about.name();
-  classAndStatusLines(about, claim);
-  about.line('Volume', spec.volumeName ?? '');
-  about.labels();
-  about.line('Finalizers', `[${(metadata.finalizers ?? []).join(' ')}]`);
-  about.line('Capacity', spec.volumeName ? (status.capacity?.['storage'] ?? '0') : '');
-  about.line('Access Modes', spec.volumeName ? modesText(status.accessModes) : '');
-  if (spec.volumeMode) about.line('VolumeMode', spec.volumeMode);
+  const pods = await description.list<Pod>(`/api/v1/namespaces/${metadata.namespace}/pods`, {});
+  description.name();
+  writeClassAndStatus(description, claim);
+  description.line('Volume', spec.volumeName ?? '');
+  description.labels();
+  description.line('Finalizers', `[${(metadata.finalizers ?? []).join(' ')}]`);
+  description.line('Capacity', spec.volumeName ? (status.capacity?.['storage'] ?? '0') : '');
+  description.line('Access Modes', spec.volumeName ? modesText(status.accessModes) : '');
+  if (spec.volumeMode) description.line('VolumeMode', spec.volumeMode);
   if (spec.dataSource) {
     const { apiGroup, kind, name } = spec.dataSource;
     text.section(0, 'DataSource', { APIGroup: apiGroup ?? undefined, Kind: kind, Name: name });
@@ -101,7 +101,7 @@ export async function describePersistentVolumeClaim(about: Described): Promise<v
     owners.has(pod.metadata.uid ?? '') ||
     pod.spec.volumes?.some((one) => one.persistentVolumeClaim?.claimName === metadata.name);
   const users = pods.filter(usesClaim).map((pod) => pod.metadata.name ?? '');
-  about.line('Used By', users.sort().join('\n\t') || '<none>');
+  description.line('Used By', users.sort().join('\n\t') || '<none>');
   if (status.conditions?.length) {
     text.line(0, 'Conditions:');
     text.line(1, 'Type\tStatus\tLastProbeTime\tLastTransitionTime\tReason\tMessage');
@@ -113,32 +113,32 @@ export async function describePersistentVolumeClaim(about: Described): Promise<v
   }
 }
 
-export function describeStorageClass(about: Described): void {
-  const { text } = about;
-  const storageClass = about.object as StorageClass;
+export function describeStorageClass(description: Described): void {
+  const { text } = description;
+  const storageClass = description.object as StorageClass;
   const { metadata, mountOptions = [], allowedTopologies } = storageClass;
-  about.line('Name', metadata.name);
-  about.line('IsDefaultClass', isDefaultClass(storageClass) ? 'Yes' : 'No');
-  about.line('Annotations', labelsText(metadata.annotations));
-  about.line('Provisioner', storageClass.provisioner);
-  about.line('Parameters', labelsText(storageClass.parameters));
-  about.line('AllowVolumeExpansion', yesOrNo(storageClass.allowVolumeExpansion));
+  description.line('Name', metadata.name);
+  description.line('IsDefaultClass', isDefaultClass(storageClass) ? 'Yes' : 'No');
+  description.line('Annotations', labelsText(metadata.annotations));
+  description.line('Provisioner', storageClass.provisioner);
+  description.line('Parameters', labelsText(storageClass.parameters));
+  description.line('AllowVolumeExpansion', yesOrNo(storageClass.allowVolumeExpansion));
   text.line(0, mountOptions.length > 0 ? 'MountOptions:' : 'MountOptions:\t<none>');
   for (const option of mountOptions) text.line(1, option);
-  if (storageClass.reclaimPolicy) about.line('ReclaimPolicy', storageClass.reclaimPolicy);
-  if (storageClass.volumeBindingMode) about.line('VolumeBindingMode', storageClass.volumeBindingMode);
-  if (allowedTopologies) about.line('AllowedTopologies', allowedTopologies.length > 0 ? '' : '<none>');
+  if (storageClass.reclaimPolicy) description.line('ReclaimPolicy', storageClass.reclaimPolicy);
+  if (storageClass.volumeBindingMode) description.line('VolumeBindingMode', storageClass.volumeBindingMode);
+  if (allowedTopologies) description.line('AllowedTopologies', allowedTopologies.length > 0 ? '' : '<none>');
   allowedTopologies?.forEach(({ matchLabelExpressions = [] }, index) => {
     const lines = matchLabelExpressions.map((each) => requirementText({ ...each, operator: 'in' }));
     text.list(1, `Term ${index}`, lines);
   });
 }
 
-export function describeCsiNode(about: Described): void {
-  const { text } = about;
-  const { metadata, spec } = about.object as CSINode;
-  about.head();
-  about.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+export function describeCsiNode(description: Described): void {
+  const { text } = description;
+  const { metadata, spec } = description.object as CSINode;
+  description.head();
+  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
   text.line(0, 'Spec:');
   if (spec.drivers.length > 0) text.line(1, 'Drivers:');
   for (const { name, nodeID, allocatable, topologyKeys } of spec.drivers) {
@@ -148,10 +148,10 @@ export function describeCsiNode(about: Described): void {
   }
 }
 
-export function describeVolumeAttributesClass(about: Described): void {
-  const { metadata, driverName, parameters } = about.object as VolumeAttributesClass;
-  about.line('Name', metadata.name);
-  about.line('Annotations', labelsText(metadata.annotations));
-  about.line('DriverName', driverName);
-  about.line('Parameters', labelsText(parameters));
+export function describeVolumeAttributesClass(description: Described): void {
+  const { metadata, driverName, parameters } = description.object as VolumeAttributesClass;
+  description.line('Name', metadata.name);
+  description.line('Annotations', labelsText(metadata.annotations));
+  description.line('DriverName', driverName);
+  description.line('Parameters', labelsText(parameters));
 }

@@ -18,23 +18,23 @@ export function volumeLines(text: TabbedText, volumes: readonly Volume[] | undef
   for (const volume of volumes) {
     text.line(1, `${indent && ' '}${volume.name}:`);
     sourceLines(text, sourceOf(volume));
-    if (volume.projected) projectionLines(text, volume.projected);
+    if (volume.projected) writeProjections(text, volume.projected);
     if (volume.downwardAPI) text.line(2, 'Items:');
     for (const { fieldRef, resourceFieldRef, path } of volume.downwardAPI?.items ?? [])
       text.line(3, `${fieldRef?.fieldPath ?? resourceFieldRef?.resource} -> ${path}`);
-    if (volume.ephemeral) claimTemplateLines(text, volume.ephemeral);
+    if (volume.ephemeral) writeClaimTemplate(text, volume.ephemeral);
     if (volume.csi) text.line(2, `VolumeAttributes:\t${attributesText(volume.csi.volumeAttributes)}`);
   }
 }
 
 export function sourceLines(text: TabbedText, fields: object | undefined): void {
   if (!fields) return text.line(1, '<unknown>');
-  // kubectl leaves out this one colon.
+  // The real kubectl prints no colon after `ISCSIInterface`.
   for (const [title, value] of Object.entries(fields))
     text.line(2, `${title}${title === 'ISCSIInterface' ? '' : ':'}\t${value}`);
 }
 
-function claimTemplateLines(text: TabbedText, ephemeral: NonNullable<Volume['ephemeral']>): void {
+function writeClaimTemplate(text: TabbedText, ephemeral: NonNullable<Volume['ephemeral']>): void {
   const { metadata, spec } = ephemeral.volumeClaimTemplate ?? {};
   text.fields(2, { StorageClass: spec?.storageClassName ?? '', Volume: spec?.volumeName ?? '' });
   const pairs = new TabbedText({ aligned: false });
@@ -94,10 +94,10 @@ export function sourceOf(volume: Volume): object | undefined {
   if (volume.downwardAPI) return source('DownwardAPI');
   if (volume.ephemeral) return source('EphemeralVolume');
   if (image) return source('Image', { Reference: image.reference, PullPolicy: image.pullPolicy });
-  return volume.projected ? source('Projected') : outsideSourceOf(volume);
+  return volume.projected ? source('Projected') : externalSourceOf(volume);
 }
 
-function projectionLines(text: TabbedText, { sources }: NonNullable<Volume['projected']>): void {
+function writeProjections(text: TabbedText, { sources }: NonNullable<Volume['projected']>): void {
   for (const { secret, downwardAPI, configMap, serviceAccountToken: token } of sources ?? []) {
     const Optional = (secret ?? configMap)?.optional ?? false;
     if (secret) sourceLines(text, { SecretName: secret.name, Optional });
@@ -107,8 +107,8 @@ function projectionLines(text: TabbedText, { sources }: NonNullable<Volume['proj
   }
 }
 
-/** Storage outside of the cluster that Kubernetes has a built-in driver for. */
-function outsideSourceOf(volume: Volume): object | undefined {
+/** Returns the fields to show for external storage with an in-tree driver, such as iSCSI or AWS EBS. */
+function externalSourceOf(volume: Volume): object | undefined {
   const { awsElasticBlockStore: aws, gcePersistentDisk: gce, gitRepo: git, iscsi, fc } = volume;
   const { fsType = '', readOnly = false } = aws ?? gce ?? iscsi ?? fc ?? {};
   const disk = { FSType: fsType, Partition: (aws ?? gce)?.partition ?? 0, ReadOnly: readOnly };

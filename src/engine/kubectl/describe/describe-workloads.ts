@@ -20,38 +20,38 @@ import { podTemplateLines } from './describe-containers.ts';
 import { labelLines, longTime } from './describe-object.ts';
 import type { Described } from './describer.ts';
 
-export async function describeDeployment(about: Described): Promise<void> {
-  const { text } = about;
-  const { metadata, spec = {}, status = {} } = about.object as Deployment;
-  await about.readEvents();
+export async function describeDeployment(description: Described): Promise<void> {
+  const { text } = description;
+  const { metadata, spec = {}, status = {} } = description.object as Deployment;
+  await description.readEvents();
   const path = `/apis/apps/v1/namespaces/${metadata.namespace}/replicasets`;
-  const sets = await about.list<ReplicaSet>(path, { labelSelector: selectorText(spec.selector) });
+  const sets = await description.list<ReplicaSet>(path, { labelSelector: selectorText(spec.selector) });
   const owned = sets.filter((set) => controllerOf(set)?.uid === metadata.uid);
-  about.name();
-  about.line('CreationTimestamp', longTime(metadata.creationTimestamp));
-  about.labels();
-  about.line('Selector', selectorText(spec.selector));
+  description.name();
+  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+  description.labels();
+  description.line('Selector', selectorText(spec.selector));
   const { updatedReplicas = 0, replicas = 0, availableReplicas = 0, unavailableReplicas = 0 } = status;
-  about.line(
+  description.line(
     'Replicas',
     `${spec.replicas} desired | ${updatedReplicas} updated | ${replicas} total | ${availableReplicas} available | ${unavailableReplicas} unavailable`,
   );
-  about.line('StrategyType', spec.strategy?.type ?? '');
-  about.line('MinReadySeconds', spec.minReadySeconds ?? 0);
+  description.line('StrategyType', spec.strategy?.type ?? '');
+  description.line('MinReadySeconds', spec.minReadySeconds ?? 0);
   const { maxUnavailable, maxSurge } = spec.strategy?.rollingUpdate ?? {};
   if (spec.strategy?.rollingUpdate)
-    about.line('RollingUpdateStrategy', `${maxUnavailable} max unavailable, ${maxSurge} max surge`);
+    description.line('RollingUpdateStrategy', `${maxUnavailable} max unavailable, ${maxSurge} max surge`);
   podTemplateLines(text, spec.template ?? {});
-  conditionLines(about, status.conditions);
+  writeConditions(description, status.conditions);
   if (owned.length > 0) {
-    const current = currentOf(owned, spec.template);
-    about.line('OldReplicaSets', created(owned.filter((set) => set !== current)));
-    about.line('NewReplicaSet', created(current ? [current] : []));
+    const current = findNewReplicaSet(owned, spec.template);
+    description.line('OldReplicaSets', formatReplicaSets(owned.filter((set) => set !== current)));
+    description.line('NewReplicaSet', formatReplicaSets(current ? [current] : []));
   }
 }
 
 /** The oldest ReplicaSet that has the Deployment's template. Source: `FindNewReplicaSet`. */
-function currentOf(
+function findNewReplicaSet(
   sets: readonly ReplicaSet[],
   template: PodTemplateSpec | undefined,
 ): ReplicaSet | undefined {
@@ -67,52 +67,56 @@ function currentOf(
 const setText = ({ metadata, spec, status }: ReplicaSet): string =>
   `${metadata.name} (${status?.replicas ?? 0}/${spec?.replicas} replicas created)`;
 
-const created = (sets: readonly ReplicaSet[]): string => sets.map(setText).join(', ') || '<none>';
+const formatReplicaSets = (sets: readonly ReplicaSet[]): string => sets.map(setText).join(', ') || '<none>';
 
-export async function describeReplicaSet(about: Described): Promise<void> {
-  const set = about.object as ReplicaSet;
+export async function describeReplicaSet(description: Described): Promise<void> {
+  const set = description.object as ReplicaSet;
   const selector = selectorText(set.spec?.selector);
-  about.name();
-  about.line('Selector', selector || '<none>');
-  about.labels();
-  about.controller();
-  await replicaLines(about, set, selector);
+  description.name();
+  description.line('Selector', selector || '<none>');
+  description.labels();
+  description.controller();
+  await writeReplicas(description, set, selector);
 }
 
-export async function describeReplicationController(about: Described): Promise<void> {
-  const controller = about.object as ReplicationController;
+export async function describeReplicationController(description: Described): Promise<void> {
+  const controller = description.object as ReplicationController;
   const matchLabels = controller.spec?.selector ?? {};
-  about.name();
-  about.line('Selector', labelsText(matchLabels));
-  about.labels();
-  await replicaLines(about, controller, selectorText({ matchLabels }));
+  description.name();
+  description.line('Selector', labelsText(matchLabels));
+  description.labels();
+  await writeReplicas(description, controller, selectorText({ matchLabels }));
 }
 
-async function replicaLines(about: Described, owner: ReplicaSet | ReplicationController, selector: string) {
+async function writeReplicas(
+  description: Described,
+  owner: ReplicaSet | ReplicationController,
+  selector: string,
+) {
   const { spec = {}, status = {} } = owner;
-  about.line('Replicas', `${status.replicas ?? 0} current / ${spec.replicas} desired`);
-  about.line('Pods Status', await podCounts(about, selector));
-  podTemplateLines(about.text, spec.template ?? {});
-  conditionLines(about, status.conditions);
+  description.line('Replicas', `${status.replicas ?? 0} current / ${spec.replicas} desired`);
+  description.line('Pods Status', await countPodsByPhase(description, selector));
+  podTemplateLines(description.text, spec.template ?? {});
+  writeConditions(description, status.conditions);
 }
 
-export async function describeStatefulSet(about: Described): Promise<void> {
-  const { metadata, spec = {}, status = {} } = about.object as StatefulSet;
+export async function describeStatefulSet(description: Described): Promise<void> {
+  const { metadata, spec = {}, status = {} } = description.object as StatefulSet;
   const selector = selectorText(spec.selector);
-  about.name();
-  about.line('CreationTimestamp', longTime(metadata.creationTimestamp));
-  about.line('Selector', selector);
-  about.labels();
-  about.line('Replicas', `${spec.replicas} desired | ${status.replicas ?? 0} total`);
-  about.line('Update Strategy', spec.updateStrategy?.type ?? '');
+  description.name();
+  description.line('CreationTimestamp', longTime(metadata.creationTimestamp));
+  description.line('Selector', selector);
+  description.labels();
+  description.line('Replicas', `${spec.replicas} desired | ${status.replicas ?? 0} total`);
+  description.line('Update Strategy', spec.updateStrategy?.type ?? '');
   const partition = spec.updateStrategy?.rollingUpdate?.partition;
-  if (partition !== undefined) about.text.line(1, `Partition:\t${partition}`);
-  about.line('Pods Status', await podCounts(about, selector));
-  podTemplateLines(about.text, spec.template ?? {});
-  claimTemplateLines(about, spec.volumeClaimTemplates);
+  if (partition !== undefined) description.text.line(1, `Partition:\t${partition}`);
+  description.line('Pods Status', await countPodsByPhase(description, selector));
+  podTemplateLines(description.text, spec.template ?? {});
+  writeClaimTemplates(description, spec.volumeClaimTemplates);
 }
 
-function claimTemplateLines({ text }: Described, templates?: readonly PersistentVolumeClaim[]): void {
+function writeClaimTemplates({ text }: Described, templates?: readonly PersistentVolumeClaim[]): void {
   if (!templates?.length) return text.line(0, 'Volume Claims:\t<none>');
   text.line(0, 'Volume Claims:');
   for (const { metadata, spec } of templates) {
@@ -125,13 +129,13 @@ function claimTemplateLines({ text }: Described, templates?: readonly Persistent
   }
 }
 
-export async function describeDaemonSet(about: Described): Promise<void> {
-  const { spec, status } = about.object as DaemonSet;
+export async function describeDaemonSet(description: Described): Promise<void> {
+  const { spec, status } = description.object as DaemonSet;
   const selector = selectorText(spec?.selector);
-  about.name();
-  about.line('Selector', selector);
-  about.line('Node-Selector', labelsText(spec?.template.spec?.nodeSelector));
-  about.labels();
+  description.name();
+  description.line('Selector', selector);
+  description.line('Node-Selector', labelsText(spec?.template.spec?.nodeSelector));
+  description.labels();
   const counts = {
     'Desired Number of Nodes Scheduled': status?.desiredNumberScheduled,
     'Current Number of Nodes Scheduled': status?.currentNumberScheduled,
@@ -139,21 +143,23 @@ export async function describeDaemonSet(about: Described): Promise<void> {
     'Number of Nodes Scheduled with Available Pods': status?.numberAvailable,
     'Number of Nodes Misscheduled': status?.numberMisscheduled,
   };
-  for (const [title, count = 0] of Object.entries(counts)) about.text.line(0, `${title}: ${count}`);
-  about.line('Pods Status', await podCounts(about, selector));
-  podTemplateLines(about.text, spec?.template ?? {});
+  for (const [title, count = 0] of Object.entries(counts)) description.text.line(0, `${title}: ${count}`);
+  description.line('Pods Status', await countPodsByPhase(description, selector));
+  podTemplateLines(description.text, spec?.template ?? {});
 }
 
-/** How many of the Pods that the object controls are in which phase. */
-async function podCounts(about: Described, labelSelector: string): Promise<string> {
-  const { namespace, uid } = about.object.metadata;
-  const pods = await about.list<Pod>(`/api/v1/namespaces/${namespace}/pods`, { labelSelector });
-  const own = pods.filter((pod) => controllerOf(pod)?.uid === uid);
-  const count = (phase: string): number => own.filter(({ status }) => status.phase === phase).length;
+/**
+ * Counts the Pods that the object controls by phase, as in `2 Running / 0 Waiting / 0 Succeeded / 0 Failed`.
+ */
+async function countPodsByPhase(description: Described, labelSelector: string): Promise<string> {
+  const { namespace, uid } = description.object.metadata;
+  const pods = await description.list<Pod>(`/api/v1/namespaces/${namespace}/pods`, { labelSelector });
+  const ownedPods = pods.filter((pod) => controllerOf(pod)?.uid === uid);
+  const count = (phase: string): number => ownedPods.filter(({ status }) => status.phase === phase).length;
   return `${count('Running')} Running / ${count('Pending')} Waiting / ${count('Succeeded')} Succeeded / ${count('Failed')} Failed`;
 }
 
-function conditionLines({ text }: Described, conditions: readonly Condition[] | undefined): void {
+function writeConditions({ text }: Described, conditions: readonly Condition[] | undefined): void {
   if (!conditions?.length) return;
   text.line(0, 'Conditions:\n  Type\tStatus\tReason');
   text.line(1, '----\t------\t------');

@@ -1,6 +1,6 @@
 /**
- * `kubectl describe`: an object with what belongs to it, its events last. A kind without a description of its own is
- * shown by its fields. Source: k8s.io/kubectl/pkg/cmd/describe/describe.go.
+ * `kubectl describe` prints an object's details, its related objects and its events. A kind without a
+ * describer gets a generic listing of its fields. Source: k8s.io/kubectl/pkg/cmd/describe/describe.go.
  */
 
 import { StatusError } from '../../api/status.ts';
@@ -36,7 +36,7 @@ export async function describe(session: Session): Promise<void> {
     ? await namedInFiles(session)
     : await infosOf(session, words, true);
   const [notFound] = errors;
-  // Among several objects, events are shown only if the command line asks for them.
+  // By default, events are only shown when there's exactly one object.
   const events = flags.changed('show-events')
     ? flags.on('show-events')
     : infos.length === 1 && errors.length === 0;
@@ -46,7 +46,7 @@ export async function describe(session: Session): Promise<void> {
   let shown = 0;
   for (const info of infos) {
     try {
-      const text = await described(session, info, events);
+      const text = await fetchAndDescribe(session, info, events);
       session.stdout += shown++ > 0 ? `\n\n${text}` : text;
     } catch (error) {
       if (!isFailure(error)) throw error;
@@ -62,23 +62,30 @@ async function namedInFiles(session: Session) {
   return { infos: await inFiles(session, session.flags.args, errors), errors };
 }
 
-/** If no object has the name, kubectl describes the objects whose names start with it. */
+/**
+ * Describes the objects whose names start with the typed name. kubectl falls back to this if there's no exact
+ * match.
+ */
 async function describeSimilar(session: Session, notFound: StatusError, events: boolean): Promise<void> {
   const [type = '', prefix = ''] = session.flags.args;
   const { infos } = await infosOf(session, [type], true);
   const similar = infos.filter(({ name }) => name.startsWith(prefix));
   if (similar.length === 0) throw notFound;
-  for (const info of similar) session.stdout += `${await described(session, info, events)}\n`;
+  for (const info of similar) session.stdout += `${await fetchAndDescribe(session, info, events)}\n`;
 }
 
-async function described(session: Session, info: Omit<Info, 'object'>, showEvents: boolean): Promise<string> {
+async function fetchAndDescribe(
+  session: Session,
+  info: Omit<Info, 'object'>,
+  showEvents: boolean,
+): Promise<string> {
   const { type, namespace } = info;
   const describer = describerOf(type);
   const path = resourcePath(info, namespace);
   const object = await sendGet(session, path, { accept: describer ? accept.protobuf : accept.json });
-  const about = new Described(session, type.kind, object, showEvents);
-  if (describer) await describer(about);
-  else describeObject(about.text, { ...object, kind: type.kind });
-  if (endsWithEvents(type)) await about.eventLines();
-  return about.text.toString();
+  const description = new Described(session, type.kind, object, showEvents);
+  if (describer) await describer(description);
+  else describeObject(description.text, { ...object, kind: type.kind });
+  if (endsWithEvents(type)) await description.eventLines();
+  return description.text.toString();
 }

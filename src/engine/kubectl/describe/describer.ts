@@ -1,4 +1,7 @@
-/** The state of one description: the object, the text so far, and methods that read related objects. */
+/**
+ * The state of `kubectl describe` for one object: the object, the text so far, and methods that read related
+ * objects.
+ */
 
 import type { Event } from '../../api/generated/core-v1.ts';
 import type { KubeList, KubeObject } from '../../api/object.ts';
@@ -13,7 +16,7 @@ import type { Session } from '../session.ts';
 import { annotationLines, eventLines, labelLines } from './describe-object.ts';
 import { TabbedText } from './tabbed-text.ts';
 
-export type Describer = (about: Described) => Promise<void> | void;
+export type Describer = (description: Described) => Promise<void> | void;
 
 export class Described {
   readonly text = new TabbedText();
@@ -74,7 +77,10 @@ export class Described {
     return items as unknown as T[];
   }
 
-  /** Reads the object's events, ignoring errors. Describers call this where kubectl reads the events early. */
+  /**
+   * Fetches the object's events, ignoring errors. Some describers call this early, to send their requests in
+   * the same order as the real kubectl.
+   */
   async readEvents(uid = this.object.metadata.uid ?? ''): Promise<void> {
     if (!this.#showEvents) return;
     const { name = '', namespace = '' } = this.object.metadata;
@@ -82,8 +88,8 @@ export class Described {
     if (this.#kind !== 'Pod') terms.unshift(`kind=${this.#kind}`);
     const fieldSelector = terms.map((term) => `involvedObject.${term}`).join(',');
     const path = namespace ? `/api/v1/namespaces/${namespace}/events` : '/api/v1/events';
-    const found = await unlessFailed(this.list<Event>(path, { fieldSelector }));
-    this.#events = [...(this.#events ?? []), ...(found ?? [])];
+    const events = await unlessFailed(this.list<Event>(path, { fieldSelector }));
+    this.#events = [...(this.#events ?? []), ...(events ?? [])];
   }
 
   /** Writes the events, and reads them first if the describer hasn't. */

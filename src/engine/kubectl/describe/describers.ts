@@ -1,4 +1,4 @@
-/** The function that describes each kind. */
+/** Maps each `Kind.group` to the function that writes its `kubectl describe` output. */
 
 import type { ResourceType } from '../resource/resources.ts';
 import { describeAutoscaler } from './describe-autoscaler.ts';
@@ -58,6 +58,9 @@ const withoutEvents = ['LimitRange', 'Namespace', 'NetworkPolicy', 'ResourceQuot
 export const describerOf = ({ kind, group }: ResourceType): Describer | undefined =>
   kind === 'Pod' ? describePod : describers[`${kind}.${group}`];
 
-/** Most descriptions end with the object's events. Those of RBAC objects and a few other built-in kinds don't. */
+/**
+ * Whether the description ends with the object's events. It does except for RBAC and a few other built-in
+ * kinds.
+ */
 export const endsWithEvents = (type: ResourceType): boolean =>
   !describerOf(type) || !(withoutEvents.includes(type.kind) || type.group === 'rbac.authorization.k8s.io');

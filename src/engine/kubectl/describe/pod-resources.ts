@@ -12,7 +12,10 @@ export function sumOf(lists: readonly ResourceList[]): ResourceList {
   return sum;
 }
 
-/** Amounts for the Pod as a whole replace the containers' totals, and the runtime's overhead comes on top. */
+/**
+ * Returns a Pod's total requests or limits. Pod-level `resources` replace the containers' totals, and
+ * `overhead` is added.
+ */
 export function podResources({ spec }: Pod, which: 'requests' | 'limits'): ResourceList {
   const whole = { ...podTotals(spec, which), ...spec.resources?.[which] };
   const overhead = Object.entries(spec.overhead ?? {}).filter(

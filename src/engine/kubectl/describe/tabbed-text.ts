@@ -7,12 +7,15 @@ export class TabbedText {
   #done = '';
   readonly #aligned: boolean;
 
-  /** Without alignment, the tabs stay as they are. */
+  /** With `aligned: false`, the output keeps its tabs instead of being padded into columns. */
   constructor({ aligned = true }: { readonly aligned?: boolean } = {}) {
     this.#aligned = aligned;
   }
 
-  /** Each level is two spaces. Characters that would control a terminal are spelled out. */
+  /**
+   * Writes a line, indented by two spaces per level. ESC and CR are escaped, so that they can't control a
+   * terminal.
+   */
   line(level: number, text: string): void {
     this.#lines.push('  '.repeat(level) + text.replaceAll('\x1b', '^[').replaceAll('\r', '\\r'));
   }
@@ -59,7 +62,7 @@ export class TabbedText {
 
 const PADDING = 2;
 
-/** The last cell of a line belongs to no column. */
+/** Pads the cells into columns. A line's last cell isn't padded, and doesn't affect any column's width. */
 function layOut(lines: readonly (readonly string[])[]): string {
   const widths: number[][] = lines.map(() => []);
   const blocks = [{ from: 0, to: lines.length, column: 0 }];

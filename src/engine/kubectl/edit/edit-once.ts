@@ -1,4 +1,7 @@
-/** Lets the reader change an object that isn't on the server: for `create --edit` and `apply edit-last-applied`. */
+/**
+ * Opens an object in the editor once, without saving it to the server. Used by `create --edit` and `apply
+ * edit-last-applied`.
+ */
 
 import { toYaml } from '../../api/encoding/yaml.ts';
 import type { KubeObject } from '../../api/object.ts';

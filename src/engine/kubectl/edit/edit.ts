@@ -1,6 +1,7 @@
 /**
- * `kubectl edit`: opens objects in an editor, and sends what has changed as a patch. A change that the server finds
- * invalid opens again, with the reason at its top. Source: k8s.io/kubectl/pkg/cmd/util/editor/editoptions.go.
+ * `kubectl edit` opens objects in an editor, and sends the changes as a patch. If the server finds them
+ * invalid, the editor reopens with the errors at the top. Source:
+ * k8s.io/kubectl/pkg/cmd/util/editor/editoptions.go.
  */
 
 import { goJson } from '../../api/encoding/go-values.ts';
@@ -55,19 +56,19 @@ export async function edit(session: Session): Promise<void> {
       `unable to match a printer suitable for the output format ${quote(output)}, allowed formats are: json,kyaml,yaml`,
     );
   const printer = await printerFor(session, { sorted: true });
-  const { infos: found, errors } = await infosOf(session, flags.args, true);
+  const { infos: fetched, errors } = await infosOf(session, flags.args, true);
   if (errors.length > 0) throw aggregate(errors);
-  if (found.length === 0) throw new CommandError('edit cancelled, no objects found');
-  const infos = found.map((info) => ({ ...info, object: withoutManagedFields(info.object) }));
+  if (fetched.length === 0) throw new CommandError('edit cancelled, no objects found');
+  const infos = fetched.map((info) => ({ ...info, object: withoutManagedFields(info.object) }));
 
-  const original = textOf(infos, (await printerFor(session, { sorted: true })) ?? toYaml);
+  const original = formatObjects(infos, (await printerFor(session, { sorted: true })) ?? toYaml);
   let text = original;
   let reasons: readonly Reason[] = [];
   let last: EditedFile | undefined;
   for (;;) {
     const whole = (output === 'json' ? '' : headerOf(reasons)) + text;
-    const edited = await opened(session, whole, last);
-    // Several objects are edited as a List, which only the old document describes.
+    const edited = await runEditor(session, whole, last);
+    // Several objects are edited as a List, which only the OpenAPI v2 document describes.
     const [only] = infos;
     if (fieldValidation(session) !== 'Ignore')
       await (only && infos.length === 1
@@ -95,7 +96,7 @@ function withoutManagedFields(object: KubeObject): KubeObject {
   return { ...object, metadata };
 }
 
-function textOf(infos: readonly Info[], print: Printer): string {
+function formatObjects(infos: readonly Info[], print: Printer): string {
   const objects = infos.map(({ object }) => sorted(object) as Printable);
   const [only] = objects;
   return print(
@@ -103,7 +104,7 @@ function textOf(infos: readonly Info[], print: Printer): string {
   );
 }
 
-async function opened(session: Session, text: string, last: EditedFile | undefined): Promise<EditedFile> {
+async function runEditor(session: Session, text: string, last: EditedFile | undefined): Promise<EditedFile> {
   const { flags } = session;
   const lines = flags.on('windows-line-endings') ? text.replace(/\r?\n/g, '\r\n') : text;
   try {
@@ -113,14 +114,14 @@ async function opened(session: Session, text: string, last: EditedFile | undefin
   }
 }
 
-/** Keeps the edited text as a file, so that the work isn't lost. */
+/** Saves the edited text to a file, so that the work isn't lost. Returns `error` for the caller to throw. */
 export function preserved(session: Session, { name, text }: EditedFile, error: unknown): unknown {
   session.files = { ...session.files, [name]: text };
   session.stderr += `A copy of your changes has been stored to ${quote(name)}\n`;
   return error;
 }
 
-/** Returns why the text has to be opened again. */
+/** Sends the edits to the server. Returns the errors to fix in the editor, or an empty list on success. */
 async function save(
   session: Session,
   infos: readonly Info[],
@@ -152,7 +153,7 @@ async function save(
   return outcome.reasons;
 }
 
-/** The objects, or those of a list. */
+/** Parses the edited text into objects, and expands a List into its items. */
 export function objectsIn(text: string): readonly KubeObject[] {
   const source = 'edited-file';
   return [...valuesOf(source, text)].flatMap((value) => {
@@ -198,12 +199,12 @@ async function saveObject(
     printResult(session, printer, await patchObject(session, info, patch, query, { subresource }), 'edited');
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
-    session.stderr += `error: ${refusal(info, error, outcome)}\n`;
+    session.stderr += `error: ${recordError(info, error, outcome)}\n`;
   }
 }
 
-/** Source: `editResults.addError`. */
-function refusal({ type, name }: Info, { status, message }: StatusError, outcome: EditResults): string {
+/** Records a failed patch in `outcome`, and returns the message to print. Source: `editResults.addError`. */
+function recordError({ type, name }: Info, { status, message }: StatusError, outcome: EditResults): string {
   const what = `${type.plural}${type.group && `.${type.group}`} ${quote(name)}`;
   if (status.reason === 'Invalid') {
     const causes = (status.details?.causes ?? []).map((cause) => `${cause.field}: ${cause.message}`);

@@ -3,7 +3,7 @@ import { goJson } from '../../api/encoding/go-values.ts';
 import { CommandError } from '../errors/errors.ts';
 import { valuesOf } from '../resource/documents.ts';
 
-/** Why a text is opened again. */
+/** An error from the last attempt to save, shown as a comment when the editor reopens. */
 export interface Reason {
   readonly head: string;
   readonly causes?: readonly string[];
@@ -25,10 +25,10 @@ function reasonText({ head, causes = [] }: Reason): string {
 
 const commented = (text: string): string => text.trimEnd().replace(/\n(?!#)/g, '\n# ');
 
-/** Without the lines that are comments. */
+/** Removes the lines that contain only a comment. */
 export const withoutComments = (text: string): string => text.replace(/^[^\S\n]*#.*(?:\n|$)/gm, '');
 
-/** A form of the text for comparisons, which ignores comments and spaces. */
+/** Normalizes the text, so that a comparison ignores comments and whitespace. */
 export function meaningOf(text: string): string {
   try {
     return goJson([...valuesOf('', text)], '', true);

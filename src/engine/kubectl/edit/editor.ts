@@ -9,7 +9,7 @@ import { CommandError } from '../errors/errors.ts';
 import type { Session } from '../session.ts';
 
 export interface EditedFile {
-  /** `/tmp/kubectl-edit-2748127301.yaml`. */
+  /** The temporary file's path, such as `/tmp/kubectl-edit-2748127301.yaml`. */
   readonly name: string;
   readonly text: string;
 }

@@ -1,29 +1,36 @@
-/** kubectl's words for what went wrong. Source: k8s.io/kubectl/pkg/cmd/util/helpers.go, `checkErr`. */
+/** Formats errors the way kubectl prints them. Source: k8s.io/kubectl/pkg/cmd/util/helpers.go, `checkErr`. */
 
 import { StatusError } from '../../api/status.ts';
 import type { CommandResult } from '../terminal/terminal.ts';
 import { AggregateCommandError, type CommandError, ExitError } from './errors.ts';
 import { isFailure, PrintedError } from './printed-error.ts';
 
-/** What stderr shows, with its line break at the end. */
+/** Returns the text to print to stderr for an error, ending in a newline. */
 export function describeError(error: StatusError | CommandError): string {
   const text =
     error instanceof StatusError && error.status.reason === 'Invalid'
       ? describeInvalid(error)
-      : standard(error);
+      : standardErrorMessage(error);
   return text.endsWith('\n') ? text : `${text}\n`;
 }
 
-/** How a command ends after this error. Bugs in the engine are thrown again. */
+/**
+ * Returns the stderr text and exit code for an error. Rethrows unexpected errors, which are bugs in the
+ * engine.
+ */
 export function failureOf(error: unknown): Omit<CommandResult, 'stdout'> {
   if (error instanceof ExitError) return { stderr: '', exitCode: error.exitCode };
   if (!isFailure(error)) throw error;
   return { stderr: describeError(error), exitCode: 1 };
 }
 
-/** @param prefix goes before kubectl's own errors, unless there are several */
-function standard(error: Error, prefix = 'error: '): string {
-  if (error instanceof AggregateCommandError) return error.errors.map((one) => standard(one, '')).join('\n');
+/**
+ * Formats an error in kubectl's standard form. `prefix` goes before a client-side error, unless it's one of
+ * several.
+ */
+function standardErrorMessage(error: Error, prefix = 'error: '): string {
+  if (error instanceof AggregateCommandError)
+    return error.errors.map((one) => standardErrorMessage(one, '')).join('\n');
   if (error instanceof PrintedError) return error.printed;
   if (!(error instanceof StatusError))
     return /^(error|Unable to connect to the server): /.test(error.message)

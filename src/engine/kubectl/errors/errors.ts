@@ -5,7 +5,7 @@ export class CommandError extends Error {
   override readonly name: string = 'CommandError';
 }
 
-/** Ends the command with its help. With a message, the command also fails. */
+/** Ends the command and prints its help. If the error has a message, the command also fails. */
 export class WrongArguments extends CommandError {}
 
 /** Ends the command with an exit code and no message, such as after Ctrl-C. */

@@ -17,12 +17,14 @@ export class PrintedError extends CommandError {
 export const isFailure = (error: unknown): error is StatusError | CommandError =>
   error instanceof StatusError || error instanceof CommandError;
 
-/** Returns the result of `work`. If `work` fails, throws a CommandError whose message starts with `words`. */
-export async function wrapped<T>(words: string, work: Promise<T>): Promise<T> {
+/**
+ * Returns the result of `work`. If `work` fails, throws a CommandError whose message starts with `prefix`.
+ */
+export async function wrapped<T>(prefix: string, work: Promise<T>): Promise<T> {
   try {
     return await work;
   } catch (error) {
-    throw isFailure(error) ? new CommandError(words + error.message) : error;
+    throw isFailure(error) ? new CommandError(prefix + error.message) : error;
   }
 }
 

@@ -1,32 +1,41 @@
-/** No command waits forever: after ten minutes on the cluster's clock, it says what it's still waiting for. */
+/**
+ * Limits how long a command waits. By default, it gives up after ten simulated minutes, and says what it was
+ * waiting for.
+ */
 import { type Micros, seconds } from '../../sim/time.ts';
 import type { Session } from '../session.ts';
 import { CommandError } from './errors.ts';
 
-const MINUTES = 10;
-export const PATIENCE_MICROS = seconds(60 * MINUTES);
+const WAIT_LIMIT_MINUTES = 10;
+export const PATIENCE_MICROS = seconds(60 * WAIT_LIMIT_MINUTES);
 
 export interface Patience {
   readonly until: Micros;
-  /** @param still what the command is waiting for @param timedOut what the real kubectl says after its `--timeout` */
-  isOver(still: string, timedOut: string): CommandError;
+  /**
+   * Builds the error to throw at the deadline. `timedOut` is the real kubectl's message for an expired
+   * `--timeout`. If our own limit came first, the error reports `pending`, such as "pods/web is still there".
+   */
+  isOver(pending: string, timedOut: string): CommandError;
 }
 
-/** @param timeout what `--timeout` says; zero and less are for no limit */
+/**
+ * Returns the deadline for a wait that starts now: after `timeout` microseconds (`--timeout`) or `minutes`,
+ * whichever comes first. A `timeout` of zero or less is ignored.
+ */
 export function patienceUntil(
   { environment: { sim } }: Session,
   timeout: number,
-  minutes: number = MINUTES,
+  minutes: number = WAIT_LIMIT_MINUTES,
 ): Patience {
   const longest = seconds(60 * minutes);
   const isShort = timeout > 0 && timeout <= longest;
   return {
     until: (sim.now + (isShort ? timeout : longest)) as Micros,
-    isOver: (still, timedOut) =>
+    isOver: (pending, timedOut) =>
       new CommandError(
         isShort
           ? timedOut
-          : `still waiting after ${minutes} minutes: ${still}. To go on waiting, type the command again.`,
+          : `still waiting after ${minutes} minutes: ${pending}. To go on waiting, type the command again.`,
       ),
   };
 }

@@ -18,7 +18,7 @@ const WIDTH = 80;
 const FIELD_INDENT = 3;
 const TEXT_INDENT = 5;
 
-/** Throws a CommandError if the document doesn't have the kind or the field. */
+/** Returns the text that explains a kind or field. Throws a CommandError if the document doesn't have it. */
 export function explainedByVersion2(document: unknown, question: Question): string {
   const { apiVersion, kind, fields, isRecursive } = question;
   const definitions = new Definitions(document);
@@ -35,15 +35,18 @@ export function explainedByVersion2(document: unknown, question: Question): stri
   if (properties && fields.length > 0) lines.push(`RESOURCE: ${title}`, '');
   if (!properties && type) lines.push(`FIELD:    ${title}`, '');
   const description = layers.flatMap(({ description: text }, index) =>
-    text && text !== layers[index - 1]?.description ? [...(index > 0 ? [''] : []), ...wrapped(text)] : [],
+    text && text !== layers[index - 1]?.description ? [...(index > 0 ? [''] : []), ...wrapText(text)] : [],
   );
-  lines.push('DESCRIPTION:', ...(description.length > 0 ? description : wrapped('<empty>')));
+  lines.push('DESCRIPTION:', ...(description.length > 0 ? description : wrapText('<empty>')));
   if (properties)
-    lines.push('', 'FIELDS:', ...(isRecursive ? tree : fieldList)(definitions, layers.at(-1) ?? schema));
+    lines.push('', 'FIELDS:', ...(isRecursive ? fieldTree : fieldList)(definitions, layers.at(-1) ?? schema));
   return `${lines.join('\n')}\n`;
 }
 
-/** The schema, then what it refers to or holds, down to an object or a single value. */
+/**
+ * Follows references, list items and map values down to an object or a scalar. Returns each schema on the
+ * way.
+ */
 function layersOf(definitions: Definitions, schema: Schema): Schema[] {
   const inner = schema.ref ? definitions.schema(schema.ref) : (schema.items ?? schema.values);
   if (inner) return [schema, ...layersOf(definitions, inner)];
@@ -51,7 +54,7 @@ function layersOf(definitions: Definitions, schema: Schema): Schema[] {
   return schema.type === 'object' && !schema.properties ? [schema, { ...schema, type: undefined }] : [schema];
 }
 
-/** kubectl ignores the rest of a path that goes on after a single value. */
+/** Returns a field's schema. Like kubectl, it ignores `name` if the parent is a scalar. */
 function fieldOf(definitions: Definitions, parent: Schema, name: string): Schema {
   const inner = layersOf(definitions, parent).at(-1) ?? parent;
   const field = inner.properties ? inner.properties.get(name) : inner;
@@ -59,7 +62,10 @@ function fieldOf(definitions: Definitions, parent: Schema, name: string): Schema
   return field;
 }
 
-/** `string`, `[]Object`, `map[string]string`. An object that allows any field is `map[string]`. */
+/**
+ * Formats a type, such as `[]Object` or `map[string]string`. An object that allows any field is
+ * `map[string]`.
+ */
 const typeName = (layers: readonly Schema[]): string =>
   layers
     .map(({ items, properties, type = '' }) =>
@@ -76,23 +82,26 @@ const fieldLine = (name: string, layers: readonly Schema[]): string =>
 const fieldList = (definitions: Definitions, schema: Schema): string[] =>
   fieldsOf(schema).flatMap(([name, field]) => [
     fieldLine(name, layersOf(definitions, field)) + (schema.required.includes(name) ? ' -required-' : ''),
-    ...wrapped(field.description),
+    ...wrapText(field.description),
     '',
   ]);
 
-/** A type that contains itself is only opened once. */
-function tree(definitions: Definitions, schema: Schema, above: readonly string[] = []): string[] {
+/** Lists all nested fields, for `--recursive`. A type that contains itself is only expanded once. */
+function fieldTree(definitions: Definitions, schema: Schema, ancestors: readonly string[] = []): string[] {
   return fieldsOf(schema).flatMap(([name, field]) => {
     const layers = layersOf(definitions, field);
     const refs = layers.flatMap(({ ref }) => ref ?? []);
-    const isOpen = refs.some((ref) => above.includes(ref));
-    const below = isOpen ? [] : tree(definitions, layers.at(-1) ?? field, [...above, ...refs]);
+    const isOpen = refs.some((ref) => ancestors.includes(ref));
+    const below = isOpen ? [] : fieldTree(definitions, layers.at(-1) ?? field, [...ancestors, ...refs]);
     return [fieldLine(name, layers), ...below.map((line) => ' '.repeat(FIELD_INDENT) + line)];
   });
 }
 
-/** Fills lines with words. Indented code stays as it is, and a bullet or a line after a colon starts a new line. */
-function wrapped(text: string): string[] {
+/**
+ * Word-wraps and indents a description. Indented code isn't wrapped, and a bullet or a line after a colon
+ * starts a new line.
+ */
+function wrapText(text: string): string[] {
   const lines: string[] = [];
   let open = '';
   const close = (...more: readonly string[]): void => {

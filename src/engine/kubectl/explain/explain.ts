@@ -19,13 +19,13 @@ export const explainFlags: FlagSpecs = {
 
 export async function explain(session: Session): Promise<void> {
   const { flags } = session;
-  const [asked, ...more] = flags.args;
-  if (asked === undefined)
+  const [argument, ...more] = flags.args;
+  if (argument === undefined)
     throw new CommandError(
       'You must specify the type of resource to explain. Use "kubectl api-resources" for a complete list of supported resources.\n',
     );
   if (more.length > 0) throw new CommandError('We accept only this format: explain RESOURCE\n');
-  const { type, fields } = await withTypes(session, (types) => typeAndFields(asked, types), 2).catch(
+  const { type, fields } = await withTypes(session, (types) => parseTypeAndFields(argument, types), 2).catch(
     withoutPrefix,
   );
   const { plural } = type;
@@ -46,12 +46,14 @@ export async function explain(session: Session): Promise<void> {
   for (const text of explained(document, { path: `/${path}`, plural }, options)) session.stdout += text;
 }
 
-/** `pod.spec.containers`, or with the type's group, `deployments.apps.spec`. */
-function typeAndFields(
-  asked: string,
+/**
+ * Splits an argument such as `pod.spec.containers` or `deployments.apps.spec` into a type and a field path.
+ */
+function parseTypeAndFields(
+  argument: string,
   types: readonly ResourceType[],
 ): { readonly type: ResourceType; readonly fields: readonly string[] } {
-  const [resource = '', ...fields] = asked.replace(/\[[^\]]*\]/g, '').split('.');
+  const [resource = '', ...fields] = argument.replace(/\[[^\]]*\]/g, '').split('.');
   const inGroup = types.find(({ plural, kind, short, group }) => {
     const isNamed = [plural, kind.toLowerCase(), ...short].includes(resource.toLowerCase());
     return isNamed && group && `${fields.join('.')}.`.startsWith(`${group}.`);

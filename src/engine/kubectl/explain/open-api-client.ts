@@ -7,16 +7,22 @@ import type { Session } from '../session.ts';
 
 type Index = Readonly<Record<string, { readonly serverRelativeURL: string }>>;
 
-/** What a command has asked for. It asks for nothing twice. */
-const answers = new WeakMap<Session, Map<string, unknown>>();
+/** Caches each command's responses by URL, so that it never requests the same document twice. */
+const responseCache = new WeakMap<Session, Map<string, unknown>>();
 
-async function fetched<T>(session: Session, url: string, kind: string): Promise<T> {
-  const known = answers.get(session) ?? new Map<string, unknown>();
-  answers.set(session, known);
+async function fetchOnce<T>(session: Session, url: string, mediaType: string): Promise<T> {
+  const known = responseCache.get(session) ?? new Map<string, unknown>();
+  responseCache.set(session, known);
   const [path = '', hash] = url.split('?hash=');
   if (!known.has(url)) {
     const query = { ...(hash && { hash }), timeout: '32s' };
-    const body = await session.request({ method: 'GET', path, query, accept: kind, client: 'discovery' });
+    const body = await session.request({
+      method: 'GET',
+      path,
+      query,
+      accept: mediaType,
+      client: 'discovery',
+    });
     // The index is JSON that's sent as plain text.
     known.set(url, typeof body === 'string' && body.startsWith('{') ? JSON.parse(body) : body);
   }
@@ -27,7 +33,7 @@ export const apiPathOf = (apiVersion: string): string =>
   `${apiVersion.includes('/') ? 'apis' : 'api'}/${apiVersion}`;
 
 async function urlOf(session: Session, apiVersion: string): Promise<string | undefined> {
-  const index = await fetched<{ paths?: Index } | undefined>(session, '/openapi/v3', accept.any);
+  const index = await fetchOnce<{ paths?: Index } | undefined>(session, '/openapi/v3', accept.any);
   return index?.paths?.[apiPathOf(apiVersion)]?.serverRelativeURL;
 }
 
@@ -41,23 +47,26 @@ export async function servesVersion3(session: Session): Promise<boolean> {
   }
 }
 
-/** Undefined if the server doesn't have this version. */
+/**
+ * Fetches the OpenAPI v3 document for an API version. Returns undefined if the server doesn't have that
+ * version.
+ */
 export async function openApiDocument<T>(session: Session, apiVersion: string): Promise<T | undefined> {
   const url = await urlOf(session, apiVersion);
-  return url === undefined ? undefined : fetched<T>(session, url, accept.json);
+  return url === undefined ? undefined : fetchOnce<T>(session, url, accept.json);
 }
 
 /**
- * Makes sure that a version's document is in the cache. Its URL has a hash, so a cached one is never out of date.
- * Returns whether the server has this version, or undefined if it doesn't say.
+ * Makes sure that an API version's document is cached. Its URL has a hash, so a cached one is never stale.
+ * Returns whether the server has this version, or undefined if a request fails.
  */
 export async function cacheOpenApi(session: Session, apiVersion: string): Promise<boolean | undefined> {
   const { hasOpenApi, responses } = cacheOf(session);
   try {
     const url = await urlOf(session, apiVersion);
-    // `-v=6` also logs what comes from the cache.
+    // With `-v=6`, kubectl also logs cache hits, so make the request anyway.
     if (url && (session.flags.int('v') >= 6 || (!hasOpenApi && !responses.has(url.replace(/\?.*/, '')))))
-      await fetched(session, url, accept.json);
+      await fetchOnce(session, url, accept.json);
     return url !== undefined;
   } catch (error) {
     if (isFailure(error)) return undefined;
@@ -65,13 +74,15 @@ export async function cacheOpenApi(session: Session, apiVersion: string): Promis
   }
 }
 
-/** What kubectl falls back on if version 3 doesn't describe a kind. */
+/**
+ * Makes sure that the OpenAPI v2 document is cached. kubectl falls back on it if v3 doesn't describe a kind.
+ */
 export async function cacheOldOpenApi(session: Session): Promise<void> {
   const { hasOpenApi, responses } = cacheOf(session);
-  const isReachable = answers.get(session)?.has('/openapi/v3') ?? true;
+  const isReachable = responseCache.get(session)?.has('/openapi/v3') ?? true;
   if (!isReachable || (!hasOpenApi && !responses.has('/openapi/v2'))) await oldOpenApi(session);
 }
 
-/** The document of version 2, as bytes. */
+/** Fetches the OpenAPI v2 document, as protobuf bytes. */
 export const oldOpenApi = (session: Session): Promise<unknown> =>
-  fetched(session, '/openapi/v2', 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf');
+  fetchOnce(session, '/openapi/v2', 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf');

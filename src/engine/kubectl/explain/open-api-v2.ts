@@ -7,19 +7,30 @@ import { ProtobufError, readMessage } from '../../api/protobuf/read.ts';
 import { CommandError } from '../errors/errors.ts';
 
 export interface Schema {
-  /** The name of the definition that this schema stands for. */
+  /** The name of the definition that this schema refers to with `$ref`. */
   readonly ref: string | undefined;
   readonly type: string | undefined;
   readonly description: string;
   readonly required: readonly string[];
   readonly properties: ReadonlyMap<string, Schema> | undefined;
-  /** Of a list. */
+  /** The schema of a list's items. */
   readonly items: Schema | undefined;
-  /** Of a map. */
+  /** The schema of a map's values. */
   readonly values: Schema | undefined;
 }
 
 const KINDS = 'x-kubernetes-group-version-kind';
+
+// Field numbers in OpenAPIv2.proto.
+const DEFINITIONS = 9;
+const REF = 1;
+const DESCRIPTION = 4;
+const REQUIRED = 19;
+const ADDITIONAL_PROPERTIES = 21;
+const TYPE = 22;
+const ITEMS = 23;
+const PROPERTIES = 25;
+const VENDOR_EXTENSION = 31;
 
 export class Definitions {
   readonly #messages: ReadonlyMap<string, Uint8Array>;
@@ -28,7 +39,7 @@ export class Definitions {
   constructor(document: unknown) {
     try {
       if (!(document instanceof Uint8Array)) throw new ProtobufError();
-      this.#messages = new Map(named(at(document, 9, 1)));
+      this.#messages = new Map(decodeNamedEntries(fieldsAt(document, DEFINITIONS, 1)));
     } catch (error) {
       if (!(error instanceof ProtobufError)) throw error;
       throw new CommandError('proto: cannot parse invalid wire-format data');
@@ -37,7 +48,7 @@ export class Definitions {
 
   schema(name: string): Schema | undefined {
     const message = this.#messages.get(name);
-    return message && schemaOf(message);
+    return message && decodeSchema(message);
   }
 
   /** The name of a kind's definition. */
@@ -46,7 +57,8 @@ export class Definitions {
     const wanted = [`group:${group}`, `kind:${kind}`, `version:${version}`].join();
     for (const [name, message] of this.#messages) {
       if (!name.endsWith(`.${kind}`)) continue;
-      const yaml = textAt(new Map(named(at(message, 31))).get(KINDS), 2) ?? '';
+      const yaml =
+        textAt(new Map(decodeNamedEntries(fieldsAt(message, VENDOR_EXTENSION))).get(KINDS), 2) ?? '';
       const kinds = yaml.split(/^- /m).map((item) => item.replace(/[" ]/g, '').split('\n').filter(Boolean));
       if (kinds.some((lines) => lines.sort().join() === wanted)) return name;
     }
@@ -54,30 +66,36 @@ export class Definitions {
   }
 }
 
-function schemaOf(message: Uint8Array): Schema {
-  const [[properties], [items], [values]] = [at(message, 25), at(message, 23, 1), at(message, 21, 1)];
+function decodeSchema(message: Uint8Array): Schema {
+  const [[properties], [items], [values]] = [
+    fieldsAt(message, PROPERTIES),
+    fieldsAt(message, ITEMS, 1),
+    fieldsAt(message, ADDITIONAL_PROPERTIES, 1),
+  ];
   return {
-    ref: textAt(message, 1)?.replace('#/definitions/', ''),
-    type: textAt(message, 22, 1),
-    description: textAt(message, 4) ?? '',
-    required: at(message, 19).map(textOf),
-    properties: properties && new Map(named(at(properties, 1)).map(([name, each]) => [name, schemaOf(each)])),
-    items: items && schemaOf(items),
-    values: values && schemaOf(values),
+    ref: textAt(message, REF)?.replace('#/definitions/', ''),
+    type: textAt(message, TYPE, 1),
+    description: textAt(message, DESCRIPTION) ?? '',
+    required: fieldsAt(message, REQUIRED).map(textOf),
+    properties:
+      properties &&
+      new Map(decodeNamedEntries(fieldsAt(properties, 1)).map(([name, each]) => [name, decodeSchema(each)])),
+    items: items && decodeSchema(items),
+    values: values && decodeSchema(values),
   };
 }
 
-/** The contents of the fields that these numbers lead to. */
-function at(message: Uint8Array | undefined, ...numbers: readonly number[]): Uint8Array[] {
+/** Follows a path of protobuf field numbers through nested messages, and returns the bytes of every match. */
+function fieldsAt(message: Uint8Array | undefined, ...numbers: readonly number[]): Uint8Array[] {
   const [first, ...rest] = numbers;
   if (!message || first === undefined) return message ? [message] : [];
   return readMessage(message, []).flatMap(({ number, value }) =>
-    number === first && value instanceof Uint8Array ? at(value, ...rest) : [],
+    number === first && value instanceof Uint8Array ? fieldsAt(value, ...rest) : [],
   );
 }
 
 const textAt = (message: Uint8Array | undefined, ...numbers: readonly number[]): string | undefined =>
-  at(message, ...numbers).map(textOf)[0];
+  fieldsAt(message, ...numbers).map(textOf)[0];
 
-const named = (pairs: readonly Uint8Array[]): [string, Uint8Array][] =>
-  pairs.map((pair) => [textAt(pair, 1) ?? '', at(pair, 2)[0] ?? new Uint8Array()]);
+const decodeNamedEntries = (pairs: readonly Uint8Array[]): [string, Uint8Array][] =>
+  pairs.map((pair) => [textAt(pair, 1) ?? '', fieldsAt(pair, 2)[0] ?? new Uint8Array()]);

@@ -1,5 +1,5 @@
 /**
- * Reads an OpenAPI document as `kubectl explain` shows it: a type's description and its fields.
+ * Formats a type's description and fields from an OpenAPI v3 document, for `kubectl explain`.
  * Source: k8s.io/kubectl/pkg/explain/v2/templates/plaintext.tmpl.
  */
 
@@ -36,22 +36,25 @@ export interface OpenApiDocument {
   readonly components?: { readonly schemas?: Readonly<Record<string, Schema>> };
 }
 
-/** Columns of a description, and how much of that an indentation takes. */
+/** The width at which a description wraps: 80 columns, minus an indent of 4. */
 const WIDTH = 76;
-/** How many values a list of fields shows of an enum. */
+/** The maximum number of enum values shown for each field in a list of fields. */
 const VALUES_MAX = 4;
 
-/** The kind, and then what there is to say about it or a field. A field that isn't there is a CommandError. */
+/**
+ * Yields the KIND and VERSION header, and then the description of the type or field. An unknown field throws
+ * a CommandError after the header.
+ */
 export function* explained(
   document: OpenApiDocument,
   { path, plural }: { readonly path: string; readonly plural: string },
   { fields, isRecursive }: { readonly fields: readonly string[]; readonly isRecursive: boolean },
 ): Generator<string> {
-  const own = [path, `${path}/namespaces/{namespace}`].flatMap((prefix) => [
+  const resourcePaths = [path, `${path}/namespaces/{namespace}`].flatMap((prefix) => [
     `${prefix}/${plural}`,
     `${prefix}/${plural}/{name}`,
   ]);
-  const kind = own
+  const kind = resourcePaths
     .flatMap((each) =>
       ['get', 'post', 'put', 'patch', 'delete'].map((method) => document.paths[each]?.[method]),
     )
@@ -69,7 +72,7 @@ export function* explained(
   if (!schema) throw new CommandError(`GVK ${kind.kind} not found in OpenAPI schema`);
   const group = kind.group ? `GROUP:      ${kind.group}\n` : '';
   yield `${group}KIND:       ${kind.kind}\nVERSION:    ${kind.version}\n\n`;
-  yield `${new Reader(document).output(schema, fields, isRecursive)}\n`;
+  yield `${new SchemaFormatter(document).output(schema, fields, isRecursive)}\n`;
 }
 
 interface Listing {
@@ -79,7 +82,7 @@ interface Listing {
   readonly above: readonly Schema[];
 }
 
-class Reader {
+class SchemaFormatter {
   readonly #schemas: Readonly<Record<string, Schema>>;
 
   constructor({ components }: OpenApiDocument) {
@@ -87,13 +90,13 @@ class Reader {
   }
 
   output(schema: Schema, path: readonly string[], isRecursive: boolean): string {
-    const found = this.#field(schema, path);
-    if (!found) throw new CommandError(`field ${quote(path.at(-1) ?? '')} does not exist`);
+    const field = this.#findField(schema, path);
+    if (!field) throw new CommandError(`field ${quote(path.at(-1) ?? '')} does not exist`);
     const title =
-      path.length > 0 ? `FIELD: ${path.at(-1)} <${this.#typeName(found)}>\n${enumList(found)}\n\n` : '';
-    const resolved = this.#resolved(found);
-    const description = indented(wrapped(this.#description(found) || '<empty>', WIDTH), 4);
-    const fields = this.#fields(found, { level: 1, isRecursive, above: [] });
+      path.length > 0 ? `FIELD: ${path.at(-1)} <${this.#typeName(field)}>\n${enumList(field)}\n\n` : '';
+    const resolved = this.#resolved(field);
+    const description = indented(wrapText(this.#description(field) || '<empty>', WIDTH), 4);
+    const fields = this.#formatFields(field, { level: 1, isRecursive, above: [] });
     return `${title}DESCRIPTION:\n${description}\n${externalDocs(resolved, 0)}${fields && `FIELDS:\n${fields}`}`;
   }
 
@@ -101,22 +104,22 @@ class Reader {
     return this.#schemas[schema.$ref?.split('/').at(-1) ?? ''] ?? schema;
   }
 
-  /** What a schema is a list, a map or another name of. */
+  /** Returns the schemas that this one wraps: its `allOf` entries, list items and map values. */
   #inner(schema: Schema): readonly Schema[] {
     const { items, additionalProperties, allOf = [] } = schema;
     return [...allOf, items ?? false, additionalProperties].filter((inner) => typeof inner === 'object');
   }
 
-  #field(schema: Schema, path: readonly string[], above: readonly Schema[] = []): Schema | undefined {
+  #findField(schema: Schema, path: readonly string[], above: readonly Schema[] = []): Schema | undefined {
     const [name, ...rest] = path;
     if (name === undefined) return schema;
     const resolved = this.#resolved(schema);
     if (above.includes(resolved)) return undefined;
     const property = ownValue(resolved.properties ?? {}, name);
-    if (property) return this.#field(property, rest);
+    if (property) return this.#findField(property, rest);
     for (const inner of this.#inner(resolved)) {
-      const found = this.#field(inner, path, [...above, resolved]);
-      if (found) return found;
+      const field = this.#findField(inner, path, [...above, resolved]);
+      if (field) return field;
     }
     return undefined;
   }
@@ -127,11 +130,11 @@ class Reader {
     const inner = this.#inner(resolved)
       .map((each) => this.#description(each))
       .join('');
-    // Our server gives some fields their type's description.
+    // Our server copies a type's description to some of the fields of that type. Don't print it twice.
     return own === inner ? own : own + inner;
   }
 
-  /** `string`, `[]Container`, `map[string]string`. */
+  /** Formats a type's name, such as `string`, `[]Container` or `map[string]string`. */
   #typeName(schema: Schema): string {
     const { items, additionalProperties, allOf, properties, $ref, type } = schema;
     if (items) return `[]${this.#typeName(items)}`;
@@ -147,7 +150,7 @@ class Reader {
     return !type || type === 'object' ? 'Object' : type;
   }
 
-  #fields(schema: Schema, options: Listing): string {
+  #formatFields(schema: Schema, options: Listing): string {
     const { level, isRecursive, above } = options;
     const resolved = this.#resolved(schema);
     if (schema.$ref && above.includes(resolved)) return '';
@@ -157,9 +160,9 @@ class Reader {
       .map(([name, property]) => {
         const required = resolved.required?.includes(name) ?? false;
         const line = this.#fieldLines(name, property, required, options);
-        return isRecursive ? line + this.#fields(property, { ...within, level: level + 1 }) : line;
+        return isRecursive ? line + this.#formatFields(property, { ...within, level: level + 1 }) : line;
       });
-    return [...own, ...this.#inner(resolved).map((inner) => this.#fields(inner, within))].join('');
+    return [...own, ...this.#inner(resolved).map((inner) => this.#formatFields(inner, within))].join('');
   }
 
   #fieldLines(name: string, schema: Schema, required: boolean, { level, isRecursive }: Listing): string {
@@ -167,7 +170,7 @@ class Reader {
     const title = `${' '.repeat(indent)}${name}\t<${this.#typeName(schema)}>${required ? ' -required-' : ''}`;
     const line = `${title}${enumSummary(schema, indent)}\n`;
     if (isRecursive) return line;
-    const description = wrapped(schema.description || '<no description>', WIDTH + 2 - indent);
+    const description = wrapText(schema.description || '<no description>', WIDTH + 2 - indent);
     return `${line}${indented(description, indent + 2)}\n${externalDocs(schema, indent + 2)}\n`;
   }
 }
@@ -186,7 +189,7 @@ function enumSummary({ enum: values }: Schema, indent: number): string {
 function externalDocs({ externalDocs: docs }: Schema, indent: number): string {
   if (!docs) return '';
   const lines = [
-    ...(docs.description ? [wrapped(docs.description, WIDTH - indent)] : []),
+    ...(docs.description ? [wrapText(docs.description, WIDTH - indent)] : []),
     ...(docs.url ? [`URL: ${docs.url}`] : []),
   ];
   return `\n${indented('EXTERNAL DOCS:', indent)}\n${lines.map((line) => `${indented(line, indent + 4)}\n`).join('')}`;
@@ -194,8 +197,8 @@ function externalDocs({ externalDocs: docs }: Schema, indent: number): string {
 
 const indented = (text: string, amount: number): string => text.replace(/^/gm, ' '.repeat(amount));
 
-/** Breaks lines at spaces; a longer word stays whole. */
-function wrapped(text: string, width: number): string {
+/** Word-wraps text at `width`. A word that's longer than a line isn't split. */
+function wrapText(text: string, width: number): string {
   return text
     .split('\n')
     .map((line) => {

@@ -2,11 +2,11 @@
 
 export interface CommandHelp {
   readonly note: string;
-  /** What follows the command's name. */
+  /** The arguments in the usage line, such as `TYPE NAME`. */
   readonly usage?: string;
 }
 
-/** By the heading that they're listed under. */
+/** The help for every command, grouped by its heading in `kubectl --help`. */
 export const commandGroups: Readonly<Record<string, Readonly<Record<string, CommandHelp>>>> = {
   'Run an application': {
     create: { note: 'Create objects from files, or one object from flags', usage: '-f FILE' },

@@ -6,24 +6,30 @@ import { hasVerb, loadVerb } from '../command-line/verbs.ts';
 import { flagNotes } from './flag-notes.ts';
 
 export interface FlagHelp {
-  /** `--output`. */
+  /** The long form, such as `--output`. */
   readonly long: string;
-  /** `-o`. */
+  /** The short form, such as `-o`. */
   readonly short?: string;
-  /** `'none'`, `0s`, `[]`, `false`. */
+  /** The default value as the help prints it, such as `'none'`, `0s`, `[]` or `false`. */
   readonly initial: string;
   readonly note: string;
 }
 
 export type Loading = Pick<Simulation, 'load'>;
 
-/** The flags of the commands that have no verb. Those of `options` work with every command. */
+/**
+ * The flags of the commands that have help but no entry in verbs.ts. `kubectl options` lists the global
+ * flags.
+ */
 const withoutVerb: ReadonlyMap<string, FlagSpecs> = new Map([
   ['options', globalFlags],
   ['plugin list', { 'name-only': { kind: 'bool' } }],
 ]);
 
-/** A command's own flags, in alphabetical order. Without `sim`, the simulation doesn't wait for the verb to load. */
+/**
+ * Loads a command and describes its own flags, in alphabetical order. Pass `sim` to pause the simulation
+ * while the code loads.
+ */
 export async function flagsOf(
   command: string,
   sim: Loading = { load: (load) => load() },

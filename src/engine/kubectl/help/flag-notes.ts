@@ -1,6 +1,6 @@
 /**
- * What flags do, by name, so that commands can share a note and it only loads with the help. An entry `command/flag` is
- * for one command. A flag that's declared with its own `note` needs no entry.
+ * The help text for each flag, by name. It's kept here so that commands can share it, and it only loads with
+ * the help. A key `command/flag` applies to one command. A flag that's declared with a `note` needs no entry.
  */
 export const flagNotes: Readonly<Record<string, string>> = {
   'accept-hosts': 'A regular expression for the host names to serve',

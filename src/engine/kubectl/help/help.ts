@@ -3,7 +3,7 @@ import { type CommandHelp, commandGroups } from './commands.ts';
 import { type FlagHelp, flagsOf, type Loading } from './flag-help.ts';
 
 const REFERENCE = 'https://kubernetes.io/docs/reference/kubectl/generated';
-/** A longer name doesn't push the other lines' notes to the right. */
+/** The maximum width of the name column. A longer name overflows without widening the column. */
 const COLUMN_MAX = 36;
 
 const commands: ReadonlyMap<string, CommandHelp> = new Map([
@@ -30,7 +30,7 @@ export function subcommands(command: string): { name: string; note: string }[] {
     .map((name) => ({ name: name.slice(prefix.length), note: noteOf(name) }));
 }
 
-/** The help of the longest command that the words start with, or kubectl's own. */
+/** Returns the help for the longest command that `words` starts with, or kubectl's top-level help. */
 export async function helpOf(words: readonly string[], sim: Loading): Promise<string> {
   const command = words.map((_, index) => words.slice(0, index + 1).join(' ')).findLast(isCommand) ?? '';
   const children = subcommands(command);
@@ -69,7 +69,10 @@ function section(title: string, rows: readonly Row[]): string {
   return [`${title}:`, ...rows.map(([name, note]) => `  ${name.padEnd(width)}  ${note}`)].join('\n');
 }
 
-/** A subcommand's page is below its top command's, such as `kubectl_create/kubectl_create_secret_tls/`. */
+/**
+ * Returns the URL of a command's page in the official reference, such as
+ * `…/kubectl_create/kubectl_create_secret_tls/`.
+ */
 function referenceOf(command: string): string {
   if (!command) return `${REFERENCE}/kubectl/`;
   const [top, ...rest] = command.split(' ');

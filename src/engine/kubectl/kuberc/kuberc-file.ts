@@ -27,7 +27,7 @@ export interface Preference {
   readonly apiVersion: string;
   readonly kind: string;
   readonly defaults?: readonly CommandDefaults[] | null;
-  /** What v1alpha1 calls the defaults. */
+  /** The name of `defaults` in v1alpha1. */
   readonly overrides?: readonly CommandDefaults[];
   readonly aliases?: readonly Alias[] | null;
   readonly credentialPluginPolicy?: string;
@@ -36,7 +36,10 @@ export interface Preference {
 
 const HOME_KUBERC = '/home/user/.kube/kuberc';
 
-/** The first document with preferences, or undefined for an empty file. Throws a CommandError. */
+/**
+ * Returns the file's first valid Preference, or undefined for an empty file. Throws a CommandError if none is
+ * valid.
+ */
 export function readPreference(files: Files, path: string): Preference | undefined {
   const text = files.read(path);
   if (text.trim() === '') return undefined;
@@ -51,7 +54,7 @@ export function readPreference(files: Files, path: string): Preference | undefin
   throw new CommandError(`no valid preferences found in ${path}, use --v=5 to see details`);
 }
 
-/** v1alpha1 says `flags` for `options`. */
+/** Copies each `flags` field of a v1alpha1 document to `options`, its name in v1beta1. */
 function withOptions(value: unknown): unknown {
   if (!String((value as Preference | null)?.apiVersion).endsWith('v1alpha1')) return value;
   return JSON.parse(JSON.stringify(value), (_, each) =>
@@ -85,7 +88,10 @@ function isPreference(value: unknown): value is Preference {
 const fields =
   'apiVersion kind defaults overrides aliases credentialPluginPolicy credentialPluginAllowlist'.split(' ');
 
-/** The preferences that apply, and what kubectl says about their file. `flag` is the value of `--kuberc`. */
+/**
+ * Finds and reads the kuberc file. Returns its preferences, and any warning to print. `flag` is the value of
+ * `--kuberc`.
+ */
 export function loadPreference(
   flag: string,
   { env = {}, files: texts }: CommandOptions,

@@ -29,7 +29,11 @@ export const kubercSetFlags: FlagSpecs = {
   section: { kind: 'string' },
 };
 
-function current({ flags, environment }: Session): { path: string; exists: boolean; preference: Preference } {
+function readKuberc({ flags, environment }: Session): {
+  path: string;
+  exists: boolean;
+  preference: Preference;
+} {
   const path = flags.get('kuberc') || environment.env?.KUBERC || '~/.kube/kuberc';
   if (path === 'off') throw new CommandError('KUBERC is disabled via KUBERC=off environment variable');
   const files = new Files(environment.files);
@@ -44,7 +48,7 @@ function current({ flags, environment }: Session): { path: string; exists: boole
 }
 
 export async function kubercView(session: Session): Promise<void> {
-  const { path, exists, preference } = current(session);
+  const { path, exists, preference } = readKuberc(session);
   if (!exists) return offerFile(session, path);
   const print = outputPrinter(session, {});
   session.stdout += print({
@@ -54,7 +58,7 @@ export async function kubercView(session: Session): Promise<void> {
   });
 }
 
-/** What kubectl recommends: each of these flags is on by default. */
+/** The defaults in the kuberc file that `kubectl kuberc view` offers to create. */
 const recommended = [
   { command: 'apply', options: [{ name: 'server-side', default: 'true' }] },
   { command: 'delete', options: [{ name: 'interactive', default: 'true' }] },
@@ -66,7 +70,7 @@ async function offerFile(session: Session, path: string): Promise<void> {
   if (flags.get('kuberc') || environment.env?.KUBERC) throw new CommandError(missing);
   session.stdout += `${missing}\nWould you like to generate a default kuberc file with recommended options? (y/N): `;
   if (!(await answersYes(session))) return;
-  save(session, path, { ...current(session).preference, aliases: null, defaults: recommended });
+  save(session, path, { ...readKuberc(session).preference, aliases: null, defaults: recommended });
 }
 
 function save(session: Session, path: string, preference: object): void {
@@ -77,7 +81,7 @@ function save(session: Session, path: string, preference: object): void {
 export async function kubercSet(session: Session): Promise<void> {
   const { flags } = session;
   if (!flags.changed('section')) throw new CommandError('required flag(s) "section" not set');
-  const { path, preference } = current(session);
+  const { path, preference } = readKuberc(session);
   const change = flags.get('section') === 'credentialplugin' ? withPolicy : withEntry;
   save(session, path, change(preference, flags));
 }

@@ -17,31 +17,33 @@ import {
 export interface Preferred {
   readonly path: CommandPath;
   readonly alias: string | undefined;
-  /** Sets the flags that the line doesn't have. */
+  /** Applies kuberc's defaults to the flags that the command line doesn't set. */
   setDefaults(flags: Flags, specs: FlagSpecs): void;
-  /** Prints warnings, and with `-v`, the command that the line stands for. */
+  /**
+   * Prints warnings about the file. With `-v`, also logs the command with its alias and defaults expanded.
+   */
   report(session: Session): void;
 }
 
-export function preferred(words: readonly string[], around: CommandOptions): Preferred {
-  const { preference, warning = '' } = loadPreference(kubercFlag(words), around);
+export function preferred(words: readonly string[], commandOptions: CommandOptions): Preferred {
+  const { preference, warning = '' } = loadPreference(kubercFlag(words), commandOptions);
   const aliases = preference?.aliases ?? [];
   const defaults = preference?.defaults ?? preference?.overrides ?? [];
-  check(aliases, defaults);
+  checkNames(aliases, defaults);
   if (preference) checkPolicy(preference);
   const typed = findCommand(words);
   const at = words.findIndex((word) => !word.startsWith('-'));
   const alias = typed.name ? undefined : aliases.find(({ name }) => name === words[at]);
-  const path = alias ? expanded(alias, words, at) : typed;
+  const path = alias ? expandAlias(alias, words, at) : typed;
   const entries = alias ? [alias] : defaults.filter((entry) => path.name && commandOf(entry) === path.name);
   const added: string[] = [];
   return {
     path,
     alias: alias?.name,
     setDefaults(flags, specs) {
-      const given = flags.names;
+      const explicitFlags = flags.names;
       for (const option of entries.flatMap(({ options }) => options ?? [])) {
-        if (given.includes(option.name)) continue;
+        if (explicitFlags.includes(option.name)) continue;
         setDefault(flags, specs, option, alias ? undefined : path.name);
         added.push(`--${option.name}=${option.default ?? ''}`);
       }
@@ -59,7 +61,9 @@ export function preferred(words: readonly string[], around: CommandOptions): Pre
 
 const commandOf = ({ command }: CommandDefaults): string => findCommand(command.trim().split(/\s+/)).name;
 
-/** It's read before the other flags, because it can change them. */
+/**
+ * Returns the value of `--kuberc`, or ''. It's read before the other flags, because the file can change them.
+ */
 function kubercFlag(words: readonly string[]): string {
   const at = words.findIndex((word) => /^--(kuberc(=|$)|$)/.test(word));
   const word = words[at] ?? '--';
@@ -69,7 +73,7 @@ function kubercFlag(words: readonly string[]): string {
   return path;
 }
 
-function check(aliases: readonly Alias[], defaults: readonly CommandDefaults[]): void {
+function checkNames(aliases: readonly Alias[], defaults: readonly CommandDefaults[]): void {
   const names = aliases.map(({ name = '' }) => name);
   if (!names.every((name) => /^[a-zA-Z]+$/.test(name)))
     throw preferenceError('invalid alias name, can only include alphabetical characters');
@@ -95,7 +99,7 @@ function checkPolicy(preference: Preference): void {
     );
 }
 
-function expanded(alias: Alias, words: readonly string[], at: number): CommandPath {
+function expandAlias(alias: Alias, words: readonly string[], at: number): CommandPath {
   const { command, prependArgs, appendArgs } = alias;
   const name = commandOf(alias);
   if (!name)
@@ -105,7 +109,9 @@ function expanded(alias: Alias, words: readonly string[], at: number): CommandPa
   return { name, rest: [...words.toSpliced(at, 1, ...(prependArgs ?? [])), ...(appendArgs ?? [])] };
 }
 
-/** @param command undefined for the option of an alias */
+/**
+ * Sets one flag to its default from kuberc. `command` is for error messages, and is undefined for an alias.
+ */
 function setDefault(
   flags: Flags,
   specs: FlagSpecs,

@@ -22,7 +22,10 @@ import { followRenames } from './references.ts';
 import { Resource } from './resource.ts';
 import { addLabels, setImages, setNames, setReplicas } from './transformers.ts';
 
-/** Except for `load-restrictor` and `output`, these only matter to Helm charts and plugins, which a kustomization can't use here. */
+/**
+ * The flags of `kubectl kustomize`. Only `load-restrictor` and `output` have an effect. The rest are for Helm
+ * charts and plugins, which aren't simulated.
+ */
 export const kustomizeFlags: FlagSpecs = {
   'as-current-user': { kind: 'bool' },
   'enable-alpha-plugins': { kind: 'bool' },
@@ -55,7 +58,10 @@ export async function kustomize(session: Session): Promise<void> {
   else session.stdout += text;
 }
 
-/** @param isRestricted whether a kustomization may only read files in or below its own folder */
+/**
+ * Builds a folder's kustomization, and returns the objects as YAML. With `isRestricted`, a kustomization may
+ * only read files in or below its own folder.
+ */
 export async function kustomized(session: Session, folder: string, isRestricted = true): Promise<string> {
   const { environment } = session;
   refuseRemote(folder);
@@ -102,23 +108,23 @@ interface Build {
 }
 
 /**
- * The objects of one folder.
- * @param above the folders that led here
- * @param given the objects that a component adds to and changes
+ * Collects and transforms the objects of one folder's kustomization, recursively.
+ * @param ancestors the folders that led here, to detect cycles
+ * @param inherited for a Component, its parent's objects, which it adds to and changes
  */
 function accumulate(
   build: Build,
   folder: string,
-  above: readonly string[],
-  given?: readonly Resource[],
+  ancestors: readonly string[],
+  inherited?: readonly Resource[],
 ): Resource[] {
-  if (above.includes(folder))
+  if (ancestors.includes(folder))
     throw new CommandError(`cycle detected: candidate root '${folder}' contains visited root '${folder}'`);
   const { session, files, isRestricted } = build;
   const kustomization = readKustomization(files, folder);
   const { kind, resources = [], bases = [], components = [], generatorOptions = {} } = kustomization;
-  if (above.length > 0 && (kind === 'Component') !== (given !== undefined))
-    throw new CommandError(`expected kind ${given ? '' : '!= '}'Component' for path '${folder}'`);
+  if (ancestors.length > 0 && (kind === 'Component') !== (inherited !== undefined))
+    throw new CommandError(`expected kind ${inherited ? '' : '!= '}'Component' for path '${folder}'`);
   const warnings = warningsAbout(kustomization);
   if (!session.stderr.includes(warnings)) session.stderr += warnings;
   const read = (name: string): string => {
@@ -128,10 +134,10 @@ function accumulate(
       throw new CommandError(`security; file '${path}' is not in or below '${folder}'`);
     return files.read(path);
   };
-  let all = [...(given ?? [])];
+  let all = [...(inherited ?? [])];
   for (const name of [...resources, ...bases]) {
     const path = absolute(name, folder);
-    if (isFolder(session, path)) all.push(...accumulate(build, path, [...above, folder]));
+    if (isFolder(session, path)) all.push(...accumulate(build, path, [...ancestors, folder]));
     else all.push(...resourcesIn(name, read(name)));
     refuseDuplicates(all);
   }
@@ -141,14 +147,14 @@ function accumulate(
     generate(all, 'Secret', each, generatorOptions, read);
   for (const name of components) {
     refuseRemote(name);
-    all = accumulate(build, absolute(name, folder), [...above, folder], all);
+    all = accumulate(build, absolute(name, folder), [...ancestors, folder], all);
   }
-  return transformed(all, kustomization, read);
+  return runTransformers(all, kustomization, read);
 }
 
-function transformed(given: Resource[], kustomization: Kustomization, read: ReadFile): Resource[] {
+function runTransformers(resources: Resource[], kustomization: Kustomization, read: ReadFile): Resource[] {
   const { patchesStrategicMerge = [], patches = [], patchesJson6902 = [], images = [] } = kustomization;
-  let all = given;
+  let all = resources;
   const apply = (entry: KustomizePatch): void => {
     const { path = '', patch = read(path) } = entry;
     for (const value of documentsIn(path, patch)) all = patched(all, value, entry);

@@ -4,7 +4,10 @@ import { isJsonObject } from '../../api/object.ts';
 
 export type Fields = Record<string, unknown>;
 
-/** The maps at a path. With `create`, missing ones are added, unless their name ends with `[]`. */
+/**
+ * Returns the maps at a path. With `create`, missing maps are added, except at a step that ends with `[]` (a
+ * list).
+ */
 export function mapsAt(root: unknown, path: string, create = false): Fields[] {
   let maps = [root].filter(isJsonObject);
   for (const step of path.split('/').filter(Boolean)) {

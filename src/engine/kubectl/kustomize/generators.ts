@@ -10,7 +10,10 @@ import { Resource } from './resource.ts';
 
 export type ReadFile = (name: string) => string;
 
-/** Adds the generator's object to `all`, or merges it into the one of that name. */
+/**
+ * Adds the generated object to `all`. Depending on `behavior`, it can merge with or replace an object of the
+ * same name.
+ */
 export function generate(
   all: Resource[],
   kind: string,
@@ -22,7 +25,7 @@ export function generate(
   if (!name) throw new CommandError(`a ${kind.toLowerCase()} must have a name`);
   const { labels, annotations } = applyMergePatch(common, options) as GeneratorOptions;
   const data = dataOf(generator, read).map(([key, text]) => [key, kind === 'Secret' ? base64(text) : text]);
-  const made = new Resource({
+  const generated = new Resource({
     apiVersion: 'v1',
     kind,
     metadata: {
@@ -35,26 +38,26 @@ export function generate(
     ...(kind === 'Secret' && { type }),
     ...((common.immutable || options.immutable) && { immutable: true }),
   } as KubeObject);
-  made.needsHash = !common.disableNameSuffixHash && !options.disableNameSuffixHash;
-  const [before, another] = all.filter((resource) => resource.isNamedBy(made.object));
-  if (another) throw new CommandError(`found multiple objects that could accept merge of ${made}`);
+  generated.needsHash = !common.disableNameSuffixHash && !options.disableNameSuffixHash;
+  const [before, another] = all.filter((resource) => resource.isNamedBy(generated.object));
+  if (another) throw new CommandError(`found multiple objects that could accept merge of ${generated}`);
   if (!before === (behavior === 'merge' || behavior === 'replace'))
     throw new CommandError(
       `${kind} ${name} ${before ? 'exists; behavior must be merge or replace' : 'does not exist; cannot merge or replace'}`,
     );
   if (!before) {
-    all.push(made);
+    all.push(generated);
     return;
   }
   const { metadata, data: dataBefore } = before.object as KubeObject & { readonly data?: object };
-  const kept = { metadata, ...(behavior === 'merge' && dataBefore && { data: dataBefore }) };
-  before.object = applyMergePatch(kept, made.object) as KubeObject;
+  const preserved = { metadata, ...(behavior === 'merge' && dataBefore && { data: dataBefore }) };
+  before.object = applyMergePatch(preserved, generated.object) as KubeObject;
   Object.assign(
     before.object.metadata,
     { name: metadata.name },
     metadata.namespace && { namespace: metadata.namespace },
   );
-  before.needsHash &&= made.needsHash;
+  before.needsHash &&= generated.needsHash;
 }
 
 function dataOf(generator: DataGenerator, read: ReadFile): [string, string][] {

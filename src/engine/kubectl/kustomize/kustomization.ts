@@ -1,4 +1,7 @@
-/** The fields of kustomization.yaml that work here. Source: sigs.k8s.io/kustomize/api/types. */
+/**
+ * Reads and validates kustomization.yaml. Only the fields listed here are simulated.
+ * Source: sigs.k8s.io/kustomize/api/types.
+ */
 
 import { jsonKind } from '../../api/go-json/go-decoder.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -61,7 +64,7 @@ export interface Kustomization {
   readonly secretGenerator?: readonly DataGenerator[];
   readonly generatorOptions?: GeneratorOptions;
   readonly patches?: readonly KustomizePatch[];
-  /** Each is a file, or the text of a patch. */
+  /** File names or inline patches. */
   readonly patchesStrategicMerge?: readonly string[];
   readonly patchesJson6902?: readonly KustomizePatch[];
 }
@@ -92,7 +95,10 @@ const target = {
 } as const;
 const patches = [{ path: '', patch: '', target, options: { allowNameChange: true } }];
 
-/** An example of every field. `*` stands for any key. */
+/**
+ * The schema for validation: a sample value of the right type for every supported field. `*` stands for any
+ * key.
+ */
 const shape = {
   apiVersion: '',
   kind: '',

@@ -9,7 +9,10 @@ import { jsonPatched } from '../resource/json-patched.ts';
 import type { KustomizePatch } from './kustomization.ts';
 import { describe, Resource } from './resource.ts';
 
-/** A list is a JSON patch. Anything else is a strategic merge patch, which names its target if the entry doesn't. */
+/**
+ * Applies one patch, and returns the resources that remain. An array is a JSON patch. Anything else is a
+ * strategic merge patch, whose kind and name select the resource if there's no `target`.
+ */
 export function patched(
   all: readonly Resource[],
   patch: unknown,
@@ -25,29 +28,29 @@ export function patched(
       'unable to parse SM or JSON patch: a strategic merge patch needs a kind and a metadata.name',
     );
   const object = patch as unknown as KubeObject;
-  const found = all.filter((resource) => (target ? resource.matches(target) : resource.isNamedBy(object)));
-  if (!target && found.length !== 1)
+  const targets = all.filter((resource) => (target ? resource.matches(target) : resource.isNamedBy(object)));
+  if (!target && targets.length !== 1)
     throw new CommandError(
-      `no resource matches strategic merge patch "${describe(object)}": ${found.length > 0 ? 'multiple' : 'no'} matches for Id ${describe(object)}; failed to find unique target for patch ${describe(object)}`,
+      `no resource matches strategic merge patch "${describe(object)}": ${targets.length > 0 ? 'multiple' : 'no'} matches for Id ${describe(object)}; failed to find unique target for patch ${describe(object)}`,
     );
-  if (patch.$patch === 'delete') return all.filter((resource) => !found.includes(resource));
-  for (const resource of found) {
+  if (patch.$patch === 'delete') return all.filter((resource) => !targets.includes(resource));
+  for (const resource of targets) {
     const { apiVersion, kind, metadata } = resource.object;
     const { name, namespace } = metadata;
-    const own = JSON.stringify({
+    const patchJson = JSON.stringify({
       ...object,
       apiVersion,
       kind,
       metadata: { ...object.metadata, name, namespace },
     });
     const schema = patchSchema(resource.group, kind);
-    change(resource, () => applyStrategicMergePatch(resource.object, JSON.parse(own), schema));
+    change(resource, () => applyStrategicMergePatch(resource.object, JSON.parse(patchJson), schema));
     if (options?.allowNameChange) resource.rename({ name: String(patch.metadata.name) });
   }
   return [...all];
 }
 
-/** Kustomize's library lets `replace` set a field that isn't there yet. */
+/** Applies a JSON patch. As in Kustomize, `replace` may set a field that doesn't exist yet. */
 function applyJson(resource: Resource, operations: readonly unknown[]): void {
   resource.earlierIds.push(resource.id);
   for (const operation of operations) {

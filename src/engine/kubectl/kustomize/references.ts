@@ -1,4 +1,7 @@
-/** Gives the new names to the fields that refer to renamed objects. Source: sigs.k8s.io/kustomize/api/filters/nameref. */
+/**
+ * Updates references to objects that Kustomize has renamed, such as a Pod's reference to a ConfigMap.
+ * Source: sigs.k8s.io/kustomize/api/filters/nameref.
+ */
 
 import { CommandError } from '../errors/errors.ts';
 import { changeStrings, type Fields } from './field-paths.ts';
@@ -33,28 +36,33 @@ const othersOfPod: References = {
   PriorityClass: ['priorityClassName'],
 };
 
-const below = (path: string, references: References = { ...dataOfPod, ...othersOfPod }): References =>
+const withPathPrefix = (
+  path: string,
+  references: References = { ...dataOfPod, ...othersOfPod },
+): References =>
   Object.fromEntries(
     Object.entries(references).map(([kind, paths]) => [kind, paths.map((each) => `${path}/${each}`)]),
   );
 
-const same = (kinds: string, path: string): References =>
+const samePathFor = (kinds: string, path: string): References =>
   Object.fromEntries(kinds.split(' ').map((kind) => [kind, [path]]));
 
 const TEMPLATE = 'spec/template/spec';
 const NGINX = 'metadata/annotations/nginx.ingress.kubernetes.io|';
-const binding = { ...same('Role ClusterRole', 'roleRef/name'), ServiceAccount: ['subjects/name'] };
+const binding = { ...samePathFor('Role ClusterRole', 'roleRef/name'), ServiceAccount: ['subjects/name'] };
 const webhooks = { Service: ['webhooks/clientConfig/service/name'] };
 
-/** By the kind of the object that refers. Kustomize doesn't look into other kinds, such as custom resources. */
+/**
+ * The reference fields that each kind has. Kustomize doesn't update other kinds, such as custom resources.
+ */
 const references: Readonly<Record<string, References>> = {
   APIService: { Service: ['spec/service/name'] },
-  ClusterRole: same('ConfigMap Secret PersistentVolume', 'rules/resourceNames'),
+  ClusterRole: samePathFor('ConfigMap Secret PersistentVolume', 'rules/resourceNames'),
   ClusterRoleBinding: binding,
-  CronJob: below(`spec/jobTemplate/${TEMPLATE}`),
-  DaemonSet: below(TEMPLATE),
-  Deployment: below(TEMPLATE),
-  HorizontalPodAutoscaler: same(
+  CronJob: withPathPrefix(`spec/jobTemplate/${TEMPLATE}`),
+  DaemonSet: withPathPrefix(TEMPLATE),
+  Deployment: withPathPrefix(TEMPLATE),
+  HorizontalPodAutoscaler: samePathFor(
     'Deployment ReplicaSet ReplicationController StatefulSet',
     'spec/scaleTargetRef/name',
   ),
@@ -73,30 +81,30 @@ const references: Readonly<Record<string, References>> = {
       'spec/backend/serviceName',
     ],
   },
-  Job: below(TEMPLATE),
+  Job: withPathPrefix(TEMPLATE),
   MutatingWebhookConfiguration: webhooks,
   PersistentVolume: { Secret: ['spec/azureFile/secretName'], StorageClass: ['spec/storageClassName'] },
   PersistentVolumeClaim: { PersistentVolume: ['spec/volumeName'], StorageClass: ['spec/storageClassName'] },
-  Pod: below('spec'),
-  PodTemplate: below('template/spec', dataOfPod),
-  ReplicaSet: below(TEMPLATE, dataOfPod),
-  ReplicationController: below(TEMPLATE, othersOfPod),
-  Role: same('ConfigMap Secret', 'rules/resourceNames'),
+  Pod: withPathPrefix('spec'),
+  PodTemplate: withPathPrefix('template/spec', dataOfPod),
+  ReplicaSet: withPathPrefix(TEMPLATE, dataOfPod),
+  ReplicationController: withPathPrefix(TEMPLATE, othersOfPod),
+  Role: samePathFor('ConfigMap Secret', 'rules/resourceNames'),
   RoleBinding: binding,
   ServiceAccount: { Secret: ['imagePullSecrets/name'] },
   StatefulSet: {
-    ...below(TEMPLATE),
+    ...withPathPrefix(TEMPLATE),
     Service: ['spec/serviceName'],
     StorageClass: ['spec/volumeClaimTemplates/spec/storageClassName'],
   },
-  StorageClass: below('parameters', {
+  StorageClass: withPathPrefix('parameters', {
     Secret: ['secretName', 'adminSecretName', 'userSecretName', 'secretRef'],
   }),
   ValidatingAdmissionPolicyBinding: { ValidatingAdmissionPolicy: ['spec/policyName'] },
   ValidatingWebhookConfiguration: webhooks,
 };
 
-/** These references have a namespace next to the name. */
+/** Matches the paths of references that have a `namespace` field next to the name. */
 const WITH_NAMESPACE = /^(subjects|webhooks)\//;
 
 export function followRenames(all: readonly Resource[]): void {
@@ -108,7 +116,7 @@ export function followRenames(all: readonly Resource[]): void {
           if (path === 'roleRef/name' && map.kind !== kind) return name;
           const visible = ofKind.filter((each) => isVisible(each, referrer));
           const candidates = WITH_NAMESPACE.test(path) ? inNamespaceOf(map, visible) : visible;
-          const found = referral(referrer, name, candidates);
+          const found = selectReferral(referrer, name, candidates);
           const namespace = found?.object.metadata.namespace;
           if (namespace && WITH_NAMESPACE.test(path)) map.namespace = namespace;
           return found?.id.name ?? name;
@@ -116,7 +124,10 @@ export function followRenames(all: readonly Resource[]): void {
     }
 }
 
-/** A RoleBinding also sees the ServiceAccounts in the namespaces of its subjects. */
+/**
+ * Whether `referrer` can refer to `other`: they share a namespace, or one is cluster-scoped. A RoleBinding
+ * can also refer to ServiceAccounts in its subjects' namespaces.
+ */
 function isVisible(other: Resource, referrer: Resource): boolean {
   if (!referrer.isNamespaced || !other.isNamespaced || other.id.namespace === referrer.id.namespace)
     return true;
@@ -134,21 +145,28 @@ function inNamespaceOf({ namespace }: Fields, candidates: readonly Resource[]): 
   return originally.length > 0 ? originally : candidates.filter(({ id }) => id.namespace === namespace);
 }
 
-/** If several objects once had the name, it's the one that went through the same overlays as the referrer. */
-function referral(referrer: Resource, name: string, candidates: readonly Resource[]): Resource | undefined {
-  let found = candidates.filter(({ earlierIds }) => earlierIds.some((id) => id.name === name));
+/**
+ * Finds the resource that was once called `name`. If there are several, picks the one that got the same
+ * prefixes and suffixes as the referrer.
+ */
+function selectReferral(
+  referrer: Resource,
+  name: string,
+  candidates: readonly Resource[],
+): Resource | undefined {
+  let matches = candidates.filter(({ earlierIds }) => earlierIds.some((id) => id.name === name));
   for (const allowsNone of [true, false])
-    if (found.length > 1)
-      found = found.filter(
+    if (matches.length > 1)
+      matches = matches.filter(
         ({ prefixes, suffixes }) =>
           endAlike(prefixes, referrer.prefixes, allowsNone) &&
           endAlike(suffixes, referrer.suffixes, allowsNone),
       );
-  if (new Set(found.map(({ id }) => id.name)).size > 1)
+  if (new Set(matches.map(({ id }) => id.name)).size > 1)
     throw new CommandError(
-      `updating name reference in ${referrer}: found multiple possible referrals: ${found.join(', ')}`,
+      `updating name reference in ${referrer}: found multiple possible referrals: ${matches.join(', ')}`,
     );
-  return found[0];
+  return matches[0];
 }
 
 function endAlike(a: readonly string[], b: readonly string[], allowsNone: boolean): boolean {

@@ -1,4 +1,7 @@
-/** An object on its way through the kustomizations. Source: sigs.k8s.io/kustomize/api/resource and resmap. */
+/**
+ * An object that Kustomize is transforming, along with its earlier names.
+ * Source: sigs.k8s.io/kustomize/api/resource and resmap.
+ */
 
 import type { KubeObject } from '../../api/object.ts';
 import { parseLabelSelector } from '../../api/parse-label-selector.ts';
@@ -8,20 +11,20 @@ import type { Target } from './kustomization.ts';
 
 export interface Id {
   readonly name: string;
-  /** `default` if the object doesn't name one. */
+  /** The namespace, or `default` if the object has none. */
   readonly namespace: string;
 }
 
 export class Resource {
   object: KubeObject;
-  /** Patches and references can use an earlier name. The original one is first. */
+  /** The object's earlier names and namespaces, oldest first. Patches and references can still use them. */
   readonly earlierIds: Id[] = [];
   readonly prefixes: string[] = [];
   readonly suffixes: string[] = [];
   needsHash = false;
 
   constructor(object: KubeObject) {
-    // A copy in which no two fields share a value, as they may after a YAML alias.
+    // Copy through JSON, because a YAML alias can make two fields share one value.
     this.object = JSON.parse(JSON.stringify(object));
   }
 
@@ -50,7 +53,7 @@ export class Resource {
     return [...this.earlierIds, this.id];
   }
 
-  /** `Deployment.v1.apps/web.[noNs]` */
+  /** Returns the ID that Kustomize prints in errors, such as `Deployment.v1.apps/web.[noNs]`. */
   toString(): string {
     return describe(this.object);
   }
@@ -70,7 +73,10 @@ export class Resource {
     );
   }
 
-  /** A target's fields are regular expressions, except for its selectors. */
+  /**
+   * Whether a patch's `target` selects this resource. Its fields are regular expressions, except for the
+   * selectors.
+   */
   matches(target: Target): boolean {
     const fits = (pattern: string | undefined, ...texts: string[]): boolean =>
       !pattern || texts.some((text) => new RegExp(`^(?:${pattern})$`).test(text));

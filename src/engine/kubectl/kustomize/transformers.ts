@@ -1,4 +1,7 @@
-/** What a kustomization changes in all its objects. Source: sigs.k8s.io/kustomize/api/internal/builtins. */
+/**
+ * Applies a kustomization's namespace, name prefix and suffix, labels, annotations, replicas and images.
+ * Source: sigs.k8s.io/kustomize/api/internal/builtins.
+ */
 
 import { isJsonObject } from '../../api/object.ts';
 import { ownValue, setOwn } from '../../api/own-value.ts';
@@ -68,7 +71,7 @@ const placementSelectors = [
   'topologySpreadConstraints',
 ].map((path) => `spec/template/spec/${path}/labelSelector`);
 
-/** These only get the labels if they already have `matchLabels`. */
+/** For each kind, the selectors that only get common labels if they already have `matchLabels`. */
 const optionalSelectors: Readonly<Record<string, readonly string[]>> = {
   CronJob: ['spec/jobTemplate/spec/selector'],
   Deployment: placementSelectors,
@@ -80,14 +83,15 @@ const optionalSelectors: Readonly<Record<string, readonly string[]>> = {
 
 export function setReplicas(all: readonly Resource[], { replicas = [] }: Kustomization): void {
   for (const { name, count = 0 } of replicas) {
-    const found = all.filter(
+    const workloads = all.filter(
       ({ kind, ids }) => scalable.includes(kind) && ids.some((id) => id.name === name),
     );
-    if (found.length === 0)
+    if (workloads.length === 0)
       throw new CommandError(
         `resource with name ${name} does not match a config with the following GVK [${scalable.map((kind) => `${kind}.[noVer].[noGrp]`).join(' ')}]`,
       );
-    for (const { object } of found) for (const spec of mapsAt(object, 'spec', true)) spec.replicas = count;
+    for (const { object } of workloads)
+      for (const spec of mapsAt(object, 'spec', true)) spec.replicas = count;
   }
 }
 
@@ -103,12 +107,15 @@ export function setImages(value: unknown, images: NonNullable<Kustomization['ima
 function newImage(image: string, change: NonNullable<Kustomization['images']>[number]): string {
   const [, name = '', version = ''] = /^(.*?)([:@][^/]*)?$/s.exec(image) ?? [];
   const { name: pattern = '', newName, newTag = '', digest = '' } = change;
-  if (!isImage(pattern, name, version)) return image;
+  if (!matchesImage(pattern, name, version)) return image;
   return (newName || name) + ((newTag && `:${newTag}`) + (digest && `@${digest}`) || version);
 }
 
-/** The name in a kustomization is a regular expression, and may have a tag. */
-function isImage(pattern: string, name: string, version: string): boolean {
+/**
+ * Whether an image matches the `name` of an `images` entry, which is a regular expression and may include a
+ * tag.
+ */
+function matchesImage(pattern: string, name: string, version: string): boolean {
   try {
     return [name, name + version].some((text) => new RegExp(`^${pattern}$`).test(text));
   } catch {
