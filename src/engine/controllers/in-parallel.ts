@@ -29,10 +29,10 @@ export async function slowStart(
   name: string,
   tasks: readonly (() => Promise<void>)[],
 ): Promise<{ readonly errors: readonly unknown[]; readonly skipped: number }> {
-  const left = [...tasks];
-  for (let batch = 1; left.length > 0; batch *= 2) {
-    const errors = await inParallel(sim, name, left.splice(0, batch));
-    if (errors.length > 0) return { errors, skipped: left.length };
+  const remaining = [...tasks];
+  for (let batch = 1; remaining.length > 0; batch *= 2) {
+    const errors = await inParallel(sim, name, remaining.splice(0, batch));
+    if (errors.length > 0) return { errors, skipped: remaining.length };
   }
   return { errors: [], skipped: 0 };
 }

@@ -1,4 +1,4 @@
-/** Requests about an object that a controller has read from the API server. */
+/** Helpers for a controller's API requests about an existing object. */
 import type { ApiClient } from '../api/client/client.ts';
 import type { KubeObject } from '../api/object.ts';
 

@@ -1,4 +1,7 @@
-/** Says in a Pod's status why a controller is about to delete it. Source: pkg/util/pod/pod.go `PatchPodStatus`, 1.36.4. */
+/**
+ * Adds the DisruptionTarget condition, which says why a controller is about to delete the Pod.
+ * Source: pkg/util/pod/pod.go `PatchPodStatus`, 1.36.4.
+ */
 import type { ApiClient } from '../api/client/client.ts';
 import type { Pod, PodCondition } from '../api/generated/core-v1.ts';
 import { type Micros, rfc3339 } from '../sim/time.ts';
@@ -8,10 +11,10 @@ export async function markForDisruption(
   client: ApiClient,
   pod: Pod,
   now: Micros,
-  why: { readonly reason: string; readonly message: string; readonly phase?: string },
+  disruption: { readonly reason: string; readonly message: string; readonly phase?: string },
 ): Promise<void> {
   const { metadata, status } = pod;
-  const { phase, ...explanation } = why;
+  const { phase, ...explanation } = disruption;
   const condition: PodCondition = {
     type: 'DisruptionTarget',
     ...(metadata.generation && { observedGeneration: metadata.generation }),

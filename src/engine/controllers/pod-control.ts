@@ -1,5 +1,5 @@
 /**
- * Creates and deletes the Pods of a controller, and says so in Events about their owner.
+ * Creates and deletes a controller's Pods, and records Events about that on the Pods' owner.
  * Source: pkg/controller/controller_utils.go, `RealPodControl`, 1.36.4.
  */
 
@@ -12,7 +12,7 @@ import type { ControllerContext } from './controller-context.ts';
 import { controllerRef } from './controller-ref.ts';
 import type { EventRecorder } from './event-recorder.ts';
 
-/** Longer names don't fit in front of the random part of a Pod's name. */
+/** The maximum length of a valid `generateName`. */
 const PREFIX_MAX = 253;
 
 export const podsPath = (namespace: string | undefined): string => `/api/v1/namespaces/${namespace}/pods`;
@@ -46,7 +46,7 @@ export class PodControl {
     this.#events = events;
   }
 
-  /** Rejects with a StatusError if the server rejects the Pod. */
+  /** Creates a Pod and records an Event. Throws a StatusError if the API server rejects the Pod. */
   async create(pod: Pod, owner: KubeObject): Promise<Pod> {
     try {
       const created = await this.#client.create<Pod>(podsPath(owner.metadata.namespace), pod);

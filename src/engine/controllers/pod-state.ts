@@ -1,8 +1,11 @@
-/** How controllers count Pods. Source: pkg/controller/controller_utils.go and pkg/api/v1/pod/util.go, 1.36.4. */
+/**
+ * Helpers that classify a Pod as active, ready, available and so on.
+ * Source: pkg/controller/controller_utils.go and pkg/api/v1/pod/util.go, 1.36.4.
+ */
 import type { Pod, PodCondition } from '../api/generated/core-v1.ts';
 import { EPOCH_SECONDS, type Micros, parseRfc3339, seconds } from '../sim/time.ts';
 
-/** Whether all of its containers have ended for good. */
+/** Whether the Pod has succeeded or failed, so that none of its containers will run again. */
 export const isTerminal = ({ status }: Pod): boolean =>
   status?.phase === 'Succeeded' || status?.phase === 'Failed';
 
@@ -16,7 +19,7 @@ const readyCondition = ({ status }: Pod): PodCondition | undefined =>
 
 export const isReady = (pod: Pod): boolean => readyCondition(pod) !== undefined;
 
-/** Since when the Pod is ready, or undefined if it isn't. */
+/** When the Pod became ready, or undefined if it isn't ready. */
 export function readySince(pod: Pod): Micros | undefined {
   const ready = readyCondition(pod);
   return ready && timeOf(ready.lastTransitionTime);
@@ -24,7 +27,8 @@ export function readySince(pod: Pod): Micros | undefined {
 
 /** How much longer the Pod has to stay ready to count as available. It's undefined if the Pod isn't ready. */
 export function untilAvailable(pod: Pod, minReadySeconds: number, now: Micros): Micros | undefined {
-  // Most workloads don't set minReadySeconds, and parsing each Pod's time would be most of a controller's work.
+  // Fast path: most workloads don't set minReadySeconds, and parsing each Pod's timestamp would dominate a
+  // sync.
   if (minReadySeconds === 0) return isReady(pod) ? (0 as Micros) : undefined;
   const since = readySince(pod);
   if (since === undefined) return undefined;

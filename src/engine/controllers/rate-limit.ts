@@ -1,4 +1,7 @@
-/** A controller's client has a token bucket. Source: client-go util/flowcontrol, `NewTokenBucketRateLimiter`. */
+/**
+ * Limits a controller's API requests with a token bucket. Source: client-go util/flowcontrol,
+ * `NewTokenBucketRateLimiter`.
+ */
 import { ApiClient } from '../api/client/client.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { micros, seconds } from '../sim/time.ts';
@@ -11,22 +14,25 @@ export interface RateLimit {
   readonly burst: number;
 }
 
-/** kube-controller-manager's --kube-api-qps and --kube-api-burst. */
+/** The defaults of kube-controller-manager's --kube-api-qps and --kube-api-burst. */
 export const DEFAULT_RATE_LIMIT: RateLimit = { qps: 20, burst: 30 };
 
-/** A client whose requests wait for their turn. Watches don't count. */
+/** Wraps a client so that its requests wait for the rate limit. Watches are exempt. */
 export function rateLimited(sim: Simulation, client: ApiClient, { qps, burst }: RateLimit): ApiClient {
   const { transport, userAgent } = client;
   const interval = seconds(1) / qps;
-  /** The turn of the latest request. If it's in the past, the time since then has refilled the bucket. */
-  let turn = Number.NEGATIVE_INFINITY;
+  /**
+   * When the latest request's token became, or becomes, available. Any time since then refills the bucket.
+   */
+  let tokenAt = Number.NEGATIVE_INFINITY;
   return new ApiClient(
     {
       async roundTrip(request) {
-        // A controller's start is free, because a real one would have started long ago.
+        // Don't limit the untraced requests of a controller's startup: a real one would have started long
+        // ago.
         if (sim.cause !== UNTRACED) {
-          turn = Math.max(turn, sim.now - burst * interval) + interval;
-          if (turn > sim.now) await sim.sleep(micros(turn - sim.now));
+          tokenAt = Math.max(tokenAt, sim.now - burst * interval) + interval;
+          if (tokenAt > sim.now) await sim.sleep(micros(tokenAt - sim.now));
         }
         return transport.roundTrip(request);
       },

@@ -27,7 +27,7 @@ export interface Controller {
   load(): Promise<{ startController(context: ControllerContext): void | Promise<void> }>;
 }
 
-/** Takes a folder's place for a Pod whose node may not exist. */
+/** The `folder` that `actsOn` gets for a Pod whose node may not exist. It isn't a real etcd prefix. */
 export const ORPHANS = 'orphans';
 
 /** `actsOn('pods')` matches every write to an etcd key that starts with `/registry/pods/`. */

@@ -1,13 +1,13 @@
 /**
- * The kinds that the API server has, each in the version that the server prefers. Source: client-go discovery,
- * `ServerPreferredResources`.
+ * Discovers the resources that the API server serves, each in its preferred version.
+ * Source: client-go discovery, `ServerPreferredResources`.
  */
 import type { ApiClient } from '../api/client/client.ts';
 
 export interface ServedResource {
   /** The plural, such as `deployments`. */
   readonly name: string;
-  /** `''` for the core group. */
+  /** The API group, or `''` for the core group. */
   readonly group: string;
   readonly apiVersion: string;
   readonly kind: string;
@@ -19,7 +19,7 @@ export interface ServedResource {
 interface GroupDiscoveryList {
   readonly items: readonly {
     readonly metadata: { readonly name?: string };
-    /** The preferred one comes first. */
+    /** The group's versions, with the preferred one first. */
     readonly versions: readonly { readonly version: string; readonly resources?: readonly Discovered[] }[];
   }[];
 }
@@ -33,9 +33,9 @@ interface Discovered {
 
 const headers = { accept: 'application/json;g=apidiscovery.k8s.io;v=v2;as=APIGroupDiscoveryList' };
 
-/** All kinds that can be deleted. */
+/** Asks the API server for all resources that support `delete`. */
 export async function deletableResources(client: ApiClient): Promise<readonly ServedResource[]> {
-  const found: ServedResource[] = [];
+  const resources: ServedResource[] = [];
   for (const path of ['/api', '/apis']) {
     const { items } = await client.request<GroupDiscoveryList>({ method: 'GET', path, headers });
     for (const { metadata, versions } of items) {
@@ -45,11 +45,18 @@ export async function deletableResources(client: ApiClient): Promise<readonly Se
         if (!verbs.includes('delete')) continue;
         const apiVersion = `${group && `${group}/`}${preferred?.version}`;
         const { kind } = responseKind;
-        found.push({ name: resource, group, apiVersion, kind, namespaced: scope === 'Namespaced', verbs });
+        resources.push({
+          name: resource,
+          group,
+          apiVersion,
+          kind,
+          namespaced: scope === 'Namespaced',
+          verbs,
+        });
       }
     }
   }
-  return found;
+  return resources;
 }
 
 /** The API path of a kind's objects, in one namespace or in all of them. */

@@ -1,5 +1,6 @@
 /**
- * The local copies that all controllers share, one for each collection. Source: client-go informers, `SharedInformerFactory`.
+ * The informers that controllers share. Each one watches and caches a collection, such as `/api/v1/pods`.
+ * Source: client-go informers, `SharedInformerFactory`.
  */
 import { ApiClient } from '../api/client/client.ts';
 import { Informer, type InformerHandlers } from '../api/client/informer.ts';
@@ -14,7 +15,7 @@ export class SharedInformers {
 
   constructor(sim: Simulation, client: ApiClient) {
     this.#sim = sim;
-    this.#client = new TypedLists(client.transport, client.userAgent);
+    this.#client = new TypedListClient(client.transport, client.userAgent);
   }
 
   /** Returns the cache of a collection, by `namespace/name`. `handlers.added` is also called for existing objects. */
@@ -44,7 +45,7 @@ export class SharedInformers {
 }
 
 /** A client that adds `apiVersion` and `kind` to the items of a list. The API server leaves them out. */
-class TypedLists extends ApiClient {
+class TypedListClient extends ApiClient {
   override async list<T extends KubeObject>(
     path: string,
     query?: Readonly<Record<string, string>>,

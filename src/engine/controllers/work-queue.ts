@@ -13,12 +13,12 @@ import { UNTRACED } from '../trace/trace.ts';
 
 const BACKOFF = { first: millis(5), max: seconds(1_000) };
 /** After a burst of 100 retries, the whole queue is limited to ten retries a second. */
-const RETRY_SPAN = millis(100);
+const RETRY_INTERVAL = millis(100);
 const RETRY_BURST = 100;
 
 export interface WorkQueueOptions {
   readonly sim: Simulation;
-  /** Names the processes that do the work. */
+  /** The prefix for log messages, and for the names of the worker processes. */
   readonly name: string;
   /** Reconciles one object. To have the key retried, throw a StatusError or a Retry. */
   readonly sync: (key: string) => Promise<void>;
@@ -48,7 +48,7 @@ export class WorkQueue {
   /** The keys that wait for a worker, each with the trace event that caused it to be added. */
   readonly #waiting = new Map<string, number | undefined>();
   readonly #working = new Set<string>();
-  readonly #later = new Map<string, Micros>();
+  readonly #scheduledAt = new Map<string, Micros>();
   readonly #failures = new Map<string, number>();
   /** The earliest time for the next retry of any key. */
   #retryAt = Number.NEGATIVE_INFINITY;
@@ -58,12 +58,14 @@ export class WorkQueue {
     this.#options = options;
   }
 
-  /** Starts the workers. In the trace, keys that were added earlier get the caller's cause. */
+  /**
+   * Starts the workers. Keys that were added during the untraced startup get the caller's cause in the trace.
+   */
   start(): void {
     this.#started = true;
     for (const [key, cause] of this.#waiting)
       if (cause === UNTRACED) this.#waiting.set(key, this.#options.sim.cause);
-    this.#work();
+    this.#startWorkers();
   }
 
   add(key: string): void {
@@ -74,16 +76,16 @@ export class WorkQueue {
   readonly enqueue = (object: KubeObject): void => this.add(objectKey(object));
 
   /** Adds the key after a delay. If the key is already scheduled, the earlier time wins. */
-  addAfter(key: string, span: Micros): void {
+  addAfter(key: string, delay: Micros): void {
     const { sim } = this.#options;
-    if (span <= 0) return this.add(key);
-    const at = micros(sim.now + span);
-    if ((this.#later.get(key) ?? Number.POSITIVE_INFINITY) <= at) return;
-    this.#later.set(key, at);
+    if (delay <= 0) return this.add(key);
+    const at = micros(sim.now + delay);
+    if ((this.#scheduledAt.get(key) ?? Number.POSITIVE_INFINITY) <= at) return;
+    this.#scheduledAt.set(key, at);
     const { cause } = sim;
-    sim.after(span, () => {
-      if (this.#later.get(key) !== at) return;
-      this.#later.delete(key);
+    sim.after(delay, () => {
+      if (this.#scheduledAt.get(key) !== at) return;
+      this.#scheduledAt.delete(key);
       this.#add(key, cause);
     });
   }
@@ -95,10 +97,10 @@ export class WorkQueue {
 
   #add(key: string, cause: number | undefined): void {
     this.#waiting.set(key, cause === UNTRACED && this.#started ? undefined : cause);
-    this.#work();
+    this.#startWorkers();
   }
 
-  #work(): void {
+  #startWorkers(): void {
     if (!this.#started) return;
     const { sim, name, workers } = this.#options;
     for (const [key, cause] of this.#waiting) {
@@ -113,7 +115,7 @@ export class WorkQueue {
           await this.#handle(key);
         } finally {
           this.#working.delete(key);
-          this.#work();
+          this.#startWorkers();
         }
       });
     }
@@ -133,7 +135,7 @@ export class WorkQueue {
       if (error instanceof Retry) return;
       // Any error that isn't from the API server is a bug in the engine.
       if (!(error instanceof StatusError)) throw error;
-      // Conflicts and objects that are gone are routine.
+      // Don't log NotFound and Conflict errors, which are routine.
       if (![404, 409].includes(error.status.code))
         this.#options.sim.log(`${this.#options.name}: error syncing ${key}: ${error.message}`);
     }
@@ -147,10 +149,10 @@ export class WorkQueue {
       return;
     }
     this.#failures.set(key, failures + 1);
-    this.#retryAt = Math.max(this.#retryAt, sim.now - RETRY_BURST * RETRY_SPAN) + RETRY_SPAN;
+    this.#retryAt = Math.max(this.#retryAt, sim.now - RETRY_BURST * RETRY_INTERVAL) + RETRY_INTERVAL;
     const { first, max } = { ...BACKOFF, ...backoff };
-    const own = Math.min(first * (1 << Math.min(failures, 20)), max);
-    const after = micros(Math.max(own, this.#retryAt - sim.now));
+    const keyBackoff = Math.min(first * (1 << Math.min(failures, 20)), max);
+    const after = micros(Math.max(keyBackoff, this.#retryAt - sim.now));
     this.#options.retrying?.(key, after);
     this.addAfter(key, after);
   }

@@ -1,6 +1,8 @@
 /**
- * The names that CoreDNS answers for a cluster: Services, their ports and endpoints, and Pods by their address. Pure.
- * Source: github.com/kubernetes/dns, docs/specification.md; coredns, plugin/kubernetes and plugin/backend_lookup.go.
+ * Answers DNS queries as a cluster's CoreDNS does: for Services, their ports and endpoints, and Pods by
+ * address. These functions are pure.
+ * Source: github.com/kubernetes/dns, docs/specification.md; coredns, plugin/kubernetes and
+ * plugin/backend_lookup.go.
  */
 
 import {
@@ -21,64 +23,76 @@ export interface DnsRecords {
   readonly services: ReadonlyMap<string, DeepReadonly<Service>>;
   readonly endpointSlices: ReadonlyMap<string, DeepReadonly<EndpointSlice>>;
   readonly namespaces: ReadonlyMap<string, unknown>;
-  /** Answers for the names outside the cluster. */
+  /** The DNS server for names outside the cluster. */
   readonly upstream: DnsServer;
 }
 
-/** An address that a Service's name leads to. */
+/** An address that a Service's name resolves to: its cluster IP, or one of its endpoints. */
 interface Target {
-  /** The target's own full name. */
+  /** The target's fully qualified DNS name. */
   readonly name: string;
   readonly address: string;
   readonly ports: readonly { readonly name?: string; readonly protocol?: string; readonly port?: number }[];
 }
 
-/** @param aliases the names that have led here */
+/**
+ * Returns a name's records of one type, or undefined if the name doesn't exist.
+ * @param aliases the CNAMEs that have been followed so far, to detect loops
+ */
 export function lookUp(
   records: DnsRecords,
-  asked: string,
+  query: string,
   type: RecordType,
   aliases: readonly string[] = [],
 ): DnsAnswer {
-  const name = asked.toLowerCase();
-  const only = (kind: RecordType, values: readonly string[]): DnsRecord[] =>
+  const name = query.toLowerCase();
+  const recordsIfType = (kind: RecordType, values: readonly string[]): DnsRecord[] =>
     kind === type ? [...new Set(values)].map((value) => ({ name, type, value })) : [];
   if (name.endsWith('.in-addr.arpa')) {
     const names = namesOfAddress(records, name);
-    return names.length > 0 ? only('PTR', names) : undefined;
+    return names.length > 0 ? recordsIfType('PTR', names) : undefined;
   }
   if (!name.endsWith(ZONE)) return records.upstream(name, type);
-  if (name === `dns-version${ZONE}`) return only('TXT', ['"1.1.0"']);
+  if (name === `dns-version${ZONE}`) return recordsIfType('TXT', ['"1.1.0"']);
 
-  const [kind, namespace, own, ...before] = name.slice(0, -ZONE.length).split('.').reverse();
+  const [kind, namespace, objectLabel, ...before] = name.slice(0, -ZONE.length).split('.').reverse();
   if (kind !== 'pod' && kind !== 'svc') return undefined;
   if (namespace !== undefined && !records.namespaces.has(namespace)) return undefined;
-  if (own === undefined) return [];
-  const address = own.replaceAll('-', '.');
-  if (kind === 'pod') return isIpv4(address) ? only('A', [address]) : undefined;
+  if (objectLabel === undefined) return [];
+  const address = objectLabel.replaceAll('-', '.');
+  if (kind === 'pod') return isIpv4(address) ? recordsIfType('A', [address]) : undefined;
 
-  const service = records.services.get(`${namespace}/${own}`);
+  const service = records.services.get(`${namespace}/${objectLabel}`);
   if (!service || before.length > 2) return undefined;
   if (service.spec?.type === 'ExternalName')
-    return follow(records, name, service.spec.externalName?.replace(/\.$/, '') ?? '', type, aliases);
+    return resolveExternalName(
+      records,
+      name,
+      service.spec.externalName?.replace(/\.$/, '') ?? '',
+      type,
+      aliases,
+    );
   const targets = targetsOf(records, service, before);
   if (targets.length === 0) return undefined;
   const ports = targets.flatMap((target) => target.ports.map(({ port }) => `${port} ${target.name}.`));
   const weight = Math.max(1, Math.floor(100 / ports.length));
   return [
-    ...only(
+    ...recordsIfType(
       'A',
       targets.map((target) => target.address),
     ),
-    ...only(
+    ...recordsIfType(
       'SRV',
       ports.map((port) => `0 ${weight} ${port}`),
     ),
   ];
 }
 
-/** An ExternalName Service is an alias. One that leads in a circle, or nowhere in the cluster, has no records. */
-function follow(
+/**
+ * Resolves an ExternalName Service to a CNAME and its target's records. Returns no records if the CNAMEs form
+ * a loop, or if a target inside the cluster has none.
+ */
+function resolveExternalName(
   records: DnsRecords,
   name: string,
   target: string,
@@ -93,7 +107,11 @@ function follow(
   return rest.length === 0 && target.endsWith(ZONE) ? [] : [alias, ...rest];
 }
 
-/** @param before the labels before the Service's name, backward: none, an endpoint's name, or `_tcp` and `_http` */
+/**
+ * Returns the addresses that a query for a Service selects.
+ * @param before the DNS labels before the Service's name, right to left: `[]`, `['web-0']` for an endpoint,
+ * or `['_tcp', '_http']` for a port
+ */
 function targetsOf(records: DnsRecords, service: DeepReadonly<Service>, before: readonly string[]): Target[] {
   const [first, portName] = before;
   const { clusterIP = 'None', ports = [] } = service.spec ?? {};

@@ -1,6 +1,6 @@
 import { EPOCH_SECONDS, type Micros, rfc3339 } from '../sim/time.ts';
 
-/** January 1, 1970 was a Thursday. */
+/** The weekdays, starting with Thursday, which was the weekday of January 1, 1970. */
 const WEEKDAYS = 'Thursday Friday Saturday Sunday Monday Tuesday Wednesday'.split(' ');
 const MONTHS = 'January February March April May June July August September October November December'.split(
   ' ',

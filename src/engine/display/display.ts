@@ -43,7 +43,10 @@ export interface ByteRow {
   readonly field: string;
 }
 
-/** A line of an object, and the component that wrote it. It's new if the version before didn't have it. */
+/**
+ * A line of an object, and the component that wrote it. `isNew` means that the previous version didn't have
+ * it.
+ */
 export interface WrittenLine {
   readonly text: string;
   readonly writer: string;
@@ -67,7 +70,10 @@ export type View =
       readonly rows: readonly (readonly TableCell[])[];
       /** A sentence below the table. */
       readonly caption?: string;
-      /** It's from `compareSchedulers`. A workbench draws the same figures, so it doesn't print this. */
+      /**
+       * Whether the table is from `compareSchedulers`. The workbench hides it, because it draws the same
+       * figures.
+       */
       readonly isComparison?: boolean;
     }
   | { readonly kind: 'object'; readonly title?: string; readonly value: unknown }

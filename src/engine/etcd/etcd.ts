@@ -131,11 +131,11 @@ export class Etcd {
   /** Runs a request. With one server, a write waits for the disk. With several, a majority must also agree. */
   async #send<R extends Request>(
     request: R,
-    alone: () => ResponseTo<R>,
-    takes: Micros = COMMIT_MICROS,
+    runLocally: () => ResponseTo<R>,
+    latency: Micros = COMMIT_MICROS,
   ): Promise<ResponseTo<R>> {
-    if (!this.replicas) await this.#sim.spend(takes);
-    return this.replicas ? this.replicas.send(request) : alone();
+    if (!this.replicas) await this.#sim.spend(latency);
+    return this.replicas ? this.replicas.send(request) : runLocally();
   }
   // endregion
 

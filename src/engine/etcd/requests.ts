@@ -1,7 +1,7 @@
-/** What a client can ask etcd, and what it gets back. Source: etcd api/etcdserverpb/rpc.proto. */
+/** The types of etcd's requests and responses. Source: etcd api/etcdserverpb/rpc.proto. */
 import type { RangeRequest, RangeResponse, Transaction, TransactionResponse } from './key-value-store.ts';
 
-/** The requests that go through the log. */
+/** The requests that are replicated through the Raft log. */
 export type Write =
   | { readonly type: 'txn'; readonly transaction: Transaction }
   | { readonly type: 'compact'; readonly revision: number }

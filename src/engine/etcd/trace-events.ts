@@ -4,7 +4,10 @@ import type { Request } from './requests.ts';
 
 /** An entry in a member's log. `call` is the request that it came from, and `path` is the first key that it writes. */
 export interface TracedEntry extends EntryId {
-  /** A leader adds `empty` when it's elected, and `memberChanged` to end a joint configuration. */
+  /**
+   * The request's type. A leader also adds `empty` when it's elected, and `memberChanged` to end a joint
+   * configuration.
+   */
   readonly type: Request['type'] | 'empty' | 'memberChanged';
   readonly call?: number;
   readonly path?: string;
@@ -24,17 +27,23 @@ export interface EtcdEvents {
   'etcd.compacted': { readonly revision: number };
   'lease.granted': { readonly lease: number; readonly ttlSeconds: number };
   'lease.expired': { readonly lease: number; readonly keys: readonly string[] };
-  // The rest only happen when Raft runs.
+  // The remaining events only occur when etcd's members are simulated with Raft.
   'etcd.requested': {
     readonly call: number;
     readonly type: Request['type'];
     readonly path?: string;
     readonly serializable?: boolean;
   };
-  /** Without `member`, the request waits for a member that has a leader. */
+  /**
+   * The client has sent a request to `member`. If that's missing, the request waits for a member that has a
+   * leader.
+   */
   'etcd.routed': { readonly call: number; readonly member?: string };
   'etcd.answered': { readonly call: number; readonly error?: string };
-  /** With everything that's wrong from now on: the cut links as `etcd-1>etcd-2`, and the slow disks' microseconds. */
+  /**
+   * A fault was injected or repaired. The event lists all current faults: cut links such as `etcd-1>etcd-2`,
+   * and each slow disk's latency in microseconds.
+   */
   'etcd.fault': {
     readonly fault: keyof EtcdFaults;
     readonly members: readonly string[];
@@ -44,7 +53,10 @@ export interface EtcdEvents {
   };
   /** A member's status has changed. `tail` is the end of its log. */
   'raft.state': MemberStatus & { readonly conf: ConfState; readonly tail: readonly TracedEntry[] };
-  /** Any message but a heartbeat or the answer to one. Without `arrivesAt`, it's lost. */
+  /**
+   * A member has sent a Raft message. Heartbeats and their responses aren't traced. A lost message has no
+   * `arrivesAt`.
+   */
   'raft.sent': {
     readonly to: string;
     readonly type: MessageType;

@@ -1,4 +1,7 @@
-/** What etcd held at any moment of a run. It's read from the trace, so compaction removes nothing here. */
+/**
+ * Reconstructs etcd's contents at any moment of a run. It replays the trace, so compaction has no effect
+ * here.
+ */
 import type { KubeObject } from '../api/object.ts';
 import type { KeyValue } from '../api/types/key-value.ts';
 import type { TraceEvent } from '../trace/events.ts';
@@ -12,18 +15,18 @@ export interface Run {
 }
 
 export interface KeyVersion extends KeyValue {
-  /** The id of the event that wrote it. Undefined for an untraced write. */
+  /** The id of the trace event that wrote this version. Undefined for an untraced write. */
   readonly event?: number;
 }
 
 export interface EtcdState {
   /** The revision of the last write. */
   readonly revision: number;
-  /** In the order in which they were created. */
+  /** The latest version of each key, in the order in which the keys were created. */
   readonly keys: ReadonlyMap<string, KeyVersion>;
 }
 
-/** etcd after `position` events, or at the end of the run. */
+/** Returns etcd's contents after the first `position` trace events. The default is the end of the run. */
 export function etcdAt({ events, untraced }: Run, position = events.length): EtcdState {
   const keys = new Map<string, KeyVersion>();
   let [revision, loaded] = [1, 0];

@@ -10,7 +10,7 @@ export interface RunnerOptions {
   readonly name: string;
   /** The time from the end of one run to the start of the next. */
   readonly minInterval: Micros;
-  /** Gets the time of the oldest request that it's running for. */
+  /** The function to run. `requestedAt` is the time of the oldest request that this run serves. */
   work(requestedAt: Micros): Promise<void>;
 }
 

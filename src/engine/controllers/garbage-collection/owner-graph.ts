@@ -6,7 +6,10 @@
 import type { KubeObject, OwnerReference } from '../../api/object.ts';
 
 export interface GraphNode {
-  /** Until the object has been seen, these four come from a reference, and may be wrong. */
+  /**
+   * Until `isObserved` is true, the apiVersion, kind, namespace and name come from a dependent's owner
+   * reference, and may be wrong.
+   */
   apiVersion: string;
   kind: string;
   namespace: string;
@@ -16,10 +19,13 @@ export interface GraphNode {
   owners: readonly OwnerReference[];
   /** Whether the object itself has been seen, and not just a reference to it. */
   isObserved: boolean;
-  /** Whether it hasn't been seen, and wasn't where the first reference said. Another reference may be right. */
+  /**
+   * Whether this unobserved owner wasn't found where the first reference to it pointed. Another dependent's
+   * reference may still be right.
+   */
   isDisputed?: boolean;
   isBeingDeleted: boolean;
-  /** Whether it waits for its dependents to be deleted first. */
+  /** Whether the object is in foreground deletion, where it waits for its dependents to be deleted first. */
   isDeletingDependents: boolean;
 }
 
@@ -37,6 +43,7 @@ export interface Added {
   readonly mismatches: readonly Mismatch[];
 }
 
+/** Whether the object is being deleted and still has this finalizer. */
 export const isDeletedWith = ({ metadata }: KubeObject, finalizer: string): boolean =>
   metadata.deletionTimestamp !== undefined && (metadata.finalizers?.includes(finalizer) ?? false);
 
@@ -58,15 +65,15 @@ export class OwnerGraph {
     const mismatches = isFirstSight ? [...node.dependents].flatMap((each) => mismatchOf(each, node)) : [];
     node.isBeingDeleted ||= deletionTimestamp !== undefined;
     node.isDeletingDependents ||= isDeletedWith(object, 'foregroundDeletion');
-    const former = node.owners;
+    const previousOwners = node.owners;
     node.owners = ownerReferences;
     const isIn = (references: readonly OwnerReference[], uid: string): boolean =>
       references.some((reference) => reference.uid === uid);
-    for (const owner of former)
+    for (const owner of previousOwners)
       if (!isIn(ownerReferences, owner.uid)) this.#nodes.get(owner.uid)?.dependents.delete(node);
     const unseen: GraphNode[] = [];
     for (const reference of ownerReferences) {
-      if (isIn(former, reference.uid)) continue;
+      if (isIn(previousOwners, reference.uid)) continue;
       let owner = this.#nodes.get(reference.uid);
       if (!owner) unseen.push((owner = this.#add(reference, namespace)));
       else if (owner.isDisputed) unseen.push(owner);
@@ -90,11 +97,17 @@ export class OwnerGraph {
   }
 }
 
-/** An owner must be in its dependent's namespace, or have none. */
+/**
+ * Whether the owner is in a different namespace than its dependent, which isn't allowed. False for a
+ * cluster-scoped owner.
+ */
 export const isInOtherNamespace = ({ dependent, owner }: Omit<Mismatch, 'reference'>): boolean =>
   owner.namespace !== '' && owner.namespace !== dependent.namespace;
 
-/** Empty if the dependent's reference describes this owner correctly. */
+/**
+ * Compares the dependent's owner reference with the actual owner. Returns one mismatch, or none if they
+ * agree.
+ */
 export function mismatchOf(dependent: GraphNode, owner: GraphNode): Mismatch[] {
   const reference = dependent.owners.find(({ uid }) => uid === owner.uid);
   if (!reference) return [];

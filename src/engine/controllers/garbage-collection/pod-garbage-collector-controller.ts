@@ -1,5 +1,6 @@
 /**
- * Deletes Pods that no kubelet will ever end: those whose node is gone, or marked as out of service.
+ * Deletes Pods that no kubelet will ever clean up: Pods whose node is gone, and terminating Pods that are
+ * unscheduled or on an out-of-service node.
  * Source: pkg/controller/podgc/gc_controller.go, 1.36.4.
  */
 
@@ -13,9 +14,9 @@ import { markForDisruption } from '../pod-conditions.ts';
 import { isTerminal } from '../pod-state.ts';
 import { repeat } from '../repeat.ts';
 
-const CHECK_SPAN = seconds(20);
+const CHECK_PERIOD = seconds(20);
 /** How long a node has to be missing before its Pods are deleted. */
-const QUARANTINE_SPAN = seconds(40);
+const QUARANTINE_TIME = seconds(40);
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
 export function startController({ sim, client, watch }: ControllerContext): void {
@@ -23,7 +24,7 @@ export function startController({ sim, client, watch }: ControllerContext): void
   const pods = watch<Pod>('/api/v1/pods');
   const missingSince = new Map<string, Micros>();
 
-  repeat(sim, 'pod-garbage-collector-controller', CHECK_SPAN, async () => {
+  repeat(sim, 'pod-garbage-collector-controller', CHECK_PERIOD, async () => {
     for (const name of missingSince.keys()) if (nodes.has(name)) missingSince.delete(name);
     for (const pod of [...pods.values()]) {
       const { nodeName } = pod.spec;
@@ -36,7 +37,7 @@ export function startController({ sim, client, watch }: ControllerContext): void
       } else {
         const since = missingSince.get(nodeName) ?? sim.now;
         missingSince.set(nodeName, since);
-        if (sim.now - since >= QUARANTINE_SPAN && (await isGone(nodeName)))
+        if (sim.now - since >= QUARANTINE_TIME && (await isGone(nodeName)))
           await succeeds(remove(pod, { reason: 'DeletionByPodGC', message: 'PodGC: node no longer exists' }));
       }
     }
@@ -53,10 +54,10 @@ export function startController({ sim, client, watch }: ControllerContext): void
   }
 
   /** Fails the Pod and force-deletes it. */
-  async function remove(pod: Pod, why?: { reason: string; message: string }): Promise<void> {
+  async function remove(pod: Pod, disruption?: { reason: string; message: string }): Promise<void> {
     if (!isTerminal(pod)) {
       const patch = { metadata: { uid: pod.metadata.uid }, status: { phase: 'Failed' } };
-      if (why) await markForDisruption(client, pod, sim.now, { ...why, phase: 'Failed' });
+      if (disruption) await markForDisruption(client, pod, sim.now, { ...disruption, phase: 'Failed' });
       else await client.patch(`${pathOf(pod)}/status`, 'application/strategic-merge-patch+json', patch);
     }
     await client.delete(pathOf(pod), { kind: 'DeleteOptions', apiVersion: 'v1', gracePeriodSeconds: 0 });

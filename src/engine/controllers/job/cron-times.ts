@@ -1,5 +1,6 @@
 /**
- * When a CronJob is due. Times are in seconds since 1970. Source: pkg/controller/cronjob/utils.go, 1.36.4.
+ * Calculates when a CronJob is due. Times are Unix timestamps in seconds.
+ * Source: pkg/controller/cronjob/utils.go, 1.36.4.
  */
 import { type CronSchedule, nextTime } from '../../api/cron-schedule.ts';
 import { utc } from '../../api/time-zones.ts';
@@ -9,12 +10,15 @@ import { EPOCH_SECONDS, rfc3339, seconds } from '../../sim/time.ts';
 const MISSED_MAX = 100;
 
 export interface Due {
-  /** The last time that was due, if one was. */
+  /** The most recent scheduled time, or undefined if no run is due. */
   readonly time?: number;
   readonly tooMany: boolean;
 }
 
-/** @param since the last time that was dealt with, or when the CronJob was created */
+/**
+ * Finds the most recent scheduled time between `since` and `now`, and whether too many runs were missed.
+ * @param since when the CronJob was last scheduled or was created, or the start of its starting deadline
+ */
 export function lastDue(schedule: CronSchedule, since: number, now: number): Due {
   const first = nextTime(schedule, since);
   if (first === undefined || now < first) return { tooMany: false };
@@ -28,7 +32,7 @@ export function lastDue(schedule: CronSchedule, since: number, now: number): Due
   return { ...(time !== undefined && { time }), tooMany: missed > MISSED_MAX };
 }
 
-/** RFC 3339 in the schedule's time zone: `2026-11-24T06:25:00+09:00`. */
+/** Formats a time as RFC 3339 in the schedule's time zone: `2026-11-24T06:25:00+09:00`. */
 export function zonedTime({ zone = utc }: CronSchedule, time: number): string {
   const { offset } = zone(time);
   const local = rfc3339(seconds(time + offset - EPOCH_SECONDS));

@@ -15,8 +15,8 @@ import { lastDue, zonedTime } from './cron-times.ts';
 import { isFinished, trueJobCondition } from './job-sync.ts';
 
 /** Added to each wait, so that the next sync comes just after the scheduled time. */
-const DELTA = millis(100);
-const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
+const NEXT_SCHEDULE_DELTA = millis(100);
+const SCHEDULED_TIME_ANNOTATION = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 
 export function startController({ sim, client, events, watch, queue }: ControllerContext): void {
   const work = queue({ workers: 5, sync });
@@ -32,21 +32,26 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     if (!stored) return;
     const cronJob = deepCopy<CronJob>(stored);
     const status = (cronJob.status ??= {});
-    const own = [...jobs.values()].filter((job) => isControlledBy(job, cronJob));
-    await deleteOld(cronJob, status, own);
-    noteOutcomes(cronJob, status, own);
+    const ownedJobs = [...jobs.values()].filter((job) => isControlledBy(job, cronJob));
+    await deleteOldJobs(cronJob, status, ownedJobs);
+    recordJobOutcomes(cronJob, status, ownedJobs);
     const after = cronJob.metadata.deletionTimestamp ? undefined : await schedule(cronJob, status);
     if (!deepEqual(status, stored.status ?? {})) await updateStatus(client, cronJob, status);
     if (after !== undefined) work.addAfter(key, after);
   }
 
-  async function deleteOld(cronJob: CronJob, status: CronJobStatus, own: readonly Job[]): Promise<void> {
+  async function deleteOldJobs(
+    cronJob: CronJob,
+    status: CronJobStatus,
+    ownedJobs: readonly Job[],
+  ): Promise<void> {
     const { spec } = cronJob;
     const limits = { Complete: spec?.successfulJobsHistoryLimit, Failed: spec?.failedJobsHistoryLimit };
-    const start = ({ status, metadata }: Job): string => `${status?.startTime ?? '~'} ${metadata.name}`;
+    // `~` sorts after every timestamp, so Jobs that never started come last.
+    const sortKey = ({ status, metadata }: Job): string => `${status?.startTime ?? '~'} ${metadata.name}`;
     for (const [type, limit] of Object.entries(limits)) {
-      const ended = own.filter((job) => trueJobCondition(job, type));
-      const oldestFirst = ended.sort((a, b) => (start(a) < start(b) ? -1 : 1));
+      const ended = ownedJobs.filter((job) => trueJobCondition(job, type));
+      const oldestFirst = ended.sort((a, b) => (sortKey(a) < sortKey(b) ? -1 : 1));
       const surplus = limit === undefined ? 0 : Math.max(0, ended.length - limit);
       for (const job of oldestFirst.slice(0, surplus)) await deleteJob(cronJob, status, job);
     }
@@ -67,8 +72,8 @@ export function startController({ sim, client, events, watch, queue }: Controlle
   }
 
   /** Updates the list of active Jobs, and the time of the last success. */
-  function noteOutcomes(cronJob: CronJob, status: CronJobStatus, own: readonly Job[]): void {
-    for (const job of own) {
+  function recordJobOutcomes(cronJob: CronJob, status: CronJobStatus, ownedJobs: readonly Job[]): void {
+    for (const job of ownedJobs) {
       const { uid, name } = job.metadata;
       const isListed = status.active?.some((active) => active.uid === uid) ?? false;
       if (!isFinished(job)) {
@@ -88,13 +93,13 @@ export function startController({ sim, client, events, watch, queue }: Controlle
         status.lastSuccessfulTime = completionTime;
     }
     for (const { uid, name } of status.active ?? []) {
-      if (own.some(({ metadata }) => metadata.uid === uid)) continue;
+      if (ownedJobs.some(({ metadata }) => metadata.uid === uid)) continue;
       removeActive(status, uid);
       events.event(cronJob, 'Normal', 'MissingJob', `Active job went missing: ${name}`);
     }
   }
 
-  /** Creates a Job if one is due. Returns how long to wait for the next time. */
+  /** Creates a Job if one is due. Returns the delay until the next scheduled run. */
   async function schedule(cronJob: CronJob, status: CronJobStatus): Promise<Micros | undefined> {
     const { spec, metadata } = cronJob;
     if (!spec || spec.suspend) return undefined;
@@ -113,15 +118,16 @@ export function startController({ sim, client, events, watch, queue }: Controlle
         'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew';
       events.event(cronJob, 'Warning', 'TooManyMissedTimes', message);
     }
-    if (time === undefined) return untilNext(times, since, now);
+    if (time === undefined) return delayUntilNextRun(times, since, now);
     const name = `${metadata.name}-${Math.floor(time / 60)}`;
     const isKnown = status.active?.some((active) => active.name === name) || since === time;
-    if (!isKnown && (await mayStart(cronJob, status))) await startJob(cronJob, status, name, times, time);
-    return untilNext(times, time, now);
+    if (!isKnown && (await applyConcurrencyPolicy(cronJob, status)))
+      await startJob(cronJob, status, name, times, time);
+    return delayUntilNextRun(times, time, now);
   }
 
   /** Applies the concurrency policy to Jobs that are still running. Returns whether a new Job may start. */
-  async function mayStart(cronJob: CronJob, status: CronJobStatus): Promise<boolean> {
+  async function applyConcurrencyPolicy(cronJob: CronJob, status: CronJobStatus): Promise<boolean> {
     const { concurrencyPolicy } = cronJob.spec ?? {};
     const { active = [] } = status;
     if (concurrencyPolicy === 'Forbid' && active.length > 0) {
@@ -156,7 +162,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
           name,
           namespace,
           ...(labels && { labels }),
-          annotations: { ...annotations, [SCHEDULED]: zonedTime(times, time) },
+          annotations: { ...annotations, [SCHEDULED_TIME_ANNOTATION]: zonedTime(times, time) },
           ownerReferences: [controllerRef(cronJob)],
         },
         spec,
@@ -182,7 +188,9 @@ function removeActive(status: CronJobStatus, uid: string | undefined): void {
   else delete status.active;
 }
 
-function untilNext(schedule: CronSchedule, after: number, now: number): Micros | undefined {
+function delayUntilNextRun(schedule: CronSchedule, after: number, now: number): Micros | undefined {
   const next = nextTime(schedule, after);
-  return next === undefined ? undefined : ((Math.max(0, next - now) * 1_000_000 + DELTA) as Micros);
+  return next === undefined
+    ? undefined
+    : ((Math.max(0, next - now) * 1_000_000 + NEXT_SCHEDULE_DELTA) as Micros);
 }

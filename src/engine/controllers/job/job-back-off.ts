@@ -1,13 +1,13 @@
 /**
- * After a Pod of a Job has failed, the next one waits: 10 seconds, then twice as long each time, up to 10 minutes. A success
- * ends that. Source: pkg/controller/job/backoff_utils.go, 1.36.4.
+ * The exponential backoff before a Job's failed Pod is replaced: 10 seconds at first, doubling up to 10
+ * minutes. A successful Pod resets it. Source: pkg/controller/job/backoff_utils.go, 1.36.4.
  */
 import type { Pod } from '../../api/generated/core-v1.ts';
 import { type Micros, micros, seconds } from '../../sim/time.ts';
 import { timeOf } from '../pod-state.ts';
 
-const FIRST = seconds(10);
-const MAX = seconds(600);
+const INITIAL_BACKOFF = seconds(10);
+const MAX_BACKOFF = seconds(600);
 
 export interface Failures {
   readonly count: number;
@@ -16,7 +16,10 @@ export interface Failures {
 
 export const noFailures: Failures = { count: 0, lastAt: 0 as Micros };
 
-/** When the Pod's last container ended, as far as that's known. */
+/**
+ * When the Pod's last container exited. Falls back to when the Pod became unready, was deleted or was
+ * created.
+ */
 export function finishedAt({ metadata, status }: Pod): Micros {
   const ends = (status?.containerStatuses ?? []).map(({ state }) => state?.terminated?.finishedAt);
   if (ends.length > 0 && ends.every((end) => end !== undefined))
@@ -29,7 +32,7 @@ export function finishedAt({ metadata, status }: Pod): Micros {
     : timeOf(creationTimestamp);
 }
 
-/** The failures since the last success. */
+/** Adds newly finished Pods to the failure record `before`. Only failures since the last success count. */
 export function failuresAfter(before: Failures, succeeded: readonly Pod[], failed: readonly Pod[]): Failures {
   const lastSuccess = Math.max(Number.NEGATIVE_INFINITY, ...succeeded.map(finishedAt));
   const later = failed.map(finishedAt).filter((at) => at > lastSuccess);
@@ -39,7 +42,7 @@ export function failuresAfter(before: Failures, succeeded: readonly Pod[], faile
 
 export function remainingBackOff({ count, lastAt }: Failures, now: Micros): Micros {
   if (count === 0) return 0 as Micros;
-  let span: number = FIRST;
-  for (let failure = 1; failure < count && span < MAX; failure++) span *= 2;
-  return micros(Math.max(0, lastAt + Math.min(span, MAX) - now));
+  let delay: number = INITIAL_BACKOFF;
+  for (let failure = 1; failure < count && delay < MAX_BACKOFF; failure++) delay *= 2;
+  return micros(Math.max(0, lastAt + Math.min(delay, MAX_BACKOFF) - now));
 }

@@ -1,8 +1,9 @@
 /**
  * Runs the Pods of a Job until enough of them have succeeded, or too many have failed.
  *
- * Each sync finds out how the Pods have ended, decides whether the Job is over, and otherwise creates or deletes Pods
- * (job-pods.ts). Then it counts the ended Pods in the status (job-status.ts). Changes of Pods are collected for a second.
+ * Each sync checks how the Pods have ended, decides whether the Job is over, and otherwise creates or deletes
+ * Pods (job-pods.ts). Then it counts the finished Pods in the status (job-status.ts). Pod changes are batched
+ * for a second before they trigger a sync.
  *
  * Source: pkg/controller/job, 1.36.4.
  */
@@ -32,16 +33,16 @@ import {
   trueJobCondition,
 } from './job-sync.ts';
 
-const BATCH_SPAN = seconds(1);
+const SYNC_BATCH_PERIOD = seconds(1);
 
 export function startController(context: ControllerContext): void {
   const { sim, client, events, watch, queue } = context;
   const control = new PodControl(context);
   const expectations = new Expectations(sim);
   const failures = new Map<string, Failures>();
-  /** Pods whose finalizer is being taken away, by uid. */
+  /** The uids of Pods whose tracking finalizer is being removed. */
   const removing = new Set<string>();
-  /** Jobs that have finished, though the local copy may not say so yet. */
+  /** The uids of Jobs that have finished, although the informer's cache may not show that yet. */
   const finished = new Set<string>();
   const backoff = { first: seconds(1), max: seconds(60) };
   const work = queue({ workers: 5, sync, backoff });
@@ -55,8 +56,8 @@ export function startController(context: ControllerContext): void {
     added: work.enqueue,
     updated(before, after) {
       if (isFinished(after)) return releasePods(after);
-      const isNew = before.metadata.generation !== after.metadata.generation;
-      work.addAfter(objectKey(after), isNew ? (0 as Micros) : BATCH_SPAN);
+      const specChanged = before.metadata.generation !== after.metadata.generation;
+      work.addAfter(objectKey(after), specChanged ? (0 as Micros) : SYNC_BATCH_PERIOD);
     },
     deleted(job) {
       work.enqueue(job);
@@ -69,10 +70,10 @@ export function startController(context: ControllerContext): void {
     if (!isTracked(pod)) removing.delete(pod.metadata.uid ?? '');
     if (job && !isFinished(job)) {
       if (pod.metadata.deletionTimestamp) expectations.deleted(objectKey(job), objectKey(pod));
-      work.addAfter(objectKey(job), BATCH_SPAN);
+      work.addAfter(objectKey(job), SYNC_BATCH_PERIOD);
     } else if (isTracked(pod)) orphans.add(objectKey(pod));
     if (controllerOf(pod)) return;
-    for (const job of jobs.values()) if (selects(job, pod)) work.addAfter(objectKey(job), BATCH_SPAN);
+    for (const job of jobs.values()) if (selects(job, pod)) work.addAfter(objectKey(job), SYNC_BATCH_PERIOD);
   };
   const pods = watch<Pod>('/api/v1/pods', {
     added(pod) {
@@ -81,8 +82,8 @@ export function startController(context: ControllerContext): void {
       if (job || !controllerOf(pod)) podChanged(pod);
     },
     updated(before, after) {
-      const isNews = !deepEqual(controllerOf(before), controllerOf(after));
-      if (isNews && jobOf(before)) podChanged(before);
+      const controllerChanged = !deepEqual(controllerOf(before), controllerOf(after));
+      if (controllerChanged && jobOf(before)) podChanged(before);
       if (jobOf(after) || isTracked(after)) podChanged(after);
     },
     deleted(pod) {
@@ -90,7 +91,7 @@ export function startController(context: ControllerContext): void {
       const job = jobOf(pod);
       if (!job) return;
       expectations.deleted(objectKey(job), objectKey(pod));
-      work.addAfter(objectKey(job), BATCH_SPAN);
+      work.addAfter(objectKey(job), SYNC_BATCH_PERIOD);
     },
   });
 
@@ -116,41 +117,41 @@ export function startController(context: ControllerContext): void {
       return;
     }
     if (finished.has(stored.metadata.uid ?? '')) return;
-    const isSettled = expectations.areMet(key);
-    const look = await lookAt(key, stored);
-    const { job, counts } = look;
+    const expectationsMet = expectations.areMet(key);
+    const state = await buildSyncState(key, stored);
+    const { job, counts } = state;
     const before = [job.status.active ?? 0, job.status.ready, job.status.terminating];
     if (!job.status.startTime && !job.spec.suspend) job.status.startTime = rfc3339(sim.now);
-    look.finished = outcome(look);
+    state.finished = findFinishCondition(state);
     let error: unknown;
     let changed = false;
-    if (look.finished) {
-      error = await deleteActive(look);
+    if (state.finished) {
+      error = await deleteActive(state);
       // The Job can't finish while a Pod is active, or may still be missing from the cache.
-      if (counts.active > 0 || !isSettled) look.finished = undefined;
+      if (counts.active > 0 || !expectationsMet) state.finished = undefined;
     } else {
-      const manages = isSettled && !job.metadata.deletionTimestamp;
-      if (manages) error = await managePods({ context, control, expectations, queue: work }, look);
+      const shouldManagePods = expectationsMet && !job.metadata.deletionTimestamp;
+      if (shouldManagePods) error = await managePods({ context, control, expectations, queue: work }, state);
       const { completions = 1 } = job.spec;
-      if (look.succeeded >= completions && counts.active === 0) {
+      if (state.succeeded >= completions && counts.active === 0) {
         const message = 'Reached expected number of succeeded pods';
-        look.finished = jobCondition('SuccessCriteriaMet', 'CompletionsReached', message, sim.now);
-      } else if (manages) changed = noteSuspension(job);
+        state.finished = jobCondition('SuccessCriteriaMet', 'CompletionsReached', message, sim.now);
+      } else if (shouldManagePods) changed = updateSuspendedCondition(job);
     }
     Object.assign(job.status, counts);
     changed ||= !deepEqual(before, [counts.active, counts.ready, counts.terminating]);
-    const isOver = await trackStatus(context, look, changed, removing);
-    failures.set(key, look.failures);
+    const isOver = await trackStatus(context, state, changed, removing);
+    failures.set(key, state.failures);
     if (isOver) {
       finished.add(job.metadata.uid ?? '');
-      const { type, reason = '', message = '' } = look.finished ?? {};
+      const { type, reason = '', message = '' } = state.finished ?? {};
       if (type === 'Complete') events.event(stored, 'Normal', 'Completed', 'Job completed');
       else events.event(stored, 'Warning', reason, message);
     }
     if (error) throw error;
   }
 
-  async function lookAt(key: string, stored: Job): Promise<JobSync> {
+  async function buildSyncState(key: string, stored: Job): Promise<JobSync> {
     const owned = await claimed(client, stored, pods.values(), { finalizer: TRACKING });
     const copy = deepCopy<Job>(stored);
     const job = { ...copy, spec: copy.spec ?? { template: {} }, status: copy.status ?? {} };
@@ -171,7 +172,7 @@ export function startController(context: ControllerContext): void {
       for (const pod of tracked)
         if (pod.status?.phase === 'Succeeded') succeededIndexes.add(indexOf(pod, job) ?? 0);
       for (const pod of backoffLimitPerIndex === undefined ? [] : failed)
-        if (isIndexLost(job, pod)) failedIndexes.add(indexOf(pod, job) ?? 0);
+        if (isIndexFailed(job, pod)) failedIndexes.add(indexOf(pod, job) ?? 0);
     }
     return {
       key,
@@ -197,13 +198,13 @@ export function startController(context: ControllerContext): void {
       lastFailed:
         backoffLimitPerIndex === undefined
           ? new Map()
-          : lastFailures(job, active, failed, new Set([...succeededIndexes, ...failedIndexes])),
+          : findLastFailedPods(job, active, failed, new Set([...succeededIndexes, ...failedIndexes])),
       finished: undefined,
     };
   }
 
   /** Returns the condition that ends the Job, or undefined if the Job continues. */
-  function outcome({ job, pods, failed, succeededIndexes, failedIndexes, key }: JobSync) {
+  function findFinishCondition({ job, pods, failed, succeededIndexes, failedIndexes, key }: JobSync) {
     const { spec, status } = job;
     const { backoffLimit = 6, activeDeadlineSeconds, completions = 0, maxFailedIndexes } = spec;
     const { now } = sim;
@@ -240,7 +241,7 @@ export function startController(context: ControllerContext): void {
     return (await inParallel(sim, `job-controller ${key}`, tasks))[0];
   }
 
-  function noteSuspension(job: JobSync['job']): boolean {
+  function updateSuspendedCondition(job: JobSync['job']): boolean {
     const { status, spec } = job;
     const before = status.conditions?.find(({ type }) => type === 'Suspended');
     const isSuspended = spec.suspend === true;
@@ -268,13 +269,13 @@ function hasRestartedTooOften({ spec }: Job, pods: readonly Pod[]): boolean {
   return restarts >= Math.max(1, spec.backoffLimit ?? 6);
 }
 
-const isIndexLost = (job: Job, pod: Pod): boolean => {
+const isIndexFailed = (job: Job, pod: Pod): boolean => {
   const { action, counts } = failureVerdict(job, pod);
   return action === 'FailIndex' || (counts && countedFailures(pod) >= (job.spec?.backoffLimitPerIndex ?? 0));
 };
 
-/** For each index that will get another Pod, the last one that failed. */
-function lastFailures(job: Job, active: Pod[], failed: Pod[], done: Set<number>): Map<number, Pod> {
+/** Returns the most recently failed Pod of each index that still needs a replacement Pod. */
+function findLastFailedPods(job: Job, active: Pod[], failed: Pod[], done: Set<number>): Map<number, Pod> {
   const busy = new Set(active.map((pod) => indexOf(pod, job)));
   const last = new Map<number, Pod>();
   for (const pod of failed) {

@@ -9,7 +9,7 @@ export const INDEX = 'batch.kubernetes.io/job-completion-index';
 
 export const isIndexed = ({ spec }: Job): boolean => spec?.completionMode === 'Indexed';
 
-/** The Pod's index, or undefined if it has none that the Job still wants. */
+/** The Pod's completion index, or undefined if it's missing, invalid or not below the Job's `completions`. */
 export function indexOf({ metadata }: Pod, { spec }: Job): number | undefined {
   const text = metadata.annotations?.[INDEX] ?? '';
   const index = Number(text);
@@ -25,7 +25,9 @@ export function parseIndexes(text: string | undefined, completions: number): Set
   return indexes;
 }
 
-/** Three and more in a row become a range. */
+/**
+ * Formats indexes for the Job's status, such as `0,1,4-7`. Three or more consecutive indexes become a range.
+ */
 export function formatIndexes(indexes: ReadonlySet<number>): string {
   const parts: string[] = [];
   const sorted = [...indexes].sort((a, b) => a - b);

@@ -1,4 +1,7 @@
-/** Creates the Pods that a Job still needs, and deletes those that are too many. Source: job_controller.go, `manageJob`, 1.36.4. */
+/**
+ * Creates the Pods that a Job still needs, and deletes surplus ones. Source: job_controller.go, `manageJob`,
+ * 1.36.4.
+ */
 
 import type { Container, Pod } from '../../api/generated/core-v1.ts';
 import { objectKey } from '../../api/object.ts';
@@ -22,7 +25,7 @@ const PODS_PER_SYNC_MAX = 500;
 const FAILURES = 'batch.kubernetes.io/job-index-failure-count';
 const IGNORED_FAILURES = 'batch.kubernetes.io/job-index-ignored-failure-count';
 const INDEX_VARIABLE = 'JOB_COMPLETION_INDEX';
-/** Room for the random part of a name. */
+/** The maximum length of `generateName`: 63 characters, minus 5 for the random suffix. */
 const PREFIX_MAX = 58;
 
 export interface JobPodsOptions {
@@ -38,19 +41,21 @@ export async function managePods(options: JobPodsOptions, sync: JobSync): Promis
   const { completions, parallelism = 1, suspend } = job.spec;
   const needed = completions === undefined ? wantedWithoutCompletions(sync) : completions - sync.succeeded;
   const wanted = suspend ? 0 : Math.max(0, Math.min(needed, parallelism));
-  const surplus = surplusPods(sync, counts.active - wanted, options.context.sim.now);
+  const surplus = pickSurplusPods(sync, counts.active - wanted, options.context.sim.now);
   if (surplus.length > 0) return deletePods(options, sync, surplus);
   const missing = wanted - counts.active - (replacesOnlyFailed(job) ? counts.terminating : 0);
   if (suspend || missing <= 0) return undefined;
   return createPods(options, sync, Math.min(missing, PODS_PER_SYNC_MAX));
 }
 
-/** A Job without a number of completions is done when one Pod has succeeded and the others have ended. */
+/**
+ * How many Pods should be active in a Job without `completions`. Once a Pod has succeeded, no new ones start.
+ */
 const wantedWithoutCompletions = ({ job, succeeded, counts }: JobSync): number =>
   succeeded > 0 ? counts.active : (job.spec.parallelism ?? 1);
 
 /** Picks `count` Pods to delete. Pods with a duplicate or invalid index are always included. */
-function surplusPods({ job, active }: JobSync, count: number, now: Micros): readonly Pod[] {
+function pickSurplusPods({ job, active }: JobSync, count: number, now: Micros): readonly Pod[] {
   const byIndex = new Map<number, Pod>();
   const invalid: Pod[] = [];
   for (const pod of isIndexed(job) ? active : []) {
@@ -105,11 +110,11 @@ async function createPods(options: JobPodsOptions, sync: JobSync, count: number)
   const { context, control, expectations, queue } = options;
   const { key, job, counts } = sync;
   const { now } = context.sim;
-  const hasOwnLimits = job.spec.backoffLimitPerIndex !== undefined;
-  let wait = hasOwnLimits ? 0 : remainingBackOff(sync.failures, now);
+  const hasPerIndexLimit = job.spec.backoffLimitPerIndex !== undefined;
+  let wait = hasPerIndexLimit ? 0 : remainingBackOff(sync.failures, now);
   let indexes = isIndexed(job) ? pendingIndexes(sync, count) : undefined;
-  if (hasOwnLimits && indexes) {
-    const waits = new Map(indexes.map((index) => [index, remainingForIndex(sync, index, now)]));
+  if (hasPerIndexLimit && indexes) {
+    const waits = new Map(indexes.map((index) => [index, remainingIndexBackOff(sync, index, now)]));
     indexes = indexes.filter((index) => waits.get(index) === 0);
     if (indexes.length === 0 && waits.size > 0) wait = Math.min(...waits.values());
   }
@@ -119,7 +124,7 @@ async function createPods(options: JobPodsOptions, sync: JobSync, count: number)
   }
   const tasks = (indexes ?? Array<undefined>(count).fill(undefined)).map((index) => async () => {
     try {
-      await control.create(jobPod(sync, index), job);
+      await control.create(buildJobPod(sync, index), job);
       counts.active++;
     } catch (error) {
       expectations.created(key);
@@ -145,18 +150,20 @@ function pendingIndexes({ job, pods, active, ...sync }: JobSync, count: number):
 const countIn = ({ metadata }: Pod, annotation: string): number =>
   Number(metadata.annotations?.[annotation] ?? 0) || 0;
 
-/** How often the index of this Pod had failed before. */
+/**
+ * How many earlier Pods with this Pod's index have failed, except for failures that the Job's policy ignores.
+ */
 export const countedFailures = (pod: Pod): number => countIn(pod, FAILURES);
 
 /** How often the Pod's index had failed before, including the failures that the Job's policy ignores. */
 export const allFailures = (pod: Pod): number => countIn(pod, FAILURES) + countIn(pod, IGNORED_FAILURES);
 
-function remainingForIndex({ lastFailed }: JobSync, index: number, now: Micros): number {
+function remainingIndexBackOff({ lastFailed }: JobSync, index: number, now: Micros): number {
   const pod = lastFailed.get(index);
   return pod ? remainingBackOff({ count: allFailures(pod) + 1, lastAt: finishedAt(pod) }, now) : 0;
 }
 
-function jobPod(sync: JobSync, index: number | undefined): Pod {
+function buildJobPod(sync: JobSync, index: number | undefined): Pod {
   const { job } = sync;
   const { template } = job.spec;
   const finalizers = [...new Set([...(template.metadata?.finalizers ?? []), TRACKING])];
@@ -172,8 +179,10 @@ function jobPod(sync: JobSync, index: number | undefined): Pod {
       containers: [],
       ...template.spec,
       hostname: `${job.metadata.name}-${index}`,
-      ...(template.spec?.initContainers && { initContainers: template.spec.initContainers.map(withIndex) }),
-      ...(template.spec?.containers && { containers: template.spec.containers.map(withIndex) }),
+      ...(template.spec?.initContainers && {
+        initContainers: template.spec.initContainers.map(withIndexVariable),
+      }),
+      ...(template.spec?.containers && { containers: template.spec.containers.map(withIndexVariable) }),
     },
   };
   const suffix = `-${index}-`;
@@ -182,7 +191,7 @@ function jobPod(sync: JobSync, index: number | undefined): Pod {
   return pod;
 }
 
-function withIndex(container: Container): Container {
+function withIndexVariable(container: Container): Container {
   if (container.env?.some(({ name }) => name === INDEX_VARIABLE)) return container;
   const fieldRef = { fieldPath: `metadata.labels['${INDEX}']` };
   return { ...container, env: [...(container.env ?? []), { name: INDEX_VARIABLE, valueFrom: { fieldRef } }] };

@@ -5,19 +5,19 @@ import { parseIndexes } from './job-indexes.ts';
 
 export interface FailureVerdict {
   readonly action?: string;
-  /** Whether the failure counts toward the limit. */
+  /** Whether the failure counts toward the Job's backoff limit. */
   readonly counts: boolean;
   /** Why the whole Job fails, if it does. */
   readonly message?: string;
 }
 
-/** The first rule that fits decides. */
+/** Applies the Job's `podFailurePolicy` to a failed Pod. The first matching rule decides. */
 export function failureVerdict({ spec }: Job, pod: Pod): FailureVerdict {
   const { namespace, name } = pod.metadata;
   for (const [index, rule] of (spec?.podFailurePolicy?.rules ?? []).entries()) {
     const { action } = rule;
     const matching = `matching ${action} rule at index ${index}`;
-    const container = rule.onExitCodes && containerWith(pod, rule.onExitCodes);
+    const container = rule.onExitCodes && findContainerByExitCode(pod, rule.onExitCodes);
     const condition = rule.onPodConditions && matchingPodCondition(pod, rule.onPodConditions);
     if (!container && !condition) continue;
     if (action !== 'FailJob') return { action, counts: action !== 'Ignore' };
@@ -31,7 +31,7 @@ export function failureVerdict({ spec }: Job, pod: Pod): FailureVerdict {
 
 const exitCodeOf = ({ state }: ContainerStatus): number => state?.terminated?.exitCode ?? 0;
 
-function containerWith(
+function findContainerByExitCode(
   { status }: Pod,
   { containerName, operator, values }: NonNullable<PodFailurePolicyRule['onExitCodes']>,
 ): ContainerStatus | undefined {
@@ -51,7 +51,7 @@ const matchingPodCondition = (
     patterns.some((pattern) => pattern.type === type && pattern.status === status),
   );
 
-/** Says which rule is met, if one is. */
+/** Returns a message that names the first `successPolicy` rule that's met, or undefined if none is. */
 export function successMessage({ spec }: Job, succeeded: ReadonlySet<number>): string | undefined {
   const rules = spec?.successPolicy?.rules ?? [];
   const index = rules.findIndex(({ succeededIndexes, succeededCount = Number.POSITIVE_INFINITY }) => {

@@ -1,6 +1,7 @@
 /**
- * Counts the Pods of a Job that have ended, each exactly once, even if the controller stops in between: it notes a Pod's uid in
- * the status, takes away the Pod's finalizer, and then turns the uid into a number.
+ * Counts each finished Pod of a Job exactly once, even if the controller crashes midway. It adds the Pod's
+ * uid to `status.uncountedTerminatedPods`, removes the Pod's finalizer, and then drops the uid and increments
+ * `succeeded` or `failed`.
  * Source: job_controller.go, `trackJobStatusAndRemoveFinalizers`, 1.36.4.
  */
 
@@ -39,9 +40,9 @@ export async function trackStatus(
     dirty = addUncounted(sync, pod, uncounted) || dirty;
     if (sizeOf(uncounted) >= UNCOUNTED_MAX) break;
   }
-  dirty = noteIndexes(sync) || dirty;
-  dirty = noteOutcome(context, sync) || dirty;
-  if (dirty) await write(context, sync);
+  dirty = updateIndexLists(sync) || dirty;
+  dirty = addInterimCondition(context, sync) || dirty;
+  if (dirty) await writeStatus(context, sync);
   const removals = released.map((pod) => async () => {
     const { uid = '' } = pod.metadata;
     removing.add(uid);
@@ -64,19 +65,19 @@ export async function trackStatus(
     if (finished.type === 'Complete' && finished.lastTransitionTime)
       status.completionTime = finished.lastTransitionTime;
   }
-  if (dirty || isOver) await write(context, sync);
+  if (dirty || isOver) await writeStatus(context, sync);
   if (errors.length > 0) throw errors[0];
   return isOver;
 }
 
 /** Writes the status. The sync continues with the version that the API server returns. */
-async function write({ client }: ControllerContext, sync: JobSync): Promise<void> {
-  const written = await client.update<Job>(`${pathOf(sync.job)}/status`, inOrder(sync.job));
+async function writeStatus({ client }: ControllerContext, sync: JobSync): Promise<void> {
+  const written = await client.update<Job>(`${pathOf(sync.job)}/status`, withoutEmptyStatusFields(sync.job));
   sync.job = { ...deepCopy<Job>(written), spec: sync.job.spec, status: sync.job.status };
 }
 
 /** A copy of the Job without the zeros and empty lists that Go leaves out of the status. */
-function inOrder(job: JobSync['job']): Job {
+function withoutEmptyStatusFields(job: JobSync['job']): Job {
   const { active, succeeded, failed, terminating, ready, uncountedTerminatedPods, ...status } = job.status;
   const lists = Object.entries(uncountedTerminatedPods ?? {}).filter(([, uids]) => uids.length > 0);
   return deepCopy<Job>({
@@ -115,7 +116,10 @@ function canRemoveFinalizer({ job, finished, lastFailed }: JobSync, pod: Pod): b
   return index === undefined || lastFailed.get(index)?.metadata.uid !== pod.metadata.uid;
 }
 
-/** Notes an ended Pod in the status, unless it's there already. An Indexed Job counts its indexes instead. */
+/**
+ * Adds a finished Pod to `uncounted`, and returns whether it was added. Skips the successful Pods of an
+ * Indexed Job, which counts completed indexes instead.
+ */
 function addUncounted({ job, finished }: JobSync, pod: Pod, uncounted: Uncounted): boolean {
   const { uid = '' } = pod.metadata;
   if (uncounted.failed?.includes(uid) || uncounted.succeeded?.includes(uid)) return false;
@@ -131,7 +135,7 @@ function addUncounted({ job, finished }: JobSync, pod: Pod, uncounted: Uncounted
   return true;
 }
 
-function noteIndexes({ job, succeededIndexes, failedIndexes }: JobSync): boolean {
+function updateIndexLists({ job, succeededIndexes, failedIndexes }: JobSync): boolean {
   const { status, spec } = job;
   if (!isIndexed(job)) return false;
   const before = [status.completedIndexes ?? '', status.failedIndexes];
@@ -142,8 +146,11 @@ function noteIndexes({ job, succeededIndexes, failedIndexes }: JobSync): boolean
   return before[0] !== completed || before[1] !== status.failedIndexes;
 }
 
-/** Adds FailureTarget or SuccessCriteriaMet. The final condition follows once all Pods have ended. */
-function noteOutcome({ sim }: ControllerContext, sync: JobSync): boolean {
+/**
+ * Adds the interim condition, FailureTarget or SuccessCriteriaMet, and returns whether it's new. Sets
+ * `sync.finished` to the final condition, which is written once all Pods have ended.
+ */
+function addInterimCondition({ sim }: ControllerContext, sync: JobSync): boolean {
   const { job, finished } = sync;
   if (!finished) return false;
   const { type, reason = '', message = '' } = finished;

@@ -9,26 +9,30 @@ export const TRACKING = 'batch.kubernetes.io/job-tracking';
 
 export interface JobSync {
   readonly key: string;
-  /** A draft. */
+  /** A mutable copy of the Job, whose status the sync updates. */
   job: Job & { spec: JobSpec; status: JobStatus };
   readonly pods: readonly Pod[];
   readonly active: readonly Pod[];
   /** Pods that the status doesn't count yet, and that keep their finalizer until it does. */
   readonly tracked: readonly Pod[];
-  /** How many Pods are active, ready and ending, with what this sync changes. */
+  /** How many Pods are active, ready and terminating. Updated as this sync creates and deletes Pods. */
   readonly counts: { active: number; ready: number; terminating: number };
   succeeded: number;
   failed: number;
   readonly failures: Failures;
   readonly succeededIndexes: Set<number>;
   readonly failedIndexes: Set<number>;
-  /** By index, the last Pod that failed, if each index has a limit of its own. It stays until the next one is there. */
+  /**
+   * The last failed Pod of each index, if the Job has `backoffLimitPerIndex`. Such a Pod keeps its finalizer
+   * until its replacement exists.
+   */
   readonly lastFailed: ReadonlyMap<number, Pod>;
   finished: JobCondition | undefined;
 }
 
 export const isTracked = ({ metadata }: Pod): boolean => metadata.finalizers?.includes(TRACKING) ?? false;
 
+/** Whether the Job waits for a terminating Pod to reach the Failed phase before replacing it. */
 export const replacesOnlyFailed = ({ spec }: Job): boolean =>
   spec?.podReplacementPolicy === 'Failed' || spec?.podFailurePolicy !== undefined;
 

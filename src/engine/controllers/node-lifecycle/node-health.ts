@@ -1,5 +1,6 @@
 /**
- * How long a node has been silent: a node reports by renewing its Lease, or by updating its status.
+ * Detects silent nodes, which have stopped sending heartbeats. A heartbeat is a Lease renewal or a status
+ * update.
  * Source: pkg/controller/nodelifecycle/node_lifecycle_controller.go `tryUpdateNodeHealth`, 1.36.4.
  */
 
@@ -8,11 +9,11 @@ import type { KubeObject } from '../../api/object.ts';
 import { type Micros, rfc3339, seconds } from '../../sim/time.ts';
 
 /** How long a node may be silent (`--node-monitor-grace-period`). A node that has never reported gets longer. */
-const GRACE_SPAN = seconds(50);
-const STARTUP_SPAN = seconds(60);
+const GRACE_PERIOD = seconds(50);
+const STARTUP_GRACE_PERIOD = seconds(60);
 
 /** The conditions that become Unknown if the node is silent. */
-const REPORTED = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
+const KUBELET_CONDITIONS = ['Ready', 'MemoryPressure', 'DiskPressure', 'PIDPressure'];
 
 export interface Lease extends KubeObject {
   spec?: { renewTime?: string };
@@ -22,7 +23,7 @@ export const readyOf = ({ status }: Node): NodeCondition | undefined =>
   status.conditions?.find(({ type }) => type === 'Ready');
 
 export class NodeHealth {
-  /** What each node has reported last, and when this controller saw it. */
+  /** Each node's latest heartbeat timestamps, and when this controller first saw them. */
   readonly #reports = new Map<string, { readonly report: string; readonly at: Micros }>();
 
   isSilent(node: Node, lease: Lease | undefined, now: Micros): boolean {
@@ -31,7 +32,7 @@ export class NodeHealth {
     const report = `${ready?.lastHeartbeatTime} ${lease?.spec?.renewTime}`;
     const last = this.#reports.get(name);
     if (last?.report !== report) this.#reports.set(name, { report, at: now });
-    return last?.report === report && now - last.at > (ready ? GRACE_SPAN : STARTUP_SPAN);
+    return last?.report === report && now - last.at > (ready ? GRACE_PERIOD : STARTUP_GRACE_PERIOD);
   }
 
   forget(name: string): void {
@@ -39,14 +40,16 @@ export class NodeHealth {
   }
 }
 
-/** The conditions of a silent node. */
+/** Returns a silent node's conditions, with the ones that the kubelet reports set to Unknown. */
 export function unknownConditions({ metadata, status }: Node, now: Micros): NodeCondition[] {
   const conditions = status.conditions ?? [];
-  const never = REPORTED.filter((type) => !conditions.some((condition) => condition.type === type));
+  const neverReported = KUBELET_CONDITIONS.filter(
+    (type) => !conditions.some((condition) => condition.type === type),
+  );
   const lastTransitionTime = rfc3339(now);
   return [
     ...conditions.map((condition) =>
-      REPORTED.includes(condition.type) && condition.status !== 'Unknown'
+      KUBELET_CONDITIONS.includes(condition.type) && condition.status !== 'Unknown'
         ? {
             ...condition,
             status: 'Unknown',
@@ -56,7 +59,7 @@ export function unknownConditions({ metadata, status }: Node, now: Micros): Node
           }
         : condition,
     ),
-    ...never.map((type) => ({
+    ...neverReported.map((type) => ({
       type,
       status: 'Unknown',
       ...(metadata.creationTimestamp && { lastHeartbeatTime: metadata.creationTimestamp }),

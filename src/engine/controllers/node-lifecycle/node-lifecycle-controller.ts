@@ -1,7 +1,7 @@
 /**
- * Watches over the nodes. If one has been silent for 50 seconds, it isn't Ready any more, and neither are its Pods. Its
- * taints keep new Pods away, and taint-eviction-controller.ts deletes those that are there. It also taints nodes that are
- * cordoned, or short of memory or disk space.
+ * Monitors node health. After 50 seconds without a heartbeat, a node and its Pods are marked as not ready.
+ * The node gets taints that keep new Pods away, and that make taint-eviction-controller.ts delete the
+ * existing ones. Nodes that are cordoned, or short of memory or disk space, get taints too.
  * Source: pkg/controller/nodelifecycle/node_lifecycle_controller.go, 1.36.4.
  */
 
@@ -13,23 +13,24 @@ import { updateStatus } from '../object-requests.ts';
 import { type Lease, NodeHealth, readyOf, unknownConditions } from './node-health.ts';
 import { isSameTaint, swapTaints } from './node-taints.ts';
 
-/** `--node-monitor-period` */
-const MONITOR_SPAN = seconds(5);
+/** How often the nodes' health is checked (`--node-monitor-period`). */
+const MONITOR_PERIOD = seconds(5);
 /** How often the controller looks for nodes whose Pods have to be evicted (`NodeEvictionPeriod`). */
-const TAINT_SPAN = millis(100);
-/** In each zone, one node in ten seconds may lose its Pods (`--node-eviction-rate`). */
-const EVICTION_SPAN = seconds(10);
-/** A zone is unhealthy if more than two nodes, and 55 percent, aren't ready. In a small zone, evictions then stop. */
+const NODE_EVICTION_PERIOD = millis(100);
+/** The minimum time between evicting the Pods of two nodes in one zone (`--node-eviction-rate`). */
+const EVICTION_INTERVAL = seconds(10);
+/** A zone with at most this many nodes stops evicting Pods while it's unhealthy. */
 const SMALL_ZONE_MAX = 50;
+/** A zone is unhealthy if at least this share of its nodes, and more than two, aren't ready. */
 const UNHEALTHY_SHARE = 0.55;
-/** In a large unhealthy zone, one node loses its Pods every 100 seconds. */
-const SLOW_EVICTION_SPAN = seconds(100);
+/** Replaces `EVICTION_INTERVAL` in a large, unhealthy zone. */
+const SLOW_EVICTION_INTERVAL = seconds(100);
 
 const unreachable: Taint = { effect: 'NoExecute', key: 'node.kubernetes.io/unreachable' };
 const notReady: Taint = { effect: 'NoExecute', key: 'node.kubernetes.io/not-ready' };
 const UNSCHEDULABLE = 'node.kubernetes.io/unschedulable';
 
-/** Which taint keeps new Pods away from a node with this condition. */
+/** Maps a node condition to the key of the NoSchedule taint that it causes. */
 const conditionTaints: Readonly<Record<string, string>> = {
   'Ready=False': notReady.key,
   'Ready=Unknown': unreachable.key,
@@ -38,13 +39,13 @@ const conditionTaints: Readonly<Record<string, string>> = {
   'NetworkUnavailable=True': 'node.kubernetes.io/network-unavailable',
   'PIDPressure=True': 'node.kubernetes.io/pid-pressure',
 };
-const ownKeys = [...Object.values(conditionTaints), UNSCHEDULABLE];
+const managedTaintKeys = [...Object.values(conditionTaints), UNSCHEDULABLE];
 
 export function startController({ sim, client, events, watch, queue }: ControllerContext): void {
   const health = new NodeHealth();
   const taintQueue = queue({ workers: 8, sync: taintByConditions });
   const evictionQueue = queue({ workers: 1, sync: evict });
-  /** By zone, when the next node may lose its Pods. */
+  /** The earliest time at which each zone may evict another node's Pods. */
   const evictAt = new Map<string, number>();
   /** The nodes that the last check saw. The first check compares with the nodes that have a Lease. */
   let known: ReadonlySet<string> | undefined;
@@ -57,7 +58,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
 
   async function monitor(key: string): Promise<void> {
     sim.cause = undefined;
-    monitorQueue.addAfter(key, MONITOR_SPAN);
+    monitorQueue.addAfter(key, MONITOR_PERIOD);
     // A real kube-controller-manager exits without the API server. After its restart, each node's grace period
     // starts over.
     if (sim.outages.has('kube-apiserver') || sim.outages.has('kube-controller-manager')) {
@@ -67,7 +68,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     recordNodeChanges();
     // If a request fails, the next check tries again.
     for (const node of [...nodes.values()]) await succeeds(checkHealth(node));
-    // If no node reports, it's more likely that the control plane is cut off.
+    // If no node is ready, the control plane is probably the one that's cut off, so cancel all evictions.
     if ([...nodes.values()].every((node) => readyOf(node)?.status !== 'True'))
       for (const node of nodes.values()) await swapTaints(client, node, [], [unreachable, notReady]);
   }
@@ -101,12 +102,12 @@ export function startController({ sim, client, events, watch, queue }: Controlle
       const status = { ...node.status, conditions: unknownConditions(node, sim.now) };
       current = await updateStatus(client, node, status);
     }
-    const now = readyOf(current)?.status;
-    if (now === 'True') {
+    const readyStatus = readyOf(current)?.status;
+    if (readyStatus === 'True') {
       await swapTaints(client, current, [], [unreachable, notReady]);
       return;
     }
-    if (now !== undefined) evictionQueue.addAfter(name, TAINT_SPAN);
+    if (readyStatus !== undefined) evictionQueue.addAfter(name, NODE_EVICTION_PERIOD);
     if (before !== 'True') return;
     const message = `Node ${name} status is now: NodeNotReady`;
     events.event(nodeReference(name, uid), 'Normal', 'NodeNotReady', message);
@@ -136,10 +137,10 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     const { taints = [] } = node.spec;
     if (taints.some((other) => isSameTaint(other, taint))) return;
     const zone = zoneOf(node);
-    const span = evictionSpan([...nodes.values()].filter((other) => zoneOf(other) === zone));
-    // The next look at the nodes tries again.
-    if (span === undefined || sim.now < (evictAt.get(zone) ?? 0)) return;
-    evictAt.set(zone, sim.now + span);
+    const interval = evictionInterval([...nodes.values()].filter((other) => zoneOf(other) === zone));
+    // The zone is rate-limited. The next health check queues this node again.
+    if (interval === undefined || sim.now < (evictAt.get(zone) ?? 0)) return;
+    evictAt.set(zone, sim.now + interval);
     await swapTaints(client, node, [{ ...taint, timeAdded: rfc3339(sim.now) }], [opposite]);
   }
 
@@ -151,7 +152,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     );
     if (node.spec.unschedulable) keys.push(UNSCHEDULABLE);
     const present = (node.spec.taints ?? []).filter(
-      ({ effect, key }) => effect === 'NoSchedule' && ownKeys.includes(key),
+      ({ effect, key }) => effect === 'NoSchedule' && managedTaintKeys.includes(key),
     );
     const timeAdded = rfc3339(sim.now);
     const added = keys
@@ -171,10 +172,11 @@ const nodeReference = (name: string, uid = '') => ({
 const zoneOf = ({ metadata: { labels = {} } }: Node): string =>
   `${labels['topology.kubernetes.io/region']} ${labels['topology.kubernetes.io/zone']}`;
 
-/** How long it takes until the next node of a zone may lose its Pods, or undefined if none may. */
-function evictionSpan(zone: readonly Node[]): number | undefined {
-  const silent = zone.filter((node) => readyOf(node)?.status !== 'True').length;
-  const isDisrupted = silent < zone.length && silent > 2 && silent / zone.length >= UNHEALTHY_SHARE;
-  if (!isDisrupted) return EVICTION_SPAN;
-  return zone.length > SMALL_ZONE_MAX ? SLOW_EVICTION_SPAN : undefined;
+/** The minimum time between node evictions in a zone, or undefined if evictions are suspended there. */
+function evictionInterval(zone: readonly Node[]): number | undefined {
+  const unreadyCount = zone.filter((node) => readyOf(node)?.status !== 'True').length;
+  const isDisrupted =
+    unreadyCount < zone.length && unreadyCount > 2 && unreadyCount / zone.length >= UNHEALTHY_SHARE;
+  if (!isDisrupted) return EVICTION_INTERVAL;
+  return zone.length > SMALL_ZONE_MAX ? SLOW_EVICTION_INTERVAL : undefined;
 }

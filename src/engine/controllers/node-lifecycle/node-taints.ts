@@ -11,7 +11,7 @@ export const isSameTaint = (a: Taint, b: Taint): boolean => a.key === b.key && a
 const includes = (taints: readonly Taint[], taint: Taint): boolean =>
   taints.some((other) => isSameTaint(other, taint));
 
-/** First adds, then removes: two writes, if there's something to do for both. */
+/** Adds some taints to a node and then removes others, with a separate patch for each step. */
 export async function swapTaints(
   client: ApiClient,
   node: Node,

@@ -13,7 +13,7 @@ import { markForDisruption } from '../pod-conditions.ts';
 import { podsPath } from '../pod-control.ts';
 
 export function startController({ sim, client, events, watch, queue }: ControllerContext): void {
-  /** When Pods will be deleted. */
+  /** The scheduled eviction time of each Pod, by `namespace/name`. */
   const evictions = new Map<string, Micros>();
   const work = queue({
     workers: 8,
@@ -33,7 +33,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
   watch<Node>('/api/v1/nodes', {
     added: ({ metadata }) => checkNode(metadata.name),
     updated(before, after) {
-      if (!deepEqual(evicting(before), evicting(after))) checkNode(after.metadata.name);
+      if (!deepEqual(noExecuteTaints(before), noExecuteTaints(after))) checkNode(after.metadata.name);
     },
   });
 
@@ -43,7 +43,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
 
   function check(pod: Pod): void {
     const node = nodes.get(pod.spec.nodeName ?? '');
-    const span = node && toleratedFor(evicting(node), pod);
+    const span = node && toleratedFor(noExecuteTaints(node), pod);
     if (span === undefined) return cancel(pod);
     const key = objectKey(pod);
     // Keep an eviction that's already scheduled, even if the taints have changed.
@@ -83,7 +83,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
   }
 }
 
-const evicting = ({ spec }: Node): readonly Taint[] =>
+const noExecuteTaints = ({ spec }: Node): readonly Taint[] =>
   (spec.taints ?? []).filter(({ effect }) => effect === 'NoExecute');
 
 // region: tolerated-for

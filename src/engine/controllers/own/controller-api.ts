@@ -15,7 +15,7 @@ export interface Cache {
 }
 
 export interface Write {
-  /** The name of the method of `api`, such as `create`. */
+  /** The `api` method that made the write, such as `create`. */
   readonly method: string;
   readonly kind: string;
   /** The object's path in the API. */
@@ -31,7 +31,7 @@ export interface ApiParts {
   noteRead(read: CacheRead): void;
   /** Called after a write has succeeded. */
   noteWrite(write: Write): void;
-  /** Runs a write when it's its turn. */
+  /** Queues a write, which runs after this reconcile's earlier writes have finished. */
   send<T>(write: () => Promise<T>): Promise<T>;
 }
 
@@ -45,7 +45,7 @@ const createOptions = optional(
 
 export function controllerApi(parts: ApiParts): ControllerApi {
   const { client, kinds, caches, subject, noteRead, noteWrite, send } = parts;
-  const home = subject.metadata.namespace ?? 'default';
+  const defaultNamespace = subject.metadata.namespace ?? 'default';
 
   function cacheOf(method: string, kind: string): Cache {
     string(kind, `api.${method}: the kind`);
@@ -57,7 +57,7 @@ export function controllerApi(parts: ApiParts): ControllerApi {
     );
   }
 
-  function all(method: string, kind: string, isWanted: (each: KubeObject) => boolean): KubeObject[] {
+  function listCached(method: string, kind: string, isWanted: (each: KubeObject) => boolean): KubeObject[] {
     const found = [...cacheOf(method, kind).objects.values()].filter(isWanted);
     noteRead({ kind, found: found.length });
     return deepCopy(found);
@@ -68,7 +68,7 @@ export function controllerApi(parts: ApiParts): ControllerApi {
     if (resource)
       return collectionPath(
         { ...resource, apiVersion },
-        resource.namespaced ? (metadata.namespace ?? home) : '',
+        resource.namespaced ? (metadata.namespace ?? defaultNamespace) : '',
       );
     const other = await kinds.find(kind);
     throw new Error(
@@ -76,7 +76,10 @@ export function controllerApi(parts: ApiParts): ControllerApi {
     );
   }
 
-  /** The body is copied at once, because the reader may change it while the request waits. */
+  /**
+   * Validates and queues a write. The body is copied immediately, because the reader's code may change it
+   * while the request is queued.
+   */
   function write<Body>(
     method: string,
     target: KubeObject,
@@ -88,10 +91,10 @@ export function controllerApi(parts: ApiParts): ControllerApi {
     const name = method === 'create' ? '' : `/${encodeURIComponent(target.metadata.name ?? '')}`;
     return send(async () => {
       const collection = await collectionOf(copies.target);
-      const answer = (await request(collection + name, copies.body)) as KubeObject | undefined;
-      const { metadata } = answer ?? copies.target;
+      const response = (await request(collection + name, copies.body)) as KubeObject | undefined;
+      const { metadata } = response ?? copies.target;
       noteWrite({ method, kind: copies.target.kind, path: `${collection}/${metadata.name}` });
-      return deepCopy(answer);
+      return deepCopy(response);
     });
   }
 
@@ -99,16 +102,18 @@ export function controllerApi(parts: ApiParts): ControllerApi {
     get(kind: string, name: string) {
       const { resource, objects } = cacheOf('get', kind);
       string(name, 'api.get: the name');
-      const found = objects.get(resource.namespaced && !name.includes('/') ? `${home}/${name}` : name);
+      const found = objects.get(
+        resource.namespaced && !name.includes('/') ? `${defaultNamespace}/${name}` : name,
+      );
       noteRead({ kind, name, found: found ? 1 : 0 });
       return deepCopy(found);
     },
-    list: (kind: string) => all('list', kind, () => true),
-    owned: (kind: string) => all('owned', kind, (each) => isControlledBy(each, subject)),
-    create(created: KubeObject, given?: { readonly owner?: KubeObject }) {
+    list: (kind: string) => listCached('list', kind, () => true),
+    owned: (kind: string) => listCached('owned', kind, (each) => isControlledBy(each, subject)),
+    create(created: KubeObject, settings?: { readonly owner?: KubeObject }) {
       newObject(created, 'api.create: object');
-      createOptions(given, 'api.create: options');
-      const body = given?.owner ? withOwner(created, given.owner) : created;
+      createOptions(settings, 'api.create: options');
+      const body = settings?.owner ? withOwner(created, settings.owner) : created;
       return write('create', body, body, (path, copy) => client.create(path, copy));
     },
     update: (changed: KubeObject) =>
@@ -131,7 +136,10 @@ export function controllerApi(parts: ApiParts): ControllerApi {
   } as ControllerApi;
 }
 
-/** Source: controller-runtime, `SetControllerReference`. */
+/**
+ * Returns a copy of `created` that has `owner` as its controller. Source: controller-runtime,
+ * `SetControllerReference`.
+ */
 function withOwner(created: KubeObject, owner: KubeObject): KubeObject {
   const { namespace = owner.metadata.namespace, ownerReferences = [] } = created.metadata;
   if (owner.metadata.namespace && namespace !== owner.metadata.namespace)

@@ -14,25 +14,28 @@ export class KindFinder {
     this.#client = client;
   }
 
-  /** `name` is `Deployment` or `Deployment.apps`. If it's unknown, discovery is asked again. */
+  /**
+   * Finds the resource for a kind such as `Deployment` or `Deployment.apps`. On a cache miss, repeats API
+   * discovery.
+   */
   async find(name: string): Promise<ServedResource | undefined> {
     const known = (): ServedResource | undefined => this.#served.find((each) => isNamed(each, name));
     if (!known()) this.#served = await deletableResources(this.#client);
     return known();
   }
 
-  /** The kind that `name` is another form of, such as `Pod` for `pods`. */
+  /** Returns the kind for a plural or wrongly capitalized name, such as `Pod` for `pods`. */
   spelled(name: string): string | undefined {
     const lower = name.toLowerCase();
     return this.#served.find((each) => each.name === lower || each.kind.toLowerCase() === lower)?.kind;
   }
 
-  /** Says that there's no such kind, and what may be meant. */
+  /** Returns the error message for an unknown kind, with a suggestion. */
   missing(name: string): string {
     const kinds = this.#served.map(({ kind }) => kind);
-    const meant = this.spelled(name) ?? nearest(name, kinds);
-    const advice = meant
-      ? `Did you mean ${meant}?`
+    const suggestion = this.spelled(name) ?? nearest(name, kinds);
+    const advice = suggestion
+      ? `Did you mean ${suggestion}?`
       : "If it's a custom resource, create its CustomResourceDefinition.";
     return `The cluster has no kind ${name}. ${advice}`;
   }

@@ -1,6 +1,7 @@
 /**
- * Runs a reader's controller with the informers and the work queue of the built-in ones. Like an operator, it's a client
- * of its own, outside kube-controller-manager. Source: sigs.k8s.io/controller-runtime, pkg/internal/controller.
+ * Runs a reader's controller on the same informer and work queue code as the built-in controllers. Like an
+ * operator, it's a separate API client, outside kube-controller-manager.
+ * Source: sigs.k8s.io/controller-runtime, pkg/internal/controller.
  */
 import { ApiClient } from '../../api/client/client.ts';
 import type { InformerHandlers } from '../../api/client/informer.ts';
@@ -48,14 +49,14 @@ export interface OwnControllerOptions {
   readonly trace: Trace;
   readonly client: ApiClient;
   readonly watchdog: Watchdog | undefined;
-  /** The controller as it is now. Its `reconcile` can be replaced during a run. */
+  /** Returns the controller's current definition, because its `reconcile` can be replaced during a run. */
   controller(): Controller;
 }
 
-/** The step about watches. */
+/** The step of the book that a controller's trace events belong to. */
 const CONTROLLER_STEP = STEP.watch;
 const READS_TRACED = 8;
-/** A routine error is shown once it has happened this often in a row. */
+/** A 404 or 409 error is only shown to the reader once a key has failed this many times in a row. */
 const ROUTINE_FAILURES = 3;
 
 export class OwnController {
@@ -66,19 +67,19 @@ export class OwnController {
   readonly #options: OwnControllerOptions;
   readonly #writer: ApiClient;
   readonly #emit: Emit;
-  /** The first cache holds the kind that the controller reconciles. */
+  /** The informers' caches. The first one holds the kind that the controller reconciles. */
   readonly #caches: Cache[] = [];
-  /** The longest chain that has led to each key in the queue. */
+  /** For each queued key, the longest chain of reconciles that led to it. Used to detect hot loops. */
   readonly #chains = new Map<string, Chain>();
   readonly #reported = new Set<string>();
   #kind = '';
   #lastError = new Error();
   #isStopped = false;
 
-  constructor(given: OwnControllerOptions) {
-    const { sim, trace } = given;
-    const { name } = given.controller();
-    const client = new ApiClient(given.client.transport, name);
+  constructor(options: OwnControllerOptions) {
+    const { sim, trace } = options;
+    const { name } = options.controller();
+    const client = new ApiClient(options.client.transport, name);
     this.name = name;
     this.kinds = new KindFinder(client);
     this.informers = new SharedInformers(sim, client);
@@ -87,14 +88,17 @@ export class OwnController {
       name,
       workers: 1,
       sync: (key) => this.#reconcile(key),
-      retrying: (key, after) => this.#retrying(key, after),
+      retrying: (key, after) => this.#handleRetry(key, after),
     });
-    this.#options = given;
+    this.#options = options;
     this.#writer = rateLimited(sim, client, DEFAULT_RATE_LIMIT);
     this.#emit = trace.emitter(`controller/${name}`);
   }
 
-  /** Fills the caches. From then on, each change puts the keys that it concerns into the queue. */
+  /**
+   * Starts the informers and waits for their caches. From then on, each change queues the keys that it
+   * affects.
+   */
   async watch(
     watched: ServedResource,
     owned: readonly ServedResource[],
@@ -106,13 +110,14 @@ export class OwnController {
       if (owner?.kind !== watched.kind) return [];
       return [watched.namespaced ? `${object.metadata.namespace}/${owner.name}` : owner.name];
     };
-    this.#cache(watched, (object) => [objectKey(object)]);
-    for (const resource of owned) this.#cache(resource, ownerKey);
-    for (const resource of others) this.#cache(resource, () => [...(this.#caches[0]?.objects.keys() ?? [])]);
+    this.#watchResource(watched, (object) => [objectKey(object)]);
+    for (const resource of owned) this.#watchResource(resource, ownerKey);
+    for (const resource of others)
+      this.#watchResource(resource, () => [...(this.#caches[0]?.objects.keys() ?? [])]);
     await this.informers.start();
   }
 
-  #cache(resource: ServedResource, keysFor: (object: KubeObject) => readonly string[]): void {
+  #watchResource(resource: ServedResource, keysFor: (object: KubeObject) => readonly string[]): void {
     const changed = (type: Change['type'], object: KubeObject, before = object): void => {
       for (const key of new Set([...keysFor(before), ...keysFor(object)]))
         this.#enqueue(key, { type, kind: resource.kind, key: objectKey(object) });
@@ -139,7 +144,7 @@ export class OwnController {
     const { sim, trace } = this.#options;
     const { cause } = sim;
     const queued = trace.event(
-      this.#emit('reconcile.queued', CONTROLLER_STEP, { ...this.#about(key), change }),
+      this.#emit('reconcile.queued', CONTROLLER_STEP, { ...this.#eventFields(key), change }),
     );
     const chain = queued && chainBehind(trace, chainsOf(sim), queued);
     if (chain && chain.length > (this.#chains.get(key)?.length ?? 0)) this.#chains.set(key, chain);
@@ -161,7 +166,7 @@ export class OwnController {
 
     const failures = this.queue.failures(key);
     const started = trace.event(
-      this.#emit('reconcile.started', CONTROLLER_STEP, { ...this.#about(key), failures }),
+      this.#emit('reconcile.started', CONTROLLER_STEP, { ...this.#eventFields(key), failures }),
     );
     if (started) chainsOf(sim).set(started, chain);
     const reads: CacheRead[] = [];
@@ -169,7 +174,8 @@ export class OwnController {
     const written = new Set<string>();
     const noteWrite = ({ method, kind, path }: Write): void => {
       written.add(path);
-      // Creating objects never ends if the controller doesn't look at what exists, or if each needs a reconcile.
+      // A create doesn't count as progress if it could repeat forever: when the controller hasn't checked
+      // what exists, or when the new object needs a reconcile too.
       if (method !== 'create' || (reads.length > 0 && kind !== this.#kind)) noteProgress(chain, path);
     };
     const parts = { client: this.#writer, kinds, caches: this.#caches, subject, noteRead, noteWrite };
@@ -179,7 +185,7 @@ export class OwnController {
       watchdog,
       written,
       run: async (send) =>
-        requeueIn(await controller().reconcile(deepCopy(subject), controllerApi({ ...parts, send }))),
+        parseRequeueAfter(await controller().reconcile(deepCopy(subject), controllerApi({ ...parts, send }))),
     });
 
     if ('endless' in outcome) this.#stop(key, endlessError(name, key, outcome.endless));
@@ -189,18 +195,18 @@ export class OwnController {
     }
     const requeueAfter = outcome.value as Micros | undefined;
     this.#emit('reconcile.finished', CONTROLLER_STEP, {
-      ...this.#about(key),
+      ...this.#eventFields(key),
       reads: [...reads],
       ...(requeueAfter && { requeueAfter }),
     });
     if (requeueAfter) this.queue.addAfter(key, requeueAfter);
   }
 
-  #retrying(key: string, retryAfter: Micros): void {
+  #handleRetry(key: string, retryAfter: Micros): void {
     if (this.#isStopped) return;
     const error = this.#lastError;
     this.#emit('reconcile.failed', CONTROLLER_STEP, {
-      ...this.#about(key),
+      ...this.#eventFields(key),
       error: errorText(error),
       retryAfter,
     });
@@ -215,21 +221,24 @@ export class OwnController {
   /** Stops the controller. The error rejects the Cluster calls that the reader's code is awaiting. */
   #stop(key: string, error: ProcessError): never {
     this.#isStopped = true;
-    this.#emit('reconcile.failed', CONTROLLER_STEP, { ...this.#about(key), error: error.message });
+    this.#emit('reconcile.failed', CONTROLLER_STEP, { ...this.#eventFields(key), error: error.message });
     throw error;
   }
 
-  #about(key: string): Reconcile {
+  #eventFields(key: string): Reconcile {
     return { controller: this.name, kind: this.#kind, key };
   }
 }
 
-/** When `reconcile` wants to be called again. It may also return the answer to its last write. */
-function requeueIn(result: unknown): Micros | undefined {
+/**
+ * Returns the `requeueAfter` delay in the result of `reconcile`, if any. Ignores an API object, so that
+ * `reconcile` may end with `return api.update(…)`.
+ */
+function parseRequeueAfter(result: unknown): Micros | undefined {
   if (!isJsonObject(result) || 'metadata' in result) return undefined;
   options({ requeueAfter: duration })(result, 'The result of reconcile');
   if (result.requeueAfter === undefined) return undefined;
-  const span = parseDuration(result.requeueAfter as Duration);
-  if (span > 0) return span;
+  const delay = parseDuration(result.requeueAfter as Duration);
+  if (delay > 0) return delay;
   throw new RangeError("The requeueAfter that reconcile returns must be more than 0, such as '1s'.");
 }

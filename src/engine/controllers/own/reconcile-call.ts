@@ -9,11 +9,14 @@ import { OBJECTS_MAX } from './hot-loops.ts';
 const REQUESTS_MAX = 100;
 /** A reconcile that has written this many different objects is making progress, and may send more requests. */
 const MANY_OBJECTS = 25;
-const WAIT_MAX = seconds(3);
-/** A loop can also wait again and again without letting the clock move. */
+const RECONCILE_TIMEOUT = seconds(3);
+/** The most times that one reconcile may wait. This catches a loop whose waits never advance the clock. */
 const WAITS_MAX = 10_000;
 
-/** `endless` completes the sentence "Its reconcile of default/blog …". */
+/**
+ * How a reconcile ended: it returned, threw, or was stopped. `endless` gives the reason for a stop, and
+ * completes the sentence "Its reconcile of default/blog …".
+ */
 export type ReconcileEnd =
   | { readonly value: unknown }
   | { readonly error: unknown }
@@ -23,7 +26,7 @@ export interface Call {
   readonly sim: Simulation;
   readonly name: string;
   readonly watchdog: Watchdog | undefined;
-  /** The paths of the objects that it has written so far. */
+  /** The paths of the objects that this reconcile has written so far. */
   readonly written: ReadonlySet<string>;
   run(send: ApiParts['send']): unknown;
 }
@@ -32,9 +35,12 @@ export async function callReconcile({ sim, name, watchdog, written, run }: Call)
   let end: (outcome: ReconcileEnd) => void = () => {};
   let isOver = false;
   let requests = 0;
-  /** A process waits for one thing at a time, so writes take turns, even those in a `Promise.all`. */
+  /**
+   * The tail of the write queue. A simulated process waits for one thing at a time, so writes run in
+   * sequence, even those in a `Promise.all`.
+   */
   let lastWrite: Promise<unknown> = Promise.resolve();
-  const unanswered = new Set<Promise<unknown>>();
+  const pendingWrites = new Set<Promise<unknown>>();
 
   const enter = (): void => {
     host.entering(name);
@@ -43,61 +49,61 @@ export async function callReconcile({ sim, name, watchdog, written, run }: Call)
 
   function send<T>(write: () => Promise<T>): Promise<T> {
     if (isOver) throw new Error(`${name} used its api after reconcile had returned. Is an await missing?`);
-    const madeAt = new Error();
-    const answer = lastWrite.then(async () => {
+    const callSite = new Error();
+    const response = lastWrite.then(async () => {
       const limit = written.size < MANY_OBJECTS ? REQUESTS_MAX : OBJECTS_MAX;
       if (++requests > limit) {
         end({ endless: `has sent ${limit} requests, and still hasn't returned` });
-        // An error wouldn't do, because the loop might catch it.
+        // Block forever instead of throwing, because the reader's loop might catch an error.
         await sim.block('nothing', () => {});
       }
       watchdog?.leave();
       try {
         return await write();
       } catch (error) {
-        throw pointedAt(madeAt, error);
+        throw withCallerStack(callSite, error);
       } finally {
-        unanswered.delete(answer);
+        pendingWrites.delete(response);
         enter();
       }
     });
-    unanswered.add(answer);
-    lastWrite = answer.catch(() => {});
-    return answer;
+    pendingWrites.add(response);
+    lastWrite = response.catch(() => {});
+    return response;
   }
 
-  async function outcomeOfRun(): Promise<ReconcileEnd> {
+  async function runReconcile(): Promise<ReconcileEnd> {
     try {
       const value = await sim.readerCode(name, () => run(send));
-      // These writes lack an await. They still count, and so do their errors.
-      for (const answer of unanswered) await answer;
+      // Wait for the writes that the reader's code didn't await, so that their errors fail the reconcile too.
+      for (const response of pendingWrites) await response;
       return { value };
     } catch (error) {
       if (error instanceof NeverSettledError)
         return { endless: "waits for a promise that nothing in the cluster settles, such as a real timer's" };
-      while (unanswered.size > 0) await lastWrite;
+      while (pendingWrites.size > 0) await lastWrite;
       return { error };
     }
   }
 
   const process = sim.spawn(`controller/${name}`, async () => {
-    const outcome = await outcomeOfRun();
+    const outcome = await runReconcile();
     end(outcome);
   });
   let waits = 0;
   process.resuming = () => {
-    if (unanswered.size > 0) return;
+    if (pendingWrites.size > 0) return;
     enter();
     if (++waits > WAITS_MAX) end({ endless: `has waited ${WAITS_MAX} times, and still hasn't returned` });
   };
   const outcome = await sim.block<ReconcileEnd>(`${name} to reconcile`, (wake) => {
     end = wake;
     const check = (): void => {
-      // A slow API server isn't the controller's fault.
-      if (unanswered.size > 0) cancel = sim.after(WAIT_MAX, check);
-      else wake({ endless: `still hasn't returned after ${formatDuration(WAIT_MAX)}` });
+      // Extend the timeout while a write is pending, because a slow API server isn't the controller's fault.
+      if (pendingWrites.size > 0) cancel = sim.after(RECONCILE_TIMEOUT, check);
+      else wake({ endless: `still hasn't returned after ${formatDuration(RECONCILE_TIMEOUT)}` });
     };
-    let cancel = sim.after(WAIT_MAX, check);
+    let cancel = sim.after(RECONCILE_TIMEOUT, check);
     process.whenOver(() => cancel());
   });
   isOver = true;
@@ -107,8 +113,8 @@ export async function callReconcile({ sim, name, watchdog, written, run }: Call)
   return outcome;
 }
 
-/** Gives the error of a write the stack of the reader's call. Its own stack only shows the engine. */
-function pointedAt({ stack = '' }: Error, error: unknown): unknown {
+/** Replaces a failed write's stack, which only shows the engine, with the stack of the reader's call. */
+function withCallerStack({ stack = '' }: Error, error: unknown): unknown {
   if (error instanceof Error)
     error.stack = stack.replace(/^Error\n/, () => `${error.name}: ${error.message}\n`);
   return error;

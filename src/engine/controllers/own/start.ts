@@ -17,10 +17,13 @@ export interface OwnControllerHost {
 }
 
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
-/** How long a program has to define a custom resource before it's told that the kind is missing. */
-const PATIENCE = seconds(1);
+/** How long to wait for a CustomResourceDefinition before reporting that its kind is missing. */
+const MISSING_KIND_TIMEOUT = seconds(1);
 
-/** Throws an Error that says what to write instead if a controller's options are wrong. */
+/**
+ * Starts the controllers in the cluster's options. If one is misconfigured, throws an error that suggests a
+ * fix.
+ */
 export async function startOwnControllers(
   cluster: OwnControllerHost,
   connect: (name: string, user: string, groups: readonly string[]) => ApiClient,
@@ -28,55 +31,58 @@ export async function startOwnControllers(
   const { sim, trace, options } = cluster;
   const { controllers = [] } = options;
   const watchdog = nodeWatchdog();
-  // A big cluster can keep the thread busy while a reconcile waits.
+  // Count trace events as signs of life, because a big cluster can keep the thread busy while a reconcile
+  // waits.
   if (watchdog) trace.subscribe(watchdog.showLife);
   const ready: OwnController[] = [];
   for (const [index, first] of controllers.entries()) {
     const { name } = first;
     if (!/^[\w.-]+$/.test(name))
-      throw wrongOption(name, `A controller can't be called '${name}'. Use a name such as 'site-keeper'.`);
+      throw optionError(name, `A controller can't be called '${name}'. Use a name such as 'site-keeper'.`);
     if (controllers.findIndex((other) => other.name === name) < index)
-      throw wrongOption(name, `Two controllers are called ${name}. Give each its own name.`);
+      throw optionError(name, `Two controllers are called ${name}. Give each its own name.`);
     const client = connect(`controller/${name}`, `controller/${name}`, ['system:masters']);
     const controller = (): Controller => cluster.options.controllers?.[index] ?? first;
-    const own = new OwnController({ sim, trace, client, watchdog, controller });
-    const missing = await watchKinds(own, first);
-    if (missing === undefined) ready.push(own);
-    else await waitForKind(sim, own, first, missing);
+    const runner = new OwnController({ sim, trace, client, watchdog, controller });
+    const missing = await watchKinds(runner, first);
+    if (missing === undefined) ready.push(runner);
+    else await waitForKind(sim, runner, first, missing);
   }
   for (const { queue } of ready) queue.start();
 }
 
-const wrongOption = (name: string, message: string): Error =>
+const optionError = (name: string, message: string): Error =>
   Object.assign(new TypeError(message), { readerCode: name, hint: '' });
 
-/** Returns the first kind that the API server doesn't have. In that case, nothing is watched. */
-async function watchKinds(own: OwnController, controller: Controller): Promise<string | undefined> {
+/**
+ * Starts all of the controller's watches. If the API server lacks a kind, starts none and returns that kind.
+ */
+async function watchKinds(runner: OwnController, controller: Controller): Promise<string | undefined> {
   const { watch, owns = [], alsoWatch = [] } = controller;
-  const found: ServedResource[] = [];
+  const resources: ServedResource[] = [];
   for (const kind of [watch, ...owns, ...alsoWatch]) {
-    const resource = await own.kinds.find(kind);
+    const resource = await runner.kinds.find(kind);
     if (!resource) return kind;
-    found.push(resource);
+    resources.push(resource);
   }
-  const [watched, ...rest] = found as [ServedResource, ...ServedResource[]];
-  await own.watch(watched, rest.slice(0, owns.length), rest.slice(owns.length));
+  const [watched, ...rest] = resources as [ServedResource, ...ServedResource[]];
+  await runner.watch(watched, rest.slice(0, owns.length), rest.slice(owns.length));
   return undefined;
 }
 
-/** Looks for the kinds again whenever a CustomResourceDefinition changes. */
+/** Starts the controller once its kinds exist, checking whenever a CustomResourceDefinition changes. */
 async function waitForKind(
   sim: Simulation,
-  own: OwnController,
+  runner: OwnController,
   controller: Controller,
   kind: string,
 ): Promise<void> {
-  const { name, kinds, informers } = own;
-  const meant = kinds.spelled(kind);
-  if (meant || !/^[A-Z]/.test(kind))
-    throw wrongOption(
+  const { name, kinds, informers } = runner;
+  const suggestion = kinds.spelled(kind);
+  if (suggestion || !/^[A-Z]/.test(kind))
+    throw optionError(
       name,
-      `The controller ${name} can't watch '${kind}'. Write the kind as it is in an object${meant ? ':' : ', such as'} '${meant ?? 'ConfigMap'}'.`,
+      `The controller ${name} can't watch '${kind}'. Write the kind as it is in an object${suggestion ? ':' : ', such as'} '${suggestion ?? 'ConfigMap'}'.`,
     );
   let missing: string | undefined = kind;
   const attempts = new WorkQueue({
@@ -85,15 +91,15 @@ async function waitForKind(
     workers: 1,
     async sync() {
       if (missing === undefined) return;
-      missing = await watchKinds(own, controller);
-      if (missing === undefined) own.queue.start();
+      missing = await watchKinds(runner, controller);
+      if (missing === undefined) runner.queue.start();
     },
   });
   const tryAgain = (): void => attempts.add('start');
   informers.watch(DEFINITIONS, { added: tryAgain, updated: tryAgain });
   await informers.start();
   attempts.start();
-  sim.after(PATIENCE, () => {
+  sim.after(MISSING_KIND_TIMEOUT, () => {
     if (missing !== undefined)
       report(name, new Error(kinds.missing(missing)), 'The controller starts when that kind exists.');
   });

@@ -17,14 +17,14 @@ export interface ControllerEvents {
       readonly key: string;
     };
   };
-  /** `failures` is how often this key has failed since it last succeeded. */
+  /** A reconcile has started. `failures` is how often this key has failed since it last succeeded. */
   'reconcile.started': Reconcile & { readonly failures: number };
-  /** `reads` has the first few lookups. */
+  /** A reconcile has succeeded. `reads` lists its first few cache lookups. */
   'reconcile.finished': Reconcile & {
     readonly reads: readonly { readonly kind: string; readonly name?: string; readonly found: number }[];
     readonly requeueAfter?: Micros;
   };
-  /** Without `retryAfter`, the controller has been stopped. */
+  /** A reconcile has failed. If `retryAfter` is missing, the controller has been stopped. */
   'reconcile.failed': Reconcile & { readonly error: string; readonly retryAfter?: Micros };
 }
 

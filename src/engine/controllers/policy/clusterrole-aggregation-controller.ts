@@ -13,7 +13,7 @@ const NAME = 'clusterrole-aggregation-controller';
 
 export function startController({ client, watch, queue }: ControllerContext): void {
   const work = queue({ workers: 5, sync });
-  /** Any role may be part of any other. */
+  /** Queues every aggregated role, because a change to any role may affect any of them. */
   const enqueueAll = (): void => {
     for (const { metadata, aggregationRule } of roles.values())
       if (aggregationRule) work.add(metadata.name ?? '');

@@ -1,6 +1,6 @@
 /**
- * Checks a policy's expressions against the types of the objects that it's for. The API server can't do that when it
- * evaluates them, since one policy can be for many types.
+ * Type-checks a ValidatingAdmissionPolicy's CEL expressions against each kind that the policy matches. The
+ * API server can't do that when it evaluates them, since one policy can match many kinds.
  * Source: k8s.io/apiserver/pkg/admission/plugin/policy/validating/typechecking.go, 1.36.4.
  */
 
@@ -38,8 +38,8 @@ interface Kind {
   readonly kind: string;
 }
 
-/** A kind's type, and those of its fields. */
-interface Typed extends Kind {
+/** A kind with its CEL type (`type`) and the types of its fields (`types`). */
+interface TypedKind extends Kind {
   readonly types: SchemaTypes;
   readonly type: CelType;
 }
@@ -58,25 +58,28 @@ interface OpenApiDocument extends KubeObject {
   readonly components?: { readonly schemas?: Readonly<Record<string, Schema>> };
 }
 
-/** @param isOpen picks the schemas whose values may be anything */
+/**
+ * Type-checks a policy, and returns a warning for each expression that has type errors.
+ * @param isOpen selects the schemas to treat as `dyn`, which accepts any value
+ */
 export async function typeWarnings(
   client: ApiClient,
   { spec }: ValidatingPolicy,
   isOpen: (schema: OpenApiSchema) => boolean = () => false,
 ): Promise<readonly ExpressionWarning[]> {
   const documents = new Map<string, OpenApiDocument | undefined>();
-  const objects: Typed[] = [];
-  for (const kind of await kindsOf(client, spec.matchConstraints?.resourceRules ?? [])) {
-    const object = await typed(client, kind, documents, isOpen);
+  const objects: TypedKind[] = [];
+  for (const kind of await resolveKinds(client, spec.matchConstraints?.resourceRules ?? [])) {
+    const object = await loadKindType(client, kind, documents, isOpen);
     if (object) objects.push(object);
   }
   const { apiVersion = '', kind = '' } = spec.paramKind ?? {};
   const params = kind
-    ? await typed(client, { groupVersion: apiVersion, kind }, documents, isOpen)
+    ? await loadKindType(client, { groupVersion: apiVersion, kind }, documents, isOpen)
     : undefined;
   const warning = (fieldRef: string, expression: string | undefined): ExpressionWarning[] => {
     const errors = expression
-      ? objects.flatMap((object) => errorOf(expression, spec.variables ?? [], object, params) ?? [])
+      ? objects.flatMap((object) => findTypeError(expression, spec.variables ?? [], object, params) ?? [])
       : [];
     return errors.length > 0 ? [{ fieldRef, warning: errors.join('\n') }] : [];
   };
@@ -88,28 +91,31 @@ export async function typeWarnings(
 
 type Rules = NonNullable<NonNullable<ValidatingPolicy['spec']['matchConstraints']>['resourceRules']>;
 
-/** The kinds that the rules name. A rule with a `*` counts for nothing. */
-async function kindsOf(client: ApiClient, rules: Rules): Promise<readonly Kind[]> {
-  const found = new Map<string, Kind>();
+/** Resolves the rules' resources to at most `KINDS_MAX` kinds. Skips wildcards and subresources. */
+async function resolveKinds(client: ApiClient, rules: Rules): Promise<readonly Kind[]> {
+  const kinds = new Map<string, Kind>();
   for (const { apiGroups = [], apiVersions = [], resources = [] } of rules) {
     if ([...apiGroups, ...apiVersions].some((name) => name.includes('*'))) continue;
     const named = resources.filter((name) => !/[*/]/.test(name));
     for (const group of named.length > 0 ? apiGroups : [])
       for (const version of apiVersions) {
         const groupVersion = group ? `${group}/${version}` : version;
-        const list = await ifServed<ResourceList>(client, `/${rootOf(groupVersion)}`);
+        const list = await getIfServed<ResourceList>(client, `/${rootOf(groupVersion)}`);
         for (const { name, kind } of list?.resources ?? [])
-          if (named.includes(name)) found.set(`${group}/${version}, Kind=${kind}`, { groupVersion, kind });
+          if (named.includes(name)) kinds.set(`${group}/${version}, Kind=${kind}`, { groupVersion, kind });
       }
   }
-  return [...found.keys()]
+  return [...kinds.keys()]
     .sort()
-    .flatMap((key) => found.get(key) ?? [])
+    .flatMap((key) => kinds.get(key) ?? [])
     .slice(0, KINDS_MAX);
 }
 
-/** A policy may name a group that isn't installed. That 404 is plain text, and not a Status. */
-async function ifServed<T>({ transport, userAgent }: ApiClient, path: string): Promise<T | undefined> {
+/**
+ * GETs a path, or returns undefined on a 404. Uses the transport directly, because the 404 for an API group
+ * that isn't installed is plain text, and not a Status.
+ */
+async function getIfServed<T>({ transport, userAgent }: ApiClient, path: string): Promise<T | undefined> {
   const { status, body } = await transport.roundTrip({
     method: 'GET',
     path,
@@ -124,15 +130,18 @@ async function ifServed<T>({ transport, userAgent }: ApiClient, path: string): P
 const rootOf = (groupVersion: string): string =>
   `${groupVersion.includes('/') ? 'apis' : 'api'}/${groupVersion}`;
 
-/** @param documents those that have been read already, by their path */
-async function typed(
+/**
+ * Builds a kind's CEL type from the API server's OpenAPI document. Returns undefined if it has no schema.
+ * @param documents a cache of OpenAPI documents, by path
+ */
+async function loadKindType(
   client: ApiClient,
   { groupVersion, kind }: Kind,
   documents: Map<string, OpenApiDocument | undefined>,
   isOpen: (schema: OpenApiSchema) => boolean,
-): Promise<Typed | undefined> {
+): Promise<TypedKind | undefined> {
   const path = `/openapi/v3/${rootOf(groupVersion)}`;
-  if (!documents.has(path)) documents.set(path, await ifServed<OpenApiDocument>(client, path));
+  if (!documents.has(path)) documents.set(path, await getIfServed<OpenApiDocument>(client, path));
   const { schemas = {} } = documents.get(path)?.components ?? {};
   const [version, group = ''] = groupVersion.split('/').reverse();
   const schema = Object.values(schemas).find((each) =>
@@ -149,16 +158,16 @@ async function typed(
   return { groupVersion, kind, types, type: isOpen(schema) ? DYN : types.typeOf(kind, schema) };
 }
 
-/** Why the expression doesn't fit the type; undefined if it does. */
-function errorOf(
+/** Compiles an expression for one kind. Returns the error message, or undefined if it compiles. */
+function findTypeError(
   expression: string,
   variables: NonNullable<ValidatingPolicy['spec']['variables']>,
-  object: Typed,
-  params: Typed | undefined,
+  object: TypedKind,
+  params: TypedKind | undefined,
 ): string | undefined {
-  const known = new Map<string, CelType>();
+  const variableTypes = new Map<string, CelType>();
   const environment = typedEnvironment(
-    { params: params !== undefined, variables: known },
+    { params: params !== undefined, variables: variableTypes },
     [object.types, ...(params ? [params.types] : [])],
     object.type,
     params?.type,
@@ -168,9 +177,9 @@ function errorOf(
     try {
       type = variableType(compile(text, environment).type);
     } catch {
-      // There's no warning about variables themselves.
+      // A variable that doesn't compile gets the type `dyn`, and no warning.
     }
-    known.set(name, type);
+    variableTypes.set(name, type);
   }
   try {
     compile(expression, environment);

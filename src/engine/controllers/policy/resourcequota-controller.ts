@@ -1,6 +1,7 @@
 /**
- * Counts what a namespace uses of its quotas. When something is created, admission adds it up; this controller sees to the
- * rest: new quotas, changed limits, and what's deleted or has ended. Until a quota has been counted, it limits nothing.
+ * Keeps the usage in each ResourceQuota's status up to date. Admission adds the usage of new objects. This
+ * controller handles the rest: new quotas, changed limits, and objects that are deleted or have ended. A
+ * quota limits nothing until its status has been filled in.
  * Source: pkg/controller/resourcequota and k8s.io/apiserver/pkg/quota/v1, 1.36.4.
  */
 
@@ -16,9 +17,9 @@ import { repeat } from '../repeat.ts';
 import { collectionPath, deletableResources } from '../served-resources.ts';
 
 /** How often everything is counted again (`--resource-quota-sync-period`). */
-const RESYNC_SPAN = seconds(300);
+const RESYNC_PERIOD = seconds(300);
 
-interface Counted {
+interface CountedResource {
   readonly evaluator: QuotaEvaluator;
   readonly objects: ReadonlyMap<string, KubeObject>;
 }
@@ -26,15 +27,15 @@ interface Counted {
 export function startController(context: ControllerContext): void {
   const { sim, client, watch, queue } = context;
   const work = queue({ workers: 5, sync });
-  /** By the path of the collection. Only what quotas limit is watched. */
-  const counted = new Map<string, Counted>();
+  /** The watched resources, by collection path. A resource is only watched once a quota limits it. */
+  const counted = new Map<string, CountedResource>();
   const quotas = watch<ResourceQuota>('/api/v1/resourcequotas', {
     added: work.enqueue,
     updated(before, after) {
       if (!deepEqual(before.spec?.hard, after.spec?.hard)) work.enqueue(after);
     },
   });
-  repeat(sim, 'resourcequota-controller resync', RESYNC_SPAN, () =>
+  repeat(sim, 'resourcequota-controller resync', RESYNC_PERIOD, () =>
     [...quotas.values()].forEach(work.enqueue),
   );
 
@@ -49,7 +50,11 @@ export function startController(context: ControllerContext): void {
       hard,
       used: sorted(Object.fromEntries(names.flatMap((name) => (used[name] ? [[name, used[name]]] : [])))),
     };
-    if (isSame(status.hard, quota.status?.hard) && isSame(status.used, quota.status?.used)) return;
+    if (
+      hasSameQuantities(status.hard, quota.status?.hard) &&
+      hasSameQuantities(status.used, quota.status?.used)
+    )
+      return;
     await updateStatus(client, quota, status);
   }
 
@@ -65,16 +70,16 @@ export function startController(context: ControllerContext): void {
       const objects = watch(path, {
         updated(before, after) {
           if (!deepEqual(evaluator.usage(before, sim.now), evaluator.usage(after, sim.now)))
-            enqueueCounting(after, evaluator);
+            enqueueAffectedQuotas(after, evaluator);
         },
-        deleted: (object) => enqueueCounting(object, evaluator),
+        deleted: (object) => enqueueAffectedQuotas(object, evaluator),
       });
       counted.set(path, { evaluator, objects });
     }
     await context.synced();
   }
 
-  function enqueueCounting({ metadata }: KubeObject, evaluator: QuotaEvaluator): void {
+  function enqueueAffectedQuotas({ metadata }: KubeObject, evaluator: QuotaEvaluator): void {
     for (const quota of quotas.values()) {
       const isLimited = Object.keys(quota.spec?.hard ?? {}).some(evaluator.measures);
       if (isLimited && quota.metadata.namespace === metadata.namespace) work.enqueue(quota);
@@ -103,7 +108,7 @@ const sorted = (list: Readonly<ResourceList>): ResourceList =>
   Object.fromEntries(Object.entries(list).sort(([a], [b]) => (a < b ? -1 : 1)));
 
 /** Whether both lists have the same amounts, however they're written. */
-function isSame(a: Readonly<ResourceList>, b: Readonly<ResourceList> | undefined): boolean {
+function hasSameQuantities(a: Readonly<ResourceList>, b: Readonly<ResourceList> | undefined): boolean {
   const names = Object.keys(a);
   return (
     b !== undefined &&

@@ -1,6 +1,7 @@
 /**
- * Fills in Secrets of the type `kubernetes.io/service-account-token`: a token that doesn't expire. It deletes them when
- * their service account is gone. Source: pkg/controller/serviceaccount/tokens_controller.go, 1.36.4.
+ * Adds a token that doesn't expire to each Secret of the type `kubernetes.io/service-account-token`. Deletes
+ * the Secret when its service account is gone.
+ * Source: pkg/controller/serviceaccount/tokens_controller.go, 1.36.4.
  */
 import { base64 } from '../../api/encoding/base64.ts';
 import type { Secret, ServiceAccount } from '../../api/generated/core-v1.ts';
@@ -12,7 +13,7 @@ import { pathOf } from '../object-requests.ts';
 const TYPE = 'kubernetes.io/service-account-token';
 const ACCOUNT_NAME = 'kubernetes.io/service-account.name';
 const ACCOUNT_UID = 'kubernetes.io/service-account.uid';
-/** The longest time that can be asked for: 136 years. */
+/** The longest lifetime that a TokenRequest allows: 2^32 seconds, or 136 years. */
 const FOREVER_SECONDS = 4_294_967_296;
 
 interface TokenRequest extends KubeObject {
@@ -45,7 +46,7 @@ export function startController({ client, watch, queue }: ControllerContext): vo
     }
     const { data = {} } = secret;
     if (data['token'] && data['namespace'] && data['ca.crt']) return;
-    const token = data['token'] ?? base64(await newToken(account, secret));
+    const token = data['token'] ?? base64(await requestToken(account, secret));
     await client.update(path, {
       ...secret,
       metadata: {
@@ -62,7 +63,7 @@ export function startController({ client, watch, queue }: ControllerContext): vo
   }
 
   /** Asks the API server for a token. A real controller signs the token itself, with the same key. */
-  async function newToken(account: ServiceAccount, secret: Secret): Promise<string> {
+  async function requestToken(account: ServiceAccount, secret: Secret): Promise<string> {
     const { name, uid } = secret.metadata;
     const request = {
       kind: 'TokenRequest',

@@ -1,5 +1,5 @@
 /**
- * Writes into a policy's status what's wrong with its expressions.
+ * Type-checks each ValidatingAdmissionPolicy's expressions, and writes the warnings to its status.
  * Source: pkg/controller/validatingadmissionpolicystatus, 1.36.4.
  */
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';

@@ -41,10 +41,10 @@ export function startController({ client, events, watch, queue }: ControllerCont
     if (!template) return;
     const name = claimNameOf(pod, volume);
     const { namespace } = pod.metadata;
-    const found = claims.get(`${namespace}/${name}`);
-    const foreign = found && foreignClaim(pod, found);
-    if (foreign) throw new Retry(foreign);
-    if (found) return;
+    const existing = claims.get(`${namespace}/${name}`);
+    const ownershipError = existing && foreignClaim(pod, existing);
+    if (ownershipError) throw new Retry(ownershipError);
+    if (existing) return;
     const { labels, annotations } = template.metadata ?? {};
     const claim = {
       apiVersion: 'v1',

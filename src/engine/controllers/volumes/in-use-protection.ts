@@ -1,6 +1,6 @@
 /**
- * A finalizer keeps a volume or a claim for as long as something uses it. Objects that were created without the finalizer
- * get it here. Source: pkg/controller/volume/protectionutil, 1.36.4.
+ * Manages the finalizers that delay the deletion of a volume or a claim while it's in use. Also adds the
+ * finalizer to objects that were created without it. Source: pkg/controller/volume/protectionutil, 1.36.4.
  */
 import type { ApiClient } from '../../api/client/client.ts';
 import type { KubeObject } from '../../api/object.ts';

@@ -20,9 +20,9 @@ const ATTACHMENTS = '/apis/storage.k8s.io/v1/volumeattachments';
 /** How long a node that isn't ready gets to unmount a disk (`ReconcilerMaxWaitForUnmountDuration`). */
 const UNMOUNT_MICROS_MAX = seconds(360);
 /** Each sync looks at all disks, so the queue has only one key. */
-const ALL = 'disks';
+const QUEUE_KEY = 'disks';
 
-/** A disk on a node. */
+/** A disk and the node that it is, or should be, attached to. */
 interface Placement {
   /** The name of its VolumeAttachment. */
   readonly name: string;
@@ -32,11 +32,11 @@ interface Placement {
   readonly node: string;
 }
 
-type Wanted = Placement & { readonly pods: Pod[] };
+type WantedPlacement = Placement & { readonly pods: Pod[] };
 
 export function startController({ sim, client, events, watch, queue }: ControllerContext): void {
   const work = queue({ workers: 1, sync });
-  const enqueue = (): void => work.add(ALL);
+  const enqueue = (): void => work.add(QUEUE_KEY);
   const drivers = watch<CSIDriver>('/apis/storage.k8s.io/v1/csidrivers', onAnyChange(enqueue));
   const volumes = watch<PersistentVolume>('/api/v1/persistentvolumes', onAnyChange(enqueue));
   const claims = watch<PersistentVolumeClaim>('/api/v1/persistentvolumeclaims', onAnyChange(enqueue));
@@ -45,7 +45,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     '/api/v1/pods',
     onAnyChange((pod) => pod.spec.volumes?.some((volume) => claimNameOf(pod, volume)) && enqueue()),
   );
-  /** The disks that each node has last reported as in use. That still counts when its Node is deleted. */
+  /** The disks that each node last reported as in use. An entry stays after its Node is deleted. */
   const inUse = new Map<string, readonly string[]>();
   const nodes = watch<Node>(
     '/api/v1/nodes',
@@ -54,8 +54,9 @@ export function startController({ sim, client, events, watch, queue }: Controlle
       enqueue();
     }),
   );
-  /** These two are by the name of the VolumeAttachment. */
+  /** When each attachment stopped being needed, by the VolumeAttachment's name. */
   const unwantedSince = new Map<string, Micros>();
+  /** The reason of the last Event about each attachment, by the VolumeAttachment's name. */
   const lastEvents = new Map<string, string>();
 
   async function sync(): Promise<void> {
@@ -64,16 +65,18 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     for (const name of lastEvents.keys()) if (!wanted.has(name)) lastEvents.delete(name);
     const isReported = [...nodes.values()].some(({ status }) => status.volumesAttached);
     if (wanted.size + attachments.size === 0 && !isReported) return;
-    // The cache may lack an attachment that the last sync has created.
+    // List from the API server, because the cache may lack an attachment that the last sync created.
     const { items } = await client.list<VolumeAttachment>(ATTACHMENTS);
     const actual = items.flatMap(({ metadata, spec, status }) => {
-      const found = placement(spec.source.persistentVolumeName, spec.nodeName);
-      return found && found.name === metadata.name ? [{ ...found, isAttached: status?.attached }] : [];
+      const placement = findPlacement(spec.source.persistentVolumeName, spec.nodeName);
+      return placement && placement.name === metadata.name
+        ? [{ ...placement, isAttached: status?.attached }]
+        : [];
     });
     const leaving = actual.filter((each) => !wanted.has(each.name) && mayDetach(each));
     const staying = actual.filter((each) => !leaving.includes(each));
     for (const node of nodes.values())
-      await report(
+      await updateVolumesAttached(
         node,
         staying.filter((each) => each.isAttached && each.node === node.metadata.name),
       );
@@ -82,13 +85,16 @@ export function startController({ sim, client, events, watch, queue }: Controlle
       unwantedSince.delete(name);
     }
     for (const each of wanted.values()) {
-      const own = staying.find(({ name }) => name === each.name);
+      const existing = staying.find(({ name }) => name === each.name);
       const others = staying.filter(({ disk }) => disk === each.disk);
-      if (own?.isAttached) announce(each, 'Normal', 'SuccessfulAttachVolume', () => succeeded(each));
-      if (own) continue;
+      if (existing?.isAttached)
+        recordEventOnce(each, 'Normal', 'SuccessfulAttachVolume', () => describeAttached(each));
+      if (existing) continue;
       if (others.length > 0 && !allowsSeveralNodes(each.volume)) {
         const users = others.flatMap(({ name }) => wanted.get(name)?.pods ?? []);
-        announce(each, 'Warning', 'FailedAttachVolume', (pod) => waitingForDetach(each, pod, users));
+        recordEventOnce(each, 'Warning', 'FailedAttachVolume', (pod) =>
+          describeWaitForDetach(each, pod, users),
+        );
       } else {
         await client.create(ATTACHMENTS, attachmentFor(each));
         staying.push({ ...each, isAttached: false });
@@ -96,27 +102,37 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     }
   }
 
-  function wantedPlacements(): Map<string, Wanted> {
-    const wanted = new Map<string, Wanted>();
+  function wantedPlacements(): Map<string, WantedPlacement> {
+    const wanted = new Map<string, WantedPlacement>();
     for (const pod of pods.values()) {
-      const { nodeName = '', volumes: own = [] } = pod.spec;
+      const { nodeName = '', volumes: podVolumes = [] } = pod.spec;
       if (!nodes.has(nodeName) || hasEnded(pod)) continue;
-      for (const claim of own.flatMap((volume) => claimNameOf(pod, volume) ?? [])) {
-        const found = placement(claims.get(`${pod.metadata.namespace}/${claim}`)?.spec?.volumeName, nodeName);
-        if (found) wanted.set(found.name, { ...found, pods: [...(wanted.get(found.name)?.pods ?? []), pod] });
+      for (const claim of podVolumes.flatMap((volume) => claimNameOf(pod, volume) ?? [])) {
+        const placement = findPlacement(
+          claims.get(`${pod.metadata.namespace}/${claim}`)?.spec?.volumeName,
+          nodeName,
+        );
+        if (placement)
+          wanted.set(placement.name, {
+            ...placement,
+            pods: [...(wanted.get(placement.name)?.pods ?? []), pod],
+          });
       }
     }
     return wanted;
   }
 
-  function placement(volumeName: string | undefined, node: string): Placement | undefined {
+  function findPlacement(volumeName: string | undefined, node: string): Placement | undefined {
     const volume = volumes.get(volumeName ?? '');
     const { driver = '', volumeHandle = '' } = volume?.spec?.csi ?? {};
     const disk = volume && attachableName(volume, drivers.get(driver));
     return disk ? { name: attachmentName(volumeHandle + driver + node), volume, disk, node } : undefined;
   }
 
-  /** A disk that's still mounted stays, unless its node is out of service, or isn't ready and has had its time. */
+  /**
+   * Whether a disk that's no longer needed can be detached. If it's still mounted, its node must be out of
+   * service, or not ready after `UNMOUNT_MICROS_MAX`.
+   */
   function mayDetach({ name, disk, node: nodeName }: Placement): boolean {
     const node = nodes.get(nodeName);
     if (!inUse.get(nodeName)?.includes(disk)) return true;
@@ -124,11 +140,14 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     const since = unwantedSince.get(name) ?? sim.now;
     unwantedSince.set(name, since);
     const left = micros(since + UNMOUNT_MICROS_MAX - sim.now);
-    if (left > 0) work.addAfter(ALL, left);
+    if (left > 0) work.addAfter(QUEUE_KEY, left);
     return left <= 0 && (!node || readyOf(node)?.status !== 'True');
   }
 
-  async function report({ metadata, status }: Node, attached: readonly Placement[]): Promise<void> {
+  async function updateVolumesAttached(
+    { metadata, status }: Node,
+    attached: readonly Placement[],
+  ): Promise<void> {
     const list = attached.map(({ disk }) => ({ name: disk, devicePath: '' }));
     if (deepEqual(list, status.volumesAttached ?? [])) return;
     await client.patch(`/api/v1/nodes/${metadata.name}/status`, 'application/strategic-merge-patch+json', {
@@ -137,8 +156,8 @@ export function startController({ sim, client, events, watch, queue }: Controlle
   }
 
   /** Records an Event for the Pods that wait for a disk, once for each reason. */
-  function announce(
-    { name, pods: waiting }: Wanted,
+  function recordEventOnce(
+    { name, pods: waiting }: WantedPlacement,
     type: 'Normal' | 'Warning',
     reason: string,
     message: (pod: Pod) => string,
@@ -149,7 +168,10 @@ export function startController({ sim, client, events, watch, queue }: Controlle
   }
 }
 
-/** A deleted Pod on a dead node hasn't ended, because its status still says that its containers run. */
+/**
+ * Whether the Pod no longer needs its volumes. A deleted Pod on a dead node still does, because its status
+ * says that its containers are running.
+ */
 function hasEnded(pod: Pod): boolean {
   const { initContainerStatuses = [], containerStatuses = [], ephemeralContainerStatuses = [] } = pod.status;
   const all = [...initContainerStatuses, ...containerStatuses, ...ephemeralContainerStatuses];
@@ -176,11 +198,14 @@ const attachmentFor = ({ name, volume: { metadata, spec }, node }: Placement): V
   },
 });
 
-const succeeded = ({ volume }: Placement): string =>
+const describeAttached = ({ volume }: Placement): string =>
   `AttachVolume.Attach succeeded for volume "${volume.metadata.name}" `;
 
-/** The message only names Pods in the namespace of the one that waits. */
-function waitingForDetach({ volume }: Placement, { metadata }: Pod, users: readonly Pod[]): string {
+/**
+ * Returns the Event message for a disk that's attached to another node. It only names Pods in the waiting
+ * Pod's namespace.
+ */
+function describeWaitForDetach({ volume }: Placement, { metadata }: Pod, users: readonly Pod[]): string {
   const names = users
     .filter((user) => user.metadata.namespace === metadata.namespace)
     .map((user) => user.metadata.name);

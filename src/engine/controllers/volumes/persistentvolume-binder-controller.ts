@@ -30,8 +30,11 @@ import { repeat } from '../repeat.ts';
 import { volumeLinks } from './volume-links.ts';
 import { volumeReclaimer, wasProvisionedForClaim } from './volume-reclaim.ts';
 
-/** A claim that finds no volume is tried again after that time (`PVClaimBinderSyncPeriod`). */
-const RESYNC_SPAN = seconds(15);
+/**
+ * How often all claims and volumes are synced again, which retries unbound claims
+ * (`PVClaimBinderSyncPeriod`).
+ */
+const RESYNC_PERIOD = seconds(15);
 
 const provisionerAnnotations = ['beta.', ''].map((beta) => `volume.${beta}kubernetes.io/storage-provisioner`);
 
@@ -53,13 +56,13 @@ export function startController(context: ControllerContext): void {
     }),
   );
   const classes = watch<StorageClass>('/apis/storage.k8s.io/v1/storageclasses', {
-    // The real controller notices with its next resync.
+    // Retry pending claims as soon as a class is added. The real controller waits for its next resync.
     added: () => claims.values().filter(isPending).forEach(claimQueue.enqueue),
   });
   const pods = watch<Pod>('/api/v1/pods');
   const links = volumeLinks(context, volumes, claims);
   const release = volumeReclaimer(context, links, pods);
-  repeat(sim, 'persistentvolume-binder-controller resync', RESYNC_SPAN, () => {
+  repeat(sim, 'persistentvolume-binder-controller resync', RESYNC_PERIOD, () => {
     claims.values().forEach(claimQueue.enqueue);
     volumes.values().forEach(volumeQueue.enqueue);
   });
@@ -69,14 +72,14 @@ export function startController(context: ControllerContext): void {
     if (!claim) return;
     if (claim.metadata.annotations?.[bindCompleted] !== undefined) return syncBoundClaim(claim);
     const { volumeName } = claim.spec ?? {};
-    return volumeName ? syncReservingClaim(claim, volumeName) : syncOpenClaim(claim);
+    return volumeName ? syncPreBoundClaim(claim, volumeName) : syncUnboundClaim(claim);
   }
 
   /** Syncs a claim that can bind to any volume that fits. */
-  async function syncOpenClaim(claim: PersistentVolumeClaim): Promise<void> {
+  async function syncUnboundClaim(claim: PersistentVolumeClaim): Promise<void> {
     const storageClass = classes.get(classOfClaim(claim));
     const waitsForConsumer = storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
-    const volume = bestMatch(claim, waitsForConsumer);
+    const volume = findBestMatch(claim, waitsForConsumer);
     if (volume) return links.bind(volume, claim);
     if (await assignDefaultClass(claim)) return;
     if (waitsForConsumer && claim.metadata.annotations?.[selectedNode] === undefined) recordWaiting(claim);
@@ -88,8 +91,14 @@ export function startController(context: ControllerContext): void {
     await links.setClaimPhase(claim, 'Pending');
   }
 
-  /** Volumes with the fewest access modes come first, so that a claim doesn't take one that can do more. */
-  function bestMatch(claim: PersistentVolumeClaim, waitsForConsumer: boolean): PersistentVolume | undefined {
+  /**
+   * Finds the best volume for a claim. Prefers volumes with the fewest access modes, which saves the more
+   * capable ones for other claims.
+   */
+  function findBestMatch(
+    claim: PersistentVolumeClaim,
+    waitsForConsumer: boolean,
+  ): PersistentVolume | undefined {
     const fits = (volume: PersistentVolume): boolean =>
       hasAccessModes(claim, volume) && (!waitsForConsumer || isReservedFor(volume, claim));
     const fitting = volumes.values().filter(fits);
@@ -106,7 +115,7 @@ export function startController(context: ControllerContext): void {
   async function assignDefaultClass(claim: PersistentVolumeClaim): Promise<boolean> {
     if (claim.spec?.storageClassName !== undefined) return false;
     if (claim.metadata.annotations?.[classAnnotation] !== undefined) return false;
-    const [newest] = [...classes.values()].filter(isDefaultClass).sort(byAge);
+    const [newest] = [...classes.values()].filter(isDefaultClass).sort(newestFirst);
     if (!newest?.metadata.name) return false;
     await links.updateClaim({ ...claim, spec: { ...claim.spec, storageClassName: newest.metadata.name } });
     return true;
@@ -143,11 +152,11 @@ export function startController(context: ControllerContext): void {
   }
 
   /** Syncs a claim that names its volume in `volumeName`. */
-  async function syncReservingClaim(claim: PersistentVolumeClaim, volumeName: string): Promise<void> {
+  async function syncPreBoundClaim(claim: PersistentVolumeClaim, volumeName: string): Promise<void> {
     const volume = volumes.get(volumeName);
     if (volume) {
       const isFree = !volume.spec?.claimRef;
-      const error = isFree ? mismatch(volume, claim) : undefined;
+      const error = isFree ? describeMismatch(volume, claim) : undefined;
       if (!error && (isFree || isReservedFor(volume, claim))) return links.bind(volume, claim);
       const warn = (reason: string, message: string): void => events.event(claim, 'Warning', reason, message);
       if (error) warn('VolumeMismatch', `Cannot bind to requested volume "${volumeName}": ${error}`);
@@ -162,15 +171,15 @@ export function startController(context: ControllerContext): void {
     if (!volume) {
       const what = volumeName ? 'its' : 'reference to';
       const loss = `Bound claim has lost ${what} PersistentVolume. Data on the volume is lost!`;
-      return lose(claim, 'ClaimLost', loss);
+      return markClaimLost(claim, 'ClaimLost', loss);
     }
     const { claimRef } = volume.spec ?? {};
     if (!claimRef || claimRef.uid === claim.metadata.uid) return links.bind(volume, claim);
     const message = 'Two claims are bound to the same volume, this one is bound incorrectly';
-    return lose(claim, 'ClaimMisbound', message);
+    return markClaimLost(claim, 'ClaimMisbound', message);
   }
 
-  async function lose(claim: PersistentVolumeClaim, reason: string, message: string): Promise<void> {
+  async function markClaimLost(claim: PersistentVolumeClaim, reason: string, message: string): Promise<void> {
     if (claim.status?.phase === 'Lost') return;
     events.event(await links.setClaimPhase(claim, 'Lost'), 'Warning', reason, message);
   }
@@ -183,25 +192,33 @@ export function startController(context: ControllerContext): void {
       await links.setVolumePhase(volume, 'Available');
       return;
     }
-    const claim = await claimOf(volume);
+    const claim = await findBoundClaim(volume);
     if (!claim) return release(volume);
     if (!claim.spec?.volumeName) {
       if (hasSameMode(claim, volume)) return claimQueue.enqueue(claim);
-      const what = (of: string, to: string): string =>
+      const describeModeMismatch = (of: string, to: string): string =>
         `Cannot bind PersistentVolume ${of}to requested PersistentVolumeClaim ${to}due to incompatible volumeMode.`;
-      events.event(volume, 'Warning', 'VolumeMismatch', what('', `"${claim.metadata.name}" `));
-      events.event(claim, 'Warning', 'VolumeMismatch', what(`"${name}" `, ''));
+      events.event(
+        volume,
+        'Warning',
+        'VolumeMismatch',
+        describeModeMismatch('', `"${claim.metadata.name}" `),
+      );
+      events.event(claim, 'Warning', 'VolumeMismatch', describeModeMismatch(`"${name}" `, ''));
     } else if (claim.spec.volumeName === name) await links.setVolumePhase(volume, 'Bound');
     else if (wasProvisionedForClaim(volume)) await release(volume);
     else await links.unbind(volume);
   }
 
   /** The claim that the volume is bound to. It's undefined if that claim is gone, even if a new claim has its name. */
-  async function claimOf({ spec, status }: PersistentVolume): Promise<PersistentVolumeClaim | undefined> {
+  async function findBoundClaim({
+    spec,
+    status,
+  }: PersistentVolume): Promise<PersistentVolumeClaim | undefined> {
     const reference = spec?.claimRef ?? {};
     const isReleased = status?.phase === 'Released' || status?.phase === 'Failed';
-    const known = claims.get(claimKeyOf(reference));
-    if (known?.metadata.uid === reference.uid || (!known && isReleased)) return known;
+    const cached = claims.get(claimKeyOf(reference));
+    if (cached?.metadata.uid === reference.uid || (!cached && isReleased)) return cached;
     const path = `/api/v1/namespaces/${reference.namespace}/persistentvolumeclaims/${reference.name}`;
     const stored = await ifFound(client.get<PersistentVolumeClaim>(path));
     return stored?.metadata.uid === reference.uid ? stored : undefined;
@@ -216,14 +233,14 @@ const countModes = ({ spec }: PersistentVolume): number => new Set(spec?.accessM
 const isPending = ({ spec, metadata }: PersistentVolumeClaim): boolean =>
   !spec?.volumeName && metadata.annotations?.[bindCompleted] === undefined;
 
-/** The newest first. */
-const byAge = ({ metadata: a }: StorageClass, { metadata: b }: StorageClass): number => {
+/** Sorts StorageClasses from newest to oldest, and then by name. */
+const newestFirst = ({ metadata: a }: StorageClass, { metadata: b }: StorageClass): number => {
   const [one, other] = [a.creationTimestamp ?? '', b.creationTimestamp ?? ''];
   return one === other ? ((a.name ?? '') < (b.name ?? '') ? -1 : 1) : one > other ? -1 : 1;
 };
 
-/** Why a claim can't have the volume that it names. */
-function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
+/** Returns why a claim can't bind to the volume that it names, or undefined if it can. */
+function describeMismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
   if (volume.metadata.deletionTimestamp) return `the volume is marked for deletion "${volume.metadata.name}"`;
   if (quantityValue(volume.spec?.capacity?.['storage'] ?? 0) < claimBytes(claim))
     return 'requested PV is too small';

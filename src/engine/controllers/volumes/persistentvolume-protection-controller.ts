@@ -1,4 +1,7 @@
-/** Lets a deleted volume go when no claim is bound to it. Source: pkg/controller/volume/pvprotection, 1.36.4. */
+/**
+ * Removes a deleted volume's protection finalizer once no claim is bound to it. Source:
+ * pkg/controller/volume/pvprotection, 1.36.4.
+ */
 
 import type { PersistentVolume } from '../../api/generated/core-v1.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';

@@ -1,4 +1,7 @@
-/** Lets a deleted claim go when no Pod uses it. Source: pkg/controller/volume/pvcprotection, 1.36.4. */
+/**
+ * Removes a deleted claim's protection finalizer once no Pod uses it. Source:
+ * pkg/controller/volume/pvcprotection, 1.36.4.
+ */
 
 import type { PersistentVolumeClaim, Pod } from '../../api/generated/core-v1.ts';
 import { claimNameOf, foreignClaim, usesClaim } from '../../plugin-api/scheduling/volume-claims.ts';
@@ -40,7 +43,10 @@ export function startController({ client, watch, queue }: ControllerContext): vo
   }
 }
 
-/** A Pod without a node doesn't count, because it can wait for a new claim with the same name. */
+/**
+ * Whether this Pod blocks the claim's deletion. An unscheduled Pod doesn't, because it can wait for a new
+ * claim with the same name.
+ */
 function isUsedBy(claim: PersistentVolumeClaim, pod: Pod): boolean {
   if (!pod.spec.nodeName || !usesClaim(pod, claim)) return false;
   const { deletionTimestamp, deletionGracePeriodSeconds } = pod.metadata;

@@ -24,7 +24,7 @@ export function startController({ client, events, watch, queue }: ControllerCont
     if (pod.spec.resourceClaims?.length && !pod.metadata.deletionTimestamp) work.enqueue(pod);
   };
   const pods = watch<Pod>('/api/v1/pods', onAddOrUpdate(enqueue));
-  /** Claims that were created here and that the copies don't have yet. */
+  /** Claims that this controller has created, but that aren't in the informer's cache yet. */
   const created = new Map<string, ResourceClaim>();
   const claims = watch<ResourceClaim>(`${API}/resourceclaims`, {
     added: (claim) => created.delete(objectKey(claim)),
@@ -38,11 +38,11 @@ export function startController({ client, events, watch, queue }: ControllerCont
   async function sync(key: string): Promise<void> {
     const pod = pods.get(key);
     if (!pod || pod.metadata.deletionTimestamp) return;
-    const made: { name: string; resourceClaimName: string }[] = [];
+    const newStatuses: { name: string; resourceClaimName: string }[] = [];
     for (const podClaim of pod.spec.resourceClaims ?? []) {
       try {
-        const claim = await claimFor(pod, podClaim);
-        if (claim) made.push({ name: podClaim.name, resourceClaimName: claim.metadata.name ?? '' });
+        const claim = await ensureClaim(pod, podClaim);
+        if (claim) newStatuses.push({ name: podClaim.name, resourceClaimName: claim.metadata.name ?? '' });
       } catch (error) {
         if (!(error instanceof Retry)) throw error;
         const message = `PodResourceClaim ${podClaim.name}: ${error.message}`;
@@ -50,30 +50,33 @@ export function startController({ client, events, watch, queue }: ControllerCont
         throw error;
       }
     }
-    if (made.length === 0) return;
+    if (newStatuses.length === 0) return;
     const { name = '', namespace = '' } = pod.metadata;
     const applied = {
       ...{ kind: 'Pod', apiVersion: 'v1', metadata: { name, namespace } },
-      status: { resourceClaimStatuses: made },
+      status: { resourceClaimStatuses: newStatuses },
     };
     const query = { fieldManager: 'ResourceClaimController', force: 'true' };
     await client.patch(`${pathOf(pod)}/status`, 'application/apply-patch+yaml', applied, { query });
   }
 
-  /** A claim that the Pod's status doesn't name yet; undefined if there's nothing to do. */
-  async function claimFor(pod: Pod, podClaim: PodResourceClaim): Promise<ResourceClaim | undefined> {
+  /**
+   * Finds or creates the claim for one entry of `spec.resourceClaims`. Returns undefined if the entry has no
+   * template, or if the Pod's status already names its claim.
+   */
+  async function ensureClaim(pod: Pod, podClaim: PodResourceClaim): Promise<ResourceClaim | undefined> {
     const { name, resourceClaimTemplateName: templateName } = podClaim;
     if (templateName === undefined) return undefined;
     const { namespace, uid } = pod.metadata;
-    const isOwn = ({ metadata }: ResourceClaim): boolean =>
+    const isOwnedByPod = ({ metadata }: ResourceClaim): boolean =>
       metadata.ownerReferences?.some((owner) => owner.controller && owner.uid === uid) ?? false;
     const known = pod.status?.resourceClaimStatuses?.find((status) => status.name === name);
     const named = known && claims.get(`${namespace}/${known.resourceClaimName}`);
-    if (named && isOwn(named)) return undefined;
-    const found = [...claims.values(), ...created.values()].find(
-      (claim) => isOwn(claim) && claim.metadata.annotations?.[POD_CLAIM] === name,
+    if (named && isOwnedByPod(named)) return undefined;
+    const existing = [...claims.values(), ...created.values()].find(
+      (claim) => isOwnedByPod(claim) && claim.metadata.annotations?.[POD_CLAIM] === name,
     );
-    if (found) return found;
+    if (existing) return existing;
     const template = templates.get(`${namespace}/${templateName}`);
     if (!template?.spec)
       throw new Retry(
@@ -102,7 +105,9 @@ export function startController({ client, events, watch, queue }: ControllerCont
   }
 }
 
-/** Both names are cut in proportion to their length if they're too long. */
+/**
+ * Returns a claim's `generateName`, `<pod>-<claim>-`. If that's too long, shortens both names proportionally.
+ */
 function prefixOf(pod: string, claim: string): string {
   const whole = `${pod}-${claim}-`;
   if (whole.length <= PREFIX_MAX) return whole;

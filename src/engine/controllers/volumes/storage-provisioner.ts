@@ -1,7 +1,8 @@
 /**
- * Creates volumes for the claims of any StorageClass, attaches them when it's asked to, and deletes them. On a real
- * cluster, each class names a provisioner that someone has installed. Here, this one stands in for all of them. If a
- * claim without a class finds no volume, the cluster gets a default class, the one that kind has.
+ * Creates, attaches and deletes the volumes of every StorageClass. On a real cluster, each class names a
+ * provisioner that someone has installed. Here, this one stands in for all of them. If a claim without a
+ * class finds no volume, this also creates the default class `standard`, as in a kind (Kubernetes in Docker)
+ * cluster.
  * Source: sigs.k8s.io/sig-storage-lib-external-provisioner/controller, and rancher/local-path-provisioner.
  */
 
@@ -27,7 +28,7 @@ const CLASSES = '/apis/storage.k8s.io/v1/storageclasses';
 const VOLUMES = '/api/v1/persistentvolumes';
 const LOCAL_PATH = 'rancher.io/local-path';
 const ATTACH_MICROS = seconds(2);
-/** These create folders on a node. All others create CSI volumes. */
+/** The provisioners that create hostPath volumes on a node. All others create CSI volumes. */
 const localProvisioners = [
   LOCAL_PATH,
   'k8s.io/minikube-hostpath',
@@ -65,7 +66,7 @@ export function startController({ sim, client, watch, queue }: ControllerContext
     if (!claim || claim.spec?.volumeName || claim.metadata.deletionTimestamp) return;
     const { annotations = {}, uid } = claim.metadata;
     if (claim.spec?.storageClassName === undefined && !annotations[classAnnotation])
-      return offerDefault(claim);
+      return createDefaultClassIfNeeded(claim);
     const storageClass = classes.get(classOfClaim(claim));
     const provisioner = annotations['volume.kubernetes.io/storage-provisioner'];
     if (!storageClass || !provisioner || volumes.has(`pvc-${uid}`)) return;
@@ -74,7 +75,7 @@ export function startController({ sim, client, watch, queue }: ControllerContext
     recorders.set(provisioner, events);
     const record = (reason: string, message: string): void => events.event(claim, 'Normal', reason, message);
     record('Provisioning', `External provisioner is provisioning volume for claim "${key}"`);
-    const volume = volumeFor(claim, storageClass, provisioner);
+    const volume = buildVolume(claim, storageClass, provisioner);
     if (volume.spec?.csi) {
       const fsType = Object.entries(storageClass.parameters ?? {}).find(([name]) =>
         /fstype$/i.test(name),
@@ -96,7 +97,7 @@ export function startController({ sim, client, watch, queue }: ControllerContext
       await updateStatus(client, attachment, { attached: true });
   }
 
-  async function offerDefault(claim: PersistentVolumeClaim): Promise<void> {
+  async function createDefaultClassIfNeeded(claim: PersistentVolumeClaim): Promise<void> {
     if ([...classes.values()].some(isDefaultClass) || classes.has('standard')) return;
     if (!findMatchingVolume(claim, [...volumes.values()])) await client.create(CLASSES, standardClass);
   }
@@ -109,7 +110,7 @@ export function startController({ sim, client, watch, queue }: ControllerContext
   }
 }
 
-function volumeFor(
+function buildVolume(
   claim: PersistentVolumeClaim,
   { metadata, reclaimPolicy = 'Delete', mountOptions }: StorageClass,
   provisioner: string,

@@ -1,6 +1,7 @@
 /**
- * Ties volumes to claims. Both name each other, and there are no transactions, so the volume is written first. If a write
- * fails, the next sync goes on from there. Source: pkg/controller/volume/persistentvolume/pv_controller.go, 1.36.4.
+ * Binds and unbinds volumes and claims. Each refers to the other, and there are no transactions, so the
+ * volume is written first. If a write fails, the next sync continues from there.
+ * Source: pkg/controller/volume/persistentvolume/pv_controller.go, 1.36.4.
  */
 
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/core-v1.ts';
@@ -28,16 +29,16 @@ export function volumeLinks(
     const reserved = reservedFor(volume, claim) as PersistentVolume;
     const stored = reserved === volume ? volume : await updateVolume(reserved);
     const bound = await setVolumePhase(stored, 'Bound');
-    await setClaimPhase(await nameVolume(claim, bound), 'Bound', bound);
+    await setClaimPhase(await bindClaimToVolume(claim, bound), 'Bound', bound);
   }
 
   /** Makes a volume available again. If a user has reserved it for a claim by name, it stays reserved. */
   async function unbind(volume: PersistentVolume): Promise<void> {
-    const { [boundByController]: isOurs, ...annotations } = volume.metadata.annotations ?? {};
+    const { [boundByController]: wasBoundByController, ...annotations } = volume.metadata.annotations ?? {};
     const { claimRef, ...spec } = volume.spec ?? {};
     const { annotations: _, ...metadata } = volume.metadata;
     const { uid: __, ...reserved } = claimRef ?? {};
-    const free = isOurs
+    const free = wasBoundByController
       ? {
           ...volume,
           metadata: { ...metadata, ...(Object.keys(annotations).length > 0 && { annotations }) },
@@ -89,7 +90,7 @@ export function volumeLinks(
     return volumes.keep(await updateStatus(client, volume, status));
   }
 
-  /** Changes a claim's annotations and its spec, and returns it as it's stored. */
+  /** Writes a claim to the API server, and caches and returns the stored version. */
   async function updateClaim(claim: PersistentVolumeClaim): Promise<PersistentVolumeClaim> {
     return claims.keep(await client.update(pathOf(claim), claim));
   }
@@ -98,7 +99,7 @@ export function volumeLinks(
     return volumes.keep(await client.update(pathOf(volume), volume));
   }
 
-  async function nameVolume(
+  async function bindClaimToVolume(
     claim: PersistentVolumeClaim,
     { metadata }: PersistentVolume,
   ): Promise<PersistentVolumeClaim> {

@@ -1,6 +1,7 @@
 /**
- * What happens to a volume whose claim is gone. Retain keeps it as it is. Delete removes it, and Recycle offers it to other
- * claims. Source: pkg/controller/volume/persistentvolume/pv_controller.go, `reclaimVolume`, 1.36.4.
+ * Applies the reclaim policy of a volume whose claim is gone. Retain keeps the volume, Delete removes it, and
+ * Recycle offers it to other claims.
+ * Source: pkg/controller/volume/persistentvolume/pv_controller.go, `reclaimVolume`, 1.36.4.
  */
 
 import type { PersistentVolume, Pod } from '../../api/generated/core-v1.ts';
@@ -14,7 +15,7 @@ import type { VolumeLinks } from './volume-links.ts';
 /** The annotation with the provisioner that has created the volume. */
 export const provisionedBy = 'pv.kubernetes.io/provisioned-by';
 
-/** The one place that the in-tree hostPath plugin deletes from. */
+/** The in-tree hostPath plugin only deletes paths under /tmp. */
 const DELETABLE_PATH = /^\/tmp\/.+/;
 
 /** Whether the volume was provisioned for one claim, and is deleted with it. */

@@ -1,6 +1,6 @@
 /**
- * Makes a volume larger when its claim asks for more, if the StorageClass allows that. On a real cluster, the volume's
- * driver brings this program along. Source: kubernetes-csi/external-resizer, pkg/controller.
+ * Expands a volume when its claim requests more storage, if the StorageClass allows that. On a real cluster,
+ * this is a sidecar of the CSI driver. Source: kubernetes-csi/external-resizer, pkg/controller.
  */
 
 import type { PersistentVolume, PersistentVolumeClaim } from '../../api/generated/core-v1.ts';
@@ -10,18 +10,21 @@ import { classOfClaim } from '../../plugin-api/scheduling/volume-claims.ts';
 import { type ControllerContext, onAddOrUpdate } from '../controller-context.ts';
 import { pathOf, updateStatus } from '../object-requests.ts';
 
-/** Whether a bound claim asks for more than it has. */
-function wantsMore({ spec, status }: PersistentVolumeClaim): boolean {
-  const [asked, has] = [spec?.resources?.requests?.['storage'], status?.capacity?.['storage']];
+/** Whether a bound claim requests more storage than its current capacity. */
+function needsExpansion({ spec, status }: PersistentVolumeClaim): boolean {
+  const [requested, capacity] = [spec?.resources?.requests?.['storage'], status?.capacity?.['storage']];
   return (
-    status?.phase === 'Bound' && asked !== undefined && has !== undefined && compareQuantities(asked, has) > 0
+    status?.phase === 'Bound' &&
+    requested !== undefined &&
+    capacity !== undefined &&
+    compareQuantities(requested, capacity) > 0
   );
 }
 
 export function startController({ client, events, watch, queue }: ControllerContext): void {
   const work = queue({ workers: 4, sync });
   const enqueue = (claim: PersistentVolumeClaim): void => {
-    if (wantsMore(claim)) work.enqueue(claim);
+    if (needsExpansion(claim)) work.enqueue(claim);
   };
   const classes = watch<StorageClass>('/apis/storage.k8s.io/v1/storageclasses');
   const volumes = watch<PersistentVolume>('/api/v1/persistentvolumes');
@@ -30,7 +33,12 @@ export function startController({ client, events, watch, queue }: ControllerCont
   async function sync(key: string): Promise<void> {
     const claim = claims.get(key);
     const volume = volumes.get(claim?.spec?.volumeName ?? '');
-    if (!claim || !volume || !wantsMore(claim) || !classes.get(classOfClaim(claim))?.allowVolumeExpansion)
+    if (
+      !claim ||
+      !volume ||
+      !needsExpansion(claim) ||
+      !classes.get(classOfClaim(claim))?.allowVolumeExpansion
+    )
       return;
     const { name } = volume.metadata;
     const capacity = { storage: claim.spec?.resources?.requests?.['storage'] ?? '0' };

@@ -8,7 +8,8 @@ import type { RandomStream } from '../../sim/random.ts';
 const ZONE = 'topology.kubernetes.io/zone';
 
 /**
- * A cloud's disk is in one zone. Any other volume can be reached wherever its class allows.
+ * Chooses a new volume's node affinity. A zonal cloud disk gets the zone of a random candidate. Any other
+ * volume gets its class's `allowedTopologies`.
  * @param candidates the node that the scheduler has picked, or else all nodes
  */
 export function affinityFor(

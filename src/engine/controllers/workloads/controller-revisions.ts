@@ -1,6 +1,6 @@
 /**
- * The versions that the template of a StatefulSet or DaemonSet has had, each in a ControllerRevision. `kubectl rollout undo`
- * reads them. Source: pkg/controller/history, 1.36.4.
+ * Stores each version of a StatefulSet's or DaemonSet's Pod template in a ControllerRevision, which `kubectl
+ * rollout undo` reads. Source: pkg/controller/history, 1.36.4.
  */
 
 import type { ApiClient } from '../../api/client/client.ts';
@@ -21,12 +21,12 @@ interface TemplatePatch {
   readonly spec: { readonly template: PodTemplateSpec & { readonly $patch?: 'replace' } };
 }
 
-/** A patch that replaces an object's template with this one. */
+/** Builds the data of a ControllerRevision: a patch that restores the object's current template. */
 export const templatePatch = ({ spec }: Revisioned): TemplatePatch => ({
   spec: { template: { $patch: 'replace', ...spec?.template } },
 });
 
-/** The object with the template of that version. */
+/** Returns a copy of the object with the revision's template. */
 export function withRevision<T extends Revisioned>(object: T, { data }: ControllerRevision): T {
   const { $patch: _, ...template } = (data as TemplatePatch).spec.template;
   return { ...object, spec: { ...object.spec, template } };
@@ -58,14 +58,14 @@ export const hasTemplateOf = ({ data }: ControllerRevision, owner: Revisioned): 
 export const nextRevision = (revisions: readonly ControllerRevision[]): number =>
   Math.max(0, ...revisions.map(({ revision }) => revision)) + 1;
 
-/** Gives an old version the newest number. */
+/** Updates a ControllerRevision's number, as when a rollback makes an old revision the newest. */
 export const renumbered = async (client: ApiClient, old: ControllerRevision, revision: number) =>
   old.revision === revision ? old : client.update<ControllerRevision>(pathOf(old), { ...old, revision });
 
 export interface NewRevision {
   readonly owner: Revisioned;
   readonly number: number;
-  /** The label that has the hash. */
+  /** The key of the label that stores the hash. */
   readonly label: string;
   hash(collisionCount: number): string;
   readonly collisionCount: number;

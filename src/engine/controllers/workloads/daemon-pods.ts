@@ -1,4 +1,4 @@
-/** Which nodes a DaemonSet runs on, and its Pods for them. Source: pkg/controller/daemon, 1.36.4. */
+/** Decides which nodes a DaemonSet runs on, and builds its Pods. Source: pkg/controller/daemon, 1.36.4. */
 import type { Node, Pod, Toleration } from '../../api/generated/core-v1.ts';
 import type { DaemonSet } from '../../api/types/daemonsets-v1.ts';
 import { matchesRequiredNodeAffinity } from '../../plugin-api/scheduling/node-affinity.ts';
@@ -33,7 +33,10 @@ function tolerationsOf({ spec }: DaemonSet): Toleration[] {
   return [...tolerations.filter((toleration) => !isAdded(toleration)), ...added];
 }
 
-/** Whether a Pod should be on the node, and whether one that's there may stay. */
+/**
+ * Whether the DaemonSet should start a Pod on the node (`runs`), and whether an existing Pod may remain
+ * (`stays`).
+ */
 export function fit(set: DaemonSet, node: Node): { readonly runs: boolean; readonly stays: boolean } {
   const { name = '', labels = {} } = node.metadata;
   const pod: ReadonlyPod = podOf(set.spec?.template, set);

@@ -26,10 +26,13 @@ import {
 } from './controller-revisions.ts';
 import { daemonPod, fit, HASH_LABEL, hasHash, targetNode } from './daemon-pods.ts';
 
+/** The most Pods that one batch creates, and the most that it deletes. */
 const BURST = 250;
-/** How long a node whose Pod has failed waits for the next one: twice as long each time. */
-const FAILED_FIRST = seconds(1);
-const FAILED_MAX = seconds(900);
+/**
+ * The backoff before a node's failed Pod is replaced again. It doubles with each failure, up to the maximum.
+ */
+const FAILED_POD_BACKOFF = seconds(1);
+const FAILED_POD_BACKOFF_MAX = seconds(900);
 
 /** The nodes that need a new Pod, and the Pods to delete. */
 interface Changes {
@@ -37,8 +40,8 @@ interface Changes {
   readonly pods: Pod[];
 }
 
-/** A DaemonSet with its Pods, by the node that they're for. */
-interface Daemon {
+/** The input of one sync: a DaemonSet, the hash of its current template, and its Pods by node name. */
+interface DaemonSetSync {
   readonly key: string;
   readonly set: DaemonSet;
   readonly hash: string;
@@ -93,12 +96,12 @@ export function startController(context: ControllerContext): void {
     const set = sets.get(key);
     if (!set) return expectations.forget(key);
     if (set.metadata.deletionTimestamp) return;
-    const { current, old } = await historyOf(set);
-    const daemon = await lookAt(key, set, current.metadata.labels?.[HASH_LABEL] ?? '');
+    const { current, old } = await constructHistory(set);
+    const daemon = await buildSyncState(key, set, current.metadata.labels?.[HASH_LABEL] ?? '');
     if (!expectations.areMet(key)) return writeStatus(daemon, false);
-    let failure = await apply(daemon, missingAndSurplus(daemon));
+    let failure = await apply(daemon, findMissingAndSurplus(daemon));
     if (!failure && expectations.areMet(key) && set.spec?.updateStrategy?.type === 'RollingUpdate')
-      failure = await apply(daemon, nextReplacements(daemon));
+      failure = await apply(daemon, planRollingUpdate(daemon));
     if (!failure) {
       const all = [...daemon.podsOn.values()].flat();
       const isLive = ({ metadata }: ControllerRevision): boolean =>
@@ -109,14 +112,17 @@ export function startController(context: ControllerContext): void {
     if (failure) throw failure;
   }
 
-  async function historyOf(set: DaemonSet) {
+  async function constructHistory(set: DaemonSet) {
     const all = await claimed(client, set, revisions.values());
     const equal = all.filter((revision) => hasTemplateOf(revision, set));
     const old = all.filter((revision) => !equal.includes(revision));
     const number = nextRevision(old);
-    const [found] = equal.sort((a, b) => b.revision - a.revision);
-    if (found)
-      return { current: found.revision < number ? await renumbered(client, found, number) : found, old };
+    const [matching] = equal.sort((a, b) => b.revision - a.revision);
+    if (matching)
+      return {
+        current: matching.revision < number ? await renumbered(client, matching, number) : matching,
+        old,
+      };
     const { collisionCount } = set.status ?? {};
     const { revision } = await createRevision(client, {
       owner: set,
@@ -129,10 +135,10 @@ export function startController(context: ControllerContext): void {
     return { current: revision, old };
   }
 
-  async function lookAt(key: string, set: DaemonSet, hash: string): Promise<Daemon> {
-    const own = await claimed(client, set, pods.values());
+  async function buildSyncState(key: string, set: DaemonSet, hash: string): Promise<DaemonSetSync> {
+    const ownedPods = await claimed(client, set, pods.values());
     const podsOn = new Map<string, Pod[]>();
-    for (const pod of own.sort(scheduledFirst)) {
+    for (const pod of ownedPods.sort(scheduledFirst)) {
       const node = targetNode(pod);
       if (node === undefined || (isTerminal(pod) && pod.metadata.deletionTimestamp)) continue;
       podsOn.set(node, [...(podsOn.get(node) ?? []), pod]);
@@ -140,30 +146,33 @@ export function startController(context: ControllerContext): void {
     return { key, set, hash, podsOn };
   }
 
-  function missingAndSurplus(daemon: Daemon): Changes {
+  function findMissingAndSurplus(daemon: DaemonSetSync): Changes {
     const changes: Changes = { nodes: [], pods: [] };
     const { set, podsOn } = daemon;
     for (const node of nodes.values()) {
       const { name = '' } = node.metadata;
       const { runs, stays } = fit(set, node);
-      const there = podsOn.get(name);
-      const staying = there?.filter(({ metadata }) => !metadata.deletionTimestamp) ?? [];
-      if (runs && !there) changes.nodes.push(name);
+      const nodePods = podsOn.get(name);
+      const staying = nodePods?.filter(({ metadata }) => !metadata.deletionTimestamp) ?? [];
+      if (runs && !nodePods) changes.nodes.push(name);
       else if (!stays) changes.pods.push(...staying);
       else {
-        const running = staying.filter((pod) => !hasEnded(daemon, name, pod, changes));
+        const running = staying.filter((pod) => !handleEndedPod(daemon, name, pod, changes));
         if (surgeOf(set, 1) === 0) changes.pods.push(...running.slice(1));
-        else if (running.length === 0 && runs && there) changes.nodes.push(name);
-        else changes.pods.push(...replaced(daemon, running));
+        else if (running.length === 0 && runs && nodePods) changes.nodes.push(name);
+        else changes.pods.push(...findReplacedPods(daemon, running));
       }
     }
-    for (const [name, there] of podsOn)
-      if (!nodes.has(name)) changes.pods.push(...there.filter(({ spec }) => !spec.nodeName));
+    for (const [name, nodePods] of podsOn)
+      if (!nodes.has(name)) changes.pods.push(...nodePods.filter(({ spec }) => !spec.nodeName));
     return changes;
   }
 
-  /** Returns whether a Pod has ended. If so, it's added to the deletions, so that the node gets a new Pod. */
-  function hasEnded({ key, set }: Daemon, node: string, pod: Pod, changes: Changes): boolean {
+  /**
+   * Returns whether a Pod has ended. If so, adds it to the deletions, so that the node gets a new Pod. A
+   * failed Pod first waits for its node's backoff.
+   */
+  function handleEndedPod({ key, set }: DaemonSetSync, node: string, pod: Pod, changes: Changes): boolean {
     if (!isTerminal(pod)) return false;
     const { namespace, name } = pod.metadata;
     if (pod.status.phase === 'Succeeded') {
@@ -176,7 +185,7 @@ export function startController(context: ControllerContext): void {
         work.addAfter(key, micros(left));
         return true;
       }
-      const span = before ? Math.min(before.span * 2, FAILED_MAX) : FAILED_FIRST;
+      const span = before ? Math.min(before.span * 2, FAILED_POD_BACKOFF_MAX) : FAILED_POD_BACKOFF;
       failures.set(`${key} ${node}`, { at: sim.now, span });
       const message = `Found failed daemon pod ${namespace}/${name} on node ${node}, will try to kill it`;
       events.event(set, 'Warning', 'FailedDaemonPod', message);
@@ -189,10 +198,10 @@ export function startController(context: ControllerContext): void {
     pod !== undefined && untilAvailable(pod, set.spec?.minReadySeconds ?? 0, sim.now) === 0;
 
   /**
-   * The Pods to delete from a node with maxSurge. An old Pod goes if it isn't ready, or once the new one is
-   * available.
+   * Picks the Pods to delete from one node when maxSurge is set: duplicates, and the old Pod if it isn't
+   * ready or the new one is available.
    */
-  function replaced({ set, hash }: Daemon, running: readonly Pod[]): readonly Pod[] {
+  function findReplacedPods({ set, hash }: DaemonSetSync, running: readonly Pod[]): readonly Pod[] {
     const newest = running.find((pod) => hasHash(pod, hash));
     const old = running.find((pod) => !hasHash(pod, hash));
     const others = running.filter((pod) => pod !== newest && pod !== old);
@@ -200,7 +209,7 @@ export function startController(context: ControllerContext): void {
   }
 
   /** The next step of a rolling update, as far as maxUnavailable or maxSurge allows. */
-  function nextReplacements({ set, hash, podsOn }: Daemon): Changes {
+  function planRollingUpdate({ set, hash, podsOn }: DaemonSetSync): Changes {
     const running = [...nodes.values()].filter((node) => fit(set, node).runs);
     const { maxUnavailable = 1 } = set.spec?.updateStrategy?.rollingUpdate ?? {};
     const surge = surgeOf(set, running.length);
@@ -208,24 +217,26 @@ export function startController(context: ControllerContext): void {
     const broken: Pod[] = [];
     const working: Pod[] = [];
     let unavailable = 0;
-    let doubled = 0;
+    let surging = 0;
     for (const { metadata } of running) {
-      const there = (podsOn.get(metadata.name ?? '') ?? []).filter((pod) => !pod.metadata.deletionTimestamp);
-      const newest = there.find((pod) => hasHash(pod, hash));
-      const old = there.find((pod) => !hasHash(pod, hash));
-      if (newest && old) doubled++;
+      const nodePods = (podsOn.get(metadata.name ?? '') ?? []).filter(
+        (pod) => !pod.metadata.deletionTimestamp,
+      );
+      const newest = nodePods.find((pod) => hasHash(pod, hash));
+      const old = nodePods.find((pod) => !hasHash(pod, hash));
+      if (newest && old) surging++;
       if (old && !newest) (isAvailable(set, old) ? working : broken).push(old);
       if (!isAvailable(set, newest ?? old) || (newest && old)) unavailable++;
     }
     if (surge > 0) {
-      const next = [...broken, ...working.slice(0, Math.max(0, surge - doubled))];
+      const next = [...broken, ...working.slice(0, Math.max(0, surge - surging))];
       return { nodes: next.flatMap((pod) => targetNode(pod) ?? []), pods: [] };
     }
     return { nodes: [], pods: [...broken, ...working.slice(0, Math.max(0, unavailableMax - unavailable))] };
   }
 
   /** Creates and deletes the Pods. Returns the first error. */
-  async function apply({ key, set, hash }: Daemon, changes: Changes): Promise<unknown> {
+  async function apply({ key, set, hash }: DaemonSetSync, changes: Changes): Promise<unknown> {
     const created = changes.nodes.slice(0, BURST);
     const deleted = changes.pods.slice(0, BURST);
     if (created.length + deleted.length === 0) return undefined;
@@ -252,8 +263,14 @@ export function startController(context: ControllerContext): void {
     return [...errors, ...(await inParallel(sim, name, deletions))][0];
   }
 
-  /** @param isSettled whether this sync has done what the newest version asks for */
-  async function writeStatus({ key, set, hash, podsOn }: Daemon, isSettled: boolean): Promise<void> {
+  /**
+   * Updates the DaemonSet's status. `updateObservedGeneration` says whether this sync has acted on the
+   * current spec.
+   */
+  async function writeStatus(
+    { key, set, hash, podsOn }: DaemonSetSync,
+    updateObservedGeneration: boolean,
+  ): Promise<void> {
     const counts = { desired: 0, current: 0, wrong: 0, ready: 0, updated: 0, available: 0 };
     for (const node of nodes.values()) {
       const [pod] = podsOn.get(node.metadata.name ?? '') ?? [];
@@ -270,7 +287,7 @@ export function startController(context: ControllerContext): void {
     }
     const unavailable = counts.desired - counts.available;
     const { collisionCount, observedGeneration } = set.status ?? {};
-    const generation = isSettled ? set.metadata.generation : observedGeneration;
+    const generation = updateObservedGeneration ? set.metadata.generation : observedGeneration;
     const status: DaemonSetStatus = {
       currentNumberScheduled: counts.current,
       numberMisscheduled: counts.wrong,

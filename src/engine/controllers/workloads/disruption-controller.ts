@@ -1,6 +1,7 @@
 /**
- * Counts how many Pods of each PodDisruptionBudget may be evicted. The API server goes by that number when it's asked to
- * evict a Pod, as `kubectl drain` does. Source: pkg/controller/disruption/disruption.go, 1.36.4.
+ * Counts how many Pods of each PodDisruptionBudget may be evicted. The API server checks that number when it
+ * gets an eviction request, such as from `kubectl drain`.
+ * Source: pkg/controller/disruption/disruption.go, 1.36.4.
  */
 
 import type { Condition, Pod } from '../../api/generated/core-v1.ts';
@@ -18,7 +19,7 @@ import { isReady, timeOf } from '../pod-state.ts';
 import { collectionPath, deletableResources } from '../served-resources.ts';
 
 /** How long a Pod counts as disrupted after its eviction is accepted, if it isn't deleted. */
-const DELETION_SPAN = seconds(120);
+const DELETION_TIMEOUT = seconds(120);
 
 type Status = NonNullable<PodDisruptionBudget['status']>;
 
@@ -51,21 +52,24 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     const budget = budgets.get(key);
     if (!budget) return;
     try {
-      await count(budget);
+      await syncBudget(budget);
     } catch (error) {
       if (!(error instanceof UnknownScale)) throw error;
       const reason = 'CalculateExpectedPodCountFailed';
       const message = `Failed to calculate the number of expected pods: ${error.message}`;
       events.event(budget, 'Warning', reason, message);
       const status = { ...budget.status, disruptionsAllowed: 0 };
-      await write(budget, { ...status, ...condition(budget, status, 'SyncFailed', error.message) });
+      await writeStatus(budget, {
+        ...status,
+        ...buildConditions(budget, status, 'SyncFailed', error.message),
+      });
     }
   }
 
-  async function count(budget: PodDisruptionBudget): Promise<void> {
+  async function syncBudget(budget: PodDisruptionBudget): Promise<void> {
     const covered = [...pods.values()].filter((pod) => selects(budget, pod));
     if (covered.length === 0) events.event(budget, 'Normal', 'NoPods', 'No matching pods found');
-    const { expected, desired } = await wanted(budget, covered);
+    const { expected, desired } = await countExpectedPods(budget, covered);
     const disrupted = stillDisrupted(budget, covered);
     const healthy = covered.filter(
       (pod) =>
@@ -80,16 +84,16 @@ export function startController({ sim, client, events, watch, queue }: Controlle
       ...(budget.metadata.generation && { observedGeneration: budget.metadata.generation }),
     };
     const reason = counts.disruptionsAllowed > 0 ? 'SufficientPods' : 'InsufficientPods';
-    await write(budget, { ...counts, ...condition(budget, counts, reason, '') });
-    const ends = Object.values(disrupted).map((time) => timeOf(time) + DELETION_SPAN);
+    await writeStatus(budget, { ...counts, ...buildConditions(budget, counts, reason, '') });
+    const ends = Object.values(disrupted).map((time) => timeOf(time) + DELETION_TIMEOUT);
     if (ends.length > 0) work.addAfter(objectKey(budget), micros(Math.min(...ends) - sim.now + 1));
   }
 
-  async function write(budget: PodDisruptionBudget, status: Status): Promise<void> {
+  async function writeStatus(budget: PodDisruptionBudget, status: Status): Promise<void> {
     if (!deepEqual(budget.status, status)) await updateStatus(client, budget, status);
   }
 
-  function condition(
+  function buildConditions(
     { status }: PodDisruptionBudget,
     { observedGeneration, disruptionsAllowed }: Status,
     reason: string,
@@ -97,12 +101,12 @@ export function startController({ sim, client, events, watch, queue }: Controlle
   ): { conditions: Condition[] } {
     const type = 'DisruptionAllowed';
     const before = status?.conditions?.find((other) => other.type === type);
-    const is = disruptionsAllowed ? 'True' : 'False';
+    const conditionStatus = disruptionsAllowed ? 'True' : 'False';
     const next: Condition = {
       type,
-      status: is,
+      status: conditionStatus,
       ...(observedGeneration && { observedGeneration }),
-      lastTransitionTime: before?.status === is ? before.lastTransitionTime : rfc3339(sim.now),
+      lastTransitionTime: before?.status === conditionStatus ? before.lastTransitionTime : rfc3339(sim.now),
       reason,
       message,
     };
@@ -118,14 +122,14 @@ export function startController({ sim, client, events, watch, queue }: Controlle
       if (!since || deletionTimestamp) continue;
       // Kubernetes also prints the namespace twice here, instead of the budget's name.
       const message = `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`;
-      if (timeOf(since) + DELETION_SPAN >= sim.now) disrupted[name] = since;
+      if (timeOf(since) + DELETION_TIMEOUT >= sim.now) disrupted[name] = since;
       else events.event(pod, 'Warning', 'NotDeleted', message);
     }
     return disrupted;
   }
 
   /** How many Pods there should be, and how many of them have to be healthy. */
-  async function wanted(budget: PodDisruptionBudget, covered: readonly Pod[]) {
+  async function countExpectedPods(budget: PodDisruptionBudget, covered: readonly Pod[]) {
     const { minAvailable, maxUnavailable } = budget.spec ?? {};
     if (maxUnavailable === undefined && typeof minAvailable !== 'string')
       return { expected: covered.length, desired: minAvailable ?? 0 };
@@ -145,7 +149,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
       const owner = controllerOf(pod);
       if (!owner) hasUnmanaged = true;
       else if (!scales.has(owner.uid)) {
-        const scale = await scaleOf(owner, pod);
+        const scale = await findScale(owner, pod);
         scales.set(owner.uid, 0);
         scales.set(scale.metadata.uid ?? '', scale.spec?.replicas ?? 1);
       }
@@ -158,7 +162,7 @@ export function startController({ sim, client, events, watch, queue }: Controlle
     return [...scales.values()].reduce((sum, replicas) => sum + replicas, 0);
   }
 
-  async function scaleOf(owner: OwnerReference, pod: Pod): Promise<Scale> {
+  async function findScale(owner: OwnerReference, pod: Pod): Promise<Scale> {
     const { namespace, name } = pod.metadata;
     const set = ownerOf(pod, 'ReplicaSet', replicaSets);
     const known =

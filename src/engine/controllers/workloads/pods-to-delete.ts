@@ -1,5 +1,5 @@
 /**
- * Which Pods go first when there are too many: those that have done the least so far.
+ * Chooses which Pods to delete when scaling down. Unscheduled, unready and young Pods go first.
  * Source: pkg/controller/controller_utils.go, `ActivePodsWithRanks`, 1.36.4.
  */
 import type { Pod } from '../../api/generated/core-v1.ts';
@@ -10,7 +10,10 @@ const DELETION_COST = 'controller.kubernetes.io/pod-deletion-cost';
 
 type Pods = readonly Pod[];
 
-/** @param related the Pods of all ReplicaSets with the same owner: a node with many of them loses one first */
+/**
+ * Returns the `count` Pods that should be deleted first.
+ * @param related the Pods of all ReplicaSets with the same owner. Nodes with more of them lose Pods first.
+ */
 export function podsToDelete(pods: Pods, related: Pods, count: number, now: Micros): Pods {
   if (count >= pods.length) return pods;
   const onNode = new Map<string | undefined, number>();
@@ -30,27 +33,29 @@ export function podsToDelete(pods: Pods, related: Pods, count: number, now: Micr
     }
     const createdAt = ({ metadata }: Pod): Micros => timeOf(metadata.creationTimestamp);
     return (
-      compareAges(a, b, readySince, now) || restarts(b) - restarts(a) || compareAges(a, b, createdAt, now)
+      compareAges(a, b, readySince, now) ||
+      maxRestartCount(b) - maxRestartCount(a) ||
+      compareAges(a, b, createdAt, now)
     );
   };
   return [...pods].sort(compare).slice(0, count);
 }
 
-/** Sorts the younger Pod first. If both ages have the same order of magnitude, the uid decides. */
+/** Sorts the younger Pod first. If both ages round down to the same power of two, the uid decides. */
 function compareAges(a: Pod, b: Pod, startOf: (pod: Pod) => Micros | undefined, now: Micros): number {
   const [since, other] = [startOf(a), startOf(b)];
   if (since === undefined || other === undefined || since === other) return 0;
-  const difference = magnitude(now - since) - magnitude(now - other);
+  const difference = log2Nanos(now - since) - log2Nanos(now - other);
   if (difference !== 0) return difference;
   return (a.metadata.uid ?? '') < (b.metadata.uid ?? '') ? -1 : 1;
 }
 
-/** How often a span can be halved before less than a nanosecond is left. */
-function magnitude(span: number): number {
+/** Converts microseconds to nanoseconds, and returns the base-2 logarithm, rounded down. Returns -1 for 0. */
+function log2Nanos(span: number): number {
   let halvings = -1;
   for (let nanos = span * 1_000; nanos >= 1; nanos /= 2) halvings++;
   return halvings;
 }
 
-const restarts = ({ status }: Pod): number =>
+const maxRestartCount = ({ status }: Pod): number =>
   Math.max(0, ...(status?.containerStatuses ?? []).map(({ restartCount }) => restartCount));

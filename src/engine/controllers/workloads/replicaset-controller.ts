@@ -1,6 +1,4 @@
-/**
- * Keeps up the number of Pods that a ReplicaSet asks for. Source: pkg/controller/replicaset, 1.36.4.
- */
+/** Keeps each ReplicaSet at its desired number of Pods. Source: pkg/controller/replicaset, 1.36.4. */
 
 import type { Condition, Pod } from '../../api/generated/core-v1.ts';
 import { deepEqual, objectKey } from '../../api/object.ts';
@@ -63,8 +61,8 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
     },
     updated(before, after) {
       if (after.metadata.deletionTimestamp) return deleted(after);
-      const [was, is] = [controllerOf(before), controllerOf(after)];
-      const changed = !deepEqual(was, is);
+      const [oldController, newController] = [controllerOf(before), controllerOf(after)];
+      const changed = !deepEqual(oldController, newController);
       const [formerOwner, owner] = [setOf(before), setOf(after)];
       if (changed && formerOwner) work.enqueue(formerOwner);
       if (owner) {
@@ -72,7 +70,7 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
         const { minReadySeconds = 0 } = owner.spec ?? {};
         if (!isReady(before) && isReady(after) && minReadySeconds > 0)
           work.addAfter(objectKey(owner), seconds(minReadySeconds));
-      } else if (!is && (changed || !deepEqual(before.metadata.labels, after.metadata.labels)))
+      } else if (!newController && (changed || !deepEqual(before.metadata.labels, after.metadata.labels)))
         enqueueMatching(after);
     },
     deleted,
@@ -90,7 +88,7 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
     const active = await claimed(client, set, candidates.filter(isActive));
     const terminating = candidates.filter((pod) => isTerminating(pod) && isControlledBy(pod, set)).length;
     const failure = needsSync && !set.metadata.deletionTimestamp ? await manage(key, set, active) : undefined;
-    const status = statusOf(set, active, terminating, failure);
+    const status = calculateStatus(set, active, terminating, failure);
     const { replicas, ...before } = set.status ?? {};
     if (!deepEqual({ replicas: replicas ?? 0, ...before }, status)) await writeStatus(set, status);
     if (failure) throw failure;
@@ -100,7 +98,7 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
   }
 
   // region: manage
-  /** Creates or deletes what makes the difference. Returns the first error. */
+  /** Creates or deletes Pods to match `spec.replicas`. Returns the first error. */
   async function manage(key: string, set: T, active: readonly Pod[]): Promise<unknown> {
     const difference = active.length - (set.spec?.replicas ?? 1);
     if (difference === 0) return undefined;
@@ -150,13 +148,18 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
     return [...pods.values()].filter((pod) => related.some((other) => selects(other, pod)));
   }
 
-  function statusOf(set: T, active: readonly Pod[], terminating: number, failure: unknown): T['status'] {
+  function calculateStatus(
+    set: T,
+    active: readonly Pod[],
+    terminating: number,
+    failure: unknown,
+  ): T['status'] {
     const { spec = {}, metadata } = set;
     const ready = active.filter(isReady);
     const available = ready.filter((pod) => untilAvailable(pod, spec.minReadySeconds ?? 0, sim.now) === 0);
     const template = selectorFromSet(spec.template?.metadata?.labels ?? {});
     const labeled = active.filter((pod) => template.matches(pod.metadata.labels));
-    const conditions = withFailure(set, active.length, failure);
+    const conditions = withFailureCondition(set, active.length, failure);
     return {
       replicas: active.length,
       ...(labeled.length > 0 && { fullyLabeledReplicas: labeled.length }),
@@ -168,7 +171,7 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
     };
   }
 
-  function withFailure({ spec = {}, status }: T, count: number, failure: unknown): Condition[] {
+  function withFailureCondition({ spec = {}, status }: T, count: number, failure: unknown): Condition[] {
     const conditions = status?.conditions ?? [];
     const others = conditions.filter(({ type }) => type !== 'ReplicaFailure');
     if (!failure) return others;
@@ -179,7 +182,9 @@ export function keepReplicas<T extends ReplicaSet | ReplicationController>(
     return [...others, { type: 'ReplicaFailure', status: 'True', lastTransitionTime, reason, message }];
   }
 
-  /** If the API server rejects the status, this retries once with the newest version of the set. */
+  /**
+   * Writes the set's status. If the API server rejects it, retries once with the newest version of the set.
+   */
   async function writeStatus(set: T, status: T['status']): Promise<void> {
     if (await succeeds(updateStatus(client, set, status))) return;
     await updateStatus(client, await client.get(pathOf(set)), status);

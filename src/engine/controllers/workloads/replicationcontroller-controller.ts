@@ -1,4 +1,7 @@
-/** A ReplicationController works like a ReplicaSet with a simple selector. Source: pkg/controller/replication, 1.36.4. */
+/**
+ * Runs the ReplicaSet controller's code for ReplicationControllers, which just have simpler selectors.
+ * Source: pkg/controller/replication, 1.36.4.
+ */
 
 import type { ReplicationController } from '../../api/types/apps-v1.ts';
 import type { ControllerContext } from '../controller-context.ts';

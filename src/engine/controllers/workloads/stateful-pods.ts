@@ -1,5 +1,6 @@
 /**
- * The Pods of a StatefulSet: each has a number, and with it a name, a host name and claims that are its own for good.
+ * Builds, creates and deletes a StatefulSet's Pods. A Pod's ordinal, such as the 0 in `web-0`, determines its
+ * stable name, hostname and claims.
  * Source: pkg/controller/statefulset, stateful_set_utils.go and stateful_pod_control.go, 1.36.4.
  */
 
@@ -41,7 +42,7 @@ export function claimsOf(set: StatefulSet, ordinal: number): readonly Persistent
   }));
 }
 
-/** A Pod that the StatefulSet should have, from the template of that revision. */
+/** Builds the Pod with this ordinal from the set's template, and labels it with the name of the revision. */
 export function statefulPod(set: StatefulSet, ordinal: number, revision: string): Pod {
   const name = `${set.metadata.name}-${ordinal}`;
   const pod = podOf(set.spec?.template, set, name);
@@ -67,7 +68,10 @@ export function statefulPod(set: StatefulSet, ordinal: number, revision: string)
   };
 }
 
-/** Writes a StatefulSet's Pods and claims, and records Events about them. `claims` is the cache. */
+/**
+ * Returns the functions that write a StatefulSet's Pods and claims, and record Events about them. `claims` is
+ * the informer's cache.
+ */
 export function statefulPodControl(
   { client, events }: ControllerContext,
   claims: ReadonlyMap<string, PersistentVolumeClaim>,
@@ -85,7 +89,10 @@ export function statefulPodControl(
     await withEvent(set, 'Delete', describe(set, pod), 'successful', request);
   }
 
-  /** Waits for a request, and records its outcome in an Event. `success` is the last word if it worked. */
+  /**
+   * Waits for a request, and records its outcome in an Event. If it succeeds, the message ends with
+   * `success`.
+   */
   async function withEvent(
     set: StatefulSet,
     verb: string,

@@ -40,10 +40,14 @@ interface Revisions {
   readonly collisionCount: number;
 }
 
-/** The Pods that a StatefulSet should have, by number, and those that are too many, the highest number first. */
+/** A StatefulSet's Pods, split into those that it should have and those to delete. */
 interface Members {
-  /** If many Pods are missing, the list ends after those that this sync may create. */
+  /**
+   * The desired Pods in order of ordinal, including those that this sync may create. The list is cut short if
+   * more than that are missing.
+   */
   readonly replicas: readonly Pod[];
+  /** The Pods whose ordinals are out of range, highest first. */
   readonly surplus: readonly Pod[];
 }
 
@@ -74,9 +78,9 @@ export function startController(context: ControllerContext): void {
     const set = sets.get(key);
     if (!set) return;
     const history = await claimed(client, set, revisions.values());
-    const own = await claimed(client, set, pods.values(), { fits: (pod) => ordinalOf(pod, set) >= 0 });
-    const versions = await revisionsOf(set, history.sort(byRevision));
-    const members = membersOf(set, own, versions);
+    const ownedPods = await claimed(client, set, pods.values(), { fits: (pod) => ordinalOf(pod, set) >= 0 });
+    const versions = await syncRevisions(set, history.sort(byRevision));
+    const members = membersOf(set, ownedPods, versions);
     let failure: unknown;
     if (!set.metadata.deletionTimestamp)
       try {
@@ -84,22 +88,27 @@ export function startController(context: ControllerContext): void {
       } catch (error) {
         failure = error;
       }
-    await writeStatus(set, own, versions);
+    await writeStatus(set, ownedPods, versions);
     const inUse = new Set([versions.current, versions.update].map(({ metadata }) => metadata.name));
-    for (const pod of own) inUse.add(pod.metadata.labels?.[REVISION_LABEL]);
+    for (const pod of ownedPods) inUse.add(pod.metadata.labels?.[REVISION_LABEL]);
     const isLive = ({ metadata }: ControllerRevision): boolean => inUse.has(metadata.name);
     await truncateHistory(client, versions.all, isLive, set.spec?.revisionHistoryLimit);
     if (failure) throw failure;
-    const waits = own.flatMap((pod) => untilAvailable(pod, set.spec?.minReadySeconds ?? 0, sim.now) || []);
+    const waits = ownedPods.flatMap(
+      (pod) => untilAvailable(pod, set.spec?.minReadySeconds ?? 0, sim.now) || [],
+    );
     if (waits.length > 0) work.addAfter(key, Math.min(...waits) as Micros);
   }
 
-  /** Finds the version with the set's template, or creates it. An old one gets the newest number again. */
-  async function revisionsOf(set: StatefulSet, all: readonly ControllerRevision[]): Promise<Revisions> {
+  /**
+   * Finds or creates the revision with the set's template. If an older revision matches, it becomes the
+   * newest.
+   */
+  async function syncRevisions(set: StatefulSet, all: readonly ControllerRevision[]): Promise<Revisions> {
     const { collisionCount = 0, currentRevision } = set.status ?? {};
     const equal = all.filter((revision) => hasTemplateOf(revision, set)).at(-1);
     const number = nextRevision(all);
-    const made = equal
+    const latest = equal
       ? { revision: equal === all.at(-1) ? equal : await renumbered(client, equal, number), collisionCount }
       : await createRevision(client, {
           owner: set,
@@ -108,22 +117,22 @@ export function startController(context: ControllerContext): void {
           hash: (collisions) => revisionHash(goJson(templatePatch(set)), collisions),
           collisionCount,
         });
-    const current = all.find(({ metadata }) => metadata.name === currentRevision) ?? made.revision;
-    return { all, current, update: made.revision, collisionCount: made.collisionCount };
+    const current = all.find(({ metadata }) => metadata.name === currentRevision) ?? latest.revision;
+    return { all, current, update: latest.revision, collisionCount: latest.collisionCount };
   }
 
-  function membersOf(set: StatefulSet, own: readonly Pod[], { current, update }: Revisions): Members {
+  function membersOf(set: StatefulSet, ownedPods: readonly Pod[], { current, update }: Revisions): Members {
     const { replicas = 1, ordinals, updateStrategy, podManagementPolicy } = set.spec ?? {};
     const start = ordinals?.start ?? 0;
     const { type, rollingUpdate } = updateStrategy ?? {};
-    /** Below this number, new Pods have the old template. */
-    const kept =
+    /** New Pods with an index below this get the old (`current`) template. */
+    const partition =
       type === 'RollingUpdate' ? (rollingUpdate?.partition ?? set.status?.currentReplicas ?? 0) : 0;
-    const byOrdinal = new Map(own.map((pod) => [ordinalOf(pod, set), pod]));
-    const length = Math.min(replicas, own.length + (podManagementPolicy === 'Parallel' ? BURST : 1));
+    const byOrdinal = new Map(ownedPods.map((pod) => [ordinalOf(pod, set), pod]));
+    const length = Math.min(replicas, ownedPods.length + (podManagementPolicy === 'Parallel' ? BURST : 1));
     const wanted = Array.from({ length }, (_, index) => {
       const ordinal = start + index;
-      const revision = index < kept ? current : update;
+      const revision = index < partition ? current : update;
       const { name = '' } = revision.metadata;
       return byOrdinal.get(ordinal) ?? statefulPod(withRevision(set, revision), ordinal, name);
     });
@@ -133,14 +142,17 @@ export function startController(context: ControllerContext): void {
     return { replicas: wanted, surplus: surplus.sort((a, b) => ordinalOf(b, set) - ordinalOf(a, set)) };
   }
 
-  /** One step: create or repair, then delete what's too many, then replace Pods with an old template. */
+  /**
+   * Moves the set one step toward its spec: creates or repairs Pods, then deletes surplus Pods, and then
+   * replaces Pods that have an old template.
+   */
   async function update(set: StatefulSet, { replicas, surplus }: Members, revisions: Revisions) {
     const isOrdered = set.spec?.podManagementPolicy !== 'Parallel';
-    const isUp = (pod: Pod): boolean =>
+    const isAvailable = (pod: Pod): boolean =>
       !pod.metadata.deletionTimestamp && untilAvailable(pod, set.spec?.minReadySeconds ?? 0, sim.now) === 0;
-    const firstDown = [...replicas, ...[...surplus].reverse()].find((pod) => !isUp(pod));
-    /** Whether the next Pod has to wait for this one. */
-    const settle = async (pod: Pod): Promise<boolean> => {
+    const firstDown = [...replicas, ...[...surplus].reverse()].find((pod) => !isAvailable(pod));
+    /** Creates or repairs one Pod. Returns whether the next Pod has to wait for this one. */
+    const processReplica = async (pod: Pod): Promise<boolean> => {
       const { phase } = pod.status ?? {};
       if (isTerminal(pod)) {
         if (!pod.metadata.deletionTimestamp) await control.delete(set, pod);
@@ -151,30 +163,30 @@ export function startController(context: ControllerContext): void {
         return isOrdered;
       }
       if (phase === 'Pending') await control.createClaims(set, pod);
-      if (isOrdered && !isUp(pod)) return true;
+      if (isOrdered && !isAvailable(pod)) return true;
       await control.setClaimOwners(set, pod, false);
       return false;
     };
-    if (await forEach(set, replicas, settle)) return;
+    if (await forEachPod(set, replicas, processReplica)) return;
     for (const pod of surplus) await control.setClaimOwners(set, pod, true);
-    const dismiss = async (pod: Pod): Promise<boolean> => {
+    const processSurplus = async (pod: Pod): Promise<boolean> => {
       if (pod.metadata.deletionTimestamp) return isOrdered;
-      if (isOrdered && !isUp(pod) && pod !== firstDown) return true;
+      if (isOrdered && !isAvailable(pod) && pod !== firstDown) return true;
       await control.delete(set, pod);
       return true;
     };
-    if (await forEach(set, surplus, dismiss)) return;
+    if (await forEachPod(set, surplus, processSurplus)) return;
     const { type, rollingUpdate } = set.spec?.updateStrategy ?? {};
     if (type === 'OnDelete' || replicas.length < (set.spec?.replicas ?? 1)) return;
     for (const pod of replicas.slice(rollingUpdate?.partition ?? 0).reverse()) {
       const isOld = pod.metadata.labels?.[REVISION_LABEL] !== revisions.update.metadata.name;
       if (isOld && !pod.metadata.deletionTimestamp) return control.delete(set, pod);
-      if (!isUp(pod)) return;
+      if (!isAvailable(pod)) return;
     }
   }
 
   /** Runs `step` for each Pod, in order or in parallel. Returns whether the sync has to stop and wait for a Pod. */
-  async function forEach(set: StatefulSet, members: readonly Pod[], step: (pod: Pod) => Promise<boolean>) {
+  async function forEachPod(set: StatefulSet, members: readonly Pod[], step: (pod: Pod) => Promise<boolean>) {
     if (set.spec?.podManagementPolicy !== 'Parallel') {
       for (const pod of members) if (await step(pod)) return true;
       return false;
@@ -185,10 +197,14 @@ export function startController(context: ControllerContext): void {
     return false;
   }
 
-  async function writeStatus(set: StatefulSet, own: readonly Pod[], revisions: Revisions): Promise<void> {
+  async function writeStatus(
+    set: StatefulSet,
+    ownedPods: readonly Pod[],
+    revisions: Revisions,
+  ): Promise<void> {
     const { current, update, collisionCount } = revisions;
     const { replicas = 1, minReadySeconds = 0, updateStrategy } = set.spec ?? {};
-    const created = own.filter(({ status }) => status?.phase);
+    const created = ownedPods.filter(({ status }) => status?.phase);
     const ready = created.filter((pod) => pod.status?.phase === 'Running' && isReady(pod));
     const available = ready.filter((pod) => untilAvailable(pod, minReadySeconds, sim.now) === 0);
     const countOf = ({ metadata }: ControllerRevision): number =>

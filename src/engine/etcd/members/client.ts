@@ -1,6 +1,7 @@
 /**
- * A client that knows all members. It stays with one until that fails, and then tries the next. It repeats a write only
- * if no member has accepted it, because otherwise the write could happen twice. Source: etcd client/v3/retry.go.
+ * An etcd client with failover. It uses one member until that fails, and then tries the next. It retries a
+ * write only if no member has accepted it, because otherwise the write could happen twice. Source: etcd
+ * client/v3/retry.go.
  */
 import { type Micros, micros, millis } from '../../sim/time.ts';
 import type { StoreEvent } from '../key-value-store.ts';
@@ -15,11 +16,11 @@ const LATENCY = micros(200);
 const BACKOFF = millis(25);
 
 export interface CallOptions {
-  /** How long the caller waits. */
+  /** The deadline for the whole call, including retries. */
   readonly timeout: Micros;
-  /** Asks only this member. */
+  /** If set, the request only goes to this member, with no failover. */
   readonly member?: string | undefined;
-  /** Called with the member that has the request, or undefined while no member has a leader. */
+  /** Called on each attempt with the member that gets the request, or with undefined if none can take it. */
   routed?(member: string | undefined): void;
 }
 
@@ -31,10 +32,10 @@ interface Call extends CallOptions {
 }
 
 export interface Watcher {
-  /** The last revision that it has received. */
+  /** The last revision that the watcher has received. */
   revision: number;
   receive(events: readonly StoreEvent[]): void;
-  /** The watch is over, because the changes that it needs have been compacted. */
+  /** Called when the watch ends because the changes that it needs have been compacted. */
   compacted(revision: number): void;
 }
 
@@ -82,11 +83,11 @@ export class EtcdClient {
     call.routed?.(accepts ? name : undefined);
     if (!accepts) return this.#after(BACKOFF, call, () => this.#attempt(call));
     server.serve(id, request, (outcome) =>
-      this.#after(LATENCY, call, () => this.#settle(call, name, outcome)),
+      this.#after(LATENCY, call, () => this.#handleResponse(call, name, outcome)),
     );
   }
 
-  #settle(call: Call, member: string, outcome: ApplyResult): void {
+  #handleResponse(call: Call, member: string, outcome: ApplyResult): void {
     const error = 'error' in outcome ? outcome.error : undefined;
     if (!(error instanceof NotAccepted || error instanceof Unavailable)) return call.finish(outcome);
     if (member === this.#endpoint && !call.member) this.#endpoint = this.#endpoints()[1] ?? member;
@@ -109,7 +110,10 @@ export class EtcdClient {
     return [...names.slice(at), ...names.slice(0, at)];
   }
 
-  /** Picks the first member that has a leader, or else the first that's running. The watch moves along. */
+  /**
+   * Picks the first member that has a leader, or else the first that's running. Moves the watch to that
+   * member if it has a leader.
+   */
   #connect(): string {
     const cluster = this.#cluster;
     if (!cluster.serverOf(this.#endpoint)?.hasLeader) {

@@ -1,8 +1,10 @@
 import type { Micros } from '../../sim/time.ts';
 
-/** All that etcd's members need from a simulation. They use callbacks instead of processes, so they're cheap to run. */
+/**
+ * The simulated clock that etcd's members use. They run on timer callbacks, which are cheaper than processes.
+ */
 export interface Clock {
   readonly now: Micros;
-  /** Returns a function that cancels the timer. */
+  /** Calls `fire` after the delay `span`. Returns a function that cancels the timer. */
   after(span: Micros, fire: () => void): () => void;
 }

@@ -4,7 +4,7 @@ import type { Clock } from './clock.ts';
 
 export const FSYNC: Micros = millis(2);
 
-/** A member's disk, with a snapshot file and a log file. What's written is only safe after `sync`. */
+/** A member's disk, with a snapshot file and a log file. Writes are only durable after `sync`. */
 export class Disk<Snapshot> {
   /** How long `sync` takes. */
   latency: Micros = FSYNC;
@@ -12,7 +12,10 @@ export class Disk<Snapshot> {
   #snapshot: Snapshot;
   #log = '';
   #unsynced = '';
-  /** If it's set, `#unsynced` is a new log file, and the next sync renames both files into place. */
+  /**
+   * A snapshot that isn't synced yet. While it's set, `#unsynced` is a new log file, and the next sync
+   * replaces both files.
+   */
   #nextSnapshot: Snapshot | undefined;
   #syncing: { readonly cancel: () => void; readonly done: () => void } | undefined;
 
@@ -21,7 +24,7 @@ export class Disk<Snapshot> {
     this.#snapshot = snapshot;
   }
 
-  /** What a member finds when it starts. */
+  /** Returns the durable contents of both files, which a member reads when it starts. */
   read(): { readonly snapshot: Snapshot; readonly log: string } {
     return { snapshot: this.#snapshot, log: this.#log };
   }
@@ -51,7 +54,9 @@ export class Disk<Snapshot> {
     this.#syncing = { cancel, done };
   }
 
-  /** If the disk gets faster, so does the sync that's under way. */
+  /**
+   * Sets how long a sync takes. If the disk gets faster, a sync in progress restarts with the new latency.
+   */
   setLatency(latency: Micros): void {
     const syncing = latency < this.latency ? this.#syncing : undefined;
     this.latency = latency;
@@ -60,17 +65,17 @@ export class Disk<Snapshot> {
   }
 
   /**
-   * The power goes out, and what hasn't been synced is lost. With `tear`, parts of it have reached the disk: the
-   * beginning, and maybe a later part after a gap of zeros.
+   * Simulates a power failure, which loses the unsynced writes. With `tear`, random parts of them reach the
+   * disk: the beginning, and maybe a later part after a gap of zeros.
    */
   crash(tear?: RandomStream): void {
     this.#syncing?.cancel();
     const text = this.#unsynced;
     if (tear && !this.#nextSnapshot) {
-      const kept = tear.below(text.length);
-      const resumed = kept + 1 + tear.below(2 * (text.length - kept));
-      this.#log += text.slice(0, kept);
-      if (resumed < text.length) this.#log += '\0'.repeat(resumed - kept) + text.slice(resumed);
+      const gapStart = tear.below(text.length);
+      const gapEnd = gapStart + 1 + tear.below(2 * (text.length - gapStart));
+      this.#log += text.slice(0, gapStart);
+      if (gapEnd < text.length) this.#log += '\0'.repeat(gapEnd - gapStart) + text.slice(gapEnd);
     }
     this.#forgetUnsynced();
   }

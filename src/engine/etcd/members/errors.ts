@@ -1,13 +1,16 @@
 /** etcd's errors. Source: etcd api/v3rpc/rpctypes/error.go. */
 import { EtcdError } from '../key-value-store.ts';
 
-/** The member hasn't acted on the request, so it's safe to ask another one. */
+/** A member has rejected the request without acting on it, so it's safe to retry with another member. */
 export class NotAccepted extends EtcdError {}
 
-/** There's no answer. A write may have been stored anyway, or may still be stored later. */
+/**
+ * The member timed out, or the connection closed. A write may have been stored anyway, or may still be stored
+ * later.
+ */
 export class Unavailable extends EtcdError {}
 
-/** The client's own time is up. */
+/** The client's timeout (`CallOptions.timeout`) has expired. */
 export class DeadlineExceeded extends EtcdError {}
 
 export const NO_LEADER = 'etcdserver: no leader';

@@ -22,7 +22,7 @@ export interface Member {
   readonly name: string;
   readonly disk: MemberDisk;
   readonly random: RandomStream;
-  /** Undefined while the member is stopped. */
+  /** The member's etcd process, or undefined while the member is stopped. */
   server: EtcdServer | undefined;
   removed: boolean;
 }
@@ -30,8 +30,9 @@ export interface Member {
 /** Watches the members, for the trace and for tests. An observer must not change anything. */
 export interface Observer {
   changed?(member: Member): void;
-  /** `span` is undefined if the message is lost. */
+  /** Called for each message between members. `span` is its travel time, or undefined if it's lost. */
   sent?(message: PeerMessage, span: Micros | undefined): void;
+  /** Called when a member applies an entry. `isFirst` means that no member has applied it before. */
   applied?(member: Member, entry: Entry<Command>, isFirst: boolean): void;
 }
 
@@ -39,9 +40,9 @@ export interface EtcdClusterOptions {
   readonly clock: Clock;
   readonly seed: number;
   readonly settings: Settings;
-  /** What every member has at the start. */
+  /** The keys and leases that every member starts with. */
   readonly state?: StateMachine;
-  /** The clock for the members' ticks, if it's not `clock`. */
+  /** The clock for the members' Raft ticks. The default is `clock`. */
   readonly ticker?: Clock;
   revive?(command: Command): Command;
 }
@@ -57,18 +58,19 @@ export class EtcdCluster {
   #applied = 0;
   #conf: ConfState;
 
-  /** The cluster is ready right away, with etcd-1 as the leader: its first election takes no time. */
+  /** Starts the members and elects etcd-1 as the leader. This first election takes no simulated time. */
   constructor(options: EtcdClusterOptions) {
     const { clock, seed, settings, state = new StateMachine() } = options;
     this.#options = options;
-    let due: (() => void)[] | undefined = [];
+    // Until the election is over, timers are collected here and fired without a delay.
+    let startupTimers: (() => void)[] | undefined = [];
     this.clock = {
       get now() {
         return clock.now;
       },
       after(span, fire) {
-        if (!due) return clock.after(span, fire);
-        due.push(fire);
+        if (!startupTimers) return clock.after(span, fire);
+        startupTimers.push(fire);
         return () => {};
       },
     };
@@ -81,8 +83,8 @@ export class EtcdCluster {
     const { node } = this.serverOf('etcd-1') as EtcdServer;
     node.raft.campaign({ transfer: true });
     node.run();
-    for (const fire of due) fire();
-    due = undefined;
+    for (const fire of startupTimers) fire();
+    startupTimers = undefined;
   }
 
   /** The members, according to the last committed change. */
@@ -90,14 +92,17 @@ export class EtcdCluster {
     return this.#conf;
   }
 
-  /** The running leader with the highest term. One that's cut off may not know yet that it has been replaced. */
+  /**
+   * The running leader with the highest term. There can be several, as a partitioned leader may not know yet
+   * that it has been replaced.
+   */
   get leader(): Member | undefined {
     const termOf = ({ server }: Member): number => server?.node.raft.term ?? 0;
     const leaders = [...this.members.values()].filter(({ server }) => server?.node.raft.leadership);
     return leaders.sort((a, b) => termOf(b) - termOf(a))[0];
   }
 
-  /** Throws an Error that lists the members if there's no such member. */
+  /** Returns the member with this name, or throws an error that lists the valid names. */
   member(name: string): Member {
     const member = this.members.get(name);
     if (member) return member;
@@ -133,7 +138,7 @@ export class EtcdCluster {
       },
       isRunning: (other) => !!this.serverOf(other),
       isConnected: (other) => this.areConnected(name, other),
-      applied: (entry) => this.#noteApplied(member, entry),
+      applied: (entry) => this.#handleApplied(member, entry),
       changed: () => this.observer.changed?.(member),
     });
     const tick = (): void => {
@@ -166,7 +171,7 @@ export class EtcdCluster {
     this.start(member);
   }
 
-  #noteApplied(member: Member, entry: Entry<Command>): void {
+  #handleApplied(member: Member, entry: Entry<Command>): void {
     const isFirst = entry.index > this.#applied;
     if (isFirst) this.#applied = entry.index;
     this.observer.applied?.(member, entry, isFirst);
@@ -175,7 +180,10 @@ export class EtcdCluster {
     this.clock.after(micros(0), () => this.#provision());
   }
 
-  /** Does an administrator's part of a change: starts new members with an empty disk, and shuts down removed ones. */
+  /**
+   * Does the administrator's part of a membership change: starts new members with an empty disk, and shuts
+   * down removed ones.
+   */
   #provision(): void {
     const names = membersOf(this.#conf);
     const conf = { voters: [], votersOutgoing: [], learners: [] };

@@ -40,19 +40,19 @@ export function faultsOf(cluster: EtcdCluster): EtcdFaults<void> {
         network.quality = reliable;
       } else for (const name of [link(one, other ?? one), link(other ?? one, one)]) network.cuts.delete(name);
     },
-    slowDisk: (name, latency = '500ms') => cluster.member(name).disk.setLatency(spanOf(latency)),
+    slowDisk: (name, latency = '500ms') => cluster.member(name).disk.setLatency(parseDelay(latency)),
     flakyNetwork({ drop = 0, duplicate = 0, delay = '0', jitter = '0', ...others } = {}) {
       const [unknown] = Object.keys(others);
       if (unknown)
         throw new Error(`There's no network fault ${unknown}. Use drop, duplicate, delay or jitter.`);
       if (![drop, duplicate].every((share) => share >= 0 && share <= 1))
         throw new Error('drop and duplicate must be numbers from 0 to 1.');
-      network.quality = { drop, duplicate, delay: spanOf(delay), jitter: spanOf(jitter) };
+      network.quality = { drop, duplicate, delay: parseDelay(delay), jitter: parseDelay(jitter) };
     },
   };
 }
 
-function spanOf(duration: Duration): Micros {
+function parseDelay(duration: Duration): Micros {
   const span = parseDuration(duration);
   if (span >= 0 && span <= seconds(3_600)) return span;
   throw new Error(`A delay must be between 0 and 1h, but it's ${duration}.`);

@@ -5,25 +5,28 @@ const ticksOf = (ttlSeconds: number): number => seconds(ttlSeconds) / TICK;
 /** If a lease is still there this long after it has expired, the leader proposes to revoke it again. */
 const RETRY_TICKS = ticksOf(3);
 
-/** Counts down the leases. Only the leader has one. Source: etcd server/lease/lessor.go. */
+/** Tracks when leases expire. Only the leader has a Lessor. Source: etcd server/lease/lessor.go. */
 export class Lessor {
   readonly #leases: ReadonlyMap<number, number>;
   readonly #ticksLeft = new Map<number, number>();
 
-  /** A new leader doesn't know when the leases were last renewed, so they start over, plus an election timeout. */
+  /**
+   * Gives each lease its full TTL plus an election timeout, because a new leader doesn't know when it was
+   * last renewed.
+   */
   constructor(leases: ReadonlyMap<number, number>) {
     this.#leases = leases;
     for (const [lease, ttl] of leases) this.#ticksLeft.set(lease, ticksOf(ttl) + ELECTION_TICKS);
   }
 
-  /** Returns the time to live, or undefined if it's too late. */
+  /** Renews a lease, and returns its TTL in seconds. Returns undefined if it has expired or doesn't exist. */
   renew(lease: number): number | undefined {
     if ((this.#ticksLeft.get(lease) ?? 1) <= 0) return undefined;
     this.#ticksLeft.delete(lease);
     return this.#leases.get(lease);
   }
 
-  /** Returns the leases to revoke. */
+  /** Counts down by one tick, and returns the ids of the leases to revoke. */
   tick(): number[] {
     const expired: number[] = [];
     for (const lease of this.#ticksLeft.keys()) if (!this.#leases.has(lease)) this.#ticksLeft.delete(lease);

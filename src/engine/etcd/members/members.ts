@@ -1,4 +1,6 @@
-/** Puts members that run Raft behind a cluster's `Etcd`, in place of its single member. */
+/**
+ * Connects a cluster's `Etcd` to a group of members that run Raft, which replace its default single member.
+ */
 
 import { StatusError } from '../../api/status.ts';
 import type { KeyValue } from '../../api/types/key-value.ts';
@@ -17,10 +19,13 @@ import type { Settings } from './settings.ts';
 import { type Command, StateMachine } from './state-machine.ts';
 import { pathOf, Tracer } from './tracer.ts';
 
-/** When the API server gives up. Source: k8s.io/apiserver, server/filters/timeout.go and endpoints/handlers/rest.go. */
+/**
+ * The API server's timeouts for reads and writes, each with the end of its error message.
+ * Source: k8s.io/apiserver, server/filters/timeout.go and endpoints/handlers/rest.go.
+ */
 const deadlines = {
-  read: { timeout: seconds(60), words: 'the allotted timeout' },
-  write: { timeout: seconds(34), words: 'requested timeout - context deadline exceeded' },
+  read: { timeout: seconds(60), detail: 'the allotted timeout' },
+  write: { timeout: seconds(34), detail: 'requested timeout - context deadline exceeded' },
 };
 
 /** The trace event and the step of the book that a request or a revision belongs to. */
@@ -36,7 +41,9 @@ export class Members implements Replicas {
   readonly #trace: Trace;
   readonly #etcd: Etcd;
   readonly #client: EtcdClient;
-  /** Follows whichever member is furthest ahead. It's for the trace and for `Etcd.peek`. */
+  /**
+   * The keys and leases as of the last entry that any member has applied. Used by the trace and `Etcd.peek`.
+   */
   readonly #committed: StateMachine;
   readonly #watcher: Watcher;
   readonly #writes = new Map<number, Origin & { readonly request: Request }>();
@@ -59,7 +66,8 @@ export class Members implements Replicas {
       seed: sim.seed,
       settings,
       state: this.#committed.copy(),
-      // The API server attaches managedFields to the very object that it stored, so an equal copy wouldn't do.
+      // Swap a write that was parsed from disk for the original. The API server attaches managedFields to
+      // stored objects by identity, so an equal copy wouldn't work.
       revive: ({ id, write }) => ({
         id,
         write: (this.#writes.get(id)?.request as typeof write | undefined) ?? write,
@@ -97,28 +105,32 @@ export class Members implements Replicas {
 
   /** Sends one of the API server's requests. */
   async send<R extends Request>(request: R): Promise<ResponseTo<R>> {
-    // An untraced read fills the cache of a component that loads late. On a real cluster, it happened long ago.
+    // Untraced reads skip Raft too. They fill the cache of a component that loads on demand, which on a real
+    // cluster would have happened long ago.
     if (request.type === 'range' && (request.range.cached || this.#sim.cause === UNTRACED))
-      return this.#cached(request.range) as ResponseTo<R>;
-    return this.#within(request.type === 'range' ? 'read' : 'write', request);
+      return this.#readFromWatchCache(request.range) as ResponseTo<R>;
+    return this.#callWithDeadline(request.type === 'range' ? 'read' : 'write', request);
   }
 
   /** Reads a key for admission. The read is part of a write request, so it gets the write's timeout. */
   async readBeforeWrite(key: string): Promise<void> {
-    await this.#within('write', { type: 'range', range: { key } });
+    await this.#callWithDeadline('write', { type: 'range', range: { key } });
   }
 
-  async #within<R extends Request>(deadline: keyof typeof deadlines, request: R): Promise<ResponseTo<R>> {
-    const { timeout, words } = deadlines[deadline];
+  async #callWithDeadline<R extends Request>(
+    deadline: keyof typeof deadlines,
+    request: R,
+  ): Promise<ResponseTo<R>> {
+    const { timeout, detail } = deadlines[deadline];
     try {
       return await this.call('kube-apiserver', request, { timeout });
     } catch (error) {
       if (!(error instanceof DeadlineExceeded)) throw error;
-      throw new StatusError(504, 'Timeout', `Timeout: request did not complete within ${words}`, {});
+      throw new StatusError(504, 'Timeout', `Timeout: request did not complete within ${detail}`, {});
     }
   }
 
-  /** The API server's health check: a read that may take 2 seconds. */
+  /** The API server's health check of etcd: a read with a timeout of 2 seconds. */
   isHealthy(): Promise<boolean> {
     const read = { type: 'range', range: { key: '/registry/health' } } as const;
     return this.call('kube-apiserver', read, { timeout: seconds(2) }).then(
@@ -151,14 +163,17 @@ export class Members implements Replicas {
     return outcome.response as ResponseTo<R>;
   }
 
-  #cached(range: RangeRequest): RangeResponse {
+  #readFromWatchCache(range: RangeRequest): RangeResponse {
     const { store } = this.#committed;
     const [firstUnwatched = store.revision + 1] = this.#unwatched.keys();
     const revision = firstUnwatched - 1;
     return { ...store.range({ revision, ...range }), revision };
   }
 
-  /** The first member has applied a command. The events are the same as with a single member. */
+  /**
+   * Called when the first member applies a command. Updates `#committed`, and emits the same trace events as
+   * a single-member etcd.
+   */
   #commit(member: string, { id, write }: Command): void {
     const { revision } = this.#committed.store;
     if ('error' in this.#committed.apply(write)) return;

@@ -1,4 +1,4 @@
-/** What a leader checks before it changes the members. Source: etcd server/etcdserver/server.go. */
+/** Validates a request to add, promote or remove an etcd member. Source: etcd server/etcdserver/server.go. */
 import type { ConfState } from '../../raft/messages.ts';
 import { majorityOf } from '../../raft/quorum.ts';
 import { EtcdError } from '../key-value-store.ts';
@@ -13,7 +13,7 @@ interface Peers {
   shareOfLog(member: string): number;
 }
 
-/** The members after the change, or the reason to refuse it. */
+/** Returns the Raft configuration after the change, or an error if the change isn't allowed. */
 export function changedMembers(
   conf: ConfState,
   { type, member }: MemberChange,

@@ -6,7 +6,10 @@ import type { Clock } from './clock.ts';
 /** How long a message takes within a data center. */
 const LATENCY = micros(300);
 
-/** `drop` and `duplicate` are probabilities. `jitter` is a random extra delay, so it reorders messages. */
+/**
+ * How unreliable the network is. `drop` and `duplicate` are probabilities. `jitter` is the maximum random
+ * extra delay, which reorders messages.
+ */
 export interface LinkQuality {
   readonly drop: number;
   readonly duplicate: number;
@@ -44,16 +47,17 @@ export class PeerNetwork<Message extends Envelope> {
     return this.cuts.size > 0 && this.cuts.has(linkName(from, to));
   }
 
-  /** Returns how long the message will take, or undefined if it's lost. */
+  /** Sends a message. Returns its travel time, or undefined if it's lost. */
   send(message: Message): Micros | undefined {
     const { drop, duplicate } = this.quality;
     if (this.isCut(message.from, message.to) || this.#happens(drop)) return undefined;
-    // Raft can't tell a repeated proposal from a new one. etcd relies on TCP to deliver it at most once.
-    if (message.type !== 'MsgProp' && this.#happens(duplicate)) this.#carry(message);
-    return this.#carry(message);
+    // Never duplicate a proposal: Raft would take it for a new one. etcd relies on TCP to deliver it at most
+    // once.
+    if (message.type !== 'MsgProp' && this.#happens(duplicate)) this.#scheduleDelivery(message);
+    return this.#scheduleDelivery(message);
   }
 
-  #carry(message: Message): Micros {
+  #scheduleDelivery(message: Message): Micros {
     const { delay, jitter } = this.quality;
     const span = micros(LATENCY + delay + (jitter && this.#random.below(jitter)));
     this.#clock.after(span, () => {

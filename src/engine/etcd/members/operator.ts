@@ -47,14 +47,17 @@ export class Operator implements Omit<EtcdControls, keyof EtcdFaults> {
     return undefined;
   }
 
-  /** Shuts a member down in an orderly way. Source: etcd server/etcdserver/server.go, `Stop`. */
+  /**
+   * Shuts a member down gracefully. A leader first transfers its leadership. Source: etcd
+   * server/etcdserver/server.go, `Stop`.
+   */
   async stop(name: string): Promise<void> {
     const { cluster } = this.members;
     const member = cluster.member(name);
     const next = cluster.conf.voters.find((other) => other !== name && cluster.areConnected(name, other));
     try {
       if (next && member.server?.node.raft.leadership)
-        await this.#ask({ type: 'moveLeader', member: next }, name);
+        await this.#call({ type: 'moveLeader', member: next }, name);
     } catch (error) {
       // If the leader can't hand over, it stops anyway.
       if (!(error instanceof EtcdError)) throw error;
@@ -78,7 +81,7 @@ export class Operator implements Omit<EtcdControls, keyof EtcdFaults> {
 
   async get(key: string, { member, serializable }: RequestOptions = {}): Promise<unknown> {
     checkKey(key);
-    return (await this.#ask({ type: 'range', range: { key }, serializable }, member)).kvs[0]?.value;
+    return (await this.#call({ type: 'range', range: { key }, serializable }, member)).kvs[0]?.value;
   }
 
   async put(key: string, value: string, { member }: RequestOptions = {}): Promise<number> {
@@ -89,15 +92,15 @@ export class Operator implements Omit<EtcdControls, keyof EtcdFaults> {
       );
     if (typeof value !== 'string') throw new Error(`The value must be a string: put('${key}', 'blue').`);
     const success = [{ type: 'put', key, value }] as const;
-    return (await this.#ask({ type: 'txn', transaction: { success } }, member)).revision;
+    return (await this.#call({ type: 'txn', transaction: { success } }, member)).revision;
   }
 
   async compact(): Promise<void> {
-    await this.#ask({ type: 'compact', revision: this.members.watchedRevision });
+    await this.#call({ type: 'compact', revision: this.members.watchedRevision });
   }
 
   async moveLeader(member: string): Promise<void> {
-    await this.#ask({ type: 'moveLeader', member });
+    await this.#call({ type: 'moveLeader', member });
   }
 
   async addMember(member: string): Promise<void> {
@@ -106,30 +109,33 @@ export class Operator implements Omit<EtcdControls, keyof EtcdFaults> {
       throw new Error(`A new member needs a new name, such as etcd-${members.size + 1}.`);
     if (conf.voters.length >= MEMBERS_MAX)
       throw new Error(`etcd can have at most ${MEMBERS_MAX} members here.`);
-    await this.#change({ type: 'memberAdd', member });
+    await this.#changeMembership({ type: 'memberAdd', member });
   }
 
   promoteMember(member: string): Promise<void> {
-    return this.#change({ type: 'memberPromote', member });
+    return this.#changeMembership({ type: 'memberPromote', member });
   }
 
   removeMember(member: string): Promise<void> {
-    return this.#change({ type: 'memberRemove', member });
+    return this.#changeMembership({ type: 'memberRemove', member });
   }
 
   #isFault(method: string): method is keyof EtcdFaults {
     return method in this.#faults;
   }
 
-  /** etcd answers once the change is certain. This also waits for the entry that completes it. */
-  async #change(change: MemberChange): Promise<void> {
+  /**
+   * Changes the membership. etcd responds as soon as the joint configuration is committed, so this also waits
+   * for the entry that ends it.
+   */
+  async #changeMembership(change: MemberChange): Promise<void> {
     const deadline = this.#sim.now + COMMAND_TIMEOUT;
-    await this.#ask(change);
+    await this.#call(change);
     while (this.members.cluster.conf.votersOutgoing.length > 0 && this.#sim.now < deadline)
       await this.#sim.sleep(millis(5));
   }
 
-  #ask<R extends Request>(request: R, member?: string): Promise<ResponseTo<R>> {
+  #call<R extends Request>(request: R, member?: string): Promise<ResponseTo<R>> {
     if (member !== undefined) this.members.cluster.member(member);
     return this.members.call('program', request, { timeout: COMMAND_TIMEOUT, member });
   }

@@ -18,23 +18,26 @@ export interface NodeOptions {
   readonly random: RandomStream;
   readonly preloads: readonly Preload[];
   send(message: PeerMessage): void;
-  /** Called with each command that's read from the disk. The member uses the result instead. */
+  /**
+   * Maps each command that's read from the disk to the one that the member uses, like a reviver in
+   * `JSON.parse`.
+   */
   revive(command: Command): Command;
 }
 
 export interface NodeListener {
   applied(entry: Entry<Command>, outcome: ApplyResult | undefined): void;
   confirmed(read: ReadState): void;
-  /** The role, the log or the keys may have changed. */
+  /** Called whenever the member's role, log or keys may have changed. */
   changed(): void;
 }
 
 export class RaftNode {
   readonly raft: Raft<Command, StateMachine>;
-  /** Whether the log on the disk had a torn tail. */
+  /** Whether the log on the disk ended with a half-written record, which was cut off at startup. */
   readonly repaired: boolean;
   state: StateMachine;
-  /** The last entry whose result is in `state`. */
+  /** The index of the last entry that has been applied to `state`. */
   applied: number;
   readonly #options: NodeOptions;
   readonly #listener: NodeListener;
@@ -66,7 +69,10 @@ export class RaftNode {
     );
   }
 
-  /** Does the work that Raft has. Call it after each input. While the disk is busy, the work piles up, as in etcd. */
+  /**
+   * Handles Raft's pending batches of work (`Ready`). Call it after each input to Raft. While the disk is
+   * syncing, the work piles up, as in etcd.
+   */
   run(): void {
     for (let ready = this.raft.ready(); ready; ready = this.raft.ready()) this.#handle(ready);
     this.state.preload(this.#options.preloads, this.applied);

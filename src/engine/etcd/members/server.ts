@@ -1,5 +1,6 @@
 /**
- * The etcd process of one member, from its start until it stops. It answers clients. All that survives it is the disk.
+ * The etcd process of one member, which serves client requests. A restart creates a new server, and only the
+ * disk survives.
  * Source: etcd server/etcdserver/v3_server.go.
  */
 import type { Entry } from '../../raft/messages.ts';
@@ -32,7 +33,7 @@ const NO_LEADER_TICKS_MAX = 3 * ELECTION_TICKS;
 
 export interface ServerOptions extends NodeOptions {
   readonly clock: Clock;
-  /** A member notices right away that another has stopped, because the connection closes. */
+  /** Whether another member is running. A stop is noticed immediately, because the connection closes. */
   isRunning(member: string): boolean;
   isConnected(member: string): boolean;
   applied(entry: Entry<Command>): void;
@@ -41,10 +42,13 @@ export interface ServerOptions extends NodeOptions {
 
 /** A watch of all keys. */
 export interface WatchStream {
-  /** The changes up to here have been sent. */
+  /** The last revision that has been sent. */
   revision: number;
   send(events: readonly StoreEvent[]): void;
-  /** With `compactRevision`, the next changes are gone for good. Without it, another member may have them. */
+  /**
+   * Called when the watch ends. `compactRevision` is set if the next changes have been compacted. Otherwise,
+   * the client can resume at another member.
+   */
   closed(compactRevision?: number): void;
 }
 
@@ -52,9 +56,12 @@ export class EtcdServer {
   readonly node: RaftNode;
   readonly watches: Set<WatchStream> = new Set();
   readonly #options: ServerOptions;
-  /** How to answer each open request, by its id. */
+  /** The response callback of each pending request, by request id. */
   readonly #waiting = new Map<number, (outcome: ApplyResult) => void>();
-  /** A read waits for its index from the leader, and then for that entry to be applied. */
+  /**
+   * The pending linearizable reads, by request id. Each waits for a read index from the leader (`Infinity`
+   * until then), and then for that entry to be applied.
+   */
   readonly #reads = new Map<number, { index: number; read(): unknown }>();
   /** The new leader that each `moveLeader` waits for. */
   readonly #transfers = new Map<number, string>();
@@ -76,11 +83,11 @@ export class EtcdServer {
         const read = this.#reads.get(id);
         if (read) read.index = Math.min(read.index, index);
       },
-      changed: () => this.#changed(),
+      changed: () => this.#handleChange(),
     });
   }
 
-  /** Whether it's worth sending requests here. */
+  /** Whether this member is a voter and knows a running leader, so that it can serve requests. */
   get hasLeader(): boolean {
     const { lead, log, id } = this.node.raft;
     return lead !== undefined && this.#options.isRunning(lead) && isVoter(log.conf, id);
@@ -103,7 +110,7 @@ export class EtcdServer {
     this.node.run();
   }
 
-  /** Calls `answer` exactly once, at the latest after 7 seconds. */
+  /** Handles a client's request. Calls `answer` exactly once, within `REQUEST_TIMEOUT`. */
   serve(id: number, request: Request, answer: (outcome: ApplyResult) => void): void {
     if (request.type === 'range' && request.serializable)
       return answer(applyResultOf(() => this.node.state.store.range(request.range)));
@@ -126,7 +133,7 @@ export class EtcdServer {
     this.#feedWatches();
   }
 
-  /** The process is gone, and so are its connections. */
+  /** Fails all pending requests and ends all watches, as when the process dies. */
   close(): void {
     for (const id of this.#waiting.keys()) this.#answer(id, { error: new Unavailable(CONNECTION_CLOSED) });
     this.#closeWatches();
@@ -176,9 +183,9 @@ export class EtcdServer {
     if (!leadership.proposeConfChange(conf, { id, write })) throw new NotAccepted(NOT_LEADER);
   }
 
-  #changed(): void {
+  #handleChange(): void {
     const { raft, applied } = this.node;
-    if (raft.lead !== this.#lead) this.#leaderChanged();
+    if (raft.lead !== this.#lead) this.#handleLeaderChange();
     this.#options.changed();
     this.#feedWatches();
     for (const [id, { index, read }] of this.#reads)
@@ -187,7 +194,7 @@ export class EtcdServer {
       if (member === raft.lead) this.#answer(id, { response: undefined });
   }
 
-  #leaderChanged(): void {
+  #handleLeaderChange(): void {
     const { raft, state } = this.node;
     this.#lead = raft.lead;
     this.#lessor = raft.leadership && new Lessor(state.leases);
@@ -196,7 +203,10 @@ export class EtcdServer {
       this.#answer(id, { error: new NotAccepted('etcdserver: leader changed') });
   }
 
-  /** Source: etcd server/etcdserver/server.go, `parseProposeCtxErr`. */
+  /**
+   * Returns the likely cause of a timeout, as a suffix for the error message. Source: etcd
+   * server/etcdserver/server.go, `parseProposeCtxErr`.
+   */
   #timeoutReason({ type }: Request, startedAt: Micros): string {
     if (type === 'range' || type === 'leaseKeepAlive') return '';
     if (type === 'moveLeader') return ', leader transfer took too long';

@@ -7,7 +7,7 @@ export interface EtcdOptions {
   readonly members?: number;
   /** A member saves a snapshot after this many entries. The default is 10,000. */
   readonly snapshotCount?: number;
-  /** How many entries it keeps after a snapshot, for members that are behind. The default is 5,000. */
+  /** How many entries a member keeps after a snapshot, so that others can catch up. The default is 5,000. */
   readonly snapshotCatchUpEntries?: number;
   /** How many entries fit into one message. The default is 512. */
   readonly maxEntriesPerMsg?: number;
@@ -23,10 +23,14 @@ export interface EtcdOptions {
 export type Settings = Required<EtcdOptions>;
 
 export const MEMBERS_MAX = 7;
-/** `--heartbeat-interval`, and `--election-timeout` in such ticks. */
+/** The length of a Raft tick (`--heartbeat-interval`). */
 export const TICK: Micros = millis(100);
+/** The election timeout (`--election-timeout`), in ticks. */
 export const ELECTION_TICKS = 10;
-/** 5 seconds plus two election timeouts. Source: etcd server/config/config.go, `ReqTimeout`. */
+/**
+ * How long a member works on a request: 5 seconds plus two election timeouts. Source: etcd
+ * server/config/config.go, `ReqTimeout`.
+ */
 export const REQUEST_TIMEOUT: Micros = seconds(7);
 
 const defaults: Settings = {
@@ -38,7 +42,7 @@ const defaults: Settings = {
   readOnlyOption: 'ReadOnlySafe',
 };
 
-/** Throws an Error that says which option is wrong. */
+/** Fills in the defaults and validates the options. Throws an Error that names an invalid option. */
 export function settingsOf(options: EtcdOptions = {}): Settings {
   const settings = { ...defaults, ...options };
   const { readOnlyOption, ...counts } = settings;

@@ -1,10 +1,13 @@
-/** What the entries in the log do to a member's keys and leases. Source: etcd server/etcdserver/apply. */
+/** Applies committed Raft entries to a member's keys and leases. Source: etcd server/etcdserver/apply. */
 import { checkLeases, EtcdError, KeyValueStore } from '../key-value-store.ts';
 import type { Write } from '../requests.ts';
 import { compactStore, copyStore } from '../store-history.ts';
 import { type ApplyResult, applyResultOf, LEASE_NOT_FOUND } from './errors.ts';
 
-/** The data of an entry. The member that got the request recognizes it by its id, which is 0 for etcd's own. */
+/**
+ * The payload of a Raft entry. `id` identifies the client request that waits for it, or is 0 for a write by
+ * etcd itself, such as a lease expiry.
+ */
 export interface Command {
   readonly id: number;
   readonly write: Write;
@@ -51,7 +54,7 @@ export class StateMachine {
     });
   }
 
-  /** Adds the keys that are due after the entry at `index`. Watches don't see them. */
+  /** Adds the pending preloads up to the log entry at `index`. Watches don't see them. */
   preload(preloads: readonly Preload[], index: number): void {
     for (let next = preloads[this.#preloaded]; next; next = preloads[++this.#preloaded]) {
       if (next.index > index) return;

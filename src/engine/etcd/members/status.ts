@@ -6,7 +6,7 @@ export function statusOf({ raft, applied, state }: RaftNode): MemberStatus {
   const { id, role, term, lead, log } = raft;
   return {
     name: id,
-    // A new member knows nothing until it gets its first snapshot.
+    // A new member has an empty log, and doesn't know that it's a learner until it gets its first snapshot.
     role: log.conf.learners.includes(id) || log.lastIndex === 0 ? 'learner' : role,
     term,
     ...(lead !== undefined && { leader: lead }),
@@ -18,7 +18,7 @@ export function statusOf({ raft, applied, state }: RaftNode): MemberStatus {
   };
 }
 
-/** The same list, which `display` shows as a table. */
+/** Adds a non-enumerable `view` method to the list, so that `display` shows it as a table. */
 export function asTable(members: MemberStatus[]): MemberStatus[] & Displayable {
   const view = (): View => ({
     kind: 'table',

@@ -15,7 +15,10 @@ const TAIL_ENTRIES = 5;
 
 type MemberState = EventData['raft.state'];
 
-/** Traces what the members do. It's also their clock, so that a timer keeps the event that caused it. */
+/**
+ * Emits the members' Raft trace events. It's also their clock, so that a timer's callback inherits the trace
+ * cause from the code that set the timer.
+ */
 export class Tracer implements Clock {
   /** Each member's last `raft.state`. */
   readonly states: Map<string, MemberState> = new Map();
@@ -50,7 +53,9 @@ export class Tracer implements Clock {
   changed({ name, server, removed }: Member): void {
     const before = this.states.get(name);
     if (server && before && isCurrent(before, server.node)) return;
-    const state = server ? stateOf(server.node) : before && stopped(before, removed ? 'removed' : 'stopped');
+    const state = server
+      ? stateOf(server.node)
+      : before && stoppedState(before, removed ? 'removed' : 'stopped');
     if (!state) return;
     this.states.set(name, state);
     const emit = this.#trace.emitter(name);
@@ -73,7 +78,7 @@ export class Tracer implements Clock {
   }
 }
 
-/** The key that a request is about. */
+/** Returns a request's first key as the `path` field of a trace event, or `{}` if it has no key. */
 export function pathOf(request: Request): { readonly path?: string } {
   if (request.type === 'range') return { path: request.range.key };
   const [first] = request.type === 'txn' ? request.transaction.success : [];
@@ -89,11 +94,18 @@ function isCurrent(traced: MemberState, node: RaftNode): boolean {
 
 function stateOf(node: RaftNode): MemberState {
   const { log } = node.raft;
-  return { ...statusOf(node), conf: log.conf, tail: log.slice(log.lastIndex + 1 - TAIL_ENTRIES).map(traced) };
+  return {
+    ...statusOf(node),
+    conf: log.conf,
+    tail: log.slice(log.lastIndex + 1 - TAIL_ENTRIES).map(toTracedEntry),
+  };
 }
 
 /** The state of a member that has stopped. Undefined if the trace already has that state. */
-function stopped({ leader: _, ...state }: MemberState, role: 'stopped' | 'removed'): MemberState | undefined {
+function stoppedState(
+  { leader: _, ...state }: MemberState,
+  role: 'stopped' | 'removed',
+): MemberState | undefined {
   if (state.role === role) return undefined;
   const { synced, committed, tail } = state;
   return {
@@ -105,7 +117,7 @@ function stopped({ leader: _, ...state }: MemberState, role: 'stopped' | 'remove
   };
 }
 
-const traced = ({ index, term, data, conf }: Entry<Command>): TracedEntry => ({
+const toTracedEntry = ({ index, term, data, conf }: Entry<Command>): TracedEntry => ({
   index,
   term,
   type: data?.write.type ?? (conf ? 'memberChanged' : 'empty'),

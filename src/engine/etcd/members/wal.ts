@@ -19,8 +19,8 @@ export class Wal<Data, State> {
   }
 
   /**
-   * Reads the disk, once, before anything is saved. A torn tail is cut off: it was never synced, so it was never
-   * acknowledged. Any other damage throws an Error.
+   * Replays the log from the disk. Call this once, before `save`. A half-written tail is cut off, which is
+   * safe because it was never synced or acknowledged. Any other damage throws an Error.
    */
   open(): Persisted<Data, State> & { readonly repaired: boolean } {
     const { snapshot, log } = this.#disk.read();
@@ -40,14 +40,18 @@ export class Wal<Data, State> {
     return { snapshot, entries, hardState: this.#state, repaired: length < log.length };
   }
 
-  /** With a snapshot, a new log starts, and `entries` must be all that follow the snapshot. It doesn't sync. */
+  /**
+   * Appends the state and the entries, without syncing. Passing a snapshot starts a new log, so `entries`
+   * must then include every entry after the snapshot.
+   */
   save(state: HardState, entries: readonly Entry<Data>[], snapshot?: Snapshot<State>): void {
     if (snapshot) {
       this.#disk.startOver(snapshot);
       this.#crc = 0;
       this.#state = stateOf(snapshot);
     }
-    // A crash can keep any number of these records. So the term comes before its entries, and the commit index after.
+    // A crash can cut the log after any record. So write the term before its entries, and the commit index
+    // after them.
     const { term, vote, commit } = this.#state;
     if (state.term !== term || state.vote !== vote) this.#write({ state: { ...state, commit } });
     for (const entry of entries) this.#write({ entry });
@@ -74,7 +78,7 @@ const table = Int32Array.from({ length: 256 }, (_, byte) => {
   return crc;
 });
 
-/** Characters beyond Latin-1 count as two bytes. */
+/** Computes a CRC-32C checksum, continuing from `previous`. Characters beyond Latin-1 count as two bytes. */
 export function crc32c(text: string, previous = 0): number {
   let crc = ~previous;
   for (let at = 0; at < text.length; at++) {
