@@ -39,7 +39,7 @@ Non-terminated Pods:  (0 in total)
 async function answerFor(...texts: string[]): Promise<string> {
   const cluster = new ClusterExport();
   const reader = new DescribeOutputParser(cluster);
-  for (const line of texts.join('\n').split('\n')) reader.addLine(line);
+  for (const line of texts.join('\n').split('\n')) reader.line(line);
   reader.end();
   const analysis = new Analysis(cluster);
   const [pod, ...others] = analysis.listWaitingPods();
