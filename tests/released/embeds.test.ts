@@ -4,7 +4,11 @@ import { describe, test } from 'vitest';
 import { checkEmbed } from './check-embed.ts';
 import { allReleases } from './recordings.ts';
 
-describe.each(allReleases.filter(({ embedVersion }) => embedVersion > 2))('release $name', (release) => {
+const releases = allReleases.filter(
+  ({ embedVersion, embeds }) => embedVersion > 2 && embeds.some(({ printed }) => !printed),
+);
+
+describe.each(releases)('release $name', (release) => {
   for (const embed of release.embeds.filter(({ printed }) => !printed))
     test(`${embed.step} with ${JSON.stringify(embed.settings)}`, () => checkEmbed(embed, release));
 });

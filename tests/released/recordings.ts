@@ -72,6 +72,8 @@ export const allReleases: readonly Release[] = [
   ...releases,
   // Only the texts, links and embeds that no earlier release has. Every step's goals and every question are solved.
   readRelease('c78be430', 3),
+  // Steps 7, 14, 17 and 19 and the new programs, and then edited rules for steps 7 and 14 and their workbenches.
+  readRelease('3dcb6a8f', 3),
 ];
 
 /** The title page's webhook and plugin, after a reader has edited both. */

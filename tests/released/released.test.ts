@@ -38,5 +38,6 @@ test('no list was edited or deleted', () => {
     'f580c93a.txt': '31541c1c904ad9fe',
     '990543a0.txt': '029a56e1b7eaefa7',
     'c78be430.txt': '5b2eb3d7a301411b',
+    '3dcb6a8f.txt': '6d4ca782a5f68d57',
   });
 });

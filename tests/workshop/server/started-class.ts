@@ -14,8 +14,8 @@ export function newFolder(files: Files = {}): string {
   return folder;
 }
 
-export async function startClass(folder: string) {
-  const book = filesIn(newFolder(smallBook));
+export async function startClass(folder: string, bookFiles: Files = smallBook) {
+  const book = filesIn(newFolder(bookFiles));
   const opened = await openClassInFolder(folder, book);
   if ('error' in opened) throw new Error(opened.error);
   const options = { port: 0, host: '127.0.0.1', base: '/', isolation: false, strictPort: true };

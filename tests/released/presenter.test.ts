@@ -1,0 +1,83 @@
+/** What the presenter of 3dcb6a8f saved in the middle of a class, during a task of an edited agenda. */
+import { signal } from '@preact/signals';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { agendaKey } from '../../src/browser/state/saved-work/agendas.ts';
+import { Draft } from '../../src/browser/state/saved-work/draft.ts';
+import { bookCatalog } from '../../src/build/book/catalog.ts';
+import { EditableAgenda } from '../../src/workshop/presenter/editable-agenda.ts';
+import { loadShowState, saveShowState } from '../../src/workshop/presenter/saved-state.ts';
+import { Slideshow } from '../../src/workshop/presenter/show.ts';
+import { createInitialState, elapsedMs, secondsLeft } from '../../src/workshop/presenter/show-state.ts';
+import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
+import { textOf } from './recordings.ts';
+
+const recorded: { workFile: string; localStorage: object } = JSON.parse(textOf('3dcb6a8f/presenter.json'));
+const agendaText: string = JSON.parse(recorded.workFile).revisions[0].text;
+/** The timestamp at which the instructor moved to the task. */
+const TASK_STARTED_AT = 1_798_832_800_547;
+
+const editedAgenda = {
+  title: 'Tuesday’s platform class',
+  rows: [
+    { kind: 'join', minutes: 2 },
+    { question: { id: 'created' }, minutes: 3 },
+    { question: { id: 'extra-volume' }, minutes: 3 },
+    { step: { id: 'mutating-admission' }, minutes: 4, title: 'Our own webhooks' },
+    { task: { id: 'workbench/mutate' }, minutes: 12, notes: expect.stringContaining('last week’s outage') },
+    { title: 'Coffee', minutes: 10, isOptional: true },
+    { step: { id: 'score' }, minutes: 4 },
+    { task: { id: 'contest' }, minutes: 15 },
+    { kind: 'finale', minutes: 5 },
+    { kind: 'end', minutes: 2 },
+  ],
+};
+
+/** Opens the presentation with today's catalog, and the text of its agenda from the saved work. */
+async function openShow(): Promise<Slideshow> {
+  const state = signal(loadShowState() ?? createInitialState('hands-on'));
+  const show = new Slideshow(signal(await bookCatalog()), {
+    get value() {
+      return state.value;
+    },
+    change: (changed) => saveShowState((state.value = changed(state.peek()))),
+  });
+  const agenda = new EditableAgenda(show, show.file);
+  await agenda.draft.open(await openTab());
+  agenda.syncToSlides();
+  expect(agenda.problems.value).toEqual([]);
+  return show;
+}
+
+beforeEach(openBrowser);
+afterEach(async () => {
+  await allSaved();
+  vi.unstubAllGlobals();
+});
+
+test('the edited agenda’s text opens from the work file and from one-pod.show', async () => {
+  expect(await openFile(recorded.workFile)).toEqual([]);
+  const draft = new Draft({ key: agendaKey('hands-on'), original: '' });
+  await draft.open(await openTab());
+  expect(draft.text.value).toBe(agendaText);
+  Object.assign(localStorage, recorded.localStorage);
+  expect(loadShowState()?.edited).toEqual({ 'hands-on': agendaText });
+});
+
+test('the work file gives a new browser every row of the edited agenda', { tags: ['slow'] }, async () => {
+  await openFile(recorded.workFile);
+  expect((await openShow()).agenda).toMatchObject(editedAgenda);
+});
+
+test('the presenter resumes at the task, with its hints and its clock', { tags: ['slow'] }, async () => {
+  await openFile(recorded.workFile);
+  Object.assign(localStorage, recorded.localStorage);
+  const show = await openShow();
+  expect(show.agenda).toMatchObject(editedAgenda);
+  expect(show.row).toMatchObject({ task: { id: 'workbench/mutate' } });
+  expect(show.hintsShown).toBe(2);
+  expect(show.state.joinLine).toBe('Wi-Fi: Café 3');
+  const oneMinuteLater = TASK_STARTED_AT + 60_000;
+  expect(elapsedMs(show.state, oneMinuteLater)).toBe(198_793);
+  // The task has 12 minutes, and the instructor added 2.
+  expect(secondsLeft(show.state, show.agenda, oneMinuteLater)).toBe(13 * 60);
+});
