@@ -1,4 +1,7 @@
-/** A node's rules as iptables has them. Source: pkg/proxy/iptables/proxier.go, 1.36.4, and iptables-save 1.8. */
+/**
+ * Translates a node's Service rules to iptables chains. Source: pkg/proxy/iptables/proxier.go, 1.36.4, and
+ * iptables-save 1.8.
+ */
 import { sha256 } from '../api/encoding/sha256.ts';
 import type { RuleEndpoint, ServiceRule } from './rules.ts';
 
@@ -6,19 +9,19 @@ import type { RuleEndpoint, ServiceRule } from './rules.ts';
 type Chains = Record<string, string[]>;
 
 const POD_RANGE = '10.244.0.0/16';
-const MARK = '0x4000/0x4000';
+const MASQUERADE_MARK = '0x4000/0x4000';
 const IS_NEW = '-m conntrack --ctstate NEW';
 const REJECT = '-j REJECT --reject-with icmp-port-unreachable';
 
 const comment = (text: string): string => `-m comment --comment "${text}"`;
 
-/** The chains of the tables `filter` and `nat`. */
+/** Builds the chains of the `filter` and `nat` tables. */
 export function iptablesOf(rules: readonly ServiceRule[]): Record<string, Chains> {
   const filter = filterChains();
   const nat = natChains();
   for (const rule of rules) {
     if (rule.endpoints.length > 0) addForwarding(nat, rule);
-    addRefusals(filter, rule);
+    addRejectRules(filter, rule);
   }
   const last = comment('kubernetes service nodeports; NOTE: this must be the last rule in this chain');
   append(nat, 'KUBE-SERVICES', `${last} -m addrtype --dst-type LOCAL -j KUBE-NODEPORTS`);
@@ -37,7 +40,7 @@ function filterChains(): Chains {
     'KUBE-EXTERNAL-SERVICES': [],
     'KUBE-FORWARD': [
       '-m conntrack --ctstate INVALID -j DROP',
-      `${forwarding} -m mark --mark ${MARK} -j ACCEPT`,
+      `${forwarding} -m mark --mark ${MASQUERADE_MARK} -j ACCEPT`,
       `${comment('kubernetes forwarding conntrack rule')} -m conntrack --ctstate RELATED,ESTABLISHED -j ACCEPT`,
     ],
     'KUBE-NODEPORTS': [],
@@ -53,10 +56,10 @@ function natChains(): Chains {
     INPUT: [],
     OUTPUT: [services],
     POSTROUTING: [`${comment('kubernetes postrouting rules')} -j KUBE-POSTROUTING`],
-    'KUBE-MARK-MASQ': [`-j MARK --set-xmark ${MARK}`],
+    'KUBE-MARK-MASQ': [`-j MARK --set-xmark ${MASQUERADE_MARK}`],
     'KUBE-NODEPORTS': [],
     'KUBE-POSTROUTING': [
-      `-m mark ! --mark ${MARK} -j RETURN`,
+      `-m mark ! --mark ${MASQUERADE_MARK} -j RETURN`,
       '-j MARK --set-xmark 0x4000/0x0',
       `${comment('kubernetes service traffic requiring SNAT')} -j MASQUERADE --random-fully`,
     ],
@@ -68,29 +71,29 @@ function append(chains: Chains, chain: string, rule: string): void {
   chains[chain].push(rule);
 }
 
-/** Such as `default/kubernetes:https`. */
+/** The name of a Service's port, such as `default/kubernetes:https`. */
 const servicePortName = ({ service, portName }: ServiceRule): string =>
   portName ? `${service}:${portName}` : service;
 
 const protocolOf = ({ protocol }: ServiceRule): string => protocol.toLowerCase();
 
 /** Matches packets for the Service's port at an address. */
-function toAddress(rule: ServiceRule, address: string, note: string): string {
+function matchAddress(rule: ServiceRule, address: string, note: string): string {
   const protocol = protocolOf(rule);
   return `-d ${address}/32 -p ${protocol} ${comment(`${servicePortName(rule)} ${note}`)} -m ${protocol} --dport ${rule.port}`;
 }
 
 /** Rejects connections to a Service without endpoints, and drops those that need a local endpoint if there's none. */
-function addRefusals(filter: Chains, rule: ServiceRule): void {
+function addRejectRules(filter: Chains, rule: ServiceRule): void {
   const isEmpty = rule.endpoints.length === 0;
   const dropped = rule.local?.endpoints.length === 0 ? rule.local : undefined;
   const [note, action] = isEmpty ? ['has no endpoints', REJECT] : ['has no local endpoints', '-j DROP'];
   const protocol = protocolOf(rule);
   if (isEmpty || dropped?.internal)
-    append(filter, 'KUBE-SERVICES', `${toAddress(rule, rule.clusterIP, note)} ${action}`);
+    append(filter, 'KUBE-SERVICES', `${matchAddress(rule, rule.clusterIP, note)} ${action}`);
   if (!isEmpty && !dropped?.external) return;
   for (const address of [...rule.externalIPs, ...rule.loadBalancerIPs])
-    append(filter, 'KUBE-EXTERNAL-SERVICES', `${toAddress(rule, address, note)} ${action}`);
+    append(filter, 'KUBE-EXTERNAL-SERVICES', `${matchAddress(rule, address, note)} ${action}`);
   if (!rule.nodePort) return;
   const toNode = `-p ${protocol} ${comment(`${servicePortName(rule)} ${note}`)} -m addrtype --dst-type LOCAL`;
   append(filter, 'KUBE-EXTERNAL-SERVICES', `${toNode} -m ${protocol} --dport ${rule.nodePort} ${action}`);
@@ -99,7 +102,10 @@ function addRefusals(filter: Chains, rule: ServiceRule): void {
 const isExposed = ({ nodePort, externalIPs, loadBalancerIPs }: ServiceRule): boolean =>
   nodePort !== undefined || externalIPs.length + loadBalancerIPs.length > 0;
 
-/** `SVC` picks from all endpoints, `SVL` from the node's own, and `EXT` takes connections from outside. */
+/**
+ * Names one of a Service port's chains. `SVC` picks from all endpoints, `SVL` picks from this node's
+ * endpoints, and `EXT` handles external traffic.
+ */
 const chainOf = (kind: 'SVC' | 'SVL' | 'EXT', rule: ServiceRule): string =>
   chainName(kind, servicePortName(rule) + protocolOf(rule));
 
@@ -107,16 +113,21 @@ function addForwarding(nat: Chains, rule: ServiceRule): void {
   const { local } = rule;
   if (!local?.internal || local.endpoints.length > 0) {
     const chain = chainOf(local?.internal ? 'SVL' : 'SVC', rule);
-    const toClusterIP = toAddress(rule, rule.clusterIP, 'cluster IP');
+    const toClusterIP = matchAddress(rule, rule.clusterIP, 'cluster IP');
     append(nat, 'KUBE-SERVICES', `${toClusterIP} -j ${chain}`);
     append(nat, chain, `! -s ${POD_RANGE} ${toClusterIP} -j KUBE-MARK-MASQ`);
   }
   if (isExposed(rule)) addExternalAccess(nat, rule);
-  if (!local?.internal || isExposed(rule)) addChoice(nat, rule, chainOf('SVC', rule), rule.endpoints);
-  if (local) addChoice(nat, rule, chainOf('SVL', rule), local.endpoints);
+  if (!local?.internal || isExposed(rule)) addEndpointRules(nat, rule, chainOf('SVC', rule), rule.endpoints);
+  if (local) addEndpointRules(nat, rule, chainOf('SVL', rule), local.endpoints);
 }
 
-function addChoice(nat: Chains, rule: ServiceRule, from: string, endpoints: readonly RuleEndpoint[]): void {
+function addEndpointRules(
+  nat: Chains,
+  rule: ServiceRule,
+  from: string,
+  endpoints: readonly RuleEndpoint[],
+): void {
   const { affinitySeconds } = rule;
   const name = servicePortName(rule);
   const protocol = protocolOf(rule);
@@ -144,9 +155,9 @@ function addExternalAccess(nat: Chains, rule: ServiceRule): void {
   const protocol = protocolOf(rule);
   const chain = chainOf('EXT', rule);
   for (const address of externalIPs)
-    append(nat, 'KUBE-SERVICES', `${toAddress(rule, address, 'external IP')} -j ${chain}`);
+    append(nat, 'KUBE-SERVICES', `${matchAddress(rule, address, 'external IP')} -j ${chain}`);
   for (const address of loadBalancerIPs)
-    append(nat, 'KUBE-SERVICES', `${toAddress(rule, address, 'loadbalancer IP')} -j ${chain}`);
+    append(nat, 'KUBE-SERVICES', `${matchAddress(rule, address, 'loadbalancer IP')} -j ${chain}`);
   if (nodePort)
     append(
       nat,
@@ -165,16 +176,21 @@ function addExternalAccess(nat: Chains, rule: ServiceRule): void {
     : [`${about('masquerade traffic')} -j KUBE-MARK-MASQ`, toAll];
 }
 
-/** The kernel keeps a probability in 31 bits, so a third comes back as 0.33333333349. */
+/**
+ * Returns the iptables match for a random 1 in `count` of connections. The kernel stores a probability in 31
+ * bits, so a third is printed as 0.33333333349.
+ */
 function oneIn(count: number): string {
-  const whole = 0x80000000;
-  const probability = (Math.round(whole / count) / whole).toFixed(11);
+  const probabilityScale = 0x80000000;
+  const probability = (Math.round(probabilityScale / count) / probabilityScale).toFixed(11);
   return count === 1 ? '' : ` -m statistic --mode random --probability ${probability}`;
 }
 
 const BASE32 = 'ABCDEFGHIJKLMNOPQRSTUVWXYZ234567';
 
-/** Ends with the first 16 characters of a hash, so a chain has the same name on every node. */
+/**
+ * Returns a name such as `KUBE-SVC-` plus 16 characters of a hash of `text`, which is the same on every node.
+ */
 function chainName(kind: 'SVC' | 'SVL' | 'SEP' | 'EXT', text: string): string {
   const hash = sha256([...text].map((character) => character.charCodeAt(0)));
   const bits = hash.map((byte) => byte.toString(2).padStart(8, '0')).join('');

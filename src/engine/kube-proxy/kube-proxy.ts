@@ -15,7 +15,10 @@ import { BoundedFrequencyRunner } from './bounded-frequency-runner.ts';
 import { type Place, rulesFor, type ServiceRule } from './rules.ts';
 
 const MIN_SYNC_PERIOD = seconds(1);
-/** How long iptables-save and iptables-restore take: the fastest sync in golden/life, whose machine was busy. */
+/**
+ * How long iptables-save and iptables-restore take. This is the fastest sync in the recording golden/life,
+ * which was made on a busy machine.
+ */
 const RESTORE_MICROS = millis(26);
 
 export interface KubeProxyOptions {
@@ -57,7 +60,8 @@ export class KubeProxy {
   }
 
   /**
-   * A real kube-proxy is already running, so the start leaves no trace, and existing Services have their rules at once.
+   * Starts the informers. A real kube-proxy would already be running, so this isn't traced, and existing
+   * Services get their rules immediately.
    * @param written the Service that was just written, such as `default/web`. It has to wait for a sync.
    */
   async start(written?: string): Promise<void> {
@@ -104,7 +108,10 @@ export class KubeProxy {
     );
   }
 
-  /** A real kube-proxy watches its Node. If the API server doesn't answer, the last zone stays. */
+  /**
+   * Fetches the node's zone, and keeps the old value if the request fails. A real kube-proxy watches its Node
+   * instead.
+   */
   async #readZone(): Promise<void> {
     const { name } = this.#node;
     const read = async (): Promise<void> => {

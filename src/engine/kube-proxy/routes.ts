@@ -7,7 +7,7 @@ import type { Simulation } from '../sim/simulation.ts';
 import { type Micros, seconds } from '../sim/time.ts';
 import type { RuleEndpoint, ServiceRule } from './rules.ts';
 
-/** The first packet of a connection, as it meets a node's rules. */
+/** The first packet of a connection, which the node's rules are matched against. */
 export interface Packet {
   readonly node: string;
   readonly client: string;
@@ -15,34 +15,41 @@ export interface Packet {
   readonly isExternal: boolean;
   readonly address: string;
   readonly port: number;
-  /** Whether the address is the node's own. */
+  /** Whether the destination `address` belongs to this node. */
   readonly isLocal: boolean;
 }
 
 export interface Route {
   readonly service: string;
-  /** Undefined if the Service has no endpoints. */
+  /** The chosen endpoint, or undefined if the Service has no usable one. */
   readonly endpoint: RuleEndpoint | undefined;
+  /**
+   * Whether the packet is dropped, because the traffic policy is `Local` and all endpoints are on other
+   * nodes.
+   */
   readonly drops?: boolean;
   readonly keepsSource?: boolean;
 }
 
 /** When each client last used an endpoint of a Service with session affinity. Each node has its own lists. */
-const recent = perSimulation(() => new Map<string, Micros>());
+const lastUsedAt = perSimulation(() => new Map<string, Micros>());
 
-/** Picks one of the rule's endpoints, usually at random. Undefined if no rule matches. */
+/**
+ * Finds the rule that matches a packet, and picks one of its endpoints, at random unless session affinity
+ * applies. Returns undefined if no rule matches.
+ */
 export function routeTo(sim: Simulation, rules: readonly ServiceRule[], packet: Packet): Route | undefined {
   const rule = rules.find((each) => matches(each, packet));
   if (!rule) return undefined;
   const { service, local } = rule;
-  const staysHere =
+  const isNodeLocal =
     packet.address === rule.clusterIP ? local?.internal : local?.external && packet.isExternal;
-  if (!local || !staysHere) return { service, endpoint: pick(sim, rule, rule.endpoints, packet) };
-  const endpoint = pick(sim, rule, local.endpoints, packet);
+  if (!local || !isNodeLocal) return { service, endpoint: pickEndpoint(sim, rule, rule.endpoints, packet) };
+  const endpoint = pickEndpoint(sim, rule, local.endpoints, packet);
   return { service, endpoint, drops: !endpoint && rule.endpoints.length > 0, keepsSource: true };
 }
 
-function pick(
+function pickEndpoint(
   sim: Simulation,
   { service, portName, affinitySeconds }: ServiceRule,
   endpoints: readonly RuleEndpoint[],
@@ -53,8 +60,8 @@ function pick(
   const keyOf = ({ address, port }: RuleEndpoint): string =>
     [node, service, portName, address, port, client].join();
   const since = sim.now - seconds(affinitySeconds);
-  const endpoint = endpoints.find((each) => (recent(sim).get(keyOf(each)) ?? since) > since) ?? chosen;
-  recent(sim).set(keyOf(endpoint), sim.now);
+  const endpoint = endpoints.find((each) => (lastUsedAt(sim).get(keyOf(each)) ?? since) > since) ?? chosen;
+  lastUsedAt(sim).set(keyOf(endpoint), sim.now);
   return endpoint;
 }
 

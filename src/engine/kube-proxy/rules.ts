@@ -14,9 +14,9 @@ export interface RuleEndpoint {
 
 /** Where a node sends the connections to one port of a Service. */
 export interface ServiceRule {
-  /** Such as `default/web`. */
+  /** The Service's key, such as `default/web`. */
   readonly service: string;
-  /** Empty if the port has no name. */
+  /** The port's name, or `''` if it has none. */
   readonly portName: string;
   readonly protocol: string;
   readonly clusterIP: string;
@@ -24,7 +24,7 @@ export interface ServiceRule {
   readonly nodePort?: number;
   readonly externalIPs: readonly string[];
   readonly loadBalancerIPs: readonly string[];
-  /** If there are none, the rule rejects connections. */
+  /** The endpoints that get the connections. If there are none, the rule rejects connections. */
   readonly endpoints: readonly RuleEndpoint[];
   /** Set if one of the Service's traffic policies is `Local`, which limits those connections to this node's endpoints. */
   readonly local?: {
@@ -58,7 +58,10 @@ export function rulesFor(
   return services.flatMap((service) => rulesOfService(service, slicesOf.get(objectKey(service)) ?? [], node));
 }
 
-/** A headless or ExternalName Service has no address, so it has no rules. */
+/**
+ * Builds one rule for each port of a Service. A headless or ExternalName Service has no cluster IP, and gets
+ * none.
+ */
 function rulesOfService(service: DeepReadonly<Service>, slices: Slices, node: Place): ServiceRule[] {
   const { spec = {}, status } = service;
   const { clusterIP, externalIPs = [], ports = [] } = spec;
@@ -68,7 +71,7 @@ function rulesOfService(service: DeepReadonly<Service>, slices: Slices, node: Pl
     external: spec.externalTrafficPolicy === 'Local',
   };
   const affinitySeconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds;
-  // A load balancer that's a proxy has to see the connections itself.
+  // Skip load balancers with `ipMode: Proxy`, because connections must not bypass them.
   const balancers = status?.loadBalancer?.ingress?.filter(({ ipMode }) => ipMode !== 'Proxy') ?? [];
   return ports.map(({ name = '', protocol = 'TCP', port, nodePort }) => {
     const all = candidatesOf(slices, name, protocol);
@@ -82,7 +85,7 @@ function rulesOfService(service: DeepReadonly<Service>, slices: Slices, node: Pl
       ...(nodePort && { nodePort }),
       externalIPs,
       loadBalancerIPs: balancers.flatMap(({ ip }) => ip ?? []),
-      endpoints: usableEndpoints(nearest(all, node)),
+      endpoints: usableEndpoints(filterByHints(all, node)),
       ...((policies.internal || policies.external) && {
         local: { ...policies, endpoints: usableEndpoints(here) },
       }),
@@ -91,7 +94,7 @@ function rulesOfService(service: DeepReadonly<Service>, slices: Slices, node: Pl
   });
 }
 
-/** An endpoint of a slice, with the slice's number for one port of the Service. */
+/** An endpoint from an EndpointSlice, with its target port number for one of the Service's ports. */
 type Candidate = DeepReadonly<Endpoint> & { readonly port: number };
 
 const candidatesOf = (slices: Slices, portName: string, wanted: string): Candidate[] =>
@@ -107,32 +110,38 @@ const isReady = ({ conditions }: Candidate): boolean => conditions?.ready !== fa
 // region: usable-endpoints
 function usableEndpoints(all: readonly Candidate[]): RuleEndpoint[] {
   const ready = all.filter(isReady);
-  if (ready.length > 0) return listed(ready);
+  if (ready.length > 0) return dedupe(ready);
   // A Pod that's shutting down, but still answers, is better than none.
-  return listed(all.filter(({ conditions }) => conditions?.serving !== false && conditions?.terminating));
+  return dedupe(all.filter(({ conditions }) => conditions?.serving !== false && conditions?.terminating));
 }
 // endregion
 
-/** Follows the hints from `trafficDistribution`, if every ready endpoint has one, and one of them is for this node. */
-function nearest(all: readonly Candidate[], { name, zone }: Place): readonly Candidate[] {
+/**
+ * Filters the endpoints by their `trafficDistribution` hints. Hints only apply if every ready endpoint has
+ * one, and at least one names this node or its zone.
+ */
+function filterByHints(all: readonly Candidate[], { name, zone }: Place): readonly Candidate[] {
   const ready = all.filter(isReady);
-  for (const [kind, own] of [
+  for (const [kind, location] of [
     ['forNodes', name],
     ['forZones', zone],
   ] as const) {
-    const near = ready.filter(({ hints }) => hints?.[kind]?.some((hint) => hint.name === own));
+    const near = ready.filter(({ hints }) => hints?.[kind]?.some((hint) => hint.name === location));
     if (near.length > 0 && ready.every(({ hints }) => hints?.[kind]?.length)) return near;
   }
   return all;
 }
 
-/** Sorted by address. Two slices can list the same endpoint, and it only counts once. */
-function listed(candidates: readonly Candidate[]): RuleEndpoint[] {
-  const found = new Map<string, RuleEndpoint>();
+/**
+ * Converts candidates to endpoints, sorted by address. Removes duplicates, because two slices can list the
+ * same one.
+ */
+function dedupe(candidates: readonly Candidate[]): RuleEndpoint[] {
+  const byAddress = new Map<string, RuleEndpoint>();
   for (const { addresses, port, targetRef } of candidates) {
     const [address] = addresses;
     const pod = targetRef?.kind === 'Pod' && { pod: `${targetRef.namespace}/${targetRef.name}` };
-    if (address) found.set(`${address}:${port}`, { address, port, ...pod });
+    if (address) byAddress.set(`${address}:${port}`, { address, port, ...pod });
   }
-  return [...found].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, endpoint]) => endpoint);
+  return [...byAddress].sort(([a], [b]) => (a < b ? -1 : 1)).map(([, endpoint]) => endpoint);
 }

@@ -12,7 +12,7 @@ import type { Session } from '../session.ts';
 import { LAST_APPLIED } from './last-applied.ts';
 
 /** One server-side apply. All of its requests have the parameters in `query`. */
-interface Applying {
+interface ApplyContext {
   readonly session: Session;
   readonly manifest: Manifest;
   readonly query: StringMap;
@@ -20,7 +20,7 @@ interface Applying {
 
 const APPLY = 'application/apply-patch+yaml';
 
-const CONFLICT = `
+const CONFLICT_ADVICE = `
 Please review the fields above--they currently have other managers. Here
 are the ways you can resolve this warning:
 * If you intend to manage all of these fields, please re-run the apply
@@ -36,51 +36,51 @@ See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`
 const managerOf = ({ flags }: Session): string =>
   flags.changed('field-manager') ? flags.get('field-manager') : 'kubectl';
 
-function sendPatch(applying: Applying, type: PatchType, body: unknown, parameters: StringMap) {
-  const { session, manifest } = applying;
+function sendPatch(context: ApplyContext, type: PatchType, body: unknown, parameters: StringMap) {
+  const { session, manifest } = context;
   const subresource = session.flags.get('subresource');
   const path = pathOf(manifest) + (subresource && `/${subresource}`);
-  const query = { ...applying.query, ...parameters };
+  const query = { ...context.query, ...parameters };
   const headers = { 'content-type': type };
   return session.request<KubeObject>({ method: 'PATCH', path, query, headers, body, managedFields: true });
 }
 
 /** Sends the manifest as an apply patch. The body is JSON, which is also valid YAML. */
-export function sendApply(applying: Applying): Promise<KubeObject> {
-  const { session, manifest } = applying;
+export function sendApply(context: ApplyContext): Promise<KubeObject> {
+  const { session, manifest } = context;
   const force = String(session.flags.on('force-conflicts'));
-  return sendPatch(applying, APPLY, manifest.object, { fieldManager: managerOf(session), force });
+  return sendPatch(context, APPLY, manifest.object, { fieldManager: managerOf(session), force });
 }
 
-export async function applyOnServer(applying: Applying): Promise<KubeObject> {
-  const { session } = applying;
-  const object = await sendApply(applying).catch((error: unknown) => {
+export async function applyOnServer(context: ApplyContext): Promise<KubeObject> {
+  const { session } = context;
+  const object = await sendApply(context).catch((error: unknown) => {
     throw error instanceof StatusError && error.status.code === 409
-      ? new CommandError(error.message + CONFLICT)
+      ? new CommandError(error.message + CONFLICT_ADVICE)
       : error;
   });
-  const attempt = (what: string, work: Promise<KubeObject>): Promise<KubeObject | undefined> =>
+  const warnOnFailure = (what: string, work: Promise<KubeObject>): Promise<KubeObject | undefined> =>
     work.catch((error: unknown) => {
       if (!isFailure(error)) throw error;
       session.stderr += `Warning: ${what}. This is non-fatal and will be retried next time you apply. Error: ${error.message}\n`;
       return undefined;
     });
-  const kept = await attempt(
+  const preserved = await warnOnFailure(
     `failed to migrate ${LAST_APPLIED} for Server-Side Apply`,
-    keepAnnotation(applying, object),
+    preserveLastApplied(context, object),
   );
-  if (!kept || annotators(kept, 'Update').length === 0) return kept ?? object;
-  const moved = await attempt(
+  if (!preserved || lastAppliedOwners(preserved, 'Update').length === 0) return preserved ?? object;
+  const migrated = await warnOnFailure(
     'server rejected managed fields migration to Server-Side Apply',
-    migrated(applying, kept),
+    migrateManagedFields(context, preserved),
   );
-  if (!moved) return kept;
+  if (!migrated) return preserved;
   const again = 'failed to re-apply configuration after performing Server-Side Apply migration';
-  return (await attempt(again, sendApply(applying))) ?? moved;
+  return (await warnOnFailure(again, sendApply(context))) ?? migrated;
 }
 
-/** The managers that own the annotation of client-side apply. */
-const annotators = ({ metadata }: KubeObject, operation: string): readonly ManagedFieldsEntry[] =>
+/** Returns the managedFields entries with this operation that own the last-applied annotation. */
+const lastAppliedOwners = ({ metadata }: KubeObject, operation: string): readonly ManagedFieldsEntry[] =>
   (metadata.managedFields ?? []).filter((entry) => {
     const fields = entry.fieldsV1 as { 'f:metadata'?: { 'f:annotations'?: object } } | undefined;
     return (
@@ -90,34 +90,40 @@ const annotators = ({ metadata }: KubeObject, operation: string): readonly Manag
   });
 
 /** Gives the last-applied annotation its own field manager, so that later applies don't remove it. */
-async function keepAnnotation(applying: Applying, object: KubeObject): Promise<KubeObject> {
-  const { session } = applying;
+async function preserveLastApplied(context: ApplyContext, object: KubeObject): Promise<KubeObject> {
+  const { session } = context;
   const { apiVersion, kind } = object;
   const { name, namespace, annotations } = object.metadata;
   const text = annotations?.[LAST_APPLIED];
-  if (managerOf(session) !== 'kubectl' || text === undefined || annotators(object, 'Apply').length > 0)
+  if (managerOf(session) !== 'kubectl' || text === undefined || lastAppliedOwners(object, 'Apply').length > 0)
     return object;
   const metadata = { annotations: { [LAST_APPLIED]: text }, name, ...(namespace && { namespace }) };
-  return sendPatch(applying, APPLY, { apiVersion, kind, metadata }, { fieldManager: 'kubectl-last-applied' });
+  return sendPatch(context, APPLY, { apiVersion, kind, metadata }, { fieldManager: 'kubectl-last-applied' });
 }
 
-/** Takes over the fields of an earlier client-side apply. Otherwise, leaving one out of the manifest wouldn't remove it. */
-function migrated(applying: Applying, object: KubeObject): Promise<KubeObject> {
-  const fieldManager = managerOf(applying.session);
-  const old = annotators(object, 'Update');
+/**
+ * Transfers the fields of an earlier client-side apply to this field manager. Otherwise, leaving a field out
+ * of the manifest wouldn't remove it.
+ */
+function migrateManagedFields(context: ApplyContext, object: KubeObject): Promise<KubeObject> {
+  const fieldManager = managerOf(context.session);
+  const old = lastAppliedOwners(object, 'Update');
   const { managedFields = [], resourceVersion } = object.metadata;
-  const heir =
+  const newOwner =
     managedFields.find(
       (entry) => entry.manager === fieldManager && entry.operation === 'Apply' && !entry.subresource,
     ) ?? old[0];
-  const fieldsV1 = old.reduce<unknown>((all, entry) => applyMergePatch(all, entry.fieldsV1), heir?.fieldsV1);
+  const fieldsV1 = old.reduce<unknown>(
+    (all, entry) => applyMergePatch(all, entry.fieldsV1),
+    newOwner?.fieldsV1,
+  );
   const value = managedFields.flatMap((entry): object[] => {
-    if (entry === heir) return [{ ...entry, manager: fieldManager, operation: 'Apply', fieldsV1 }];
+    if (entry === newOwner) return [{ ...entry, manager: fieldManager, operation: 'Apply', fieldsV1 }];
     return old.includes(entry) ? [] : [entry];
   });
   const operations = [
     { op: 'replace', path: '/metadata/managedFields', value },
     { op: 'replace', path: '/metadata/resourceVersion', value: resourceVersion },
   ];
-  return sendPatch(applying, 'application/json-patch+json', operations, { fieldManager });
+  return sendPatch(context, 'application/json-patch+json', operations, { fieldManager });
 }

@@ -1,4 +1,4 @@
-/** `kubectl apply -f`, on the client's side and on the server's. Source: k8s.io/kubectl/pkg/cmd/apply. */
+/** `kubectl apply -f`, both client-side and server-side. Source: k8s.io/kubectl/pkg/cmd/apply. */
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';
@@ -68,11 +68,12 @@ interface Applied {
 export async function apply(session: Session): Promise<void> {
   const { flags, command, environment } = session;
   if (flags.args.length > 0) throw usageError(command, `Unexpected args: [${flags.args.join(' ')}]`);
-  // A bad `-o` only shows once there's something to print, so the objects are still applied.
+  // Don't validate `-o` yet. As in kubectl, a bad format only fails at printing, after the objects are
+  // applied.
   const dryRun = dryRunOf(session);
   checkFlags(flags, dryRun);
   const { manifests, errors } = await manifestsOf(session, 'apply');
-  // Whole objects are printed at the end, as one list.
+  // With a format such as `-o yaml`, the objects are printed at the end, as one list.
   const printsObjects = !['', 'name'].includes(flags.get('output'));
   const items: KubeObject[] = [];
   await forEach(manifests, [...errors], async (manifest) => {
@@ -128,7 +129,8 @@ function checkFlags(flags: Flags, dryRun: DryRun): void {
   for (const [broken, message] of rules) if (broken) throw new CommandError(message);
 }
 
-const serverSide = ({ environment }: Session) => environment.sim.load(() => import('./apply-server-side.ts'));
+const loadServerSideApply = ({ environment }: Session) =>
+  environment.sim.load(() => import('./apply-server-side.ts'));
 
 async function applyOne(session: Session, manifest: Manifest, dryRun: DryRun): Promise<Applied> {
   const { object, type } = manifest;
@@ -136,17 +138,17 @@ async function applyOne(session: Session, manifest: Manifest, dryRun: DryRun): P
   if (!name && generateName)
     throw new CommandError(`from ${generateName}: cannot use generate name with apply`);
   if (session.flags.on('server-side')) {
-    const { applyOnServer } = await serverSide(session);
+    const { applyOnServer } = await loadServerSideApply(session);
     const result = await applyOnServer({ session, manifest, query: queryOf(session, dryRun) });
     return { object: result, outcome: 'serverside-applied' };
   }
   const current = await liveObject(session, manifest).catch((error: unknown) => {
-    const doing = `retrieving current configuration of:\n${described(manifest)}\nfrom server for:`;
+    const doing = `retrieving current configuration of:\n${describeManifest(manifest)}\nfrom server for:`;
     throw withSource(error, doing, manifest.source);
   });
   if (!current) {
     const body = withoutNulls(withLastApplied(object));
-    const created = dryRun === 'client' ? body : await createdBy(session, manifest, body, dryRun);
+    const created = dryRun === 'client' ? body : await createFromManifest(session, manifest, body, dryRun);
     // The answer to a Binding is a Status. The Pod is bound, but the real kubectl fails to read that answer.
     if (created.kind === 'Status' && created.apiVersion === 'v1')
       throw new CommandError('object does not implement the Object interfaces');
@@ -155,10 +157,12 @@ async function applyOne(session: Session, manifest: Manifest, dryRun: DryRun): P
   if (!lastApplied(current)) {
     session.stderr += `Warning: resource ${type.plural}/${name} is missing the ${LAST_APPLIED} annotation which is required by kubectl apply. kubectl apply should only be used on resources created declaratively by either kubectl create --save-config or kubectl apply. The missing annotation will be patched automatically.\n`;
   }
-  return patchedBy(session, manifest, current, withLastApplied(object), dryRun);
+  return patchFromManifest(session, manifest, current, withLastApplied(object), dryRun);
 }
 
-/** In a patch, null removes a field. In a new object, it means nothing. */
+/**
+ * Removes null fields recursively. In a patch, null deletes a field, but in a new object it has no meaning.
+ */
 function withoutNulls<T>(value: T): T {
   if (typeof value !== 'object' || value === null) return value;
   if (Array.isArray(value)) return value.map(withoutNulls) as T;
@@ -169,20 +173,27 @@ function withoutNulls<T>(value: T): T {
 export const liveObject = async (session: Session, manifest: Manifest): Promise<KubeObject | undefined> =>
   ifFound(getNamed<KubeObject>(session, { method: 'GET', path: pathOf(manifest) }, manifest.namespace));
 
-/** The object that applying the manifest would produce. `live` is the object that's on the server now. */
+/**
+ * Applies a manifest as a server-side dry run, and returns the result. `live` is the server's current object.
+ */
 export async function applied(
   session: Session,
   manifest: Manifest,
   live: KubeObject | undefined,
 ): Promise<KubeObject> {
   if (session.flags.on('server-side'))
-    return (await serverSide(session)).sendApply({ session, manifest, query: queryOf(session, 'server') });
-  if (!live) return createdBy(session, { ...manifest, source: '' }, manifest.object, 'server');
+    return (await loadServerSideApply(session)).sendApply({
+      session,
+      manifest,
+      query: queryOf(session, 'server'),
+    });
+  if (!live) return createFromManifest(session, { ...manifest, source: '' }, manifest.object, 'server');
   // The last-applied annotation shouldn't show up as a difference.
   const { metadata } = manifest.object;
   const { [LAST_APPLIED]: _, ...annotations } = metadata.annotations ?? {};
   const wanted = { ...manifest.object, metadata: { ...metadata, annotations } };
-  return (await patchedBy(session, manifest, live, wanted, 'server', live.metadata.resourceVersion)).object;
+  return (await patchFromManifest(session, manifest, live, wanted, 'server', live.metadata.resourceVersion))
+    .object;
 }
 
 const queryOf = (session: Session, dryRun: DryRun): StringMap => ({
@@ -190,7 +201,7 @@ const queryOf = (session: Session, dryRun: DryRun): StringMap => ({
   ...(session.flags.get('validate') && { fieldValidation: fieldValidation(session) }),
 });
 
-async function createdBy(session: Session, manifest: Manifest, object: KubeObject, dryRun: DryRun) {
+async function createFromManifest(session: Session, manifest: Manifest, object: KubeObject, dryRun: DryRun) {
   const { type, namespace, source } = manifest;
   try {
     const path = resourcePath({ type }, namespace);
@@ -200,7 +211,7 @@ async function createdBy(session: Session, manifest: Manifest, object: KubeObjec
   }
 }
 
-async function patchedBy(
+async function patchFromManifest(
   session: Session,
   manifest: Manifest,
   current: KubeObject,
@@ -220,13 +231,15 @@ async function patchedBy(
   if (Object.keys(patch).length === 0) return { object: current, outcome: 'unchanged' };
   const info = infoOf(type, current);
   const failure = (error: unknown, text: string): unknown => {
-    const doing = `applying patch:\n${text}\nto:\n${described(manifest)}\nfor:`;
+    const doing = `applying patch:\n${text}\nto:\n${describeManifest(manifest)}\nfor:`;
     const failed = withSource(error, 'patching', source);
     return session.command === 'kubectl diff' ? failed : withSource(failed, doing, source);
   };
-  const conflict = flags.changed('overwrite') && !flags.on('overwrite') && conflictOf(patch, current, schema);
+  const conflict =
+    flags.changed('overwrite') && !flags.on('overwrite') && findOverwriteConflict(patch, current, schema);
   if (conflict) {
-    // kubectl tries each of its three ways to make a patch.
+    // kubectl tries OpenAPI v3, then v2, and then its built-in types. The first two failures are only
+    // warnings.
     session.stderr += `warning: error calculating patch from openapi v3 spec: ${conflict}\n`;
     await cacheOldOpenApi(session);
     session.stderr += `warning: error calculating patch from openapi spec: ${conflict}\n`;
@@ -249,16 +262,19 @@ async function patchedBy(
     if (isConflict(error) && !resourceVersion && retries < PATCH_RETRIES_MAX) {
       if (retries > 0) await sim.sleep('1s');
       const newer = await sendGet(session, pathOf(manifest));
-      return patchedBy(session, manifest, newer, modified, dryRun, undefined, retries + 1);
+      return patchFromManifest(session, manifest, newer, modified, dryRun, undefined, retries + 1);
     }
     if (flags.on('force') && error instanceof StatusError && [409, 422].includes(error.status.code))
-      return { object: await recreated(session, manifest, current, modified), outcome: 'configured' };
+      return { object: await deleteAndRecreate(session, manifest, current, modified), outcome: 'configured' };
     throw failure(error, goJson(patch, '', true));
   }
 }
 
-/** `--overwrite=false`: the patch must not touch what has changed on the server since the last apply. */
-function conflictOf(patch: object, current: KubeObject, schema: PatchSchema): string | undefined {
+/**
+ * Checks a patch for `--overwrite=false`. Returns an error message if it conflicts with a change on the
+ * server since the last apply.
+ */
+function findOverwriteConflict(patch: object, current: KubeObject, schema: PatchSchema): string | undefined {
   const original = lastApplied(current) ?? {};
   const changed = JSON.parse(
     JSON.stringify(threeWayPatch(original, current, original, schema)),
@@ -269,18 +285,23 @@ function conflictOf(patch: object, current: KubeObject, schema: PatchSchema): st
 }
 
 /** `--force` deletes an object that can't be patched, and creates it again. If that fails, it restores the old one. */
-async function recreated(session: Session, manifest: Manifest, current: KubeObject, modified: KubeObject) {
+async function deleteAndRecreate(
+  session: Session,
+  manifest: Manifest,
+  current: KubeObject,
+  modified: KubeObject,
+) {
   await session.request({ method: 'DELETE', path: pathOf(manifest), body: deleteOptions(session, 'none') });
   await (await session.environment.sim.load(() => import('../cmd/replace.ts'))).untilFree(session, manifest);
   try {
-    return await createdBy(session, manifest, modified, 'none');
+    return await createFromManifest(session, manifest, modified, 'none');
   } catch (error) {
-    await createdBy(session, manifest, current, 'none');
+    await createFromManifest(session, manifest, current, 'none');
     throw error;
   }
 }
 
-function described({ object, type, namespace }: Manifest): string {
+function describeManifest({ object, type, namespace }: Manifest): string {
   const version = `${type.group}/${type.version}`;
   return `Resource: ${quote(`${version}, Resource=${type.plural}`)}, GroupVersionKind: ${quote(`${version}, Kind=${type.kind}`)}\nName: ${quote(object.metadata.name ?? '')}, Namespace: ${quote(namespace)}`;
 }

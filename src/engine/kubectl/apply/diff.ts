@@ -30,10 +30,13 @@ export const diffFlags: FlagSpecs = {
 
 const ATTEMPTS_MAX = 4;
 
-/** As for the program `diff`, the exit code is 1 for differences and 2 for trouble. */
+/**
+ * Runs `kubectl diff`. Like the program `diff`, it exits with 1 if there are differences, and with 2 on an
+ * error.
+ */
 export async function diff(session: Session): Promise<void> {
   try {
-    session.stdout += await differences(session);
+    session.stdout += await buildDiff(session);
   } catch (error) {
     if (!isFailure(error)) throw error;
     session.stderr += describeError(error);
@@ -42,7 +45,7 @@ export async function diff(session: Session): Promise<void> {
   if (session.stdout) throw new ExitError(1);
 }
 
-async function differences(session: Session): Promise<string> {
+async function buildDiff(session: Session): Promise<string> {
   const { flags, command } = session;
   const { sim } = session.environment;
   if (flags.args.length > 0) throw usageError(command, `Unexpected args: [${flags.args.join(' ')}]`);
@@ -54,17 +57,18 @@ async function differences(session: Session): Promise<string> {
   const texts: string[] = [];
   const compare = ({ type, namespace, name }: Info, live?: KubeObject, merged?: KubeObject): void => {
     const hides = type.kind === 'Secret' && !flags.on('show-secrets');
-    const [before = '', after = ''] = (hides ? masked(live, merged) : [live, merged]).map(
-      (object) => object && toYaml(flags.on('show-managed-fields') ? object : bare(object)).trimEnd(),
+    const [before = '', after = ''] = (hides ? maskSecrets(live, merged) : [live, merged]).map(
+      (object) =>
+        object && toYaml(flags.on('show-managed-fields') ? object : withoutManagedFields(object)).trimEnd(),
     );
     if (before === after) return;
     const file = [...(type.group ? [type.group] : []), type.version, type.kind, namespace, name].join('.');
     const head = `diff -u -N ${left}/${file} ${right}/${file}\n--- ${left}/${file}\t${time}\n+++ ${right}/${file}\t${time}\n`;
-    texts.push(head + (before && after ? unifiedDiff(before, after) : wholeFile(before, after)));
+    texts.push(head + (before && after ? unifiedDiff(before, after) : wholeFileDiff(before, after)));
   };
   const results: KubeObject[] = [];
   await forEach(manifests, [...errors], async (manifest) => {
-    const { live, merged } = await versionsOf(session, manifest);
+    const { live, merged } = await fetchLiveAndMerged(session, manifest);
     results.push(merged);
     compare(infoOf(manifest.type, merged), live, merged);
   });
@@ -72,8 +76,10 @@ async function differences(session: Session): Promise<string> {
   return texts.sort().join('');
 }
 
-/** The object as it is, and as it would be. After a conflict, kubectl reads it again. */
-async function versionsOf(session: Session, manifest: Manifest) {
+/**
+ * Fetches the live object, and the result of applying the manifest as a dry run. Retries after a conflict.
+ */
+async function fetchLiveAndMerged(session: Session, manifest: Manifest) {
   const { type, object } = manifest;
   for (let attempt = 1; ; attempt++) {
     const live = await liveObject(session, manifest);
@@ -89,27 +95,30 @@ async function versionsOf(session: Session, manifest: Manifest) {
 }
 
 /** The diff of an object that's created or deleted. */
-function wholeFile(before: string, after: string): string {
+function wholeFileDiff(before: string, after: string): string {
   const lines = (before || after).split('\n');
   const range = before ? `-1,${lines.length} +0,0` : `-0,0 +1,${lines.length}`;
   return `@@ ${range} @@\n${lines.map((line) => `${before ? '-' : '+'}${line}\n`).join('')}`;
 }
 
-function bare({ metadata, ...object }: KubeObject): unknown {
+function withoutManagedFields({ metadata, ...object }: KubeObject): unknown {
   const { managedFields: _, ...rest } = metadata;
   return { ...object, metadata: rest };
 }
 
 type Secret = KubeObject & { readonly data?: Readonly<Record<string, string>> };
 
-/** Values that are equal show as `***`, others as before and after. */
-function masked(live: Secret | undefined, merged: Secret | undefined): (KubeObject | undefined)[] {
-  const hide = (own: Secret, other: Secret | undefined, word: string): Secret => {
-    const entries = Object.entries(own.data ?? {}).map(([key, value]) => {
+/**
+ * Masks the data in both versions of a Secret: `***`, or `*** (before)` and `*** (after)` for a changed
+ * value.
+ */
+function maskSecrets(live: Secret | undefined, merged: Secret | undefined): (KubeObject | undefined)[] {
+  const hide = (secret: Secret, other: Secret | undefined, word: string): Secret => {
+    const entries = Object.entries(secret.data ?? {}).map(([key, value]) => {
       const changed = (ownValue(other?.data, key) ?? value) !== value;
       return [key, changed ? `*** (${word})` : '***'];
     });
-    return own.data ? { ...own, data: Object.fromEntries(entries) } : own;
+    return secret.data ? { ...secret, data: Object.fromEntries(entries) } : secret;
   };
   return [live && hide(live, merged, 'before'), merged && hide(merged, live, 'after')];
 }

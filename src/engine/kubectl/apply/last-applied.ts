@@ -1,4 +1,8 @@
-/** What `kubectl apply` compares with later. Source: k8s.io/kubectl/pkg/util/apply.go, `CreateApplyAnnotation`. */
+/**
+ * Reads and writes the last-applied annotation, in which `kubectl apply` saves the manifest for the next
+ * apply to compare with.
+ * Source: k8s.io/kubectl/pkg/util/apply.go, `CreateApplyAnnotation`.
+ */
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import type { KubeObject } from '../../api/object.ts';
@@ -10,9 +14,11 @@ export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
 /** Adds a copy of the object to its last-applied annotation. The copy leaves out that annotation. */
 export function withLastApplied(object: KubeObject): KubeObject {
-  const { [LAST_APPLIED]: _, ...given } = object.metadata.annotations ?? {};
-  // An annotation without a value is an empty text.
-  const annotations = Object.fromEntries(Object.entries(given).map(([key, text]) => [key, text ?? '']));
+  const { [LAST_APPLIED]: _, ...otherAnnotations } = object.metadata.annotations ?? {};
+  // A null annotation, such as `key:` in YAML, becomes an empty string.
+  const annotations = Object.fromEntries(
+    Object.entries(otherAnnotations).map(([key, text]) => [key, text ?? '']),
+  );
   const bare = sorted({ ...object, metadata: { ...object.metadata, annotations } });
   annotations[LAST_APPLIED] = `${goJson(bare, '', true)}\n`;
   return sorted({ ...object, metadata: { ...object.metadata, annotations } }) as KubeObject;

@@ -20,14 +20,17 @@ import { LAST_APPLIED } from './last-applied.ts';
 
 const defaultTypes = 'cm ep pvc po rc secrets svc jobs cj ing ds deploy rs sts ns pv'.split(' ');
 
-/** Looks in the namespaces of the objects that were just `applied`, one type after another. */
+/**
+ * Yields the objects to prune: those that have a last-applied annotation, but aren't in `applied`. Searches
+ * `--namespace`, the namespaces of `applied`, and the cluster scope.
+ */
 export async function* prunable(session: Session, applied: readonly KubeObject[]): AsyncGenerator<Info> {
   const { flags } = session;
   const types = await typesOf(session);
   const namespaces = new Set(
     [flags.get('namespace'), ...applied.map(({ metadata }) => metadata.namespace ?? '')].filter(Boolean),
   );
-  const kept = new Set(applied.map(({ metadata }) => metadata.uid));
+  const appliedUids = new Set(applied.map(({ metadata }) => metadata.uid));
   const labelSelector = flags.get('selector');
   for (const namespace of [...namespaces, ''])
     for (const type of types.filter(({ namespaced }) => namespaced === (namespace !== ''))) {
@@ -37,7 +40,7 @@ export async function* prunable(session: Session, applied: readonly KubeObject[]
         listed(session, resourcePath({ type }, namespace), { ...(labelSelector && { labelSelector }) }),
       );
       for (const item of items)
-        if (item.metadata.annotations?.[LAST_APPLIED] !== undefined && !kept.has(item.metadata.uid))
+        if (item.metadata.annotations?.[LAST_APPLIED] !== undefined && !appliedUids.has(item.metadata.uid))
           yield infoOf(type, { ...item, apiVersion: apiVersionOf(type), kind });
     }
 }
@@ -54,7 +57,7 @@ async function typesOf(session: Session): Promise<readonly ResourceType[]> {
   return defaultTypes.map((word) => findType(word));
 }
 
-/** `core/v1/ConfigMap`. */
+/** Resolves an entry of `--prune-allowlist`, such as `core/v1/ConfigMap`. */
 function typeNamed(text: string, types: readonly ResourceType[]): ResourceType {
   const [, apiVersion, kind = ''] = /^([^/]*\/[^/]*)\/([^/]*)$/.exec(text) ?? [];
   if (!apiVersion)

@@ -1,4 +1,7 @@
-/** `kubectl apply set-last-applied` and `edit-last-applied`. They change only what the next `apply` compares with. */
+/**
+ * `kubectl apply set-last-applied` and `edit-last-applied`, which only change an object's last-applied
+ * annotation.
+ */
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import { deepEqual, type KubeObject } from '../../api/object.ts';
@@ -29,7 +32,7 @@ export const editLastAppliedFlags: FlagSpecs = {
   'windows-line-endings': { kind: 'bool' },
 };
 
-const annotated = (applied: KubeObject) => ({
+const annotationPatch = (applied: KubeObject) => ({
   metadata: { annotations: { [LAST_APPLIED]: `${goJson(applied, '', true)}\n` } },
 });
 
@@ -50,7 +53,7 @@ export async function setLastApplied(session: Session): Promise<void> {
     else if (dryRun === 'client') report(live, 'configured');
     else {
       const [info, query] = [infoOf(type, live), writeQuery(session, dryRun)];
-      report(await patchObject(session, info, annotated(object), query, asMergePatch), 'configured');
+      report(await patchObject(session, info, annotationPatch(object), query, asMergePatch), 'configured');
     }
   });
 }
@@ -71,6 +74,6 @@ export async function editLastApplied(session: Session): Promise<void> {
       return;
     }
     const query = { ...writeQuery(session, dryRun), fieldValidation: fieldValidation(session) };
-    report(await patchObject(session, info, annotated(after), query, asMergePatch), 'edited');
+    report(await patchObject(session, info, annotationPatch(after), query, asMergePatch), 'edited');
   });
 }

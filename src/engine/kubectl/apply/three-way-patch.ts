@@ -13,16 +13,16 @@ import { type Json, sortedEntries } from '../cmd/records.ts';
  * pass the same object as `original` and `current`.
  */
 export function threeWayPatch(original: unknown, modified: unknown, current: unknown, schema: PatchSchema) {
-  return patchOf(isJsonObject(original) ? original : {}, modified as Json, current as Json, schema);
+  return patchMap(isJsonObject(original) ? original : {}, modified as Json, current as Json, schema);
 }
 
-function patchOf(original: Json, modified: Json, current: Json, schema: PatchSchema): Json {
+function patchMap(original: Json, modified: Json, current: Json, schema: PatchSchema): Json {
   const patch: Record<string, unknown> = {};
   for (const key of Object.keys(original)) if (!Object.hasOwn(modified, key)) setOwn(patch, key, null);
   for (const [key, wanted] of Object.entries(modified)) {
     const [before, now] = [ownValue(original, key), ownValue(current, key)];
     if (isJsonObject(wanted) && isJsonObject(now)) {
-      const nested = patchOf(isJsonObject(before) ? before : {}, wanted, now, schema.below(key));
+      const nested = patchMap(isJsonObject(before) ? before : {}, wanted, now, schema.below(key));
       const retained = withRetainKeys(key, nested, wanted, now, schema);
       if (Object.keys(retained).length > 0) setOwn(patch, key, retained);
     } else if (Array.isArray(wanted) && Array.isArray(now)) {
@@ -37,7 +37,10 @@ function patchOf(original: Json, modified: Json, current: Json, schema: PatchSch
 const withSortedKeys = (patch: Json): Json => Object.fromEntries(sortedEntries(patch));
 const isEmpty = (patch: Json): boolean => Object.keys(patch).length === 0;
 
-/** These are unions. A patch names the fields to keep, so that the server drops those of the other variant. */
+/**
+ * The fields that are unions. Their patches list the keys to keep in `$retainKeys`, so that the server drops
+ * the other variant's keys.
+ */
 const unions = ['strategy', 'volumes', 'resourceClaims'];
 
 function withRetainKeys(key: string, patch: Json, modified: Json, current: Json, schema: PatchSchema): Json {
@@ -64,42 +67,53 @@ function patchList(
   }
   if (mergeKey === '') {
     const added = modified.filter((item) => !current.includes(item));
-    const gone = original.filter((item) => !modified.includes(item));
-    if (gone.length > 0) patch[`$deleteFromPrimitiveList/${key}`] = gone;
-    if (added.length + gone.length > 0) patch[`$setElementOrder/${key}`] = modified;
+    const removed = original.filter((item) => !modified.includes(item));
+    if (removed.length > 0) patch[`$deleteFromPrimitiveList/${key}`] = removed;
+    if (added.length + removed.length > 0) patch[`$setElementOrder/${key}`] = modified;
     if (added.length > 0) setOwn(patch, key, added);
     return;
   }
-  // Go's sort reverses items with the same key, such as port 53 for TCP and for UDP. So they're paired from the end.
-  const twins = (items: readonly unknown[], { [mergeKey]: name }: Json): Json[] =>
+  // Returns the items that share an item's merge key, such as port 53 for TCP and for UDP. They're paired up
+  // from the end, because Go's sort reverses such items.
+  const withSameKey = (items: readonly unknown[], { [mergeKey]: name }: Json): Json[] =>
     (items as readonly Json[]).filter((item) => item?.[mergeKey] === name).reverse();
   // An empty item of a YAML list is null.
   const wanted = modified.map((item) => (item ?? {}) as Json);
-  const gone = (original as readonly Json[])
-    .filter((item) => isJsonObject(item) && twins(original, item).indexOf(item) >= twins(wanted, item).length)
+  const removed = (original as readonly Json[])
+    .filter(
+      (item) =>
+        isJsonObject(item) && withSameKey(original, item).indexOf(item) >= withSameKey(wanted, item).length,
+    )
     .map((item): Json => ({ $patch: 'delete', [mergeKey]: item[mergeKey] }));
   const below = schema.below(key);
   const changesTo = (first: Json): Json[] => {
-    const [before, now] = [twins(original, first), twins(current, first)];
-    const changes = twins(wanted, first).flatMap((item, twin) => {
-      const live = now[twin];
+    const [before, now] = [withSameKey(original, first), withSameKey(current, first)];
+    const changes = withSameKey(wanted, first).flatMap((item, position) => {
+      const live = now[position];
       if (!live) return [item];
-      const change = withRetainKeys(key, patchOf(before[twin] ?? {}, item, live, below), item, live, schema);
+      const change = withRetainKeys(
+        key,
+        patchMap(before[position] ?? {}, item, live, below),
+        item,
+        live,
+        schema,
+      );
       return isEmpty(change) ? [] : [withSortedKeys({ ...change, [mergeKey]: item[mergeKey] })];
     });
-    // `apply` merges each change into the first deletion for its key. If that's a directive, it swallows the change.
-    const directive = twins(gone, first).at(-1);
-    const losesNoField = (item: Json, twin: number) =>
-      isEmpty(patchOf(before[twin] ?? {}, item, item, below));
-    if (!directive || original === current || !twins(wanted, first).every(losesNoField)) return changes;
-    gone[gone.indexOf(directive)] = withSortedKeys(Object.assign({}, directive, ...changes));
+    // As in kubectl, a change is merged into the first deletion with the same key. If that's a `$patch:
+    // delete` directive, the change is lost.
+    const directive = withSameKey(removed, first).at(-1);
+    const losesNoField = (item: Json, position: number) =>
+      isEmpty(patchMap(before[position] ?? {}, item, item, below));
+    if (!directive || original === current || !withSameKey(wanted, first).every(losesNoField)) return changes;
+    removed[removed.indexOf(directive)] = withSortedKeys(Object.assign({}, directive, ...changes));
     return [];
   };
-  const changes = wanted.filter((item) => twins(wanted, item).at(-1) === item).flatMap(changesTo);
+  const changes = wanted.filter((item) => withSameKey(wanted, item).at(-1) === item).flatMap(changesTo);
   const order = (items: readonly unknown[]): unknown[] => items.map((item) => (item as Json)[mergeKey]);
-  if (changes.length + gone.length === 0 && deepEqual(order(wanted), order(current))) return;
+  if (changes.length + removed.length === 0 && deepEqual(order(wanted), order(current))) return;
   patch[`$setElementOrder/${key}`] = wanted.map((item) => ({ [mergeKey]: item[mergeKey] }));
-  if (changes.length + gone.length > 0) setOwn(patch, key, [...changes, ...gone]);
+  if (changes.length + removed.length > 0) setOwn(patch, key, [...changes, ...removed]);
 }
 
 /** Whether two patches give one field different values. Source: `MergingMapsHaveConflicts`. */

@@ -18,7 +18,7 @@ export async function viewLastApplied(session: Session): Promise<void> {
   const output = flags.get('output');
   const { infos, errors } = await infosOf(session, flags.args);
   if (errors.length > 0) throw aggregate(errors);
-  // kubectl says nothing about an object without the annotation.
+  // kubectl silently skips an object that has no last-applied annotation.
   const applied = infos.flatMap(({ object }) => lastApplied(object) ?? []);
   if (output !== 'yaml' && output !== 'json')
     throw usageError(

@@ -1,11 +1,12 @@
 /**
- * A client certificate as text: the lines `subject=`, `issuer=` and `notAfter=` that `openssl x509` prints of one, the
- * time in RFC 3339. The simulation has no keys or signatures, so anyone can write a certificate.
+ * Parses the simulator's plain-text client certificates. They consist of the lines `subject=`, `issuer=` and
+ * `notAfter=`, as `openssl x509` prints them, but with the time in RFC 3339. They aren't signed, so anyone
+ * can write one.
  */
 import type { ClientCertificate } from '../../api/client/client.ts';
 import { CommandError } from '../errors/errors.ts';
 
-/** Throws a CommandError for a text without a subject. */
+/** Parses a plain-text certificate. Throws a CommandError if its subject has no common name. */
 export function parseCertificate(text: string): ClientCertificate {
   const line = (name: string): string => new RegExp(`^${name} *= *(.+)$`, 'm').exec(text)?.[1]?.trim() ?? '';
   const [commonName] = attributes(line('subject'), 'CN');
@@ -37,7 +38,10 @@ export const isPem = (text: string): boolean => text.includes('-----BEGIN CERTIF
 export const subjectOf = (text: string): string | undefined =>
   attributes(/^subject *=(.+)$/m.exec(text)?.[1] ?? '', 'CN')[0];
 
-/** A key fits any certificate, unless it says whose it is: `key=CN=jane`. */
+/**
+ * Returns Go's TLS error if the certificate and key aren't a valid pair. A simulated key matches any
+ * certificate, unless it names its owner, as in `key=CN=jane`.
+ */
 export function keyPairError(certificate: string, key: string): string | undefined {
   const subject = subjectOf(certificate);
   if (!subject && /^key *=/.test(certificate))

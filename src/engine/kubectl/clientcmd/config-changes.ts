@@ -1,5 +1,6 @@
 /**
- * Changes kubeconfigs. An entry is written to the file that it came from, and a new one to the first file that is there.
+ * Writes changes to kubeconfig files. An existing entry goes to the file that it came from, and a new one to
+ * the first file that exists.
  * Source: k8s.io/client-go/tools/clientcmd/config.go, `ModifyConfig`.
  */
 
@@ -16,7 +17,7 @@ const kinds = ['clusters', 'users', 'contexts'] as const;
 
 export interface ChangeableConfig {
   readonly config: Config;
-  /** Where new entries go, as messages name it. */
+  /** The path of the file that gets new entries, formatted for messages. */
   readonly path: string;
   write(changed: Config): void;
 }
@@ -25,14 +26,18 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
   const { environment, flags } = session;
   const files = new Files(environment.files);
   const { names, configs, config } = await startingConfig(session, files);
-  const listed = (environment.env?.KUBECONFIG ?? '').split(':').filter(Boolean);
+  const envPaths = (environment.env?.KUBECONFIG ?? '').split(':').filter(Boolean);
   const target =
-    flags.get('kubeconfig') || listed.find((name) => files.has(name)) || listed.at(-1) || '~/.kube/config';
+    flags.get('kubeconfig') ||
+    envPaths.find((name) => files.has(name)) ||
+    envPaths.at(-1) ||
+    '~/.kube/config';
   return {
     config,
     path: shownPath(target),
     write(changed) {
-      // kubectl reads all files again to see what has changed, and then each file that it writes.
+      // Log the same reads as kubectl, which reloads all files to find the changes, and then each file that
+      // it writes.
       logLoaded(session, names);
       const written = new Map<string, Config>();
       const change = (name: string, edit: (old: Config) => Partial<Config>): void => {
@@ -44,12 +49,13 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
       const { currentContext } = changed;
       if (currentContext !== config.currentContext)
         change(currentContext ? target : fileWith((each) => each.currentContext), () => ({ currentContext }));
-      // Merged kubeconfigs have no preferences, so these were just set. Without `colors`, they're left out.
+      // A merged config has no `kept` fields, so this command has set the preferences. They're omitted unless
+      // `colors` is true.
       if (changed.kept) {
         const { preferences } = changed.kept;
-        const hasThem = (each: Config) => each.kept?.preferences;
-        if (Boolean(preferences) !== configs.some(hasThem))
-          change(fileWith(hasThem), ({ kept: { preferences: _, ...rest } = {} }) => ({
+        const hasPreferences = (each: Config) => each.kept?.preferences;
+        if (Boolean(preferences) !== configs.some(hasPreferences))
+          change(fileWith(hasPreferences), ({ kept: { preferences: _, ...rest } = {} }) => ({
             kept: { ...rest, ...changed.kept },
           }));
       }
@@ -68,16 +74,17 @@ export async function changeableConfig(session: Session): Promise<ChangeableConf
             return { [kind]: entries };
           });
         }
-      const given = Object.keys(environment.files ?? {});
-      const asGiven = (name: string) => given.find((each) => absolute(each) === absolute(name)) ?? name;
+      const existingPaths = Object.keys(environment.files ?? {});
+      const existingPathOf = (name: string) =>
+        existingPaths.find((each) => absolute(each) === absolute(name)) ?? name;
       session.files = Object.fromEntries(
-        Array.from(written, ([name, each]) => [asGiven(name), toYaml(configObject(each))]),
+        Array.from(written, ([name, each]) => [existingPathOf(name), toYaml(configObject(each))]),
       );
     },
   };
 }
 
-/** Paths below the folder of a kubeconfig are written without that folder. */
+/** Makes an entry's file paths relative if they're inside the kubeconfig's folder. */
 function relativeTo(file: string, entry: object): object {
   const folder = `${absolute(`${file}/..`)}/`;
   return Object.fromEntries(

@@ -15,18 +15,18 @@ import type { AuthInfo, ClusterEntry, Config, ContextEntry } from './config-file
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** Throws a CommandError with Go's words for a text that isn't a kubeconfig. */
+/** Parses a kubeconfig. If it's invalid, throws a CommandError with kubectl's message. */
 export async function parseConfig(session: Session, path: string, text: string): Promise<Config> {
   try {
     noteSkippedConfig(session, path, text);
-    return configOf(await readValue(decoded(text)));
+    return decodeConfig(await readValue(decoded(text)));
   } catch (error) {
     const message = `error loading config file "${path}": ${(error as Error).message}`;
     throw withCause(session, new CommandError(message), text);
   }
 }
 
-/** JSON, as programs write it, doesn't need the library for YAML. */
+/** Parses JSON or YAML. Tries JSON first, to avoid loading the YAML library. */
 async function readValue(text: string): Promise<unknown> {
   try {
     return JSON.parse(text);
@@ -35,7 +35,7 @@ async function readValue(text: string): Promise<unknown> {
   }
 }
 
-/** What Go says when it looks for the kind of a value that isn't an object. */
+/** Returns Go's error message for a document that isn't an object, and so has no kind. */
 export const noKindIn = (value: unknown): string =>
   `couldn't get version/kind; json parse error: json: cannot unmarshal ${jsonKind(value)} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`;
 
@@ -45,7 +45,7 @@ export const unregistered = (kind: unknown, apiVersion: unknown, scheme: string)
     `no kind ${quote(String(kind))} is registered for version ${quote(String(apiVersion))} in scheme "${scheme}"`,
   );
 
-function configOf(value: unknown): Config {
+function decodeConfig(value: unknown): Config {
   if (jsonKind(value ?? {}) !== 'object') throw new Error(noKindIn(value));
   for (const field of ['apiVersion', 'kind']) {
     const kind = jsonKind((value as Json | null)?.[field] ?? '');
@@ -60,9 +60,11 @@ function configOf(value: unknown): Config {
   if (apiVersion !== 'v1' || kind !== 'Config')
     throw unregistered(kind, apiVersion, 'k8s.io/client-go/tools/clientcmd/api/latest/latest.go:50');
   return {
-    clusters: byName<ClusterEntry>(clusters, 'cluster'),
-    users: new Map(Array.from(byName<AuthInfo>(users, 'user'), ([name, user]) => [name, withDefaults(user)])),
-    contexts: byName<ContextEntry>(contexts, 'context'),
+    clusters: indexByName<ClusterEntry>(clusters, 'cluster'),
+    users: new Map(
+      Array.from(indexByName<AuthInfo>(users, 'user'), ([name, user]) => [name, withDefaults(user)]),
+    ),
+    contexts: indexByName<ContextEntry>(contexts, 'context'),
     currentContext: String(file['current-context'] ?? ''),
     kept: {
       ...((preferences as Json | undefined)?.colors === true && { preferences }),
@@ -71,7 +73,7 @@ function configOf(value: unknown): Config {
   };
 }
 
-/** Only v1 makes a plugin say whether it needs a terminal. */
+/** Defaults an exec plugin's `interactiveMode` for v1alpha1 and v1beta1. In v1, the field is required. */
 function withDefaults(user: AuthInfo): AuthInfo {
   const { exec } = user;
   if (!exec || exec.interactiveMode || !/\/v1(alpha|beta)1$/.test(exec.apiVersion ?? '')) return user;
@@ -91,7 +93,7 @@ const structs = {
   context: ['Context', 'cluster user namespace'],
 } as const;
 
-function byName<T>(list: unknown, key: keyof typeof structs): ReadonlyMap<string, T> {
+function indexByName<T>(list: unknown, key: keyof typeof structs): ReadonlyMap<string, T> {
   const [type, fields] = structs[key];
   const entries = ((list ?? []) as readonly Json[]).map(
     (item) => [String(item.name), item[key] as Json] as const,
@@ -99,7 +101,7 @@ function byName<T>(list: unknown, key: keyof typeof structs): ReadonlyMap<string
   const found = new Map<string, T>();
   for (const [name, entry] of entries) {
     if (found.has(name)) {
-      const all = entries.map(([each, value]) => `{${each} {${printedFields(value, fields)} []}}`).join(' ');
+      const all = entries.map(([each, value]) => `{${each} {${formatGoFields(value, fields)} []}}`).join(' ');
       throw new Error(
         `error converting *[]Named${type} into *map[string]*api.${type}: duplicate name ${quote(name)} in list: [${all}]`,
       );
@@ -109,7 +111,7 @@ function byName<T>(list: unknown, key: keyof typeof structs): ReadonlyMap<string
   return found;
 }
 
-const printedFields = (entry: Json, fields: string): string =>
+const formatGoFields = (entry: Json, fields: string): string =>
   fields
     .split(' ')
     .map((field) => {

@@ -1,4 +1,4 @@
-/** What kubeconfigs say. Source: k8s.io/client-go/tools/clientcmd/api/v1/types.go. */
+/** The types for the contents of a kubeconfig. Source: k8s.io/client-go/tools/clientcmd/api/v1/types.go. */
 
 /** A kubeconfig, or several that have been merged: clusters, users and contexts by their names. */
 export interface Config {
@@ -6,7 +6,7 @@ export interface Config {
   readonly users: ReadonlyMap<string, AuthInfo>;
   readonly contexts: ReadonlyMap<string, ContextEntry>;
   readonly currentContext: string;
-  /** Fields that have no effect, but stay in their file. */
+  /** Fields that have no effect here, but are preserved when the file is rewritten. */
   readonly kept?: { readonly preferences?: unknown; readonly extensions?: unknown };
 }
 
@@ -43,7 +43,7 @@ export interface AuthInfo {
   readonly exec?: ExecConfig;
 }
 
-/** A program that is asked for a token or a certificate. */
+/** A credential plugin: a program that kubectl runs to get a token or a certificate. */
 export interface ExecConfig {
   readonly apiVersion?: string;
   readonly command?: string;

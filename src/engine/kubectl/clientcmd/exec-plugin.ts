@@ -36,9 +36,12 @@ const advice = `It looks like you are trying to use a client-go credential plugi
 To learn more about this feature, consult the documentation available at:
       https://kubernetes.io/docs/reference/access-authn-authz/authentication/#client-go-credential-plugins`;
 
-const failed = (why: string): TransportError => new TransportError(`getting credentials: ${why}`);
+const credentialError = (why: string): TransportError => new TransportError(`getting credentials: ${why}`);
 
-/** The plugin is a shell script, or a program of the prompt's shell such as `cat`. */
+/**
+ * Runs a credential plugin, and parses its output. The plugin can be a shell script, or a command of the
+ * simulated shell, such as `cat`.
+ */
 export async function pluginCredentials(
   session: Session,
   exec: ExecConfig,
@@ -49,7 +52,7 @@ export async function pluginCredentials(
   const { command = '', apiVersion = '', interactiveMode, installHint } = exec;
   const hasTerminal = environment.terminal?.types === true && environment.stdin === undefined;
   if (interactiveMode === 'Always' && !hasTerminal)
-    throw failed('exec plugin cannot support interactive mode: standard input is not a terminal');
+    throw credentialError('exec plugin cannot support interactive mode: standard input is not a terminal');
   checkPolicy(session, command);
   const spec = {
     ...(exec.provideClusterInfo && { cluster: clusterInfo(cluster, tls) }),
@@ -58,35 +61,38 @@ export async function pluginCredentials(
   const info = `${JSON.stringify({ kind: 'ExecCredential', apiVersion, spec })}\n`;
   const variables = [...(exec.env ?? []), { name: 'KUBERNETES_EXEC_INFO', value: info }];
   const isScript = command.includes('/') && new Files(environment.files).has(command);
-  // Files have no modes here, so only those that begin like a script count as executable.
+  // Simulated files have no permissions, so a file counts as executable if it starts with `#!`.
   if (isScript && !new Files(environment.files).read(command).startsWith('#!'))
-    throw failed(`exec: fork/exec ${command}: permission denied`);
-  const words = [
+    throw credentialError(`exec: fork/exec ${command}: permission denied`);
+  const argv = [
     'env',
     ...variables.map(({ name, value }) => `${name}=${value}`),
     ...(isScript ? ['sh'] : []),
     command,
     ...(exec.args ?? []),
   ];
-  const { stdout, stderr, exitCode, files } = await environment.shell(words.map(shellQuoted).join(' '));
+  const { stdout, stderr, exitCode, files } = await environment.shell(argv.map(shellQuoted).join(' '));
   if (exitCode === COMMAND_NOT_FOUND && !isScript) {
-    if (command.includes('/')) throw failed(`exec: fork/exec ${command}: no such file or directory`);
-    throw failed([`exec: executable ${command} not found`, advice, installHint].filter(Boolean).join('\n\n'));
+    if (command.includes('/')) throw credentialError(`exec: fork/exec ${command}: no such file or directory`);
+    throw credentialError(
+      [`exec: executable ${command} not found`, advice, installHint].filter(Boolean).join('\n\n'),
+    );
   }
   session.stderr += stderr;
   if (files) session.files = { ...session.files, ...files };
-  if (exitCode !== 0) throw failed(`exec: executable ${command} failed with exit code ${exitCode}`);
-  return credentialsIn(decoded(stdout), apiVersion);
+  if (exitCode !== 0) throw credentialError(`exec: executable ${command} failed with exit code ${exitCode}`);
+  return extractCredentials(parseExecCredential(stdout), apiVersion);
 }
 
-/** A kuberc file can forbid plugins. */
+/** Throws if the kuberc file's `credentialPluginPolicy` forbids this plugin. */
 function checkPolicy({ flags, environment }: Session, command: string): void {
   const { preference } = loadPreference(flags.get('kuberc'), environment);
   const policy = preference?.credentialPluginPolicy;
-  if (policy === 'DenyAll') throw failed(`plugin ${quote(command)} not allowed: policy set to "DenyAll"`);
+  if (policy === 'DenyAll')
+    throw credentialError(`plugin ${quote(command)} not allowed: policy set to "DenyAll"`);
   const isListed = preference?.credentialPluginAllowlist?.some((entry) => entry.command === command);
   if (policy === 'Allowlist' && !isListed)
-    throw failed(`${quote(command)} is not permitted by the credential plugin allowlist`);
+    throw credentialError(`${quote(command)} is not permitted by the credential plugin allowlist`);
 }
 
 const clusterInfo = (cluster: ClusterEntry, { serverName, insecure, authority }: TlsConfig): object => ({
@@ -99,7 +105,7 @@ const clusterInfo = (cluster: ClusterEntry, { serverName, insecure, authority }:
     cluster.extensions?.find(({ name }) => name === 'client.authentication.k8s.io/exec')?.extension ?? null,
 });
 
-function decoded(stdout: string): ExecCredential {
+function parseExecCredential(stdout: string): ExecCredential {
   try {
     const value = /^\s*\{/.test(stdout)
       ? jsonOrError(stdout, "couldn't get version/kind; json parse error: ")
@@ -109,12 +115,12 @@ function decoded(stdout: string): ExecCredential {
     return value as ExecCredential;
   } catch (error) {
     throw error instanceof ParseError || error instanceof CommandError
-      ? failed(`decoding stdout: ${error.message}`)
+      ? credentialError(`decoding stdout: ${error.message}`)
       : error;
   }
 }
 
-/** Throws a CommandError for what Go can't read as an ExecCredential. */
+/** Throws a CommandError if Go couldn't decode the fields as an ExecCredential. */
 function checkFields({ apiVersion = '', kind = 'ExecCredential', status }: ExecCredential): void {
   if (kind !== 'ExecCredential') throw unregistered(kind, apiVersion, 'pkg/client/auth/exec/exec.go:64');
   for (const field of ['token', 'clientCertificateData', 'clientKeyData'] as const) {
@@ -128,20 +134,21 @@ function checkFields({ apiVersion = '', kind = 'ExecCredential', status }: ExecC
   if (error) throw new CommandError(error);
 }
 
-function credentialsIn(
+function extractCredentials(
   { apiVersion = 'client.authentication.k8s.io/__internal', status }: ExecCredential,
   wanted: string,
 ): Credentials {
   if (apiVersion !== wanted)
-    throw failed(
+    throw credentialError(
       `exec plugin is configured to use API version ${wanted}, plugin returned version ${apiVersion}`,
     );
-  if (!status) throw failed("exec plugin didn't return a status field");
+  if (!status) throw credentialError("exec plugin didn't return a status field");
   const { token, clientCertificateData: certificate, clientKeyData: key, expirationTimestamp } = status;
-  if (!token && !certificate && !key) throw failed("exec plugin didn't return a token or cert/key pair");
-  if (!certificate !== !key) throw failed('exec plugin returned only certificate or key, not both');
+  if (!token && !certificate && !key)
+    throw credentialError("exec plugin didn't return a token or cert/key pair");
+  if (!certificate !== !key) throw credentialError('exec plugin returned only certificate or key, not both');
   const error = certificate && keyPairError(String(certificate), String(key));
-  if (error) throw failed(`failed parsing client key/certificate: ${error}`);
+  if (error) throw credentialError(`failed parsing client key/certificate: ${error}`);
   return {
     ...(token && { headers: { authorization: `Bearer ${token}` } }),
     ...(certificate && { certificate: parseCertificate(certificate) }),

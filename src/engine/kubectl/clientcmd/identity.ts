@@ -1,4 +1,7 @@
-/** Who kubectl says it is, and whom it trusts. Source: k8s.io/client-go/transport, `TLSConfigFor` and `HTTPWrappersForConfig`. */
+/**
+ * Derives kubectl's credentials, impersonation headers and TLS settings from a kubeconfig.
+ * Source: k8s.io/client-go/transport, `TLSConfigFor` and `HTTPWrappersForConfig`.
+ */
 
 import { TransportError } from '../../api/client/transport-error.ts';
 import { base64 } from '../../api/encoding/base64.ts';
@@ -16,7 +19,10 @@ import type { Kubeconfig, KubeconfigFile, TlsConfig } from './kubeconfig.ts';
 
 type Identity = Pick<Kubeconfig, 'headers' | 'repeatedHeaders' | 'tls' | 'credentials'>;
 
-/** Over plain HTTP, the server is only told whom to impersonate. */
+/**
+ * Builds the credentials and TLS settings for a server. Over plain HTTP, only the impersonation headers are
+ * sent.
+ */
 export function identityOf(
   session: Session,
   server: string,
@@ -28,11 +34,11 @@ export function identityOf(
   const impersonated = impersonation(user);
   if (!server.startsWith('https://')) return impersonated;
   const authorization = authorizationOf(user, files);
-  // A kubectl that has no kubeconfig is who its environment says.
+  // If the environment has no default context, its certificate is the fallback credential.
   const { context, certificate } = session.environment.kubeconfig;
-  const isKnown =
+  const hasCredentials =
     user['client-certificate'] || user['client-certificate-data'] || user.exec || (!context && certificate);
-  if (!authorization && !isKnown) {
+  if (!authorization && !hasCredentials) {
     session.emit('credentials.missing', {
       context: chosen.contextName,
       cluster: chosen.clusterName,
@@ -44,7 +50,7 @@ export function identityOf(
   const tls = tlsOf(cluster, files);
   if (session.environment.env?.DISABLE_HTTP2)
     klog(session, 'I', 'http.go:136', 'HTTP2 has been explicitly disabled');
-  let credentials = certificateOf(session, user, files);
+  let credentials = createCertificateLoader(session, user, files);
   const { exec } = user;
   if (exec) {
     if (!/^client\.authentication\.k8s\.io\/v1(beta1)?$/.test(exec.apiVersion ?? ''))
@@ -85,14 +91,17 @@ const basic = (username: string, password = ''): string => `Basic ${base64(`${us
 
 function authorizationOf(user: AuthInfo, files: Files): string {
   const { tokenFile, username, password, 'auth-provider': provider } = user;
-  const provided = provider && providedToken(provider);
+  const provided = provider && authProviderToken(provider);
   const token =
     tokenFile && (!user.token || files.has(tokenFile)) ? files.read(tokenFile) : (user.token ?? provided);
   if (token) return `Bearer ${token.trim()}`;
   return username ? basic(username, password) : '';
 }
 
-/** Without any credentials, kubectl asks for some. */
+/**
+ * Prints the login prompts that kubectl shows when it has no credentials. Reading the input always fails
+ * here.
+ */
 function askForPassword(session: Session): never {
   const typed = (session.environment.stdin ?? '').trim();
   session.stdout += 'Please enter Username: ';
@@ -101,7 +110,7 @@ function askForPassword(session: Session): never {
   throw new CommandError('error reading input for Password');
 }
 
-/** What to use instead of the providers that were built into kubectl, and where to read about it. */
+/** The auth providers that have been removed from kubectl, each with its replacement plugin and a link. */
 const removedProviders: Readonly<Record<string, { readonly plugin: string; readonly page: string }>> = {
   azure: {
     plugin: 'https://github.com/Azure/kubelogin',
@@ -113,7 +122,7 @@ const removedProviders: Readonly<Record<string, { readonly plugin: string; reado
   },
 };
 
-function providedToken({ name = '', config }: NonNullable<AuthInfo['auth-provider']>): string {
+function authProviderToken({ name = '', config }: NonNullable<AuthInfo['auth-provider']>): string {
   const { plugin, page } = ownValue(removedProviders, name) ?? {};
   if (plugin)
     throw new CommandError(
@@ -129,7 +138,7 @@ function providedToken({ name = '', config }: NonNullable<AuthInfo['auth-provide
   );
 }
 
-/** What a kubeconfig has itself, or else the file that it names. */
+/** Returns a kubeconfig's inline base64 `data`, decoded, or else the contents of the file at `path`. */
 function contentOf(data: string | undefined, path: string | undefined, files: Files): string {
   if (data) return textOrBytes(fromBase64(data));
   return path ? files.read(path) : '';
@@ -147,8 +156,11 @@ function tlsOf(cluster: ClusterEntry, files: Files): TlsConfig {
   return { authority, insecure, ...(serverName && { serverName }) };
 }
 
-/** Files are read again for each connection, so that they can be replaced. Their errors only show then. */
-function certificateOf(session: Session, user: AuthInfo, files: Files): Kubeconfig['credentials'] {
+/**
+ * Returns a loader for the user's client certificate, if any. Invalid inline data fails immediately. Invalid
+ * files only fail on connecting, because the real kubectl reloads them to allow rotation.
+ */
+function createCertificateLoader(session: Session, user: AuthInfo, files: Files): Kubeconfig['credentials'] {
   const { 'client-certificate': path, 'client-certificate-data': data } = user;
   if (!path && !data) return undefined;
   const text = contentOf(data, path, files);

@@ -1,4 +1,7 @@
-/** Inside a Pod, kubectl connects with the Pod's service account token. Source: rest.InClusterConfig. */
+/**
+ * Returns the config for kubectl inside a Pod, which uses the Pod's service account token. Returns undefined
+ * elsewhere. Source: rest.InClusterConfig.
+ */
 
 import type { Files } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';

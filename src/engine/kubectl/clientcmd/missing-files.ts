@@ -1,4 +1,7 @@
-/** Names of kubeconfigs that aren't files. Source: k8s.io/client-go/tools/clientcmd, loader.go and config.go. */
+/**
+ * Handles kubeconfig paths that don't exist or are folders. Source: k8s.io/client-go/tools/clientcmd,
+ * loader.go and config.go.
+ */
 
 import { CommandError } from '../errors/errors.ts';
 import { verbose } from '../errors/klog.ts';
@@ -8,6 +11,7 @@ import { emptyConfig } from './config-file.ts';
 
 export function isFolder({ environment }: Session, path: string): boolean {
   const prefix = `${absolute(path)}/`.replace('//', '/');
+  // Folders only exist as prefixes of file paths. The two dummy files make `.` and `~/.kube` always exist.
   return ['./file', '~/.kube/file', ...Object.keys(environment.files ?? {})].some((name) =>
     absolute(name.replace(/\/$/, '/file')).startsWith(prefix),
   );
@@ -20,7 +24,7 @@ export function refuseFolders(session: Session): void {
   if (folder) throw new CommandError(`error loading config file "${folder}": read ${folder}: is a directory`);
 }
 
-/** For `kubectl config`, to which a missing file is an empty one. */
+/** Loads the kubeconfigs for `kubectl config`, which treats a missing file as empty. */
 export async function startingConfig(session: Session, files: Files): Promise<Loaded> {
   refuseFolders(session);
   const explicit = session.flags.get('kubeconfig');

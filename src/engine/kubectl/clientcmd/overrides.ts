@@ -1,4 +1,7 @@
-/** The context, cluster and user that a command uses, as its flags change them. Source: clientcmd, client_config.go. */
+/**
+ * Picks a command's context, cluster and user, and applies overrides such as `--server`. Source: clientcmd,
+ * client_config.go.
+ */
 
 import { absolute, type Loaded } from '../load-kubeconfig.ts';
 import type { Session } from '../session.ts';
@@ -11,14 +14,14 @@ export function choose(session: Session, loaded: Loaded): Chosen {
   const context = config.contexts.get(contextName) ?? {};
   const clusterName = flag('cluster') || (context.cluster ?? '');
   const userName = flag('user') || (context.user ?? '');
-  const isLost = flag('cluster') !== '' && !config.clusters.has(clusterName);
+  const isClusterMissing = flag('cluster') !== '' && !config.clusters.has(clusterName);
   const cluster: ClusterEntry = resolved(loaded, 'clusters', clusterName);
   return {
     contextName,
     clusterName,
     userName,
     context,
-    cluster: isLost
+    cluster: isClusterMissing
       ? {}
       : { ...cluster, server: cluster.server || defaultServer(session), ...clusterFlags(session) },
     user: { ...resolved(loaded, 'users', userName), ...userFlags(session) },
@@ -29,11 +32,11 @@ export function choose(session: Session, loaded: Loaded): Chosen {
 export const flagOf = ({ command, flags }: Session, name: string): string =>
   name === 'user' && /(rolebinding|subject)$/.test(command) ? '' : flags.get(name);
 
-/** Where a kubectl without a kubeconfig looks. */
+/** The server to use if neither a kubeconfig nor a flag names one. */
 export const defaultServer = ({ environment: { kubeconfig, env } }: Session): string =>
   env?.KUBERNETES_MASTER || (kubeconfig.context ? 'http://localhost:8080' : kubeconfig.server);
 
-/** The fields that name a file. */
+/** The kubeconfig fields whose values are file paths. */
 export const pathFields: readonly string[] = [
   'certificate-authority',
   'client-certificate',
@@ -41,7 +44,10 @@ export const pathFields: readonly string[] = [
   'tokenFile',
 ];
 
-/** An entry with absolute paths. In a kubeconfig, they start from its folder, and `~` means nothing special. */
+/**
+ * Returns a cluster or user entry with its paths made absolute. They're relative to the kubeconfig's folder,
+ * and `~` isn't expanded.
+ */
 export function resolved({ names, configs }: Loaded, kind: 'clusters' | 'users', name: string): object {
   const at = configs.findIndex((config) => config[kind].has(name));
   const folder = absolute(`${names[at]}/..`);

@@ -15,10 +15,13 @@ import { logLoaded, refuseFolders } from './missing-files.ts';
 import { choose, defaultServer, flagOf } from './overrides.ts';
 import { checkUsable } from './validation.ts';
 
-/** The verbs that build a client before they ask for the namespace. */
+/**
+ * Matches the commands that build their client before they look up the namespace, which affects the order of
+ * errors.
+ */
 const connectsFirst = /^kubectl (api-|apply|auth|cluster-info|create |run|version)/;
 
-const gates = {
+const clientFeatureGates = {
   AtomicFIFO: true,
   ClientsAllowCARotation: true,
   ClientsAllowCBOR: false,
@@ -31,7 +34,9 @@ const gates = {
   WatchListClient: true,
 };
 
-/** Throws a CommandError in kubectl's words for what can't be used. */
+/**
+ * Builds the connection settings. If the config is unusable, throws a CommandError with kubectl's message.
+ */
 export function restConfig(session: Session, files: Files, loaded: Loaded | Error): Kubeconfig {
   refuseFolders(session);
   if (loaded instanceof Error) throw loaded;
@@ -41,18 +46,19 @@ export function restConfig(session: Session, files: Files, loaded: Loaded | Erro
   const { contextName, clusterName, userName, context, cluster } = chosen;
   if (contextName && !config.contexts.has(contextName))
     session.emit('context.missing', { context: contextName, files: filesOf(loaded) });
-  const missing = missingByName(session, config);
-  // Most verbs ask for the namespace first. If a flag names it, other errors are found first.
+  const missing = missingEntryError(session, config);
+  // Match kubectl's order of errors. Most commands first look up the namespace, which validates the config,
+  // unless `--namespace` is set.
   if (missing && (session.flags.get('namespace') || connectsFirst.test(session.command))) throw missing;
   checkUsable(config, chosen, files);
   if (missing) throw missing;
-  const timeout = timeoutOf(session.flags.get('request-timeout'));
+  const timeout = parseTimeout(session.flags.get('request-timeout'));
   const inPod = inCluster(session, files);
   if (inPod && !context.namespace && !session.flags.get('namespace'))
     verbose(session, 4, 'merged_client_builder.go:165', 'Using in-cluster namespace');
   const usesPod = inPod && cluster.server === defaultServer(session) && !timeout && !chosen.user.as;
   if (usesPod) logInCluster(session);
-  for (const [gate, enabled] of Object.entries(gates))
+  for (const [gate, enabled] of Object.entries(clientFeatureGates))
     verbose(session, 1, 'envvar.go:195', `"Feature gate default state" feature="${gate}" enabled=${enabled}`);
   if (usesPod) return inPod;
   const server = serverOf(cluster.server ?? '');
@@ -66,7 +72,7 @@ export function restConfig(session: Session, files: Files, loaded: Loaded | Erro
     namespace: context.namespace || inPod?.namespace || 'default',
     timeout,
     proxy: cluster['proxy-url'] ?? '',
-    // Plain HTTP uses Go's default transport, which ignores the setting.
+    // Plain HTTP uses Go's default transport, which ignores `disable-compression`.
     uncompressed: server.startsWith('https:') && cluster['disable-compression'] === true,
     ...identityOf(session, server, chosen, files, filesOf(loaded)),
   };
@@ -80,17 +86,17 @@ const filesOf = ({ names, configs }: Loaded): KubeconfigFile[] =>
     clusters: [...clusters].map(([name, { server = '' }]) => ({ name, server })),
   }));
 
-function missingByName(session: Session, config: Config): CommandError | undefined {
+function missingEntryError(session: Session, config: Config): CommandError | undefined {
   const named = [
     ['auth info', flagOf(session, 'user'), config.users],
     ['context', flagOf(session, 'context'), config.contexts],
     ['cluster', flagOf(session, 'cluster'), config.clusters],
   ] as const;
-  const lost = named.find(([, name, entries]) => name !== '' && !entries.has(name));
-  return lost && new CommandError(`${lost[0]} ${quote(lost[1])} does not exist`);
+  const missing = named.find(([, name, entries]) => name !== '' && !entries.has(name));
+  return missing && new CommandError(`${missing[0]} ${quote(missing[1])} does not exist`);
 }
 
-function timeoutOf(text: string): Micros {
+function parseTimeout(text: string): Micros {
   const nanos = goDuration(/^[-+]?\d*$/.test(text) ? `${text || 0}s` : text);
   if (typeof nanos === 'string')
     throw new CommandError(

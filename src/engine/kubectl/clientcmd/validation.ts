@@ -1,4 +1,4 @@
-/** What makes a kubeconfig unusable. Source: k8s.io/client-go/tools/clientcmd/validation.go. */
+/** Validates a kubeconfig. Source: k8s.io/client-go/tools/clientcmd/validation.go. */
 
 import { quote } from '../command-line/flags.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -43,8 +43,8 @@ function userErrors(name: string, user: AuthInfo, files: Files): Findings {
       !key &&
       !user['client-key-data'] &&
       `client-key-data or client-key must be specified for ${name} to use the clientCert authentication method.`,
-    unreadable('client-cert', certificate, name, files),
-    unreadable('client-key', hasCertificate && key, name, files),
+    missingFileError('client-cert', certificate, name, files),
+    missingFileError('client-key', hasCertificate && key, name, files),
     ...pluginErrors(name, user),
     user.token &&
       (user.username || user.password) &&
@@ -86,11 +86,11 @@ function clusterErrors(name: string, cluster: ClusterEntry, files: Files): Findi
     authority &&
       cluster['certificate-authority-data'] &&
       `certificate-authority-data and certificate-authority are both specified for ${name}. certificate-authority-data will override.`,
-    unreadable('certificate-authority', authority, name, files),
+    missingFileError('certificate-authority', authority, name, files),
   ];
 }
 
-const unreadable = (what: string, path: string | undefined, name: string, files: Files) =>
+const missingFileError = (what: string, path: string | undefined, name: string, files: Files) =>
   path &&
   !files.has(path) &&
   `unable to read ${what} ${path} for ${name} due to open ${path}: no such file or directory`;

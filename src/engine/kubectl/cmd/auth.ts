@@ -25,7 +25,7 @@ export const canIFlags: FlagSpecs = {
 };
 
 export async function canI(session: Session): Promise<void> {
-  return session.flags.on('list') ? listRules(session) : ask(session);
+  return session.flags.on('list') ? listRules(session) : checkAccess(session);
 }
 
 /** Creates a review, such as a SelfSubjectAccessReview. The server's answer is in its status. */
@@ -42,7 +42,7 @@ interface AccessStatus {
   readonly evaluationError?: string;
 }
 
-async function ask(session: Session): Promise<void> {
+async function checkAccess(session: Session): Promise<void> {
   const { flags } = session;
   const [verb = '', what = ''] = flags.args;
   if (flags.args.length !== 2)
@@ -73,19 +73,19 @@ async function ask(session: Session): Promise<void> {
 async function resourceAttributes(session: Session, verb: string, what: string): Promise<StringMap> {
   const [word = '', name] = what.split(/\/(.*)/s);
   const type = await typeOf(session, word);
-  const everywhere = session.flags.on('all-namespaces');
-  // kubectl doesn't trust its cache about which types have a namespace. It goes on without an answer.
-  if (type && !everywhere) {
+  const allNamespaces = session.flags.on('all-namespaces');
+  // kubectl repeats discovery to check whether the type is namespaced, and continues if that fails.
+  if (type && !allNamespaces) {
     const path = `/${apiPathOf(apiVersionOf(type))}`;
     await unlessFailed(sendGet(session, path, { accept: accept.any, client: 'discovery' }));
   }
-  if (type && !type.namespaced && !everywhere) {
+  if (type && !type.namespaced && !allNamespaces) {
     const inGroup = type.group ? ` in group '${type.group}'` : '';
     warn(session, `resource '${type.plural}' is not namespace scoped${inGroup}`);
   }
-  if (!everywhere && !knownVerbs.includes(verb)) warn(session, `verb '${verb}' is not a known verb`);
+  if (!allNamespaces && !knownVerbs.includes(verb)) warn(session, `verb '${verb}' is not a known verb`);
   return {
-    ...(!everywhere && { namespace: session.namespace }),
+    ...(!allNamespaces && { namespace: session.namespace }),
     verb,
     ...(type?.group && { group: type.group }),
     resource: type?.plural ?? word,
@@ -141,11 +141,11 @@ async function listRules(session: Session): Promise<void> {
   });
   if (status.incomplete)
     session.stderr += `Warning: the list may be incomplete: ${status.evaluationError ?? ''}\n`;
-  const rules = compacted(
-    [...(status.resourceRules ?? []), ...(status.nonResourceRules ?? [])].flatMap(brokenDown),
+  const rules = compactRules(
+    [...(status.resourceRules ?? []), ...(status.nonResourceRules ?? [])].flatMap(breakDownRule),
   );
   const header = ['Resources', 'Non-Resource URLs', 'Resource Names', 'Verbs'];
-  session.stdout += alignColumns([...(flags.on('no-headers') ? [] : [header]), ...rules.map(lineOf)]);
+  session.stdout += alignColumns([...(flags.on('no-headers') ? [] : [header]), ...rules.map(formatRuleRow)]);
 }
 
 type Rule = Required<PolicyRule>;
@@ -153,7 +153,7 @@ type Rule = Required<PolicyRule>;
 const emptyRule: Rule = { verbs: [], apiGroups: [], resources: [], resourceNames: [], nonResourceURLs: [] };
 
 /** Splits a rule into rules with one verb and one resource or URL each. */
-function brokenDown(rule: PolicyRule): Rule[] {
+function breakDownRule(rule: PolicyRule): Rule[] {
   const { verbs, apiGroups = [], resources = [], resourceNames = [], nonResourceURLs = [] } = rule;
   const targets = [
     ...apiGroups.flatMap((group) =>
@@ -165,7 +165,7 @@ function brokenDown(rule: PolicyRule): Rule[] {
 }
 
 /** Merges the rules for the same resource, and sorts all rules by their text. Source: k8s.io/kubectl/pkg/util/rbac. */
-function compacted(rules: readonly Rule[]): Rule[] {
+function compactRules(rules: readonly Rule[]): Rule[] {
   const byResource = new Map<string, Rule>();
   for (const rule of rules.filter(({ nonResourceURLs }) => nonResourceURLs.length === 0)) {
     const key = JSON.stringify([rule.apiGroups, rule.resources, rule.resourceNames]);
@@ -180,7 +180,7 @@ function compacted(rules: readonly Rule[]): Rule[] {
 
 const inBrackets = (words: readonly string[]): string => `[${words.join(' ')}]`;
 
-function lineOf({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: Rule): string[] {
+function formatRuleRow({ verbs, apiGroups, resources, resourceNames, nonResourceURLs }: Rule): string[] {
   const [resource = '', subresource] = (resources[0] ?? '').split('/', 2);
   const group = apiGroups[0] ? `.${apiGroups[0]}` : '';
   const what = subresource === undefined ? resource + group : `${resource}${group}/${subresource}`;
@@ -198,7 +198,7 @@ interface UserStatus {
 
 export const whoAmIFlags: FlagSpecs = outputFlags;
 
-/** Tries each version until the server has one. */
+/** Sends a SelfSubjectReview, trying each API version until the server supports one. */
 async function reviewSelf(session: Session, versions: readonly string[]): Promise<{ status: UserStatus }> {
   const [version, ...older] = versions;
   const apiVersion = `authentication.k8s.io/${version}`;

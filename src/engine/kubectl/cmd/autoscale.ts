@@ -43,9 +43,9 @@ export async function autoscale(session: Session): Promise<void> {
   if (percent > 0 && flags.get('cpu'))
     throw new CommandError('--cpu-percent and --cpu are mutually exclusive');
   const metrics = [
-    ...(percent > 0 ? [metric('cpu', `${percent}%`)] : []),
-    ...(flags.get('cpu') ? [metric('cpu', flags.get('cpu'))] : []),
-    ...(flags.get('memory') ? [metric('memory', flags.get('memory'))] : []),
+    ...(percent > 0 ? [parseMetric('cpu', `${percent}%`)] : []),
+    ...(flags.get('cpu') ? [parseMetric('cpu', flags.get('cpu'))] : []),
+    ...(flags.get('memory') ? [parseMetric('memory', flags.get('memory'))] : []),
   ];
   const { dryRun, report } = await reportingOf(session, true);
   const { infos, errors } = await writtenOrNamed(session, flags.args);
@@ -77,7 +77,7 @@ export async function autoscale(session: Session): Promise<void> {
       await create('v2', omitEmpty({ metrics }));
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;
-      // After any error from the server, kubectl tries the older API version, without the target.
+      // After any error from the server, kubectl falls back to autoscaling/v1, without the CPU target.
       const cpu = flags.get('cpu').trim();
       if (!cpu.endsWith('%') || flags.get('memory'))
         throw new CommandError(
@@ -88,8 +88,11 @@ export async function autoscale(session: Session): Promise<void> {
   });
 }
 
-/** `70%` of what the Pods request, or an amount for each Pod. A bare number is in millicores or mebibytes. */
-function metric(name: 'cpu' | 'memory', text: string): object {
+/**
+ * Parses `--cpu` or `--memory`: a share of the Pods' requests (`70%`), or an amount per Pod (`500m`). A bare
+ * number is in millicores or mebibytes.
+ */
+function parseMetric(name: 'cpu' | 'memory', text: string): object {
   const percent = /^(\d+)%$/.exec(text.trim())?.[1];
   const amount = /^[\d.]+$/.test(text.trim()) ? `${text.trim()}${name === 'cpu' ? 'm' : 'Mi'}` : text.trim();
   if (percent === undefined && !isQuantity(amount))

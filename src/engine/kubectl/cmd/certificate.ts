@@ -34,33 +34,33 @@ async function decide(session: Session, type: 'Approved' | 'Denied'): Promise<vo
         `can only handle CertificateSigningRequest.certificates.k8s.io objects, got ${object.kind}${object.apiVersion.includes('/') ? `.${group}` : ''}`,
       );
     }
-    for (let tries = 0; !(await isDecided(session, name, type, tries < TRIES)); tries++);
+    for (let tries = 0; !(await tryAddCondition(session, name, type, tries < TRIES)); tries++);
     printResult(session, printer, object, type.toLowerCase());
   });
 }
 
-/** Adds the condition to the request. Returns false after a conflict that should be retried. */
-async function isDecided(session: Session, name: string, type: string, triesAgain: boolean) {
+/** Adds the Approved or Denied condition to a CSR. Returns false after a conflict that should be retried. */
+async function tryAddCondition(session: Session, name: string, type: string, canRetry: boolean) {
   const path = `/apis/certificates.k8s.io/v1/${RESOURCE}/${name}`;
   const request = await sendGet<CertificateSigningRequest>(session, path);
   const { conditions = [] } = request.status ?? {};
   const opposite = conditions.find((each) => /Approved|Denied/.test(each.type) && each.type !== type);
   if (opposite)
     throw new CommandError(`certificate signing request ${quote(name)} is already ${opposite.type}`);
-  const has = conditions.some((condition) => condition.type === type);
-  if (has && !session.flags.on('force')) return true;
+  const hasCondition = conditions.some((condition) => condition.type === type);
+  if (hasCondition && !session.flags.on('force')) return true;
   const verb = type === 'Approved' ? 'Approve' : 'Deny';
   const decision = {
     ...{ type, status: 'True', reason: `Kubectl${verb}` },
     message: `This CSR was ${type.toLowerCase()} by kubectl certificate ${verb.toLowerCase()}.`,
     lastUpdateTime: rfc3339(session.environment.sim.now),
   };
-  const status = { ...request.status, conditions: has ? conditions : [...conditions, decision] };
+  const status = { ...request.status, conditions: hasCondition ? conditions : [...conditions, decision] };
   try {
     await session.request({ method: 'PUT', path: `${path}/approval`, body: { ...request, status } });
     return true;
   } catch (error) {
-    if (isConflict(error) && triesAgain) return false;
+    if (isConflict(error) && canRetry) return false;
     throw error;
   }
 }

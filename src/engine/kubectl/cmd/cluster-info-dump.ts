@@ -1,4 +1,4 @@
-/** `kubectl cluster-info dump`: objects and logs, for someone who debugs the cluster elsewhere. */
+/** `kubectl cluster-info dump`, which prints or saves the cluster's main objects and logs for debugging. */
 
 import type { Pod } from '../../api/generated/core-v1.ts';
 import type { KubeList } from '../../api/object.ts';
@@ -44,7 +44,7 @@ export async function dump(session: Session): Promise<void> {
   for (const namespace of await namespacesOf(session)) {
     for (const name of lists) await dumpList(name, namespace);
     for (const pod of (await dumpList('pods', namespace)).items)
-      write(`${namespace}/${pod.metadata.name}/logs.txt`, await logsOf(session, pod as Pod));
+      write(`${namespace}/${pod.metadata.name}/logs.txt`, await fetchLogs(session, pod as Pod));
   }
   if (folder) session.stdout += `Cluster info dumped to ${folder}\n`;
 }
@@ -58,7 +58,7 @@ async function namespacesOf(session: Session): Promise<readonly string[]> {
     : ['kube-system', session.namespace];
 }
 
-async function logsOf(session: Session, { metadata: { name, namespace }, spec }: Pod): Promise<string> {
+async function fetchLogs(session: Session, { metadata: { name, namespace }, spec }: Pod): Promise<string> {
   let text = '';
   for (const { name: container } of [...(spec.initContainers ?? []), ...spec.containers]) {
     const path = `/api/v1/namespaces/${namespace}/pods/${name}/log`;

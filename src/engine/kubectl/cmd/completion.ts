@@ -29,9 +29,10 @@ export interface Completion {
 }
 
 /**
+ * Returns the suggestions for the last word of a command line.
  * @param line the text between `kubectl` and the cursor
  * @param files the files that `-f` can read
- * @param namespace the one that counts unless the line has `--namespace`
+ * @param namespace the namespace to use unless the line has `--namespace`
  */
 export async function complete(
   line: string,
@@ -49,7 +50,13 @@ export async function complete(
   const equals = typed.startsWith('-') ? typed.indexOf('=') : -1;
   const at = equals < 0 ? from : from + equals + 1;
   const beginning = line.slice(at);
-  const found = candidates({ words: before, typed, objects, files, line: await readLine(before, namespace) });
+  const found = findCandidates({
+    words: before,
+    typed,
+    objects,
+    files,
+    line: await parseLine(before, namespace),
+  });
   return { from: at, candidates: found.filter(({ text }) => text.startsWith(beginning)) };
 }
 
@@ -58,12 +65,12 @@ interface CompletionRequest {
   readonly typed: string;
   readonly objects: ObjectLister;
   readonly files: readonly string[];
-  readonly line: ReadLine;
+  readonly line: ParsedLine;
 }
 
 /** The parsed words before the one that's being completed. */
-interface ReadLine {
-  /** `get`, `auth can-i`, or '' if the line has no command yet. */
+interface ParsedLine {
+  /** The command so far, such as `get` or `auth can-i`, or '' if there's none yet. */
   readonly command: string;
   readonly args: readonly string[];
   readonly namespace: string;
@@ -73,7 +80,7 @@ interface ReadLine {
   readonly open?: string;
 }
 
-async function readLine(words: readonly string[], current: string): Promise<ReadLine> {
+async function parseLine(words: readonly string[], current: string): Promise<ParsedLine> {
   const shared = await flagsOf('options');
   let flags = shared;
   let command = '';
@@ -107,32 +114,33 @@ const needsValue = ({ long, initial }: { long: string; initial: string }): boole
 const flagNamed = (flags: readonly FlagHelp[], name: string): FlagHelp | undefined =>
   flags.find(({ long, short }) => long === name || short === name);
 
-function candidates(asked: CompletionRequest): readonly Completion[] {
-  const { typed, line, words } = asked;
+function findCandidates(request: CompletionRequest): readonly Completion[] {
+  const { typed, line, words } = request;
   const { command, args, flags, open } = line;
-  if (open !== undefined) return valuesOf(open, asked);
+  if (open !== undefined) return completeFlagValue(open, request);
   if (typed.startsWith('-')) {
     if (!typed.includes('=')) return flagNames(flags, words);
     const flag = flagNamed(flags, typed.slice(0, typed.indexOf('=')));
-    return flag ? valuesOf(flag.long, asked) : [];
+    return flag ? completeFlagValue(flag.long, request) : [];
   }
-  if (command === '' && /^(cat|vim?|nano)$/.test(args[0] ?? '')) return asked.files.map(plain);
+  if (command === '' && /^(cat|vim?|nano)$/.test(args[0] ?? '')) return request.files.map(plain);
   if (command === '') {
     const helped = args[0] === 'help' ? args.length - 1 : args.length;
     return helped > 0 ? [] : subcommands('').map(asCompletion);
   }
   const children = args.length === 0 ? subcommands(command).map(asCompletion) : [];
-  return [...children, ...argumentsOf(asked)];
+  return [...children, ...completeArgument(request)];
 }
 
 const asCompletion = ({ name, note }: { name: string; note: string }): Completion => ({ text: name, note });
 
-/** Flags that are already on the line aren't offered again, unless they can be repeated. */
+/** Suggests flag names. Leaves out flags that are already on the line, unless they can be repeated. */
 function flagNames(flags: readonly FlagHelp[], words: readonly string[]): Completion[] {
-  const given = new Set(words.map((word) => word.split('=')[0]));
+  const usedFlags = new Set(words.map((word) => word.split('=')[0]));
   return flags
     .filter(
-      ({ long, short, initial }) => initial === '[]' || !(given.has(long) || (short && given.has(short))),
+      ({ long, short, initial }) =>
+        initial === '[]' || !(usedFlags.has(long) || (short && usedFlags.has(short))),
     )
     .flatMap(({ long, short, note }) => [{ text: long, note }, ...(short ? [{ text: short, note }] : [])])
     .sort((a, b) => (a.text < b.text ? -1 : 1));
@@ -163,11 +171,11 @@ const fixedValues: Readonly<Record<string, readonly string[]>> = {
   '--user': [kubeconfig.user],
 };
 
-function valuesOf(flag: string, asked: CompletionRequest): readonly Completion[] {
-  const { line, objects, files } = asked;
+function completeFlagValue(flag: string, request: CompletionRequest): readonly Completion[] {
+  const { line, objects, files } = request;
   if (flag === '--namespace') return namesOf(findType('namespaces'), objects, '');
   if (flag === '--filename') return ['-', ...files].map(plain);
-  if (flag === '--container') return containersOf(asked);
+  if (flag === '--container') return containersOf(request);
   if (flag === '--output')
     return outputFormats.filter((name) => line.command === 'get' || !/^custom|wide/.test(name)).map(plain);
   return (ownValue(fixedValues, flag) ?? []).map(plain);
@@ -175,16 +183,26 @@ function valuesOf(flag: string, asked: CompletionRequest): readonly Completion[]
 
 const plain = (text: string): Completion => ({ text });
 
-/** Commands whose words are a kind and then names of it, or kind/name. */
-const ofKinds = ['annotate', 'delete', 'describe', 'edit', 'expose', 'get', 'label', 'patch', 'wait'];
-const ofPods = ['attach', 'debug', 'exec', 'logs', 'port-forward', 'top pod'];
-const ofNodes = ['cordon', 'uncordon', 'drain', 'top node'];
+/** The commands whose arguments are `KIND NAME…` or `KIND/NAME`. */
+const resourceCommands = [
+  'annotate',
+  'delete',
+  'describe',
+  'edit',
+  'expose',
+  'get',
+  'label',
+  'patch',
+  'wait',
+];
+const podCommands = ['attach', 'debug', 'exec', 'logs', 'port-forward', 'top pod'];
+const nodeCommands = ['cordon', 'uncordon', 'drain', 'top node'];
 
 const scalable = ['deployments', 'replicasets', 'replicationcontrollers', 'statefulsets'];
 const withPods = ['cronjobs', 'daemonsets', 'deployments', 'jobs', 'pods', 'replicasets', 'statefulsets'];
 
 /** Commands that only work on some kinds. */
-const ofSomeKinds: Readonly<Record<string, readonly string[]>> = {
+const kindsByCommand: Readonly<Record<string, readonly string[]>> = {
   autoscale: scalable,
   'rollout …': ['daemonsets', 'deployments', 'statefulsets'],
   scale: scalable,
@@ -194,28 +212,30 @@ const ofSomeKinds: Readonly<Record<string, readonly string[]>> = {
   'set serviceaccount': withPods,
 };
 
-function argumentsOf(asked: CompletionRequest): readonly Completion[] {
-  const { line, objects, typed } = asked;
+function completeArgument(request: CompletionRequest): readonly Completion[] {
+  const { line, objects, typed } = request;
   const { command, args, namespace } = line;
   const within = (type: ResourceType): Completion[] =>
     namesOf(type, objects, namespace).filter(({ text }) => !args.includes(text));
-  if (ofNodes.includes(command)) return within(findType('nodes'));
+  if (nodeCommands.includes(command)) return within(findType('nodes'));
   if (command === 'cp')
-    return [...within(findType('pods')).map(({ text }) => `${text}:/`), ...asked.files].map(plain);
-  if (ofPods.includes(command) && typed.includes('/')) return slashed(asked);
-  if (ofPods.includes(command)) return args.length === 0 ? within(findType('pods')) : [];
+    return [...within(findType('pods')).map(({ text }) => `${text}:/`), ...request.files].map(plain);
+  if (podCommands.includes(command) && typed.includes('/')) return completeKindSlashName(request);
+  if (podCommands.includes(command)) return args.length === 0 ? within(findType('pods')) : [];
   if (command === 'explain' || command === 'auth can-i') {
     return args.length === (command === 'explain' ? 0 : 1) ? kinds(objects) : [];
   }
   if (/^config (use|set|rename|delete)-context$/.test(command))
     return args.length === 0 ? [plain(kubeconfig.context)] : [];
-  const own = ownValue(ofSomeKinds, command.replace(/^rollout .*/, 'rollout …'));
-  if (own && args.length === 0)
-    return typed.includes('/') ? slashed(asked) : own.map((word) => asKind(findType(word)));
+  const allowedKinds = ownValue(kindsByCommand, command.replace(/^rollout .*/, 'rollout …'));
+  if (allowedKinds && args.length === 0)
+    return typed.includes('/')
+      ? completeKindSlashName(request)
+      : allowedKinds.map((word) => asKind(findType(word)));
   if (command === 'taint' && args.length === 0) return [plain('nodes')];
-  if (!own && !ofKinds.includes(command) && command !== 'taint') return [];
+  if (!allowedKinds && !resourceCommands.includes(command) && command !== 'taint') return [];
   if (args.length === 0 || args.some((word) => word.includes('/')))
-    return typed.includes('/') ? slashed(asked) : args.length === 0 ? kinds(objects) : [];
+    return typed.includes('/') ? completeKindSlashName(request) : args.length === 0 ? kinds(objects) : [];
   const type = typeNamed(args[0] ?? '', objects);
   return type ? within(type) : [];
 }
@@ -246,7 +266,7 @@ const asKind = ({ plural, group, kind }: ResourceType): Completion => ({
 });
 
 /** Completes a word such as `pod/ng`. */
-function slashed({ typed, objects, line: { namespace } }: CompletionRequest): Completion[] {
+function completeKindSlashName({ typed, objects, line: { namespace } }: CompletionRequest): Completion[] {
   const [kind = ''] = typed.split('/');
   const type = typeNamed(kind, objects);
   return type ? namesOf(type, objects, namespace).map(({ text }) => plain(`${kind}/${text}`)) : [];

@@ -47,8 +47,8 @@ export const setCredentialsFlags: FlagSpecs = {
   username: { kind: 'string' },
 };
 
-/** The command's arguments, of which there must be `count`. */
-function wordsOf({ flags: { args } }: Session, count: number): readonly string[] {
+/** Returns the command's arguments, or throws unless there are exactly `count`. */
+function requireArgs({ flags: { args } }: Session, count: number): readonly string[] {
   if (args.length !== count) throw new WrongArguments(`Unexpected args: [${args.join(' ')}]`);
   return args;
 }
@@ -59,12 +59,12 @@ const withEntry = <T>(entries: ReadonlyMap<string, T>, name: string, entry: T): 
 const without = <T>(entries: ReadonlyMap<string, T>, name: string): ReadonlyMap<string, T> =>
   new Map([...entries].filter(([entry]) => entry !== name));
 
-/** Leaves out the empty fields. */
-const present = <T extends object>(fields: T): T =>
+/** Returns a copy without the fields that are falsy. */
+const omitFalsy = <T extends object>(fields: T): T =>
   Object.fromEntries(Object.entries(fields).filter(([, value]) => value)) as T;
 
 export async function useContext(session: Session): Promise<void> {
-  const [name = ''] = wordsOf(session, 1);
+  const [name = ''] = requireArgs(session, 1);
   const { config, write } = await changeableConfig(session);
   if (!name) throw new CommandError('empty context names are not allowed');
   if (!config.contexts.has(name)) throw new CommandError(`no context exists with the name: ${quote(name)}`);
@@ -74,18 +74,18 @@ export async function useContext(session: Session): Promise<void> {
 
 export async function setContext(session: Session): Promise<void> {
   const { flags } = session;
-  const [given] = wordsOf(session, Math.min(flags.args.length, 1));
-  if (!given && !flags.on('current'))
+  const [nameArg] = requireArgs(session, Math.min(flags.args.length, 1));
+  if (!nameArg && !flags.on('current'))
     throw new CommandError('you must specify a non-empty context name or --current');
-  if (given && flags.on('current'))
+  if (nameArg && flags.on('current'))
     throw new CommandError('you cannot specify both a context name and --current');
   const { config, write } = await changeableConfig(session);
-  const name = given ?? config.currentContext;
+  const name = nameArg ?? config.currentContext;
   if (!name) throw new CommandError('no current context is set');
   const entry = { ...config.contexts.get(name) };
   for (const field of ['cluster', 'user', 'namespace'] as const)
     if (flags.changed(field)) entry[field] = flags.get(field);
-  write({ ...config, contexts: withEntry(config.contexts, name, present(entry)) });
+  write({ ...config, contexts: withEntry(config.contexts, name, omitFalsy(entry)) });
   session.stdout += `Context ${quote(name)} ${config.contexts.has(name) ? 'modified' : 'created'}.\n`;
 }
 
@@ -103,7 +103,7 @@ function fileFields(session: Session, field: string): StringMap {
 
 export async function setCluster(session: Session): Promise<void> {
   const { flags } = session;
-  const [name = ''] = wordsOf(session, 1);
+  const [name = ''] = requireArgs(session, 1);
   if (!name) throw new CommandError('you must specify a non-empty cluster name');
   if (flags.on('insecure-skip-tls-verify') && flags.get('certificate-authority'))
     throw new CommandError('you cannot specify a certificate authority and insecure mode at the same time');
@@ -119,18 +119,18 @@ export async function setCluster(session: Session): Promise<void> {
       'certificate-authority': '',
       'certificate-authority-data': '',
     }),
-    // Leaving the flag out turns it off.
+    // As in kubectl, omitting this flag resets the setting to false.
     'insecure-skip-tls-verify': flags.on('insecure-skip-tls-verify'),
     ...authority,
     ...(flags.changed('proxy-url') && { 'proxy-url': flags.get('proxy-url') }),
   };
-  write({ ...config, clusters: withEntry(config.clusters, name, present(entry)) });
+  write({ ...config, clusters: withEntry(config.clusters, name, omitFalsy(entry)) });
   session.stdout += `Cluster ${quote(name)} set.\n`;
 }
 
 export async function setCredentials(session: Session): Promise<void> {
   const { flags } = session;
-  const [name = ''] = wordsOf(session, 1);
+  const [name = ''] = requireArgs(session, 1);
   if (!name) throw new CommandError('you must specify a non-empty user name');
   const [token, username, password] = [flags.get('token'), flags.get('username'), flags.get('password')];
   if (token && (username || password))
@@ -154,11 +154,14 @@ export async function setCredentials(session: Session): Promise<void> {
     ...providerOf(flags, before?.['auth-provider']),
     ...pluginOf(flags, before?.exec),
   };
-  write({ ...config, users: withEntry(config.users, name, present(entry)) });
+  write({ ...config, users: withEntry(config.users, name, omitFalsy(entry)) });
   session.stdout += `User ${quote(name)} set.\n`;
 }
 
-/** `key=value` sets a key, and `key-` removes it. */
+/**
+ * Applies a flag's values to `before`, and returns the entries: `key=value` sets a key, and `key-` removes
+ * it.
+ */
 function withPairs(before: StringMap, flags: Flags, flag: string): [string, string][] {
   const { changes, removed } = parsePairs(flags.all(flag), flag, true);
   return Object.entries({ ...before, ...changes }).filter(([key]) => !removed.includes(key));
@@ -181,7 +184,7 @@ function pluginOf(flags: Flags, before: ExecConfig = {}): AuthInfo {
   const exec = {
     provideClusterInfo: false,
     ...before,
-    ...present({ command, apiVersion, interactiveMode }),
+    ...omitFalsy({ command, apiVersion, interactiveMode }),
     args: flags.changed('exec-arg') ? flags.all('exec-arg').join().split(',') : keptArgs,
     env: env.length > 0 ? env : null,
     ...(flags.changed('exec-provide-cluster-info') && {
@@ -191,7 +194,7 @@ function pluginOf(flags: Flags, before: ExecConfig = {}): AuthInfo {
   return { exec };
 }
 
-/** `delete-context`, `delete-cluster` and `delete-user`. */
+/** Creates the handler for `delete-context`, `delete-cluster` or `delete-user`. */
 export function deleteEntry(kind: 'context' | 'cluster' | 'user'): (session: Session) => Promise<void> {
   const list = `${kind}s` as const;
   return async (session) => {
@@ -211,7 +214,7 @@ export function deleteEntry(kind: 'context' | 'cluster' | 'user'): (session: Ses
 }
 
 export async function renameContext(session: Session): Promise<void> {
-  const [name = '', newName = ''] = wordsOf(session, 2);
+  const [name = '', newName = ''] = requireArgs(session, 2);
   const { config, path, write } = await changeableConfig(session);
   const context = config.contexts.get(name);
   if (!context) throw new CommandError(`cannot rename the context ${quote(name)}, it's not in ${path}`);
@@ -255,22 +258,27 @@ function withProperty(config: Config, property: string, value: string | undefine
     return { ...config, [list]: entries } as Config;
   const dot = rest.lastIndexOf('.');
   const [name, field] = [rest.slice(0, dot), rest.slice(dot + 1)];
-  const isSwitch = list === 'clusters' && ['insecure-skip-tls-verify', 'disable-compression'].includes(field);
+  const isBoolean =
+    list === 'clusters' && ['insecure-skip-tls-verify', 'disable-compression'].includes(field);
   if (list === 'users' && value !== undefined && /\.exec\.\w+$/.test(rest))
     throw new CommandError(`unable to parse one or more field values of ${property}`);
   if (list === 'users') checkImpersonation(config.users.get(name), rest, value);
-  // kubectl doesn't know the file's names for these fields, and takes `NAME.as` for a user that isn't there.
+  // kubectl calls these fields `act-as…`. It takes `NAME.as` for the name of an unknown user, and changes
+  // nothing.
   if (value === undefined && /^as(-|$)/.test(field)) return config;
-  if (dot < 0 || !(value === undefined || isSwitch || textFields[list].test(field)))
+  if (dot < 0 || !(value === undefined || isBoolean || textFields[list].test(field)))
     throw new CommandError(`can't set a map to a value: ${property}`);
   if (value === undefined && !entries.has(name))
     throw new CommandError(`current map key \`${name}\` is invalid`);
-  const parsed = isSwitch ? parseBool(value ?? 'false') : value;
-  entries.set(name, present({ ...entries.get(name), [field.replace(/^act-as/, 'as')]: parsed }));
+  const parsed = isBoolean ? parseBool(value ?? 'false') : value;
+  entries.set(name, omitFalsy({ ...entries.get(name), [field.replace(/^act-as/, 'as')]: parsed }));
   return { ...config, [list]: entries } as Config;
 }
 
-/** The property `act-as` is the file's `as`. Its groups and its extra attributes can only be removed as a whole. */
+/**
+ * Throws kubectl's errors for edits to `act-as-groups` and `act-as-user-extra`, which can only be unset as a
+ * whole. In the file, `act-as` is called `as`.
+ */
 function checkImpersonation(user: AuthInfo | undefined, path: string, value: string | undefined): void {
   if (path.includes('.act-as-user-extra.')) throw new CommandError('string is not of type struct');
   if (value === undefined) return;
@@ -280,7 +288,7 @@ function checkImpersonation(user: AuthInfo | undefined, path: string, value: str
 }
 
 export async function setProperty(session: Session): Promise<void> {
-  const [property = '', value = ''] = wordsOf(session, 2);
+  const [property = '', value = ''] = requireArgs(session, 2);
   const { config, write } = await changeableConfig(session);
   const [isData, isRaw] = [property.endsWith('-data'), session.flags.on('set-raw-bytes')];
   const error = isData && !isRaw && readBase64(value).error;
@@ -290,7 +298,7 @@ export async function setProperty(session: Session): Promise<void> {
 }
 
 export async function unsetProperty(session: Session): Promise<void> {
-  const [property = ''] = wordsOf(session, 1);
+  const [property = ''] = requireArgs(session, 1);
   const { config, write } = await changeableConfig(session);
   write(withProperty(config, property, undefined));
   session.stdout += `Property ${quote(property)} unset.\n`;

@@ -45,15 +45,15 @@ export async function view(session: Session): Promise<void> {
   const loaded = await startingConfig(session, files);
   const kept = Object.assign({}, ...loaded.configs.toReversed().map((each) => each.kept));
   const all = { ...loaded.config, kept };
-  const config = flags.on('minify') ? minified(all, flags.get('context') || all.currentContext) : all;
+  const config = flags.on('minify') ? minifyConfig(all, flags.get('context') || all.currentContext) : all;
   const isRaw = flags.on('raw') || flags.on('flatten');
   const print = outputPrinter(session, {});
-  const shown = flags.on('flatten') ? flattened(config, loaded, files) : config;
+  const shown = flags.on('flatten') ? flattenConfig(config, loaded, files) : config;
   session.stdout += print(configObject(shown, isRaw ? undefined : withoutSecrets));
 }
 
 /** Replaces the paths of certificates and keys with the content of those files. */
-function flattened(config: Config, loaded: Loaded, files: Files): Config {
+function flattenConfig(config: Config, loaded: Loaded, files: Files): Config {
   const embedded = (kind: 'clusters' | 'users') =>
     new Map(
       Array.from(config[kind] as ReadonlyMap<string, object>, ([name, entry]) => {
@@ -81,7 +81,7 @@ const withoutSecrets = (entry: object): object =>
   Object.fromEntries(Object.entries(entry).map(([key, value]) => [key, secrets[key] ?? value]));
 
 /** Keeps only one context, its cluster and its user. Source: client-go, tools/clientcmd/api/helpers.go, `MinifyConfig`. */
-function minified(config: Config, name: string): Config {
+function minifyConfig(config: Config, name: string): Config {
   if (!name) throw new CommandError('current-context must exist in order to minify');
   const context = config.contexts.get(name);
   if (!context) throw new CommandError(`cannot locate context ${name}`);

@@ -42,19 +42,24 @@ export async function nodesOf(session: Session): Promise<readonly Info[]> {
 }
 
 /** Marks nodes as unschedulable, or as schedulable again. */
-export async function close(session: Session, nodes: readonly Info[], closed: boolean, reporting: Reporting) {
+export async function close(
+  session: Session,
+  nodes: readonly Info[],
+  unschedulable: boolean,
+  reporting: Reporting,
+) {
   const { dryRun, report } = reporting;
   const query = dryRun === 'server' ? { dryRun: 'All' } : {};
-  const verb = closed ? 'cordon' : 'uncordon';
+  const verb = unschedulable ? 'cordon' : 'uncordon';
   for (const info of nodes) {
     const { spec } = info.object as unknown as Node;
-    if ((spec?.unschedulable ?? false) === closed) {
+    if ((spec?.unschedulable ?? false) === unschedulable) {
       report(info.object, `already ${verb}ed`);
       continue;
     }
     try {
       if (dryRun !== 'client')
-        await patchObject(session, info, { spec: { unschedulable: closed || null } }, query);
+        await patchObject(session, info, { spec: { unschedulable: unschedulable || null } }, query);
       report(info.object, `${verb}ed`);
     } catch (error) {
       if (!(error instanceof StatusError)) throw error;

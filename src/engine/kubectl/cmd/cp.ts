@@ -1,4 +1,6 @@
-/** `kubectl cp` runs tar in the container. Source: k8s.io/kubectl/pkg/cmd/cp/cp.go. */
+/**
+ * `kubectl cp`, which copies files by running tar in the container. Source: k8s.io/kubectl/pkg/cmd/cp/cp.go.
+ */
 
 import type { ProcessStream } from '../../api/client/pod-streams.ts';
 import { packTar, unpackTar } from '../../api/encoding/tar.ts';
@@ -19,15 +21,15 @@ export const cpFlags: FlagSpecs = {
   retries: { kind: 'int' },
 };
 
-/** `[[namespace/]pod:]path`. */
-interface Place {
+/** A source or destination, parsed from `[[namespace/]pod:]path`. A local path has no `pod`. */
+interface FileSpec {
   readonly namespace: string | undefined;
   readonly pod: string | undefined;
   readonly path: string;
 }
 
 export async function cp(session: Session): Promise<void> {
-  const [from, to, ...more] = session.flags.args.map(placeOf);
+  const [from, to, ...more] = session.flags.args.map(parseFileSpec);
   if (!from || !to || more.length > 0) throw new CommandError('source and destination are required');
   if (from.pod && to.pod) throw new CommandError('one of src or dest must be a local file specification');
   if (!from.path || !to.path) throw new CommandError('filepath can not be empty');
@@ -35,7 +37,7 @@ export async function cp(session: Session): Promise<void> {
   await (from.pod ? download(session, from, to.path) : upload(session, from.path, to));
 }
 
-function placeOf(word: string): Place {
+function parseFileSpec(word: string): FileSpec {
   const [, namespace, pod, path = word] = /^(?:([^/:]*)\/)?([^/:]+):(.*)$/s.exec(word) ?? [];
   if (!pod && word.includes(':'))
     throw new CommandError('filespec must match the canonical format: [[namespace/]pod:]file/path');
@@ -50,10 +52,10 @@ function filesAt({ environment }: Session, path: string): [rest: string, text: s
     .map(([name, text]) => [absolute(name).slice(root.length), text]);
 }
 
-async function upload(session: Session, path: string, to: Place): Promise<void> {
+async function upload(session: Session, path: string, to: FileSpec): Promise<void> {
   const files = filesAt(session, path);
   if (files.length === 0) throw new CommandError(`${path} doesn't exist in local filesystem`);
-  const tested = await runAt(session, to, ['test', '-d', to.path]);
+  const tested = await execInPod(session, to, ['test', '-d', to.path]);
   const isFolder = tested.exitCode === 0 && !tested.error;
   const target = isFolder ? `${to.path}/${path.split('/').at(-1)}` : to.path;
   const slash = target.lastIndexOf('/');
@@ -62,15 +64,17 @@ async function upload(session: Session, path: string, to: Place): Promise<void> 
   );
   const options = session.flags.on('no-preserve') ? ['--no-same-permissions', '--no-same-owner'] : [];
   const folder = slash < 0 ? '.' : target.slice(0, slash) || '/';
-  const result = await runAt(session, to, ['tar', ...options, '-xmf', '-', '-C', folder], archive);
+  const result = await execInPod(session, to, ['tar', ...options, '-xmf', '-', '-C', folder], archive);
   session.stderr += result.stderr;
   if (result.error) throw new CommandError(result.error);
   passOnExitCode(session, result.exitCode);
 }
 
-/** If tar misses a file, it still writes an archive, and kubectl succeeds. */
-async function download(session: Session, from: Place, path: string): Promise<void> {
-  const { stdout, stderr, error } = await runAt(session, from, ['tar', 'cf', '-', from.path]);
+/**
+ * Copies files out of a container. If a file doesn't exist, tar still writes an archive, so kubectl succeeds.
+ */
+async function download(session: Session, from: FileSpec, path: string): Promise<void> {
+  const { stdout, stderr, error } = await execInPod(session, from, ['tar', 'cf', '-', from.path]);
   session.stdout += stderr;
   if (error) throw new CommandError(error);
   const entries = unpackTar(stdout);
@@ -92,12 +96,12 @@ async function download(session: Session, from: Place, path: string): Promise<vo
   }
 }
 
-async function runAt(session: Session, place: Place, command: readonly string[], stdin?: string) {
+async function execInPod(session: Session, place: FileSpec, command: readonly string[], stdin?: string) {
   const { namespace, pod: name = '' } = place;
   const path = resourcePath({ type: findType('pods'), name }, namespace || session.namespace);
   const pod = await session.request<Pod>({ method: 'GET', path });
   refuseEnded(pod, 'exec into');
-  // A download shows the messages of `exec` on stdout.
+  // During a download, kubectl prints notices such as "Defaulted container" on stdout instead of stderr.
   const notes = { stderr: '' };
   const container = containerOf(session, pod, session.flags.get('container'), command[0] === 'test', notes);
   session[stdin ? 'stderr' : 'stdout'] += notes.stderr;

@@ -1,6 +1,6 @@
 /**
- * `kubectl debug`: adds a container with tools to a running Pod, or to a copy of it, or makes a Pod that sees all of a
- * node. Source: k8s.io/kubectl/pkg/cmd/debug/debug.go and profiles.go.
+ * `kubectl debug` adds a debug container to a running Pod or to a copy of it, or creates a Pod with access to
+ * a node. Source: k8s.io/kubectl/pkg/cmd/debug/debug.go and profiles.go.
  */
 
 import type { Container, Pod, PodSpec } from '../../api/generated/core-v1.ts';
@@ -58,7 +58,7 @@ export async function debug(session: Session): Promise<void> {
   const [names, program] = [flags.args.slice(0, count), flags.args.slice(count)];
   if (namesFiles(session))
     names.push(...(await inFiles(session, [], [])).map(({ type, name }) => `${type.plural}/${name}`));
-  check(session, names, program);
+  checkFlags(session, names, program);
   for (const name of names) {
     const object = await objectNamed(session, name);
     const { kind, apiVersion, metadata } = object;
@@ -66,20 +66,24 @@ export async function debug(session: Session): Promise<void> {
       throw new CommandError(`"${apiVersion.replace(/^v1$/, '/v1')}, Kind=${kind}" not supported by debug`);
     const { pod, container } =
       kind === 'Node'
-        ? await onNode(session, metadata.name ?? '', program)
-        : await (flags.get('copy-to') ? onCopy : inPod)(session, object as Pod, program);
+        ? await debugNode(session, metadata.name ?? '', program)
+        : await (flags.get('copy-to') ? debugByCopy : debugByEphemeralContainer)(
+            session,
+            object as Pod,
+            program,
+          );
     const attaches = flags.changed('attach') ? flags.on('attach') : flags.on('stdin');
-    if (attaches && container) await follow(session, pod, container);
+    if (attaches && container) await attachWhenStarted(session, pod, container);
   }
 }
 
-function check(session: Session, names: readonly string[], program: readonly string[]): void {
+function checkFlags(session: Session, names: readonly string[], program: readonly string[]): void {
   const { flags } = session;
   const profile = flags.get('profile');
   if (!Object.hasOwn(profiles, profile)) throw new CommandError(`unknown profile: ${profile}`);
   const copies = flags.get('copy-to') !== '';
   const image = flags.get('image');
-  const only = ['replace', 'same-node', 'set-image'].find((name) => flags.changed(name));
+  const copyOnlyFlag = ['replace', 'same-node', 'set-image'].find((name) => flags.changed(name));
   const hasContainer = image || flags.get('container');
   if (flags.on('attach') && !hasContainer)
     throw new CommandError(
@@ -89,7 +93,7 @@ function check(session: Session, names: readonly string[], program: readonly str
     throw new CommandError('you must specify an existing container or a new image when specifying args.');
   if (copies && !image && !flags.changed('set-image') && program.length === 0)
     throw new CommandError('you must specify --image, --set-image or command arguments.');
-  if (!copies && only) throw new CommandError(`--${only} may only be used with --copy-to.`);
+  if (!copies && copyOnlyFlag) throw new CommandError(`--${copyOnlyFlag} may only be used with --copy-to.`);
   if (!copies && !image) throw new CommandError('you must specify --image when not using --copy-to.');
   if (image && !imageReference.test(image))
     throw new CommandError(`invalid image name ${quote(image)}: invalid reference format`);
@@ -115,8 +119,8 @@ const suffix = ({ environment }: Session): string => environment.sim.random('kub
 
 /** The name that `-c` gives the new container, or else a random one. */
 function debuggerName(session: Session): string {
-  const given = session.flags.get('container');
-  if (given) return given;
+  const requestedName = session.flags.get('container');
+  if (requestedName) return requestedName;
   const name = `debugger-${suffix(session)}`;
   if (!session.flags.on('quiet')) session.stdout += `Defaulting debug container name to ${name}.\n`;
   return name;
@@ -165,7 +169,11 @@ function profileOf(session: Session, isInPod: boolean): Partial<Container> {
   return fields;
 }
 
-async function inPod(session: Session, { metadata, spec }: Pod, program: readonly string[]) {
+async function debugByEphemeralContainer(
+  session: Session,
+  { metadata, spec }: Pod,
+  program: readonly string[],
+) {
   const target = session.flags.get('target');
   const container = debuggerName(session);
   const added = {
@@ -186,16 +194,17 @@ async function inPod(session: Session, { metadata, spec }: Pod, program: readonl
   return { pod, container };
 }
 
-async function onCopy(session: Session, { metadata, spec }: Pod, program: readonly string[]) {
+async function debugByCopy(session: Session, { metadata, spec }: Pod, program: readonly string[]) {
   const { flags } = session;
-  const given = flags.get('container');
+  const requestedName = flags.get('container');
   // The profile removes labels and probes from the copy, but only if there's a debug container.
-  const hasTools = flags.get('image') !== '' || spec.containers.some(({ name }) => name === given);
-  if (!hasTools && !flags.changed('set-image'))
+  const hasDebugContainer =
+    flags.get('image') !== '' || spec.containers.some(({ name }) => name === requestedName);
+  if (!hasDebugContainer && !flags.changed('set-image'))
     throw new CommandError('you must specify image when creating new container');
   const isLegacy = flags.get('profile') === 'legacy';
   const keeps = (part: string): boolean =>
-    !hasTools || (isLegacy ? part !== 'labels' : flags.on(`keep-${part}`));
+    !hasDebugContainer || (isLegacy ? part !== 'labels' : flags.on(`keep-${part}`));
   const images = new Map(listFlag(flags, 'set-image').map((pair) => pair.split(/=(.*)/) as [string, string]));
   const containers = spec.containers.map((each) => {
     const { livenessProbe, readinessProbe, startupProbe, ...rest } = each;
@@ -208,11 +217,11 @@ async function onCopy(session: Session, { metadata, spec }: Pod, program: readon
       ...(image && { image }),
     };
   });
-  const at = containers.findIndex((each) => each.name === given);
+  const at = containers.findIndex((each) => each.name === requestedName);
   let container = '';
   if (at >= 0) {
-    container = given;
-    const fromFlags = containerFrom(session, given, program);
+    container = requestedName;
+    const fromFlags = containerFrom(session, requestedName, program);
     const { image, resources: _, terminationMessagePolicy: __, ...changes } = fromFlags;
     const { args, ...before } = containers[at] as Container;
     containers[at] = {
@@ -232,12 +241,12 @@ async function onCopy(session: Session, { metadata, spec }: Pod, program: readon
     containers,
     ...(initContainers && keeps('init-containers') && { initContainers }),
     ...(nodeName && flags.on('same-node') && { nodeName }),
-    ...((flags.changed('share-processes') || (hasTools && !isLegacy)) && {
+    ...((flags.changed('share-processes') || (hasDebugContainer && !isLegacy)) && {
       shareProcessNamespace: flags.on('share-processes'),
     }),
   };
   const { labels, annotations } = metadata;
-  const pod = await created(session, copy, {
+  const pod = await createPod(session, copy, {
     name: flags.get('copy-to'),
     namespace: session.namespace,
     ...(labels && keeps('labels') && { labels }),
@@ -250,8 +259,10 @@ async function onCopy(session: Session, { metadata, spec }: Pod, program: readon
   return { pod, container };
 }
 
-/** A Pod with the node's processes, network and files. */
-async function onNode(session: Session, node: string, program: readonly string[]) {
+/**
+ * Creates a debug Pod on a node. Depending on the profile, it shares the node's processes, network and files.
+ */
+async function debugNode(session: Session, node: string, program: readonly string[]) {
   const { flags } = session;
   const container = flags.get('container') || 'debugger';
   const name = `node-debugger-${node}-${suffix(session)}`;
@@ -260,30 +271,30 @@ async function onNode(session: Session, node: string, program: readonly string[]
   const root = 'host-root';
   const seesProcesses = !['baseline', 'restricted'].includes(flags.get('profile'));
   const seesFiles = seesProcesses && flags.get('profile') !== 'netadmin';
-  const tools = {
+  const debugContainer = {
     ...containerFrom(session, container, program),
     ...(seesFiles && { volumeMounts: [{ name: root, mountPath: '/host' }] }),
     ...profileOf(session, false),
   };
   const spec: PodSpec = {
     ...(seesFiles && { volumes: [{ name: root, hostPath: { path: '/' } }] }),
-    containers: [tools],
+    containers: [debugContainer],
     restartPolicy: 'Never',
     nodeName: node,
     ...(seesProcesses && { hostNetwork: true, hostPID: true, hostIPC: true }),
     tolerations: [{ operator: 'Exists' }],
   };
   const labels = { 'app.kubernetes.io/managed-by': 'kubectl-debug' };
-  return { pod: await created(session, spec, { name, labels }), container };
+  return { pod: await createPod(session, spec, { name, labels }), container };
 }
 
-function created(session: Session, spec: PodSpec, metadata: KubeObject['metadata']): Promise<Pod> {
+function createPod(session: Session, spec: PodSpec, metadata: KubeObject['metadata']): Promise<Pod> {
   const pod = { kind: 'Pod', apiVersion: 'v1', metadata, spec };
   return sendPost(session, pathOf(session), pod, { accept: accept.protobuf });
 }
 
-/** Connects to the container once it runs. If it has ended already, shows what it has written. */
-async function follow(session: Session, { metadata }: Pod, container: string): Promise<void> {
+/** Attaches to the container once it runs. If it has already exited, prints its log. */
+async function attachWhenStarted(session: Session, { metadata }: Pod, container: string): Promise<void> {
   const stateOf = ({ status }: Pod) =>
     [...(status.ephemeralContainerStatuses ?? []), ...(status.containerStatuses ?? [])].find(
       ({ name }) => name === container,

@@ -6,19 +6,21 @@ import { CommandError } from '../errors/errors.ts';
 import type { Session } from '../session.ts';
 
 export function policyOf(flags: Flags): string {
-  const given = flags.get('cascade');
-  const truth = boolOf(given);
+  const cascade = flags.get('cascade');
+  const truth = boolOf(cascade);
   if (truth !== undefined) return truth ? 'Background' : 'Orphan';
-  const policy = ['Background', 'Foreground', 'Orphan'].find((name) => name.toLowerCase() === given);
+  const policy = ['Background', 'Foreground', 'Orphan'].find((name) => name.toLowerCase() === cascade);
   if (policy) return policy;
-  throw new CommandError(`invalid cascade value (${given}). Must be "background", "foreground", or "orphan"`);
+  throw new CommandError(
+    `invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`,
+  );
 }
 
 /** The propagation policy for `--cascade`. Warns about the deprecated values `true` and `false`. */
 export function propagationOf(session: Session): string {
-  const [given, policy] = [session.flags.get('cascade'), policyOf(session.flags)];
-  if (boolOf(given) !== undefined)
-    session.stderr += `warning: --cascade=${given} is deprecated (boolean value) and can be replaced with --cascade=${policy.toLowerCase()}.\n`;
+  const [cascade, policy] = [session.flags.get('cascade'), policyOf(session.flags)];
+  if (boolOf(cascade) !== undefined)
+    session.stderr += `warning: --cascade=${cascade} is deprecated (boolean value) and can be replaced with --cascade=${policy.toLowerCase()}.\n`;
   return policy;
 }
 

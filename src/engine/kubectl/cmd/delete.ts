@@ -39,15 +39,15 @@ export const deleteFlags: FlagSpecs = {
   wait: { kind: 'bool', initial: 'true' },
 };
 
-const immediately =
+const FORCE_WARNING =
   'Warning: Immediate deletion does not wait for confirmation that the running resource has been terminated. The resource may continue to run on the cluster indefinitely.\n';
 
-type Doomed = Subject & { readonly source?: string };
+type DeletionTarget = Subject & { readonly source?: string };
 
 export async function deleteResources(session: Session): Promise<void> {
   const { flags } = session;
   if (flags.get('raw')) {
-    if (flags.on('force')) session.stderr += immediately;
+    if (flags.on('force')) session.stderr += FORCE_WARNING;
     if (flags.on('interactive')) throw new CommandError('--interactive can not be used with --raw');
     return (await session.environment.sim.load(() => import('../rest/raw.ts'))).sendRaw(session, 'DELETE');
   }
@@ -66,13 +66,13 @@ export async function deleteResources(session: Session): Promise<void> {
   const targets = namesFiles(session)
     ? visitFiles(session, flags.args, errors)
     : await targetsOf(session, flags.args);
-  if (flags.on('force')) session.stderr += immediately;
+  if (flags.on('force')) session.stderr += FORCE_WARNING;
   const found = select(session, targets, errors);
-  const subjects = flags.on('interactive') ? await confirmed(session, found) : found;
+  const subjects = flags.on('interactive') ? await askForConfirmation(session, found) : found;
   if (!subjects) return;
   let warns = flags.get('namespace') !== '' && !flags.on('all-namespaces');
   const deleted: Subject[] = [];
-  const remove = async (subject: Doomed): Promise<void> => {
+  const remove = async (subject: DeletionTarget): Promise<void> => {
     if (warns && !subject.type.namespaced) {
       session.stderr += 'Warning: deleting cluster-scoped resources, not scoped to the provided namespace\n';
       warns = false;
@@ -98,14 +98,17 @@ export async function deleteResources(session: Session): Promise<void> {
   try {
     for (const subject of deleted) await untilGone(session, subject, deadline);
   } catch (error) {
-    // Someone who may delete an object may not be allowed to look at it.
+    // Stop waiting on a 403 or 405: a user may be allowed to delete an object, but not to read or watch it.
     if (!(error instanceof StatusError) || ![403, 405].includes(error.status.code)) throw error;
   }
 }
 
 /** Asks the user to confirm. Returns the objects to delete, or undefined if the answer isn't yes. */
-async function confirmed(session: Session, found: AsyncIterable<Doomed>): Promise<Doomed[] | undefined> {
-  const subjects: Doomed[] = [];
+async function askForConfirmation(
+  session: Session,
+  found: AsyncIterable<DeletionTarget>,
+): Promise<DeletionTarget[] | undefined> {
+  const subjects: DeletionTarget[] = [];
   for await (const subject of found) subjects.push(subject);
   if (subjects.length === 0) return subjects;
   const names = subjects.map(({ type, name }) => `${kindName(type)}/${name}\n`).join('');
@@ -123,7 +126,7 @@ async function* select(
   session: Session,
   targets: Iterable<Target> | AsyncIterable<Target>,
   errors: Error[],
-): AsyncGenerator<Doomed> {
+): AsyncGenerator<DeletionTarget> {
   for await (const target of targets) {
     const { type, name } = target;
     if (name === undefined) yield* visitTargets(session, [target], errors);
@@ -138,9 +141,9 @@ async function* select(
 function gracePeriod(flags: Flags): number {
   if (flags.on('now') && flags.int('grace-period') !== -1)
     throw new CommandError('--now and --grace-period cannot be specified together');
-  const given = flags.on('now') ? 1 : flags.int('grace-period');
-  if (!flags.on('force')) return given || 1;
-  if (given > 0)
+  const requested = flags.on('now') ? 1 : flags.int('grace-period');
+  if (!flags.on('force')) return requested || 1;
+  if (requested > 0)
     throw new CommandError('--force and --grace-period greater than 0 cannot be specified together');
   return 0;
 }

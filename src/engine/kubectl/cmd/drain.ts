@@ -43,7 +43,7 @@ export async function drain(session: Session): Promise<void> {
   const failed: { name: string; error: Error }[] = [];
   for (const { name, object } of nodes) {
     try {
-      await empty(session, name, reporting.dryRun);
+      await drainNode(session, name, reporting.dryRun);
       reporting.report(object, 'drained');
     } catch (error) {
       if (!isFailure(error)) throw error;
@@ -56,7 +56,7 @@ export async function drain(session: Session): Promise<void> {
   throw new AggregateCommandError(failed.map(({ error }) => error));
 }
 
-async function empty(session: Session, node: string, dryRun: string): Promise<void> {
+async function drainNode(session: Session, node: string, dryRun: string): Promise<void> {
   const { flags, environment } = session;
   const query = {
     fieldSelector: `spec.nodeName=${node}`,
@@ -64,7 +64,7 @@ async function empty(session: Session, node: string, dryRun: string): Promise<vo
     limit: flags.get('chunk-size'),
   };
   const { items } = await sendGet<KubeList<Pod>>(session, '/api/v1/pods', { query });
-  const pods = await leaving(session, items);
+  const pods = await selectPodsToEvict(session, items);
   if (dryRun === 'client') {
     for (const pod of pods) session.stdout += `evicting pod ${objectKey(pod)} (dry run)\n`;
     return;
@@ -72,12 +72,12 @@ async function empty(session: Session, node: string, dryRun: string): Promise<vo
   // kubectl looks up which version of Eviction the server has.
   if (pods.length > 0 && !flags.on('disable-eviction'))
     await session.request({ method: 'GET', path: '/api/v1', client: 'discovery', accept: accept.any });
-  const patience = patienceUntil(session, flags.micros('timeout'));
+  const deadline = patienceUntil(session, flags.micros('timeout'));
   const errors: Error[] = [];
   const evictions = pods.map((pod) =>
     environment.sim.spawn('kubectl drain', async () => {
       try {
-        await evict(session, pod, patience, dryRun === 'server');
+        await evict(session, pod, deadline, dryRun === 'server');
       } catch (error) {
         if (session.interrupted) return;
         if (!isFailure(error)) throw error;
@@ -90,12 +90,15 @@ async function empty(session: Session, node: string, dryRun: string): Promise<vo
   if (errors.length > 0) throw aggregate(errors);
 }
 
-/** What keeps a Pod from being evicted unless a flag allows it. */
+/**
+ * A category of Pod that blocks a drain unless `flag` is set. `refused` is the error's text, and `allowed` is
+ * the warning's.
+ */
 interface Obstacle {
   readonly refused: string;
   readonly allowed: string;
   readonly flag: string;
-  /** The Pod stays where it is. */
+  /** Whether the flag makes the drain skip the Pod, instead of evicting it. */
   readonly stays?: boolean;
   is(pod: Pod): boolean;
 }
@@ -123,32 +126,32 @@ const obstacles: readonly Obstacle[] = [
 ];
 
 /** The Pods to evict. Throws a CommandError if a Pod blocks the drain. */
-async function leaving(session: Session, pods: readonly Pod[]): Promise<readonly Pod[]> {
+async function selectPodsToEvict(session: Session, pods: readonly Pod[]): Promise<readonly Pod[]> {
   const refusals = new Map<string, string[]>();
   const warnings = new Map<string, string[]>();
-  const note = (notes: Map<string, string[]>, words: string, pod: Pod): void => {
-    notes.set(words, [...(notes.get(words) ?? []), objectKey(pod)]);
+  const note = (notes: Map<string, string[]>, message: string, pod: Pod): void => {
+    notes.set(message, [...(notes.get(message) ?? []), objectKey(pod)]);
   };
-  const found = pods.filter((pod) => {
+  const evictable = pods.filter((pod) => {
     if (pod.metadata.annotations?.['kubernetes.io/config.mirror']) return false;
-    const inWay = hasEnded(pod) ? [] : obstacles.filter((one) => one.is(pod));
-    const refused = inWay.find(({ flag }) => !session.flags.on(flag));
+    const matching = hasEnded(pod) ? [] : obstacles.filter((one) => one.is(pod));
+    const refused = matching.find(({ flag }) => !session.flags.on(flag));
     if (refused) note(refusals, refused.refused, pod);
     // The warning names the last obstacle, unless an earlier one keeps the Pod on its node.
-    const last = inWay.find(({ stays }) => stays) ?? inWay.at(-1);
+    const last = matching.find(({ stays }) => stays) ?? matching.at(-1);
     if (!refused && last) note(warnings, last.allowed, pod);
     return !refused && !last?.stays;
   });
   if (refusals.size > 0)
     throw new CommandError(
-      [...refusals].map(([words, names]) => `cannot delete ${words}: ${names.join(', ')}`).join(', '),
+      [...refusals].map(([message, names]) => `cannot delete ${message}: ${names.join(', ')}`).join(', '),
     );
   if (warnings.size > 0)
-    session.stderr += `Warning: ${[...warnings].map(([words, names]) => `${words}: ${names.join(', ')}`).join('; ')}\n`;
-  return found;
+    session.stderr += `Warning: ${[...warnings].map(([message, names]) => `${message}: ${names.join(', ')}`).join('; ')}\n`;
+  return evictable;
 }
 
-async function evict(session: Session, pod: Pod, patience: Patience, dry: boolean): Promise<void> {
+async function evict(session: Session, pod: Pod, deadline: Patience, dry: boolean): Promise<void> {
   const { flags, environment } = session;
   const { name = '', namespace = '' } = pod.metadata;
   const path = podPath(pod);
@@ -173,8 +176,8 @@ async function evict(session: Session, pod: Pod, patience: Patience, dry: boolea
       const what = `pods/"${name}" -n "${namespace}"`;
       if (error.status.code !== 429) throw new CommandError(`error when evicting ${what}: ${error.message}`);
       session.stderr += `error when evicting ${what} (will retry after 5s): ${error.message}\n`;
-      if (environment.sim.now + RETRY_MICROS > patience.until)
-        throw patience.isOver(
+      if (environment.sim.now + RETRY_MICROS > deadline.until)
+        throw deadline.isOver(
           `a disruption budget keeps pod ${namespace}/${name} on its node`,
           `error when evicting ${what}: global timeout reached: ${flags.get('timeout')}`,
         );
@@ -182,18 +185,18 @@ async function evict(session: Session, pod: Pod, patience: Patience, dry: boolea
     }
   }
   if (dry) return;
-  await untilPodGone(session, pod, patience);
+  await untilPodGone(session, pod, deadline);
   session.stdout += `pod/${name} ${evicts ? 'evicted' : 'deleted'}\n`;
 }
 
-async function untilPodGone(session: Session, pod: Pod, patience: Patience): Promise<void> {
+async function untilPodGone(session: Session, pod: Pod, deadline: Patience): Promise<void> {
   const { sim } = session.environment;
   const { name, namespace, uid } = pod.metadata;
   for (;;) {
     const current = await ifFound(sendGet(session, podPath(pod)));
     if (!current || current.metadata.uid !== uid) return;
-    if (sim.now + POLL_MICROS > patience.until)
-      throw patience.isOver(
+    if (sim.now + POLL_MICROS > deadline.until)
+      throw deadline.isOver(
         `pod ${namespace}/${name} hasn't ended`,
         `error when waiting for pod "${name}" in namespace "${namespace}" to terminate: context deadline exceeded`,
       );

@@ -31,8 +31,8 @@ export async function events(session: Session): Promise<void> {
   if (types.some((type) => type !== 'normal' && type !== 'warning'))
     throw new CommandError('valid --types are Normal or Warning');
   const printer = await printerFor(session, {});
-  const everywhere = flags.on('all-namespaces');
-  const path = `/api/v1${everywhere ? '' : `/namespaces/${session.namespace}`}/events`;
+  const allNamespaces = flags.on('all-namespaces');
+  const path = `/api/v1${allNamespaces ? '' : `/namespaces/${session.namespace}`}/events`;
   const selector = await selectorOf(session);
   const isWanted = ({ type = '' }: Event): boolean =>
     types.length === 0 || types.includes(type.toLowerCase());
@@ -40,14 +40,21 @@ export async function events(session: Session): Promise<void> {
   let headers = !flags.on('no-headers');
   const print = (found: readonly Event[]): void => {
     const rows = found.map((event) => [
-      ...(everywhere ? [event.metadata.namespace ?? ''] : []),
+      ...(allNamespaces ? [event.metadata.namespace ?? ''] : []),
       agesOf(event, environment.sim.now),
       event.type ?? '',
       event.reason ?? '',
       `${event.involvedObject.kind}/${event.involvedObject.name}`,
       (event.message ?? '').trim(),
     ]);
-    const header = [...(everywhere ? ['NAMESPACE'] : []), 'LAST SEEN', 'TYPE', 'REASON', 'OBJECT', 'MESSAGE'];
+    const header = [
+      ...(allNamespaces ? ['NAMESPACE'] : []),
+      'LAST SEEN',
+      'TYPE',
+      'REASON',
+      'OBJECT',
+      'MESSAGE',
+    ];
     session.stdout += alignColumns(headers ? [header, ...rows] : rows, widths);
     headers = false;
   };
@@ -71,10 +78,10 @@ export async function events(session: Session): Promise<void> {
   })) as KubeList<Event>;
   const found = sortByKey(items.filter(isWanted), (event) => sortableTime(timeOf(event)));
   if (found.length === 0)
-    session.stderr += everywhere
+    session.stderr += allNamespaces
       ? 'No events found.\n'
       : `No events found in ${session.namespace} namespace.\n`;
-  // The printer of names can't print a list, and kubectl ignores its error.
+  // `-o name` prints nothing: kubectl's name printer fails on a list, and the error is ignored.
   else if (flags.get('output') === 'name') return;
   else if (printer)
     session.stdout += printer({
@@ -89,7 +96,7 @@ export async function events(session: Session): Promise<void> {
 const withKind = (event: Event): Printable =>
   ({ kind: 'Event', apiVersion: 'v1', ...(event as object) }) as unknown as Printable & KubeObject;
 
-/** `--for TYPE/NAME`. */
+/** Converts `--for TYPE/NAME` to a field selector on the Events' `involvedObject`. */
 async function selectorOf(session: Session): Promise<StringMap> {
   const text = session.flags.get('for');
   if (!text) return {};

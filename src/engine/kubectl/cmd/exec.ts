@@ -75,30 +75,31 @@ const lacksTerminal = (session: Session): boolean =>
   !hasTerminal(session) &&
   !session.flags.on('quiet');
 
-/** Whether the program gets what a person types. */
-const isTyped = (session: Session): boolean =>
+/** Whether the program's stdin comes from a person who types at the terminal. */
+const isInteractive = (session: Session): boolean =>
   session.flags.on('stdin') && hasTerminal(session) && session.environment.terminal?.types === true;
 
 const NO_TTY = 'Unable to use a TTY - input is not a terminal or the right kind of file\n';
 
 /** Shows the program's output until it ends. On a terminal, stderr goes to stdout to keep the lines in order. */
 async function follow(session: Session, stream: ProcessStream): Promise<void> {
-  const typed = isTyped(session);
-  if (typed) letType(session, stream);
+  const typed = isInteractive(session);
+  if (typed) forwardTypedInput(session, stream);
   await showStream(session, stream, (text, to) => {
     session[typed ? 'stdout' : to] += text;
   });
   if (stream.error !== undefined) throw new CommandError(stream.error);
+  // 130 is the exit code for Ctrl-C: 128 + SIGINT.
   if (session.interrupted) throw new ExitError(130);
   passOnExitCode(session, stream.exitCode);
 }
 
-/** Asks for a line whenever the program waits for one. The terminal shows what's typed, too. */
-function letType(session: Session, stream: ProcessStream): void {
+/** Prompts for a line whenever the program reads from stdin, echoes it, and sends it to the program. */
+function forwardTypedInput(session: Session, stream: ProcessStream): void {
   const { sim } = session.environment;
   sim.spawn('stdin', async () => {
     while (await stream.reads.receive()) {
-      // What the program has printed before it waits arrives first.
+      // Let the program's pending output arrive before prompting.
       await sim.settled();
       if (session.interrupted) return;
       session.streams = true;
@@ -110,14 +111,14 @@ function letType(session: Session, stream: ProcessStream): void {
   });
 }
 
-/** Shows what a container's own program writes. */
+/** Attaches to a container's main process, and shows its output until it exits. */
 export async function attachTo(session: Session, pod: Pod, container: string): Promise<void> {
   const { containers, ephemeralContainers = [] } = pod.spec;
   const hasTty = [...containers, ...ephemeralContainers].some(({ name, tty }) => name === container && tty);
   if (session.flags.on('tty') && !hasTty && !session.flags.on('quiet'))
     session.stderr += `error: Unable to use a TTY - container ${container} did not allocate one\n`;
   else if (lacksTerminal(session)) session.stderr += NO_TTY;
-  if (!session.flags.on('quiet')) session[isTyped(session) ? 'stdout' : 'stderr'] += ATTACH_NOTICE;
+  if (!session.flags.on('quiet')) session[isInteractive(session) ? 'stdout' : 'stderr'] += ATTACH_NOTICE;
   const stream = await connect(session, pod, 'attach', container, []);
   session.streams = true;
   await follow(session, stream);
@@ -142,7 +143,7 @@ async function connect(
 ): Promise<ProcessStream> {
   const { flags, environment } = session;
   const reads = flags.on('stdin');
-  // A terminal has only one output.
+  // A TTY merges stderr into stdout, so the request then has no stderr stream.
   const tty = reads && flags.on('tty') && hasTerminal(session);
   const request = {
     path: `${podPath(pod)}/${action}`,
@@ -157,8 +158,8 @@ async function connect(
     ...(program.length > 1 && { repeatedQuery: { command: program } }),
   } as const;
   const stream = await upgrade<ProcessStream>(session, request);
-  if (!reads || isTyped(session)) return stream;
-  // The program reads what was piped into the command, and then its end.
+  if (!reads || isInteractive(session)) return stream;
+  // Send any piped input, and then EOF.
   if (environment.stdin !== undefined) stream.write(environment.stdin);
   stream.endInput();
   return stream;

@@ -1,6 +1,7 @@
 /**
- * `kubectl expose`: a Service for the Pods of an object, with its labels as selector and its ports.
- * Source: k8s.io/kubectl/pkg/cmd/expose/expose.go; pkg/polymorphichelpers for what can be read off each kind.
+ * `kubectl expose` creates a Service for an object's Pods. By default, the selector and ports come from that
+ * object.
+ * Source: k8s.io/kubectl/pkg/cmd/expose/expose.go, and pkg/polymorphichelpers for the defaults of each kind.
  */
 
 import type { Container, LabelSelector } from '../../api/generated/core-v1.ts';
@@ -37,10 +38,10 @@ export const exposeFlags: FlagSpecs = {
   type: { kind: 'string' },
 };
 
-const exposed = ['ReplicationController', 'Service', 'Pod', 'Deployment', 'ReplicaSet'];
+const exposableKinds = ['ReplicationController', 'Service', 'Pod', 'Deployment', 'ReplicaSet'];
 const NAME_LENGTH_MAX = 63;
 
-/** A port as the object has it. */
+/** A port that the exposed object declares. */
 interface Port {
   readonly port: number;
   readonly protocol: string;
@@ -51,7 +52,7 @@ export async function expose(session: Session): Promise<void> {
   const { dryRun, report } = await reportingOf(session, true);
   const { infos, errors } = await writtenOrNamed(session, flags.args);
   await forEach(infos, errors, async (info) => {
-    const built = serviceFor(session, info);
+    const built = buildService(session, info);
     const overrides =
       flags.get('overrides') &&
       (await session.environment.sim.load(() => import('../resource/overrides.ts')));
@@ -62,10 +63,10 @@ export async function expose(session: Session): Promise<void> {
   });
 }
 
-function serviceFor(session: Session, info: Info): Json {
+function buildService(session: Session, info: Info): Json {
   const { flags } = session;
   const { type, name, object } = info;
-  if (!exposed.includes(type.kind))
+  if (!exposableKinds.includes(type.kind))
     throw new CommandError(`cannot expose a ${type.kind}${type.group && `.${type.group}`}`);
   const selector = flags.get('selector') ? labelsOf(flags.get('selector')) : selectorOf(info);
   const labels = flags.get('labels') ? labelsOf(flags.get('labels')) : object.metadata.labels;
@@ -96,16 +97,16 @@ function serviceFor(session: Session, info: Info): Json {
 }
 
 function portsFor({ flags }: Session, info: Info): object[] {
-  const own = portsOf(info);
+  const declaredPorts = portsOf(info);
   const numbers = flags.get('port')
     ? flags.get('port').split(',').map(parsePort)
-    : [...new Set(own.map(({ port }) => port))];
+    : [...new Set(declaredPorts.map(({ port }) => port))];
   if (numbers.length === 0 && flags.get('cluster-ip') !== 'None')
     throw new CommandError("couldn't find port via --port flag or introspection");
   const target = flags.get('target-port');
   const targetPort = /^\d+$/.test(target) ? Number(target) : target;
   return numbers.flatMap((port, index) => {
-    const known = own.filter((one) => one.port === port).map(({ protocol }) => protocol);
+    const known = declaredPorts.filter((one) => one.port === port).map(({ protocol }) => protocol);
     const protocols = flags.get('protocol') ? [flags.get('protocol')] : known.length > 0 ? known : ['TCP'];
     const name = numbers.length > 1 ? `port-${index + 1}` : '';
     return protocols.map((protocol) => ({
@@ -132,22 +133,26 @@ function portsOf({ type, object }: Info): Port[] {
   );
 }
 
-/** Source: `mapBasedSelectorForObject`. */
+/**
+ * Derives the Service's selector from a Pod's labels, or from another object's selector. Source:
+ * `mapBasedSelectorForObject`.
+ */
 function selectorOf({ type, object }: Info): StringMap {
-  const cannot = (why: string): CommandError =>
+  const selectorError = (why: string): CommandError =>
     new CommandError(`couldn't retrieve selectors via --selector flag or introspection: ${why}`);
   const { labels = {} } = object.metadata;
   if (type.kind === 'Pod') {
-    if (Object.keys(labels).length === 0) throw cannot('the pod has no labels and cannot be exposed');
+    if (Object.keys(labels).length === 0) throw selectorError('the pod has no labels and cannot be exposed');
     return labels;
   }
   const { selector } = (object as KubeObject & { spec: { selector?: object } }).spec;
-  if (type.kind === 'Service' && !selector) throw cannot('the service has no pod selector set');
+  if (type.kind === 'Service' && !selector) throw selectorError('the service has no pod selector set');
   if (type.group === '') return (selector ?? {}) as StringMap;
   const { matchLabels = {}, matchExpressions = [] } = (selector ?? {}) as LabelSelector;
-  if (matchExpressions.length > 0) throw cannot("couldn't convert expressions to map-based selector format");
+  if (matchExpressions.length > 0)
+    throw selectorError("couldn't convert expressions to map-based selector format");
   if (Object.keys(matchLabels).length === 0)
-    throw cannot(`invalid ${type.kind.toLowerCase()}: no selectors, therefore cannot be exposed`);
+    throw selectorError(`invalid ${type.kind.toLowerCase()}: no selectors, therefore cannot be exposed`);
   return matchLabels;
 }
 

@@ -18,7 +18,7 @@ import type { Session } from '../session.ts';
 import { omitEmpty } from './records.ts';
 import { itemsOf, sendGet } from './requests.ts';
 
-type Change = (type: string, object: unknown) => void;
+type PrintChange = (type: string, object: unknown) => void;
 
 export async function watch(session: Session, targets: readonly Target[]): Promise<void> {
   const { flags, environment } = session;
@@ -42,7 +42,7 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
   }
   const printer = await printerFor(session, { forGet: true, sorted: true });
   const kind = printer || !flags.on('server-print') ? accept.json : accept.table;
-  const print: Change = printer
+  const print: PrintChange = printer
     ? (type, object) => {
         if (!flags.on('output-watch-events') || flags.get('output') === 'name')
           session.stdout += printer(object as Printable);
@@ -57,23 +57,28 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
     ...omitEmpty({ fieldSelector: flags.get('field-selector'), labelSelector: flags.get('selector') }),
   };
   const named = target.name !== undefined;
-  let found: KubeObject | Table;
+  let lastPage: KubeObject | Table;
   let next: string | undefined;
   const pages: (KubeObject | Table)[] = [];
   do {
     const limit = !named && flags.int('chunk-size') > 0 && { limit: flags.get('chunk-size') };
     const query = { ...selection, ...limit, ...(next && { continue: next }) };
     const request = { method: 'GET', path: resourcePath(target, namespace), accept: kind, query } as const;
-    const asked = getNamed<typeof found>(session, request, named && target.type.namespaced ? namespace : '');
-    const page = await (flags.on('ignore-not-found') ? ifFound(asked) : asked);
+    const response = getNamed<typeof lastPage>(
+      session,
+      request,
+      named && target.type.namespaced ? namespace : '',
+    );
+    const page = await (flags.on('ignore-not-found') ? ifFound(response) : response);
     if (!page) return;
-    found = page;
-    pages.push(found);
-    next = (found as Table).metadata?.continue;
+    lastPage = page;
+    pages.push(lastPage);
+    next = (lastPage as Table).metadata?.continue;
   } while (next);
   session.streams = true;
   const rows = pages.flatMap((page) => (page as Table).rows ?? []);
-  const items = found.kind === 'Table' ? [{ ...pages[0], rows }] : (pages as KubeObject[]).flatMap(itemsOf);
+  const items =
+    lastPage.kind === 'Table' ? [{ ...pages[0], rows }] : (pages as KubeObject[]).flatMap(itemsOf);
   // The objects that already exist are printed as one list, so that their columns line up.
   const inColumns = flags.get('output').startsWith('custom-columns') && !flags.on('output-watch-events');
   const initial = inColumns && items.length > 0 ? [{ items }] : items;
@@ -81,10 +86,10 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
   const query = {
     ...selection,
     ...(named && { fieldSelector: `metadata.name=${target.name}` }),
-    resourceVersion: named ? '0' : (found.metadata?.resourceVersion ?? '0'),
+    resourceVersion: named ? '0' : (lastPage.metadata?.resourceVersion ?? '0'),
   };
   const events = await session.watch(resourcePath({ type: target.type }, namespace), query, kind);
-  // The watch of one object begins with the object itself, which has been printed.
+  // Skip the first event when watching one object, because it repeats the object that was just printed.
   let skips = named;
   for (let event = await events.events.receive(); event; event = await events.events.receive()) {
     if (event.type === 'ERROR' && !printer) {
@@ -94,7 +99,8 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
         [status, reason, message],
       ]);
     } else if (!skips) print(event.type, event.object);
-    // Only the first Table of a watch names its columns. With `--output-watch-events`, kubectl loses them.
+    // Only a watch's first Table has column definitions, so pass them on even if its row is skipped. With
+    // `--output-watch-events`, the real kubectl loses them.
     else if (event.object.kind === 'Table' && !flags.on('output-watch-events'))
       print(event.type, { ...event.object, rows: [] });
     skips = false;
@@ -103,7 +109,7 @@ export async function watch(session: Session, targets: readonly Target[]): Promi
 }
 
 /** Prints each change as a row. The header is printed once, and columns only get wider. */
-function tablePrinter(session: Session, { type }: Target): Change {
+function tablePrinter(session: Session, { type }: Target): PrintChange {
   const { flags } = session;
   const options = tableOptions(session, type, flags.on('show-kind'));
   const widths: number[] = [];

@@ -49,7 +49,7 @@ const NOT_A_TABLE =
 
 export async function get(session: Session): Promise<void> {
   const { flags } = session;
-  check(session);
+  checkFlags(session);
   if (flags.get('raw'))
     return (await session.environment.sim.load(() => import('../rest/raw.ts'))).sendRaw(session, 'GET');
   const targets = await chosenTargets(session);
@@ -57,7 +57,7 @@ export async function get(session: Session): Promise<void> {
     const { watch } = await session.environment.sim.load(() => import('./get-watch.ts'));
     return watch(session, targets);
   }
-  const sort = await sorterOf(session);
+  const sort = await loadSorter(session);
   const output = flags.get('output') || flags.get('template');
   if (output && output !== 'wide') return printObjects(session, targets, sort);
   return printTables(session, targets, sort);
@@ -85,16 +85,16 @@ async function printObjects(session: Session, targets: readonly Target[], sort: 
   if (errors.length > 0) throw aggregate(errors);
 }
 
-/** Puts items in the order of `--sort-by`, by the object of each. Without the flag, they stay as they are. */
+/** Sorts items by the `--sort-by` field of `object(item)`. Without that flag, the order doesn't change. */
 type Sorter = <T>(what: Sorted, items: readonly T[], object: (item: T) => unknown) => readonly T[];
 
-async function sorterOf(session: Session): Promise<Sorter> {
+async function loadSorter(session: Session): Promise<Sorter> {
   if (!session.flags.get('sort-by')) return (_, items) => items;
   const { sortedBy } = await session.environment.sim.load(() => import('../printers/sort-by.ts'));
   return (what, items, object) => sortedBy(session, what, items, object);
 }
 
-function check({ flags }: Session): void {
+function checkFlags({ flags }: Session): void {
   const output = flags.get('output');
   const watches = flags.on('watch') || flags.on('watch-only');
   if (flags.get('raw') && flags.args.length > 0)
@@ -167,14 +167,14 @@ async function fetchPages<T>(session: Session, target: Target, kind: string, par
   const chunkSize = flags.get('sort-by') ? 0 : flags.int('chunk-size');
   const limit = target.name === undefined && chunkSize !== 0 && String(chunkSize);
   const pages: T[] = [];
-  let rest: string | undefined;
+  let continueToken: string | undefined;
   do {
-    const query = omitEmpty({ continue: rest, fieldSelector, ...parameters, labelSelector, limit });
+    const query = omitEmpty({ continue: continueToken, fieldSelector, ...parameters, labelSelector, limit });
     const request = { method: 'GET', path, accept: kind, query } as const;
     const page = await getNamed<T>(session, request, target.name && target.type.namespaced ? namespace : '');
     pages.push(page);
-    rest = (page as { metadata?: { continue?: string } }).metadata?.continue;
-  } while (rest);
+    continueToken = (page as { metadata?: { continue?: string } }).metadata?.continue;
+  } while (continueToken);
   return pages;
 }
 
@@ -187,7 +187,8 @@ async function printTables(session: Session, targets: readonly Target[], sort: S
   const query = flags.get('sort-by') && flags.on('server-print') ? { includeObject: 'Object' } : {};
   const { answers, errors } = await fetchAll<Table>(session, targets, kind, query);
   const responses = answers.flatMap(({ pages }) => pages);
-  // With several tables, kubectl looks for the field in the tables themselves, and not in their rows.
+  // Sort only to reproduce kubectl's errors: with several tables, it looks for the `--sort-by` field in the
+  // Table objects instead of their rows.
   const objects = responses.flatMap((page) => itemsOf(page as unknown as KubeObject));
   if (objects.length > 1) sort('objects', objects, (object) => object);
   const groups: { type: ResourceType; rows: TableRow[]; table: Table }[] = [];
@@ -199,7 +200,7 @@ async function printTables(session: Session, targets: readonly Target[], sort: S
     }
   }
   const withKind = flags.on('show-kind') || new Set(groups.map(({ type }) => type)).size > 1;
-  // Once a table has had a column for namespaces, the following ones have it, too.
+  // Once one table has a NAMESPACE column, all following tables get one too.
   let namespaces = false;
   const texts = groups.map(({ type, table, rows }) => {
     const options = tableOptions(session, type, withKind);
@@ -208,13 +209,16 @@ async function printTables(session: Session, targets: readonly Target[], sort: S
   });
   const text = texts.filter((part) => part !== '').join(flags.on('no-headers') ? '' : '\n');
   session.stdout += text;
-  // Unless the command names one object, even a single error is printed as one of several.
+  // Unless the command names one object, even a single error is printed in the format for a list of errors.
   if (errors.length > 0) throw isSingle(targets) ? errors[0] : new AggregateCommandError(errors);
   const inNamespace = !flags.on('all-namespaces') && targets.every(({ type }) => type.namespaced);
   if (text === '' && !flags.on('ignore-not-found')) sayNothingFound(session, inNamespace);
 }
 
-/** If a table can't be sorted, the real kubectl drops it and says that it found nothing. It never sorts a single row. */
+/**
+ * Sorts a table's rows. If that fails, drops them, as the real kubectl does, which then reports no resources.
+ * A single row is kept, because kubectl doesn't sort it.
+ */
 function sortedRows(session: Session, rows: readonly TableRow[], sort: Sorter): readonly TableRow[] {
   try {
     return rows.length === 0 ? rows : sort('rows', rows, (row) => row.object);

@@ -86,7 +86,7 @@ async function change(session: Session, field: Field): Promise<void> {
       const saved = await patchObject(session, info, body, writeQuery(session, dryRun), {
         contentType: 'application/merge-patch+json',
       });
-      // `label` prints its own copy.
+      // `annotate` prints the server's response, but `label` prints its locally patched copy.
       if (field === 'annotations') after = saved;
     }
     if (flags.on('list')) return list(session, { ...info, object: after }, field, found.single);
@@ -95,7 +95,10 @@ async function change(session: Session, field: Field): Promise<void> {
   });
 }
 
-/** Source: `updateDataChangeMsg`. A label counts as added if it wasn't there or had another value. */
+/**
+ * Returns the result that `label` prints, such as `labeled`. A changed value counts as an added label.
+ * Source: `updateDataChangeMsg`.
+ */
 function outcomeOf(before: StringMap, { changes, removed }: Pairs): string {
   const adds = Object.keys(changes).some((key) => before[key] !== changes[key]);
   const removes = removed.some((key) => Object.hasOwn(before, key));

@@ -55,8 +55,9 @@ export async function logs(session: Session): Promise<void> {
     throw usageError(command, 'only a selector (-l) or a POD name is allowed');
   if (word === '') throw new CommandError(MISSING);
   const container = inline ?? flags.get('container');
-  const sinceTime = flags.get('since-time') && inUtc(flags.get('since-time'));
-  const pods = word === undefined ? await selected(session, selector) : await named(session, word);
+  const sinceTime = flags.get('since-time') && parseSinceTime(flags.get('since-time'));
+  const pods =
+    word === undefined ? await fetchSelectedPods(session, selector) : await fetchNamedPods(session, word);
   const query = { ...queryOf(session, container), ...(sinceTime && { sinceTime }) };
   if (inline !== undefined && flags.changed('container'))
     throw new CommandError('only one of -c or an inline [CONTAINER] arg is allowed');
@@ -71,10 +72,10 @@ export async function logs(session: Session): Promise<void> {
     for (const log of found) await print(session, log, query);
     return;
   }
-  const most = flags.int('max-log-requests');
-  if (found.length > 1 && found.length > most)
+  const maxStreams = flags.int('max-log-requests');
+  if (found.length > 1 && found.length > maxStreams)
     throw new CommandError(
-      `you are attempting to follow ${found.length} log streams, but maximum allowed concurrency is ${most}, use --max-log-requests to increase the limit`,
+      `you are attempting to follow ${found.length} log streams, but maximum allowed concurrency is ${maxStreams}, use --max-log-requests to increase the limit`,
     );
   session.streams = true;
   const { sim } = session.environment;
@@ -89,7 +90,7 @@ export async function logs(session: Session): Promise<void> {
   if (session.interrupted) throw new ExitError(1);
 }
 
-async function named(session: Session, word: string): Promise<readonly Pod[]> {
+async function fetchNamedPods(session: Session, word: string): Promise<readonly Pod[]> {
   try {
     const object = await objectNamed(session, word);
     const pods = await podsOf(session, object, 'get the logs from');
@@ -106,7 +107,7 @@ async function named(session: Session, word: string): Promise<readonly Pod[]> {
   }
 }
 
-async function selected(session: Session, labelSelector: string): Promise<readonly Pod[]> {
+async function fetchSelectedPods(session: Session, labelSelector: string): Promise<readonly Pod[]> {
   const path = `/api/v1/namespaces/${session.namespace}/pods`;
   const query = { labelSelector };
   const { items } = await sendGet<KubeList<Pod>>(session, path, { query }).catch((error: unknown) => {
@@ -125,7 +126,7 @@ function queryOf({ flags }: Session, container: string): StringMap {
   if (bytes < 0) throw new CommandError('--limit-bytes must be greater than 0');
   if (since < 0) throw new CommandError('--since must be greater than 0');
   if (tail < -1) throw new CommandError('--tail must be greater than or equal to -1');
-  // A selector may find many Pods, so each shows only its end.
+  // With a selector, which may match many Pods, `--tail` defaults to 10 lines.
   const lines = flags.get('selector') && !flags.changed('tail') ? 10 : tail;
   return {
     ...(flags.on('follow') && { follow: 'true' }),
@@ -138,7 +139,7 @@ function queryOf({ flags }: Session, container: string): StringMap {
   };
 }
 
-function inUtc(text: string): string {
+function parseSinceTime(text: string): string {
   const [, local = text, sign = '+', hours = 0, minutes = 0] =
     /^(.*)(?:Z|([-+])(\d\d):(\d\d))$/.exec(text) ?? [];
   const fields = /^\d{4}-(\d\d)-(\d\d)T(\d\d):(\d\d):(\d\d)/.exec(text)?.slice(1) ?? [];
@@ -156,7 +157,10 @@ function inUtc(text: string): string {
   );
 }
 
-/** While the server refuses, as it does before a container has started, kubectl tries again every second. */
+/**
+ * Streams a log for `--follow`. Retries every second while the server returns an error, as it does before the
+ * container has started.
+ */
 async function follow(session: Session, log: Log, query: StringMap): Promise<void> {
   const { sim } = session.environment;
   const deadline = sim.now + session.flags.micros('pod-running-timeout');
@@ -197,7 +201,7 @@ async function print(session: Session, { pod, container }: Log, query: StringMap
   }
 }
 
-/** `--request-timeout` also limits how long a log is followed. */
+/** Prints a log stream until it ends or `--request-timeout` expires. */
 async function showUntilTimeout(session: Session, log: OutputStream, show: (text: string) => void) {
   const { timeout } = session.config;
   const { sim } = session.environment;

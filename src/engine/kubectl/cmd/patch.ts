@@ -47,10 +47,10 @@ export async function patch(session: Session): Promise<void> {
   const contentType = ownValue(contentTypes, type);
   if (!contentType)
     throw new CommandError(`--type must be one of [json merge strategic], not ${quote(flags.get('type'))}`);
-  const given = file ? textOf(session, file) : text;
-  // What looks like a JSON object is sent as it is, even if it has a mistake.
-  const bodyText = /^\s*\{/.test(given) ? given : undefined;
-  const body = bodyText === undefined ? sorted(parsed(given)) : jsonIfValid(given);
+  const patchText = file ? textOf(session, file) : text;
+  // A patch that starts with `{` is sent verbatim, even if it isn't valid JSON.
+  const bodyText = /^\s*\{/.test(patchText) ? patchText : undefined;
+  const body = bodyText === undefined ? sorted(parsePatch(patchText)) : jsonIfValid(patchText);
   const { dryRun, report } = await reportingOf(session, false, false);
   const { infos, errors } = await writtenOrNamed(session, flags.args);
   if (infos.length === 0 && errors.length === 0) throw new CommandError('no objects passed to patch');
@@ -74,8 +74,8 @@ export async function patch(session: Session): Promise<void> {
   });
 }
 
-/** YAML or JSON. */
-function parsed(text: string): unknown {
+/** Parses a patch in YAML or JSON. */
+function parsePatch(text: string): unknown {
   try {
     const [value] = valuesOf('', text);
     return value;
@@ -87,11 +87,16 @@ function parsed(text: string): unknown {
 }
 
 /** Applies a patch without the server, for a client-side dry run. */
-export async function patchedHere(session: Session, { type, object }: Info, how: string, body: unknown) {
+export async function patchedHere(
+  session: Session,
+  { type, object }: Info,
+  patchType: string,
+  body: unknown,
+) {
   const { sim } = session.environment;
   try {
-    if (how === 'json') return jsonPatched(object, body) as KubeObject;
-    if (how === 'merge') return applyMergePatch(object, body) as KubeObject;
+    if (patchType === 'json') return jsonPatched(object, body) as KubeObject;
+    if (patchType === 'merge') return applyMergePatch(object, body) as KubeObject;
     const { patchSchema } = await sim.load(() => import('../../api/patch/patch-schema.ts'));
     return applyStrategicMergePatch(object, body, patchSchema(type.group, type.kind)) as KubeObject;
   } catch (error) {

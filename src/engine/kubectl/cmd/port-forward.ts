@@ -23,8 +23,9 @@ export const portForwardFlags: FlagSpecs = {
 };
 
 /**
- * The prompt has one terminal, so the command ends and its ports stay open, until a connection to the Pod fails. With
- * `interruptAfter`, it reports connections until then.
+ * Forwards local ports to a Pod. The simulated shell has only one terminal, so the command returns
+ * immediately, and the ports stay open until a connection to the Pod fails. With `interruptAfter`, the
+ * command instead keeps running for that long, and prints each connection.
  */
 export async function portForward(session: Session): Promise<void> {
   const { flags, command } = session;
@@ -35,7 +36,7 @@ export async function portForward(session: Session): Promise<void> {
   const object = await objectNamed(session, word);
   const [pod] = await podsOf(session, object);
   const service = object.kind === 'Service' ? (object as Service) : undefined;
-  const named = specs.map((spec) => portsOf(spec, pod, service));
+  const named = specs.map((spec) => resolvePorts(spec, pod, service));
   const path = `/api/v1/namespaces/${pod.metadata.namespace}/pods/${pod.metadata.name}`;
   const { status } = await session.request<Pod>({ method: 'GET', path, accept: accept.protobuf });
   if (status.phase !== 'Running')
@@ -49,23 +50,23 @@ export async function portForward(session: Session): Promise<void> {
   const forwarder = await wrapped('error upgrading connection: ', upgrading);
   let isLost = false;
   const output = new Channel<OutputPiece>(sim, 'a connection to forward');
-  const stays = !isProcess && interruptAfter !== undefined;
-  const lose = (logged = ''): void => {
+  const isForeground = !isProcess && interruptAfter !== undefined;
+  const handleLostConnection = (logged = ''): void => {
     if (isLost) return;
     isLost = true;
-    if (stays) session.stderr += logged;
+    if (isForeground) session.stderr += logged;
     else backgroundErrors(sim).push(`${logged}error: ${LOST}\n`);
     output.close();
   };
   for (const { local, remote } of pairs) {
     const port: number = listen(sim, local, async (onHangUp) => {
-      if (stays && !output.closed)
+      if (isForeground && !output.closed)
         output.send({ stream: 'stdout', text: `Handling connection for ${port}\n` });
       const connection = isLost ? undefined : await forwarder.connect(remote);
       if (connection && 'listener' in connection) return connection.listener;
       if (connection) {
         const err = quote(`an error occurred forwarding ${port} -> ${remote}: ${connection.error}`);
-        lose(
+        handleLostConnection(
           connection.error === LOST
             ? ''
             : klogText(session, 'E', 'portforward.go:522', `"Unhandled Error" err=${err}`),
@@ -83,8 +84,8 @@ export async function portForward(session: Session): Promise<void> {
     isLost = true;
     output.close();
   };
-  forwarder.onLost = () => lose();
-  if (stays)
+  forwarder.onLost = () => handleLostConnection();
+  if (isForeground)
     await showStream(session, { output, close }, (text) => {
       session.stdout += text;
     });
@@ -106,15 +107,21 @@ interface Ports<T> {
   readonly remote: T;
 }
 
-/** `8080:80`, `80`, `:80` for any local port, or with a port's name. */
-function portsOf(spec: string, pod: Pod, service: Service | undefined): Ports<string> {
+/**
+ * Resolves a port argument to a local and a container port: `8080:80`, `80`, `:80` (any local port) or
+ * `8080:http`.
+ */
+function resolvePorts(spec: string, pod: Pod, service: Service | undefined): Ports<string> {
   const [first = '', named = first] = spec.split(/:(.*)/s);
   if (!named && first) throw new CommandError('remote port cannot be empty');
-  const front = service && servicePort(service, named);
+  const matchedServicePort = service && servicePort(service, named);
   const target =
-    front && (service.spec?.clusterIP === 'None' ? front.port : (front.targetPort ?? front.port));
+    matchedServicePort &&
+    (service.spec?.clusterIP === 'None'
+      ? matchedServicePort.port
+      : (matchedServicePort.targetPort ?? matchedServicePort.port));
   const remote = containerPort(pod, String(target ?? named));
-  return { local: first === named ? String(front?.port ?? remote) : first || '0', remote };
+  return { local: first === named ? String(matchedServicePort?.port ?? remote) : first || '0', remote };
 }
 
 function parsePorts({ local, remote }: Ports<string>): Ports<number> {

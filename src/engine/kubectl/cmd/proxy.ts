@@ -26,18 +26,22 @@ export const proxyFlags: FlagSpecs = {
 };
 
 /** The flags that need sockets or files, which a browser doesn't have. */
-const needMachine = ['unix-socket', 'www', 'www-prefix'];
+const unsupportedFlags = ['unix-socket', 'www', 'www-prefix'];
 
-/** The prompt has only one terminal, so the command returns while its server keeps running. */
+/**
+ * Starts a local proxy to the API server. The simulated shell has only one terminal, so the command returns
+ * while the proxy keeps running.
+ */
 export async function proxy(session: Session): Promise<void> {
   const { environment, flags, config } = session;
-  const lacking = needMachine.find((name) => flags.changed(name));
-  if (lacking)
+  const unsupported = unsupportedFlags.find((name) => flags.changed(name));
+  if (unsupported)
     throw new CommandError(
-      `--${lacking} needs the sockets and files of a real machine, so it doesn't work here.`,
+      `--${unsupported} needs the sockets and files of a real machine, so it doesn't work here.`,
     );
-  const asked = flags.int('port');
-  if (asked < 0 || asked > PORT_MAX) throw new CommandError(`listen tcp: address ${asked}: invalid port`);
+  const requestedPort = flags.int('port');
+  if (requestedPort < 0 || requestedPort > PORT_MAX)
+    throw new CommandError(`listen tcp: address ${requestedPort}: invalid port`);
   const allows = filterOf(flags);
   const prefix = flags.get('api-prefix').replace(/\/$/, '');
   let connected: Transport | undefined;
@@ -57,7 +61,7 @@ export async function proxy(session: Session): Promise<void> {
     }
   };
   // A new proxy replaces any earlier one on the same port.
-  const port = listen(environment.sim, asked, async () => ({ http }));
+  const port = listen(environment.sim, requestedPort, async () => ({ http }));
   session.stdout += `Starting to serve on ${flags.get('address')}:${port}\n`;
   if (!environment.isProcess)
     session.stderr += "The proxy keeps running, so you don't need a second terminal.\n";

@@ -1,4 +1,7 @@
-/** `kubectl auth reconcile` adds what roles and bindings lack. Source: k8s.io/component-helpers/auth/rbac/reconciliation. */
+/**
+ * `kubectl auth reconcile` adds missing rules to roles, and missing subjects to bindings. Source:
+ * k8s.io/component-helpers/auth/rbac/reconciliation.
+ */
 
 import { goText } from '../../api/encoding/go-values.ts';
 import { deepEqual, type KubeObject } from '../../api/object.ts';
@@ -44,38 +47,38 @@ export async function reconcile(session: Session): Promise<void> {
 }
 
 async function reconcileOne(session: Session, manifest: Manifest, { dryRun, report }: Reporting) {
-  const wanted = typed(manifest.object);
+  const wanted = normalize(manifest.object);
   const field = wanted.kind.endsWith('Binding') ? 'subjects' : 'rules';
   const path = pathOf(manifest);
   const live = await ifFound(sendGet<RoleOrBinding>(session, path));
-  // A binding can't change its role, so it's replaced.
-  const kept = live && deepEqual(live.roleRef, wanted.roleRef) ? live : undefined;
-  const [has, needs] = [kept?.[field] ?? [], wanted[field] ?? []];
-  const missing = kept ? uncovered(needs, has) : needs;
+  // `roleRef` is immutable, so a binding with a different role is recreated instead of updated.
+  const existing = live && deepEqual(live.roleRef, wanted.roleRef) ? live : undefined;
+  const [has, needs] = [existing?.[field] ?? [], wanted[field] ?? []];
+  const missing = existing ? findUncovered(needs, has) : needs;
   const extra = session.flags.on(field === 'rules' ? 'remove-extra-permissions' : 'remove-extra-subjects')
-    ? uncovered(has, needs)
+    ? findUncovered(has, needs)
     : [];
   const { labels, annotations } = wanted.metadata;
-  const metadata = applyMergePatch(omitEmpty({ labels, annotations }), kept?.metadata ?? {});
-  let result = kept
-    ? typed({ ...kept, metadata, [field]: extra.length > 0 ? needs : [...has, ...missing] })
+  const metadata = applyMergePatch(omitEmpty({ labels, annotations }), existing?.metadata ?? {});
+  let result = existing
+    ? normalize({ ...existing, metadata, [field]: extra.length > 0 ? needs : [...has, ...missing] })
     : wanted;
-  if (kept && missing.length + extra.length === 0 && deepEqual(metadata, kept.metadata))
-    return report(kept, 'reconciled');
+  if (existing && missing.length + extra.length === 0 && deepEqual(metadata, existing.metadata))
+    return report(existing, 'reconciled');
   const optedOut = live?.metadata.annotations?.[AUTOUPDATE] === 'false';
   if (dryRun === 'none' && !optedOut) {
-    if (live && !kept) await session.request({ method: 'DELETE', path });
-    result = await (kept
+    if (live && !existing) await session.request({ method: 'DELETE', path });
+    result = await (existing
       ? session.request({ method: 'PUT', path, body: result })
       : create(session, manifest, result));
   }
   report(result, 'reconciled');
-  const operation = kept ? 'update' : live ? 'recreate' : 'create';
+  const operation = existing ? 'update' : live ? 'recreate' : 'create';
   session.stderr += `\treconciliation required ${operation}${optedOut ? `, but object opted out (${AUTOUPDATE}: false)` : ''}\n`;
   session.stderr += itemLines(`missing ${field} added`, missing) + itemLines(`extra ${field} removed`, extra);
 }
 
-const typed = (object: object) => asGoPrints(GROUP, { ...object }) as unknown as RoleOrBinding;
+const normalize = (object: object) => asGoPrints(GROUP, { ...object }) as unknown as RoleOrBinding;
 
 async function create(session: Session, { type, namespace }: Manifest, body: KubeObject) {
   const path = '/api/v1/namespaces';
@@ -85,8 +88,11 @@ async function create(session: Session, { type, namespace }: Manifest, body: Kub
   return sendPost<RoleOrBinding>(session, resourcePath({ type }, namespace), body);
 }
 
-/** A rule is broken down to one value in each list. `*` covers any value, and a rule without names covers all names. */
-function uncovered(items: readonly Item[], by: readonly Item[]): Item[] {
+/**
+ * Returns the rules or subjects in `items` that `by` doesn't cover, with rules split up to one value per
+ * list. `*` covers any value, and a rule without `resourceNames` covers all names.
+ */
+function findUncovered(items: readonly Item[], by: readonly Item[]): Item[] {
   const single = (item: Item): Item[] =>
     Object.entries(item).reduce<Item[]>(
       (parts, [key, values]) =>

@@ -52,7 +52,9 @@ export async function replace(session: Session): Promise<void> {
   if (forces && dryRun !== 'none') throw new CommandError('--dry-run can not be used when --force is set');
   const validates = fieldValidation(session) !== 'Ignore';
   const errors: Error[] = [];
-  const manifests = forces ? await removed(session, errors) : visitManifests(session, errors, validates);
+  const manifests = forces
+    ? await deleteAllAndWait(session, errors)
+    : visitManifests(session, errors, validates);
   const query = { ...writeQuery(session, dryRun), fieldValidation: fieldValidation(session) };
   const write = async (manifest: Manifest): Promise<void> => {
     const { type, namespace, source } = manifest;
@@ -75,20 +77,26 @@ export async function replace(session: Session): Promise<void> {
   await forEach(manifests, errors, write);
 }
 
-/** `--force` first deletes all objects, and waits until they're gone. What's wrong with the files is added to `errors`. */
-async function removed(session: Session, errors: Error[]): Promise<readonly Manifest[]> {
+/**
+ * Deletes the manifests' objects for `--force`, waits until they're gone, and returns the manifests. Errors
+ * from reading the files are added to `errors`.
+ */
+async function deleteAllAndWait(session: Session, errors: Error[]): Promise<readonly Manifest[]> {
   const { flags } = session;
   const { manifests, errors: unreadable } = await manifestsOf(session, 'replace', false);
   errors.push(...unreadable);
   await forEach(manifests, [], (manifest) => remove(session, manifest));
-  const patience = patienceUntil(session, flags.micros('timeout'));
+  const deadline = patienceUntil(session, flags.micros('timeout'));
   if (flags.on('wait') || flags.int('grace-period') === 0)
-    for (const { type, object } of manifests) await untilGone(session, infoOf(type, object), patience);
+    for (const { type, object } of manifests) await untilGone(session, infoOf(type, object), deadline);
   for (const manifest of manifests) await untilFree(session, manifest);
   return manifests;
 }
 
-/** A file without a resource version replaces what's there now. */
+/**
+ * Fills in the live object's resourceVersion if the manifest has none, so that the update overwrites the
+ * current version.
+ */
 async function withVersion(session: Session, manifest: Manifest, object: KubeObject): Promise<KubeObject> {
   if (object.metadata.resourceVersion) return object;
   try {
@@ -120,10 +128,10 @@ async function remove(session: Session, manifest: Manifest): Promise<void> {
 /** Waits until the name of a deleted object can be used again. */
 export async function untilFree(session: Session, manifest: Manifest): Promise<void> {
   const { sim } = session.environment;
-  const patience = patienceUntil(session, session.flags.micros('timeout') || seconds(300));
+  const deadline = patienceUntil(session, session.flags.micros('timeout') || seconds(300));
   while (await ifFound(sendGet(session, pathOf(manifest)))) {
-    if (sim.now + seconds(1) > patience.until)
-      throw patience.isOver(
+    if (sim.now + seconds(1) > deadline.until)
+      throw deadline.isOver(
         `${manifest.type.plural}/${manifest.object.metadata.name} is still there`,
         'context deadline exceeded',
       );

@@ -39,14 +39,14 @@ export const undoFlags: FlagSpecs = {
   'to-revision': { kind: 'int', initial: '0' },
 };
 
-/** One state that the object had. */
+/** One revision in a workload's rollout history. */
 interface Revision {
   readonly number: number;
   readonly template: PodTemplateSpec;
   readonly cause: string;
-  /** The ReplicaSet, or the object as it was. */
+  /** For a Deployment, the revision's ReplicaSet. Otherwise, the workload with this revision's template. */
   readonly object: KubeObject;
-  /** What a ControllerRevision would change. */
+  /** The ControllerRevision's patch, which restores this revision. Undefined for a Deployment. */
   readonly patch?: unknown;
 }
 
@@ -66,7 +66,7 @@ type WithTemplate = KubeObject & {
 };
 
 /** The object's revisions, oldest first. */
-async function revisionsOf(session: Session, { type, namespace, object }: Info): Promise<Revision[]> {
+async function fetchRevisions(session: Session, { type, namespace, object }: Info): Promise<Revision[]> {
   if (!['Deployment', 'DaemonSet', 'StatefulSet'].includes(type.kind))
     throw new CommandError(
       `no ${session.command.endsWith('undo') ? 'rollbacker' : 'history viewer'} has been implemented for "${type.kind}${type.group && `.${type.group}`}"`,
@@ -74,16 +74,16 @@ async function revisionsOf(session: Session, { type, namespace, object }: Info):
   const isDeployment = type.kind === 'Deployment';
   const { spec, metadata } = object as WithTemplate;
   const selector = Object.entries(spec.selector?.matchLabels ?? {}).map(([key, value]) => `${key}=${value}`);
-  // The code for each kind reads the object again, with that kind's client.
+  // The real kubectl fetches the object again here, with a typed client, so send that request too.
   session.accept = accept.protobuf;
   await sendGet(session, resourcePath({ type, name: metadata.name ?? '' }, namespace));
   const path = `/apis/apps/v1/namespaces/${namespace}/${isDeployment ? 'replicasets' : 'controllerrevisions'}`;
   const query = omitEmpty({ labelSelector: selector.join(',') });
   const { items } = await sendGet<KubeList>(session, path, { query });
-  const own = items.filter(({ metadata: { ownerReferences = [] } }) =>
+  const owned = items.filter(({ metadata: { ownerReferences = [] } }) =>
     ownerReferences.some(({ uid, controller }) => controller && uid === metadata.uid),
   );
-  const found = own.map((item): Revision => {
+  const revisions = owned.map((item): Revision => {
     const { annotations = {} } = item.metadata;
     const cause = annotations[CHANGE_CAUSE] ?? '';
     if (isDeployment) {
@@ -96,7 +96,7 @@ async function revisionsOf(session: Session, { type, namespace, object }: Info):
     const before = { ...object, spec: { ...spec, template } };
     return { number, template, cause, object: before, patch: data };
   });
-  return found.filter(({ number }) => number > 0).sort((a, b) => a.number - b.number);
+  return revisions.filter(({ number }) => number > 0).sort((a, b) => a.number - b.number);
 }
 
 export async function history(session: Session): Promise<void> {
@@ -106,7 +106,7 @@ export async function history(session: Session): Promise<void> {
   const printer = await printerFor(session, {});
   const { infos, errors } = await rolledOut(session);
   await forEach(infos, errors, async (info) => {
-    const revisions = await revisionsOf(session, info);
+    const revisions = await fetchRevisions(session, info);
     const chosen = revisions.find(({ number }) => number === wanted);
     if (wanted > 0 && !chosen && (printer || revisions.length > 0))
       throw new CommandError('unable to find the specified revision');
@@ -116,11 +116,13 @@ export async function history(session: Session): Promise<void> {
       return;
     }
     const title = `${printedName(info.object as unknown as Printable)} ${wanted > 0 ? `with revision #${wanted}` : ''}`;
-    session.stdout += `${title}\n${chosen ? templateText(withCause(chosen)) : listText(revisions)}\n`;
+    session.stdout += `${title}\n${chosen ? formatTemplate(withCause(chosen)) : formatHistory(revisions)}\n`;
   });
 }
 
-/** The template of a ReplicaSet is shown with the reason for its revision. */
+/**
+ * Returns a revision's template for display. A ReplicaSet's template also gets the change-cause annotation.
+ */
 function withCause({ template, cause, patch }: Revision): PodTemplateSpec {
   if (patch || !cause) return template;
   const { metadata = {} } = template;
@@ -128,7 +130,7 @@ function withCause({ template, cause, patch }: Revision): PodTemplateSpec {
   return { ...template, metadata: { ...metadata, annotations } };
 }
 
-function listText(revisions: readonly Revision[]): string {
+function formatHistory(revisions: readonly Revision[]): string {
   if (revisions.length === 0) return 'No rollout history found.';
   const text = new TabbedText();
   text.line(0, 'REVISION\tCHANGE-CAUSE');
@@ -137,7 +139,7 @@ function listText(revisions: readonly Revision[]): string {
 }
 
 /** Describes a Pod template. kubectl prints the tabs here without aligning them. */
-function templateText(template: PodTemplateSpec): string {
+function formatTemplate(template: PodTemplateSpec): string {
   const text = new TabbedText({ aligned: false });
   podTemplateLines(text, template);
   return text.toString();
@@ -151,7 +153,7 @@ export async function undo(session: Session): Promise<void> {
     const { type, name, object } = info;
     if (object.metadata.annotations?.[LAST_APPLIED] !== undefined)
       session.stderr += `Warning: resource ${type.plural}/${name} was previously managed with 'kubectl apply'. Rolling back will not update the ${LAST_APPLIED} annotation, which may cause unexpected behavior on future 'kubectl apply' operations. Consider using 'kubectl apply' with your previous configuration file instead.\n`;
-    const revisions = await revisionsOf(session, info);
+    const revisions = await fetchRevisions(session, info);
     const target = wanted === 0 ? revisions.at(-2) : revisions.find(({ number }) => number === wanted);
     const isDeployment = type.kind === 'Deployment';
     if (!target && wanted !== 0)
@@ -159,7 +161,7 @@ export async function undo(session: Session): Promise<void> {
     if (!target && isDeployment) throw new CommandError(`no rollout history found for deployment "${name}"`);
     if (!target) throw new CommandError('no last revision to roll back to');
     if (dryRun === 'client')
-      return report(object, `${isDeployment ? '' : 'will roll back to '}${templateText(target.template)}`);
+      return report(object, `${isDeployment ? '' : 'will roll back to '}${formatTemplate(target.template)}`);
     const { spec } = object as WithTemplate;
     if (spec.paused)
       throw new CommandError(
@@ -168,7 +170,7 @@ export async function undo(session: Session): Promise<void> {
     if (deepEqual(withoutHash(spec.template), withoutHash(target.template)))
       return report(object, `skipped rollback (current template already matches revision ${wanted})`);
     const query = dryRun === 'server' ? { dryRun: 'All' } : {};
-    const patch = target.patch || restoring(object, target);
+    const patch = target.patch || buildRollbackPatch(object, target);
     const options = target.patch ? {} : { contentType: 'application/json-patch+json' };
     const failed = prefixRefusal(`failed restoring revision ${wanted}: `);
     await patchObject(session, info, patch, query, options).catch(failed);
@@ -184,7 +186,7 @@ function withoutHash({ metadata = {}, ...template }: PodTemplateSpec): PodTempla
 }
 
 /** The annotations that a Deployment keeps when it's rolled back. */
-const kept = [
+const preservedAnnotations = [
   LAST_APPLIED,
   REVISION,
   'deployment.kubernetes.io/revision-history',
@@ -194,10 +196,12 @@ const kept = [
 ];
 
 /** The JSON patch that rolls a Deployment back to a revision. */
-function restoring({ metadata }: KubeObject, { object }: Revision): unknown[] {
+function buildRollbackPatch({ metadata }: KubeObject, { object }: Revision): unknown[] {
   const { spec } = withEmptyFields('apps', object) as WithTemplate;
-  const pick = (from: KubeObject['metadata'], isOwn: boolean) =>
-    Object.entries(from.annotations ?? {}).filter(([key]) => kept.includes(key) === isOwn);
+  const pick = (from: KubeObject['metadata'], isPreserved: boolean) =>
+    Object.entries(from.annotations ?? {}).filter(
+      ([key]) => preservedAnnotations.includes(key) === isPreserved,
+    );
   const annotations = Object.fromEntries([...pick(metadata, true), ...pick(object.metadata, false)]);
   return [
     { op: 'replace', path: '/spec/template', value: withoutHash(spec.template) },

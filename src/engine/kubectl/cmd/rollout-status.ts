@@ -21,8 +21,11 @@ export const statusFlags: FlagSpecs = {
   watch: { kind: 'bool', short: 'w', initial: 'true' },
 };
 
-/** A minute longer than other commands wait, so that a Deployment's default deadline of ten minutes passes first. */
-const PATIENCE_MINUTES = 11;
+/**
+ * How long the simulator waits for a rollout. It's a minute longer than for other commands, so that a
+ * Deployment's default progress deadline of ten minutes passes first.
+ */
+const WAIT_MINUTES_MAX = 11;
 
 interface Progress {
   readonly text: string;
@@ -36,12 +39,12 @@ export async function rolloutStatus(session: Session): Promise<void> {
   const { infos, errors } = await rolledOut(session);
   if (infos.length === 0 && errors.length === 0) return sayNothingFound(session);
   await forEach(infos, errors, (info) =>
-    follow(session, info, patienceUntil(session, flags.micros('timeout'), PATIENCE_MINUTES)),
+    follow(session, info, patienceUntil(session, flags.micros('timeout'), WAIT_MINUTES_MAX)),
   );
 }
 
-/** Prints what's left to do whenever the object changes, until it's done. */
-async function follow(session: Session, { type, name, namespace }: Info, patience: Patience): Promise<void> {
+/** Watches the object, and prints its progress after each change, until the rollout is complete. */
+async function follow(session: Session, { type, name, namespace }: Info, deadline: Patience): Promise<void> {
   const { sim } = session.environment;
   const progressOf = progress[type.kind];
   if (!progressOf)
@@ -49,7 +52,7 @@ async function follow(session: Session, { type, name, namespace }: Info, patienc
       `no status viewer has been implemented for ${type.kind}${type.group && `.${type.group}`}`,
     );
   let seen = '';
-  while (sim.now < patience.until) {
+  while (sim.now < deadline.until) {
     session.accept = accept.json;
     const watch = await session.watch(resourcePath({ type }, namespace), {
       allowWatchBookmarks: 'true',
@@ -58,7 +61,7 @@ async function follow(session: Session, { type, name, namespace }: Info, patienc
       sendInitialEvents: 'true',
       timeoutSeconds: String(300 + sim.random('kubectl').below(300)),
     });
-    const cancel = sim.after((patience.until - sim.now) as Micros, () => watch.stop());
+    const cancel = sim.after((deadline.until - sim.now) as Micros, () => watch.stop());
     try {
       for (let event = await watch.events.receive(); event; event = await watch.events.receive()) {
         if (event.type === 'DELETED') throw new CommandError('object has been deleted');
@@ -76,22 +79,22 @@ async function follow(session: Session, { type, name, namespace }: Info, patienc
       watch.stop();
     }
   }
-  throw patience.isOver(`${type.plural}/${name} isn't rolled out`, 'timed out waiting for the condition');
+  throw deadline.isOver(`${type.plural}/${name} isn't rolled out`, 'timed out waiting for the condition');
 }
 
 const progress: Readonly<Record<string, (object: never, revision: number) => Progress>> = {
-  Deployment: deployment,
-  DaemonSet: daemonSet,
-  StatefulSet: statefulSet,
+  Deployment: deploymentProgress,
+  DaemonSet: daemonSetProgress,
+  StatefulSet: statefulSetProgress,
 };
 
 const waiting = (text: string): Progress => ({ text: `${text}...\n`, done: false });
-const over = (text: string): Progress => ({ text: `${text}\n`, done: true });
+const finished = (text: string): Progress => ({ text: `${text}\n`, done: true });
 
-const isUnseen = ({ metadata, status }: Deployment | DaemonSet | StatefulSet): boolean =>
+const isSpecUnobserved = ({ metadata, status }: Deployment | DaemonSet | StatefulSet): boolean =>
   (metadata.generation ?? 0) > (status?.observedGeneration ?? 0);
 
-function deployment(object: Deployment, revision: number): Progress {
+function deploymentProgress(object: Deployment, revision: number): Progress {
   const { metadata, spec = {}, status = {} } = object;
   const { replicas: wanted = 1 } = spec;
   const { replicas = 0, updatedReplicas: updated = 0, availableReplicas: available = 0 } = status;
@@ -100,7 +103,7 @@ function deployment(object: Deployment, revision: number): Progress {
     throw new CommandError(
       `desired revision (${revision}) is different from the running revision (${running})`,
     );
-  if (isUnseen(object)) return waiting('Waiting for deployment spec update to be observed');
+  if (isSpecUnobserved(object)) return waiting('Waiting for deployment spec update to be observed');
   const progressing = status.conditions?.find(({ type }) => type === 'Progressing');
   if (progressing?.reason === 'ProgressDeadlineExceeded')
     throw new CommandError(`deployment "${metadata.name}" exceeded its progress deadline`);
@@ -111,7 +114,7 @@ function deployment(object: Deployment, revision: number): Progress {
     return waiting(`${rollout}: ${replicas - updated} old replicas are pending termination`);
   if (available < updated)
     return waiting(`${rollout}: ${available} of ${updated} updated replicas are available`);
-  return over(`deployment "${metadata.name}" successfully rolled out`);
+  return finished(`deployment "${metadata.name}" successfully rolled out`);
 }
 
 const requireRolling = ({ spec }: DaemonSet | StatefulSet): void => {
@@ -119,24 +122,24 @@ const requireRolling = ({ spec }: DaemonSet | StatefulSet): void => {
     throw new CommandError('rollout status is only available for RollingUpdate strategy type');
 };
 
-function daemonSet(object: DaemonSet): Progress {
+function daemonSetProgress(object: DaemonSet): Progress {
   requireRolling(object);
   const { metadata, status } = object;
-  if (isUnseen(object)) return waiting('Waiting for daemon set spec update to be observed');
+  if (isSpecUnobserved(object)) return waiting('Waiting for daemon set spec update to be observed');
   const wanted = status?.desiredNumberScheduled ?? 0;
   const { updatedNumberScheduled: updated = 0, numberAvailable: available = 0 } = status ?? {};
   const rollout = `Waiting for daemon set "${metadata.name}" rollout to finish`;
   if (updated < wanted) return waiting(`${rollout}: ${updated} out of ${wanted} new pods have been updated`);
   if (available < wanted) return waiting(`${rollout}: ${available} of ${wanted} updated pods are available`);
-  return over(`daemon set "${metadata.name}" successfully rolled out`);
+  return finished(`daemon set "${metadata.name}" successfully rolled out`);
 }
 
-function statefulSet(object: StatefulSet): Progress {
+function statefulSetProgress(object: StatefulSet): Progress {
   requireRolling(object);
   const { spec = {}, status = {} } = object;
   const { replicas: wanted = 1 } = spec;
   const { readyReplicas: ready = 0, updatedReplicas: updated = 0, updateRevision, currentRevision } = status;
-  if (!status.observedGeneration || isUnseen(object))
+  if (!status.observedGeneration || isSpecUnobserved(object))
     return waiting('Waiting for statefulset spec update to be observed');
   if (ready < wanted) return waiting(`Waiting for ${wanted - ready} pods to be ready`);
   const rolling = spec.updateStrategy?.rollingUpdate;
@@ -146,13 +149,13 @@ function statefulSet(object: StatefulSet): Progress {
       ? waiting(
           `Waiting for partitioned roll out to finish: ${updated} out of ${left} new pods have been updated`,
         )
-      : over(`partitioned roll out complete: ${updated} new pods have been updated...`);
+      : finished(`partitioned roll out complete: ${updated} new pods have been updated...`);
   }
   if (updateRevision !== currentRevision)
     return waiting(
       `waiting for statefulset rolling update to complete ${updated} pods at revision ${updateRevision}`,
     );
-  return over(
+  return finished(
     `statefulset rolling update complete ${status.currentReplicas ?? 0} pods at revision ${currentRevision}...`,
   );
 }

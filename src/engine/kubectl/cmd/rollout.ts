@@ -17,7 +17,7 @@ import { prefixRefusal } from './requests.ts';
 import { sayNothingFound } from './result-lines.ts';
 import { withoutFlags } from './shared-flags.ts';
 
-/** Flags of all the commands below `rollout`. */
+/** The flags that all `rollout` subcommands share. */
 export const rolloutFlags: FlagSpecs = { ...fileFlags, selector: { kind: 'string', short: 'l' } };
 
 export const changeFlags: FlagSpecs = {
@@ -25,7 +25,10 @@ export const changeFlags: FlagSpecs = {
   ...withoutFlags(writingFlags('kubectl-rollout'), 'dry-run'),
 };
 
-/** The objects that a command below `rollout` names. A type alone means all of them. */
+/**
+ * Fetches the objects that a `rollout` subcommand names. A type without a name selects all objects of that
+ * type.
+ */
 export async function rolledOut(session: Session): Promise<Infos> {
   if (session.flags.args.length === 0 && !namesFiles(session))
     throw new CommandError('required resource not specified');

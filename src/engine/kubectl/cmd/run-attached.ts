@@ -24,14 +24,17 @@ import { sendDelete, sendGet, sendPost } from './requests.ts';
 import { printResult } from './result-lines.ts';
 import { parseLabels, parsePort } from './run-values.ts';
 
-interface Finishing {
+interface RunOptions {
   readonly dryRun: DryRun;
   readonly printer: Printer | undefined;
   readonly attached: boolean;
 }
 
-/** The Service is created second, and printed first. An attached command prints what the container does instead of the Pod. */
-export async function exposeAndAttach(session: Session, pod: Pod, { dryRun, printer, attached }: Finishing) {
+/**
+ * Creates the Service for `--expose`, which is printed before the Pod. Then prints the Pod, or if `attached`,
+ * the container's output instead.
+ */
+export async function exposeAndAttach(session: Session, pod: Pod, { dryRun, printer, attached }: RunOptions) {
   const { flags } = session;
   const print = (object: object) => printResult(session, printer, object, `created${dryRunNote[dryRun]}`);
   const created: KubeObject[] = [pod];
@@ -55,7 +58,8 @@ export async function exposeAndAttach(session: Session, pod: Pod, { dryRun, prin
   try {
     await follow(session, pod);
   } finally {
-    // Ctrl-C leaves the Pod of the real kubectl behind. The prompt's Stop button is meant to end everything.
+    // As in the real kubectl, Ctrl-C skips `--rm`. But the Stop button of the book's terminal should clean
+    // up.
     const cleansUp = !session.interrupted || session.environment.terminal;
     if (flags.on('rm') && cleansUp) for (const object of created) await remove(session, object);
   }
@@ -109,11 +113,11 @@ async function follow(session: Session, { metadata }: Pod): Promise<void> {
   const restart = flags.get('restart') || (flags.on('stdin') ? 'OnFailure' : 'Always');
   if (flags.on('leave-stdin-open') || !['Never', 'OnFailure'].includes(restart)) return;
   const isDone = (now: Pod) => (restart === 'Never' ? hasEnded(now) : now.status?.phase === 'Succeeded');
-  endAs(session, await untilPod(session, metadata, isDone));
+  exitWithContainerCode(session, await untilPod(session, metadata, isDone));
 }
 
 /** Ends the command with the container's exit code. */
-function endAs(session: Session, { metadata, status }: Pod): void {
+function exitWithContainerCode(session: Session, { metadata, status }: Pod): void {
   if (status?.phase === 'Succeeded') return;
   const pod = `pod ${metadata.namespace}/${metadata.name}`;
   const ended = status?.containerStatuses?.[0]?.state?.terminated;
@@ -122,7 +126,7 @@ function endAs(session: Session, { metadata, status }: Pod): void {
   throw new ExitError(ended.exitCode);
 }
 
-/** `--rm`. */
+/** Deletes the Pod or its Service for `--rm`. */
 async function remove(session: Session, { kind, metadata }: KubeObject): Promise<void> {
   const propagationPolicy = policyOf(session.flags);
   const { name, namespace } = metadata;

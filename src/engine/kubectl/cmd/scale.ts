@@ -26,7 +26,7 @@ export const scaleFlags: FlagSpecs = {
   timeout: { kind: 'duration' },
 };
 
-/** The object below `/scale`. */
+/** The object of the `/scale` subresource. */
 type Scale = KubeObject & { spec: { replicas?: number }; status: { replicas: number } };
 
 export async function scale(session: Session): Promise<void> {
@@ -56,12 +56,12 @@ export async function scale(session: Session): Promise<void> {
   });
 }
 
-const scaleOf = ({ type, name, namespace }: Info): string =>
+const scalePath = ({ type, name, namespace }: Info): string =>
   `${resourcePath({ type, name }, namespace)}/scale`;
 
 async function scaleTo(session: Session, info: Info, replicas: number, dry: boolean): Promise<void> {
   const { flags } = session;
-  const path = scaleOf(info);
+  const path = scalePath(info);
   const query = dry ? { dryRun: 'All' } : {};
   const [size, version] = [flags.int('current-replicas'), flags.get('resource-version')];
   if (size === -1 && !version) {
@@ -69,26 +69,29 @@ async function scaleTo(session: Session, info: Info, replicas: number, dry: bool
     await session.request({ method: 'PATCH', path, query, headers, body: { spec: { replicas } } });
     return;
   }
-  const now = await session.request<Scale>({ method: 'GET', path });
-  const { spec, metadata } = now;
+  const current = await session.request<Scale>({ method: 'GET', path });
+  const { spec, metadata } = current;
   if (size !== -1 && (spec.replicas ?? 0) !== size)
     throw new CommandError(`Expected replicas to be ${size}, was ${spec.replicas ?? 0}`);
   if (version && metadata.resourceVersion !== version)
     throw new CommandError(`Expected resource version to be ${version}, was ${metadata.resourceVersion}`);
-  // The scale client doesn't say what type its body has.
-  const body = { ...now, spec: replicas > 0 ? { replicas } : {} };
+  // client-go's scale client sends no Content-Type header.
+  const body = { ...current, spec: replicas > 0 ? { replicas } : {} };
   await session.request({ method: 'PUT', path, query, body, headers: { 'content-type': '' } });
 }
 
-/** Polls once a second, like the real kubectl. */
+/**
+ * Waits until the object has `replicas` Pods, or is scaled to another size. Polls once a second, like the
+ * real kubectl.
+ */
 async function untilScaled(session: Session, info: Info, replicas: number): Promise<void> {
   const { sim } = session.environment;
-  const patience = patienceUntil(session, session.flags.micros('timeout'));
+  const deadline = patienceUntil(session, session.flags.micros('timeout'));
   for (;;) {
-    const { spec, status } = await session.request<Scale>({ method: 'GET', path: scaleOf(info) });
+    const { spec, status } = await session.request<Scale>({ method: 'GET', path: scalePath(info) });
     if (spec.replicas !== replicas || status.replicas === replicas) return;
-    if (sim.now + seconds(1) > patience.until)
-      throw patience.isOver(
+    if (sim.now + seconds(1) > deadline.until)
+      throw deadline.isOver(
         `${info.type.plural}/${info.name} has ${status.replicas} of ${replicas} Pods`,
         `timed out waiting for ${quote(info.name)} to be synced`,
       );

@@ -1,4 +1,7 @@
-/** `kubectl set env`: variables of the containers in a Pod template. Source: k8s.io/kubectl/pkg/cmd/set/set_env.go. */
+/**
+ * `kubectl set env` changes the environment variables in a Pod template. Source:
+ * k8s.io/kubectl/pkg/cmd/set/set_env.go.
+ */
 
 import { fromBase64, textOrBytes } from '../../api/encoding/base64-text.ts';
 import type { ConfigMap, EnvVar } from '../../api/generated/core-v1.ts';
@@ -51,9 +54,12 @@ export async function setEnv(session: Session): Promise<void> {
     );
   if (flags.changed('keys') && !flags.get('from'))
     throw new CommandError('when specifying --keys, a configmap or secret must be provided with --from');
-  const { set, removed } = variablesOf(session, [...flags.all('env'), ...words]);
+  const { set, removed } = parseVariables(session, [...flags.all('env'), ...words]);
   const prefix = flags.get('prefix');
-  const all = [...set, ...(await fromSource(session))].map((one) => ({ ...one, name: prefix + one.name }));
+  const all = [...set, ...(await fetchSourceVariables(session))].map((one) => ({
+    ...one,
+    name: prefix + one.name,
+  }));
   const found = await infosOf(session, resources);
   const listings: [KubeObject, container: string, env: readonly EnvVar[]][] = [];
   await changeEach(session, found, {
@@ -66,7 +72,7 @@ export async function setEnv(session: Session): Promise<void> {
           withContainers(spec, matchesContainer(flags.get('containers')), (container) => {
             const before = (container['env'] ?? []) as readonly EnvVar[];
             if (!flags.on('overwrite')) refuseOverwrites(info, before, all);
-            const env = updated(before, { set: all, removed });
+            const env = updateEnv(before, { set: all, removed });
             if (flags.on('list')) listings.push([info.object, container.name, env]);
             return env.length === 0 && !container['env'] ? container : { ...container, env };
           }).spec,
@@ -77,14 +83,16 @@ export async function setEnv(session: Session): Promise<void> {
   for (const listing of listings) await list(session, ...listing);
 }
 
-/** `KEY=VALUE`, `KEY-`, or `-` for those on stdin. */
-function variablesOf({ environment }: Session, words: readonly string[]): Variables {
+/**
+ * Parses the arguments: `KEY=VALUE` sets a variable, `KEY-` removes it, and `-` reads variables from stdin.
+ */
+function parseVariables({ environment }: Session, words: readonly string[]): Variables {
   const set: EnvVar[] = [];
   const removed: string[] = [];
   for (const word of words) {
     const equals = word.indexOf('=');
     const name = word.slice(0, equals);
-    if (word === '-') set.push(...inText(environment.stdin ?? ''));
+    if (word === '-') set.push(...parseEnvFile(environment.stdin ?? ''));
     else if (equals < 0) removed.push(word.slice(0, -1));
     else if (isVariableName(name)) set.push({ name, value: word.slice(equals + 1) });
     else throw invalidVariableName(quote(name));
@@ -92,7 +100,7 @@ function variablesOf({ environment }: Session, words: readonly string[]): Variab
   return { set, removed };
 }
 
-const inText = (text: string): EnvVar[] =>
+const parseEnvFile = (text: string): EnvVar[] =>
   text
     .replace(/^\ufeff/, '')
     .split(/\r?\n/)
@@ -102,7 +110,7 @@ const inText = (text: string): EnvVar[] =>
     });
 
 /** A variable for each key of the ConfigMap or Secret that `--from` names. */
-async function fromSource(session: Session): Promise<EnvVar[]> {
+async function fetchSourceVariables(session: Session): Promise<EnvVar[]> {
   const { flags } = session;
   const from = flags.get('from');
   if (!from) return [];
@@ -125,7 +133,7 @@ async function fromSource(session: Session): Promise<EnvVar[]> {
 }
 
 /** Applies the changes to a container's variables. Existing variables keep their positions. */
-function updated(before: readonly EnvVar[], { set, removed }: Variables): EnvVar[] {
+function updateEnv(before: readonly EnvVar[], { set, removed }: Variables): EnvVar[] {
   const newest = new Map(set.map((one) => [one.name, one]));
   const kept = before.filter(({ name }) => !removed.includes(name)).map((one) => newest.get(one.name) ?? one);
   const added = [...newest.values()].filter(({ name }) => !before.some((one) => one.name === name));
@@ -149,12 +157,12 @@ async function list(session: Session, object: KubeObject, container: string, env
       valueFrom && session.flags.on('resolve') ? await resolve(session, object, valueFrom) : undefined;
     session.stdout +=
       valueFrom && found === undefined
-        ? `# ${name} from ${sourceText(valueFrom)}\n`
+        ? `# ${name} from ${describeSource(valueFrom)}\n`
         : `${name}=${found ?? value}\n`;
   }
 }
 
-/** The value in a ConfigMap, a Secret or the object's metadata. */
+/** Looks up a `valueFrom` for `--resolve`, in a ConfigMap, a Secret or the object's metadata. */
 async function resolve(session: Session, { metadata }: KubeObject, from: NonNullable<EnvVar['valueFrom']>) {
   const { configMapKeyRef, secretKeyRef, fieldRef } = from;
   const field = (['name', 'namespace', 'uid'] as const).find(
@@ -168,7 +176,7 @@ async function resolve(session: Session, { metadata }: KubeObject, from: NonNull
   return value && secretKeyRef ? textOrBytes(fromBase64(value)) : value;
 }
 
-function sourceText(from: NonNullable<EnvVar['valueFrom']>): string {
+function describeSource(from: NonNullable<EnvVar['valueFrom']>): string {
   const { configMapKeyRef, secretKeyRef, fieldRef, resourceFieldRef } = from;
   if (configMapKeyRef) return `configmap ${configMapKeyRef.name}, key ${configMapKeyRef.key}`;
   if (secretKeyRef) return `secret ${secretKeyRef.name}, key ${secretKeyRef.key}`;

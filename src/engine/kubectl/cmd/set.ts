@@ -1,5 +1,5 @@
 /**
- * `kubectl set`: the parts of a Pod template that change most often, a Service's selector, and who a role is bound to.
+ * `kubectl set image`, `resources`, `serviceaccount`, `selector` and `subject`.
  * Source: k8s.io/kubectl/pkg/cmd/set.
  */
 
@@ -116,7 +116,10 @@ export async function setResources(session: Session): Promise<void> {
   });
 }
 
-/** `cpu=100m,memory=256Mi`; undefined for ''. Source: pkg/generate/versioned/run.go, `populateResourceListV1`. */
+/**
+ * Parses a list such as `cpu=100m,memory=256Mi`. Returns undefined for ''. Source:
+ * pkg/generate/versioned/run.go, `populateResourceListV1`.
+ */
 export function resourceList(spec: string): StringMap | undefined {
   if (spec === '') return undefined;
   return Object.fromEntries(
