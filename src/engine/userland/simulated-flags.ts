@@ -1,11 +1,14 @@
 /**
- * The flags that programs in images act on, or that change nothing here on a real cluster either. Any other flag gets a
- * note. A colon after a flag means that it takes a value. The book's page "What does this cluster simulate?" lists them.
+ * Lists the flags that each simulated program implements or can safely ignore. Any other flag triggers a "not
+ * simulated" note. The book's page "What does this cluster simulate?" shows this list.
  */
 import { baseName } from '../linux/files.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 
-/** By the names of programs. `…` means that the flags end where a command begins. */
+/**
+ * The supported flags, keyed by space-separated program names. `:` marks a flag that takes a value. `…` means
+ * that the flags end at the first operand, because a command follows.
+ */
 export const simulatedFlags: Readonly<Record<string, string>> = {
   awk: '-F:',
   base64: '-d -D -w: --decode',
@@ -59,14 +62,15 @@ export function noteFlags(process: LinuxProcess, args: readonly string[]): void 
   if (list === undefined) return;
   // What follows sed's -i is a suffix for the backup.
   const words = program === 'sed' ? args.map((word) => word.replace(/^(-[nEr]*i).+/, '$1')) : args;
-  for (const flag of otherFlags(words, list.split(' '))) noteFlag(process, flag);
+  for (const flag of findUnknownFlags(words, list.split(' '))) noteFlag(process, flag);
 }
 
 export const noteFlag = (process: LinuxProcess, flag: string): void =>
   process.notSimulated(`the flag ${flag} of ${baseName(process.name)}`, 'A real one may behave differently.');
 
-function otherFlags(args: readonly string[], known: readonly string[]): string[] {
-  // In `-qO-`, each letter is a flag, except in a program such as find.
+function findUnknownFlags(args: readonly string[], known: readonly string[]): string[] {
+  // Whether the program has long flags with one dash, like `find -name`. Otherwise, each letter in `-qO` is a
+  // flag.
   const hasWords = known.some((flag) => /^-\w\w/.test(flag));
   const others: string[] = [];
   for (let at = 0; at < args.length && args[at] !== '--'; at++) {

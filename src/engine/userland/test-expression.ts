@@ -1,14 +1,14 @@
-/** `test` and `[`. Source: POSIX.1-2024, XCU test. */
+/** The `test` and `[` commands. Source: POSIX.1-2024, XCU test. */
 
 import { ownValue } from '../api/own-value.ts';
 import { type FileNode, nodeAt, sizeOf } from '../linux/files.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 
-/** 0 if the expression is true, 1 if it isn't, and 2 if it makes no sense. */
+/** Evaluates an expression. Returns 0 if it's true, 1 if it's false, and 2 if it's invalid. */
 export async function test(process: LinuxProcess, args: readonly string[]): Promise<number> {
   const rest = [...args];
   try {
-    const value = or(process, rest);
+    const value = evaluateOr(process, rest);
     if (rest.length > 0) throw new Error(`${rest[0]}: unexpected operator`);
     return value ? 0 : 1;
   } catch (error) {
@@ -17,28 +17,28 @@ export async function test(process: LinuxProcess, args: readonly string[]): Prom
   }
 }
 
-function or(process: LinuxProcess, rest: string[]): boolean {
-  let value = and(process, rest);
+function evaluateOr(process: LinuxProcess, rest: string[]): boolean {
+  let value = evaluateAnd(process, rest);
   while (rest[0] === '-o' || rest[0] === '||') {
     rest.shift();
-    value = and(process, rest) || value;
+    value = evaluateAnd(process, rest) || value;
   }
   return value;
 }
 
-function and(process: LinuxProcess, rest: string[]): boolean {
-  let value = not(process, rest);
+function evaluateAnd(process: LinuxProcess, rest: string[]): boolean {
+  let value = evaluateTerm(process, rest);
   while (rest[0] === '-a' || rest[0] === '&&') {
     rest.shift();
-    value = not(process, rest) && value;
+    value = evaluateTerm(process, rest) && value;
   }
   return value;
 }
 
-function not(process: LinuxProcess, rest: string[]): boolean {
+function evaluateTerm(process: LinuxProcess, rest: string[]): boolean {
   if (rest[0] === '!' && rest.length > 1) {
     rest.shift();
-    return !not(process, rest);
+    return !evaluateTerm(process, rest);
   }
   const compare = ownValue(binary, rest[1] ?? '');
   if (compare && rest.length > 2) {

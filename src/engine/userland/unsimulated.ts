@@ -1,2 +1,5 @@
-/** What a terminal says about a tool or a flag that it doesn't have, so that readers don't take that for a fault. */
+/**
+ * Returns the message for a tool or flag that isn't simulated, so that readers don't mistake the gap for a
+ * failure.
+ */
 export const unsimulated = (what: string): string => `${what} isn't simulated on this page.`;

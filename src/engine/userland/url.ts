@@ -8,7 +8,7 @@ export interface Target {
   readonly secure: boolean;
 }
 
-/** `http://web:8080/index.html`, with or without its scheme. */
+/** Parses a URL such as `http://web:8080/index.html`. The scheme is optional. */
 export function parseUrl(url: string): Target {
   const [, scheme = 'http', host = '', port, path = '/'] =
     /^(?:(https?):\/\/)?(?:[^/@]*@)?(\[[^\]]*\]|[^:/?]*)(?::(\d+))?([/?].*)?$/.exec(url) ?? [];

@@ -31,11 +31,11 @@ export function transportOf(
   server: RequestHandler,
   { client, connection, emit, nextRequest }: Client,
 ): Transport {
-  /** Nothing arrives while the client or API server is offline. Returns a promise to wait out that outage. */
-  const arrival = (): Promise<void> | undefined => {
+  /** If the client or the API server is down, returns a promise that resolves when it's back. */
+  const waitForRecovery = (): Promise<void> | undefined => {
     const { outages } = sim;
-    const away = outages.has(client) ? client : 'kube-apiserver';
-    return outages.has(away) ? outages.over(away) : undefined;
+    const component = outages.has(client) ? client : 'kube-apiserver';
+    return outages.has(component) ? outages.over(component) : undefined;
   };
   // region: send
   const send = async (request: ApiRequest): Promise<ApiRequest & { readonly id: number }> => {
@@ -48,8 +48,8 @@ export function transportOf(
       ...(sent.body !== undefined && { body: sent.body }),
     });
     await sim.spend(ONE_WAY_MICROS);
-    const away = arrival();
-    if (away) await away;
+    const recovery = waitForRecovery();
+    if (recovery) await recovery;
     return sent;
   };
   // endregion
@@ -61,8 +61,8 @@ export function transportOf(
         const sent = await send(request);
         const response = await server.handle(sent, connection);
         await sim.spend(ONE_WAY_MICROS);
-        const away = arrival();
-        if (away) await away;
+        const recovery = waitForRecovery();
+        if (recovery) await recovery;
         emit('response.received', { request: sent.id, status: response.status });
         return response;
       } finally {
@@ -71,7 +71,7 @@ export function transportOf(
     },
     watch: async <T extends KubeObject>(request: ApiRequest) => {
       const watch = await server.watch<T>(await send(request), connection);
-      watch.events.delay = arrival;
+      watch.events.delay = waitForRecovery;
       return watch;
     },
   };

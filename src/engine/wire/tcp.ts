@@ -22,7 +22,7 @@ type TcpFlag = keyof typeof flagBits;
 export interface Packet {
   readonly from: Side;
   readonly at: Micros;
-  /** Such as `SYN` and `ACK`. */
+  /** The TCP flags that are set, such as `SYN` and `ACK`. */
   readonly flags: readonly string[];
   /** The TLS bytes that it carries. */
   readonly payload: Uint8Array;
@@ -34,7 +34,7 @@ export interface Packet {
 const MSS = 1460;
 const PAYLOAD_BYTES_MAX = MSS - 12;
 const WINDOW_SCALE = 10;
-/** Of IP and of TCP, without options. */
+/** The size of an IP header, and also of a TCP header, without options. */
 const HEADER_BYTES = 20;
 const PROTOCOL_TCP = 6;
 
@@ -57,7 +57,7 @@ class Endpoint {
     this.packetId = random.below(0x1_0000);
   }
 
-  /** The number of the next byte. */
+  /** Returns a field with the sequence number of the next byte that this endpoint will send. */
   sequence(name: string): Labeled {
     const number = (this.firstSequence + this.sent) >>> 0;
     return uint(name, 4, number, `${number} (start + ${this.sent})`);
@@ -68,7 +68,7 @@ export class TcpConnection {
   readonly packets: Packet[] = [];
   readonly #ends: Readonly<Record<Side, Endpoint>>;
 
-  /** The addresses look like `172.18.0.2:6443`. */
+  /** `client` and `server` are addresses with a port, such as `172.18.0.2:6443`. */
   constructor(client: string, server: string, random: RandomStream) {
     this.#ends = { client: new Endpoint(client, random), server: new Endpoint(server, random) };
   }
@@ -165,7 +165,7 @@ function tcpOptions(sender: Endpoint, receiver: Endpoint, flags: readonly TcpFla
   ];
 }
 
-/** RFC 1071. */
+/** Computes the Internet checksum (RFC 1071). */
 function checksum(bytes: Uint8Array): Labeled {
   let sum = bytes.reduce((total, byte, at) => total + (at % 2 === 0 ? byte << 8 : byte), 0);
   while (sum > 0xffff) sum = (sum & 0xffff) + (sum >>> 16);

@@ -1,4 +1,4 @@
-/** A connection as a program sees it, after capture.ts has worked out its bytes. */
+/** The public API for inspecting a connection's bytes, which capture.ts computes. */
 import type { Displayable, View } from '../display/display.ts';
 import type { Side } from './capture/fields.ts';
 import { type Captured, type Listing, listingOf } from './capture/listing.ts';
@@ -34,8 +34,8 @@ export class Wire implements Displayable {
     const sent = this.records.filter((record) => record.from === from);
     if (sent.length === 0)
       throw new TypeError("Say who sent the record, 'client' or 'server': wire.record('client', 'DATA').");
-    const found = sent.find((record) => record.name.split(', ').includes(name));
-    if (found) return found;
+    const match = sent.find((record) => record.name.split(', ').includes(name));
+    if (match) return match;
     const names = new Set(sent.flatMap((record) => record.name.split(', ')));
     throw new Error(`The ${from} didn't send ${name}. It sent ${[...names].join(', ')}.`);
   }
@@ -50,7 +50,7 @@ export class Wire implements Displayable {
     return new FrameDecoder().decode(bytes);
   }
 
-  /** A file for Wireshark, which includes the keys. */
+  /** Returns the connection as a pcapng file for Wireshark, including the TLS keys. */
   pcapng(): Uint8Array {
     return pcapng(this.packets, this.#captured.keyLog);
   }

@@ -1,9 +1,11 @@
-/** `diff FILE FILE`. Without `-u`, that of busybox prints the unified format, and a node's prints the normal one. */
+/**
+ * The `diff` command. `defaultFormat` applies without `-u`: it's unified for busybox, and normal on a node.
+ */
 
 import { unifiedDiff } from '../api/encoding/unified-diff.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 
-export async function diff(process: LinuxProcess, usual: 'unified' | 'normal'): Promise<number> {
+export async function diff(process: LinuxProcess, defaultFormat: 'unified' | 'normal'): Promise<number> {
   const names = process.argv.slice(1).filter((word) => word !== '-u');
   if (names.length !== 2) {
     await process.complain("Usage: diff [-u] FILE1 FILE2\nOther flags aren't simulated on this page.");
@@ -21,25 +23,28 @@ export async function diff(process: LinuxProcess, usual: 'unified' | 'normal'): 
   const [before = '', after = ''] = texts;
   if (before === after) return 0;
   const hunks = unifiedDiff(before, after);
-  const isUnified = usual === 'unified' || process.argv.includes('-u');
+  const isUnified = defaultFormat === 'unified' || process.argv.includes('-u');
   return process.finish(isUnified ? `--- ${names[0]}\n+++ ${names[1]}\n${hunks}` : normalFormat(hunks), 1);
 }
 
-/** Each change starts with its lines in both files, such as `3c3` or `4a5,6`. */
+/**
+ * Converts a unified diff to the normal format, where each change starts with line numbers such as `3c3` or
+ * `4a5,6`.
+ */
 function normalFormat(hunks: string): string {
   let [old, now] = [0, 0];
   const range = (first: number, count: number): string =>
     count > 1 ? `${first},${first + count - 1}` : String(first + count - 1);
   const parts = /^@@ -(\d+)\S* \+(\d+).*\n|^ .*\n|(?:^[-+].*\n)+/gm;
   return hunks.replace(parts, (part, oldStart?: string, newStart?: string) => {
-    const [gone, added] = [part.match(/^-.*\n/gm) ?? [], part.match(/^\+.*\n/gm) ?? []];
-    const head = `${range(old, gone.length)}${gone.length === 0 ? 'a' : added.length === 0 ? 'd' : 'c'}${range(now, added.length)}\n`;
-    const kept = Number(part.startsWith(' '));
+    const [removed, added] = [part.match(/^-.*\n/gm) ?? [], part.match(/^\+.*\n/gm) ?? []];
+    const head = `${range(old, removed.length)}${removed.length === 0 ? 'a' : added.length === 0 ? 'd' : 'c'}${range(now, added.length)}\n`;
+    const contextLines = Number(part.startsWith(' '));
     [old, now] = [
-      Number(oldStart ?? old + gone.length + kept),
-      Number(newStart ?? now + added.length + kept),
+      Number(oldStart ?? old + removed.length + contextLines),
+      Number(newStart ?? now + added.length + contextLines),
     ];
-    const sides = [gone.join('').replace(/^-/gm, '< '), added.join('').replace(/^\+/gm, '> ')].filter(
+    const sides = [removed.join('').replace(/^-/gm, '< '), added.join('').replace(/^\+/gm, '> ')].filter(
       Boolean,
     );
     return sides.length > 0 ? head + sides.join('---\n') : '';

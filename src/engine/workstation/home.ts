@@ -20,7 +20,7 @@ export const WORK: string = `${HOME}/work`;
 type Files = NonNullable<CommandOptions['files']>;
 
 export function machineWith(programs: readonly string[], files: Files): Directory {
-  const nothing = {
+  const nullDevice = {
     ...file(''),
     kind: 'device' as const,
     mode: 0o666,
@@ -29,7 +29,7 @@ export function machineWith(programs: readonly string[], files: Files): Director
   };
   const root = directory([
     ['bin', directory(programs.map((name) => [name, executable()]))],
-    ['dev', directory([['null', nothing]])],
+    ['dev', directory([['null', nullDevice]])],
     ['tmp', directory([], 0o1777)],
   ]);
   makeDirectories(root, WORK);
@@ -44,18 +44,22 @@ export function writeFiles(root: Directory, files: Files): void {
       if (name.endsWith('/')) makeDirectories(root, path);
       else place(root, path, file(text, text.startsWith('#!') || name.endsWith('.sh') ? 0o755 : 0o644));
     } catch (error) {
-      // kubectl's files are only names, so it can have both `a` and `a/b`. A machine can't.
+      // Skip conflicting paths. `files` is a flat map that can hold both `a` and `a/b`, but a file system
+      // can't.
       if (!(error instanceof Errno)) throw error;
     }
   }
 }
 
-/** `pod.yaml`, `~/.kube/config`: all files but the machine's own. An empty folder is a name that ends with a slash. */
+/**
+ * Returns all files outside /bin, keyed by names such as `pod.yaml` or `~/.kube/config`. An empty folder's
+ * name ends with a slash.
+ */
 export function filesAtHome(root: Directory): Record<string, string> {
-  const found: Record<string, string> = {};
+  const files: Record<string, string> = {};
   const visit = (node: FileNode, path: string): void => {
     const add = (name: string, text: string): void => {
-      setOwn(found, name.replace(`${WORK}/`, '').replace(HOME, '~'), text);
+      setOwn(files, name.replace(`${WORK}/`, '').replace(HOME, '~'), text);
     };
     if (node.kind === 'file') add(path, node.text);
     if (node.kind !== 'directory') return;
@@ -63,5 +67,5 @@ export function filesAtHome(root: Directory): Record<string, string> {
     for (const [name, entry] of node.entries) visit(entry, `${path}/${name}`);
   };
   for (const [name, node] of root.entries) if (name !== 'bin') visit(node, `/${name}`);
-  return found;
+  return files;
 }

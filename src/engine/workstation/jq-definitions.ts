@@ -1,6 +1,9 @@
 import { type Filter, parseFilter } from './jq-parser.ts';
 
-/** jq's functions that other filters can express, by name and number of arguments. The arguments are `f` and `g`. */
+/**
+ * The built-in functions that are written in jq itself, keyed by `name/arity`. `f` and `g` are their
+ * arguments.
+ */
 export const definitions: ReadonlyMap<string, Filter> = new Map(
   Object.entries({
     'all/1': 'map(f) | all',

@@ -5,10 +5,12 @@ import { assignments, type Filter, identity } from './jq-parser.ts';
 import { field, LENGTH_MAX, type Path, valueAt, withoutPaths, withValueAt } from './jq-paths.ts';
 import { compare, type Json, textOf, typeOf } from './jq-values.ts';
 
-/** By name: each `$variable`, and the arguments of a definition. */
+/**
+ * The names in scope: each `$variable`, and the arguments `f` and `g` of a function from jq-definitions.ts.
+ */
 type Variables = Readonly<Record<string, Json | Bound>>;
 
-/** A filter with the variables that it sees. */
+/** A closure: a filter with the variables in its scope. */
 interface Bound {
   readonly filter: Filter;
   readonly variables: Variables;
@@ -89,17 +91,22 @@ export function run(filter: Filter, input: Json, variables: Variables): Json[] {
         run(filter.body, input, { ...variables, [filter.name]: value }),
       );
     case 'binary':
-      return assignments.includes(filter.operator) ? assigned(filter, input, variables) : binary(filter, of);
+      return assignments.includes(filter.operator)
+        ? runAssignment(filter, input, variables)
+        : binary(filter, of);
     case 'call': {
       if (filter.name === 'path' && filter.args[0]) return pathsOf(filter.args[0], input, variables);
-      const bound = boundTo(filter, variables);
+      const bound = resolveCall(filter, variables);
       return bound ? run(bound.filter, input, bound.variables) : call(filter.name, filter.args, input, of);
     }
   }
 }
 
-/** What a call stands for, if it names a definition or one of its arguments. */
-function boundTo({ name, args }: Call, variables: Variables): Bound | undefined {
+/**
+ * Resolves a call to a function from jq-definitions.ts, or to one of its arguments. Returns undefined for
+ * other calls.
+ */
+function resolveCall({ name, args }: Call, variables: Variables): Bound | undefined {
   if (Object.hasOwn(variables, name)) return variables[name] as Bound;
   const filter = definitions.get(`${name}/${args.length}`);
   if (!filter) return undefined;
@@ -107,9 +114,9 @@ function boundTo({ name, args }: Call, variables: Variables): Bound | undefined 
   return { filter, variables: { $ENV: variables.$ENV, f, g } };
 }
 
-/** Where the values are that a filter finds. */
+/** Returns the paths of the values that a filter selects, like jq's `path(f)`. */
 function pathsOf(filter: Filter, input: Json, variables: Variables): Path[] {
-  const own = (inner: Filter): Path[] => pathsOf(inner, input, variables);
+  const pathsInInput = (inner: Filter): Path[] => pathsOf(inner, input, variables);
   const below = (paths: readonly Path[], more: (value: Json) => readonly Path[]): Path[] =>
     paths.flatMap((path) => more(valueAt(input, path)).map((rest) => [...path, ...rest]));
   const children = (value: Json): Path[] => (list(value).length > 0 ? keysOf(value).map((key) => [key]) : []);
@@ -122,29 +129,29 @@ function pathsOf(filter: Filter, input: Json, variables: Variables): Path[] {
     }
     case 'field': {
       const keys = run(filter.key, input, variables);
-      return below(own(filter.of), (value) =>
+      return below(pathsInInput(filter.of), (value) =>
         keys.filter((key) => field(value, key) !== undefined).map((key) => [key]),
       );
     }
     case 'each':
-      return below(own(filter.of), children);
+      return below(pathsInInput(filter.of), children);
     case 'try':
       try {
-        return own(filter.of);
+        return pathsInInput(filter.of);
       } catch {
         return [];
       }
     case 'if':
       return run(filter.condition, input, variables).flatMap((value) =>
-        own(isTrue(value) ? filter.then : filter.otherwise),
+        pathsInInput(isTrue(value) ? filter.then : filter.otherwise),
       );
     case 'binary':
-      if (filter.operator === ',') return [...own(filter.left), ...own(filter.right)];
+      if (filter.operator === ',') return [...pathsInInput(filter.left), ...pathsInInput(filter.right)];
       if (filter.operator === '|')
-        return below(own(filter.left), (value) => pathsOf(filter.right, value, variables));
+        return below(pathsInInput(filter.left), (value) => pathsOf(filter.right, value, variables));
       break;
     case 'call': {
-      const bound = boundTo(filter, variables);
+      const bound = resolveCall(filter, variables);
       if (bound) return pathsOf(bound.filter, input, bound.variables);
       if (/^(select|empty)$/.test(filter.name)) return run(filter, input, variables).map(() => []);
     }
@@ -153,8 +160,11 @@ function pathsOf(filter: Filter, input: Json, variables: Variables): Path[] {
   throw new Error(`Invalid path expression with result ${JSON.stringify(result)}`);
 }
 
-/** `|=` gives its right side each old value. The other operators give it the whole input. */
-function assigned({ operator, left, right }: Binary, input: Json, variables: Variables): Json[] {
+/**
+ * Runs an assignment. With `|=`, the right side's input is each old value. With other operators, it's the
+ * whole input.
+ */
+function runAssignment({ operator, left, right }: Binary, input: Json, variables: Variables): Json[] {
   const paths = pathsOf(left, input, variables);
   const changed = (change: (old: Json) => Json): Json => {
     const removed: Path[] = [];
@@ -169,7 +179,7 @@ function assigned({ operator, left, right }: Binary, input: Json, variables: Var
   return run(right, input, variables).map((value) =>
     changed((old) => {
       if (operator === '//=') return isTrue(old) ? old : value;
-      return operator === '=' ? value : calculated(operator.slice(0, -1), old, value);
+      return operator === '=' ? value : applyOperator(operator.slice(0, -1), old, value);
     }),
   );
 }
@@ -177,23 +187,23 @@ function assigned({ operator, left, right }: Binary, input: Json, variables: Var
 const recursed = (value: Json): Json[] =>
   typeof value === 'object' && value !== null ? [value, ...list(value).flatMap(recursed)] : [value];
 
-type Of = (filter: Filter, value?: Json) => Json[];
+type RunFilter = (filter: Filter, value?: Json) => Json[];
 
-function binary({ operator, left, right }: Binary, of: Of): Json[] {
+function binary({ operator, left, right }: Binary, of: RunFilter): Json[] {
   if (operator === '|') return of(left).flatMap((value) => of(right, value));
   if (operator === ',') return [...of(left), ...of(right)];
   if (operator === '//') {
-    const found = of({ kind: 'try', of: left }).filter(isTrue);
-    return found.length > 0 ? found : of(right);
+    const truthy = of({ kind: 'try', of: left }).filter(isTrue);
+    return truthy.length > 0 ? truthy : of(right);
   }
   return of(left).flatMap((a) => {
     if (operator === 'and' && !isTrue(a)) return [false];
     if (operator === 'or' && isTrue(a)) return [true];
-    return of(right).map((b) => calculated(operator, a, b));
+    return of(right).map((b) => applyOperator(operator, a, b));
   });
 }
 
-function calculated(operator: string, a: Json, b: Json): Json {
+function applyOperator(operator: string, a: Json, b: Json): Json {
   switch (operator) {
     case 'and':
     case 'or':
@@ -217,7 +227,7 @@ function calculated(operator: string, a: Json, b: Json): Json {
         return a.filter((item) => b.every((other) => compare(item, other) !== 0));
       break;
     case '*':
-      if (typeOf(a) === 'object' && typeOf(b) === 'object') return merged(a, b);
+      if (typeOf(a) === 'object' && typeOf(b) === 'object') return deepMerge(a, b);
       break;
     case '/':
       if (typeof a === 'string' && typeof b === 'string') return a.split(b);
@@ -229,13 +239,15 @@ function calculated(operator: string, a: Json, b: Json): Json {
   return operator === '/' ? a / b : a % b;
 }
 
-const merged = (a: Json, b: Json): Json =>
+const deepMerge = (a: Json, b: Json): Json =>
   typeOf(a) === 'object' && typeOf(b) === 'object'
-    ? keysOf(b).reduce((sum, key) => withValueAt(sum, [key], merged(field(a, key), field(b, key))), a)
+    ? keysOf(b).reduce((sum, key) => withValueAt(sum, [key], deepMerge(field(a, key), field(b, key))), a)
     : b;
 
-/** Functions whose arguments are filters, and then those that take values. */
-function call(name: string, args: readonly Filter[], input: Json, of: Of): Json[] {
+/**
+ * Calls a built-in function. Those that take filters are handled here, and the rest are in jq-functions.ts.
+ */
+function call(name: string, args: readonly Filter[], input: Json, of: RunFilter): Json[] {
   const [filter = identity] = args;
   const keyed = (): { readonly item: Json; readonly key: Json }[] =>
     list(input)
@@ -269,14 +281,14 @@ function call(name: string, args: readonly Filter[], input: Json, of: Of): Json[
     case 'max_by/1':
       return [keyed().at(-1)?.item ?? null];
   }
-  const own = Object.hasOwn(functions, name) ? functions[name] : undefined;
-  const [least, most] = [(own?.length ?? 1) - 1, (own?.length ?? 1) - (name === 'test' ? 0 : 1)];
-  if (!own || args.length < least || args.length > most)
+  const builtin = Object.hasOwn(functions, name) ? functions[name] : undefined;
+  const [least, most] = [(builtin?.length ?? 1) - 1, (builtin?.length ?? 1) - (name === 'test' ? 0 : 1)];
+  if (!builtin || args.length < least || args.length > most)
     throw new Error(`${name}/${args.length} is not defined`);
   return args
     .reduce<Json[][]>(
       (lists, arg) => lists.flatMap((values) => of(arg).map((value) => [...values, value])),
       [[]],
     )
-    .map((values) => own(checked(name, input), ...values));
+    .map((values) => builtin(checked(name, input), ...values));
 }

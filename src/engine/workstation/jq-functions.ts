@@ -55,8 +55,8 @@ function fromDate(input: Json): number {
 const fromEntries = (value: Json): Json =>
   Object.fromEntries(
     list(value).map((entry) => {
-      const { key, k, name, value: own, v = null } = (entry ?? {}) as Entries;
-      return [textOf(key ?? k ?? name), own ?? v];
+      const { key, k, name, value: entryValue, v = null } = (entry ?? {}) as Entries;
+      return [textOf(key ?? k ?? name), entryValue ?? v];
     }),
   );
 
@@ -143,10 +143,10 @@ export const functions: Readonly<Record<string, Function>> = {
   contains,
   inside: (input, whole) => contains(whole, input),
   index: (input, part) => {
-    const found = Array.isArray(input)
+    const position = Array.isArray(input)
       ? input.findIndex((item) => compare(item, part) === 0)
       : String(input ?? '').indexOf(String(part));
-    return found < 0 ? null : found;
+    return position < 0 ? null : position;
   },
   startswith: (input, part) => String(input).startsWith(String(part)),
   endswith: (input, part) => String(input).endsWith(String(part)),

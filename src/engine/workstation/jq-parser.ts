@@ -1,4 +1,6 @@
-/** jq's language, as far as people use it on what kubectl prints. Source: the manual of jq 1.7. */
+/**
+ * Parses the subset of jq's language that's commonly used on kubectl's output. Source: the manual of jq 1.7.
+ */
 export type Filter =
   | { readonly kind: 'identity' | 'recurse' }
   | { readonly kind: 'literal'; readonly value: unknown }
@@ -26,7 +28,7 @@ const token =
 
 export const assignments: readonly string[] = ['=', '|=', '+=', '-=', '*=', '/=', '%=', '//='];
 
-/** Loosest first. */
+/** The binary operators, from the lowest precedence to the highest. */
 const operators = [
   ['|'],
   [','],
@@ -38,6 +40,7 @@ const operators = [
   ['+', '-'],
   ['*', '/', '%'],
 ];
+/** The first level in `operators` that binds more tightly than a comma. */
 const IN_OBJECT = 2;
 
 export const identity: Filter = { kind: 'identity' };
@@ -46,16 +49,16 @@ const literal = (value: unknown): Filter => ({ kind: 'literal', value });
 /** The filter for a word such as `.name`. */
 const fieldOf = (of: Filter, word: string): Filter => ({ kind: 'field', of, key: literal(word.slice(1)) });
 
-/** Throws an Error for what isn't a filter. */
+/** Parses a jq program. Throws an Error if its syntax is invalid. */
 export function parseFilter(text: string): Filter {
   if (text.trim() === '') return identity;
   const words: string[] = [];
   token.lastIndex = 0;
   const end = text.replace(/(\s|#[^\n]*$)+$/, '').length;
   while (token.lastIndex < end) {
-    const found = token.exec(text);
-    if (!found) throw new Error('syntax error, unexpected INVALID_CHARACTER');
-    words.push(found[1] as string);
+    const match = token.exec(text);
+    if (!match) throw new Error('syntax error, unexpected INVALID_CHARACTER');
+    words.push(match[1] as string);
   }
   const parser = new Parser(words);
   const filter = parser.filter();
@@ -64,39 +67,39 @@ export function parseFilter(text: string): Filter {
 }
 
 class Parser {
-  readonly #words: string[];
+  readonly #tokens: string[];
 
   constructor(words: string[]) {
-    this.#words = words;
+    this.#tokens = words;
   }
 
   end(): void {
-    if (this.#words.length > 0) throw new Error(`syntax error, unexpected '${this.#words[0]}'`);
+    if (this.#tokens.length > 0) throw new Error(`syntax error, unexpected '${this.#tokens[0]}'`);
   }
 
-  #takes(word: string): boolean {
-    if (this.#words[0] !== word) return false;
-    this.#words.shift();
+  #accept(word: string): boolean {
+    if (this.#tokens[0] !== word) return false;
+    this.#tokens.shift();
     return true;
   }
 
   #expect(word: string): void {
-    if (!this.#takes(word))
-      throw new Error(`syntax error, unexpected '${this.#words[0] ?? 'end of file'}', expecting '${word}'`);
+    if (!this.#accept(word))
+      throw new Error(`syntax error, unexpected '${this.#tokens[0] ?? 'end of file'}', expecting '${word}'`);
   }
 
   filter(level = 0): Filter {
-    const own = operators[level];
-    if (!own) return this.#postfix();
+    const levelOperators = operators[level];
+    if (!levelOperators) return this.#postfix();
     let left = this.filter(level + 1);
-    if (level === 0 && this.#takes('as')) {
-      const name = this.#words.shift() ?? '';
+    if (level === 0 && this.#accept('as')) {
+      const name = this.#tokens.shift() ?? '';
       this.#expect('|');
       return { kind: 'bind', value: left, name, body: this.filter() };
     }
-    while (own.includes(this.#words[0] ?? '')) {
-      const operator = this.#words.shift() as string;
-      // A pipe and an alternative take all that follows.
+    while (levelOperators.includes(this.#tokens[0] ?? '')) {
+      const operator = this.#tokens.shift() as string;
+      // `|` and `//` are right-associative.
       const right = this.filter(level === 0 || operator === '//' ? level : level + 1);
       left = { kind: 'binary', operator, left, right };
     }
@@ -113,21 +116,22 @@ class Parser {
   #postfix(): Filter {
     let filter = this.#term();
     for (;;) {
-      if (/^\.[A-Za-z_]/.test(this.#words[0] ?? '')) filter = fieldOf(filter, this.#words.shift() as string);
-      else if (this.#words[0] === '.' && /^["[]/.test(this.#words[1] ?? '')) {
-        this.#words.shift();
-        if (this.#words.at(0) !== '[') filter = { kind: 'field', of: filter, key: this.#term() };
-      } else if (this.#takes('[')) filter = this.#index(filter);
-      else if (this.#takes('?')) filter = { kind: 'try', of: filter };
+      if (/^\.[A-Za-z_]/.test(this.#tokens[0] ?? ''))
+        filter = fieldOf(filter, this.#tokens.shift() as string);
+      else if (this.#tokens[0] === '.' && /^["[]/.test(this.#tokens[1] ?? '')) {
+        this.#tokens.shift();
+        if (this.#tokens.at(0) !== '[') filter = { kind: 'field', of: filter, key: this.#term() };
+      } else if (this.#accept('[')) filter = this.#index(filter);
+      else if (this.#accept('?')) filter = { kind: 'try', of: filter };
       else return filter;
     }
   }
 
   #index(of: Filter): Filter {
-    if (this.#takes(']')) return { kind: 'each', of };
-    const from = this.#words[0] === ':' ? undefined : this.filter();
-    if (this.#takes(':')) {
-      const to = this.#words[0] === ']' ? undefined : this.filter();
+    if (this.#accept(']')) return { kind: 'each', of };
+    const from = this.#tokens[0] === ':' ? undefined : this.filter();
+    if (this.#accept(':')) {
+      const to = this.#tokens[0] === ']' ? undefined : this.filter();
       this.#expect(']');
       return { kind: 'slice', of, ...(from && { from }), ...(to && { to }) };
     }
@@ -136,10 +140,10 @@ class Parser {
   }
 
   #term(): Filter {
-    const word = this.#words.shift();
+    const word = this.#tokens.shift();
     if (word === undefined) throw new Error('syntax error, unexpected end of file');
     if (word === '.') {
-      return this.#words[0]?.startsWith('"') ? { kind: 'field', of: identity, key: this.#term() } : identity;
+      return this.#tokens[0]?.startsWith('"') ? { kind: 'field', of: identity, key: this.#term() } : identity;
     }
     if (word === '..') return { kind: 'recurse' };
     if (word.startsWith('.')) return fieldOf(identity, word);
@@ -147,26 +151,26 @@ class Parser {
     if (/^\d/.test(word)) return literal(Number(word));
     if (word.startsWith('$')) return { kind: 'variable', name: word };
     if (word.startsWith('@')) {
-      if (!this.#words[0]?.startsWith('"')) return { kind: 'call', name: word, args: [] };
-      return this.#text(this.#words.shift() as string, word);
+      if (!this.#tokens[0]?.startsWith('"')) return { kind: 'call', name: word, args: [] };
+      return this.#text(this.#tokens.shift() as string, word);
     }
     if (word === '-') return { kind: 'negate', of: this.#postfix() };
     if (word === '(') return this.#until(')');
-    if (word === '[') return this.#takes(']') ? literal([]) : { kind: 'list', of: this.#until(']') };
+    if (word === '[') return this.#accept(']') ? literal([]) : { kind: 'list', of: this.#until(']') };
     if (word === '{') return this.#object();
     if (word === 'reduce') return this.#reduction();
     if (word === 'try') {
       const of = this.#postfix();
-      return { kind: 'try', of, ...(this.#takes('catch') && { handler: this.#postfix() }) };
+      return { kind: 'try', of, ...(this.#accept('catch') && { handler: this.#postfix() }) };
     }
     if (word === 'if') return this.#condition();
     if (word === 'true' || word === 'false') return literal(word === 'true');
     if (word === 'null') return literal(null);
     if (!/^[A-Za-z_]/.test(word)) throw new Error(`syntax error, unexpected '${word}'`);
     const args: Filter[] = [];
-    if (this.#takes('(')) {
+    if (this.#accept('(')) {
       do args.push(this.filter());
-      while (this.#takes(';'));
+      while (this.#accept(';'));
       this.#expect(')');
     }
     return { kind: 'call', name: word, args };
@@ -175,41 +179,41 @@ class Parser {
   #reduction(): Filter {
     const source = this.#postfix();
     this.#expect('as');
-    const name = this.#words.shift() ?? '';
+    const name = this.#tokens.shift() ?? '';
     this.#expect('(');
     return { kind: 'reduce', source, name, start: this.#until(';'), step: this.#until(')') };
   }
 
-  /** The value of an object's key ends at a comma, but not at a pipe. */
+  /** Parses a value in an object literal. It ends at a comma, but may contain pipes. */
   #entry(): Filter {
     const left = this.filter(IN_OBJECT);
-    return this.#takes('|') ? { kind: 'binary', operator: '|', left, right: this.#entry() } : left;
+    return this.#accept('|') ? { kind: 'binary', operator: '|', left, right: this.#entry() } : left;
   }
 
   #condition(): Filter {
     const condition = this.#until('then');
     const then = this.filter();
-    if (this.#takes('elif')) return { kind: 'if', condition, then, otherwise: this.#condition() };
-    const otherwise = this.#takes('else') ? this.filter() : identity;
+    if (this.#accept('elif')) return { kind: 'if', condition, then, otherwise: this.#condition() };
+    const otherwise = this.#accept('else') ? this.filter() : identity;
     this.#expect('end');
     return { kind: 'if', condition, then, otherwise };
   }
 
   #object(): Filter {
     const entries: (readonly [Filter, Filter])[] = [];
-    while (!this.#takes('}')) {
-      const word = this.#words[0] ?? '';
+    while (!this.#accept('}')) {
+      const word = this.#tokens[0] ?? '';
       if (word.startsWith('$')) entries.push([literal(word.slice(1)), this.#term()]);
       else {
-        const key = /^[A-Za-z_]/.test(word) ? literal(this.#words.shift()) : this.#term();
-        entries.push([key, this.#takes(':') ? this.#entry() : { kind: 'field', of: identity, key }]);
+        const key = /^[A-Za-z_]/.test(word) ? literal(this.#tokens.shift()) : this.#term();
+        entries.push([key, this.#accept(':') ? this.#entry() : { kind: 'field', of: identity, key }]);
       }
-      if (!this.#takes(',') && this.#words[0] !== '}') this.#expect('}');
+      if (!this.#accept(',') && this.#tokens[0] !== '}') this.#expect('}');
     }
     return { kind: 'object', entries };
   }
 
-  /** A string with filters in `\(…)`. */
+  /** Parses a string literal, which may interpolate filters with `\(…)`. */
   #text(word: string, format = '@text'): Filter {
     const parts = word
       .slice(1, -1)

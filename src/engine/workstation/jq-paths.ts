@@ -1,11 +1,17 @@
-/** Places inside a JSON value, which jq's `del`, `=` and `|=` change. Source: the manual of jq 1.7. */
+/**
+ * Reads, sets and deletes values at a path in JSON, for jq's `del`, `=` and `|=`. Source: the manual of jq
+ * 1.7.
+ */
 import { compare, type Json, typeOf } from './jq-values.ts';
 
 export type Path = readonly Json[];
 
 type Entries = Readonly<Record<string, Json>>;
 
-/** jq has a much higher limit. This one keeps a mistake from filling the page's memory. */
+/**
+ * The maximum length of a generated array. It's much lower than jq's, so that a typo can't exhaust the page's
+ * memory.
+ */
 export const LENGTH_MAX = 100_000;
 
 export function field(value: Json, key: Json): Json {
@@ -34,7 +40,10 @@ export function withValueAt(value: Json, [key, ...rest]: Path, replacement: Json
   );
 }
 
-/** The last path goes first, so that the indexes of the others stay right. */
+/**
+ * Returns a copy without the values at `paths`. It deletes from the end, so that the remaining indexes stay
+ * valid.
+ */
 export const withoutPaths = (value: Json, paths: readonly Path[]): Json =>
   paths.toSorted((a, b) => compare(b, a)).reduce(withoutPath, value);
 

@@ -14,7 +14,7 @@ export function typeOf(value: Json): string {
 const rankOf = (value: Json): number =>
   ranks.indexOf(typeof value === 'boolean' ? String(value) : typeOf(value));
 
-/** Null comes first, then false, true, numbers, strings, lists and objects. */
+/** Compares two values in jq's order: null, false, true, numbers, strings, arrays, objects. */
 export function compare(a: Json, b: Json): number {
   const byRank = rankOf(a) - rankOf(b);
   if (byRank !== 0) return byRank;
@@ -36,7 +36,7 @@ export function compare(a: Json, b: Json): number {
 
 export const textOf = (value: Json): string => (typeof value === 'string' ? value : JSON.stringify(value));
 
-/** @param indent empty for all on one line */
+/** Formats a value as JSON. An empty `indent` puts it on one line. */
 export function printed(value: Json, indent: string, sortsKeys: boolean): string {
   return JSON.stringify(sortsKeys ? sorted(value) : value, null, indent);
 }

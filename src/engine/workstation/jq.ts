@@ -5,8 +5,8 @@ import { isTrue, run } from './jq-filters.ts';
 import { type Filter, parseFilter } from './jq-parser.ts';
 import { type Json, printed } from './jq-values.ts';
 
-/** JSON values that follow each other, as `kubectl get -w -o json` prints them. */
-function valuesOf(text: string): Json[] {
+/** Parses one JSON value, or several in a row, as `kubectl get -w -o json` prints them. */
+function parseJsonStream(text: string): Json[] {
   try {
     return [JSON.parse(text)];
   } catch {
@@ -59,7 +59,7 @@ export async function jq(process: LinuxProcess): Promise<number> {
       ? { text: '', status: 0 }
       : await readAll(process, files);
     if (status !== 0) return 2;
-    const values = input.trim() ? valuesOf(input) : [];
+    const values = input.trim() ? parseJsonStream(input) : [];
     const inputs = letters.has('n') ? [null] : letters.has('s') ? [values] : values;
     for (const value of inputs.flatMap((each) => run(filter, each, variables))) {
       last = value;

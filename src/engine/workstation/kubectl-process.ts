@@ -1,4 +1,4 @@
-/** kubectl as a program of a shell: it reads what is piped into it, and writes for the next one. */
+/** Runs kubectl as a process in the simulated shell, so that it works with pipes and redirections. */
 
 import { setOwn } from '../api/own-value.ts';
 import { shellQuoted } from '../kubectl/command-line/shell-words.ts';
@@ -12,13 +12,14 @@ import { SIGINT } from '../linux/signals.ts';
 import { BrokenPipe } from '../linux/streams.ts';
 import { filesAtHome, writeFiles } from './home.ts';
 
-/** `-f -`, `--from-file=-`, and what makes `exec` and `run` read. */
+/** Matches the arguments that make kubectl read standard input, such as `-f -`, `--from-file=-` or `-it`. */
 const readsInput = /^(-f=?|--\S+=)?(-|\/dev\/stdin)$|^-[a-z]*i[a-z]*$|^--(stdin|interactive)/;
 
 /**
+ * Runs kubectl with the process's input and output, and returns its exit code.
  * @param home the workstation's files. On a node, kubectl also uses the kubeconfig from there.
- * @param isTyped whether it reads what a person types, and not a pipe or a file
- * @param onStream called when it turns out to run until it's stopped, as `get -w` does
+ * @param isTyped whether standard input is the keyboard, and not a pipe or a file
+ * @param onStream called if the command turns out to run until it's stopped, as `get -w` does
  */
 export async function runKubectl(
   process: LinuxProcess,
@@ -37,9 +38,9 @@ export async function runKubectl(
   process.handlers.set(SIGINT, () => {
     stopped = true;
   });
-  /** What a command that goes on has printed already. */
+  /** How many characters were already streamed, so that they aren't printed again at the end. */
   const shown = { stdout: 0, stderr: 0 };
-  /** What the terminal gets with the next question for a line. */
+  /** The output to send to the terminal with the next request for a line of input. */
   let unseen = '';
   const pace: Terminal['pace'] = async (progress: CommandProgress) => {
     if (progress.opens && outer) return outer.pace(progress);
@@ -51,7 +52,7 @@ export async function runKubectl(
       if (stdout) await output.write(stdout, wait);
       if (stderr) await errors.write(stderr, wait);
     } catch (error) {
-      // The next program has had enough, as `head` does.
+      // The next program in the pipeline has stopped reading, as `head` does.
       if (error instanceof BrokenPipe) return 'interrupt';
       throw error;
     }
@@ -81,7 +82,7 @@ export async function runKubectl(
   return exitCode;
 }
 
-/** The files of a node that the arguments or `KUBECONFIG` name. */
+/** Reads the files on a node that are named in the arguments or in `KUBECONFIG`. */
 function namedFiles(process: LinuxProcess, args: readonly string[]): Record<string, string> {
   const files: Record<string, string> = {};
   const names = [

@@ -3,7 +3,7 @@ import { ConnectionError } from '../linux/network.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 import { clusterNetworkOf } from './network.ts';
 
-/** @param kubectl runs kubectl with these arguments, in this process */
+/** Runs a minikube command. The `kubectl` callback runs kubectl in the same process. */
 export async function minikube(
   process: LinuxProcess,
   kubectl: (args: readonly string[]) => Promise<number>,
@@ -40,7 +40,7 @@ export async function minikube(
   }
 }
 
-/** The real `minikube node stop` shuts the machine down. Here, it loses power at once. */
+/** Turns a node on or off. Unlike the real `minikube node stop`, this cuts the power without a shutdown. */
 async function setPower(process: LinuxProcess, node: string, isOn: boolean): Promise<number> {
   const network = await clusterNetworkOf(process.sim);
   if (!network.machines().includes(node))

@@ -1,11 +1,14 @@
-/** The network of the machine in front of the cluster: its own ports, and what the nodes let in from outside. */
+/**
+ * The network of the workstation, where the reader runs kubectl. It reaches local ports, and the ports that
+ * nodes expose.
+ */
 import { backgroundErrors, localPorts } from '../kubectl/terminal/local-ports.ts';
 import { type ClusterNetwork, clusterNetwork } from '../linux/cluster-network.ts';
 import { ConnectionError, type HttpRequest, type Listener, type NetworkNamespace } from '../linux/network.ts';
 import type { Simulation } from '../sim/simulation.ts';
 import { seconds } from '../sim/time.ts';
 
-/** On the nodes' network, whose gateway it is. */
+/** The workstation's IP address, which is also the gateway of the nodes' network. */
 const ADDRESS = '172.18.0.1';
 const TIMEOUT_MICROS = seconds(127);
 
@@ -15,7 +18,10 @@ export function clusterNetworkOf(sim: Simulation): Promise<ClusterNetwork> {
   return load();
 }
 
-/** kubectl accepts a connection before it knows whether the Pod will, so all it can do then is hang up. */
+/**
+ * A listener that resets every request. `kubectl port-forward` does that if it accepts a connection that the
+ * Pod then refuses.
+ */
 const hangsUp: Listener = {
   tls: 'either',
   http: () => {
@@ -23,10 +29,13 @@ const hangsUp: Listener = {
   },
 };
 
-/** @param complain shows the errors of a port-forward that runs in the background */
-export function workstationNetwork(sim: Simulation, complain?: (text: string) => void): NetworkNamespace {
+/**
+ * Creates the workstation's network namespace. `onError` gets the errors of port-forwards that run in the
+ * background.
+ */
+export function workstationNetwork(sim: Simulation, onError?: (text: string) => void): NetworkNamespace {
   const ports = localPorts(sim);
-  const isOwn = (address: string): boolean => address === ADDRESS || address.startsWith('127.');
+  const isLocal = (address: string): boolean => address === ADDRESS || address.startsWith('127.');
   return {
     address: ADDRESS,
     ports: new Map(),
@@ -37,19 +46,20 @@ export function workstationNetwork(sim: Simulation, complain?: (text: string) =>
       return address === undefined ? undefined : { name, addresses: [address] };
     },
     connect: async (address, port, wait) => {
-      const accept = isOwn(address) ? ports.get(port) : undefined;
+      const accept = isLocal(address) ? ports.get(port) : undefined;
       let isReset = false;
-      const own = await accept?.(() => {
+      const localListener = await accept?.(() => {
         isReset = true;
       });
-      for (const text of backgroundErrors(sim).splice(0)) complain?.(text);
+      for (const text of backgroundErrors(sim).splice(0)) onError?.(text);
       if (isReset) return hangsUp;
-      const http = own?.http;
+      const http = localListener?.http;
       // At the other end of a port-forward, a connection comes from the Pod itself.
       const fromHere = (request: HttpRequest): HttpRequest => ({ ...request, client: '127.0.0.1' });
-      if (own) return { ...own, ...(http && { http: (request, wait) => http(fromHere(request), wait) }) };
+      if (localListener)
+        return { ...localListener, ...(http && { http: (request, wait) => http(fromHere(request), wait) }) };
       const network = await clusterNetworkOf(sim);
-      if (isOwn(address)) throw new ConnectionError('refused');
+      if (isLocal(address)) throw new ConnectionError('refused');
       // The addresses of Pods and Services only mean something in the cluster.
       const isInside = address.startsWith('10.');
       const apiServer = isInside ? undefined : network.apiServerAt(address, port);
@@ -68,6 +78,7 @@ export function workstationNetwork(sim: Simulation, complain?: (text: string) =>
       if (isDirect) return network.connect(endpoint);
       return { http: (request, wait) => network.request(endpoint, { ...request, client }, wait) };
     },
-    isReachable: async (address) => isOwn(address) || (await clusterNetworkOf(sim)).nodes().includes(address),
+    isReachable: async (address) =>
+      isLocal(address) || (await clusterNetworkOf(sim)).nodes().includes(address),
   };
 }

@@ -24,7 +24,7 @@ export interface TextResponse {
   readonly text: string;
 }
 
-/** Takes a request to an API server, and brings back its answer. */
+/** Sends a request to an API server, and returns its response. */
 export type Exchange = (request: TextRequest) => Promise<TextResponse>;
 
 export async function runAgainst(
@@ -47,7 +47,7 @@ export async function runAgainst(
 }
 
 function transportTo(server: string, exchange: Exchange, sim: Simulation): Transport {
-  // `load` stops the clock while it waits.
+  // `sim.load` is used here because it pauses the simulation while a real promise is pending.
   const send = (request: ApiRequest): Promise<TextResponse> =>
     sim.load(() =>
       exchange({

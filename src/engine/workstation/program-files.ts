@@ -27,7 +27,10 @@ export function readFile(name: string): string {
 export const programFiles = (): Files =>
   (host.files ??= typeof process === 'undefined' ? {} : filesNextTo(process.argv[1] ?? ''));
 
-/** @param program its absolute path */
+/**
+ * Reads the YAML files next to `NAME.ts` and in the subfolder `NAME`. `program` is the absolute path of
+ * `NAME.ts`.
+ */
 export function filesNextTo(program: string): Files {
   const disk = (): Disk => process.getBuiltinModule('node:fs') as Disk;
   const files = [program.replace(/[^/\\]*$/, ''), program.replace(/\.\w+$/, '/')].flatMap((folder) =>

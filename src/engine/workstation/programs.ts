@@ -1,4 +1,7 @@
-/** The programs on the machine in front of the cluster, and what it says about others. */
+/**
+ * The programs on the workstation, where the reader runs kubectl, and the error message for any other
+ * program.
+ */
 import { unsimulated } from '../userland/unsimulated.ts';
 
 export const programs: readonly string[] =

@@ -1,6 +1,6 @@
 /**
- * Runs a command line that only a shell can: `kubectl get pods | grep web`, `>`, `&&`, `$NAME`. It runs on the machine
- * in front of the cluster, where kubectl is one of the programs and the others are those of the containers.
+ * Runs a command line that needs a shell, such as `kubectl get pods | grep web`. It runs on the workstation:
+ * a simulated machine outside the cluster, which has kubectl and many of the containers' programs.
  */
 
 import { toYaml } from '../api/encoding/yaml.ts';
@@ -32,12 +32,15 @@ import { vi } from './vi.ts';
 
 interface LastLine {
   readonly exitCode: number;
-  /** The event of the last kubectl command that had finished by then. */
+  /** The id of the latest `command.finished` trace event when the shell line ended. */
   readonly commandId: number | undefined;
 }
 
-/** The word `kubectl` can be left out. Where a program has the same name as a verb, the arguments decide. */
-function isVerb([name = '', ...args]: readonly string[]): boolean {
+/**
+ * Whether this is a kubectl command without the word `kubectl`, such as `get pods`. For ambiguous names such
+ * as `cp`, the arguments decide.
+ */
+function isKubectlVerb([name = '', ...args]: readonly string[]): boolean {
   if (name === 'cp') return args.some((word) => word.includes(':'));
   if (name === 'wait') return args.some((word) => word.startsWith('-'));
   if (name === 'set') return !/^[-+]([euxo]+|-)\W*$/.test(args[0] ?? '');
@@ -45,7 +48,7 @@ function isVerb([name = '', ...args]: readonly string[]): boolean {
   return name.startsWith('-') || verbNames.includes(name);
 }
 
-/** Their output is shown as it comes. */
+/** Matches commands that run until they're interrupted, so their output has to be streamed. */
 const RUNS_UNTIL_STOPPED =
   /^(watch|ping) |^(curl|wget) .*(\/watch\/|[?&](watch|follow)=)|^(journalctl|tail|crictl logs)( .*)? (-[a-z]*f[a-z]*|--follow)( |$)/;
 
@@ -61,13 +64,13 @@ async function refuseDownload(process: LinuxProcess): Promise<number> {
 }
 
 export async function runInShell(line: string, environment: KubectlEnvironment): Promise<CommandResult> {
-  const { sim, files: given, env = {}, stdin = '', terminal, interruptAfter, ...others } = environment;
+  const { sim, files: inputFiles, env = {}, stdin = '', terminal, interruptAfter, ...others } = environment;
   const { kubeconfig } = environment;
   const files: Record<string, string> = {
     // kubectl knows the administrator's kubeconfig without reading it. Other programs need the file.
     ...(kubeconfig.context &&
       line.includes('.kube') && { [kubeconfig.path]: toYaml(configObject(configOf(kubeconfig))) }),
-    ...given,
+    ...inputFiles,
   };
   const root = machineWith(programs, files);
   const namesBefore = Object.keys(filesAtHome(root));
@@ -89,7 +92,10 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
       paced.streams = true;
     });
   };
-  /** What's the same on the workstation and on a node. Returns undefined for all other programs. */
+  /**
+   * Runs kubectl, jq or column, which work on both the workstation and the nodes. Returns undefined for other
+   * programs.
+   */
   const executeAnywhere = (process: LinuxProcess): Promise<number> | undefined => {
     paced.streams ||= RUNS_UNTIL_STOPPED.test(process.argv.join(' '));
     if (process.name === 'column') return column(process);
@@ -100,14 +106,14 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     if (process.name === 'diff') return diff(process, 'normal');
     return /^(vim?|nano)$/.test(process.name) ? vi(process, environment) : executeAnywhere(process);
   };
-  // Signals don't end the first process of a machine.
+  // Don't give the shell PID 1, which would ignore Ctrl-C's SIGINT.
   const pids = new PidNamespace<LinuxProcess>();
   pids.skip(1);
   const group = new ProcessGroup({
     sim,
     files: new MountNamespace(sim, root, false),
     network: workstationNetwork(sim, (text) => errors.write(text)),
-    // Its programs are those of busybox.
+    // The workstation's programs are modeled on busybox.
     image: { repository: 'library/busybox', tag: 'latest' },
     // Scripts name interpreters such as /usr/bin/env, and all programs are in /bin here.
     mayHave: (path) => programs.some((name) => path === `/usr/bin/${name}`),
@@ -116,7 +122,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
       const { name, argv } = process;
       const anywhere = executeAnywhere(process);
       if (anywhere) return anywhere;
-      if (isVerb(argv)) return kubectl(process, argv);
+      if (isKubectlVerb(argv)) return kubectl(process, argv);
       if (name === 'curl' && argv.some((word) => ON_THE_INTERNET.test(word))) return refuseDownload(process);
       if (name === 'ssh') return ssh(process, { execute: executeOnNode, onLogin: (next) => (login = next) });
       if (name === 'minikube') return minikube(process, (args) => kubectl(process, args));
@@ -137,7 +143,7 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     output,
     errors,
   });
-  // A redirection replaces `shell.input` for as long as its command runs.
+  // Remember the original input, because a redirection temporarily replaces `shell.input`.
   const keyboard: LinuxProcess['input'] = shell.input;
   const stop = (): void => shell.signal(SIGINT);
   const paced = {
@@ -151,12 +157,12 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
     },
     interrupt: stop,
   };
-  let late = false;
-  const over =
+  let timedOut = false;
+  const cancelTimer =
     terminal || interruptAfter !== undefined
       ? pace(paced, sim.now)
       : sim.after(PATIENCE_MICROS, () => {
-          late = true;
+          timedOut = true;
           stop();
         });
   const runner = new Shell(shell, 'sh');
@@ -166,24 +172,25 @@ export async function runInShell(line: string, environment: KubectlEnvironment):
   const [command, before] = [lastCommand(), history(sim).last];
   runner.status = (before?.commandId === command?.id ? before?.exitCode : command?.data.exitCode) ?? 0;
   const exitCode = await shell.run(async () => {
-    const status = await runner.runScript(`${isVerb(line.split(/\s/)) ? 'kubectl ' : ''}${line}\n`);
-    // What's in the background has started when a person types the next line.
+    const status = await runner.runScript(`${isKubectlVerb(line.split(/\s/)) ? 'kubectl ' : ''}${line}\n`);
+    // Give background jobs a second to start, as they would while a person types the next line.
     if (runner.jobs.some((job) => job.status === undefined)) await shell.sleep('1s');
     return status;
   });
-  over();
+  cancelTimer();
   history(sim).last = { exitCode, commandId: lastCommand()?.id };
   const after = filesAtHome(root);
   const written = Object.entries(after).filter(([name, text]) => files[name] !== text);
   const removed = namesBefore.filter((name) => !Object.hasOwn(after, name));
-  // To kubectl, an empty variable is the same as one that `unset` has removed.
+  // Report variables that were unset as empty, which kubectl treats the same way.
   for (const name of Object.keys(env)) if (runner.get(name) === undefined) environmentVariables.set(name, '');
   const set = [...environmentVariables, ...runner.variables].filter(
     ([name, value]) => value !== env[name] && !['HOME', 'PATH'].includes(name),
   );
   const result = {
     stdout: output.text,
-    stderr: errors.text + (late ? 'The line was still running after 10 minutes, so it was stopped.\n' : ''),
+    stderr:
+      errors.text + (timedOut ? 'The line was still running after 10 minutes, so it was stopped.\n' : ''),
     exitCode,
     ...(written.length > 0 && { files: Object.fromEntries(written) }),
     ...(removed.length > 0 && { removed }),

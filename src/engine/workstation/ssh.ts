@@ -20,7 +20,9 @@ const BECOMES_ROOT = /^(sudo (-i|-s|--login|bash|sh)|(sudo )?su( -| -l)?( root)?
 
 export interface SshTerminal {
   execute: SshClient['execute'];
-  /** Is told where the terminal's next line should go. */
+  /**
+   * Called with the open login that should get the terminal's next line, or with undefined if there's none.
+   */
   onLogin(login: CommandResult['login']): void;
 }
 
@@ -28,10 +30,13 @@ export async function ssh(process: LinuxProcess, terminal: SshTerminal): Promise
   const { host: typed, command, continues } = readArguments(process.argv.slice(1));
   const network = await clusterNetworkOf(process.sim);
   const host = network.machines().find((name) => network.addressOf(name) === typed) ?? typed;
-  const refuse = (words: string): Promise<number> => {
+  const refuse = (message: string): Promise<number> => {
     const names = network.machines();
     const more = names.length > NAMES_MAX ? ', …' : '.';
-    return process.fail(`${words}\nYou can reach ${names.slice(0, NAMES_MAX).join(', ')}${more}`, SSH_FAILED);
+    return process.fail(
+      `${message}\nYou can reach ${names.slice(0, NAMES_MAX).join(', ')}${more}`,
+      SSH_FAILED,
+    );
   };
   if (!host) return refuse('usage: ssh NODE [COMMAND]');
   let line = command;
@@ -57,7 +62,7 @@ export async function ssh(process: LinuxProcess, terminal: SshTerminal): Promise
     return refuse(`ssh: connect to host ${host} port 22: No route to host`);
   if (!result) return refuse(`ssh: Could not resolve hostname ${host}: Name or service not known`);
   const isOpen = login !== undefined && !login.hasEnded && result.exitCode !== SSH_FAILED;
-  terminal.onLogin(isOpen ? { host, sign: signOf(host, login) } : undefined);
+  terminal.onLogin(isOpen ? { host, sign: promptOf(host, login) } : undefined);
   await process.print(result.stdout);
   if (result.stderr) await process.complain(result.stderr.trimEnd());
   if (login?.hasEnded) await process.complain(`logout\nConnection to ${host} closed.`);
@@ -77,5 +82,5 @@ function readArguments(args: readonly string[]): { host: string; command: string
   return { host, command: words.join(' '), continues };
 }
 
-const signOf = (host: string, { cwd }: Login): string =>
+const promptOf = (host: string, { cwd }: Login): string =>
   `root@${host}:${`${cwd}/`.startsWith(`${ROOT_HOME}/`) ? `~${cwd.slice(ROOT_HOME.length)}` : cwd}#`;

@@ -5,7 +5,10 @@ import type { CommandOptions } from '../kubectl/terminal/terminal.ts';
 import { errnoOf } from '../linux/errno.ts';
 import type { LinuxProcess } from '../linux/process.ts';
 
-/** Without a terminal, as when a command is repeated, `files` has what was saved, under the name `node-1:/etc/hosts`. */
+/**
+ * Lets the reader edit a file, and saves it. Without a terminal, as in a replay, the new text comes from
+ * `files`, under a key such as `node-1:/etc/hosts`.
+ */
 export async function vi(
   process: LinuxProcess,
   { terminal, files }: Pick<CommandOptions, 'terminal' | 'files'>,
@@ -17,10 +20,11 @@ export async function vi(
   const path = process.path(file);
   const name = `${process.group.hostname}:${path}`;
   let text = '';
-  const unread = errnoOf(() => {
+  const readError = errnoOf(() => {
     text = process.files.read(path, user);
   });
-  if (unread && unread.code !== 'ENOENT') return process.fail(`${editor}: ${file}: ${unread.message}`);
+  if (readError && readError.code !== 'ENOENT')
+    return process.fail(`${editor}: ${file}: ${readError.message}`);
 
   let saved = ownValue(files, name);
   if (terminal?.edits) {
@@ -31,9 +35,9 @@ export async function vi(
   if (saved === undefined)
     return process.fail(`${editor} needs a terminal. In a program, use sed -i or cat > ${file}.`);
   const written = saved;
-  const unwritten = written === text ? undefined : errnoOf(() => process.files.write(path, user, written));
+  const writeError = written === text ? undefined : errnoOf(() => process.files.write(path, user, written));
   // The editor has closed, so the text would be lost if it weren't printed.
-  if (unwritten)
-    return process.fail(`${editor}: can't write ${file}: ${unwritten.message}. Your text was:\n${written}`);
+  if (writeError)
+    return process.fail(`${editor}: can't write ${file}: ${writeError.message}. Your text was:\n${written}`);
   return 0;
 }

@@ -6,7 +6,7 @@
 import type { HttpRequest, HttpResponse } from '../../linux/network.ts';
 import { OpenRequests } from '../../linux/open-requests.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
-import { signalNames, signalNumber } from '../../linux/signals.ts';
+import { SIGINT, SIGTERM, signalNames, signalNumber } from '../../linux/signals.ts';
 import { addressesOf } from '../../linux/sockets.ts';
 import { seconds } from '../../sim/time.ts';
 import { formatDate, noteTimeZone, parseSeconds } from '../commands/dates.ts';
@@ -78,9 +78,7 @@ export const nginx: Program = async (process, args) => {
 };
 
 const SIGHUP = 1;
-const SIGINT = 2;
 const SIGQUIT = 3;
-const SIGTERM = 15;
 
 type Log = (level: string, text: string, pid?: number) => Promise<void>;
 

@@ -1,4 +1,6 @@
-/** Stands in for a program that the engine doesn't know. Unless it's told the ports, it answers on all of them. */
+/**
+ * A placeholder server for programs that the engine doesn't implement. By default, it answers on every port.
+ */
 
 import { ownValue } from '../../api/own-value.ts';
 import { ANY_PORT, type Listener } from '../../linux/network.ts';
@@ -9,7 +11,7 @@ import { standInsOf } from '../../sim/stand-ins.ts';
 import { parseDuration } from '../../sim/time.ts';
 import type { Program } from '../program.ts';
 
-/** Popular images whose files we know, but whose own program is a stand-in. */
+/** The entrypoints of popular images whose files are simulated, but whose server is this placeholder. */
 export const standInPrograms: Readonly<Record<string, string>> = {
   'library/caddy': 'caddy',
   'library/traefik': '/entrypoint.sh',
@@ -17,14 +19,14 @@ export const standInPrograms: Readonly<Record<string, string>> = {
 
 export const unknownServer: Program = async (process) => {
   const { repository } = process.group.image;
-  // People use the pause image because it does nothing.
+  // The pause image doesn't listen on any port. It only waits for a signal.
   if (/(^|\/)pause$/.test(repository)) return process.waitForSignal(SERVER_STOP_SIGNALS);
   const { app } = process.group;
   if (app) {
     app.hasServed = true;
-    return healthyServer(process, app.ports.length > 0 ? app.ports : [ANY_PORT]);
+    return runHealthyServer(process, app.ports.length > 0 ? app.ports : [ANY_PORT]);
   }
-  // The prompt has its own note about an image's own program.
+  // Skip the warning for the image's own entrypoint, because the interactive prompt already shows one.
   if (process.name !== (ownValue(standInPrograms, repository) ?? '/stand-in'))
     process.notSimulated(
       `the program ${process.name}`,
@@ -33,7 +35,7 @@ export const unknownServer: Program = async (process) => {
   return answerEverything(process, SERVER_STOP_SIGNALS);
 };
 
-async function healthyServer(process: LinuxProcess, ports: readonly number[]): Promise<number> {
+async function runHealthyServer(process: LinuxProcess, ports: readonly number[]): Promise<number> {
   const { server } = standInsOf(process.group.sim).options;
   if (server?.startSeconds) {
     const isStopped = await process.wait<boolean>('the app to start', (wake) => {

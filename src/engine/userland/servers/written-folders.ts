@@ -1,8 +1,11 @@
-/** Only nginx writes files when it starts here. If another server would fail on a read-only root, the reader gets a note. */
+/**
+ * Warns the reader if a real server would fail on a read-only root file system. Of the simulated servers,
+ * only nginx writes files at startup.
+ */
 import type { LinuxProcess } from '../../linux/process.ts';
 
-/** By the image's name, the folders outside its volumes that it writes a socket, a lock or a log to. */
-const written: readonly (readonly [image: RegExp, folders: readonly string[]])[] = [
+/** The folders outside its volumes where each image writes a socket, a lock or a log. */
+const writtenFolders: readonly (readonly [image: RegExp, folders: readonly string[]])[] = [
   [/\/(postgres|postgis|pgvector)$/, ['/var/run/postgresql']],
   [/\/(mysql|mariadb)$/, ['/var/run/mysqld', '/tmp']],
   [/\/mongo$/, ['/tmp']],
@@ -16,7 +19,8 @@ export function noteReadOnlyFolders(process: LinuxProcess): void {
     files.exists(path)
       ? files.mountOf(files.find(path).path).readOnly
       : isReadOnly(path.replace(/\/[^/]*$/, '') || '/');
-  const folders = written.find(([name]) => name.test(group.image.repository))?.[1].filter(isReadOnly) ?? [];
+  const folders =
+    writtenFolders.find(([name]) => name.test(group.image.repository))?.[1].filter(isReadOnly) ?? [];
   if (folders.length > 0)
     process.notSimulated(
       `the files that ${group.image.repository.replace('library/', '')} writes when it starts`,

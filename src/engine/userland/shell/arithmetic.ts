@@ -1,4 +1,4 @@
-/** `$((…))`: Go- and C-like expressions on integers. Source: POSIX.1-2024, XCU 2.6.4. */
+/** Evaluates the C-like integer expressions in a shell's `$((…))`. Source: POSIX.1-2024, XCU 2.6.4. */
 import { ExpansionError } from './syntax.ts';
 
 type Operation = (left: number, right: number) => number | boolean;
@@ -105,7 +105,7 @@ class Expression {
       this.#expect(')');
       return value;
     }
-    if (/^\d/.test(token)) return numberOf(token);
+    if (/^\d/.test(token)) return parseInteger(token);
     if (!/^[A-Za-z_]/.test(token)) throw syntaxError();
     const next = this.#tokens[0];
     if (next !== '++' && next !== '--') return this.#value(token);
@@ -124,7 +124,8 @@ class Expression {
   #value(name: string): number {
     const text = this.#variables.get(name).trim();
     if (/^(0|-?[1-9]\d*)?$/.test(text)) return Number(text);
-    // A value can be an expression itself.
+    // A variable's value can itself be an expression. Evaluate it, but reject a reference back to this
+    // variable.
     const others: Variables = {
       get: (other) => {
         if (other === name) throw new ExpansionError('expression recursion loop detected');
@@ -140,8 +141,10 @@ class Expression {
   }
 }
 
-/** `10`, `010`, `0x10` or `10#010`. */
-function numberOf(token: string): number {
+/**
+ * Parses an integer literal: decimal (`10`), octal (`010`), hexadecimal (`0x10`) or with a base (`2#101`).
+ */
+function parseInteger(token: string): number {
   const [base, digits] = token.split('#');
   const value = digits ? Number.parseInt(digits, Number(base)) : Number(token.replace(/^0(?=\d)/, '0o'));
   if (Number.isNaN(value)) throw syntaxError();

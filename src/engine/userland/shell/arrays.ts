@@ -10,7 +10,7 @@ export interface Variables {
   set(name: string, value: string): void;
   /** Removes a variable or an array, and returns a function that brings it back. */
   unset(name: string): () => void;
-  /** Variables that programs don't get. */
+  /** The shell variables that aren't exported to child processes. */
   readonly variables: Map<string, string>;
 }
 
@@ -46,7 +46,7 @@ export const calculate = (shell: Variables, expression: string): number =>
     set: (name, value) => shell.set(variableOf(shell, name), value),
   });
 
-/** Replaces all elements. */
+/** Replaces all elements of an array. */
 export function setArray(shell: Variables, name: string, values: readonly string[]): void {
   const hasKeys = isAssociative(shell, name);
   shell.unset(name);

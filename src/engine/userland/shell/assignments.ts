@@ -1,9 +1,9 @@
-/** `a=1`, and bash's `a+=1`, `a[1]=x` and `a=(x y)`. */
+/** Performs shell assignments: `a=1`, and bash's `a+=1`, `a[1]=x` and `a=(x y)`. */
 import { elementName, endOf, isAssociative, setArray, variableOf } from './arrays.ts';
 import { expandText, expandWords, type Surroundings } from './expansion.ts';
 import type { Assignment } from './syntax.ts';
 
-/** Returns the value, or the elements with spaces between them. */
+/** Performs an assignment, and returns the assigned value as text. For an array, that looks like `(x y)`. */
 export async function assign(assignment: Assignment, shell: Surroundings): Promise<string> {
   const { name, index, appends, value, items } = assignment;
   if (items) return assignArray(assignment, shell);

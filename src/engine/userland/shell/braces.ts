@@ -1,37 +1,40 @@
-/** bash's `{a,b}` and `{1..5}`. Source: the manual of bash, "Brace Expansion". */
+/** Expands bash's `{a,b}` and `{1..5}` into several words. Source: the manual of bash, "Brace Expansion". */
 import { ExpansionError, type Part, type Word } from './syntax.ts';
 
 const WORDS_MAX = 100_000;
 /** The first pair of braces with a list or a sequence, and no other pair inside. */
 const BRACES = /\{([^{}]*,[^{}]*|-?\d+\.\.-?\d+(?:\.\.-?\d+)?|[a-zA-Z]\.\.[a-zA-Z])\}/;
-/** The same for a list with other braces in it. */
+/** Matches a pair of braces that may contain one more level of braces, such as `{a,{b,c}}`. */
 const NESTED = /\{((?:[^{}]|\{[^{}]*\})*)\}/g;
-/** Stands for a part in which braces have no meaning. */
-const OTHER_PART = /\0(\d+)\0/;
+/**
+ * Matches the placeholder for a part of a word that isn't brace-expanded, such as quoted text. It holds the
+ * part's index.
+ */
+const PLACEHOLDER = /\0(\d+)\0/;
 
 export function expandBraces(word: Word): Word[] {
   const isBare = (part: Part): part is Part & { kind: 'text' } => part.kind === 'text' && !part.quoted;
   const text = word.map((part, index) => (isBare(part) ? part.text : `\0${index}\0`)).join('');
   if (!BRACES.test(text)) return [word];
-  return expanded(text).map((each) =>
+  return expandBracesInText(text).map((each) =>
     each
-      .split(OTHER_PART)
+      .split(PLACEHOLDER)
       .flatMap((piece, at): Part[] =>
         at % 2 ? [word[Number(piece)] as Part] : piece ? [{ kind: 'text', text: piece, quoted: false }] : [],
       ),
   );
 }
 
-function expanded(text: string): string[] {
+function expandBracesInText(text: string): string[] {
   const outerList = [...text.matchAll(NESTED)].find(([, inner = '']) => listIn(inner).length > 1);
   const innermost = BRACES.exec(text);
-  const found = outerList && innermost && outerList.index <= innermost.index ? outerList : innermost;
-  if (!found) return [text];
-  const [whole, inner = ''] = found;
-  const choices = inner.includes(',') ? listIn(inner).flatMap(expanded) : sequence(inner);
-  const ends = expanded(text.slice(found.index + whole.length));
+  const match = outerList && innermost && outerList.index <= innermost.index ? outerList : innermost;
+  if (!match) return [text];
+  const [whole, inner = ''] = match;
+  const choices = inner.includes(',') ? listIn(inner).flatMap(expandBracesInText) : sequence(inner);
+  const ends = expandBracesInText(text.slice(match.index + whole.length));
   checkCount(choices.length * ends.length);
-  return choices.flatMap((choice) => ends.map((end) => text.slice(0, found.index) + choice + end));
+  return choices.flatMap((choice) => ends.map((end) => text.slice(0, match.index) + choice + end));
 }
 
 const listIn = (text: string): string[] => text.split(/,(?![^{]*\})/);

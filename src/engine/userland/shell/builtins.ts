@@ -1,4 +1,4 @@
-/** The shell's own commands: those that change the shell, or need to know it. Source: POSIX.1-2024, XCU 2.15. */
+/** The shell's built-in commands, such as `cd` and `export`. Source: POSIX.1-2024, XCU 2.15. */
 
 import { ownValue } from '../../api/own-value.ts';
 import { Errno, nodeAt } from '../../linux/files.ts';
@@ -46,11 +46,11 @@ export const builtins: Readonly<Record<string, Builtin>> = {
   continue: (_, [levels = '1']) => {
     throw new Leave('turn', 0, Number(levels));
   },
-  export: assign(exportVariable),
+  export: createAssignmentBuiltin(exportVariable),
   local: declare,
   declare,
   typeset: declare,
-  readonly: assign((shell, name, value) => value !== undefined && shell.set(name, value)),
+  readonly: createAssignmentBuiltin((shell, name, value) => value !== undefined && shell.set(name, value)),
   unset: (shell, names) => {
     for (const name of names) {
       if (name.includes('[')) shell.variables.delete(variableOf(shell, name));
@@ -118,7 +118,7 @@ function declare(shell: ShellState, args: readonly string[]): number | Promise<n
   const flags = args.filter((argument) => argument.startsWith('-')).join('');
   const unknown = /[^-aAgrx]/.exec(flags)?.[0];
   if (unknown) throw new ExpansionError(`this page doesn't simulate declare -${unknown}`);
-  return assign((_, name, value) => {
+  return createAssignmentBuiltin((_, name, value) => {
     if (!flags.includes('g')) shell.makeLocal(name);
     if (flags.includes('A')) shell.set(`${name}[]`, 'A');
     if (flags.includes('x')) exportVariable(shell, name, value);
@@ -126,7 +126,7 @@ function declare(shell: ShellState, args: readonly string[]): number | Promise<n
   })(shell, args);
 }
 
-/** A builtin that only knows these options. */
+/** Creates a builtin that parses the flags in `letters`, and fails with status 2 on any other short flag. */
 function withOptions(
   name: string,
   letters: string,
@@ -142,7 +142,9 @@ function withOptions(
   };
 }
 
-function assign(each: (shell: ShellState, name: string, value: string | undefined) => unknown): Builtin {
+function createAssignmentBuiltin(
+  each: (shell: ShellState, name: string, value: string | undefined) => unknown,
+): Builtin {
   return (shell, args) => {
     for (const argument of args) {
       if (argument.startsWith('-')) continue;
@@ -168,7 +170,7 @@ function set(shell: ShellState, args: readonly string[]): number {
   return 0;
 }
 
-/** The program takes the place of the shell, and gets its process id. */
+/** Replaces the shell with a program, which keeps the shell's process id. */
 async function exec(shell: ShellState, args: readonly string[]): Promise<number> {
   if (args.length === 0) return 0;
   const { process } = shell;
@@ -228,7 +230,8 @@ async function trap(shell: ShellState, args: readonly string[]): Promise<number>
       handlers.set(number, script ? () => shell.trapped(number) : SIG_IGN);
     }
   }
-  // To run a trap for EXIT, bash handles SIGTERM. So it also stops as PID 1, unlike the other shells.
+  // bash handles SIGTERM if it has an EXIT trap to run. So SIGTERM then stops it even as PID 1, unlike other
+  // shells.
   if (shell.dialect === 'bash' && !shell.traps.has(SIGTERM)) {
     if (shell.traps.get(0)) shell.process.handlers.set(SIGTERM, () => shell.exitOn(SIGTERM));
     else shell.process.handlers.delete(SIGTERM);
@@ -246,7 +249,7 @@ async function wait(shell: ShellState, [pid]: readonly string[]): Promise<number
     }
   } catch (error) {
     if (!(error instanceof Interrupted)) throw error;
-    status = 128 + 15;
+    status = 128 + SIGTERM;
   }
   return status;
 }

@@ -3,7 +3,10 @@ import type { Errno } from '../../linux/errno.ts';
 import type { LinuxProcess } from '../../linux/process.ts';
 import type { Dialect } from './syntax.ts';
 
-/** @param next the argument after the valid options, such as `-c echo hi` in one piece */
+/**
+ * Returns the shell's error message if its options are invalid, or if `-c` has no command.
+ * @param next the first argument after the valid options, such as `-c echo hi` passed as a single argument
+ */
 export function optionMistake(dialect: Dialect, next = '', lacksCommand = false): string | undefined {
   if (lacksCommand)
     return `${{ ash: '-c', bash: '-c: option', dash: '0: -c' }[dialect]} requires an argument`;
@@ -16,7 +19,7 @@ export function cannotOpen(sh: LinuxProcess, dialect: Dialect, file: string, why
   const [short, path] = [why.replace(' or directory', ''), `/usr/bin/${file}`];
   if (dialect === 'ash') return sh.fail(`${sh.name}: can't open '${file}': ${why}`, 2);
   if (dialect === 'dash') return sh.fail(`${sh.name}: 0: cannot open ${file}: ${short}`, 2);
-  // bash also looks for its script among the programs.
+  // bash also searches `$PATH` for its script, so `bash ls` finds a binary.
   if (/^\w+$/.test(file) && sh.files.exists(path))
     return sh.fail(`${path}: ${path}: cannot execute binary file`, 126);
   return sh.fail(`${sh.name}: ${file}: ${why}`, why.startsWith('No such') ? 127 : 126);
@@ -24,7 +27,10 @@ export function cannotOpen(sh: LinuxProcess, dialect: Dialect, file: string, why
 
 export type CannotRun = (program: string, error: Errno, isExec: boolean) => string;
 
-/** The parser doesn't count lines, so only a script of one line gets a line number. */
+/**
+ * Creates the formatter for errors such as "command not found". Only a one-line script gets a line number,
+ * because the parser doesn't count lines.
+ */
 export function cannotRun(dialect: Dialect, script?: string): CannotRun {
   const line = script && /^.*\n?$/.test(script) ? { ash: '', bash: 'line 1: ', dash: '1: ' }[dialect] : '';
   return (program, { code, message }, isExec) => {

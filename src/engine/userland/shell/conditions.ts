@@ -6,7 +6,7 @@ import { matchesPattern } from './patterns.ts';
 import type { ShellState } from './state.ts';
 import type { Test } from './syntax.ts';
 
-/** 0 if the test is true, 1 if it isn't, and 2 if it makes no sense. */
+/** Evaluates a test. Returns 0 if it's true, 1 if it's false, and 2 if it's invalid. */
 export async function runTest({ operator, left, right }: Test, shell: ShellState): Promise<number> {
   const text = await expandText(left, shell);
   if (operator === '-v') return Number(shell.get(variableOf(shell, text)) === undefined);
@@ -26,7 +26,7 @@ function matchRegex(text: string, source: string, shell: ShellState): number {
   try {
     regex = new RegExp(source, 's');
   } catch {
-    // bash doesn't print anything either.
+    // Like bash, fail without a message if the regular expression is invalid.
     return 2;
   }
   const groups = [...(regex.exec(text) ?? [])].map((group) => group ?? '');

@@ -16,27 +16,27 @@ import { type Command, type Dialect, ExpansionError, type Part, type Word } from
 
 type Parameter = Part & { readonly kind: 'parameter' };
 
-/** What expansion needs of the shell. */
+/** The parts of the shell that word expansion uses. */
 export interface Surroundings extends Variables {
   readonly dialect: Dialect;
   readonly positional: readonly string[];
-  /** The output of a command. */
+  /** Runs the command in a `$(…)`, and returns its output. */
   substitute(body: Command): Promise<string>;
   readonly process: LinuxProcess;
   /** The options that `set` has turned on, such as `u`, which makes an unset variable an error. */
   readonly options: Set<string>;
 }
 
-/** A word as text, without splitting it: for assignments and redirections. */
+/** Expands a word without splitting it into fields, as in assignments and redirections. */
 export async function expandText(word: Word, shell: Surroundings): Promise<string> {
   return unescapePattern(await expandPattern(word, shell));
 }
 
-/** A word as a pattern, in which quoted characters only match themselves. */
+/** Expands a word into a glob pattern, in which quoted characters are escaped. */
 export async function expandPattern(word: Word, shell: Surroundings): Promise<string> {
   let pattern = '';
   for (const [index, part] of word.entries()) {
-    const value = await valueOfPart(index === 0 ? tilde(part, shell) : part, shell);
+    const value = await valueOfPart(index === 0 ? expandTilde(part, shell) : part, shell);
     const text = typeof value === 'string' ? value : value.join(' ');
     pattern +=
       part.quoted || part.kind === 'arithmetic' ? escapePattern(text) : text.replaceAll('\\', '\\\\');
@@ -44,7 +44,7 @@ export async function expandPattern(word: Word, shell: Surroundings): Promise<st
   return pattern;
 }
 
-/** A word as the source of a regular expression, in which quoted characters only match themselves. */
+/** Expands a word into the source of a regular expression, in which quoted characters are escaped. */
 export async function expandRegex(word: Word, shell: Surroundings): Promise<string> {
   let source = '';
   for (const part of word) {
@@ -54,16 +54,16 @@ export async function expandRegex(word: Word, shell: Surroundings): Promise<stri
   return source;
 }
 
-/** The fields that words become, with the names of files that match. */
+/** Expands words into a command's arguments, including braces, field splitting and globs. */
 export async function expandWords(words: readonly Word[], shell: Surroundings): Promise<string[]> {
   const fields: string[] = [];
   for (const word of shell.dialect === 'bash' ? words.flatMap(expandBraces) : words)
     for (const field of await expandFields(word, shell))
-      fields.push(...(hasWildcard(field) ? fileNames(field, shell.process) : [unescapePattern(field)]));
+      fields.push(...(hasWildcard(field) ? expandGlob(field, shell.process) : [unescapePattern(field)]));
   return fields;
 }
 
-/** Fields as patterns. Unquoted values are split at white space. */
+/** Expands a word into fields, each a glob pattern. Unquoted values are split at the characters in `$IFS`. */
 async function expandFields(word: Word, shell: Surroundings): Promise<string[]> {
   const fields: string[] = [];
   let current: string | undefined;
@@ -76,7 +76,7 @@ async function expandFields(word: Word, shell: Surroundings): Promise<string[]> 
     current = undefined;
   };
   for (const [index, part] of word.entries()) {
-    const value = await valueOfPart(index === 0 ? tilde(part, shell) : part, shell);
+    const value = await valueOfPart(index === 0 ? expandTilde(part, shell) : part, shell);
     if (typeof value !== 'string') {
       // "$@": each parameter is a field of its own.
       hasEmptyList ||= value.length === 0;
@@ -105,12 +105,12 @@ function splitFields(text: string, separators: string): string[] {
   return /^\s+$/.test(separators) ? text.split(new RegExp(`[${set}]+`)) : text.split(new RegExp(`[${set}]`));
 }
 
-const tilde = (part: Part, shell: Surroundings): Part =>
+const expandTilde = (part: Part, shell: Surroundings): Part =>
   part.kind === 'text' && !part.quoted && /^~(?=\/|$)/.test(part.text)
     ? { ...part, text: (shell.get('HOME') ?? '/root') + part.text.slice(1) }
     : part;
 
-/** `"$@"` and `"${name[@]}"` are lists. */
+/** Expands one part of a word. Returns a list for `"$@"` and `"${name[@]}"`. */
 async function valueOfPart(part: Part, shell: Surroundings): Promise<string | readonly string[]> {
   switch (part.kind) {
     case 'text':
@@ -134,15 +134,18 @@ async function parameterValue(part: Parameter, shell: Surroundings): Promise<str
     if (!part.quoted || all === '*') return values.join((shell.get('IFS') ?? ' ').charAt(0));
     return values;
   }
-  const own = index === undefined ? part.name : variableOf(shell, `${part.name}[${index}]`);
-  const name = part.prefix === '!' ? variableOf(shell, shell.get(own) ?? '') : own;
+  const directName = index === undefined ? part.name : variableOf(shell, `${part.name}[${index}]`);
+  const name = part.prefix === '!' ? variableOf(shell, shell.get(directName) ?? '') : directName;
   const value = shell.get(name);
   if (value === undefined && shell.options.has('u') && !/[-=?+]/.test(part.operator ?? ''))
     throw new ExpansionError(`${name}: parameter not set`);
-  return part.prefix === '#' ? String((value ?? '').length) : changed(name, value, part, shell);
+  return part.prefix === '#' ? String((value ?? '').length) : applyOperator(name, value, part, shell);
 }
 
-/** The positional parameters, or the elements of an array. */
+/**
+ * Expands `$@` or `${name[@]}` into the positional parameters or the array's elements, and applies any
+ * operator.
+ */
 async function listValues(part: Parameter, shell: Surroundings): Promise<readonly string[]> {
   const { name, index, prefix, operator } = part;
   const keys = keysOf(shell, name);
@@ -154,9 +157,9 @@ async function listValues(part: Parameter, shell: Surroundings): Promise<readonl
     return items.slice(...(await rangeOf(part, items.length, shell)));
   }
   if (operator?.endsWith('+') || (values.length === 0 && /[-=?]/.test(operator ?? '')))
-    return [await changed(name, values[0], part, shell)];
+    return [await applyOperator(name, values[0], part, shell)];
   const results: string[] = [];
-  for (const value of values) results.push(await changed(name, value, part, shell));
+  for (const value of values) results.push(await applyOperator(name, value, part, shell));
   return results;
 }
 
@@ -169,8 +172,8 @@ async function rangeOf(part: Parameter, size: number, shell: Surroundings): Prom
   return start < 0 ? [0, 0] : [start, length < 0 ? length : start + length];
 }
 
-/** A value after the operator in `${…}`. */
-async function changed(
+/** Applies the operator of a `${…}`, such as `:-` or `%%`, to a value. */
+async function applyOperator(
   name: string,
   value: string | undefined,
   part: Parameter,
@@ -181,7 +184,7 @@ async function changed(
   if (operator === undefined) return text;
   if (operator === ':') return text.slice(...(await rangeOf(part, text.length, shell)));
   if (operator.startsWith('/'))
-    return replaced(text, operator, await expandPattern(word, shell), await expandText(second, shell));
+    return replaceMatches(text, operator, await expandPattern(word, shell), await expandText(second, shell));
   if (/^[\^,]/.test(operator))
     return text.replace(operator.length === 2 ? /.+/s : /./, (letters) =>
       operator.startsWith('^') ? letters.toUpperCase() : letters.toLowerCase(),
@@ -203,18 +206,23 @@ async function changed(
       if (missing) throw new ExpansionError(`${name}: ${(await other()) || 'parameter not set'}`);
       return text;
     default:
-      return trimmed(text, operator, await expandPattern(word, shell));
+      return trimMatch(text, operator, await expandPattern(word, shell));
   }
 }
 
-/** `/` replaces the first match, `//` each one, `/#` one at the start, and `/%` one at the end. */
-function replaced(value: string, operator: string, pattern: string, replacement: string): string {
+/**
+ * Implements `${name/a/b}`. `/` replaces the first match, `//` all, `/#` one at the start, and `/%` one at
+ * the end.
+ */
+function replaceMatches(value: string, operator: string, pattern: string, replacement: string): string {
   const source = `${operator === '/#' ? '^' : ''}${patternSource(pattern)}${operator === '/%' ? '$' : ''}`;
   return source ? value.replace(new RegExp(source, operator === '//' ? 'g' : ''), () => replacement) : value;
 }
 
-/** `${name#pattern}` takes away a beginning, `%` an end; twice the character means as much as possible. */
-function trimmed(value: string, operator: string, pattern: string): string {
+/**
+ * Removes the shortest matching prefix (`${name#pattern}`) or suffix (`%`). `##` and `%%` remove the longest.
+ */
+function trimMatch(value: string, operator: string, pattern: string): string {
   const lengths = Array.from({ length: value.length + 1 }, (_, length) => length);
   if (operator.length === 2) lengths.reverse();
   const atBeginning = operator.startsWith('#');
@@ -226,14 +234,14 @@ function trimmed(value: string, operator: string, pattern: string): string {
   return value;
 }
 
-/** Files whose names match. If there are none, the pattern stays as it is. */
-function fileNames(pattern: string, { files, cwd, user }: LinuxProcess): string[] {
+/** Returns the paths that match a glob pattern, or the pattern itself if none do. */
+function expandGlob(pattern: string, { files, cwd, user }: LinuxProcess): string[] {
   const parts = pattern.split('/');
-  let found = [parts[0] === '' ? '/' : ''];
+  let paths = [parts[0] === '' ? '/' : ''];
   for (const [index, part] of parts.entries()) {
     if (part === '') continue;
     const source = new RegExp(`^${patternSource(part)}$`);
-    found = found.flatMap((before) => {
+    paths = paths.flatMap((before) => {
       const prefix = before === '' || before.endsWith('/') ? before : `${before}/`;
       if (!hasWildcard(part)) {
         const path = prefix + unescapePattern(part);
@@ -250,5 +258,5 @@ function fileNames(pattern: string, { files, cwd, user }: LinuxProcess): string[
         .map(([name]) => prefix + name);
     });
   }
-  return found.length > 0 ? found : [unescapePattern(pattern)];
+  return paths.length > 0 ? paths : [unescapePattern(pattern)];
 }

@@ -1,6 +1,7 @@
 /**
- * Which command of `sh -c SCRIPT` takes the shell's place, as if it had `exec` before it. That decides which program is
- * PID 1, and gets a container's stop signal. Source: dash 0.5.12 in Debian, bash 5.2 and busybox 1.35, tried as PID 1.
+ * Finds the command that `sh -c SCRIPT` runs with an implicit `exec`. That decides which program is PID 1 and
+ * gets the container's stop signal. Source: dash 0.5.12 in Debian, bash 5.2 and busybox 1.35, tested as PID
+ * 1.
  */
 import type { Command, Dialect, ListItem } from './syntax.ts';
 
@@ -35,7 +36,10 @@ function lastInAsh(command: Command | undefined): Command[] {
   }
 }
 
-/** bash only looks at the last line: a plain command, or one that follows `;`, `&&` or `||`. */
+/**
+ * Finds the command that bash would exec: a simple command that ends the last line, alone or after `;`, `&&`
+ * or `||`.
+ */
 function lastInBash(script: Command): Command[] {
   const items: readonly ListItem[] =
     script.kind === 'list' ? script.items : [{ command: script, background: false }];

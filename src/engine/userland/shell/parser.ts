@@ -10,7 +10,7 @@ import {
 } from './syntax.ts';
 import { WordReader } from './words.ts';
 
-/** A word that has a meaning at the beginning of a command. */
+/** Matches a reserved word. These are only special at the start of a command. */
 const RESERVED =
   /(?:if|then|elif|else|fi|while|until|for|do|done|case|esac|in|\{|\}|!|function)(?=[\s;&|()<>]|$)/y;
 const REDIRECT = /(\d*)(<<<|<<-?|>>|>&|<&|>\||<>|[<>])/y;
@@ -36,7 +36,7 @@ interface HereDocument {
   fill(text: Word): void;
 }
 
-/** Throws a ShellSyntaxError. */
+/** Parses a whole script. Throws a ShellSyntaxError if it's invalid. */
 export function parseScript(text: string, dialect: Dialect): Command {
   const reader = new WordReader(text, dialect, substitution);
   const parser = new Parser(reader);
@@ -47,11 +47,11 @@ export function parseScript(text: string, dialect: Dialect): Command {
 
 /** What a shell reads after one prompt. It takes several lines if it has a loop or a here-document, for example. */
 export interface CommandLine {
-  /** Undefined if the line has a syntax error. */
+  /** The parsed command, or undefined if the line has a syntax error. */
   readonly command: Command | undefined;
   /** The line without a comment at its end. */
   readonly text: string;
-  /** The lines after it. */
+  /** The remaining input after this command line. */
   readonly rest: string;
 }
 
@@ -101,15 +101,15 @@ class Parser {
     return { command, end: reader.at };
   }
 
-  /** Commands up to a word or character that ends the list, which stays unread. */
+  /** Parses a list of commands, and stops before the token that ends it, such as `fi` or `)`. */
   list(isOneLine = false): Command {
     const items: ListItem[] = [];
     for (;;) {
-      if (isOneLine) this.#blank();
-      else this.#newlines();
-      if (this.#ends()) break;
+      if (isOneLine) this.#skipBlanks();
+      else this.#skipNewlines();
+      if (this.#isAtListEnd()) break;
       const command = this.#andOr();
-      this.#blank();
+      this.#skipBlanks();
       const separator = this.#reader.startsWith(';;') ? '' : this.#reader.next;
       const isSeparated = separator === ';' || separator === '&';
       if (isSeparated) this.#reader.at++;
@@ -120,34 +120,34 @@ class Parser {
     return items.length === 1 && only && !only.background ? only.command : { kind: 'list', items };
   }
 
-  #ends(): boolean {
+  #isAtListEnd(): boolean {
     const { next } = this.#reader;
     if (next === '' || next === '\n' || next === ')' || this.#reader.startsWith(';;')) return true;
-    return ['then', 'elif', 'else', 'fi', 'do', 'done', 'esac', '}'].includes(this.#reserved());
+    return ['then', 'elif', 'else', 'fi', 'do', 'done', 'esac', '}'].includes(this.#peekReserved());
   }
 
   #andOr(): Command {
     let left = this.#pipeline();
     for (;;) {
-      this.#blank();
+      this.#skipBlanks();
       const operator = this.#reader.match(/&&|\|\|/y);
       if (!operator) return left;
-      this.#newlines();
+      this.#skipNewlines();
       left = { kind: operator === '&&' ? 'and' : 'or', left, right: this.#pipeline() };
     }
   }
 
   #pipeline(): Command {
-    const negated = this.#reserved() === '!';
+    const negated = this.#peekReserved() === '!';
     if (negated) this.#expect('!');
     const stages = [this.#command()];
     for (;;) {
-      this.#blank();
+      this.#skipBlanks();
       if (this.#reader.next !== '|' || this.#reader.startsWith('||')) break;
       this.#reader.at++;
       if (this.#reader.match(/&/y))
         stages.push({ kind: 'redirected', body: stages.pop() as Command, redirects: [errorsToOutput] });
-      this.#newlines();
+      this.#skipNewlines();
       stages.push(this.#command());
     }
     const [only] = stages;
@@ -155,7 +155,7 @@ class Parser {
   }
 
   #command(): Command {
-    this.#blank();
+    this.#skipBlanks();
     const compound = this.#compound();
     if (!compound) return this.#simple();
     const redirects: Redirect[] = [];
@@ -180,7 +180,7 @@ class Parser {
     }
     const name = reader.match(FUNCTION_NAME);
     if (name) return this.#function(name);
-    switch (this.#reserved()) {
+    switch (this.#peekReserved()) {
       case '{':
         return this.#between('{', '}');
       case 'if':
@@ -202,18 +202,18 @@ class Parser {
     }
   }
 
-  /** Inside `[[ … ]]`, `&&` binds more tightly than `||`. */
+  /** Parses the tests inside `[[ … ]]`, where `&&` binds more tightly than `||`. */
   #tests(kind: 'and' | 'or' = 'or'): Command {
     const operand = (): Command => (kind === 'or' ? this.#tests('and') : this.#test());
     let left = operand();
-    for (this.#newlines(); this.#reader.match(kind === 'or' ? /\|\|/y : /&&/y); this.#newlines())
+    for (this.#skipNewlines(); this.#reader.match(kind === 'or' ? /\|\|/y : /&&/y); this.#skipNewlines())
       left = { kind, left, right: operand() };
     return left;
   }
 
   #test(): Command {
     const reader = this.#reader;
-    this.#newlines();
+    this.#skipNewlines();
     if (reader.match(/!(?=[\s(])/y)) return { kind: 'pipeline', stages: [this.#test()], negated: true };
     if (reader.match(/\(/y)) {
       const inner = this.#tests();
@@ -222,16 +222,19 @@ class Parser {
     }
     const unary = reader.match(/-[a-zA-Z](?=\s+(?![=!]?=\s|\]\]))/y);
     const left = this.#word();
-    this.#blank();
+    this.#skipBlanks();
     const operator = unary ? '' : reader.match(/(?:[=!]?=|=~|-(?:eq|ne|lt|le|gt|ge))(?=\s)|[<>]/y);
     if (!operator) return { kind: 'test', operator: unary || '-n', left };
     return { kind: 'test', operator, left, right: operator === '=~' ? this.#regex() : this.#word() };
   }
 
-  /** A word in which `|` and parentheses are text, and so are spaces between parentheses. */
+  /**
+   * Parses the pattern after `=~`. It may contain unquoted `|` and parentheses, and spaces inside
+   * parentheses.
+   */
   #regex(): Word {
     const reader = this.#reader;
-    this.#blank();
+    this.#skipBlanks();
     const parts = [...reader.word()];
     for (let depth = 0; /[(|]/.test(reader.next) || (depth > 0 && reader.next !== ''); ) {
       depth += Number(reader.next === '(') - Number(reader.next === ')');
@@ -241,23 +244,24 @@ class Parser {
   }
 
   #function(name: string): Command {
-    this.#blank();
+    this.#skipBlanks();
     this.#reader.match(/\([ \t]*\)/y);
-    this.#newlines();
+    this.#skipNewlines();
     return { kind: 'function', name, body: this.#command() };
   }
 
   #if(): Command {
     const branch = (word: string) => ({ condition: this.#between(word, 'then'), body: this.list() });
     const branches = [branch('if')];
-    while (this.#reserved() === 'elif') branches.push(branch('elif'));
-    if (this.#reserved() === 'else') return { kind: 'if', branches, otherwise: this.#between('else', 'fi') };
+    while (this.#peekReserved() === 'elif') branches.push(branch('elif'));
+    if (this.#peekReserved() === 'else')
+      return { kind: 'if', branches, otherwise: this.#between('else', 'fi') };
     this.#expect('fi');
     return { kind: 'if', branches };
   }
 
   #loop(): Command {
-    const until = this.#reserved() === 'until';
+    const until = this.#peekReserved() === 'until';
     this.#expect(until ? 'until' : 'while');
     const condition = this.list();
     return { kind: 'loop', until, condition, body: this.#between('do', 'done') };
@@ -265,23 +269,23 @@ class Parser {
 
   #for(): Command {
     this.#expect('for');
-    this.#blank();
+    this.#skipBlanks();
     if (this.#reader.dialect === 'bash' && this.#reader.startsWith('((')) return this.#countingFor();
     const name = this.#reader.match(/[A-Za-z_]\w*/y);
     if (!name) this.unexpected();
-    this.#newlines();
+    this.#skipNewlines();
     let words: Word[] | undefined;
-    if (this.#reserved() === 'in') {
+    if (this.#peekReserved() === 'in') {
       this.#expect('in');
       words = this.#words();
     }
-    this.#blank();
+    this.#skipBlanks();
     if (this.#reader.next === ';') this.#reader.at++;
-    this.#newlines();
+    this.#skipNewlines();
     return { kind: 'for', name, ...(words && { words }), body: this.#between('do', 'done') };
   }
 
-  /** `for ((i = 0; i < 3; i++))` */
+  /** Parses a C-style loop, such as `for ((i = 0; i < 3; i++))`. */
   #countingFor(): Command {
     const reader = this.#reader;
     const [start, condition, step] = reader
@@ -291,28 +295,28 @@ class Parser {
     if (!start || !condition || !step) this.unexpected();
     reader.match(/[ \t]*;/y);
     const loop: Command = { kind: 'loop', until: false, condition, step, body: this.#between('do', 'done') };
-    // The first expression's value isn't a status.
+    // `((i = 0))` has exit status 1. Negating it with `!` exempts it from `set -e`.
     const first: Command = { kind: 'pipeline', stages: [start], negated: true };
     return { kind: 'list', items: [first, loop].map((command) => ({ command, background: false })) };
   }
 
   #case(): Command {
     this.#expect('case');
-    this.#blank();
+    this.#skipBlanks();
     const word = this.#reader.word();
-    this.#newlines();
+    this.#skipNewlines();
     this.#expect('in');
     const clauses: { patterns: Word[]; body: Command }[] = [];
-    for (this.#newlines(); this.#reserved() !== 'esac'; this.#newlines()) {
+    for (this.#skipNewlines(); this.#peekReserved() !== 'esac'; this.#skipNewlines()) {
       if (this.#reader.next === '(') this.#reader.at++;
       const patterns: Word[] = [];
       do {
         patterns.push(this.#word());
-        this.#blank();
+        this.#skipBlanks();
       } while (this.#reader.match(/\|/y));
       this.#reader.expect(')');
       clauses.push({ patterns, body: this.list() });
-      this.#newlines();
+      this.#skipNewlines();
       this.#reader.match(/;;/y);
     }
     this.#expect('esac');
@@ -332,7 +336,7 @@ class Parser {
     const redirects: Redirect[] = [];
     const arrays: Assignment[] = [];
     for (;;) {
-      this.#blank();
+      this.#skipBlanks();
       const redirect = this.#redirect();
       if (redirect) {
         redirects.push(redirect);
@@ -365,13 +369,13 @@ class Parser {
     if (reader.dialect !== 'bash' || !reader.match(/\(/y))
       return { name, ...(index && { index }), appends, value: reader.word() };
     const items: Word[] = [];
-    for (this.#newlines(); !reader.match(/\)/y); this.#newlines()) items.push(this.#word());
+    for (this.#skipNewlines(); !reader.match(/\)/y); this.#skipNewlines()) items.push(this.#word());
     return { name, appends, value: [], items };
   }
 
-  /** A word that has to be here. */
+  /** Parses a required word, and throws if there's none. */
   #word(): Word {
-    this.#blank();
+    this.#skipBlanks();
     const word = this.#reader.word();
     return word.length > 0 ? word : this.unexpected();
   }
@@ -379,7 +383,7 @@ class Parser {
   #words(): Word[] {
     const words: Word[] = [];
     for (;;) {
-      this.#blank();
+      this.#skipBlanks();
       const word = this.#reader.word();
       if (word.length === 0) return words;
       words.push(word);
@@ -387,12 +391,12 @@ class Parser {
   }
 
   #redirect(): Redirect | undefined {
-    this.#blank();
+    this.#skipBlanks();
     const both = this.#reader.match(/&>>?/y);
-    const found = both ? both.slice(1) : this.#reader.match(REDIRECT);
-    if (!found) return undefined;
-    const operator = found.replace(/^\d+/, '');
-    const number = found.slice(0, -operator.length) || (operator.startsWith('<') ? 0 : 1);
+    const token = both ? both.slice(1) : this.#reader.match(REDIRECT);
+    if (!token) return undefined;
+    const operator = token.replace(/^\d+/, '');
+    const number = token.slice(0, -operator.length) || (operator.startsWith('<') ? 0 : 1);
     const descriptor = both ? -1 : Number(number);
     const target = this.#word();
     if (!/^<<-?$/.test(operator))
@@ -409,7 +413,10 @@ class Parser {
     return redirect;
   }
 
-  /** The text of the here-documents of the line that ends here. Returns false if the last one has no end. */
+  /**
+   * Reads the bodies of the here-documents that the previous line opened. Returns false if the last one is
+   * unterminated.
+   */
   #readDocuments(): boolean {
     let isClosed = true;
     for (const { end, tabs, literal, fill } of this.#documents.splice(0)) {
@@ -427,7 +434,10 @@ class Parser {
     return isClosed;
   }
 
-  /** No later line can close what a here-document leaves open. */
+  /**
+   * Parses a here-document's body. An unclosed `$(` in it is a syntax error, because more input can't
+   * complete it.
+   */
   #document(text: string): Word {
     try {
       return this.#reader.document(text);
@@ -440,7 +450,7 @@ class Parser {
     }
   }
 
-  #blank(): void {
+  #skipBlanks(): void {
     this.#reader.match(BLANK);
     const before = this.#reader.text[this.#reader.at - 1] ?? '\n';
     const start = this.#reader.at;
@@ -448,15 +458,15 @@ class Parser {
       this.#comment = { start, end: this.#reader.at };
   }
 
-  #newlines(): void {
-    for (this.#blank(); this.#reader.next === '\n'; this.#blank()) {
+  #skipNewlines(): void {
+    for (this.#skipBlanks(); this.#reader.next === '\n'; this.#skipBlanks()) {
       this.#reader.at++;
       this.#readDocuments();
     }
   }
 
-  /** The reserved word here, which stays unread, or an empty text. */
-  #reserved(): string {
+  /** Returns the reserved word at the current position without consuming it, or an empty string. */
+  #peekReserved(): string {
     const { at } = this.#reader;
     const word = this.#reader.match(RESERVED);
     this.#reader.at = at;
@@ -464,8 +474,8 @@ class Parser {
   }
 
   #expect(word: string): void {
-    this.#newlines();
-    if (this.#reserved() !== word) this.unexpected();
+    this.#skipNewlines();
+    if (this.#peekReserved() !== word) this.unexpected();
     this.#reader.at += word.length;
   }
 }

@@ -1,13 +1,16 @@
 /** A shell's patterns, for file names, `case` and `${name%pattern}`. Source: POSIX.1-2024, XCU 2.14. */
 
-/** Characters that a pattern gives a meaning. A backslash before one takes it away. */
+/** Whether a pattern contains an unescaped `*`, `?` or `[`. */
 export const hasWildcard = (pattern: string): boolean => /(?:^|[^\\])(?:\\\\)*[*?[]/.test(pattern);
 
 export const escapePattern = (text: string): string => text.replaceAll(/[\\*?[\]]/g, '\\$&');
 
 export const unescapePattern = (pattern: string): string => pattern.replaceAll(/\\(.)/gs, '$1');
 
-/** The source of a regular expression that does the same. `*` and `?` don't match what `any` excludes. */
+/**
+ * Converts a glob pattern to the source of a regular expression. `any` is the character class that `*` and
+ * `?` match.
+ */
 export function patternSource(pattern: string, any = '[\\s\\S]'): string {
   return pattern.replaceAll(
     /\\([\s\S])|\[([!^]?)(\]?(?:\[:\w+:\]|[^\]])*)\]|([\s\S])/g,
@@ -25,7 +28,7 @@ export const matchesPattern = (pattern: string, text: string): boolean =>
 
 export const quoteSource = (text: string): string => text.replaceAll(/[\\^$.*+?()[\]{}|/]/g, '\\$&');
 
-/** `[:digit:]` and its like, in a bracket expression. */
+/** Converts the inside of a POSIX bracket expression, such as `[:digit:]_`, to JavaScript's syntax. */
 export const classSource = (set: string): string =>
   namedClasses(set.replaceAll('\\', '\\\\')).replace(/^\]/, '\\]');
 

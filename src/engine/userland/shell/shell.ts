@@ -26,24 +26,27 @@ export class Shell implements ShellState {
   readonly process: LinuxProcess;
   readonly dialect: Dialect;
   readonly functions: Map<string, Command> = new Map();
-  /** What runs when a signal arrives, by its number; 0 is the end of the shell. */
+  /** The scripts set with `trap`, keyed by signal number. 0 stands for EXIT. */
   readonly traps: Map<number, string> = new Map();
   readonly jobs: Job[] = [];
   readonly options: Set<string> = new Set();
-  /** Variables that programs don't get. */
+  /** The shell variables that aren't exported to child processes. */
   readonly variables: Map<string, string> = new Map();
   positional: readonly string[] = [];
   status = 0;
-  /** The status of the last `$(…)` in this command. It counts if there's nothing else to run. */
-  #substituted = 0;
+  /**
+   * The exit status of the current command's last `$(…)`. It becomes the status of a bare assignment, such as
+   * `a=$(false)`.
+   */
+  #substitutionStatus = 0;
   readonly #name: string;
-  readonly #cannotRun: CannotRun;
-  readonly #pending: string[] = [];
-  /** Each of these brings back a variable that the current function has hidden. */
+  readonly #formatExecError: CannotRun;
+  readonly #pendingTraps: string[] = [];
+  /** Callbacks that restore the variables shadowed by the current function's locals. */
   #locals: (() => void)[] | undefined;
-  /** The commands that take the shell's place. */
-  #last: readonly Command[] = [];
-  /** In a condition, a failure doesn't end a shell with `set -e`. */
+  /** The final commands of `sh -c`, which run with an implicit `exec`. */
+  #implicitExecs: readonly Command[] = [];
+  /** The nesting depth of conditions, such as the test of an `if`. Inside one, `set -e` doesn't apply. */
   #inCondition = 0;
   /** How many calls of functions are in progress. */
   #depth = 0;
@@ -52,12 +55,12 @@ export class Shell implements ShellState {
     process: LinuxProcess,
     name: string,
     dialect: Dialect = 'bash',
-    words: CannotRun = cannotRun('ash'),
+    formatExecError: CannotRun = cannotRun('ash'),
   ) {
     this.process = process;
     this.dialect = dialect;
     this.#name = name;
-    this.#cannotRun = words;
+    this.#formatExecError = formatExecError;
   }
 
   get(name: string): string | undefined {
@@ -101,11 +104,11 @@ export class Shell implements ShellState {
   }
 
   /**
-   * Runs a script to its end, and then what's trapped for it. Returns the shell's exit status.
-   * @param isCommandLine whether the script comes from `sh -c`. Its last command may then take the shell's place.
+   * Runs a script and then its EXIT trap. Returns the shell's exit status.
+   * @param isCommandLine whether the script comes from `sh -c`. Its last command may then replace the shell.
    */
   async runScript(text: string, isCommandLine = false): Promise<number> {
-    const status = await untilLeave(async () => {
+    const status = await runUntilExit(async () => {
       const result = await this.evaluate(text, isCommandLine);
       await this.#runTraps();
       return result;
@@ -113,14 +116,14 @@ export class Shell implements ShellState {
     const onExit = this.traps.get(0);
     if (onExit === undefined) return status;
     this.traps.delete(0);
-    return untilLeave(() => this.evaluate(onExit).then(() => status));
+    return runUntilExit(() => this.evaluate(onExit).then(() => status));
   }
 
   /** Runs a script in this shell. */
   async evaluate(text: string, isCommandLine = false): Promise<number> {
     try {
       const script = parseScript(text, this.dialect);
-      if (isCommandLine) this.#last = lastCommands(text, script, this.dialect);
+      if (isCommandLine) this.#implicitExecs = lastCommands(text, script, this.dialect);
       return await this.run(script);
     } catch (error) {
       if (!(error instanceof ShellSyntaxError)) throw error;
@@ -132,7 +135,7 @@ export class Shell implements ShellState {
   async substitute(body: Command): Promise<string> {
     const output = new Collected();
     const write = (text: string): void => {
-      // A shell holds the text twice while it reads it. Small amounts aren't counted.
+      // Count large output twice toward memory use, because a real shell holds two copies while reading it.
       if (text.length >= LARGE_TEXT_LENGTH) this.process.allocate(2 * text.length);
       output.write(text);
     };
@@ -145,7 +148,7 @@ export class Shell implements ShellState {
     const shell = this.#clone({ output: { write } });
     if (this.dialect === 'bash') shell.options.delete('e');
     this.status = await shell.#runToEnd(command);
-    this.#substituted = this.status;
+    this.#substitutionStatus = this.status;
     return output.text;
   }
 
@@ -223,7 +226,7 @@ export class Shell implements ShellState {
   /** Queues the trap for a signal. The trap runs when the current command has ended. */
   trapped(signal: number): void {
     const script = this.traps.get(signal);
-    if (script) this.#pending.push(script);
+    if (script) this.#pendingTraps.push(script);
     if (this.process.trap !== 'running') this.process.trap = 'waiting';
     this.process.interrupt();
   }
@@ -241,7 +244,7 @@ export class Shell implements ShellState {
   }
 
   async #runTraps(): Promise<void> {
-    for (let script = this.#pending.shift(); script !== undefined; script = this.#pending.shift()) {
+    for (let script = this.#pendingTraps.shift(); script !== undefined; script = this.#pendingTraps.shift()) {
       const { status } = this;
       this.process.trap = 'running';
       await this.evaluate(script);
@@ -267,7 +270,7 @@ export class Shell implements ShellState {
     return 0;
   }
 
-  /** `next` says whether there's another turn. */
+  /** Runs `body` while `next` returns true, and handles `break` and `continue`. */
   async #loop(body: Command, next: () => Promise<boolean>): Promise<number> {
     const { sim } = this.process;
     let status = 0;
@@ -281,7 +284,7 @@ export class Shell implements ShellState {
         if (error.what === 'loop') break;
       }
       idleTurns = sim.now === began ? idleTurns + 1 : 0;
-      // Also a turn that only counts takes time.
+      // Charge CPU time for an iteration that took none, so that a busy loop can't freeze the clock.
       if (idleTurns > 0) await this.process.compute(idleTurns < IDLE_TURNS_MAX ? '10us' : '10ms');
     }
     return status;
@@ -289,7 +292,7 @@ export class Shell implements ShellState {
 
   async #simple(command: Command & { readonly kind: 'simple' }): Promise<number> {
     const { assignments, words, redirects, arrays } = command;
-    this.#substituted = 0;
+    this.#substitutionStatus = 0;
     const argv = await expandWords(words, this);
     const [name] = argv;
     const values: [string, string][] = [];
@@ -299,16 +302,19 @@ export class Shell implements ShellState {
     }
     if (this.options.has('x'))
       await this.process.complain(`+ ${[...values.map((pair) => pair.join('=')), ...argv].join(' ')}`);
-    if (name === undefined) return this.#redirected(redirects, async () => this.#substituted);
+    if (name === undefined) return this.#redirected(redirects, async () => this.#substitutionStatus);
     const isLast = this.#replacesShell(command);
     const status = await this.#redirected(redirects, () => this.#call(argv, values, isLast));
     for (const array of arrays) await assign(array, this);
     return status;
   }
 
-  /** A trap needs the shell, unless it only ignores a signal. */
+  /**
+   * Whether the command runs with an implicit `exec`. Any trap prevents that, unless it only ignores a
+   * signal.
+   */
   #replacesShell(command: Command): boolean {
-    return this.#last.includes(command) && [...this.traps.values()].every((script) => script === '');
+    return this.#implicitExecs.includes(command) && [...this.traps.values()].every((script) => script === '');
   }
 
   async #call(argv: readonly string[], assignments: [string, string][], isLast: boolean): Promise<number> {
@@ -334,12 +340,12 @@ export class Shell implements ShellState {
       environment: new Map([...this.process.environment, ...assignments]),
     });
     const status = await this.runProgram(child);
-    const farewell = farewells[signalNames[(child.killedBy ?? 0) - 1] ?? ''];
-    if (farewell) await this.process.complain(farewell);
+    const signalMessage = signalMessages[signalNames[(child.killedBy ?? 0) - 1] ?? ''];
+    if (signalMessage) await this.process.complain(signalMessage);
     return status;
   }
 
-  /** Runs a program. One that isn't there is an error of the shell. */
+  /** Runs a program. If it's missing or not executable, prints the shell's error and returns 127 or 126. */
   runProgram(process: LinuxProcess): Promise<number> {
     return this.#orNotFound(process, () => process.run(), process === this.process);
   }
@@ -349,7 +355,7 @@ export class Shell implements ShellState {
       return await body();
     } catch (error) {
       if (!(error instanceof NotExecutable)) throw error;
-      await this.process.complain(`${this.#name}: ${this.#cannotRun(process.name, error, isExec)}`);
+      await this.process.complain(`${this.#name}: ${this.#formatExecError(process.name, error, isExec)}`);
       return error.code === 'ENOENT' ? 127 : 126;
     }
   }
@@ -359,9 +365,9 @@ export class Shell implements ShellState {
     this.#locals = [];
     this.positional = args;
     try {
-      // A real shell runs out of stack.
+      // Endless recursion crashes a real shell with a stack overflow.
       if (++this.#depth > CALLS_MAX) throw new Leave('shell', 128 + SIGSEGV);
-      // Unwinds JavaScript's own stack.
+      // Yield, so that deep recursion doesn't overflow JavaScript's stack.
       await undefined;
       return await this.run(body);
     } catch (error) {
@@ -399,15 +405,15 @@ export class Shell implements ShellState {
     this.status = 0;
   }
 
-  /** Runs a command beside the shell. The pipes that it used are closed at its end. */
+  /** Runs a command concurrently in a subshell, and closes its pipes when it ends. */
   #spawn(command: Command, descriptors: Descriptors, [input, output]: readonly (Pipe | undefined)[]): Job {
     const shell = this.#clone(descriptors);
     const job: Job = { process: shell.process, status: undefined, ended: [] };
     this.process.sim.spawn(`process ${shell.process.pid} of ${this.process.group.hostname}`, async () => {
-      job.status = await shell.process.runAlone(() => untilLeave(() => shell.run(command)));
+      job.status = await shell.process.runAlone(() => runUntilExit(() => shell.run(command)));
       input?.endReading();
       output?.endWriting();
-      for (const told of job.ended.splice(0)) told();
+      for (const listener of job.ended.splice(0)) listener();
     });
     return job;
   }
@@ -419,7 +425,7 @@ export class Shell implements ShellState {
   }
 
   #clone(descriptors: Descriptors): Shell {
-    const shell = new Shell(this.process.fork(descriptors), this.#name, this.dialect, this.#cannotRun);
+    const shell = new Shell(this.process.fork(descriptors), this.#name, this.dialect, this.#formatExecError);
     for (const [name, body] of this.functions) shell.functions.set(name, body);
     for (const [name, value] of this.variables) shell.variables.set(name, value);
     for (const option of this.options) shell.options.add(option);
@@ -431,7 +437,7 @@ export class Shell implements ShellState {
   }
 
   #runToEnd(command: Command): Promise<number> {
-    return this.process.run(() => untilLeave(() => this.run(command)));
+    return this.process.run(() => runUntilExit(() => this.run(command)));
   }
 
   async #redirected(redirects: readonly Redirect[], body: () => Promise<number>): Promise<number> {
@@ -485,7 +491,7 @@ export class Shell implements ShellState {
 }
 
 /** Returns the status of `body`, or the status with which a builtin such as `exit` has left it. */
-async function untilLeave(body: () => Promise<number>): Promise<number> {
+async function runUntilExit(body: () => Promise<number>): Promise<number> {
   try {
     return await body();
   } catch (error) {
@@ -494,7 +500,7 @@ async function untilLeave(body: () => Promise<number>): Promise<number> {
   }
 }
 
-/** With `set -e`, the shell ends if one of these fails, or a pipeline. */
+/** The kinds of command, besides pipelines, whose failure ends the shell under `set -e`. */
 const CAN_FAIL: readonly Command['kind'][] = ['simple', 'subshell', 'conditional', 'arithmetic'];
 
 const CALLS_MAX = 1_000;
@@ -505,7 +511,7 @@ const IDLE_TURNS_MAX = 1_000;
 const LARGE_TEXT_LENGTH = 1_048_576;
 
 /** What a shell says when a signal has ended a command. */
-const farewells: Readonly<Record<string, string>> = {
+const signalMessages: Readonly<Record<string, string>> = {
   ABRT: 'Aborted',
   HUP: 'Hangup',
   KILL: 'Killed',

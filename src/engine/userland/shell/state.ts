@@ -1,15 +1,18 @@
-/** A shell, as its builtins see it. */
+/** The shell's state and operations that built-in commands can use. */
 import type { LinuxProcess } from '../../linux/process.ts';
 import type { Surroundings } from './expansion.ts';
 import type { Command } from './syntax.ts';
 
-/** Ends the shell, a function, or a loop. */
+/** Thrown to unwind the interpreter for `exit`, `return`, `break`, `continue` or a fatal error. */
 export class Leave extends Error {
   override readonly name = 'Leave';
-  /** `turn` only ends the loop's current turn. `mistake` ends a shell that nobody types into. */
+  /**
+   * What to exit from. `turn` is one loop iteration (`continue`). `mistake` is an error, which only ends a
+   * non-interactive shell.
+   */
   readonly what: 'shell' | 'mistake' | 'function' | 'loop' | 'turn';
   readonly status: number;
-  /** How many loops it still ends. */
+  /** How many enclosing loops are left to exit, as in `break 2`. */
   levels: number;
 
   constructor(what: Leave['what'], status: number, levels = 1) {
@@ -20,30 +23,30 @@ export class Leave extends Error {
   }
 }
 
-/** A process that runs beside the shell. */
+/** A process that runs concurrently with the shell: a background command or a pipeline stage. */
 export interface Job {
   readonly process: LinuxProcess;
-  /** Undefined while it runs. */
+  /** The exit status, or undefined while the job is running. */
   status: number | undefined;
   readonly ended: (() => void)[];
 }
 
 export interface ShellState extends Surroundings {
   readonly functions: Map<string, Command>;
-  /** What runs when a signal arrives, by its number. 0 is the end of the shell. */
+  /** The scripts set with `trap`, keyed by signal number. 0 stands for EXIT. */
   readonly traps: Map<number, string>;
   readonly jobs: Job[];
   positional: readonly string[];
-  /** `$?` */
+  /** The last command's exit status (`$?`). */
   readonly status: number;
   /** Removes a variable until the current function returns. */
   makeLocal(name: string): void;
   /** Runs a script in this shell. */
   evaluate(text: string): Promise<number>;
-  /** Runs a program. One that isn't there is an error of the shell. */
+  /** Runs a program. If it's missing or not executable, prints the shell's error and returns 127 or 126. */
   runProgram(process: LinuxProcess): Promise<number>;
   waitFor(job: Job): Promise<number>;
-  /** A signal has arrived that has a trap. It runs when the current command has ended. */
+  /** Queues the trap for a signal. The trap runs when the current command has ended. */
   trapped(signal: number): void;
   /** Runs the trap for EXIT right away, and ends the shell as this signal would. */
   exitOn(signal: number): void;

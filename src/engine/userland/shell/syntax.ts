@@ -1,6 +1,9 @@
-/** The parts of a shell script. Source: POSIX.1-2024, XCU 2.10, the shell grammar. */
+/** The syntax tree of a shell script. Source: POSIX.1-2024, XCU 2.10, the shell grammar. */
 
-/** busybox has ash, which knows `[[ ]]` and `${name:1:2}` but no arrays. Debian's `sh` is dash, which knows none of these. */
+/**
+ * Which shell to imitate. ash (busybox) supports `[[ ]]` and `${name:1:2}`, but not arrays. dash (Debian's
+ * `sh`) supports none of these.
+ */
 export type Dialect = 'bash' | 'ash' | 'dash';
 
 export type Part =
@@ -9,9 +12,9 @@ export type Part =
   | {
       readonly kind: 'parameter';
       readonly name: string;
-      /** `${#name}` or `${!name}`. */
+      /** The `#` in `${#name}`, or the `!` in `${!name}`. */
       readonly prefix?: string;
-      /** `${name[index]}` */
+      /** The subscript in `${name[index]}`. */
       readonly index?: Word;
       readonly operator?: string;
       readonly word?: Word;
@@ -28,19 +31,19 @@ export type Word = readonly Part[];
 
 export interface Redirect {
   readonly descriptor: number;
-  /** `<<` has the text of the here-document as its target. */
+  /** The redirection operator. For `<<`, `target` holds the here-document's text. */
   readonly operator: '<' | '>' | '>>' | '>&' | '<&' | '<<' | '<<<';
   readonly target: Word;
 }
 
 export interface Assignment {
   readonly name: string;
-  /** `name[index]=value` */
+  /** The subscript in `name[index]=value`. */
   readonly index?: Word;
-  /** `name+=value` */
+  /** True for `name+=value`. */
   readonly appends: boolean;
   readonly value: Word;
-  /** `name=(a b c)` */
+  /** The elements in `name=(a b c)`. */
   readonly items?: readonly Word[];
 }
 
@@ -70,7 +73,7 @@ export type Command =
   /** `[[ … ]]`. Its body joins tests with `&&`, `||` and `!`. */
   | { readonly kind: 'conditional'; readonly body: Command }
   | Test
-  /** `(( … ))` */
+  /** An arithmetic command: `(( … ))`. */
   | { readonly kind: 'arithmetic'; readonly expression: Word }
   | { readonly kind: 'pipeline'; readonly stages: readonly Command[]; readonly negated: boolean }
   | { readonly kind: 'and' | 'or'; readonly left: Command; readonly right: Command }
@@ -85,7 +88,7 @@ export type Command =
       readonly branches: readonly { readonly condition: Command; readonly body: Command }[];
       readonly otherwise?: Command;
     }
-  /** `for ((…; …; step))` also has a `step`. */
+  /** A `while` or `until` loop, or a C-style `for ((…; …; step))`, which also has a `step`. */
   | {
       readonly kind: 'loop';
       readonly until: boolean;
@@ -93,7 +96,7 @@ export type Command =
       readonly body: Command;
       readonly step?: Command;
     }
-  /** Without `words`, the loop goes through the positional parameters. */
+  /** A `for name in words` loop. Without `words`, it iterates over the positional parameters. */
   | { readonly kind: 'for'; readonly name: string; readonly words?: readonly Word[]; readonly body: Command }
   | {
       readonly kind: 'case';
@@ -102,10 +105,10 @@ export type Command =
     }
   | { readonly kind: 'function'; readonly name: string; readonly body: Command };
 
-/** The script can't be read. `near` is the token where the shell notices it. */
+/** Thrown when a script can't be parsed. `near` is the unexpected token. */
 export class ShellSyntaxError extends Error {
   override readonly name = 'ShellSyntaxError';
-  /** More lines could complete the script. */
+  /** Whether more lines could complete the script. */
   readonly isUnfinished: boolean;
 
   constructor(near: string) {
@@ -114,7 +117,7 @@ export class ShellSyntaxError extends Error {
   }
 }
 
-/** The expansion of a word fails, and with it the command. */
+/** Thrown when a word can't be expanded, as in `$((1 / 0))`. */
 export class ExpansionError extends Error {
   override readonly name = 'ExpansionError';
 }

@@ -31,12 +31,14 @@ export class WordReader {
     return this.text.startsWith(text, this.at);
   }
 
-  /** Reads what a sticky pattern matches here, or nothing. */
+  /**
+   * Consumes and returns what a sticky pattern matches at the current position, or returns an empty string.
+   */
   match(pattern: RegExp): string {
     pattern.lastIndex = this.at;
-    const found = pattern.exec(this.text)?.[0] ?? '';
-    this.at += found.length;
-    return found;
+    const matched = pattern.exec(this.text)?.[0] ?? '';
+    this.at += matched.length;
+    return matched;
   }
 
   expect(text: string): void {
@@ -53,7 +55,7 @@ export class WordReader {
     return parts;
   }
 
-  /** The text of a here-document: quotes have no meaning in it. */
+  /** Parses `text` as the body of a here-document, in which quotes are ordinary characters. */
   document(text: string): Word {
     const reader = new WordReader(text, this.dialect, this.#script);
     const parts: Part[] = [];
@@ -76,7 +78,7 @@ export class WordReader {
         if (this.startsWith("$'")) {
           const text = this.match(/\$'(?:\\.|[^'\\])*'/sy);
           if (!text) throw new ShellSyntaxError('end of file: unterminated quoted string');
-          return [{ kind: 'text', text: withEscapes(text.slice(2, -1)), quoted: true }];
+          return [{ kind: 'text', text: decodeEscapes(text.slice(2, -1)), quoted: true }];
         }
         return [this.#dollar(false)];
       case '`':
@@ -108,7 +110,7 @@ export class WordReader {
     return parts;
   }
 
-  /** A part of quoted text. A backslash only counts before one of the characters in `escaped`. */
+  /** Reads one part of double-quoted text. A backslash only escapes the characters in `escaped`. */
   #quoted(end: string, escaped: string): Part[] {
     if (this.next === '$') return [this.#dollar(true)];
     if (this.next === '`') return [this.#backquoted(true)];
@@ -204,8 +206,8 @@ const escapes: Readonly<Record<string, string>> = {
   '"': '"',
 };
 
-/** The text of `$'…'`. */
-const withEscapes = (text: string): string =>
+/** Decodes the backslash escapes inside `$'…'`. */
+const decodeEscapes = (text: string): string =>
   text.replace(
     /\\(?:x([\da-f]{1,2})|u([\da-f]{4})|([0-7]{1,3})|(.))/gis,
     (whole, byte, unit, octal, letter) =>

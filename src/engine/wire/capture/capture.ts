@@ -84,8 +84,8 @@ export async function capture(
   const endsAt = Math.max(ending.at, layer.records.at(-1)?.at ?? 0);
   if (ending.by && ending.notifies) layer.alert(endsAt, ending.by, 'close_notify');
   sendRecords(tcp, layer.records);
-  if (ending.by === 'client' && !log.refusal) leave(tcp, layer, endsAt);
-  else if (ending.by) hangUp(tcp, ending.by, endsAt);
+  if (ending.by === 'client' && !log.refusal) closeOnClientExit(tcp, layer, endsAt);
+  else if (ending.by) closeGracefully(tcp, ending.by, endsAt);
 
   const connections = logs.map((each) => ({
     id: each.id,
@@ -106,7 +106,7 @@ function findLog(logs: readonly ConnectionLog[], connection: number | undefined)
   );
 }
 
-/** For exec, attach and port-forward, kubectl opens a connection with one request, which asks for another protocol. */
+/** Finds the protocol upgrade request, if kubectl opened this connection for exec, attach or port-forward. */
 const upgradeOf = ({ client, exchanges }: ConnectionLog): Exchange | undefined =>
   exchanges.find(({ request }) => client === 'kubectl' && request.headers?.upgrade);
 
@@ -136,7 +136,7 @@ function endingOf(log: ConnectionLog, trace: Trace): Ending | undefined {
       .find(({ at, data }) => at > lastRequestAt && data.line === line);
     return finished && { at: finished.at, by: 'client' };
   }
-  // A program uses each connection for one request.
+  // Clients other than kubectl use each connection for one request, so it closes after the last reply.
   const isWatch = replies[0]?.[1] === 'watching';
   const last = replies.findLast(([, reply]) => !isWatch || reply === 'ended' || reply === 'stopped');
   return last && { at: last[0], by: 'client' };
@@ -164,7 +164,7 @@ function openTcp(log: ConnectionLog, random: RandomStream): TcpConnection {
   return tcp;
 }
 
-/** During the handshake, each side collects its records and sends them together. */
+/** Sends TLS records over TCP. Consecutive handshake records from one side go into a single write. */
 function sendRecords(tcp: TcpConnection, records: readonly TlsRecord[]): void {
   const waiting: Uint8Array[] = [];
   for (const [index, { at, from, bytes }] of records.entries()) {
@@ -175,15 +175,18 @@ function sendRecords(tcp: TcpConnection, records: readonly TlsRecord[]): void {
   }
 }
 
-/** The client's process is gone when the server's last record arrives, so its kernel resets the connection. */
-function leave(tcp: TcpConnection, layer: RecordLayer, at: number): void {
+/**
+ * Ends the connection as when the client exits. The server's last record arrives too late, so the client's
+ * kernel sends RST.
+ */
+function closeOnClientExit(tcp: TcpConnection, layer: RecordLayer, at: number): void {
   tcp.send(at, 'client', ['FIN', 'ACK']);
   layer.alert(at + ONE_WAY_MICROS, 'server', 'close_notify');
   sendRecords(tcp, layer.records.slice(-1));
   tcp.send(at + 2 * ONE_WAY_MICROS, 'client', ['RST']);
 }
 
-function hangUp(tcp: TcpConnection, by: Side, at: number): void {
+function closeGracefully(tcp: TcpConnection, by: Side, at: number): void {
   tcp.send(at, by, ['FIN', 'ACK']);
   tcp.send(at + ONE_WAY_MICROS, peerOf(by), ['FIN', 'ACK']);
   tcp.send(at + 2 * ONE_WAY_MICROS, by, ['ACK']);

@@ -57,28 +57,28 @@ export function logged(transport: Transport, { exchanges }: ConnectionLog, sim: 
     exchanges.push({ at: sim.now, request, replies });
     return (reply: Reply) => replies.push([sim.now, reply]);
   };
-  const failed = (note: Note) => (error: Error) => {
-    note(error);
+  const failed = (record: RecordReply) => (error: Error) => {
+    record(error);
     throw error;
   };
   return {
     async roundTrip(request) {
-      const note = begin(request);
-      const response = await transport.roundTrip(request).catch(failed(note));
-      note(response);
+      const record = begin(request);
+      const response = await transport.roundTrip(request).catch(failed(record));
+      record(response);
       const output = (response.body as Partial<OutputStream> | undefined)?.output;
-      if (output?.receive) follow(output, note);
+      if (output?.receive) recordMessages(output, record);
       return response;
     },
     async watch<T extends KubeObject>(request: ApiRequest) {
-      const note = begin(request);
-      const watch = await transport.watch<T>(request).catch(failed(note));
-      note('watching');
-      follow(watch.events, note);
+      const record = begin(request);
+      const watch = await transport.watch<T>(request).catch(failed(record));
+      record('watching');
+      recordMessages(watch.events, record);
       return {
         ...watch,
         stop() {
-          note('stopped');
+          record('stopped');
           watch.stop();
         },
       };
@@ -86,13 +86,13 @@ export function logged(transport: Transport, { exchanges }: ConnectionLog, sim: 
   };
 }
 
-type Note = (reply: Reply) => void;
+type RecordReply = (reply: Reply) => void;
 
-function follow<T extends Reply>(channel: Channel<T>, note: Note): void {
+function recordMessages<T extends Reply>(channel: Channel<T>, record: RecordReply): void {
   const receive = channel.receive.bind(channel);
   channel.receive = async () => {
     const message = await receive();
-    note(message ?? 'ended');
+    record(message ?? 'ended');
     return message;
   };
 }

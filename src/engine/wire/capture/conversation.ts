@@ -20,13 +20,13 @@ import { bytesOf } from './fields.ts';
 export interface Additions {
   readonly isHttp2: boolean;
   readonly headers: ResponseHeaders;
-  /** Completes the objects in a body. */
+  /** Restores the `managedFields` that the engine left out of a body's objects. */
   restore(body: unknown): unknown;
 }
 
 const JSON_TYPE = { 'content-type': 'application/json' };
 
-/** The steps of all requests. Each request is followed by its replies. */
+/** Builds the HTTP messages of a connection. Each request is followed by its replies. */
 export async function conversation(log: ConnectionLog, additions: Additions): Promise<HttpStep[]> {
   const steps: HttpStep[] = [];
   for (const [index, exchange] of log.exchanges.entries()) {
@@ -54,12 +54,12 @@ const deadlineOf = ({ at }: Exchange, { timeout = 0 }: ConnectionLog): number =>
   timeout > 0 ? at + timeout : Infinity;
 
 function requestStep(request: ApiRequest, log: ConnectionLog): RequestStep {
-  // kubectl sets these itself, and client-go does it for a program.
+  // Add the headers that client-go would set. kubectl's requests already have them.
   const defaults = log.client !== 'kubectl' && {
     'accept-encoding': 'gzip',
     ...(request.body !== undefined && JSON_TYPE),
   };
-  // kubectl offers each version on a line of its own.
+  // kubectl sends each stream protocol version as a separate header line.
   const offered = request.headers?.['x-stream-protocol-version'];
   const versions = offered && { 'x-stream-protocol-version': offered.split(', ') };
   return {
@@ -67,9 +67,9 @@ function requestStep(request: ApiRequest, log: ConnectionLog): RequestStep {
     method: request.method,
     authority: authorityOf(log),
     target: requestTarget(request),
-    headers: pairs({ ...defaults, ...request.headers, ...request.repeatedHeaders, ...versions }),
+    headers: toHeaderPairs({ ...defaults, ...request.headers, ...request.repeatedHeaders, ...versions }),
     body: request.bodyBytes ?? bytesOf(requestBody(request) ?? ''),
-    // Only `--raw` sends a file without saying what's in it.
+    // Only `kubectl --raw` streams its body, and only it sends a body without a content type.
     isStreamed: log.client === 'kubectl' && Boolean(request.bodyText) && !request.headers?.['content-type'],
   };
 }
@@ -85,13 +85,13 @@ function* replySteps(
     at,
     exchange,
     status: sent.status,
-    headers: pairs(headers.of(logged, sent)),
+    headers: toHeaderPairs(headers.of(logged, sent)),
     date: httpDate(at as Micros),
     ...(!isStreamed && { body: encoding.body(logged.request.method === 'HEAD' ? undefined : sent.body) }),
   });
   for (const [at, reply] of logged.replies) {
     if (reply === 'ended' || reply === 'stopped') {
-      // After Ctrl-C, kubectl exits without a word.
+      // After Ctrl-C, kubectl exits without sending a cancellation.
       if (!wasInterrupted(logged)) yield { kind: reply === 'ended' ? 'end' : 'cancel', at, exchange };
       return;
     }
@@ -103,7 +103,7 @@ function* replySteps(
       yield response(at, { status: 200, headers: watchHeaders, body: undefined }, true);
     } else if ('status' in reply) {
       const sentAt = Math.max(logged.at, at - ONE_WAY_MICROS);
-      // The server passes a log on as it comes from the kubelet.
+      // The API server streams a container's log from the kubelet, so the response is chunked.
       const isLog = reply.status === 200 && logged.request.path.endsWith('/log') && !isStream(reply.body);
       const log = isLog ? encoding.body(reply.body) : undefined;
       yield response(sentAt, reply, isStream(reply.body) || Boolean(log?.length));
@@ -125,8 +125,10 @@ const wasInterrupted = ({ request, replies }: Exchange): boolean =>
 const isStream = (body: unknown): boolean =>
   (body as Partial<OutputStream> | undefined)?.output instanceof Channel;
 
-/** Sorted by name, with one pair for each value. */
-const pairs = (values: ApiResponse['headers']): Header[] =>
+/**
+ * Converts headers to name-value pairs, sorted by name. A header with several values gets one pair for each.
+ */
+const toHeaderPairs = (values: ApiResponse['headers']): Header[] =>
   Object.keys(values)
     .sort()
     .flatMap((name) => [values[name] ?? []].flat().map((value): Header => [name, String(value)]));

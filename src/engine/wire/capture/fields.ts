@@ -25,7 +25,7 @@ export interface Labeled {
 
 export const byteCount = (count: number): string => `${count} ${count === 1 ? 'byte' : 'bytes'}`;
 
-/** `utf8` is much faster for ASCII, so one other character shouldn't slow down a long body. */
+/** Encodes text as UTF-8. ASCII runs are encoded separately, because `utf8` is much faster for pure ASCII. */
 export const bytesOf = (text: string): Uint8Array =>
   concat(text.split(/([\u0080-\uffff]+)/).map((part) => new Uint8Array(utf8(part))));
 
@@ -59,7 +59,7 @@ export function concat(parts: readonly Uint8Array[]): Uint8Array {
   return bytes;
 }
 
-/** Cuts bytes into pieces of at most `size`. No bytes give one empty piece. */
+/** Splits bytes into chunks of at most `size`. An empty input gives one empty chunk. */
 export const chunks = (bytes: Uint8Array, size: number): Uint8Array[] =>
   Array.from({ length: Math.ceil(bytes.length / size) || 1 }, (_, index) =>
     bytes.subarray(index * size, (index + 1) * size),
@@ -99,7 +99,7 @@ export function sized(size: number, ...parts: readonly Labeled[]): Labeled {
   return join([uint('length', size, content.bytes.length), content]);
 }
 
-/** Some of the bytes, with the fields that reach into them. */
+/** Returns a range of the bytes, with the overlapping fields clipped to that range. */
 export function slice({ bytes, fields }: Labeled, from: number, to: number): Labeled {
   return {
     bytes: bytes.subarray(from, to),

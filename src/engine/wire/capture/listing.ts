@@ -20,7 +20,7 @@ export interface Listing {
     readonly sendsBody: boolean;
   }[];
   readonly messages: readonly ListedMessage[];
-  /** What's left out, if anything. */
+  /** A notice that the list of packets was truncated, or an empty string. */
   readonly note: string;
   /** The listed packets as a file for Wireshark, in hexadecimal. */
   readonly pcapng: string;
@@ -31,7 +31,9 @@ export interface ListedMessage {
   readonly at: number;
   readonly name: string;
   readonly phase: 'tcp' | 'handshake' | 'http' | 'stream' | 'closing';
-  /** Innermost first. The packet is the one in which the record starts. */
+  /**
+   * The protocol layers, innermost first. If a TLS record spans several packets, only the first is included.
+   */
   readonly layers: readonly Layer[];
 }
 
@@ -54,8 +56,9 @@ export function listingOf({ connection, connections, keyLog, packets, records }:
   const listed = packets.slice(0, PACKETS_LISTED);
   const messages: ListedMessage[] = [];
   let next = 0;
-  // How many bytes of the records so far are still to come in later packets.
-  let owed = 0;
+  // The bytes of already listed TLS records that later packets carry. If it's negative, a new record starts
+  // in this packet.
+  let pendingBytes = 0;
   let isStream = false;
   for (const [index, packet] of listed.entries()) {
     const { from, at, flags, payload } = packet;
@@ -63,8 +66,8 @@ export function listingOf({ connection, connections, keyLog, packets, records }:
     const phase = isOpening ? 'tcp' : 'closing';
     if (isOpening || flags.includes('FIN') || flags.includes('RST'))
       messages.push({ from, at, name: flags.join(', '), phase, layers: [layer('packet', packet)] });
-    owed -= payload.length;
-    while (owed < 0) {
+    pendingBytes -= payload.length;
+    while (pendingBytes < 0) {
       const record = records[next++] as TlsRecord;
       const unmasked = record.unmasked ? [layer('unmasked', record.unmasked)] : [];
       const inside = record.sequence === undefined ? [] : [layer('decrypted', record.content)];
@@ -75,7 +78,7 @@ export function listingOf({ connection, connections, keyLog, packets, records }:
         phase: isStream && record.type === 'application_data' ? 'stream' : phases[record.type],
         layers: [...unmasked, ...inside, layer('record', record), layer('packet', packet)],
       });
-      owed += record.bytes.length;
+      pendingBytes += record.bytes.length;
       isStream ||= record.name === 'Switching Protocols';
     }
   }

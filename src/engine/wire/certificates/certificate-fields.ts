@@ -6,7 +6,7 @@ import { printAddress } from '../../api/ip-address.ts';
 import { identifierNames, keyUsages } from './object-identifiers.ts';
 
 export interface Extension {
-  /** `subjectAltName`. */
+  /** The extension's name, such as `subjectAltName`. */
   readonly name: string;
   readonly critical: boolean;
   readonly whole: DerValue;
@@ -17,7 +17,7 @@ export interface CertificateFields {
   readonly whole: DerValue;
   /** What is signed: everything from `version` to `extensions`. */
   readonly tbsCertificate: DerValue;
-  /** Absent in version 1. */
+  /** The X.509 version field, which a version 1 certificate doesn't have. */
   readonly version: DerValue | undefined;
   readonly serialNumber: DerValue;
   readonly signature: DerValue;
@@ -36,7 +36,7 @@ const EXTENSIONS = 0xa3;
 const DNS_NAME = 0x82;
 const IP_ADDRESS = 0x87;
 
-/** Throws an Error if the bytes aren't a certificate. */
+/** Parses a DER certificate into its fields. Throws an Error if the bytes aren't a certificate. */
 export function fieldsOf(bytes: Uint8Array): CertificateFields {
   const whole = readDer(bytes);
   const [tbsCertificate, signatureAlgorithm, signatureValue] = whole.parts;
@@ -77,7 +77,10 @@ export function identifier(bytes: Uint8Array, value: DerValue): string {
   return identifierNames[number] ?? number;
 }
 
-/** `CN=kubernetes-admin,O=system:masters`: the last part first, as RFC 2253 has it. */
+/**
+ * Formats a distinguished name, such as `CN=kubernetes-admin,O=system:masters`. RFC 2253 puts the last part
+ * first.
+ */
 export function distinguishedName(bytes: Uint8Array, name: DerValue): string {
   const attribute = ({ parts: [type, value] }: DerValue): string =>
     type && value ? `${identifier(bytes, type)}=${textOf(bytes, value)}` : '';
@@ -85,7 +88,7 @@ export function distinguishedName(bytes: Uint8Array, name: DerValue): string {
   return parts.reverse().join(',');
 }
 
-/** RFC 3339 in UTC. A year of two digits is one from 1950 to 2049. */
+/** Converts a DER time to RFC 3339 in UTC. A two-digit year means 1950 to 2049. */
 export function timeOf(bytes: Uint8Array, value: DerValue): string {
   const digits = textOf(bytes, value);
   const century = value.tag !== tags.utcTime ? '' : digits < '50' ? '20' : '19';
@@ -101,7 +104,7 @@ export function alternativeName(bytes: Uint8Array, name: DerValue): string {
   return `IP:${printAddress({ family: content.length === 4 ? 4 : 6, value })}`;
 }
 
-/** What an extension says, in a few words. */
+/** Returns a short description of an extension's value. */
 export function extensionText(bytes: Uint8Array, { name, value }: Extension): string {
   const content = contentOf(bytes, value);
   if (name === 'keyUsage') {

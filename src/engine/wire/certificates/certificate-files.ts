@@ -1,6 +1,6 @@
 /**
- * The certificates of a run, and their keys. They're made from the seed when someone asks for them. Those of the API
- * server and the administrator have the same names and lengths as on the cluster that we recorded.
+ * Generates the cluster's certificates and keys from the random seed, on demand. The API server's and the
+ * administrator's have the same names and lengths as on the real cluster that we recorded.
  */
 import { hexToBytes } from '@noble/hashes/utils.js';
 import type { ClientCertificate } from '../../api/client/client.ts';
@@ -30,7 +30,7 @@ export interface Identity {
 
 interface Template extends ClientCertificate {
   readonly purpose: 'authority' | 'serverAuth' | 'clientAuth';
-  /** The names of two keys: the certificate's own, and the one that signs it. */
+  /** The name of the certificate's own key. `signer` names the key that signs it. */
   readonly key: string;
   readonly signer: string;
   readonly notBefore?: string;
@@ -82,7 +82,7 @@ export class CertificateFiles {
     this.#seed = seed;
   }
 
-  /** @param file one of `certificateNames` */
+  /** Returns the certificate and key for one of `certificateNames`. */
   get(file: string): Identity {
     return this.#issue(templates[file] as Template);
   }
@@ -123,7 +123,7 @@ export class CertificateFiles {
   }
 }
 
-/** Each run makes its keys only once. */
+/** One instance per simulation, so that each key is only generated once. */
 export const certificateFiles: PerSimulation<CertificateFiles> = perSimulation(
   ({ seed }) => new CertificateFiles(seed),
 );
@@ -139,7 +139,7 @@ function extensions({ purpose }: Template, signerId: Bytes): Bytes[] {
     ...serverAddresses.map((each) => der(IP_ADDRESS, each.split('.').map(Number))),
   );
   return [
-    // digitalSignature and keyEncipherment
+    // These bits mean digitalSignature and keyEncipherment. The 5 counts the unused bits.
     extension(idOf('keyUsage'), der(tags.bitString, [5, 0b1010_0000]), true),
     extension(idOf('extKeyUsage'), sequence(objectIdentifier(idOf(purpose)))),
     ...(purpose === 'serverAuth' ? [extension(idOf('subjectAltName'), names)] : []),

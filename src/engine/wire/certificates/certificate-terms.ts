@@ -1,4 +1,7 @@
-/** How long the cluster's certificates last, and what the API server's is for. Reading these needs no keys. */
+/**
+ * The certificates' validity periods, and the API server's names and addresses. Importing these doesn't load
+ * any cryptography.
+ */
 
 export interface Validity {
   readonly notBefore: string;
@@ -7,7 +10,7 @@ export interface Validity {
 
 export const validity: Validity = { notBefore: '2026-11-23T21:22:00Z', notAfter: '2036-11-20T21:22:00Z' };
 
-/** Of `expired.crt`. */
+/** The validity period of `expired.crt`. */
 export const pastValidity: Validity = { notBefore: '2020-01-01T00:00:00Z', notAfter: '2021-01-01T00:00:00Z' };
 
 export const serverNames: readonly string[] = [

@@ -29,15 +29,15 @@ export interface Verifier {
 }
 
 export class Certificate implements Displayable {
-  /** DER. */
+  /** The certificate in DER encoding. */
   readonly bytes: Uint8Array;
-  /** `CN=kubernetes-admin,O=system:masters`. */
+  /** Who the certificate identifies, such as `CN=kubernetes-admin,O=system:masters`. */
   readonly subject: string;
   readonly issuer: string;
-  /** RFC 3339 in UTC. */
+  /** The start of the validity period, in RFC 3339 and UTC. */
   readonly notBefore: string;
   readonly notAfter: string;
-  /** What a server may be called: `DNS:kubernetes`, `IP:10.96.0.1`. */
+  /** The subject alternative names, such as `DNS:kubernetes` and `IP:10.96.0.1`. */
   readonly names: readonly string[];
   readonly #fields: CertificateFields;
 
@@ -59,9 +59,9 @@ export class Certificate implements Displayable {
     // region: refusal
     if (time < this.notBefore) return `${EXPIRED}: current time ${time} is before ${this.notBefore}`;
     if (time > this.notAfter) return `${EXPIRED}: current time ${time} is after ${this.notAfter}`;
-    if (!this.names.some((name) => isFor(name, host))) return notFor(host, this.names);
+    if (!this.names.some((name) => matchesHost(name, host))) return hostnameError(host, this.names);
     if (this.issuer !== authority.subject) return UNKNOWN_AUTHORITY;
-    if (!this.isSignedBy(authority)) return `${UNKNOWN_AUTHORITY} ${notSignedBy(authority)}`;
+    if (!this.isSignedBy(authority)) return `${UNKNOWN_AUTHORITY} ${signatureHint(authority)}`;
     if (!this.#isForServers) return 'x509: certificate specifies an incompatible key usage';
     return undefined;
     // endregion
@@ -78,13 +78,15 @@ export class Certificate implements Displayable {
     return key !== undefined && isSignedWith(key, signed, bitsOf(this.bytes, signatureValue));
   }
 
-  /** A certificate without `extKeyUsage` can be used for anything. */
+  /**
+   * Whether the certificate may authenticate a server. One without `extKeyUsage` can be used for anything.
+   */
   get #isForServers(): boolean {
     const purposes = this.#fields.extensions.find(({ name }) => name === 'extKeyUsage')?.value.parts;
     return purposes?.some((purpose) => identifier(this.bytes, purpose) === 'serverAuth') ?? true;
   }
 
-  /** Undefined if it isn't an RSA key. */
+  /** The certificate's public key, or undefined if it isn't an RSA key. */
   get #publicKey(): RsaPublicKey | undefined {
     const [algorithm, key] = this.#fields.subjectPublicKeyInfo.parts;
     if (!algorithm || !key || identifier(this.bytes, algorithm) !== 'rsaEncryption') return undefined;
@@ -107,13 +109,16 @@ export class Certificate implements Displayable {
 const EXPIRED = 'x509: certificate has expired or is not yet valid';
 const UNKNOWN_AUTHORITY = 'x509: certificate signed by unknown authority';
 
-const notSignedBy = ({ subject }: Certificate): string =>
+const signatureHint = ({ subject }: Certificate): string =>
   `(possibly because of "crypto/rsa: verification error" while trying to verify candidate authority certificate "${/CN=([^,+]*)/.exec(subject)?.[1] ?? subject}")`;
 
 const isAddress = (host: string): boolean => /^[\d.]+$|:/.test(host);
 
-/** An address is looked for among addresses only. A `*` stands for the first part of a name. */
-function isFor(name: string, host: string): boolean {
+/**
+ * Whether an alternative name matches the host. An IP address only matches `IP:` entries. `*` matches a DNS
+ * name's first label.
+ */
+function matchesHost(name: string, host: string): boolean {
   if (isAddress(host)) return name === `IP:${printAddress(parseAddress(host))}`;
   const parts = host.toLowerCase().replace(/\.$/, '').split('.');
   const pattern = name.replace(/^DNS:/, '').toLowerCase().split('.');
@@ -124,7 +129,7 @@ function isFor(name: string, host: string): boolean {
   );
 }
 
-function notFor(host: string, names: readonly string[]): string {
+function hostnameError(host: string, names: readonly string[]): string {
   const prefix = isAddress(host) ? 'IP:' : 'DNS:';
   const alike = names.filter((name) => name.startsWith(prefix)).map((name) => name.slice(prefix.length));
   if (alike.length > 0) return `x509: certificate is valid for ${alike.join(', ')}, not ${host}`;

@@ -27,7 +27,7 @@ export const identifierNames: Readonly<Record<string, string>> = {
   '1.3.101.112': 'Ed25519',
 };
 
-/** The bits of `keyUsage`, from the first one. */
+/** The names of the `keyUsage` bits, starting with the most significant. */
 export const keyUsages = [
   'digitalSignature',
   'contentCommitment',

@@ -26,12 +26,12 @@ export class RsaKey implements RsaPublicKey {
     this.modulus = numberToBytesBE(this.#product, KEY_BYTES);
   }
 
-  /** RSASSA-PKCS1-v1_5 with SHA-256, for certificates. */
+  /** Signs a message with RSASSA-PKCS1-v1_5 and SHA-256, as certificates do. */
   sign(message: Uint8Array): Uint8Array {
-    return this.#root(paddedHash(message, KEY_BYTES));
+    return this.#applyPrivateKey(paddedHash(message, KEY_BYTES));
   }
 
-  /** RSASSA-PSS with SHA-256, for TLS 1.3. */
+  /** Signs a message with RSASSA-PSS and SHA-256, as TLS 1.3 does. */
   signPss(message: Uint8Array, salt: Uint8Array): Uint8Array {
     const hash = sha256(concat([new Uint8Array(8), sha256(message), salt]));
     const block = concat([bigEndian(KEY_BYTES - salt.length - hash.length - 1, 1), salt]);
@@ -41,11 +41,11 @@ export class RsaKey implements RsaPublicKey {
       ),
     );
     const masked = block.map((byte, at) => (byte ^ (mask[at] ?? 0)) & (at === 0 ? 0x7f : 0xff));
-    return this.#root(bytesToNumberBE(concat([masked, hash, Uint8Array.of(0xbc)])));
+    return this.#applyPrivateKey(bytesToNumberBE(concat([masked, hash, Uint8Array.of(0xbc)])));
   }
 
-  /** Takes the root modulo each prime, and combines the results by the Chinese remainder theorem. */
-  #root(number: bigint): Uint8Array {
+  /** Applies the private key modulo each prime, and combines the results by the Chinese remainder theorem. */
+  #applyPrivateKey(number: bigint): Uint8Array {
     let sum = 0n;
     for (const prime of this.#primes) {
       const others = this.#product / prime;
@@ -55,7 +55,10 @@ export class RsaKey implements RsaPublicKey {
   }
 }
 
-/** It starts with eight ones, so that the product has its full length. Fermat's test is enough for random numbers. */
+/**
+ * Generates a 128-bit prime. Its top eight bits are set, so that the modulus has the full 2048 bits. Fermat's
+ * primality test is enough for random candidates.
+ */
 function randomPrime(random: RandomStream): bigint {
   const fits = (number: bigint) =>
     smallPrimes.every((prime) => number % prime > 0n) &&

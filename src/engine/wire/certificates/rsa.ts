@@ -20,7 +20,7 @@ export function isSignedWith(key: RsaPublicKey, signed: Uint8Array, signature: U
   // endregion
 }
 
-/** The hash of a message, filled up to a number of `length` bytes. */
+/** Returns a message's SHA-256 hash, padded to `length` bytes as PKCS #1 v1.5 requires. */
 export function paddedHash(message: Uint8Array, length: number): bigint {
   const hash = `00${HASH_IS_SHA256}${bytesToHex(sha256(message))}`;
   return BigInt(`0x0001${hash.padStart(2 * length - 4, 'f')}`);

@@ -2,7 +2,7 @@
 import { apiServerAddress } from '../../api/client/client.ts';
 import type { ConnectionLog } from '../capture/connection-log.ts';
 
-/** `172.18.0.2:6443`. */
+/** The host and port in the server's URL, such as `172.18.0.2:6443`. */
 export const authorityOf = ({ server = apiServerAddress }: ConnectionLog): string =>
   server.replace(/^\w+:\/\/([^/]*@)?|[/?#].*/g, '');
 

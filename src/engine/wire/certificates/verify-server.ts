@@ -9,11 +9,14 @@ import { certificateFiles } from './certificate-files.ts';
 import { readCertificate } from './read-certificate.ts';
 import { hostOf } from './server-name.ts';
 
-/** Throws a TransportError in Go's words, and notes it in the log and the trace. */
+/**
+ * Verifies the server's certificate. If it's rejected, records that in the log and the trace, and throws a
+ * TransportError with Go's message.
+ */
 export function verifyServer(log: ConnectionLog, sim: Simulation, emit: Emit): void {
   if (log.tls?.insecure) return;
   const shown = certificateFiles(sim).get(log.serverCertificate ?? 'apiserver.crt').certificate;
-  const refusals = authorities(log.tls?.authority ?? '', sim).map((authority) =>
+  const refusals = parseCaBundle(log.tls?.authority ?? '', sim).map((authority) =>
     shown.refusal({ host: hostOf(log), authority, time: rfc3339(sim.now) }),
   );
   if (refusals.every((refusal) => refusal !== undefined)) log.refusal ??= String(refusals[0]);
@@ -23,14 +26,17 @@ export function verifyServer(log: ConnectionLog, sim: Simulation, emit: Emit): v
   throw new TransportError(`tls: failed to verify certificate: ${reason}`);
 }
 
-/** Like Go, it skips what it can't read. If nothing is left, the client trusts the cluster's CA. */
-function authorities(bundle: string, sim: Simulation): Certificate[] {
-  const found = (bundle.match(/-----BEGIN CERTIFICATE-----[^-]+/g) ?? []).flatMap((pem) => {
+/**
+ * Parses a PEM bundle of CA certificates, and skips invalid ones, as Go does. Falls back to the cluster's CA
+ * if none are left.
+ */
+function parseCaBundle(bundle: string, sim: Simulation): Certificate[] {
+  const certificates = (bundle.match(/-----BEGIN CERTIFICATE-----[^-]+/g) ?? []).flatMap((pem) => {
     try {
       return [readCertificate(pem, sim)];
     } catch {
       return [];
     }
   });
-  return found.length > 0 ? found : [readCertificate('ca.crt', sim)];
+  return certificates.length > 0 ? certificates : [readCertificate('ca.crt', sim)];
 }

@@ -5,8 +5,11 @@ import type { RequestStep, ResponseStep } from './http-steps.ts';
 
 const COMPRESSED_FROM_BYTES = 128 * 1024 + 1;
 
-/** `/metrics` and the OpenAPI documents have their own handlers. */
-function compresses(path: string, { length }: Uint8Array): boolean {
+/**
+ * Whether the API server compresses this body. `/metrics` and `/openapi/v2` have their own handlers, with no
+ * minimum size.
+ */
+function shouldCompress(path: string, { length }: Uint8Array): boolean {
   if (path === '/metrics' || path === '/openapi/v2') return length > 0;
   return /^\/apis?(\/|$)/.test(path) && length >= COMPRESSED_FROM_BYTES;
 }
@@ -18,7 +21,7 @@ export async function compressed<T extends ResponseStep>(request: RequestStep, r
     ([name, value]) => name === 'accept-encoding' && value.includes('gzip'),
   );
   const isEncoded = headers.some(([name]) => name === 'content-encoding');
-  if (!isWanted || isEncoded || !body || !compresses(path, body)) return response;
+  if (!isWanted || isEncoded || !body || !shouldCompress(path, body)) return response;
   const vary: Header[] = path === '/metrics' ? [] : [['vary', 'Accept-Encoding']];
   const all: Header[] = [['content-encoding', 'gzip'], ...vary, ...headers];
   return {

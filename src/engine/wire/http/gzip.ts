@@ -1,5 +1,5 @@
-/** Only a large response needs this file, so it loads on demand. */
+/** gzip compression. It's in its own file so that it loads on demand, because few responses need it. */
 import { gzipSync } from 'fflate/browser';
 
-/** The API server uses the fastest level. */
+/** Compresses bytes at the fastest level, like the API server. */
 export const gzip = (bytes: Uint8Array): Uint8Array => gzipSync(bytes, { level: 1, mtime: 0 });

@@ -1,4 +1,4 @@
-/** What the two sides of a connection say, in terms that HTTP/2 and HTTP/1.1 share. */
+/** The events on an HTTP connection, such as a request or a body chunk, independent of the HTTP version. */
 import type { Labeled, Side } from '../capture/fields.ts';
 import type { Header } from '../http2/header-table.ts';
 
@@ -10,24 +10,26 @@ export interface RequestStep {
   readonly target: string;
   readonly headers: readonly Header[];
   readonly body: Uint8Array;
-  /** The client sends the body as it reads it, so it can't say how long it is. */
+  /** Whether the client streams the body, and so sends no Content-Length. */
   readonly isStreamed?: boolean;
 }
 
 export interface ResponseStep {
   readonly kind: 'response';
   readonly status: number;
-  /** Sorted by name, and without those that Go's server adds: the length and the date. */
+  /**
+   * The headers, sorted by name. Content-Length and Date are left out, because Go's server adds them later.
+   */
   readonly headers: readonly Header[];
   readonly date: string;
-  /** Without it, the body follows in chunks. */
+  /** The complete body. Undefined for a streamed response, whose body follows as `chunk` steps. */
   readonly body?: Uint8Array;
 }
 
 export type HttpStep = {
   /** Microseconds on the cluster's clock. */
   readonly at: number;
-  /** Which request it belongs to, counted from 0. */
+  /** The index of the request that this step belongs to, from 0. */
   readonly exchange: number;
 } & (
   | RequestStep
@@ -42,24 +44,30 @@ export interface Write {
   readonly at: number;
   readonly from: Side;
   readonly content: Labeled;
-  /** The same bytes before a WebSocket client masked them. */
+  /** `content` before a WebSocket client masked it. */
   readonly unmasked?: Labeled;
 }
 
 export interface Ending {
   readonly at: number;
-  /** Undefined while the connection is open. */
+  /** The side that closed the connection, or undefined while it's open. */
   readonly by?: Side;
-  /** Whether that side ends TLS first. A process that exits doesn't. */
+  /** Whether the closing side sends TLS's `close_notify` first. A process that just exits doesn't. */
   readonly notifies?: boolean;
 }
 
-/** The OpenAPI documents are served like files, so their length is known unless they're compressed. */
+/**
+ * Whether the response is served like a file, with a known length. That applies to uncompressed OpenAPI
+ * documents.
+ */
 export const isFile = ({ headers }: ResponseStep): boolean =>
   headers.some(([name]) => name === 'accept-ranges') &&
   !headers.some(([name]) => name === 'content-encoding');
 
-/** Go leaves out the length of an empty body, unless the method usually has a body. */
+/**
+ * Returns a request's Content-Length header, if any. Go omits it for an empty body, except with POST, PUT and
+ * PATCH.
+ */
 export const requestLength = ({ method, body, isStreamed }: RequestStep): Header[] =>
   !isStreamed && (body.length > 0 || ['POST', 'PUT', 'PATCH'].includes(method))
     ? [['content-length', String(body.length)]]

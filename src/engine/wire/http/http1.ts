@@ -1,4 +1,7 @@
-/** The same requests and responses in HTTP/1.1, for a client that has `DISABLE_HTTP2` set or wants a WebSocket. Source: Go's net/http. */
+/**
+ * Encodes requests and responses as HTTP/1.1, for a client that has `DISABLE_HTTP2` set or wants a WebSocket.
+ * Source: Go's net/http.
+ */
 import { statusText } from '../../api/client/status-text.ts';
 import { bytesOf, field, group, join, type Labeled, text } from '../capture/fields.ts';
 import type { Header } from '../http2/header-table.ts';
@@ -12,7 +15,7 @@ import {
 } from './http-steps.ts';
 import { labeledBody } from './json-body.ts';
 
-/** A longer response is sent in chunks. */
+/** The size of Go's response buffer. A longer body is sent with chunked encoding. */
 const RESPONSE_BUFFER_BYTES = 2048;
 const EMPTY = new Uint8Array();
 
@@ -21,20 +24,20 @@ export function http1Writes(steps: readonly HttpStep[]): Write[] {
     const { at } = step;
     switch (step.kind) {
       case 'request':
-        return [{ at, from: 'client', content: request(step) }];
+        return [{ at, from: 'client', content: encodeRequest(step) }];
       case 'response':
-        return [{ at, from: 'server', content: response(step) }];
+        return [{ at, from: 'server', content: encodeResponse(step) }];
       case 'chunk':
       case 'end':
-        return [{ at, from: 'server', content: chunk('body' in step ? step.body : EMPTY) }];
+        return [{ at, from: 'server', content: encodeChunk('body' in step ? step.body : EMPTY) }];
       default:
-        // HTTP/1.1 can only say these things by closing the connection.
+        // HTTP/1.1 has no message for `cancel` or `shutdown`. It just closes the connection.
         return [];
     }
   });
 }
 
-function request(step: RequestStep): Labeled {
+function encodeRequest(step: RequestStep): Labeled {
   const named = (wanted: string) => step.headers.filter(([name]) => name === wanted);
   const others = step.headers.filter(([name]) => name !== 'user-agent' && name !== 'accept-encoding');
   const headers: Header[] = [
@@ -44,11 +47,11 @@ function request(step: RequestStep): Labeled {
     ...others,
     ...named('accept-encoding'),
   ];
-  const body = step.isStreamed ? [chunk(step.body), chunk(EMPTY)] : [labeledBody(step.body)];
+  const body = step.isStreamed ? [encodeChunk(step.body), encodeChunk(EMPTY)] : [labeledBody(step.body)];
   return group('request', [head(`${step.method} ${step.target} HTTP/1.1`, headers), ...body]);
 }
 
-function response(step: ResponseStep): Labeled {
+function encodeResponse(step: ResponseStep): Labeled {
   const { status, headers, date, body } = step;
   const headWith = (...last: Header[]) =>
     head(`HTTP/1.1 ${status} ${statusText(status)}`, [...headers, ['date', date], ...last]);
@@ -57,7 +60,7 @@ function response(step: ResponseStep): Labeled {
     return group('response', [headWith(['content-length', String(body.length)]), labeledBody(body)]);
   return group('response', [
     headWith(['transfer-encoding', 'chunked']),
-    ...(body ? [chunk(body), chunk(EMPTY)] : []),
+    ...(body ? [encodeChunk(body), encodeChunk(EMPTY)] : []),
   ]);
 }
 
@@ -70,7 +73,7 @@ export const head = (firstLine: string, headers: readonly Header[]): Labeled =>
     text('empty line', '\r\n'),
   ]);
 
-const chunk = (body: Uint8Array): Labeled =>
+const encodeChunk = (body: Uint8Array): Labeled =>
   group('chunk', [
     field('length', bytesOf(`${body.length.toString(16)}\r\n`), String(body.length)),
     labeledBody(body),

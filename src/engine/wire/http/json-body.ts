@@ -1,27 +1,27 @@
-/** The body of a request or a response as Go writes it, and the fields in its bytes. */
+/** Serializes JSON bodies as Go does, and labels their bytes for the byte viewer. */
 import { bytesOf, field, group, type Labeled, textOf } from '../capture/fields.ts';
 
-/** A longer body is one field. */
+/** The largest body whose JSON properties are labeled individually. */
 const LABELED_BYTES_MAX = 4096;
 const DEPTH_MAX = 4;
 
-/** Go's encoder also escapes the characters that could end a script. */
+/** Like `JSON.stringify`, but also escapes `<`, `>`, `&`, U+2028 and U+2029, as Go does. */
 export const goJsonText = (value: unknown): string =>
   JSON.stringify(value).replace(
     /[<>&\u2028\u2029]/g,
     (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`,
   );
 
-/** The field `body`. If it's a short JSON object, each of its properties is a field, too. */
+/** Labels bytes as the field `body`. In a short JSON object, each property gets a label, too. */
 export function labeledBody(bytes: Uint8Array): Labeled {
   const json = bytes.length <= LABELED_BYTES_MAX ? textOf(bytes) : '';
-  const value = parsed(json);
+  const value = tryParseObject(json);
   if (!value || goJsonText(value) !== json.trimEnd()) return field('body', bytes);
-  const body = group('body', [...members(value, 1), unlabeled(json.slice(json.trimEnd().length))]);
+  const body = group('body', [...labelMembers(value, 1), unlabeled(json.slice(json.trimEnd().length))]);
   return body.bytes.length === bytes.length ? body : field('body', bytes);
 }
 
-function parsed(json: string): object | undefined {
+function tryParseObject(json: string): object | undefined {
   try {
     return json.startsWith('{') ? JSON.parse(json) : undefined;
   } catch {
@@ -29,7 +29,7 @@ function parsed(json: string): object | undefined {
   }
 }
 
-function members(container: object, depth: number): Labeled[] {
+function labelMembers(container: object, depth: number): Labeled[] {
   const isList = Array.isArray(container);
   const inside = Object.entries(container).flatMap(([key, value], index) => {
     const name = isList ? `[${key}]` : goJsonText(key);
@@ -38,7 +38,7 @@ function members(container: object, depth: number): Labeled[] {
     const isNested = typeof value === 'object' && value !== null && json.length > 2;
     const member =
       isNested && depth < DEPTH_MAX
-        ? group(name, [unlabeled(prefix), ...members(value, depth + 1)], '')
+        ? group(name, [unlabeled(prefix), ...labelMembers(value, depth + 1)], '')
         : field(name, bytesOf(prefix + json), isNested ? undefined : json);
     return index > 0 ? [unlabeled(','), member] : [member];
   });

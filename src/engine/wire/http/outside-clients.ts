@@ -66,7 +66,7 @@ export class OutsideClients {
   constructor(sim: Simulation, network: Network, { wallClock, replay = [] }: ServeOptions) {
     this.#sim = sim;
     this.#network = network;
-    sim.onInject(PORT, (message) => this.#take(message as Message));
+    sim.onInject(PORT, (message) => this.#handleMessage(message as Message));
     sim.replay(replay);
     const serving = sim.serve(wallClock?.(sim.now));
     let resolve: () => void;
@@ -110,7 +110,7 @@ export class OutsideClients {
     this.#sim.inject(PORT, message);
   }
 
-  async #take(message: Message): Promise<void> {
+  async #handleMessage(message: Message): Promise<void> {
     if (message.type === 'request') return this.#serve(message);
     if (message.type === 'input') return this.#open.get(message.id)?.take?.(message.input);
     if (message.type === 'end') {

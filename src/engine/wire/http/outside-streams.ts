@@ -9,7 +9,10 @@ import type {
 import { Channel } from '../../sim/channel.ts';
 import type { Simulation } from '../../sim/simulation.ts';
 
-/** For the program on a Pod's port: an HTTP request or a line of text. With neither, it only connects. */
+/**
+ * A message for the program on a Pod's port: an HTTP request or a line of text. With neither, the client only
+ * connects.
+ */
 export interface PortCall {
   readonly port: number;
   readonly request?: TextRequest;
@@ -37,7 +40,7 @@ export type StreamOutput =
   | { readonly type: 'port-reply'; readonly id: number; readonly reply: PortReply };
 
 export interface OpenStream {
-  /** Passes the output on until it ends. */
+  /** Forwards the stream's output to the client, and resolves when the stream ends. */
   run(): Promise<void>;
   take?(input: StreamInput): void | Promise<void>;
   stop(): void;

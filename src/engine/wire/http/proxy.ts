@@ -1,4 +1,7 @@
-/** A program's own machine between the clients and the API server. */
+/**
+ * Implements `cluster.proxy()`: a man-in-the-middle between the clients and the API server, which runs the
+ * reader's callbacks.
+ */
 import type { ApiRequest, ApiResponse, Transport } from '../../api/client/client.ts';
 import { TransportError } from '../../api/client/transport-error.ts';
 import { deepCopy, deepEqual, type KubeObject } from '../../api/object.ts';
@@ -24,7 +27,10 @@ export interface ProxyOptions {
 
 const certificates = ['apiserver.crt', 'expired.crt', 'impostor.crt'];
 
-/** Connections that are already open aren't affected. */
+/**
+ * Installs a proxy, or removes it if `options` is undefined. Connections that are already open aren't
+ * affected.
+ */
 export function useProxy(network: Network, sim: Simulation, options: ProxyOptions | undefined): void {
   if (options === undefined) {
     network.proxy = undefined;
@@ -34,7 +40,11 @@ export function useProxy(network: Network, sim: Simulation, options: ProxyOption
   const { certificate = 'apiserver.crt' } = options;
   network.proxy = (log, connect) => {
     log.serverCertificate = certificate;
-    return intercepted(connect(certificate === 'impostor.crt' ? undefined : log.certificate), options, sim);
+    return interceptTransport(
+      connect(certificate === 'impostor.crt' ? undefined : log.certificate),
+      options,
+      sim,
+    );
   };
 }
 
@@ -49,9 +59,12 @@ function check(options: ProxyOptions): void {
     throw new Error(`A proxy can't show ${certificate}. Use one of these: ${certificates.join(', ')}.`);
 }
 
-function intercepted(upstream: Transport, options: ProxyOptions, sim: Simulation): Transport {
-  /** If the reader's function fails, the proxy hangs up, like one that has crashed. */
-  async function ask<T extends object>(
+function interceptTransport(upstream: Transport, options: ProxyOptions, sim: Simulation): Transport {
+  /**
+   * Runs one of the reader's callbacks, and validates its result. If it fails or returns `'drop'`, the proxy
+   * hangs up.
+   */
+  async function runCallback<T extends object>(
     name: string,
     unchanged: T,
     required: readonly (keyof T)[],
@@ -69,27 +82,28 @@ function intercepted(upstream: Transport, options: ProxyOptions, sim: Simulation
     }
     throw new TransportError('EOF');
   }
-  const forwarded = async ({ bodyBytes, ...original }: ApiRequest): Promise<ApiRequest> => {
+  const applyOnRequest = async ({ bodyBytes, ...original }: ApiRequest): Promise<ApiRequest> => {
     const copy = {
       ...(deepCopy(original) as ApiRequest),
       ...(bodyBytes && { bodyBytes: bodyBytes.slice() }),
     };
-    const request = await ask<ApiRequest>('onRequest', copy, ['method', 'path'], () =>
+    const request = await runCallback<ApiRequest>('onRequest', copy, ['method', 'path'], () =>
       options.onRequest?.(copy),
     );
     if (!bodyBytes || deepEqual(request.body, original.body)) return request;
-    // The body came as protobuf, too, and those bytes don't have the change.
+    // The callback changed the body, so drop the stale protobuf bytes and send JSON.
     const { bodyBytes: _, ...changed } = request;
     return { ...changed, headers: { ...changed.headers, 'content-type': 'application/json' } };
   };
   return {
     async roundTrip(original) {
-      const request = await forwarded(original);
+      const request = await applyOnRequest(original);
       const response = await upstream.roundTrip(request);
-      return ask<ApiResponse>('onResponse', response, ['status', 'headers'], () =>
+      return runCallback<ApiResponse>('onResponse', response, ['status', 'headers'], () =>
         options.onResponse?.(response, request),
       );
     },
-    watch: async <T extends KubeObject>(request: ApiRequest) => upstream.watch<T>(await forwarded(request)),
+    watch: async <T extends KubeObject>(request: ApiRequest) =>
+      upstream.watch<T>(await applyOnRequest(request)),
   };
 }

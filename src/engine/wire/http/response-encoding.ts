@@ -12,7 +12,10 @@ export interface ResponseEncoding {
 
 const PROTOBUF = 'application/vnd.kubernetes.protobuf';
 
-/** @param restore puts back the managedFields in a body */
+/**
+ * Picks JSON or protobuf from the request's Accept header. `restore` adds back a body's omitted
+ * `managedFields`.
+ */
 export async function responseEncoding(
   request: ApiRequest,
   restore: (body: unknown) => unknown,

@@ -1,4 +1,7 @@
-/** The headers that a real API server adds to its responses. No client in the engine reads them, so runs do without. */
+/**
+ * The headers that a real API server adds to its responses. They're only computed for captures, because no
+ * simulated client reads them.
+ */
 
 import { sha512 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
@@ -26,7 +29,7 @@ export class ResponseHeaders {
   }
 
   of(exchange: Exchange, { status, headers, body }: ApiResponse): ApiResponse['headers'] {
-    const { flow, auditId } = this.#handling(exchange);
+    const { flow, auditId } = this.#findInTrace(exchange);
     return {
       'audit-id': auditId ?? this.#auditIds.uuid(),
       'cache-control': 'no-cache, private',
@@ -35,7 +38,8 @@ export class ResponseHeaders {
         etag: etag(body),
         vary: 'Accept',
       }),
-      // A request is classified after it's authenticated. One for a log or a stream never is.
+      // API Priority and Fairness adds these headers. It runs after authentication, and skips logs and
+      // streams.
       ...(status !== 401 &&
         !/\/pods\/[^/]+\/(log|exec|attach|portforward)$/.test(exchange.request.path) && {
           'x-kubernetes-pf-flowschema-uid': this.#uid('FlowSchema', flow?.flowSchema),
@@ -45,8 +49,8 @@ export class ResponseHeaders {
     };
   }
 
-  /** What the trace says about a request. */
-  #handling(exchange: Exchange) {
+  /** Looks up a request's flow classification and audit ID in the trace. */
+  #findInTrace(exchange: Exchange) {
     const trace = this.#trace;
     const sent = trace
       .ofKind('request.sent')
@@ -66,7 +70,10 @@ export class ResponseHeaders {
   }
 }
 
-/** Source: k8s.io/apiserver/pkg/endpoints/discovery/aggregated, `calculateETag`. */
+/**
+ * Computes a discovery document's ETag. Source: k8s.io/apiserver/pkg/endpoints/discovery/aggregated,
+ * `calculateETag`.
+ */
 function etag(body: unknown): string {
   const { kind: _, apiVersion: __, ...rest } = body as Record<string, unknown>;
   return `"${bytesToHex(sha512(bytesOf(goJsonText(rest)))).toUpperCase()}"`;
@@ -74,7 +81,7 @@ function etag(body: unknown): string {
 
 const weekdaysFrom1970 = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
 
-/** `Mon, 23 Nov 2026 21:24:28 GMT`. */
+/** Formats a time for the Date header, such as `Mon, 23 Nov 2026 21:24:28 GMT`. */
 export function httpDate(at: Micros): string {
   const [year, month, day, time] = rfc3339(at).split(/[-TZ]/);
   const days = Math.floor((EPOCH_SECONDS + at / 1_000_000) / 86_400);

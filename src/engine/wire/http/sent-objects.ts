@@ -18,7 +18,8 @@ export function managedFieldsRestorer(trace: Trace, storage: Storage): (body: un
   const add = (value: unknown, revision: number) => {
     const object = value as KubeObject;
     versions.set(`${object?.metadata?.uid} ${revision}`, object);
-    // An object that has been deleted is sent as its last version, with a newer revision.
+    // Also index by uid alone, because a deleted object is sent as its last version, but with a newer
+    // revision.
     versions.set(`${object?.metadata?.uid}`, object);
   };
   for (const { kv } of trace.untraced) add(kv.value, kv.modRevision);

@@ -1,7 +1,7 @@
 /** Bytes that aren't valid HTTP/2. `code` is the error that a peer would send back (RFC 9113, section 7). */
 export class DecodeError extends Error {
   override readonly name: string = 'DecodeError';
-  /** Where the mistake is, counted from 0. */
+  /** The offset of the invalid byte, from 0. */
   readonly offset: number;
   readonly code: 'PROTOCOL_ERROR' | 'FRAME_SIZE_ERROR' | 'FLOW_CONTROL_ERROR' | 'COMPRESSION_ERROR';
   readonly reason: string;

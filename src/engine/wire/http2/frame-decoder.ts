@@ -27,13 +27,13 @@ import { HpackDecoder } from './hpack-decoder.ts';
 
 /** An HTTP/2 frame. The text that opens a connection counts as one, with the type `preface`. */
 export interface Frame {
-  /** Such as `HEADERS` or `DATA`. */
+  /** The frame type, such as `HEADERS` or `DATA`. */
   readonly type: string;
   readonly flags: readonly string[];
   readonly stream: number;
   /** What follows the frame's header, without padding. */
   readonly payload: Uint8Array;
-  /** Names and values, in the frame that has the flag `END_HEADERS`. */
+  /** The decoded headers. Only set on the frame that has the `END_HEADERS` flag. */
   readonly headers?: readonly (readonly [name: string, value: string])[];
   readonly bytes: Uint8Array;
   readonly fields: readonly Field[];
@@ -75,7 +75,7 @@ export class FrameDecoder {
   /** The parts of a header block that isn't complete yet. */
   #fragments: { readonly stream: number; readonly offset: number; readonly bytes: Uint8Array }[] = [];
 
-  /** The bytes have to be whole frames. Throws a DecodeError. */
+  /** Decodes a sequence of complete frames. Throws a DecodeError if one is invalid or cut off. */
   decode(bytes: Uint8Array): Frame[] {
     const frames: Frame[] = [];
     if (preface.every((byte, at) => bytes[at] === byte)) {

@@ -3,11 +3,11 @@ import { bigEndian, concat } from '../capture/fields.ts';
 
 export const PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 export const FRAME_HEADER_BYTES = 9;
-/** These apply until the peer's settings arrive. */
+/** The flow-control window and the maximum frame size that apply until the peer's SETTINGS arrive. */
 export const DEFAULT_WINDOW = 65_535;
 export const DEFAULT_FRAME_SIZE = 16_384;
 
-/** In the order of their numbers. */
+/** The frame types, indexed by their numeric code. */
 export const frameTypes = [
   'DATA',
   'HEADERS',
@@ -37,7 +37,7 @@ export const settingIds = {
 } as const;
 export type Settings = Readonly<Partial<Record<keyof typeof settingIds, number>>>;
 
-/** In the order of their numbers. */
+/** The error names, indexed by their numeric code. */
 export const errorCodes = [
   'NO_ERROR',
   'PROTOCOL_ERROR',

@@ -28,7 +28,7 @@ export const staticTable: readonly Header[] = [
 export const entrySize = ([name, value]: Header): number => bytesOf(name + value).length + ENTRY_OVERHEAD;
 
 export class HeaderTable {
-  /** Newest first. */
+  /** The dynamic table: recently sent headers, newest first. */
   readonly dynamic: Header[] = [];
   size = 0;
   capacity: number;
@@ -37,7 +37,9 @@ export class HeaderTable {
     this.capacity = capacity;
   }
 
-  /** Indexes start at 1. */
+  /**
+   * Returns the entry at an HPACK index. Indexes start at 1, and the dynamic table follows the static one.
+   */
   at(index: number): Header | undefined {
     return staticTable[index - 1] ?? this.dynamic[index - 1 - staticTable.length];
   }

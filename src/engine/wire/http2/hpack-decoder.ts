@@ -4,9 +4,13 @@ import { DecodeError } from './decode-error.ts';
 import { DEFAULT_TABLE_SIZE, type Header, HeaderTable, staticTable } from './header-table.ts';
 import { huffmanDecode } from './huffman.ts';
 
-const broken = (offset: number, reason: string) => new DecodeError(offset, 'COMPRESSION_ERROR', reason);
+const compressionError = (offset: number, reason: string) =>
+  new DecodeError(offset, 'COMPRESSION_ERROR', reason);
 
-/** Each direction of a connection needs its own decoder, which has to see all blocks in order. */
+/**
+ * A stateful decoder for header blocks. Each direction of a connection needs its own, which must see all
+ * blocks in order.
+ */
 export class HpackDecoder {
   readonly table: HeaderTable;
   readonly #sizeLimit: number;
@@ -16,15 +20,17 @@ export class HpackDecoder {
     this.#sizeLimit = tableSize;
   }
 
-  /** Throws a DecodeError with an offset in the block. */
+  /** Decodes a header block. If it's invalid, throws a DecodeError whose offset is relative to the block. */
   decode(block: Uint8Array): Labeled & { readonly headers: readonly Header[] } {
     const reader = new BlockReader(block);
     const headers: Header[] = [];
     const parts: Labeled[] = [];
     for (let first = block[0]; first !== undefined; first = block[reader.offset]) {
+      // The leading bits give the kind: 1 is an index, 01 a literal to add to the table, 001 a size update,
+      // and 000 any other literal.
       if ((first & 0xe0) === 0x20) {
         if (headers.length > 0)
-          throw broken(reader.offset, 'The table size can only change before the first header.');
+          throw compressionError(reader.offset, 'The table size can only change before the first header.');
         parts.push(this.#sizeUpdate(reader));
         continue;
       }
@@ -39,7 +45,7 @@ export class HpackDecoder {
     const start = reader.offset;
     const size = reader.integer(5);
     if (size > this.#sizeLimit)
-      throw broken(start, `The table size is ${size}, but the limit is ${this.#sizeLimit}.`);
+      throw compressionError(start, `The table size is ${size}, but the limit is ${this.#sizeLimit}.`);
     this.table.resize(size);
     return field('table size', reader.since(start), String(size));
   }
@@ -67,7 +73,10 @@ export class HpackDecoder {
     const entry = this.table.at(index);
     if (entry) return entry;
     const last = staticTable.length + this.table.dynamic.length;
-    throw broken(offset, `There's no entry ${index} in the header table, which goes from 1 to ${last}.`);
+    throw compressionError(
+      offset,
+      `There's no entry ${index} in the header table, which goes from 1 to ${last}.`,
+    );
   }
 }
 
@@ -96,7 +105,7 @@ export class BlockReader {
       number += (byte & 0x7f) * (1 << shift);
       if (byte < 0x80) return number;
     }
-    throw broken(start, 'This number is too large.');
+    throw compressionError(start, 'This number is too large.');
   }
 
   string(): [text: string, form: string] {
@@ -105,18 +114,21 @@ export class BlockReader {
     const length = this.integer(7);
     const left = this.#block.length - this.offset;
     if (length > left)
-      throw broken(start, `This string needs ${byteCount(length)}, but the headers end after ${left}.`);
+      throw compressionError(
+        start,
+        `This string needs ${byteCount(length)}, but the headers end after ${left}.`,
+      );
     const raw = this.#block.subarray(this.offset, this.offset + length);
     this.offset += length;
     const bytes = isCoded ? huffmanDecode(raw) : raw;
-    if (!bytes) throw broken(start, "This string isn't valid Huffman code.");
+    if (!bytes) throw compressionError(start, "This string isn't valid Huffman code.");
     const form = isCoded ? `${byteCount(bytes.length)}, compressed to ${length}` : 'not compressed';
     return [textOf(bytes), form];
   }
 
   #byte(): number {
     const byte = this.#block[this.offset];
-    if (byte === undefined) throw broken(this.offset - 1, 'The last header is cut off.');
+    if (byte === undefined) throw compressionError(this.offset - 1, 'The last header is cut off.');
     this.offset++;
     return byte;
   }

@@ -23,7 +23,7 @@ export class HpackEncoder {
     this.table = new HeaderTable(options.tableSize ?? DEFAULT_TABLE_SIZE);
   }
 
-  /** The next block starts with the new size. */
+  /** Resizes the dynamic table. The next header block announces the new size. */
   resize(capacity: number): void {
     this.table.resize(capacity);
     this.#sizeUpdates.push(integer(0x20, 5, capacity));
@@ -64,7 +64,10 @@ export class HpackEncoder {
   }
 }
 
-/** A number in the low `bits` of a byte that starts with `pattern`. The rest follows in groups of seven bits. */
+/**
+ * Encodes an HPACK integer in the low `bits` of a byte that starts with `pattern`. Any overflow follows in
+ * 7-bit groups.
+ */
 export function integer(pattern: number, bits: number, number: number): Uint8Array {
   const full = (1 << bits) - 1;
   if (number < full) return Uint8Array.of(pattern | number);

@@ -22,7 +22,7 @@ export function huffmanEncode(bytes: Uint8Array): Uint8Array {
   return Uint8Array.from(bits.match(/.{1,8}/g) ?? [], (eight) => Number.parseInt(eight.padEnd(8, '1'), 2));
 }
 
-/** Undefined if the bytes contain an unknown code, or end with anything but up to seven ones. */
+/** Decodes a string. Returns undefined for an unknown code, or if the padding isn't zero to seven 1 bits. */
 export function huffmanDecode(encoded: Uint8Array): Uint8Array | undefined {
   const bytes: number[] = [];
   let code = '';

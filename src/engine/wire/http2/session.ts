@@ -43,12 +43,12 @@ const serverSettings = {
   NO_RFC7540_PRIORITIES: 1,
 } satisfies Settings;
 
-/** Enough for all streams at once. */
+/** The server's flow-control window for the whole connection, which is enough for all streams at once. */
 const SERVER_WINDOW = serverSettings.MAX_CONCURRENT_STREAMS * serverSettings.INITIAL_WINDOW_SIZE;
 const CLIENT_WINDOW_INCREMENT = 1 << 30;
 /** A receiver waits until it has read this many bytes before it sends a WINDOW_UPDATE. */
 const WINDOW_UPDATE_MIN = 4096;
-/** The server only knows a body's length in advance if the body fits into its buffer. */
+/** The size of the server's response buffer. A longer body gets no Content-Length. */
 const RESPONSE_BUFFER_BYTES = 4096;
 const PING_AFTER_SECONDS = 30;
 const CONNECTION = 0;
@@ -60,7 +60,9 @@ class Sender {
   readonly decoder = new FrameDecoder();
   /** The receiver's settings, once they've arrived. */
   limits: Settings = {};
-  /** For each stream, and for the connection: how much was sent that the receiver hasn't made room for again. */
+  /**
+   * The bytes sent that no WINDOW_UPDATE has acknowledged yet, by stream. Stream 0 is the whole connection.
+   */
   readonly #inFlight = new Map<number, number>();
   connectionWindow = DEFAULT_WINDOW;
 
@@ -94,7 +96,7 @@ export class Http2Session {
   readonly #pingAfter: number;
   #now: number;
   /** When the server last sent a frame. */
-  #heardAt: number | undefined;
+  #lastServerFrameAt: number | undefined;
   #lastStream = 0;
 
   constructor(at: number, maxFrameSize: number, random: RandomStream, env: DialOptions['env'] = {}) {
@@ -134,12 +136,15 @@ export class Http2Session {
     }
   }
 
-  /** If the server is silent for too long in the meantime, the client checks that it's still there. */
+  /**
+   * Advances the time to `at`, and adds the client's keepalive PINGs whenever the server is idle for too
+   * long.
+   */
   waitUntil(at: number): void {
     this.#exchangeSettings();
-    while (this.#heardAt !== undefined && this.#heardAt + this.#pingAfter <= at) {
+    while (this.#lastServerFrameAt !== undefined && this.#lastServerFrameAt + this.#pingAfter <= at) {
       const payload = randomBytes(this.#random, 8);
-      this.#now = this.#heardAt + this.#pingAfter;
+      this.#now = this.#lastServerFrameAt + this.#pingAfter;
       this.#write('client', frame('PING', CONNECTION, payload));
       this.#now += ONE_WAY_MICROS;
       this.#write('server', frame('PING', CONNECTION, payload, 'ACK'));
@@ -148,7 +153,7 @@ export class Http2Session {
   }
 
   #exchangeSettings(): void {
-    if (this.#heardAt !== undefined) return;
+    if (this.#lastServerFrameAt !== undefined) return;
     const { client } = this.#senders;
     this.#now += ONE_WAY_MICROS;
     this.#write('server', settingsFrame(serverSettings));
@@ -204,17 +209,17 @@ export class Http2Session {
     const sender = this.#senders[from];
     let rest = body;
     do {
-      if (sender.room(stream) === 0) this.#makeRoom(from, [CONNECTION, stream]);
+      if (sender.room(stream) === 0) this.#sendWindowUpdates(from, [CONNECTION, stream]);
       const piece = rest.subarray(0, sender.room(stream));
       rest = rest.subarray(piece.length);
       for (const window of [CONNECTION, stream]) sender.count(window, piece.length);
       this.#write(from, frame('DATA', stream, piece, endsStream && rest.length === 0 && 'END_STREAM'));
     } while (rest.length > 0);
-    this.#makeRoom(from, endsStream ? [CONNECTION] : [CONNECTION, stream]);
+    this.#sendWindowUpdates(from, endsStream ? [CONNECTION] : [CONNECTION, stream]);
   }
 
-  /** The receiver reads what has arrived, and allows the sender that much more. */
-  #makeRoom(from: Side, streams: readonly number[]): void {
+  /** Sends the receiver's WINDOW_UPDATE frames for the streams that have enough unacknowledged data. */
+  #sendWindowUpdates(from: Side, streams: readonly number[]): void {
     const sender = this.#senders[from];
     const due = streams.filter((stream) => sender.inFlight(stream) >= WINDOW_UPDATE_MIN);
     if (due.length === 0) return;
@@ -224,7 +229,7 @@ export class Http2Session {
   }
 
   #write(from: Side, ...frames: Uint8Array[]): void {
-    if (from === 'server') this.#heardAt = this.#now;
+    if (from === 'server') this.#lastServerFrameAt = this.#now;
     const content = join(this.#senders[from].decoder.decode(concat(frames)));
     this.writes.push({ at: this.#now, from, content });
   }

@@ -14,7 +14,7 @@ export interface Command extends Partial<Pick<ProcessStream, 'exitCode' | 'error
   readonly steps: readonly StreamStep[];
 }
 
-/** In the order of their numbers. Kubernetes calls `status` the error stream. */
+/** The channels, indexed by their number. Kubernetes calls `status` the error stream. */
 const channels = ['stdin', 'stdout', 'stderr', 'status', 'resize'] as const;
 const CLOSE_CHANNEL = 255;
 
@@ -82,7 +82,7 @@ function run(command: Command, protocol: Protocol): void {
       protocol.close(at);
     } else if ('text' in step && !tty) send(at, step.kind, step.text);
     else if ('text' in step) {
-      // A terminal has one output, and repeats what you type on it.
+      // A terminal merges stderr into stdout, and echoes its input there.
       if (step.kind === 'stdin') send(at, 'stdin', step.text.replaceAll('\n', '\r'));
       send(at, 'stdout', step.text.replaceAll('\x04', '').replace(/\r?\n/g, '\r\n'));
     }

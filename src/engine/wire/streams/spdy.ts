@@ -5,10 +5,10 @@ import type { Write } from '../http/http-steps.ts';
 import { ONE_WAY_MICROS } from '../http-round-trip.ts';
 
 const controlTypes = { SYN_STREAM: 1, SYN_REPLY: 2, RST_STREAM: 3, PING: 6, GOAWAY: 7 } as const;
-/** The first bit marks a control frame. */
+/** SPDY version 3, with the top bit set to mark a control frame. */
 const VERSION = 0x8003;
 const CANCEL = 5;
-/** It names the dictionary that SPDY prescribes. */
+/** The zlib stream header, which includes the ID of SPDY's preset dictionary. */
 const ZLIB_HEADER = Uint8Array.of(0x78, 0xf9, 0xe3, 0xc6, 0xa7, 0xc2);
 
 /** Puts a frame on the connection, as it is or in a WebSocket message. */
@@ -45,7 +45,7 @@ export class SpdySession {
     this.#control(at, from, 'RST_STREAM', streamId(stream), uint('reason', 4, CANCEL, 'CANCEL'));
   }
 
-  /** @param count how many came before */
+  /** Sends a PING and its reply. `count` is the number of earlier pings. */
   ping(at: number, count: number): void {
     const id = uint('ping ID', 4, 2 * count + 1);
     this.#control(at, 'client', 'PING', id);
@@ -70,7 +70,10 @@ export class SpdySession {
 const streamId = (stream: number): Labeled => uint('SPDY stream', 4, stream);
 const flags = (isLast: boolean): Labeled => uint('SPDY flags', 1, Number(isLast), isLast ? 'FIN' : 'none');
 
-/** Each direction has one zlib stream for all headers. The blocks here are stored ones (RFC 1951, section 3.2.4). */
+/**
+ * Encodes headers as an uncompressed zlib block (RFC 1951, section 3.2.4). Each direction has one zlib
+ * stream, so only its first block has the zlib header.
+ */
 function headerBlock(headers: Readonly<Record<string, string>>, isFirst: boolean): Labeled {
   const pairs = Object.entries(headers).map(([name, value]) =>
     group(name, [sized(4, text('name', name)), sized(4, text('value', value))], value),

@@ -8,7 +8,7 @@ const PREVIEW_BYTES = 60;
 
 export type StreamStep = LoggedStreamEvent | { readonly kind: 'ping'; readonly at: number; count: number };
 
-/** The events with kubectl's regular pings between them. */
+/** Merges kubectl's periodic pings into the events, in time order. */
 export function withPings(
   events: readonly LoggedStreamEvent[],
   from: number,
@@ -26,7 +26,9 @@ export function withPings(
 export const textPieces = (text: string): Labeled[] =>
   text ? chunks(streamBytes(text), PIECE_BYTES).map((bytes) => field('text', bytes, preview(bytes))) : [];
 
-/** In a stream's text, a lone U+DC80 to U+DCFF stands for a byte that isn't UTF-8, as it does in Python. */
+/**
+ * Encodes a stream's text. A lone U+DC80 to U+DCFF stands for a raw byte, as in Python's `surrogateescape`.
+ */
 const streamBytes = (text: string): Uint8Array =>
   concat(
     text

@@ -25,8 +25,9 @@ export interface Upgraded {
 }
 
 /**
- * Undefined if the server hasn't agreed.
- * @param exit when kubectl exited, or the present if it's still running
+ * Builds the traffic from `101 Switching Protocols` on. Returns undefined if the server didn't accept the
+ * upgrade.
+ * @param exit when kubectl exited, or the current time if it's still running
  */
 export function upgraded(
   { request, replies: [reply] }: Exchange,
@@ -38,7 +39,8 @@ export function upgraded(
   const [at, { status, body }] = (reply ?? [now, {}]) as [Micros, Partial<ApiResponse>];
   const isWebSocket = headers.upgrade === 'websocket';
   const forwards = path.endsWith('/portforward');
-  // A command is only started once the WebSocket is open.
+  // The command starts after the WebSocket opens, so a failure to start is reported on the stream instead of
+  // as a 500.
   const failure = status === 500 ? (body as ApiStatus | undefined) : undefined;
   const error = failure?.reason === 'InternalError' && isWebSocket && !forwards && failure.message;
   if (!error && !isStream(body)) return undefined;

@@ -36,7 +36,7 @@ export class WebSocketFrames {
     this.#random = random;
   }
 
-  /** @param payload less than 64 KiB */
+  /** Builds a binary frame. The payload must be smaller than 64 KiB. */
   message(at: number, from: Side, name: string, payload: Labeled): Write {
     return this.#frame(at, from, name, 'binary', payload);
   }
@@ -50,10 +50,10 @@ export class WebSocketFrames {
     const { length } = payload.bytes;
     const key = randomBytes(this.#random, from === 'client' ? 4 : 0);
     const short = Math.min(length, LONG);
-    const said = `${short === LONG ? 'in the next two bytes' : length}${from === 'client' ? ', masked' : ''}`;
+    const lengthLabel = `${short === LONG ? 'in the next two bytes' : length}${from === 'client' ? ', masked' : ''}`;
     const header = group('WebSocket header', [
       uint('opcode', 1, FINAL | opcodes[opcode], opcode),
-      uint('payload length', 1, from === 'client' ? MASKED | short : short, said),
+      uint('payload length', 1, from === 'client' ? MASKED | short : short, lengthLabel),
       ...(short === LONG ? [uint('extended length', 2, length)] : []),
       field('masking key', key),
     ]);

@@ -27,7 +27,7 @@ export interface HandshakeOptions {
   readonly client: Identity | undefined;
   /** The authority whose certificates the server asks for. */
   readonly authority: Certificate;
-  /** The client doesn't accept the server's certificate. */
+  /** Whether the client rejects the server's certificate. */
   readonly isRefused: boolean;
   readonly random: RandomStream;
 }

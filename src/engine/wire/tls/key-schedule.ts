@@ -1,4 +1,4 @@
-/** From the shared secret to the keys (RFC 8446, section 7), for TLS_AES_128_GCM_SHA256. */
+/** Derives the traffic keys from the shared secret (RFC 8446, section 7), for TLS_AES_128_GCM_SHA256. */
 import { expand, extract } from '@noble/hashes/hkdf.js';
 import { hmac } from '@noble/hashes/hmac.js';
 import { sha256 } from '@noble/hashes/sha2.js';
@@ -10,7 +10,7 @@ export interface TrafficKeys {
   readonly key: Uint8Array;
   /** 12 bytes that are combined with each record's number, so no two records are encrypted the same way. */
   readonly iv: Uint8Array;
-  /** What `key` and `iv` were made from. */
+  /** The traffic secret from which `key` and `iv` are derived. */
   readonly secret: Uint8Array;
 }
 

@@ -90,7 +90,7 @@ export function certificateRequest({ bytes, subject }: Certificate): Labeled {
   );
 }
 
-/** A client without a certificate sends an empty list. */
+/** Builds a Certificate message. A client without a certificate sends an empty list. */
 export function certificateMessage(certificate: Certificate | undefined): Labeled {
   const labeled =
     certificate && group('certificate', [labeledCertificate(certificate.bytes)], certificate.subject);

@@ -9,7 +9,7 @@ export interface Offer {
   readonly signatureSchemes: readonly (keyof typeof signatureSchemes)[];
   readonly certificateSchemes: readonly (keyof typeof signatureSchemes)[];
   readonly protocols: readonly string[];
-  /** Empty if the client connects to an IP address. */
+  /** The host name for SNI. Empty if the client connects to an IP address. */
   readonly serverName: string;
 }
 
@@ -20,7 +20,7 @@ export interface Choice {
   readonly protocol: string | undefined;
 }
 
-/** What depends on the Go that a client was built with. */
+/** The TLS and HTTP/2 defaults that depend on the Go version that a client was built with. */
 export interface ClientBuild {
   readonly godebug: string;
   readonly knowsMlDsa: boolean;
@@ -58,7 +58,10 @@ export function offerOf(build: ClientBuild, env: Readonly<Record<string, string>
   };
 }
 
-/** The choice of an API server with default flags and an RSA key. Throws the client's error if there's none. */
+/**
+ * Picks the TLS parameters as an API server with default flags and an RSA key would. Throws Go's error if the
+ * offer has no match.
+ */
 export function negotiate(
   offer: Readonly<Record<'versions' | 'cipherSuites' | 'groups' | 'protocols', readonly string[]>>,
 ): Choice {

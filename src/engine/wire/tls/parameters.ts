@@ -2,7 +2,9 @@
 
 export const versions = { 'TLS 1.3': 0x0304, 'TLS 1.2': 0x0303, 'TLS 1.0': 0x0301 } as const;
 
-/** Those that Go enables, in the order in which it offers them. The last three are for TLS 1.3. */
+/**
+ * The cipher suites that Go enables, in the order in which it offers them. The last three are for TLS 1.3.
+ */
 export const cipherSuites = {
   TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256: 0xc02b,
   TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256: 0xc02f,
@@ -19,7 +21,7 @@ export const cipherSuites = {
   TLS_CHACHA20_POLY1305_SHA256: 0x1303,
 } as const;
 
-/** In Go's order of preference. */
+/** The key exchange groups, in Go's order of preference. */
 export const groups = {
   X25519MLKEM768: 0x11ec,
   SecP256r1MLKEM768: 0x11eb,
@@ -30,7 +32,7 @@ export const groups = {
   secp521r1: 0x0019,
 } as const;
 
-/** In Go's order of preference. */
+/** The signature algorithms, in Go's order of preference. */
 export const signatureSchemes = {
   mldsa44: 0x0904,
   mldsa65: 0x0905,

@@ -5,7 +5,10 @@ import type { TrafficKeys } from './key-schedule.ts';
 import { type ContentType, TlsRecord } from './record.ts';
 
 const CONTENT_BYTES_MAX = 16_384;
-/** Go's first record fits into one packet. Each of the next is larger by as much, until it has sent 128 KiB. */
+/**
+ * Go's dynamic record sizing: the first record fits in one packet, and each later one grows by this size
+ * until 128 KiB have been sent.
+ */
 const FIRST_RECORD_BYTES = 1186;
 const GROWING_UNTIL_BYTES = 128 * 1024;
 

@@ -28,7 +28,7 @@ const TAG_BYTES = 16;
 export class TlsRecord implements Displayable {
   readonly from: Side;
   readonly at: Micros;
-  /** What's in it, such as `ClientHello`, `HEADERS` or `DATA`. */
+  /** The names of the messages or frames in the record, such as `ClientHello`, `HEADERS` or `DATA`. */
   readonly name: string;
   readonly type: ContentType;
   /** How many records the sender has encrypted with the same keys before. Undefined if this one isn't encrypted. */
@@ -36,9 +36,9 @@ export class TlsRecord implements Displayable {
   /** The record as it crosses the network. */
   readonly bytes: Uint8Array;
   readonly fields: readonly Field[];
-  /** What's in it, before encryption. */
+  /** The record's plaintext. */
   readonly content: { readonly bytes: Uint8Array; readonly fields: readonly Field[] };
-  /** If kubectl sent it on a WebSocket: the content without its mask. */
+  /** The content before WebSocket masking. Only set if kubectl sent the record on a WebSocket. */
   readonly unmasked: TlsRecord['content'] | undefined;
 
   constructor({ at, from, content, unmasked }: Write, type: ContentType, keys?: TrafficKeys, sequence = 0) {
@@ -52,7 +52,7 @@ export class TlsRecord implements Displayable {
     this.unmasked = unmasked;
     const version = this.name === 'ClientHello' ? 'TLS 1.0' : 'TLS 1.2';
     const { bytes, fields } = keys
-      ? encrypted(type, content.bytes, keys, sequence)
+      ? encryptRecord(type, content.bytes, keys, sequence)
       : join([header(type, content.bytes.length, version), content]);
     this.bytes = bytes;
     this.fields = fields;
@@ -92,7 +92,7 @@ function cipherFor({ key, iv }: Pick<TrafficKeys, 'key' | 'iv'>, sequence: numbe
 }
 // endregion
 
-function encrypted(type: ContentType, content: Uint8Array, keys: TrafficKeys, sequence: number): Labeled {
+function encryptRecord(type: ContentType, content: Uint8Array, keys: TrafficKeys, sequence: number): Labeled {
   const inner = concat([content, Uint8Array.of(contentTypes[type])]);
   const outer = header('application_data', inner.length + TAG_BYTES, 'TLS 1.2');
   const sealed = cipherFor(keys, sequence, outer.bytes).encrypt(inner);
