@@ -1,6 +1,8 @@
 /** Takes a snapshot of a Pod's status, probe results and logs, for the startup check in check.ts. */
 import type { Cluster, Container, EventData, Pod } from '#engine';
 import type { ContainerStatus } from '../../../engine/api/generated/core-v1.ts';
+import { criCallsFor } from '../../questions/containers.ts';
+import { aboutPod, ofKind } from '../../questions/run.ts';
 import { containersOf } from './changed-pods.ts';
 
 export type ProbeResult = EventData['probe.finished'];
@@ -27,12 +29,11 @@ export interface PodSnapshot {
 }
 
 export function snapshotPod(cluster: Cluster, { metadata: { namespace, name } }: Pod): PodSnapshot {
-  const pod = cluster.pod(`${namespace}/${name}`) as Pod;
+  const key = `${namespace}/${name}`;
+  const pod = cluster.pod(key) as Pod;
   const { initContainerStatuses = [], containerStatuses = [] } = pod.status;
-  const results = cluster.trace.ofKind('probe.finished').map(({ data }) => data);
-  const sandbox = cluster.trace
-    .ofKind('cri.answered')
-    .findLast(({ data }) => data.method === 'RunPodSandbox');
+  const results = ofKind(aboutPod(cluster.trace, key), 'probe.finished').map(({ data }) => data);
+  const sandbox = criCallsFor(cluster.trace, key, 'RunPodSandbox').findLast(({ answer }) => answer);
   return {
     pod,
     containers: containersOf(pod).flatMap((container) => {
@@ -45,7 +46,7 @@ export function snapshotPod(cluster: Cluster, { metadata: { namespace, name } }:
       const fatalProbe = findFatalProbe(containerResults, container);
       return status ? { container, status, isInit, probes, fatalProbe } : [];
     }),
-    sandboxError: sandbox?.data.error ?? '',
+    sandboxError: sandbox?.answer?.error ?? '',
     async logOf({ container, status }) {
       const flags = `-n ${namespace} -c ${container.name}${status.state?.running ? ' -p' : ''}`;
       return (await cluster.kubectl(`logs ${name} ${flags}`)).stdout;

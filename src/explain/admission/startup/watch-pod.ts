@@ -3,22 +3,13 @@ import { Cluster, host, type Pod } from '#engine';
 import { deepCopy } from '../../../engine/api/object.ts';
 import { createAssumedObjects, fitCluster } from '../../manifest/fit.ts';
 import { containersOf } from './changed-pods.ts';
-import { findFailures, findStalls, type StartFailure } from './failures.ts';
 import { hasKnownImage } from './known.ts';
-import { snapshotPod } from './pod-snapshot.ts';
-import { listWaits, type StartupWait } from './waits.ts';
+import { judgeStartup, type StartupOutcome } from './outcome.ts';
 
-export interface PodWatchResult {
-  readonly failures: readonly StartFailure[];
-  readonly minutes: number;
-  /** The waits that were still pending when the watch ended. */
-  readonly late: readonly StartupWait[];
-  readonly hasSucceeded: boolean;
+export interface PodWatchResult extends StartupOutcome {
   /** The engine's notes about features that it doesn't simulate. */
   readonly notes: readonly string[];
 }
-
-const MINUTES = { least: 2, most: 10 };
 
 export async function watchPod(original: Pod): Promise<PodWatchResult> {
   const pod = makePortable(original);
@@ -33,18 +24,8 @@ export async function watchPod(original: Pod): Promise<PodWatchResult> {
     });
     for (let minutes = 1; ; minutes++) {
       await runStage(notes, () => cluster.sleep('1m'));
-      if (minutes < MINUTES.least) continue;
-      const snapshot = snapshotPod(cluster, pod);
-      const failures = await findFailures(snapshot);
-      const waits = listWaits(snapshot).filter(({ until }) => until > minutes * 60);
-      if (failures.length === 0 && waits.some(({ until }) => until <= MINUTES.most * 60)) continue;
-      return {
-        failures: failures.length > 0 ? failures : findStalls(snapshot, waits),
-        minutes,
-        late: waits,
-        hasSucceeded: snapshot.pod.status.phase === 'Succeeded',
-        notes,
-      };
+      const outcome = await judgeStartup(cluster, pod, minutes);
+      if (outcome) return { ...outcome, notes };
     }
   } catch (error) {
     const failures = [{ reason: 'Rejected', message: String(error) }];
