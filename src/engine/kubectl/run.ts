@@ -32,7 +32,7 @@ export async function run(session: Session): Promise<void> {
   checkRun(session, dryRun);
 
   // 2. Build the Pod.
-  const pod = deepFreeze(await completed(session, buildPod(flags), dryRun));
+  const pod = deepFreeze(await finalizePod(session, buildPod(flags), dryRun));
   session.emit('object.built', { object: pod });
 
   // 3. Send it, and print the answer.
@@ -94,21 +94,21 @@ function buildPod(flags: Flags): Json {
 }
 
 /** Applies `--overrides`, `--record` and `--save-config` to the generated Pod. */
-async function completed(session: Session, generated: Json, dryRun: DryRun): Promise<Json> {
+async function finalizePod(session: Session, generated: Json, dryRun: DryRun): Promise<Json> {
   const { flags } = session;
   const { sim } = session.environment;
   // Look up the Pod kind, as kubectl does. This only sends requests if the discovery cache is empty.
   await typeOfKind(session, 'Pod');
   const overrides = flags.get('overrides') && (await sim.load(() => import('./resource/overrides.ts')));
   const pod = recorded(session, overrides ? overrides.overridden(generated, flags) : generated);
-  if (dryRun === 'client') return within(flags.get('namespace'), pod);
+  if (dryRun === 'client') return withNamespace(flags.get('namespace'), pod);
   checkSegment('namespace', session.namespace);
   if (!flags.on('save-config')) return pod;
   return (await sim.load(() => import('./apply/last-applied.ts'))).typedWithLastApplied(pod);
 }
 
 /** Adds the namespace to the Pod that `--dry-run=client` prints. A real request has it in the URL instead. */
-function within(namespace: string, pod: Json): Json {
+function withNamespace(namespace: string, pod: Json): Json {
   const { name, namespace: _, ...metadata } = pod.metadata as Json;
   return namespace ? { ...pod, metadata: { name, namespace, ...metadata } } : pod;
 }

@@ -42,7 +42,7 @@ export class CriClient {
     });
   }
 
-  /** Calls the runtime without adding the call to the trace. To add the call afterward, use `note`. */
+  /** Calls the runtime without adding the call to the trace. To add the call afterward, use `traceCall`. */
   poll<M extends CriMethod>(method: M, request: CriRequest<M>): Promise<CriResponse<M>> {
     return this.#context.whileRunning(() => this.#send(method, request));
   }

@@ -1,4 +1,7 @@
-/** The basics that every part of a kubelet uses. worker-context.ts adds the parts themselves. */
+/**
+ * The types that every part of a kubelet depends on. worker-context.ts extends them with parts such as the
+ * image manager.
+ */
 import type { ApiClient } from '../api/client/client.ts';
 import type { CriRuntime } from '../api/types/cri-v1.ts';
 import type { Directory } from '../linux/files.ts';
@@ -16,7 +19,7 @@ export type Update =
 export interface KubeletOptions {
   readonly sim: Simulation;
   readonly trace: Trace;
-  /** Acts as `system:node:<nodeName>`. */
+  /** The API client, which authenticates as `system:node:<nodeName>`. */
   readonly client: ApiClient;
   readonly nodeName: string;
   readonly runtime: CriRuntime;
@@ -24,7 +27,10 @@ export interface KubeletOptions {
 
 /** The Pods that a kubelet runs from files. See static-pods/static-pods.ts. */
 export interface StaticPodSource {
-  /** Whether it's a static Pod or its mirror Pod. If so, the mirror Pod is brought up to date. */
+  /**
+   * Whether `pod` is a static Pod or the mirror Pod of one. If so, this also brings the mirror Pod up to
+   * date.
+   */
   mirrors(pod: ReadonlyPod): boolean;
 }
 

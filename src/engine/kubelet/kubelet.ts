@@ -87,9 +87,9 @@ export class Kubelet implements WorkerContext {
     }).handle({
       added: (pod) => this.updates.send({ operation: 'ADD', pod }),
       updated: (before, pod) => {
-        const isNamesake = before.metadata.uid !== pod.metadata.uid;
-        if (isNamesake) this.updates.send({ operation: 'REMOVE', pod: before });
-        const operation = isNamesake ? 'ADD' : operationOf(before, pod);
+        const wasRecreated = before.metadata.uid !== pod.metadata.uid;
+        if (wasRecreated) this.updates.send({ operation: 'REMOVE', pod: before });
+        const operation = wasRecreated ? 'ADD' : operationOf(before, pod);
         if (operation) this.updates.send({ operation, pod });
       },
       deleted: (pod) => this.updates.send({ operation: 'REMOVE', pod }),
@@ -119,7 +119,10 @@ export class Kubelet implements WorkerContext {
     await this.podInformer.start();
   }
 
-  /** Starts the loops that work without the API server, unless they're running. Static Pods need no others. */
+  /**
+   * Starts PLEG and the sync loop, unless they're already running. They work without the API server, and are
+   * all that static Pods need.
+   */
   startSyncLoop(): void {
     const { name, updates } = this;
     if (this.hostIP) return;

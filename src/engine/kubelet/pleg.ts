@@ -19,7 +19,7 @@ const RELIST_PHASE_MICROS = millis(578);
 
 const UID = 'io.kubernetes.pod.uid';
 
-const nothing: RuntimeStatus = { sandboxes: [], containers: [] };
+const EMPTY_STATUS: RuntimeStatus = { sandboxes: [], containers: [] };
 
 type PlegContext = KubeletCore & {
   readonly cri: CriClient;
@@ -68,7 +68,7 @@ export class Pleg {
   }
 
   status(uid: string): RuntimeStatus {
-    return this.cache.get(uid) ?? nothing;
+    return this.cache.get(uid) ?? EMPTY_STATUS;
   }
 
   /**
@@ -109,7 +109,7 @@ export class Pleg {
       return void emit('pleg.checked', { changed: 0 });
     const states = new Map<string, Map<string, PlegState>>();
     const names = new Map<string, string>();
-    const see = (id: string, labels: Labels, state: PlegState): void => {
+    const recordState = (id: string, labels: Labels, state: PlegState): void => {
       const pod = labels[UID] ?? '';
       names.set(pod, `${labels['io.kubernetes.pod.namespace']}/${labels['io.kubernetes.pod.name']}`);
       let seen = states.get(pod);
@@ -117,11 +117,11 @@ export class Pleg {
       seen.set(id, state);
     };
     for (const { id, labels, state } of containers.containers)
-      see(id, labels, plegStates[state] ?? 'unknown');
+      recordState(id, labels, plegStates[state] ?? 'unknown');
     for (const { id, labels, state } of sandboxes.items)
-      see(id, labels, state === 'SANDBOX_READY' ? 'running' : 'exited');
+      recordState(id, labels, state === 'SANDBOX_READY' ? 'running' : 'exited');
     for (const [pod, before] of uid ? [] : this.#states) {
-      // What was running and has been removed since, as by `crictl rm -f`, has exited too.
+      // A running container that has vanished, such as after `crictl rm -f`, counts as exited.
       for (const [id, state] of before)
         if (state === 'running' && !states.get(pod)?.has(id))
           states.set(pod, (states.get(pod) ?? new Map()).set(id, 'exited'));

@@ -116,10 +116,10 @@ export function followRenames(all: readonly Resource[]): void {
           if (path === 'roleRef/name' && map.kind !== kind) return name;
           const visible = ofKind.filter((each) => isVisible(each, referrer));
           const candidates = WITH_NAMESPACE.test(path) ? inNamespaceOf(map, visible) : visible;
-          const found = selectReferral(referrer, name, candidates);
-          const namespace = found?.object.metadata.namespace;
+          const referral = selectReferral(referrer, name, candidates);
+          const namespace = referral?.object.metadata.namespace;
           if (namespace && WITH_NAMESPACE.test(path)) map.namespace = namespace;
-          return found?.id.name ?? name;
+          return referral?.id.name ?? name;
         });
     }
 }

@@ -1,8 +1,8 @@
-/** Splits an action of a Go template into words. Source: text/template/parse/lex.go. */
+/** Splits a Go template's `{{…}}` action into tokens. Source: text/template/parse/lex.go. */
 import { unicode } from './jsonpath.ts';
 
-/** A quoted text, a number, a variable, a field, a name, or a mark. */
-const WORD = /(\s*)("(?:\\.|[^"\\\n])*"|'[^'\n]*'|`[^`]*`|-?\d+(?:\.\d+)?|\$\w*|\.\w*|\w+|:=|\S)/guy;
+/** Matches one token: a quoted string, number, variable, field, identifier or punctuation. */
+const TOKEN = /(\s*)("(?:\\.|[^"\\\n])*"|'[^'\n]*'|`[^`]*`|-?\d+(?:\.\d+)?|\$\w*|\.\w*|\w+|:=|\S)/guy;
 
 const unfinished: Readonly<Record<string, string>> = {
   '"': 'unterminated quoted string',
@@ -11,14 +11,14 @@ const unfinished: Readonly<Record<string, string>> = {
   ':': 'expected :=',
 };
 
-/** Go only reports a broken word when its parser gets there, so an earlier mistake comes first. */
+/** The tokens of one action. As in Go, an invalid token is only reported once the parser reaches it. */
 export class Words {
-  readonly #words: { readonly text: string; readonly isJoined: boolean }[] = [];
+  readonly #tokens: { readonly text: string; readonly isJoined: boolean }[] = [];
   #error: string | undefined;
 
   constructor(action: string, isClosed = true) {
     let depth = 0;
-    for (const { 0: whole, 1: space, 2: text = '', index } of action.matchAll(WORD)) {
+    for (const { 0: whole, 1: space, 2: text = '', index } of action.matchAll(TOKEN)) {
       const after = action[index + whole.length] ?? ' ';
       depth += Number(text === '(') - Number(text === ')');
       this.#error = depth < 0 ? 'unexpected right paren' : errorOf(text, after);
@@ -26,26 +26,26 @@ export class Words {
       if (!isClosed && text === '.' && index + whole.length === action.length && !/\w\.$/.test(action))
         this.#error = 'illegal number syntax: "."';
       if (this.#error) return;
-      this.#words.push({ text, isJoined: !space });
+      this.#tokens.push({ text, isJoined: !space });
     }
     if (!isClosed) this.#error = 'unclosed action';
     else if (depth > 0) this.#error = 'unclosed left paren';
   }
 
-  /** Undefined at the end, and at a broken word. */
+  /** Returns an upcoming token without consuming it, or undefined at the end or at an invalid token. */
   peek(ahead = 0): string | undefined {
-    return this.#words[ahead]?.text;
+    return this.#tokens[ahead]?.text;
   }
 
-  /** Whether the next word follows without a space. */
+  /** Whether the next token follows without a space. */
   get isJoined(): boolean {
-    return this.#words[0]?.isJoined ?? false;
+    return this.#tokens[0]?.isJoined ?? false;
   }
 
-  /** Undefined at the end. Throws an Error at a broken word. */
+  /** Consumes and returns the next token, or undefined at the end. Throws an Error at an invalid token. */
   next(): string | undefined {
-    if (this.#words.length === 0 && this.#error) throw new Error(this.#error);
-    return this.#words.shift()?.text;
+    if (this.#tokens.length === 0 && this.#error) throw new Error(this.#error);
+    return this.#tokens.shift()?.text;
   }
 }
 

@@ -18,7 +18,10 @@ import {
   type Templates,
 } from './go-template-parser.ts';
 
-/** Both steps throw an Error in Go's words. What a template prints before it fails is still written. */
+/**
+ * Parses a template, and returns a function that runs it. Parsing and running both throw Errors with Go's
+ * messages. Output from before a failure is still written.
+ */
 export function parseTemplate(
   text: string,
   allowMissingKeys = true,
@@ -59,9 +62,12 @@ const sprint = (...args: unknown[]): string =>
     )
     .join('');
 
-const ordered = (a: unknown, b: unknown): number => ((a as number) < (b as number) ? -1 : a === b ? 0 : 1);
+const compare = (a: unknown, b: unknown): number => ((a as number) < (b as number) ? -1 : a === b ? 0 : 1);
 
-/** `%s`, `%-10s`, `%d`, `%v`, `%q` and `%%`. */
+/**
+ * The template function `printf`. Supports `%s`, `%d`, `%v`, `%q`, `%f`, `%t` and `%%`, with width and
+ * precision.
+ */
 const printf = (format: unknown, ...values: readonly unknown[]): string => {
   const rest = [...values];
   return String(format).replace(
@@ -102,10 +108,10 @@ const functions: Readonly<Record<string, (...args: unknown[]) => unknown>> = {
   not: (arg) => !isTrue(arg),
   eq: (first, ...others) => others.some((other) => areEqual(first, other)),
   ne: (a, b) => !areEqual(a, b),
-  lt: (a, b) => ordered(a, b) < 0,
-  le: (a, b) => ordered(a, b) <= 0,
-  gt: (a, b) => ordered(a, b) > 0,
-  ge: (a, b) => ordered(a, b) >= 0,
+  lt: (a, b) => compare(a, b) < 0,
+  le: (a, b) => compare(a, b) <= 0,
+  gt: (a, b) => compare(a, b) > 0,
+  ge: (a, b) => compare(a, b) >= 0,
   len: lengthOf,
   index: (value, ...keys) => keys.reduce(itemAt, value),
   html: (...args) => joined(args).replace(/[<>&"']/g, (char) => htmlEscapes[char] ?? char),
@@ -127,63 +133,75 @@ function* countTo(end: number): Generator<[number, number]> {
   for (let each = 0; each < end; each++) yield [each, each];
 }
 
-interface Job {
+interface TemplateContext {
   readonly text: string;
   readonly templates: Templates;
   readonly allowMissingKeys: boolean;
   write(text: string): void;
 }
 
-/** Go gives up at a depth of 100,000, which JavaScript's stack has no room for. */
+/** The limit on nested template calls. Go allows 100,000, which would overflow JavaScript's stack. */
 const DEPTH_MAX = 400;
 
 /** One call of a template. It doesn't see its caller's variables. */
 class TemplateCall {
-  readonly #job: Job;
+  readonly #context: TemplateContext;
   readonly #name: string;
   readonly #depth: number;
   #variables: Readonly<Record<string, { value: unknown }>>;
-  /** Nothing more is printed until the innermost `range` has seen it. */
+  /** A pending `break` or `continue`. Nodes are skipped until the innermost `range` handles it. */
   #jump: 'break' | 'continue' | undefined;
   /** Where the current action starts. */
   #at = 0;
 
-  constructor(job: Job, name: string, data: unknown, depth: number) {
-    this.#job = job;
+  constructor(context: TemplateContext, name: string, data: unknown, depth: number) {
+    this.#context = context;
     this.#name = name;
     this.#depth = depth;
     this.#variables = { $: { value: data } };
   }
 
   start(): void {
-    this.#print(this.#job.templates.get(this.#name) ?? [], this.#variables.$?.value);
+    this.#print(this.#context.templates.get(this.#name) ?? [], this.#variables.$?.value);
   }
 
   #print(nodes: readonly Node[], dot: unknown): void {
     const outside = this.#variables;
-    for (const node of nodes) if (!this.#jump) this.#node(node, dot);
+    for (const node of nodes) if (!this.#jump) this.#runNode(node, dot);
     this.#variables = outside;
   }
 
   #error(at: number, quoted: string, why: string): Error {
-    const lines = this.#job.text.slice(0, at).split('\n');
+    const lines = this.#context.text.slice(0, at).split('\n');
     const place = `${MAIN}:${lines.length}:${lines.at(-1)?.length}`;
     return new Error(`template: ${place}: executing ${JSON.stringify(this.#name)} at <${quoted}>: ${why}`);
   }
 
-  /** An error at a path in the current action. Go points at the path's second field, if there is one. */
+  /**
+   * Builds an error about a field path in the current action. Go points at the path's second field, if there
+   * is one.
+   */
   #errorAt(path: string, why: string): Error {
-    return this.#error(this.#job.text.indexOf(path, this.#at) + Math.max(0, path.indexOf('.', 1)), path, why);
+    return this.#error(
+      this.#context.text.indexOf(path, this.#at) + Math.max(0, path.indexOf('.', 1)),
+      path,
+      why,
+    );
   }
 
   #invoke({ name, pipeline, at }: Node & { kind: 'template' }, dot: unknown): void {
     const quoted = JSON.stringify(name);
     const action = `{{template ${quoted}${pipeline ? ` ${pipeline.text}` : ''}}}`;
     const error = (why: string): Error =>
-      this.#error(at + this.#job.text.slice(at).search(/["`]/), action, why);
-    if (!this.#job.templates.has(name)) throw error(`template ${quoted} not defined`);
+      this.#error(at + this.#context.text.slice(at).search(/["`]/), action, why);
+    if (!this.#context.templates.has(name)) throw error(`template ${quoted} not defined`);
     if (this.#depth === DEPTH_MAX) throw error(`exceeded maximum template depth (${DEPTH_MAX})`);
-    new TemplateCall(this.#job, name, pipeline && this.#value(pipeline, dot), this.#depth + 1).start();
+    new TemplateCall(
+      this.#context,
+      name,
+      pipeline && this.#evaluatePipeline(pipeline, dot),
+      this.#depth + 1,
+    ).start();
   }
 
   #entries(value: unknown, { text: source = '' }: Pipeline): Iterable<readonly [unknown, unknown]> {
@@ -195,18 +213,18 @@ class TemplateCall {
     throw this.#errorAt(last, `range can't iterate over ${text(value)}`);
   }
 
-  #node(node: Node, dot: unknown): void {
+  #runNode(node: Node, dot: unknown): void {
     this.#at = node.at;
-    if (node.kind === 'text') this.#job.write(node.text);
+    if (node.kind === 'text') this.#context.write(node.text);
     else if (node.kind === 'jump') this.#jump = node.to;
     else if (node.kind === 'template') this.#invoke(node, dot);
     else this.#evaluate(node, dot);
   }
 
   #evaluate(node: Node & { kind: 'print' | 'if' | 'range' | 'with' }, dot: unknown): void {
-    const value = this.#value(node.pipeline, dot);
+    const value = this.#evaluatePipeline(node.pipeline, dot);
     const [first, second] = node.pipeline.variables;
-    const named = (more: Readonly<Record<string, unknown>>): void => {
+    const setVariables = (more: Readonly<Record<string, unknown>>): void => {
       for (const [name, each] of Object.entries(more)) {
         const declared = node.pipeline.assigns && this.#variables[name];
         if (declared) declared.value = each;
@@ -214,15 +232,15 @@ class TemplateCall {
       }
     };
     if (node.kind !== 'range') {
-      if (first !== undefined) named({ [first]: value });
-      if (node.kind === 'print') this.#job.write(first === undefined ? text(value) : '');
+      if (first !== undefined) setVariables({ [first]: value });
+      if (node.kind === 'print') this.#context.write(first === undefined ? text(value) : '');
       else if (isTrue(value)) this.#print(node.body, node.kind === 'with' ? value : dot);
       else this.#print(node.otherwise, dot);
       return;
     }
     for (const [key, item] of this.#entries(value, node.pipeline)) {
-      if (second !== undefined) named({ [first as string]: key, [second]: item });
-      else if (first !== undefined) named({ [first]: item });
+      if (second !== undefined) setVariables({ [first as string]: key, [second]: item });
+      else if (first !== undefined) setVariables({ [first]: item });
       this.#print(node.body, item);
       const ends = this.#jump === 'break';
       this.#jump = undefined;
@@ -231,7 +249,7 @@ class TemplateCall {
     if (!isTrue(value)) this.#print(node.otherwise, dot);
   }
 
-  #value({ commands }: Pipeline, dot: unknown): unknown {
+  #evaluatePipeline({ commands }: Pipeline, dot: unknown): unknown {
     let value: unknown;
     commands.forEach((command, index) => {
       const [first, ...rest] = command;
@@ -239,38 +257,45 @@ class TemplateCall {
         const path = `${typeof first.from === 'string' && first.from !== '.' ? first.from : ''}.${first.fields.join('.')}`;
         throw this.#errorAt(path, `${first.fields.at(-1)} is not a method but has arguments`);
       }
-      const args = rest.map((operand) => this.#operand(operand, dot));
+      const args = rest.map((operand) => this.#evaluateOperand(operand, dot));
       value =
         first?.kind === 'function'
           ? this.#call(first.name, [...args, ...(index > 0 ? [value] : [])])
-          : this.#operand(first as Operand, dot);
+          : this.#evaluateOperand(first as Operand, dot);
     });
     return value;
   }
 
-  /** An error quotes the action's first call of the function. */
+  /**
+   * Calls a template function. If it fails, the error quotes the first call of that function in the current
+   * action.
+   */
   #call(name: string, args: readonly unknown[]): unknown {
     try {
       return functions[name]?.(...args);
     } catch (error) {
-      const call = new RegExp(`\\b${name}\\b[^|)}]*?(?=\\s*[|)}])`).exec(this.#job.text.slice(this.#at));
+      const call = new RegExp(`\\b${name}\\b[^|)}]*?(?=\\s*[|)}])`).exec(this.#context.text.slice(this.#at));
       const why = `error calling ${name}: ${(error as Error).message}`;
       throw this.#error(this.#at + (call?.index ?? 0), call?.[0] ?? name, why);
     }
   }
 
-  #operand(operand: Operand, dot: unknown): unknown {
+  #evaluateOperand(operand: Operand, dot: unknown): unknown {
     if (operand.kind === 'value') return operand.value;
     if (operand.kind === 'function') return functions[operand.name]?.();
     const { from, fields } = operand;
     let value =
-      typeof from === 'string' ? (from === '.' ? dot : this.#variables[from]?.value) : this.#value(from, dot);
+      typeof from === 'string'
+        ? from === '.'
+          ? dot
+          : this.#variables[from]?.value
+        : this.#evaluatePipeline(from, dot);
     const path = `.${fields.join('.')}`;
     for (const field of fields) {
       if ((typeof value !== 'object' && value !== undefined) || Array.isArray(value))
         throw this.#errorAt(path, `can't evaluate field ${field} in type interface {}`);
       value = fieldOf(value, field);
-      if (value === undefined && !this.#job.allowMissingKeys)
+      if (value === undefined && !this.#context.allowMissingKeys)
         throw this.#errorAt(path, `map has no entry for key ${JSON.stringify(field)}`);
     }
     return value;

@@ -8,7 +8,7 @@ import { goJson, goText, goType, sortedKeys } from '../../api/encoding/go-values
 import { isJsonObject } from '../../api/object.ts';
 import { CommandError } from '../errors/errors.ts';
 
-/** One step from a list of values to the next list. */
+/** One step of a path, such as `.name` or `[0]`. It maps the current list of values to a new list. */
 type Step =
   | { readonly kind: 'field'; readonly name: string }
   | { readonly kind: 'literal'; readonly value: string | number | boolean }
@@ -21,7 +21,7 @@ type Step =
     }
   | { readonly kind: 'filter'; readonly left: Path; readonly operator: string; readonly right?: Path }
   | { readonly kind: 'union'; readonly paths: readonly Path[] }
-  /** A name without its dot, which is only an error once it's reached. */
+  /** A field name without its leading dot. It parses, but fails when it's evaluated. */
   | { readonly kind: 'identifier'; readonly name: string }
   | { readonly kind: 'wildcard' | 'recursive' };
 
@@ -30,11 +30,14 @@ type Path = readonly Step[];
 type Node =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'path'; readonly path: Path }
-  /** An `{end}` without a range, which is only an error once it's reached. */
+  /** An `{end}` without a range. It parses, but fails when it's evaluated. */
   | { readonly kind: 'end' }
   | { readonly kind: 'range'; readonly path: Path; readonly body: readonly Node[] };
 
-/** Throws a CommandError in the parser's words. */
+/**
+ * A parsed JSONPath template. For a syntax error, the constructor throws a CommandError with kubectl's
+ * message.
+ */
 export class JsonPath {
   readonly #nodes: readonly Node[];
   readonly #allowMissingKeys: boolean;
@@ -60,8 +63,8 @@ export class JsonPath {
     return nodes.flatMap((node) => {
       if (node.kind === 'text') return [[node.text]];
       if (node.kind === 'end') throw new CommandError('not in range, nothing to end');
-      const found = this.#walk([current], node.path);
-      return node.kind === 'path' ? [found] : found.flatMap((value) => this.#run(node.body, value));
+      const results = this.#walk([current], node.path);
+      return node.kind === 'path' ? [results] : results.flatMap((value) => this.#run(node.body, value));
     });
   }
 
@@ -91,11 +94,11 @@ export class JsonPath {
   }
 
   #field(values: unknown[], name: string): unknown[] {
-    const found = values.flatMap((value) =>
+    const results = values.flatMap((value) =>
       isJsonObject(value) && Object.hasOwn(value, name) ? [value[name]] : [],
     );
-    if (found.length === 0 && !this.#allowMissingKeys) throw new CommandError(`${name} is not found`);
-    return found;
+    if (results.length === 0 && !this.#allowMissingKeys) throw new CommandError(`${name} is not found`);
+    return results;
   }
 
   #filter(value: unknown, step: Step & { kind: 'filter' }): unknown[] {
@@ -114,7 +117,7 @@ export class JsonPath {
   }
 }
 
-/** `name`, `.name`, `{name}` and `{.name}` all mean the same. Source: kubectl `RelaxedJSONPathExpression`. */
+/** Normalizes `name`, `.name` or `{name}` to `{.name}`. Source: kubectl `RelaxedJSONPathExpression`. */
 export function relaxed(expression: string): string {
   if (expression === '') return '';
   const part = /^\{\.?([^{}]+)\}$|^\.?([^{}]+)$/.exec(expression);
@@ -203,7 +206,7 @@ function parseTemplate(template: string): Node[] {
   return root;
 }
 
-/** Reads one `{…}`, or the text of a filter's side or a union's part, which end with the text. */
+/** Parses one `{…}` action, or a path without braces, such as one side of a filter. */
 class ActionParser {
   at: number;
   readonly #text: string;
@@ -220,7 +223,7 @@ class ActionParser {
     return { range: word.endsWith('range'), end: word.endsWith('end'), path };
   }
 
-  /** Steps until `close`, or until the text ends when there is none. */
+  /** Parses steps up to `close`, or to the end of the text if `close` is omitted. */
   path(close?: '}'): Path {
     const path: Step[] = [];
     for (;;) {
@@ -291,13 +294,13 @@ class ActionParser {
     const parts = inside.split(',');
     if (parts.length > 1)
       return [{ kind: 'union', paths: parts.map((part) => parsePath(`[${part.trim()}]`)) }];
-    // What's in the quotes is read as a path: its dots lead from field to field, unless they're escaped.
+    // A quoted key is parsed as a path, so `['a.b']` means `.a.b` unless the dot is escaped.
     const key = /^'([^']*)'$/.exec(inside);
     if (key) return [...parsePath(`.${key[1]}`)];
-    return [sliceOf(inside)];
+    return [parseSlice(inside)];
   }
 
-  /** A filter ends at the first `)` outside of its first quoted text. */
+  /** Parses a `[?(…)]` filter. It ends at the first `)` outside of its first quoted string. */
   #filter(): Step {
     const rest = this.#text.slice(this.at + '[?('.length);
     const filter = /^[^"')\n]*(?:(["'])(?:(?<=\\)\1|(?!\1).)*(?<!\\)\1[^)\n]*)?(?=\))/.exec(rest)?.[0];
@@ -310,8 +313,8 @@ class ActionParser {
 
 const parsePath = (text: string): Path => new ActionParser(text).path();
 
-/** `0`, `-1`, `1:3`, `::2` or `*`. */
-function sliceOf(text: string): Step {
+/** Parses an array index or slice, such as `0`, `-1`, `1:3`, `::2` or `*`. */
+function parseSlice(text: string): Step {
   if (text === '*') return { kind: 'slice', single: false };
   const index = /^(-?\d*)(:-?\d*)?(:-?\d*)?$/.exec(text);
   if (!index) throw new CommandError(`invalid array index ${text}`);

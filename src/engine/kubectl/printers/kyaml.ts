@@ -3,33 +3,34 @@
  */
 const indentation = (level: number): string => '  '.repeat(level);
 
-export const toKyaml = (value: unknown): string => `---\n${node(value, 0)}\n`;
+export const toKyaml = (value: unknown): string => `---\n${formatValue(value, 0)}\n`;
 
-function node(value: unknown, level: number): string {
-  if (Array.isArray(value)) return sequence(value, level);
-  if (typeof value === 'object' && value !== null) return mapping(value as Record<string, unknown>, level);
-  return typeof value === 'string' ? text(value, level + 1) : String(value);
+function formatValue(value: unknown, level: number): string {
+  if (Array.isArray(value)) return formatSequence(value, level);
+  if (typeof value === 'object' && value !== null)
+    return formatMapping(value as Record<string, unknown>, level);
+  return typeof value === 'string' ? formatString(value, level + 1) : String(value);
 }
 
-function sequence(items: readonly unknown[], level: number): string {
+function formatSequence(items: readonly unknown[], level: number): string {
   if (items.length === 0) return '[]';
   // Lists of objects open and close on the same lines as their items.
   if (items.every((item) => typeof item === 'object' && item !== null))
-    return `[${items.map((item) => node(item, level)).join(', ')}]`;
-  const lines = items.map((item) => `${indentation(level + 1)}${node(item, level + 1)},\n`);
+    return `[${items.map((item) => formatValue(item, level)).join(', ')}]`;
+  const lines = items.map((item) => `${indentation(level + 1)}${formatValue(item, level + 1)},\n`);
   return `[\n${lines.join('')}${indentation(level)}]`;
 }
 
-function mapping(fields: Readonly<Record<string, unknown>>, level: number): string {
+function formatMapping(fields: Readonly<Record<string, unknown>>, level: number): string {
   const entries = Object.entries(fields).filter(([, value]) => value !== undefined);
   if (entries.length === 0) return '{}';
   const lines = entries.map(
-    ([key, value]) => `${indentation(level + 1)}${keyText(key)}: ${node(value, level + 1)},\n`,
+    ([key, value]) => `${indentation(level + 1)}${keyText(key)}: ${formatValue(value, level + 1)},\n`,
   );
   return `{\n${lines.join('')}${indentation(level)}}`;
 }
 
-/** Words that YAML could take for something else than a string. */
+/** Matches unquoted words that YAML might not read as strings, such as `no` or `1.5`. */
 const ambiguous =
   /^(?:null|~|true|false|t|f|y|yes|on|n|no|off|[+-]?(?:0[box])?[\da-f_]*\d[\da-f_]*|[+-]?[\d_]*\.?[\d_]+(?:e[+-]?\d+)?|\d+(?::\d+)+|[+-]?\.inf|\.nan|\d{4}-\d\d?-\d\d?.*)$/i;
 
@@ -54,7 +55,7 @@ const escapes: Readonly<Record<string, string>> = {
   '\u2029': 'P',
 };
 
-/** Tabs and printable characters stay as they are. The others get YAML's escapes. */
+/** Escapes quotes, backslashes and unprintable characters for a YAML string. Tabs stay as they are. */
 const escaped = (part: string): string =>
   part.replace(/["\\]|[^\p{L}\p{M}\p{N}\p{P}\p{S} \t]/gu, (char) => {
     const code = char.codePointAt(0) ?? 0;
@@ -64,8 +65,11 @@ const escaped = (part: string): string =>
 
 const FOLD = '\\\n';
 
-/** Each line of a longer text on a line of its own; a space shows where it begins, unless it has one already. */
-function text(value: string, level: number): string {
+/**
+ * Quotes a string. A multi-line string is folded over several lines. Each starts with a space, or with a
+ * backslash that preserves its leading whitespace.
+ */
+function formatString(value: string, level: number): string {
   if (!value.includes('\n')) return `"${escaped(value)}"`;
   const lines = value.split('\n');
   const last = lines.pop() ?? '';

@@ -1,4 +1,7 @@
-/** `-o`: what prints an object that came from the server, or would go there. Source: k8s.io/cli-runtime/pkg/genericclioptions. */
+/**
+ * The printers for `-o`, such as `json`, `yaml` and `jsonpath`. Source:
+ * k8s.io/cli-runtime/pkg/genericclioptions.
+ */
 
 import { goJson, goSyntax, goText } from '../../api/encoding/go-values.ts';
 import { toYaml } from '../../api/encoding/yaml.ts';
@@ -47,7 +50,9 @@ export function outputPrinter(session: Session, options: PrinterOptions): Printe
 const isTemplate = (format: string): boolean =>
   /template|jsonpath/.test(format) && templateFormats.split(',').includes(format);
 
-/** The template itself, or what's in the file that it names. */
+/**
+ * Returns the template's text. For a format such as `jsonpath-file`, `template` is a file to read it from.
+ */
 function templateOf({ environment }: Session, format: string, template: string): string {
   if (!template) throw new CommandError('template format specified but no template given');
   if (!format.endsWith('file')) return template;
@@ -80,12 +85,12 @@ function goTemplatePrinter(session: Session, template: string, lenient: boolean)
   };
 }
 
-/** The error of a template, in kubectl's words. */
-function attempt<T>(work: () => T, words: (message: string) => string): T {
+/** Runs `work`, and turns any error into a CommandError whose message comes from `formatError`. */
+function attempt<T>(work: () => T, formatError: (message: string) => string): T {
   try {
     return work();
   } catch (error) {
-    throw new CommandError(words((error as Error).message));
+    throw new CommandError(formatError((error as Error).message));
   }
 }
 
@@ -115,12 +120,12 @@ function jsonPathPrinter(template: string, asJson: boolean, lenient: boolean): P
   };
 }
 
-/** Source: k8s.io/kubectl/pkg/cmd/get/customcolumn.go. */
-function customColumnsPrinter(session: Session, given: string, isFile: boolean): Printer {
-  if (!given) throw new CommandError('custom-columns format specified but no custom columns given');
+/** Creates the printer for `-o custom-columns`. Source: k8s.io/kubectl/pkg/cmd/get/customcolumn.go. */
+function customColumnsPrinter(session: Session, argument: string, isFile: boolean): Printer {
+  if (!argument) throw new CommandError('custom-columns format specified but no custom columns given');
   let headers = isFile || !session.flags.on('no-headers');
   const widths: number[] = [];
-  const template = isFile ? columnsOf(templateOf(session, 'file', given)) : given;
+  const template = isFile ? parseColumnsFile(templateOf(session, 'file', argument)) : argument;
   const columns = template.split(',').map((part) => {
     const colon = part.indexOf(':');
     if (colon < 0)
@@ -129,7 +134,8 @@ function customColumnsPrinter(session: Session, given: string, isFile: boolean):
   });
   const headerRow = columns.map(({ header }) => header);
   return (object) => {
-    // kubectl has printed the headers by the time it reads the paths.
+    // The real kubectl prints the headers before it parses the paths, so they appear even if a path is
+    // invalid.
     const paths = attempt(
       () => columns.map(({ path }) => new JsonPath(path, { allowMissingKeys: true })),
       (message) => {
@@ -151,8 +157,10 @@ function customColumnsPrinter(session: Session, given: string, isFile: boolean):
   };
 }
 
-/** A file has the headers on its first line and the paths below them. */
-function columnsOf(text: string): string {
+/**
+ * Converts a custom-columns file, with headers on line 1 and paths on line 2, to the form `HEADER:PATH,…`.
+ */
+function parseColumnsFile(text: string): string {
   const [headers = [], paths = []] = text.split('\n').map((line) => line.trim().split(/\s+/));
   if (headers.length !== paths.length)
     throw new CommandError(

@@ -1,4 +1,7 @@
-/** What a verb says of each object that it has changed: `-o`, or a line such as `pod/nginx labeled`. */
+/**
+ * Prints each object that a command has changed, either in the `-o` format or as a line such as `pod/nginx
+ * labeled`.
+ */
 import type { KubeObject } from '../../api/object.ts';
 import { type DryRun, dryRunNote, dryRunOf } from '../command-line/dry-run.ts';
 import type { FlagSpecs } from '../command-line/flags.ts';
@@ -6,7 +9,7 @@ import type { Session } from '../session.ts';
 import { outputFlags, printerFor } from './output.ts';
 import { type Printable, printedName } from './printable.ts';
 
-/** Flags of every verb that writes. `manager` is the field manager that it has if none is named. */
+/** The flags of every command that writes objects. `manager` is the default for `--field-manager`. */
 export const writingFlags = (manager: string): FlagSpecs => ({
   ...outputFlags,
   'dry-run': { kind: 'string', initial: 'none', bare: 'unchanged' },
@@ -15,19 +18,20 @@ export const writingFlags = (manager: string): FlagSpecs => ({
 
 export interface Reporting {
   readonly dryRun: DryRun;
-  /** @param operation what happened to the object, such as `labeled` */
+  /** Prints the result for one object. `operation` says what happened to it, such as `labeled`. */
   report(object: KubeObject, operation: string): void;
 }
 
 /**
- * @param typed the verb knows the object's Go type, so fields that `-o json` prints keep the order of its struct
- * @param notesDryRun false for the verbs that leave out `(dry run)`
+ * Creates a command's reporter from its `-o` and `--dry-run` flags.
+ * @param typed whether `-o json` prints fields in the order of the Go struct, instead of alphabetically
+ * @param notesDryRun false for the commands that leave out `(dry run)`
  */
 export async function reportingOf(session: Session, typed = false, notesDryRun = true): Promise<Reporting> {
   return reportingFor(session, dryRunOf(session), typed, notesDryRun);
 }
 
-/** The same, for a verb that has already read `--dry-run`. */
+/** Like `createReporter`, for a command that has already parsed `--dry-run`. */
 export async function reportingFor(
   session: Session,
   dryRun: DryRun,
@@ -46,7 +50,7 @@ export async function reportingFor(
   };
 }
 
-/** The parameters of a write. */
+/** Returns the `dryRun` and `fieldManager` query parameters for a write request. */
 export const writeQuery = ({ flags }: Session, dryRun: DryRun): Readonly<Record<string, string>> => ({
   ...(dryRun === 'server' && { dryRun: 'All' }),
   ...(flags.get('field-manager') && { fieldManager: flags.get('field-manager') }),

@@ -1,11 +1,14 @@
-/** `--sort-by`: objects and rows by what a path finds in each. Source: k8s.io/kubectl/pkg/cmd/get/sorter.go. */
+/**
+ * Implements `--sort-by`, which sorts objects or table rows by a JSONPath. Source:
+ * k8s.io/kubectl/pkg/cmd/get/sorter.go.
+ */
 import { compareQuantities, isQuantity } from '../../api/quantities.ts';
 import { CommandError, ExitError } from '../errors/errors.ts';
 import { klog } from '../errors/klog.ts';
 import type { Session } from '../session.ts';
 import { JsonPath, relaxed } from './jsonpath.ts';
 
-/** Where the real kubectl gives up on values that it can't compare, and its name for what it was sorting. */
+/** The line in sorter.go and the Go type that the real kubectl logs when it can't compare two values. */
 const sorters = {
   objects: { line: 329, goType: '*unstructured.Unstructured' },
   rows: { line: 375, goType: '[][][]reflect.Value' },
@@ -13,7 +16,10 @@ const sorters = {
 
 export type Sorted = keyof typeof sorters;
 
-/** Throws a CommandError if none of the objects has the field, and an ExitError if it isn't a number or a string. */
+/**
+ * Sorts items by the `--sort-by` field. Throws a CommandError if no item has the field, and an ExitError if
+ * its values can't be compared.
+ */
 export function sortedBy<T>(
   session: Session,
   what: Sorted,
@@ -25,7 +31,7 @@ export function sortedBy<T>(
   const keyed = items.map((item) => ({ item, value: path.find(object(item))[0]?.[0] }));
   if (keyed.length > 0 && keyed.every(({ value }) => value === undefined))
     throw new CommandError(`couldn't find any field with path "${template}" in the list of objects`);
-  return inserted(keyed, (a, b) => {
+  return insertionSort(keyed, (a, b) => {
     const less = isLess(a.value, b.value);
     if (less !== undefined) return less;
     const { line, goType } = sorters[what];
@@ -36,7 +42,7 @@ export function sortedBy<T>(
 }
 
 /** Insertion sort, as Go uses for short slices. The algorithm decides the order of objects without the field. */
-function inserted<T>(items: readonly T[], less: (a: T, b: T) => boolean): T[] {
+function insertionSort<T>(items: readonly T[], less: (a: T, b: T) => boolean): T[] {
   const sorted: T[] = [];
   for (const item of items) {
     let at = sorted.length;
@@ -46,7 +52,7 @@ function inserted<T>(items: readonly T[], less: (a: T, b: T) => boolean): T[] {
   return sorted;
 }
 
-/** Undefined if the values can't be compared. */
+/** Whether `a` sorts before `b`, with missing values first. Returns undefined if they can't be compared. */
 function isLess(a: unknown, b: unknown): boolean | undefined {
   if (a === undefined || b === undefined) return a === undefined;
   if (a === null || b === null) return a === null && b !== null;

@@ -5,7 +5,10 @@ import { kindName, type ResourceType } from '../resource/resources.ts';
 import type { Session } from '../session.ts';
 import type { Table, TableOptions } from './table.ts';
 
-/** How the session's flags want a Table printed. `withKind` puts the kind before each name. */
+/**
+ * Returns the options for printing a Table, from the command's flags. `withKind` puts the kind before each
+ * name.
+ */
 export const tableOptions = ({ flags }: Session, type: ResourceType, withKind: boolean): TableOptions => ({
   wide: flags.get('output') === 'wide',
   headers: !flags.on('no-headers'),
@@ -15,10 +18,12 @@ export const tableOptions = ({ flags }: Session, type: ResourceType, withKind: b
   prefix: withKind ? `${kindName(type)}/` : '',
 });
 
-/** If the server hasn't made a table, kubectl shows names and ages. */
-export function asTable(answer: Table | KubeObject | KubeList, now: Micros): Table {
-  if (answer.kind === 'Table') return answer as Table;
-  const objects = 'items' in answer ? answer.items : [answer as KubeObject];
+/**
+ * Returns a response as a Table. If the server sent plain objects, builds a table of their names and ages.
+ */
+export function asTable(response: Table | KubeObject | KubeList, now: Micros): Table {
+  if (response.kind === 'Table') return response as Table;
+  const objects = 'items' in response ? response.items : [response as KubeObject];
   return {
     kind: 'Table',
     columnDefinitions: [{ name: 'Name', format: 'name' }, { name: 'Age' }],

@@ -7,9 +7,12 @@ import { labelsText } from '../../api/selector-text.ts';
 const WIDTH_MIN = 6;
 const PADDING = 3;
 
-/** Lines of cells as text. A watch gives each time the same `widths`, which only grow. */
+/**
+ * Pads rows of cells into columns. Updates `widths` in place, so a watch can reuse it to keep later rows
+ * aligned.
+ */
 export function alignColumns(lines: readonly (readonly string[])[], widths: number[] = []): string {
-  // After a cell with a line break, the columns start again.
+  // A row whose last cell has a line break ends a block. Later rows can't widen that block's columns.
   const end = lines.findIndex((cells) => cells.at(-1)?.includes('\n')) + 1;
   if (end > 0 && end < lines.length)
     return alignColumns(lines.slice(0, end), widths) + alignColumns(lines.slice(end), widths);
@@ -52,7 +55,7 @@ export interface TableOptions {
   readonly namespaces: boolean;
   readonly showLabels: boolean;
   readonly labelColumns: readonly string[];
-  /** `pod/` before each name, or ''. */
+  /** The text before each name, such as `pod/`, or ''. */
   readonly prefix: string;
 }
 
@@ -60,7 +63,7 @@ export function printTable(table: Table, options: TableOptions): string {
   return alignColumns(tableLines(table, options));
 }
 
-/** No line, not even a header, for a table without rows. */
+/** Returns the cells to print for each line. A table without rows gives no lines, not even a header. */
 export function tableLines(table: Table, options: TableOptions): string[][] {
   const rows = table.rows ?? [];
   if (rows.length === 0) return [];

@@ -1,6 +1,6 @@
 /**
- * The objects that a command is about: those of files, those that are named, or those that a selector finds. Verbs that
- * change or wait for objects begin here. Source: k8s.io/cli-runtime/pkg/resource/builder.go.
+ * Fetches the objects that a command acts on, whether they're chosen by file, by name or by selector.
+ * Source: k8s.io/cli-runtime/pkg/resource/builder.go.
  */
 
 import type { KubeObject } from '../../api/object.ts';
@@ -15,7 +15,7 @@ import { checkNamed, getNamed, labelSelectorOf } from './named-object.ts';
 import { type ResourceType, resourcePath, type Target } from './resources.ts';
 import { targetsOf } from './targets.ts';
 
-/** An object and where it is. */
+/** An object with its type, name and namespace, like cli-runtime's `resource.Info`. */
 export interface Info {
   readonly type: ResourceType;
   readonly name: string;
@@ -28,7 +28,7 @@ export interface Infos {
   readonly infos: readonly Info[];
   /** The errors of the objects that couldn't be read. The verb still handles the other objects. */
   readonly errors: Error[];
-  /** The command names one object, so what's said about it needs no name. */
+  /** Whether the command names exactly one object, in which case the output can leave out its name. */
   readonly single: boolean;
 }
 
@@ -51,21 +51,21 @@ export const namesFiles = ({ flags }: Session): boolean =>
   flags.all('filename').length > 0 || flags.get('kustomize') !== '';
 
 /**
- * Reads the objects from the server. `words` are those of the command line that name types and objects. A type alone
- * means all its objects if `every` is true. Otherwise, a selector or `--all` has to say which.
+ * Fetches the objects that `words` (such as `pod nginx`) or `-f` name. A type without a name means all its
+ * objects if `selectAll` is true. Otherwise, it needs a selector or `--all`.
  */
-export async function infosOf(session: Session, words: readonly string[], every = false): Promise<Infos> {
-  const found = await visitInfos(session, words, every);
+export async function infosOf(session: Session, words: readonly string[], selectAll = false): Promise<Infos> {
+  const result = await visitInfos(session, words, selectAll);
   const infos: Info[] = [];
-  for await (const info of found.infos) infos.push(info);
-  return { ...found, infos };
+  for await (const info of result.infos) infos.push(info);
+  return { ...result, infos };
 }
 
-/** The same, but each object is only read when the verb gets to it. */
+/** Like `fetchInfos`, but fetches each object only when the caller's loop reaches it. */
 export async function visitInfos(
   session: Session,
   words: readonly string[],
-  every = false,
+  selectAll = false,
 ): Promise<Omit<Infos, 'infos'> & { readonly infos: Iterable<Info> | AsyncIterable<Info> }> {
   if (session.flags.on('local')) return localInfos(session, words);
   const errors: Error[] = [];
@@ -74,7 +74,7 @@ export async function visitInfos(
     : await targetsOf(session, words);
   if (targets.length === 0 && !namesFiles(session)) throw nothingNamed(session);
   return {
-    infos: visitTargets(session, targets, errors, every),
+    infos: visitTargets(session, targets, errors, selectAll),
     errors,
     single: targets.length === 1 && targets[0]?.name !== undefined,
   };
@@ -85,11 +85,11 @@ export async function* visitTargets(
   session: Session,
   targets: readonly Target[],
   errors: Error[],
-  every = false,
+  selectAll = false,
 ): AsyncGenerator<Info> {
   for (const target of targets) {
     try {
-      for (const object of await readTarget(session, target, namespaceOf(target), every))
+      for (const object of await readTarget(session, target, namespaceOf(target), selectAll))
         yield infoOf(target.type, object);
     } catch (error) {
       if (!(error instanceof StatusError || error instanceof PrintedError)) throw error;
@@ -98,7 +98,7 @@ export async function* visitTargets(
   }
 }
 
-/** With `--local`, the objects are the ones in the files, and the server isn't asked. */
+/** Implements `--local`: returns the objects in the files, without asking the server. */
 async function localInfos(session: Session, words: readonly string[]): Promise<Infos> {
   if (session.flags.get('dry-run') === 'server')
     throw new CommandError('cannot specify --local and --dry-run=server - did you mean --dry-run=client?');
@@ -106,17 +106,17 @@ async function localInfos(session: Session, words: readonly string[]): Promise<I
     throw new CommandError(
       "you must specify resources by --filename when --local is set.\nExample resource specifications include:\n   '-f rsrc.yaml'\n   '--filename=rsrc.json'",
     );
-  return asWritten(session);
+  return readManifestInfos(session);
 }
 
-/** Like `infosOf`, for verbs that take the objects of files as they're written, without asking the server. */
+/** Like `fetchInfos`, but objects from `-f` are used as they're written instead of being fetched. */
 export async function writtenOrNamed(session: Session, words: readonly string[]): Promise<Infos> {
   return namesFiles(session) && words.length === 0 && !session.flags.on('local')
-    ? asWritten(session)
+    ? readManifestInfos(session)
     : infosOf(session, words);
 }
 
-async function asWritten(session: Session): Promise<Infos> {
+async function readManifestInfos(session: Session): Promise<Infos> {
   const { manifests, errors } = await manifestsOf(session, session.command.replace('kubectl ', ''));
   const infos = manifests.map(({ type, object }) => infoOf(type, object));
   return { infos, errors: [...errors], single: infos.length === 1 };
@@ -127,7 +127,7 @@ export const infoOf = (type: ResourceType, object: KubeObject): Info => {
   return { type, name, namespace, object };
 };
 
-/** Source: `missingResourceError`. */
+/** The error message for a command that names no resource. Source: `missingResourceError`. */
 export const MISSING = `You must provide one or more resources by argument or filename.
 Example resource specifications include:
    '-f rsrc.yaml'
@@ -143,7 +143,7 @@ export const nothingNamed = ({ flags }: Session): CommandError =>
       : MISSING,
   );
 
-/** A target of a file says which namespace it's in. */
+/** A target that comes from a manifest, which also decides its namespace. `source` is the file's name. */
 export interface FileTarget extends Target {
   readonly name: string;
   readonly namespace: string;
@@ -153,7 +153,10 @@ export interface FileTarget extends Target {
 export const namespaceOf = (target: Target | FileTarget): string | undefined =>
   'namespace' in target ? target.namespace : undefined;
 
-/** What the files name. Their own errors are added to `errors`. */
+/**
+ * Returns a target for each object in the `-f` or `-k` manifests. Errors in the manifests are added to
+ * `errors`.
+ */
 export async function inFiles(
   session: Session,
   words: readonly string[],
@@ -164,7 +167,7 @@ export async function inFiles(
   return targets;
 }
 
-/** The same, one at a time. */
+/** Like `readFileTargets`, but yields the targets one at a time. */
 export async function* visitFiles(
   session: Session,
   words: readonly string[],
@@ -180,17 +183,17 @@ export async function* visitFiles(
     yield { source, type, namespace, name: object.metadata.name ?? '' };
 }
 
-/** One object, or those that `-l`, `--field-selector` or `--all` select. */
+/** Fetches the named object, or the objects that `-l`, `--field-selector` or `--all` select. */
 export async function readTarget(
   session: Session,
   target: Target,
   namespace = session.namespace,
-  every = false,
+  selectAll = false,
 ): Promise<KubeObject[]> {
   const { flags } = session;
   const labelSelector = labelSelectorOf(session);
   const fieldSelector = flags.get('field-selector');
-  const selects = every || labelSelector || fieldSelector || flags.on('all');
+  const selects = selectAll || labelSelector || fieldSelector || flags.on('all');
   if (target.name === undefined && !selects)
     throw new CommandError('resource(s) were provided, but no name was specified');
   if (target.name !== undefined && !namesFiles(session)) checkNamed(session, target);

@@ -12,11 +12,11 @@ export const CHANGE_CAUSE = 'kubernetes.io/change-cause';
 /** With `--record`, adds the change-cause annotation to an object or a merge patch. */
 export function recorded<T extends object>({ command, flags }: Session, object: T): T {
   if (!flags.on('record')) return object;
-  const given = flags.names.flatMap((name) => flags.all(name).map((value) => `--${name}=${value}`));
+  const flagArgs = flags.names.flatMap((name) => flags.all(name).map((value) => `--${name}=${value}`));
   const { metadata } = object as Partial<KubeObject>;
   const annotations = {
     ...metadata?.annotations,
-    [CHANGE_CAUSE]: [command, ...flags.args, ...given].join(' '),
+    [CHANGE_CAUSE]: [command, ...flags.args, ...flagArgs].join(' '),
   };
   return { ...object, metadata: { ...metadata, annotations } };
 }

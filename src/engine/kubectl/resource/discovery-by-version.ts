@@ -24,7 +24,7 @@ export interface GroupDiscovery {
   }[];
 }
 
-/** A response from `/api` or `/apis`, in either form. */
+/** A response from `/api` or `/apis`: aggregated (`items`), or legacy (`versions` or `groups`). */
 export interface GroupList {
   readonly items?: readonly GroupDiscovery[];
   readonly versions?: readonly string[];
@@ -40,7 +40,7 @@ interface Resource {
   readonly namespaced: boolean;
 }
 
-/** The groups and their versions, which may not have their resources yet. */
+/** Returns a response's groups in the aggregated form. Those from a legacy response have no resources yet. */
 export const groupsIn = ({ items, versions, groups = [] }: GroupList): readonly GroupDiscovery[] =>
   items ??
   (versions
@@ -55,7 +55,7 @@ export async function withResources(
   for (const group of groups) {
     const versions = [];
     for (const { version } of group.versions ?? []) {
-      const listed = await resourcesOf(session, [group.metadata?.name, version].filter(Boolean).join('/'));
+      const listed = await fetchResources(session, [group.metadata?.name, version].filter(Boolean).join('/'));
       const resources = listed
         .filter(({ name }) => !name.includes('/'))
         .map(({ name, kind, namespaced, ...others }) => ({
@@ -71,8 +71,11 @@ export async function withResources(
   return filled;
 }
 
-/** A version that fails is logged, and the others still work. */
-async function resourcesOf(session: Session, apiVersion: string): Promise<readonly Resource[]> {
+/**
+ * Fetches one API version's resources. A failure is logged and gives an empty list, so other versions still
+ * work.
+ */
+async function fetchResources(session: Session, apiVersion: string): Promise<readonly Resource[]> {
   try {
     const list = await session.request<{ resources?: readonly Resource[] } | undefined>({
       method: 'GET',

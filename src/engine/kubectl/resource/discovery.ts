@@ -71,14 +71,16 @@ export const servedTypes = (groups: readonly GroupDiscovery[]): ServedType[] =>
 export const readKubeconfig = (session: Session): void => void session.config;
 
 /** The API groups that each command has discovered, so that no command asks the server twice. */
-const fresh = new WeakMap<Session, readonly GroupDiscovery[]>();
+const groupsBySession = new WeakMap<Session, readonly GroupDiscovery[]>();
 
-/** Asks the server for its API groups, and caches them. Tries up to `lookups` times, and logs each failure. */
-export async function refreshedGroups(session: Session, lookups = 1): Promise<readonly GroupDiscovery[]> {
+/**
+ * Asks the server for its API groups, and caches them. Tries up to `attempts` times, and logs each failure.
+ */
+export async function refreshedGroups(session: Session, attempts = 1): Promise<readonly GroupDiscovery[]> {
   const { server } = session.config;
   try {
-    const groups = fresh.get(session) ?? (await discoverGroups(session));
-    fresh.set(session, groups);
+    const groups = groupsBySession.get(session) ?? (await discoverGroups(session));
+    groupsBySession.set(session, groups);
     cacheOf(session).discovered.add(cacheKey(server));
     return groups;
   } catch (error) {
@@ -86,24 +88,24 @@ export async function refreshedGroups(session: Session, lookups = 1): Promise<re
     const why = logged(`couldn't get current server API group list: ${error.message}`);
     klog(session, 'E', 'memcache.go:265', `"Unhandled Error" err=${why}`);
     verbose(session, 3, 'cached_discovery.go:120', `skipped caching discovery info due to ${error.message}`);
-    if (lookups === LOOKUPS)
+    if (attempts === LOOKUPS)
       verbose(session, 1, 'shortcut.go:103', `Error loading discovery information: ${error.message}`);
-    if (lookups === 1) throw error;
-    return refreshedGroups(session, lookups - 1);
+    if (attempts === 1) throw error;
+    return refreshedGroups(session, attempts - 1);
   }
 }
 
 /** Asks the server for its resource types. */
-export const typesNow = async (session: Session, lookups?: number): Promise<readonly ServedType[]> =>
-  servedTypes(await refreshedGroups(session, lookups));
+export const typesNow = async (session: Session, attempts?: number): Promise<readonly ServedType[]> =>
+  servedTypes(await refreshedGroups(session, attempts));
 
 /** Returns the server's resource types, such as `pods`. Only asks the server if they aren't cached. */
-export async function knownTypes(session: Session, lookups?: number): Promise<readonly ResourceType[]> {
+export async function knownTypes(session: Session, attempts?: number): Promise<readonly ResourceType[]> {
   const { server, path } = session.config;
   if (session.flags.on('match-server-version'))
     await (await session.environment.sim.load(() => import('../cmd/version.ts'))).matchVersion(session);
-  const isCached = cacheOf(session).discovered.has(cacheKey(server)) && !fresh.has(session);
-  const types = isCached ? resourceTypes : await typesNow(session, lookups);
+  const isCached = cacheOf(session).discovered.has(cacheKey(server)) && !groupsBySession.has(session);
+  const types = isCached ? resourceTypes : await typesNow(session, attempts);
   if (path === SERVICE_ACCOUNT) logInCluster(session);
   return types;
 }
@@ -112,14 +114,15 @@ export async function knownTypes(session: Session, lookups?: number): Promise<re
 export async function withTypes<T>(
   session: Session,
   read: (types: readonly ResourceType[]) => T,
-  lookups?: number,
+  attempts?: number,
 ): Promise<T> {
-  const types = await knownTypes(session, lookups);
+  const types = await knownTypes(session, attempts);
   try {
     return read(types);
   } catch (error) {
     if (!(error instanceof UnknownTypeError)) throw error;
-    if (!fresh.has(session)) verbose(session, 5, 'discovery.go:214', 'Invalidating discovery information');
+    if (!groupsBySession.has(session))
+      verbose(session, 5, 'discovery.go:214', 'Invalidating discovery information');
     return read(await typesNow(session));
   }
 }

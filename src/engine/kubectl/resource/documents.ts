@@ -1,5 +1,5 @@
 /**
- * The values that a file holds: JSON objects one after another, or YAML documents.
+ * Parses a file that holds YAML documents, or JSON objects one after another.
  * Source: k8s.io/apimachinery/pkg/util/yaml/decoder.go, `YAMLOrJSONDecoder`.
  */
 
@@ -10,18 +10,21 @@ import { readYaml } from '../../api/go-yaml/read-yaml.ts';
 import { CommandError } from '../errors/errors.ts';
 import { decoded } from './file-text.ts';
 
-/** Yields the values up to the first error, which it throws as a CommandError. `source` is what the file is called. */
+/**
+ * Yields each document's value, and throws a CommandError at the first syntax error. `source` is the file's
+ * name.
+ */
 export function* valuesOf(source: string, text: string): Generator<unknown> {
   try {
-    yield* values(decoded(text).replaceAll('\r\n', '\n'));
+    yield* parseJsonOrYaml(decoded(text).replaceAll('\r\n', '\n'));
   } catch (error) {
     if (!(error instanceof ParseError)) throw error;
     throw new CommandError(`error parsing ${source}: ${error.message}`);
   }
 }
 
-function* values(text: string): Generator<unknown> {
-  if (!/^\s*\{/.test(text)) return yield* yamlValues(text);
+function* parseJsonOrYaml(text: string): Generator<unknown> {
+  if (!/^\s*\{/.test(text)) return yield* parseYamlDocuments(text);
   let at = 0;
   for (let count = 0; ; count++) {
     at += text.slice(at).search(/\S|$/);
@@ -32,24 +35,27 @@ function* values(text: string): Generator<unknown> {
       at = end;
     } catch (error) {
       if (!(error instanceof ParseError)) throw error;
-      // What begins with a brace may be YAML all the same. If it's neither, the words are those for JSON.
-      if (count > 1) throw inJson(text, error);
+      // Text that starts with `{` may still be YAML, so try that too. If both fail, report the JSON error.
+      if (count > 1) throw toJsonError(text, error);
       try {
-        return yield* yamlValues(text.slice(at));
+        return yield* parseYamlDocuments(text.slice(at));
       } catch (second) {
-        throw second instanceof ParseError ? inJson(text, error) : second;
+        throw second instanceof ParseError ? toJsonError(text, error) : second;
       }
     }
   }
 }
 
-function inJson(text: string, { message, at }: ParseError): ParseError {
+function toJsonError(text: string, { message, at }: ParseError): ParseError {
   if (at === text.length) return new ParseError('unexpected EOF');
   return new ParseError(`json: offset ${utf8(text.slice(0, at)).length + 1}: ${message}`);
 }
 
-/** Lines that begin with `---` stand between documents; the numbers of lines in messages start again after each. */
-function* yamlValues(text: string): Generator<unknown> {
+/**
+ * Splits YAML at its `---` lines, and parses each document. Line numbers in errors are relative to the
+ * document.
+ */
+function* parseYamlDocuments(text: string): Generator<unknown> {
   const separator = /(?<![^\n])---([^\n]*)/g;
   let from = 0;
   for (let match = separator.exec(text); ; match = separator.exec(text)) {
@@ -57,13 +63,13 @@ function* yamlValues(text: string): Generator<unknown> {
     if (after !== '' && !after.startsWith('#'))
       throw new ParseError(`invalid Yaml document separator: ${after}`);
     const end = match?.index ?? text.length;
-    if (end > from) yield yamlValue(text.slice(from, end));
+    if (end > from) yield parseYamlDocument(text.slice(from, end));
     if (!match) return;
     from = end === from ? from : separator.lastIndex + 1;
   }
 }
 
-function yamlValue(text: string): unknown {
+function parseYamlDocument(text: string): unknown {
   try {
     return readYaml(text.endsWith('\n') ? text : `${text}\n`).value;
   } catch (error) {

@@ -1,11 +1,11 @@
 /**
- * Notes about how a file was saved or copied. The real kubectl doesn't name these causes, and most of them are
- * invisible in an editor.
+ * Adds hints for problems that come from how a file was saved or pasted, such as a no-break space. The real
+ * kubectl doesn't name these causes, and most of them are invisible in an editor.
  */
 import { CommandError } from '../errors/errors.ts';
 import type { Session } from '../session.ts';
 
-/** Each pattern is tested on one line at a time. */
+/** Common causes of a parse error: a pattern that's tested on each line, and the hint to show. */
 const causes: readonly (readonly [pattern: RegExp, advice: string])[] = [
   [/\0.\0/, 'looks like UTF-16 without a byte order mark. Save the file as UTF-8.'],
   [/^```/, 'is a Markdown code fence. Remove the lines that start with ```.'],
@@ -24,13 +24,16 @@ export function withCause({ environment }: Session, error: unknown, text: string
   return error;
 }
 
-/** kubectl only splits a file at line feeds, and YAML stops at the first `---` that's left. */
+/**
+ * Warns if a file's lines end with CR alone. kubectl only splits documents at LF, so it ignores everything
+ * after the first `---`.
+ */
 export function noteSkippedDocuments(session: Session, source: string, text: string): void {
   if (session.environment.notesHiddenErrors && /\r---\s+[^\s-]/.test(text))
     session.stderr += `Note: kubectl skips the documents after "---" in ${source}, because its lines end with CR alone. Save it with LF or CRLF.\n`;
 }
 
-/** A kubeconfig is the first document of its file, even if that document is empty. */
+/** Warns if a kubeconfig has several YAML documents. kubectl only reads the first, even if it's empty. */
 export function noteSkippedConfig(session: Session, name: string, text: string): void {
   if (!session.environment.notesHiddenErrors) return;
   const lines = text.split('\n').filter((line) => /^\s*[^\s#]/.test(line));

@@ -1,9 +1,12 @@
-/** The text of a manifest or a kubeconfig, however it was saved. */
+/** Decodes a manifest or kubeconfig that was saved with a byte order mark, as UTF-8 or UTF-16. */
 
 import { utf8 } from '../../api/encoding/utf8.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';
 
-/** Without a byte order mark. A file in UTF-16 that was read as UTF-8 begins with two broken characters. */
+/**
+ * Strips the byte order mark, and repairs UTF-16 that was read as UTF-8, whose mark shows up as two U+FFFD.
+ * Throws a ParseError if other characters were lost too.
+ */
 export function decoded(text: string): string {
   if (!/^(?:\ufffd\ufffd|\xff\xfe|\xfe\xff)/.test(text) || (text.length > 2 && !text.includes('\0')))
     return text.replace(/^\ufeff/, '');
@@ -13,7 +16,7 @@ export function decoded(text: string): string {
       'the file is in UTF-16, and not all of its characters could be read. Save it as UTF-8',
     );
   const bytes = text.startsWith('\ufffd') ? utf8(rest) : Array.from(rest, (byte) => byte.charCodeAt(0));
-  // The text starts with an ASCII character, whose high byte is zero.
+  // Detect the byte order from the first character, which is ASCII, so its high byte is zero.
   const [high, low] = bytes[0] === 0 ? [0, 1] : [1, 0];
   let characters = '';
   for (let at = 0; at + 1 < bytes.length; at += 2)

@@ -14,18 +14,21 @@ export interface Informed {
   /** The path of the collection. */
   readonly path: string;
   readonly name: string;
-  /** A typed client asks for protobuf, and tells the server its time limit twice. */
+  /**
+   * The Go type that the real kubectl watches. A typed client (`*v1.Pod`) asks for protobuf, and sends
+   * `timeout` as well as `timeoutSeconds`.
+   */
   readonly goType: '*v1.Pod' | '*unstructured.Unstructured';
 }
 
 /** Where the next watch resumes. */
-interface Place {
+interface ResumePoint {
   resourceVersion: string;
   hasListed: boolean;
 }
 
 const REFLECTOR = 'k8s.io/client-go/tools/watch/informerwatcher.go:162';
-const named = ({ goType }: Informed): string => `reflector="${REFLECTOR}" type="${goType}"`;
+const logFields = ({ goType }: Informed): string => `reflector="${REFLECTOR}" type="${goType}"`;
 
 const LIST_COMPLETE =
   '"Exiting watch because received the bookmark that marks the end of initial events stream"';
@@ -33,41 +36,42 @@ const LIST_COMPLETE =
 const BACKOFF_MICROS = { first: millis(1_200), longest: seconds(45) };
 
 /**
- * The object as it is, a bookmark, and then each change. If the server refuses, it logs that and tries again. The events
- * end at `until`. Ctrl-C ends kubectl with 1 (source: k8s.io/kubectl/pkg/util/interrupt).
+ * Yields the object's current state, a BOOKMARK, and then each change, up to the time `until`. Failed
+ * requests are logged and retried. Ctrl-C exits with code 1 (source: k8s.io/kubectl/pkg/util/interrupt).
  */
 export async function* eventsOf(
   session: Session,
-  informed: Informed,
+  target: Informed,
   until: Micros,
 ): AsyncGenerator<WatchEvent> {
-  const reflector = `type="${informed.goType}" resyncPeriod="0s" reflector="${REFLECTOR}"`;
+  const reflector = `type="${target.goType}" resyncPeriod="0s" reflector="${REFLECTOR}"`;
   verbose(session, 3, 'reflector.go:425', `"Starting reflector" ${reflector}`);
   try {
-    yield* reflected(session, informed, until);
+    yield* listAndWatch(session, target, until);
   } finally {
     verbose(session, 3, 'reflector.go:434', `"Stopping reflector" ${reflector}`);
   }
 }
 
-async function* reflected(session: Session, informed: Informed, until: Micros): AsyncGenerator<WatchEvent> {
-  const reflector = `type="${informed.goType}" reflector="${REFLECTOR}"`;
+async function* listAndWatch(session: Session, target: Informed, until: Micros): AsyncGenerator<WatchEvent> {
+  const reflector = `type="${target.goType}" reflector="${REFLECTOR}"`;
   const { sim } = session.environment;
   let pause: number = BACKOFF_MICROS.first;
   const backOff = async (): Promise<void> => {
     await sim.sleep(Math.max(0, Math.min(pause, until - sim.now)) as Micros);
     pause = Math.min(2 * pause, BACKOFF_MICROS.longest);
   };
-  const goesOn = (): boolean => sim.now < until && !session.interrupted;
-  const place: Place = { resourceVersion: '', hasListed: false };
-  while (goesOn()) {
-    if (!place.hasListed) verbose(session, 3, 'reflector.go:472', `"Listing and watching" ${reflector}`);
+  const shouldContinue = (): boolean => sim.now < until && !session.interrupted;
+  const resumePoint: ResumePoint = { resourceVersion: '', hasListed: false };
+  while (shouldContinue()) {
+    if (!resumePoint.hasListed)
+      verbose(session, 3, 'reflector.go:472', `"Listing and watching" ${reflector}`);
     const askedAt = sim.now;
-    const watch = await tryWatch(session, informed, place);
+    const watch = await tryWatch(session, target, resumePoint);
     if (!watch) {
-      const list = place.hasListed ? undefined : await tryList(session, informed);
-      place.resourceVersion = list?.metadata.resourceVersion ?? '';
-      place.hasListed = list !== undefined;
+      const list = resumePoint.hasListed ? undefined : await tryList(session, target);
+      resumePoint.resourceVersion = list?.metadata.resourceVersion ?? '';
+      resumePoint.hasListed = list !== undefined;
       if (list) yield* initialEvents(list);
       else await backOff();
       continue;
@@ -79,30 +83,30 @@ async function* reflected(session: Session, informed: Informed, until: Micros): 
     try {
       for (let event = await watch.events.receive(); event; event = await watch.events.receive()) {
         if (event.type === 'ERROR') {
-          Object.assign(place, { resourceVersion: '', hasListed: false });
+          Object.assign(resumePoint, { resourceVersion: '', hasListed: false });
           break;
         }
-        if (place.hasListed) changes++;
-        place.resourceVersion = event.object.metadata.resourceVersion ?? '';
-        // Nothing counts until the list is complete.
+        if (resumePoint.hasListed) changes++;
+        resumePoint.resourceVersion = event.object.metadata.resourceVersion ?? '';
+        // Buffer the events until the bookmark says that the initial list is complete.
         held.push(event);
-        if (!place.hasListed && event.type === 'BOOKMARK') {
-          place.hasListed = true;
+        if (!resumePoint.hasListed && event.type === 'BOOKMARK') {
+          resumePoint.hasListed = true;
           const figures = `totalItems=${held.length} duration="${formatDuration((sim.now - askedAt) as Micros)}"`;
           verbose(session, 4, 'reflector.go:1080', `${LIST_COMPLETE} reflector="${REFLECTOR}" ${figures}`);
           verbose(session, 2, 'reflector.go:507', `"Caches populated" ${reflector}`);
         }
-        if (place.hasListed) yield* held.splice(0);
+        if (resumePoint.hasListed) yield* held.splice(0);
       }
     } finally {
       cancel();
       watch.stop();
     }
-    if (changes > 0 || sim.now - startedAt >= seconds(1) || !goesOn()) continue;
+    if (changes > 0 || sim.now - startedAt >= seconds(1) || !shouldContinue()) continue;
     const why = `very short watch: ${REFLECTOR}: Unexpected watch close - watch lasted less than a second and no items received`;
-    const message = `"Warning: watch ended with error" ${named(informed)} err="${why}"`;
+    const message = `"Warning: watch ended with error" ${logFields(target)} err="${why}"`;
     klog(session, 'I', 'reflector.go:664', message);
-    place.hasListed = false;
+    resumePoint.hasListed = false;
     await backOff();
   }
   if (session.interrupted) throw new ExitError(1);
@@ -111,7 +115,7 @@ async function* reflected(session: Session, informed: Informed, until: Micros): 
 async function tryWatch(
   session: Session,
   { path, name, goType }: Informed,
-  { resourceVersion, hasListed }: Place,
+  { resourceVersion, hasListed }: ResumePoint,
 ): Promise<Watch | undefined> {
   const timeout = 300 + session.environment.sim.random('kubectl').below(300);
   const isTyped = goType === '*v1.Pod';
@@ -131,7 +135,9 @@ async function tryWatch(
   }
 }
 
-/** A list as a watch would send it. Its items don't say what they are. */
+/**
+ * Converts a list to ADDED events and a BOOKMARK. Adds `apiVersion` and `kind`, which a list's items lack.
+ */
 function initialEvents({ apiVersion, kind, metadata, items }: KubeList): WatchEvent[] {
   const type = { apiVersion, kind: kind.replace(/List$/, '') };
   return [
@@ -140,8 +146,8 @@ function initialEvents({ apiVersion, kind, metadata, items }: KubeList): WatchEv
   ];
 }
 
-async function tryList(session: Session, informed: Informed): Promise<KubeList | undefined> {
-  const { path, name, goType } = informed;
+async function tryList(session: Session, target: Informed): Promise<KubeList | undefined> {
+  const { path, name, goType } = target;
   try {
     return await session.request({
       method: 'GET',
@@ -152,7 +158,7 @@ async function tryList(session: Session, informed: Informed): Promise<KubeList |
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
     const why = quote(`failed to list ${goType}: ${error.message}`);
-    klog(session, 'E', 'reflector.go:227', `"Failed to watch" err=${why} ${named(informed)}`);
+    klog(session, 'E', 'reflector.go:227', `"Failed to watch" err=${why} ${logFields(target)}`);
     return undefined;
   }
 }

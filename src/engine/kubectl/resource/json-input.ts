@@ -4,14 +4,14 @@ import { parseJson } from '../../api/go-json/json-text.ts';
 import { ParseError } from '../../api/go-json/json-values.ts';
 import { CommandError } from '../errors/errors.ts';
 
-/** Throws a CommandError with `words` before what Go says about the mistake. */
-export function jsonOrError(text: string, words = ''): unknown {
+/** Parses JSON. If it's invalid, throws a CommandError with `prefix` followed by Go's error message. */
+export function jsonOrError(text: string, prefix = ''): unknown {
   try {
     parseJson(text);
     return JSON.parse(text);
   } catch (error) {
     throw error instanceof ParseError || error instanceof SyntaxError
-      ? new CommandError(words + error.message)
+      ? new CommandError(prefix + error.message)
       : error;
   }
 }

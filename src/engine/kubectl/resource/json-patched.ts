@@ -1,4 +1,7 @@
-/** A JSON patch that kubectl applies itself, with the errors of its library. Source: gopkg.in/evanphx/json-patch.v4. */
+/**
+ * Applies a JSON patch on the client, with the error messages of kubectl's library.
+ * Source: gopkg.in/evanphx/json-patch.v4.
+ */
 
 import { goJson } from '../../api/encoding/go-values.ts';
 import { jsonKind } from '../../api/go-json/go-decoder.ts';
@@ -11,26 +14,29 @@ export function jsonPatched(document: unknown, operations: unknown): unknown {
     throw new CommandError(
       `json: cannot unmarshal ${jsonKind(operations)} into Go value of type jsonpatch.Patch`,
     );
-  const odd = operations.findIndex((each) => each !== null && jsonKind(each) !== 'object');
-  if (odd >= 0)
+  const nonObjectIndex = operations.findIndex((each) => each !== null && jsonKind(each) !== 'object');
+  if (nonObjectIndex >= 0)
     throw new CommandError(
-      `json: cannot unmarshal ${jsonKind(operations[odd])} into Patch.${odd} of type jsonpatch.Operation`,
+      `json: cannot unmarshal ${jsonKind(operations[nonObjectIndex])} into Patch.${nonObjectIndex} of type jsonpatch.Operation`,
     );
-  const incomplete = operations.find((each) => ['add', 'replace'].includes(each?.op) && !('value' in each));
-  if (incomplete) throw new CommandError(undecodable(incomplete, "'value': operation, missing value field"));
-  const lost = operations.find(
+  const withoutValue = operations.find((each) => ['add', 'replace'].includes(each?.op) && !('value' in each));
+  if (withoutValue)
+    throw new CommandError(undecodable(withoutValue, "'value': operation, missing value field"));
+  const withoutPath = operations.find(
     (each) => /^(add|replace|remove|move|copy|test)$/.test(each?.op) && !('path' in each),
   );
-  if (lost) throw new CommandError(undecodable(lost, "'path': operation missing path field"));
+  if (withoutPath) throw new CommandError(undecodable(withoutPath, "'path': operation missing path field"));
   return operations.reduce((current, operation: PatchOperation) => {
     if (operation?.op === 'move' || operation?.op === 'copy') requireSource(current, operation);
     try {
-      // Unlike the server, kubectl only replaces what's there.
+      // Unlike the server, kubectl can't replace a missing field. A trial `remove` throws in that case.
       if (operation?.op === 'replace' && operation.path)
         applyJsonPatch(current, [{ ...operation, op: 'remove' }]);
       return applyJsonPatch(current, [operation]);
     } catch (error) {
-      throw error instanceof PatchError ? new CommandError(wordsFor(operation, error.message)) : error;
+      throw error instanceof PatchError
+        ? new CommandError(describePatchError(operation, error.message))
+        : error;
     }
   }, document);
 }
@@ -58,7 +64,7 @@ function requireSource(document: unknown, { op, from = '' }: PatchOperation): vo
   throw new CommandError(`error in ${op} for ${place}: unable to get nonexistent key: ${key}: missing value`);
 }
 
-function wordsFor(operation: PatchOperation, message: string): string {
+function describePatchError(operation: PatchOperation, message: string): string {
   if (message.startsWith('Unexpected'))
     return `invalid operation ${goJson(operation, '', true)}: unsupported operation`;
   if (message.startsWith('testing')) return `${message}: test failed`;

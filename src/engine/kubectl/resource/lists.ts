@@ -1,11 +1,14 @@
-/** Reads a list, in pieces as large as `--chunk-size` says. Source: k8s.io/cli-runtime/pkg/resource, `FollowContinue`. */
+/**
+ * Fetches a list in pages of `--chunk-size` objects. Source: k8s.io/cli-runtime/pkg/resource,
+ * `FollowContinue`.
+ */
 import type { KubeList } from '../../api/object.ts';
 import { StatusError } from '../../api/status.ts';
 import { quote } from '../command-line/flags.ts';
 import type { Session } from '../session.ts';
 import type { ResourceType } from './resources.ts';
 
-/** `cordon` shares its code with `drain`, but not the flag. */
+/** The page size for `cordon` and `uncordon`, which share `drain`'s code but have no `--chunk-size` flag. */
 const CHUNK_SIZE = 500;
 
 export async function listed(
@@ -30,7 +33,10 @@ export async function listed(
   }
 }
 
-/** A list that the server refuses says what was asked for. Source: k8s.io/cli-runtime/pkg/resource/selector.go. */
+/**
+ * Adds the resource type and the command's selectors to the error of a failed list request.
+ * Source: k8s.io/cli-runtime/pkg/resource/selector.go.
+ */
 export function listError(
   { flags }: Session,
   { group, version, plural }: ResourceType,
@@ -40,7 +46,10 @@ export function listError(
   return withSelection(error, `${group}/${version}, Resource=${plural}`, selectors);
 }
 
-/** The same, for a verb that has its own selectors. */
+/**
+ * Adds what was being listed, and the selectors, to a BadRequest or NotFound error. Returns other errors
+ * unchanged.
+ */
 export function withSelection<T>(
   error: T,
   what: string,

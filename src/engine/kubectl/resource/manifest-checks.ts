@@ -1,6 +1,6 @@
 /**
- * What kubectl itself finds wrong with an object of a file, before a server sees it. Source: k8s.io/kubectl/pkg/validation,
- * k8s.io/cli-runtime/pkg/resource/metadata_decoder.go.
+ * kubectl's client-side validation of manifests.
+ * Source: k8s.io/kubectl/pkg/validation, k8s.io/cli-runtime/pkg/resource/metadata_decoder.go.
  */
 
 import { goJson } from '../../api/encoding/go-values.ts';
@@ -18,7 +18,10 @@ import { apiVersionOf, resourceTypes } from './resources.ts';
 
 const hint = 'if you choose to ignore these errors, turn validation off with --validate=false';
 
-/** Throws a CommandError for a value that doesn't say what it is. `validates` is false with `--validate=false`. */
+/**
+ * Throws a CommandError unless the value is an object with a `kind`. If `validates` is true (see
+ * `--validate`), it also needs an `apiVersion`.
+ */
 export function checkKind(source: string, value: unknown, validates: boolean): void {
   const fields = jsonKind(value) === 'object' ? (value as Readonly<Record<string, unknown>>) : undefined;
   if (!validates) {
@@ -29,11 +32,11 @@ export function checkKind(source: string, value: unknown, validates: boolean): v
   }
   const isList = fields?.apiVersion === 'v1' && fields.kind === 'List';
   const objects = !isList ? [value] : Array.isArray(fields.items) ? fields.items : [null];
-  refuse(source, objects.flatMap(typeErrors));
+  throwIfInvalid(source, objects.flatMap(typeErrors));
 }
 
 /** Throws a CommandError if there are any errors. */
-function refuse(source: string, all: readonly string[]): void {
+function throwIfInvalid(source: string, all: readonly string[]): void {
   const errors = [...new Set(all)];
   if (errors.length === 0) return;
   const what = errors.length > 1 ? `[${errors.join(', ')}]` : errors[0];
@@ -52,7 +55,7 @@ function typeErrors(value: unknown): readonly string[] {
   });
 }
 
-/** Throws a CommandError for metadata of the wrong types. All other fields are the server's to judge. */
+/** Throws a CommandError if a metadata field has the wrong type. Doesn't check any other fields. */
 export function checkMetadata(source: string, object: unknown): void {
   try {
     decodeAs({ ...goType('meta.PartialObjectMetadata'), name: 'resource.metadataOnlyObject' }, object);
@@ -70,7 +73,10 @@ const UNCHECKED =
   'cannot perform warn validation if server-side field validation is unsupported, skipping validation';
 const DEFINITIONS = '/apis/apiextensions.k8s.io/v1/customresourcedefinitions';
 
-/** The server checks the fields, if its OpenAPI document says that it can. For a list it can't, so kubectl does. */
+/**
+ * Validates an object's fields on the client if the server can't, as for a List. The server's OpenAPI
+ * document says which kinds it can validate.
+ */
 export async function checkFields(
   session: Session,
   source: string,
@@ -79,31 +85,31 @@ export async function checkFields(
 ): Promise<void> {
   let errors: readonly string[] = [];
   try {
-    if (object.kind !== 'List' && (await serverChecks(session, object))) return;
+    if (object.kind !== 'List' && (await canServerValidate(session, object))) return;
     if (!isStrict) klog(session, 'W', 'schema.go:145', UNCHECKED);
-    else if (object.kind.endsWith('List')) errors = await errorsOfList(session, object);
+    else if (object.kind.endsWith('List')) errors = await validateList(session, object);
   } catch (error) {
     if (!isFailure(error)) throw error;
     errors = [error.message];
   }
-  refuse(source, errors);
+  throwIfInvalid(source, errors);
 }
 
-async function serverChecks(session: Session, { apiVersion, kind }: KubeObject): Promise<boolean> {
+async function canServerValidate(session: Session, { apiVersion, kind }: KubeObject): Promise<boolean> {
   const builtIn = resourceTypes.filter((type) => apiVersionOf(type) === apiVersion);
   const isBuiltIn = builtIn.some((type) => type.kind === kind);
   const isServed = await cacheOpenApi(session, apiVersion);
   if (isServed && (builtIn.length === 0 || isBuiltIn)) return true;
-  const old = () => wrapped(NO_DOCUMENT, cacheOldOpenApi(session));
-  if (isServed !== false) await old();
+  const loadOpenApiV2 = () => wrapped(NO_DOCUMENT, cacheOldOpenApi(session));
+  if (isServed !== false) await loadOpenApiV2();
   if (isServed === undefined && isBuiltIn) return true;
   const definitions = session.request({ method: 'GET', path: DEFINITIONS, accept: accept.json });
   await wrapped('failed to check CRD: failed to list CRDs: ', definitions);
-  await old();
+  await loadOpenApiV2();
   return false;
 }
 
-async function errorsOfList(session: Session, list: KubeObject): Promise<readonly string[]> {
+async function validateList(session: Session, list: KubeObject): Promise<readonly string[]> {
   const document = await wrapped(NO_DOCUMENT, oldOpenApi(session));
   const { schemaErrors } = await session.environment.sim.load(() => import('./schema-validation.ts'));
   return schemaErrors(document, list.kind === 'List' ? (list as unknown as KubeList).items : [list]);

@@ -1,5 +1,5 @@
 /**
- * What `-f` names, as objects: YAML or JSON, several documents, lists, files and stdin.
+ * Reads the objects that `-f` or `-k` names, from files, folders or stdin, as YAML or JSON.
  * Source: k8s.io/cli-runtime/pkg/resource/visitor.go; the checks of k8s.io/kubectl/pkg/validation/schema.go.
  */
 
@@ -25,7 +25,7 @@ export const manifestFlags: FlagSpecs = {
   validate: { kind: 'string', initial: 'strict', bare: 'strict' },
 };
 
-/** An object of a file, its keys sorted and its namespace filled in, and where it is to go. */
+/** An object read from a file, with its keys sorted, and its resource type and namespace resolved. */
 export interface Manifest {
   /** The file's name, or `STDIN`. */
   readonly source: string;
@@ -45,7 +45,7 @@ interface Source {
   readonly text: string;
 }
 
-/** Throws a CommandError if there are no objects at all. */
+/** Reads all of the command's manifests. Throws a CommandError if the files hold no objects. */
 export async function manifestsOf(session: Session, verb: string, validates?: boolean): Promise<Manifests> {
   const manifests: Manifest[] = [];
   const errors: Error[] = [];
@@ -54,28 +54,28 @@ export async function manifestsOf(session: Session, verb: string, validates?: bo
   return { manifests, errors };
 }
 
-/** Reads one object at a time, as the verb gets to it. Errors are added to `errors` at the end. */
+/** Yields the manifests one at a time. Their errors are added to `errors` after the last one. */
 export async function* visitManifests(
   session: Session,
   errors: Error[],
   validates: boolean = fieldValidation(session) !== 'Ignore',
 ): AsyncGenerator<Manifest> {
   const { sim } = session.environment;
-  const sources = await sourcesOf(session);
+  const sources = await readSources(session);
   const { namespace } = session;
   const selector = await selectorOf(session);
   const { valuesOf } = await sim.load(() => import('./documents.ts'));
   const { checkKind, checkMetadata, checkFields } = await sim.load(() => import('./manifest-checks.ts'));
   const { noteSkippedDocuments, withCause } = await sim.load(() => import('./file-notes.ts'));
   const collected: Error[] = [];
-  const note = (error: unknown): undefined => {
+  const collectError = (error: unknown): undefined => {
     if (!(error instanceof CommandError)) throw error;
     collected.push(error);
   };
   const read = async (source: string, object: unknown): Promise<Manifest> => {
     checkMetadata(source, sorted(object));
     checkKind(source, object, false);
-    return manifest(session, source, object as KubeObject, namespace);
+    return resolveManifest(session, source, object as KubeObject, namespace);
   };
   for (const { source, text } of sources) {
     noteSkippedDocuments(session, source, text);
@@ -86,20 +86,20 @@ export async function* visitManifests(
         if (validates && objectsOf(value as KubeObject).length > 0)
           await checkFields(session, source, value as KubeObject, fieldValidation(session) !== 'Warn');
         for (const object of objectsOf(value as KubeObject)) {
-          const found = await read(source, object).catch((error: unknown) =>
-            note(object === value ? error : asListItem(error)),
+          const manifest = await read(source, object).catch((error: unknown) =>
+            collectError(object === value ? error : asListItem(error)),
           );
-          if (found && (selector?.matches(found.object.metadata.labels ?? {}) ?? true)) yield found;
+          if (manifest && (selector?.matches(manifest.object.metadata.labels ?? {}) ?? true)) yield manifest;
         }
       }
     } catch (error) {
-      note(withCause(session, error, text));
+      collectError(withCause(session, error, text));
     }
   }
   errors.push(...collected);
 }
 
-async function sourcesOf(session: Session): Promise<Source[]> {
+async function readSources(session: Session): Promise<Source[]> {
   const { flags, environment } = session;
   const names = flags.all('filename').flatMap((list) => list.split(','));
   const folder = flags.get('kustomize');
@@ -114,7 +114,7 @@ async function sourcesOf(session: Session): Promise<Source[]> {
     throw new CommandError('standard input cannot be used for multiple arguments');
   const sources: Source[] = [];
   await forEach(
-    names.flatMap((name) => inFolder(session, name)),
+    names.flatMap((name) => expandPath(session, name)),
     [],
     async (name) => {
       sources.push({ source: name === '-' ? 'STDIN' : name, text: textOf(session, name) });
@@ -142,13 +142,16 @@ async function selectorOf(session: Session): Promise<Selector | undefined> {
   }
 }
 
-/** kubectl says less about an unknown kind in a list. */
+/** Shortens the error for an unknown kind, as kubectl does for an item of a list. */
 const asListItem = (error: unknown): unknown =>
   error instanceof UnknownTypeError
     ? new PrintedError(`unable to recognize ${/no matches for kind.*/.exec(error.message)}`)
     : error;
 
-/** The object, or those of a list, which is anything with `items`. They don't have to say what they are if the list does. */
+/**
+ * Returns a list's items, or else the object itself. Anything with `items` is a list. An item without `kind`
+ * and `apiVersion` gets them from the list.
+ */
 function objectsOf(value: KubeObject & { readonly items?: unknown }): readonly unknown[] {
   const { apiVersion, kind, items } = value;
   if (items === undefined || (items !== null && !Array.isArray(items))) return [value];
@@ -158,8 +161,11 @@ function objectsOf(value: KubeObject & { readonly items?: unknown }): readonly u
   );
 }
 
-/** The files that match a pattern, or the manifests of a folder, with `-R` those below it, too. */
-function inFolder(session: Session, name: string): readonly string[] {
+/**
+ * Expands a `-f` value to file names: a glob's matches, or a folder's manifests (with `-R`, in subfolders
+ * too).
+ */
+function expandPath(session: Session, name: string): readonly string[] {
   const { environment, flags } = session;
   const names = Object.keys(environment.files ?? {});
   if (/[*?]/.test(name) && !names.includes(name)) {
@@ -171,13 +177,13 @@ function inFolder(session: Session, name: string): readonly string[] {
   }
   if (name === '-' || new Files(environment.files).has(name)) return [name];
   const folder = `${absolute(name)}/`.replace('//', '/');
-  const found = names
+  const paths = names
     .map((each) => absolute(each))
     .filter((path) => path.startsWith(folder) && /\.(json|yaml|yml)$/.test(path))
     .map((path) => path.slice(folder.length))
     .filter((rest) => flags.on('recursive') || !rest.includes('/'))
     .map((rest) => `${name.replace(/\/$/, '')}/${rest}`.replace(/^\.\//, ''));
-  return found.length > 0 || isFolder(session, name) ? [...new Set(found)].sort() : [name];
+  return paths.length > 0 || isFolder(session, name) ? [...new Set(paths)].sort() : [name];
 }
 
 /** The text of a file, or of stdin for `-`, without a byte order mark. */
@@ -192,7 +198,7 @@ export function textOf({ environment }: Session, file: string): string {
   return files.read(file).replace(/^\ufeff/, '');
 }
 
-async function manifest(
+async function resolveManifest(
   session: Session,
   source: string,
   value: KubeObject,
@@ -227,21 +233,25 @@ function typeOf(
   types: readonly ResourceType[],
 ): ResourceType {
   const [version = '', group = ''] = apiVersion.split('/').reverse();
-  const found = types.find(
+  const match = types.find(
     (type) =>
       [type.kind, type.kind.toLowerCase()].includes(kind) &&
       type.group === group &&
       (type.version === version || apiVersion === ''),
   );
-  // Without an apiVersion, kubectl asks for a path without one.
-  if (found) return apiVersion === '' ? { ...found, version } : found;
+  // If the manifest has no apiVersion, kubectl leaves the version out of the request's path.
+  if (match) return apiVersion === '' ? { ...match, version } : match;
   const { name = '', namespace = '' } = metadata;
   throw new UnknownTypeError(
     `resource mapping not found for name: ${quote(name)} namespace: ${quote(namespace)} from ${quote(source)}: no matches for kind ${quote(kind)} in version ${quote(apiVersion)}\nensure CRDs are installed first`,
   );
 }
 
-/** `fieldValidation` as `--validate` says it. Verbs without the flag don't validate. Source: `cmdutil.GetValidationDirective`. */
+/**
+ * Converts `--validate` to the `fieldValidation` query parameter, which is `Ignore` for a command without the
+ * flag.
+ * Source: `cmdutil.GetValidationDirective`.
+ */
 export function fieldValidation({ flags }: Session): string {
   const value = flags.get('validate');
   if (value === 'strict' || value === 'true') return 'Strict';
@@ -252,7 +262,10 @@ export function fieldValidation({ flags }: Session): string {
   );
 }
 
-/** Source: `cmdutil.AddSourceToErr`. */
+/**
+ * Prefixes an error with the file's name, as in `error when creating "pod.yaml": …`. Source:
+ * `cmdutil.AddSourceToErr`.
+ */
 export function withSource(error: unknown, verb: string, source: string): unknown {
   if (!source || !isFailure(error)) return error;
   if (!(error instanceof StatusError))
@@ -261,7 +274,7 @@ export function withSource(error: unknown, verb: string, source: string): unknow
   return new StatusError(code, reason, `error when ${verb} ${quote(source)}: ${message}`, details);
 }
 
-/** A manifest that came from `get -o yaml` can be created again. */
+/** Removes `resourceVersion`, so that the output of `get -o yaml` can be created again. */
 export function withoutVersion(object: KubeObject): KubeObject {
   const { resourceVersion: _, ...metadata } = object.metadata;
   return { ...object, metadata };

@@ -1,4 +1,7 @@
-/** Objects that a command names. Source: k8s.io/cli-runtime/pkg/resource, `Builder.visitByName` and `Info.Get`. */
+/**
+ * Fetches an object that a command selects by name.
+ * Source: k8s.io/cli-runtime/pkg/resource, `Builder.visitByName` and `Info.Get`.
+ */
 
 import { isNotFound } from '../../api/status.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -6,11 +9,14 @@ import { escaped } from '../rest/path-segment.ts';
 import type { KubectlRequest, Session } from '../session.ts';
 import type { Target } from './resources.ts';
 
-/** `-l`. The `--selector` of `expose` is for the new Service. */
+/**
+ * Returns the `-l` selector. It's '' for `kubectl expose`, whose `--selector` configures the new Service
+ * instead.
+ */
 export const labelSelectorOf = ({ command, flags }: Session): string =>
   command === 'kubectl expose' ? '' : flags.get('selector');
 
-/** A name doesn't go with flags that choose objects. */
+/** Throws a CommandError if an object's name is combined with a conflicting flag, such as `-l` or `-A`. */
 export function checkNamed(session: Session, { type }: Target): void {
   const { command, flags } = session;
   const selectsAll = flags.on('all') && !/ (label|annotate|wait)$/.test(command);
@@ -20,7 +26,10 @@ export function checkNamed(session: Session, { type }: Target): void {
     throw new CommandError('a resource cannot be retrieved by name across all namespaces');
 }
 
-/** If the object is missing because its namespace is, the error says that. */
+/**
+ * Fetches one object. If its namespace doesn't exist, throws the namespace's NotFound error instead of the
+ * object's.
+ */
 export async function getNamed<T>(session: Session, request: KubectlRequest, namespace: string): Promise<T> {
   try {
     return await session.request<T>(request);

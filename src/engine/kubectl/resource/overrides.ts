@@ -1,6 +1,6 @@
 /**
- * `--overrides`: the generated object, patched by the user and read again as Go's struct of it, which drops every field
- * that it does not know. Source: k8s.io/kubectl/pkg/cmd/util/override_options.go, `Overrider.Apply`.
+ * Implements `--overrides`, which patches a generated object. The result is decoded into its Go type, which
+ * drops unknown fields. Source: k8s.io/kubectl/pkg/cmd/util/override_options.go, `Overrider.Apply`.
  */
 
 import { goJson } from '../../api/encoding/go-values.ts';
@@ -23,7 +23,10 @@ import { apiVersionOf, resourceTypes } from './resources.ts';
 
 type Json = Readonly<Record<string, unknown>>;
 
-/** Throws a CommandError for a patch that can't be applied, or whose result is no object of this kind. */
+/**
+ * Applies `--overrides` to an object. Throws a CommandError if the patch fails, or the result can't be
+ * decoded as a built-in kind.
+ */
 export function overridden(built: Json, flags: Flags): Json {
   const type = flags.get('override-type') || 'merge';
   if (!['json', 'merge', 'strategic'].includes(type))
@@ -45,21 +48,24 @@ export function overridden(built: Json, flags: Flags): Json {
   }
 }
 
-/** The decoder makes no difference between an empty list and none, but Go prints one as `[]` and the other as null. */
-function withEmptyLists(printed: unknown, given: unknown): unknown {
-  if (printed === null) return Array.isArray(given) ? [] : null;
+/**
+ * Restores the empty lists of `original`. Our decoder treats them as missing, but Go prints them as `[]`, not
+ * null.
+ */
+function withEmptyLists(printed: unknown, original: unknown): unknown {
+  if (printed === null) return Array.isArray(original) ? [] : null;
   if (typeof printed !== 'object') return printed;
   const entries = Object.entries(printed).map(([key, each]) => [
     key,
-    withEmptyLists(each, (given as Json | undefined)?.[key]),
+    withEmptyLists(each, (original as Json | undefined)?.[key]),
   ]);
   return Array.isArray(printed) ? entries.map(([, each]) => each) : Object.fromEntries(entries);
 }
 
-/** A patch leaves the fields where they were. */
+/** Returns `patched` with its top-level fields in the same order as in `built`. */
 function inOrderOf(built: Json, patched: object): object {
-  const kept = Object.keys(built).filter((key) => key in patched);
-  return Object.assign(Object.fromEntries(kept.map((key) => [key, null])), patched);
+  const sharedKeys = Object.keys(built).filter((key) => key in patched);
+  return Object.assign(Object.fromEntries(sharedKeys.map((key) => [key, null])), patched);
 }
 
 function structOf(object: Partial<KubeObject>): GoType {

@@ -1,5 +1,5 @@
 /**
- * Changes to objects that are on the server: a copy is changed, and what's different is sent as a strategic merge patch.
+ * Updates objects on the server by changing a copy, and sending the difference as a strategic merge patch.
  * Source: k8s.io/kubectl/pkg/cmd/set/helper.go, `CalculatePatches`.
  */
 
@@ -18,11 +18,11 @@ import { type ResourceType, resourcePath, resourceTypes } from './resources.ts';
 type Json = Readonly<Record<string, unknown>>;
 
 export interface Changing {
-  /** What's said of an object that has changed, such as `image updated`. */
+  /** The text to print after a changed object's name, such as `image updated`. */
   readonly operation: string;
   /** The prefix for the server's errors, such as `failed to patch image update to pod template: `. */
   readonly failure?: string;
-  /** The object as it should be. Throws a CommandError if that can't be. */
+  /** Returns the changed object. Throws a CommandError if the change doesn't apply to it. */
   change(info: Info): KubeObject;
 }
 
@@ -33,9 +33,9 @@ export async function changeEach(
   { operation, failure, change }: Changing,
 ): Promise<void> {
   const { dryRun, report } = await reportingOf(session, true);
-  await forEach(infos, errors, async (found) => {
-    const info = { ...found, object: await typed(session, found) };
-    const wanted = await typed(session, { ...info, object: recorded(session, change(info)) });
+  await forEach(infos, errors, async (original) => {
+    const info = { ...original, object: await toTypedObject(session, original) };
+    const wanted = await toTypedObject(session, { ...info, object: recorded(session, change(info)) });
     const patch = await differences(session, info, wanted);
     if (Object.keys(patch).length === 0) return;
     if (dryRun === 'client') return report(wanted, operation);
@@ -48,13 +48,13 @@ export async function changeEach(
   });
 }
 
-/** The object as its Go type holds it. Throws a CommandError for a field of the wrong type. */
-async function typed({ environment: { sim } }: Session, { type, object }: Info): Promise<KubeObject> {
+/** Round-trips an object through its Go type. Throws a CommandError for a field of the wrong type. */
+async function toTypedObject({ environment: { sim } }: Session, { type, object }: Info): Promise<KubeObject> {
   const { asGoPrints } = await sim.load(() => import('../create/generator.ts'));
   return asGoPrints(type.group, { ...object }) as unknown as KubeObject;
 }
 
-/** The strategic merge patch from an object to what it should be. */
+/** Computes the strategic merge patch that turns the object into `wanted`. */
 export async function differences(
   session: Session,
   { type, object }: Info,
@@ -65,7 +65,10 @@ export async function differences(
   return sorted(threeWayPatch(object, wanted, object, schema)) as Json;
 }
 
-/** Custom resources have no strategic merge patches. The same patch works for them, as none of their lists merge. */
+/**
+ * Returns the content type for a patch. Custom resources don't support strategic merge, so they get a JSON
+ * merge patch. The body is the same, because none of their lists merge.
+ */
 export const mergePatchType = ({ group }: ResourceType): string =>
   resourceTypes.some((type) => type.group === group)
     ? 'application/strategic-merge-patch+json'
@@ -99,7 +102,9 @@ const podSpecPaths: Readonly<Record<string, readonly string[]>> = {
   ),
 };
 
-/** The object with another Pod spec. Throws a CommandError for an object that makes no Pods. */
+/**
+ * Returns a copy of the object with `change` applied to its Pod spec. Throws a CommandError if it has none.
+ */
 export function withPodSpec({ type, name, object }: Info, change: (spec: Json) => Json): KubeObject {
   const path = podSpecPaths[type.kind];
   if (!path)
@@ -109,7 +114,7 @@ export function withPodSpec({ type, name, object }: Info, change: (spec: Json) =
   return changedAt(object as unknown as Json, path, change) as unknown as KubeObject;
 }
 
-/** A copy of `object` whose value at `path` is what `change` makes of it. */
+/** Returns a copy of `object` with `change` applied to the value at `path`. */
 export function changedAt(object: Json, path: readonly string[], change: (value: Json) => Json): Json {
   const [key, ...rest] = path;
   if (key === undefined) return change(object);

@@ -1,5 +1,6 @@
 /**
- * The Pod and the container that `logs`, `exec` and their like are about: `nginx`, `pod/nginx`, or a Pod of `deploy/web`.
+ * Picks the Pod and container for commands such as `logs` and `exec`, from `nginx`, `pod/nginx` or
+ * `deploy/web`.
  * Source: k8s.io/kubectl/pkg/polymorphichelpers/helpers.go, pkg/cmd/util/podcmd/podcmd.go.
  */
 
@@ -16,7 +17,9 @@ import { getNamed } from './named-object.ts';
 import { resourcePath } from './resources.ts';
 import { targetsOf } from './targets.ts';
 
-/** What a word names: a Pod, unless it says another type. Without a word, it's what `-f` names. */
+/**
+ * Fetches the object that `POD` or `TYPE/NAME` refers to. If `word` is undefined, reads the object from `-f`.
+ */
 export async function objectNamed(session: Session, word: string | undefined): Promise<KubeObject> {
   const { flags, command } = session;
   if (flags.changed('pod-running-timeout') && flags.micros('pod-running-timeout') <= 0) {
@@ -43,7 +46,10 @@ async function objectInFile(session: Session): Promise<KubeObject> {
   return asGoPrints(info.type.group, { ...info.object }) as unknown as KubeObject;
 }
 
-/** The object itself if it's a Pod, else the Pods that it selects, the best one to look at first. */
+/**
+ * Returns the Pods that the object selects, ready ones first, or the object itself if it's a Pod. If there
+ * are none, waits up to `--pod-running-timeout` for one.
+ */
 export async function podsOf(
   session: Session,
   object: KubeObject,
@@ -67,7 +73,7 @@ export async function podsOf(
   return [event.object as Pod];
 }
 
-/** Pods that run and are ready come before others. */
+/** Scores a Pod for sorting: ready beats running, which beats scheduled. */
 function rank({ spec, status }: Pod): number {
   const isReady = status?.conditions?.some((one) => one.type === 'Ready' && one.status === 'True');
   return (
@@ -75,21 +81,21 @@ function rank({ spec, status }: Pod): number {
   );
 }
 
-function selectorOf(object: KubeObject, cannot: string): string {
+function selectorOf(object: KubeObject, errorPrefix: string): string {
   const { kind } = object;
   const { selector } =
     (object as KubeObject & { spec?: { selector?: Readonly<Record<string, unknown>> } }).spec ?? {};
   if (kind === 'Service' && !selector)
     throw new CommandError(
-      `${cannot}invalid service '${object.metadata.name}': Service is defined without a selector`,
+      `${errorPrefix}invalid service '${object.metadata.name}': Service is defined without a selector`,
     );
-  if (!selector) throw new CommandError(`${cannot}selector for *v1.${kind} not implemented`);
+  if (!selector) throw new CommandError(`${errorPrefix}selector for *v1.${kind} not implemented`);
   return selectorText(
     ['Service', 'ReplicationController'].includes(kind) ? { matchLabels: selector as Labels } : selector,
   );
 }
 
-/** `nginx, side, debugger-x (ephem), setup (init)`. */
+/** Lists a Pod's containers for a message, such as `nginx, debugger-x (ephem), setup (init)`. */
 export function containerNames({ spec }: Pod): string {
   const names = (list: readonly { readonly name: string }[] = [], note = ''): string[] =>
     list.map(({ name }) => name + note);
@@ -102,11 +108,14 @@ export function containerNames({ spec }: Pod): string {
 
 const DEFAULT_CONTAINER = 'kubectl.kubernetes.io/default-container';
 
-/** The container that's asked for, else the Pod's default one, else its first, which stderr mentions if it has others. */
+/**
+ * Picks a container: the requested one, the one in the default-container annotation, or else the first. In
+ * the last case, prints a note if the Pod has others.
+ */
 export function containerOf(
   session: Session,
   pod: Pod,
-  asked: string,
+  requested: string,
   quiet: boolean = session.flags.on('quiet'),
   notes: { stderr: string } = session,
 ): string {
@@ -114,12 +123,13 @@ export function containerOf(
   const all = [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
   const preferred = metadata.annotations?.[DEFAULT_CONTAINER];
   const has = (name: string): boolean => all.some((container) => container.name === name);
-  // `logs` has its own code for this. It logs nothing, and passes over a default that the Pod doesn't have.
+  // The real `kubectl logs` differs: it has no `-v` lines here, and skips a default that the Pod doesn't
+  // have.
   const isLogs = session.command === 'kubectl logs';
-  let wanted = asked || preferred;
-  if (!asked && preferred && !isLogs)
+  let wanted = requested || preferred;
+  if (!requested && preferred && !isLogs)
     verbose(session, 4, 'podcmd.go:67', `Attempting default container name from annotation ${preferred}`);
-  if (!asked && preferred && isLogs && !has(preferred)) {
+  if (!requested && preferred && isLogs && !has(preferred)) {
     notes.stderr += `Default container name ${quote(preferred)} not found in pod ${metadata.name}\n`;
     wanted = '';
   }

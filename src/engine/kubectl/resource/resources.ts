@@ -80,7 +80,7 @@ export type Types = readonly ResourceType[];
  */
 export function findType(word: string, types: Types = resourceTypes): ResourceType {
   const text = word.toLowerCase();
-  const found = types.find(({ plural, short, kind, group, version }) =>
+  const match = types.find(({ plural, short, kind, group, version }) =>
     // Plurals and kinds are case-insensitive, but short names must be lowercase.
     [plural, kind.toLowerCase(), ...short.filter((name) => word.startsWith(name))].some(
       (name) =>
@@ -89,7 +89,7 @@ export function findType(word: string, types: Types = resourceTypes): ResourceTy
         text === `${name}.${version}.${group}`,
     ),
   );
-  if (found) return found;
+  if (match) return match;
   throw new UnknownTypeError(`the server doesn't have a resource type "${word.split('.')[0]}"`);
 }
 

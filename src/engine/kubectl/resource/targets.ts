@@ -16,7 +16,7 @@ export function warnIfAmbiguous(session: Session, word: string): void {
 export async function targetsOf(
   session: Session,
   args: readonly string[],
-  lookups?: number,
+  attempts?: number,
 ): Promise<Target[]> {
   if (args.length === 0) return [];
   warnIfAmbiguous(session, args[0] ?? '');
@@ -26,29 +26,29 @@ export async function targetsOf(
   return withTypes(
     session,
     (types) => parseTargets(args, types),
-    lookups ?? (args[0]?.includes('/') ? LOOKUPS : LOOKUPS + 1),
+    attempts ?? (args[0]?.includes('/') ? LOOKUPS : LOOKUPS + 1),
   );
 }
 
 /** The resource types that `kubectl get all` lists, in order. */
-const inAll =
+const typesInAllCategory =
   'pods replicationcontrollers services daemonsets deployments replicasets statefulsets horizontalpodautoscalers cronjobs jobs'.split(
     ' ',
   );
 
-function inCategory(word: string, types: Types): readonly string[] {
+function expandCategory(word: string, types: Types): readonly string[] {
   const members = types
     .filter(({ categories }) => categories?.includes(word))
     .map(({ plural, group }) => `${plural}.${group}`);
   if (members.length > 0) return members;
-  return word === 'all' ? inAll : [word];
+  return word === 'all' ? typesInAllCategory : [word];
 }
 
 const findTypes = (word: string, types: Types): ResourceType[] => [
   ...new Set(
     word
       .split(',')
-      .flatMap((part) => (word ? inCategory(part, types) : []))
+      .flatMap((part) => (word ? expandCategory(part, types) : []))
       .map((part) => findType(part, types)),
   ),
 ];
@@ -64,10 +64,10 @@ function parseTargets(args: readonly string[], types: Types = resourceTypes): Ta
   refuseMixedForms(args);
   if (args.some((arg) => arg.includes('/')))
     return args.map(split).map(([word, name]) => ({ type: findType(word, types), name }));
-  if (names.length > 0 && inCategory(first, types).length > 1)
+  if (names.length > 0 && expandCategory(first, types).length > 1)
     throw new CommandError('you must specify only one resource');
-  return findTypes(first, types).flatMap((found) =>
-    names.length > 0 ? names.map((name) => ({ type: found, name })) : [{ type: found }],
+  return findTypes(first, types).flatMap((resourceType) =>
+    names.length > 0 ? names.map((name) => ({ type: resourceType, name })) : [{ type: resourceType }],
   );
 }
 

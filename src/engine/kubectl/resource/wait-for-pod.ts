@@ -7,15 +7,15 @@ import { CommandError } from '../errors/errors.ts';
 import type { Session } from '../session.ts';
 import { eventsOf } from './informer.ts';
 
-/** Watches the Pod for as long as `--pod-running-timeout` says, or as long as `span`. */
+/** Watches a Pod until `done` returns true. Throws if the Pod is deleted, or after `timeout`. */
 export async function untilPod(
   session: Session,
   { name = '', namespace = '' }: Pod['metadata'],
   done: (pod: Pod) => boolean,
-  span = session.flags.micros('pod-running-timeout'),
+  timeout = session.flags.micros('pod-running-timeout'),
 ): Promise<Pod> {
   const path = `/api/v1/namespaces/${namespace}/pods`;
-  const until = (session.environment.sim.now + span) as Micros;
+  const until = (session.environment.sim.now + timeout) as Micros;
   for await (const { type, object } of eventsOf(session, { path, name, goType: '*v1.Pod' }, until)) {
     if (type === 'DELETED') throw new StatusError(404, 'NotFound', 'pods "" not found');
     if (type !== 'BOOKMARK' && done(object as Pod)) return object as Pod;

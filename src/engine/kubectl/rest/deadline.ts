@@ -6,10 +6,10 @@ import type { Micros } from '../../sim/time.ts';
 
 const TIMED_OUT = 'net/http: request canceled (Client.Timeout exceeded while awaiting headers)';
 
-/** Waits for `work`, but rejects with a TransportError after `span`. A timeout doesn't cancel `work`. */
-export async function within<T>(sim: Simulation, span: Micros, work: () => Promise<T>): Promise<T> {
+/** Waits for `work`, but rejects with a TransportError after `timeout`. That doesn't cancel `work`. */
+export async function within<T>(sim: Simulation, timeout: Micros, work: () => Promise<T>): Promise<T> {
   const outcome = await sim.block<{ value: T } | { error: unknown }>('a response', (wake) => {
-    const cancel = sim.after(span, () => wake({ error: new TransportError(TIMED_OUT) }));
+    const cancel = sim.after(timeout, () => wake({ error: new TransportError(TIMED_OUT) }));
     sim.spawn('kubectl request', async () => {
       try {
         wake({ value: await work() });

@@ -1,4 +1,7 @@
-/** What can go wrong before a request is sent. Source: Go's net, net/http and crypto/x509. */
+/**
+ * Simulates the DNS, TCP and TLS failures that can happen before a request is sent.
+ * Source: Go's net, net/http and crypto/x509.
+ */
 
 import type { ApiResponse } from '../../api/client/client.ts';
 import { TransportError } from '../../api/client/transport-error.ts';
@@ -14,7 +17,7 @@ import { addressOf, parseServer, type ServerUrl } from './server-url.ts';
 
 const DIAL_TIMEOUT = '30s';
 
-const isAddress = (host: string): boolean => /^\d+(\.\d+){3}$/.test(host);
+const isIpAddress = (host: string): boolean => /^\d+(\.\d+){3}$/.test(host);
 
 /** What Go's TLS server answers to plain HTTP. */
 const wantsTls: ApiResponse = {
@@ -23,30 +26,33 @@ const wantsTls: ApiResponse = {
   body: 'Client sent an HTTP request to an HTTPS server.\n',
 };
 
-/** Rejects with a TransportError. Returns a response if the server gives the same one to every request. */
+/**
+ * Checks that the server is reachable and trusted, and rejects with a TransportError if not. For plain HTTP
+ * to an HTTPS server, returns the 400 response that every request would get.
+ */
 export async function checkServer(session: Session): Promise<ApiResponse | undefined> {
   const { server, proxy, headers, tls = {} } = session.config;
   const url = parseServer(server);
   if (!/^https?$/.test(url.scheme))
     throw new TransportError(`unsupported protocol scheme ${quote(url.scheme)}`);
-  // A token that was pasted with a line break.
+  // This happens when a token was pasted with a line break.
   if (/[\r\n]/.test(headers?.authorization ?? ''))
     throw new TransportError('net/http: invalid header field value for "Authorization"');
-  if (proxy) await reach(session, parseServer(proxy), 'proxyconnect tcp: ');
-  const listener = await reach(session, proxy && url.scheme === 'http' ? parseServer(proxy) : url);
+  if (proxy) await dialTcp(session, parseServer(proxy), 'proxyconnect tcp: ');
+  const listener = await dialTcp(session, proxy && url.scheme === 'http' ? parseServer(proxy) : url);
   if (url.scheme === 'http') return listener === 'http' ? undefined : wantsTls;
   if (listener === 'http') throw new TransportError('http: server gave HTTP response to HTTPS client');
   const error =
     !tls.insecure && certificateError(session, listener, tls.serverName || url.host, tls.authority);
   if (!error) return undefined;
-  // The handshake takes place all the same, so a reader can look at it.
+  // Run the failing handshake anyway, so that it appears in the trace.
   await session.environment
     .connect({ ...session.config, verifies: true, refusal: `x509: ${error}` })
     .catch(() => {});
   throw new TransportError(`tls: failed to verify certificate: x509: ${error}`);
 }
 
-async function reach(session: Session, url: ServerUrl, prefix = ''): Promise<ServerCertificate | 'http'> {
+async function dialTcp(session: Session, url: ServerUrl, prefix = ''): Promise<ServerCertificate | 'http'> {
   if (Number(url.port) > PORT_MAX)
     throw new TransportError(`${prefix}dial tcp: address ${url.port}: invalid port`);
   const { servers } = machineOf(session);
@@ -57,7 +63,7 @@ async function reach(session: Session, url: ServerUrl, prefix = ''): Promise<Ser
     verbose(session, 9, 'round_trippers.go:562', `"HTTP Trace: Dial succeed" ${place}`);
     return listener;
   }
-  if (url.host !== 'localhost' && !isAddress(url.host))
+  if (url.host !== 'localhost' && !isIpAddress(url.host))
     throw new TransportError(`${prefix}dial tcp: lookup ${url.host}: no such host`);
   const isUp =
     address.startsWith('127.') || Object.keys(servers).some((known) => known.startsWith(`${url.host}:`));
@@ -76,13 +82,14 @@ function certificateError(
   const now = rfc3339(session.environment.sim.now);
   if (notAfter && now > notAfter)
     return `certificate has expired or is not yet valid: current time ${now} is after ${notAfter}`;
-  const alike = names.filter((name) => isAddress(name) === isAddress(host));
+  const alike = names.filter((name) => isIpAddress(name) === isIpAddress(host));
   if (alike.length === 0)
-    return isAddress(host)
+    return isIpAddress(host)
       ? `cannot validate certificate for ${host} because it doesn't contain any IP SANs`
       : `certificate is not valid for any names, but wanted to match ${host}`;
   if (!alike.includes(host.toLowerCase())) return `certificate is valid for ${alike.join(', ')}, not ${host}`;
-  // Only certificates in the book's text form are compared.
+  // Only the book's plain-text certificates (`subject=CN=…`) are parsed. For real PEM, use the machine's
+  // roots.
   const trusted = authority && !isPem(authority) ? [subjectOf(authority)] : machineOf(session).roots;
   return trusted.includes(issuer) ? undefined : 'certificate signed by unknown authority';
 }

@@ -28,7 +28,7 @@ export function machineOf({ environment }: Session): Machine {
     machine ?? {
       servers: Object.fromEntries(addresses.map((address) => [address, listener])),
       roots: [apiServerCertificate.issuer],
-      cache: kept(sim, '~/.kube/cache', { discovered, hasOpenApi: true, responses: new Map() }),
+      cache: getOrCreateCache(sim, '~/.kube/cache', { discovered, hasOpenApi: true, responses: new Map() }),
     }
   );
 }
@@ -38,11 +38,11 @@ export function cacheOf(session: Session): DiskCache {
   const { flags, environment } = session;
   const folder = flags.get('cache-dir') || environment.env?.KUBECACHEDIR;
   return folder
-    ? kept(environment.sim, folder, { discovered: new Set(), responses: new Map() })
+    ? getOrCreateCache(environment.sim, folder, { discovered: new Set(), responses: new Map() })
     : machineOf(session).cache;
 }
 
-function kept(sim: Simulation, folder: string, initial: DiskCache): DiskCache {
+function getOrCreateCache(sim: Simulation, folder: string, initial: DiskCache): DiskCache {
   const cache = caches(sim).get(folder) ?? initial;
   caches(sim).set(folder, cache);
   return cache;

@@ -8,7 +8,10 @@ import type { LocalServer } from '../terminal/local-ports.ts';
 type Log = (event: StreamEvent) => void;
 type Listener = LocalServer & { readonly text?: (line: string) => string };
 
-/** Throws a CommandError if the body isn't a stream. */
+/**
+ * Makes a stream log its traffic, by wrapping its methods in place. Throws a CommandError if `body` isn't a
+ * stream.
+ */
 export function logStream<T>(body: T, sim: Simulation): T {
   if (!isStream(body))
     throw new CommandError('unable to upgrade connection: the server answered without switching protocols');
@@ -52,7 +55,7 @@ function logPorts(forwarder: PortForwarder<Listener>, log: Log): void {
 
 function loggedListener(listener: Listener, connection: number, log: Log): Listener {
   const { http, text } = listener;
-  // In the Lab, it's a socket.
+  // A listener with neither method is a real socket, which isn't logged.
   if (!http && !text) return listener;
   return {
     ...listener,

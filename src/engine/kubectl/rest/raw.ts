@@ -23,7 +23,7 @@ export async function sendRaw(session: Session, method: ApiRequest['method']): P
   if (!url.startsWith('/'))
     throw new CommandError(`--raw must be a valid URL path: parse ${quote(url)}: invalid URI for request`);
   const [path = '', search = ''] = url.split(/\?(.*)/s);
-  const query = Object.fromEntries(search.split('&').filter(Boolean).flatMap(parameter));
+  const query = Object.fromEntries(search.split('&').filter(Boolean).flatMap(decodeParameter));
   if (isWatch({ method, path, query })) return printWatch(session, path, query);
   const body = await session.request({
     method,
@@ -38,7 +38,7 @@ export async function sendRaw(session: Session, method: ApiRequest['method']): P
     await showStream(session, body as OutputStream, (text) => {
       session.stdout += text;
     });
-  // The server indents its version, and ends objects with a line break.
+  // Like the real server, indent `/version`, and end other JSON responses with a newline.
   else session.stdout += path === '/version' ? goJson(body, '  ', false) : `${goJson(body, '', false)}\n`;
 }
 
@@ -58,8 +58,8 @@ async function printWatch(session: Session, path: string, query: Record<string, 
   if (session.interrupted) throw new ExitError(INTERRUPTED);
 }
 
-/** Go drops a parameter that it can't decode. */
-function parameter(pair: string): [string, string][] {
+/** Decodes one `name=value` query parameter. Like Go, it drops one that can't be decoded. */
+function decodeParameter(pair: string): [string, string][] {
   const [name = '', value = ''] = pair.replaceAll('+', ' ').split(/=(.*)/s);
   try {
     return [[decodeURIComponent(name), decodeURIComponent(value)]];

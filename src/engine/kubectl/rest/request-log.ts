@@ -1,6 +1,6 @@
 /**
- * What kubectl logs about its requests with `-v`: from 6 each with its answer's status, from 7 the headers that are sent,
- * from 8 the bodies and the answer's headers, and from 9 a command for curl.
+ * Logs kubectl's HTTP requests. `-v=6` shows URLs and response statuses, 7 adds request headers, 8 adds
+ * bodies and response headers, and 9 adds a curl command.
  * Source: k8s.io/client-go/transport/round_trippers.go; rest/request.go.
  */
 
@@ -17,20 +17,20 @@ import type { KubectlRequest, Session } from '../session.ts';
 import { accept } from './media-types.ts';
 import { parseServer } from './server-url.ts';
 
-/** How much of a body is shown, by level. */
+/** How many bytes of a body are logged at each `-v` level. Higher levels have no limit. */
 const BODY_BYTES_MAX: Readonly<Record<number, number>> = { 8: 1_024, 9: 10_240 };
 
 /** The transport adds these headers after the request is logged. */
-const addedBelow = /^(Accept-Encoding|Kubectl-\w+|Connection|Upgrade|Sec-Websocket-(Key|Version)):/;
+const transportHeaders = /^(Accept-Encoding|Kubectl-\w+|Connection|Upgrade|Sec-Websocket-(Key|Version)):/;
 
-/** Logs a request, and returns what logs its response, or that there was none. */
+/** Logs a request. Returns a function to call with the response, or with nothing if the request failed. */
 export function logRequest(session: Session, request: ApiRequest): (response?: ApiResponse) => void {
   const { environment, flags, config } = session;
   const level = flags.int('v');
   const url = parseServer(config.server).origin + requestTarget(request);
   const what = `verb="${request.method}" url=${quote(url)}`;
   const headers = headerLines({ ...request.headers, ...request.repeatedHeaders }).filter(
-    (line) => !addedBelow.test(line),
+    (line) => !transportHeaders.test(line),
   );
   const curl = `curl -v -X${request.method} ${headers.map((line) => ` -H ${quote(line)}`).join('')} '${url}'\n`;
   const details = level >= 9 ? `curlCommand=${logged(curl)}` : `${what} headers=${block(headers)}`;
@@ -85,7 +85,10 @@ function logBody(session: Session, request: KubectlRequest, title: string, body:
   verbose(session, 8, callerOf(session, request), `"${title}" body=${logged(shown)}`);
 }
 
-/** Lines of the real kubectl's source, where cli-runtime's helper and the generated clients send each kind of request. */
+/**
+ * The line numbers that the real kubectl logs for each kind of request: in cli-runtime's helper.go, and in
+ * the generated clients' type.go.
+ */
 const callers: Readonly<Record<string, readonly [helper: number, generated: number]>> = {
   GET: [105, 165],
   LIST: [113, 183],
@@ -96,6 +99,7 @@ const callers: Readonly<Record<string, readonly [helper: number, generated: numb
   DELETE: [202, 257],
 };
 
+/** Returns the `file.go:line` that the real kubectl shows when it logs this request's body. */
 function callerOf(
   session: Session,
   { method, path, client, query, accept: kind = session.accept }: KubectlRequest,
@@ -115,7 +119,7 @@ function callerOf(
   return kind === accept.protobuf ? `type.go:${generated}` : `helper.go:${helper}`;
 }
 
-/** As `hexdump -C` prints it. */
+/** Formats bytes like `hexdump -C`. */
 function hexDump(bytes: Uint8Array): string {
   let text = '';
   for (let at = 0; at < bytes.length; at += 16) {

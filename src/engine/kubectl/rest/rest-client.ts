@@ -30,13 +30,13 @@ export class RestClient implements Client {
 
   async request(request: KubectlRequest): Promise<unknown> {
     const session = this.#session;
-    const sent = await this.#prepared(request);
-    const log = await this.#log();
+    const sent = await this.#prepare(request);
+    const log = await this.#loadRequestLog();
     log?.logRequestBody(session, request, sent);
     for (let attempt = 0; ; attempt++) {
       const outcome = await this.#attempt(request, sent);
       const isFine = !(outcome instanceof Error) && outcome.status < 300 && !outcome.headers.warning;
-      const unexpected = isFine ? undefined : await this.#unexpected();
+      const unexpected = isFine ? undefined : await this.#loadUnexpectedResponses();
       const wait = unexpected?.retryAfter(sent, outcome, attempt);
       if (wait !== undefined) {
         log?.logRetry(session, sent, wait, attempt + 1);
@@ -46,7 +46,7 @@ export class RestClient implements Client {
       if (outcome instanceof Error) throw unexpected?.unanswered(session, sent, outcome);
       log?.logResponseBody(session, request, outcome);
       unexpected?.printWarnings(session, outcome);
-      const body = await this.#decoded(outcome.body);
+      const body = await this.#decodeBody(outcome.body);
       const isObject = (body as KubeObject | undefined)?.kind && (body as ApiStatus).status !== 'Failure';
       if (outcome.status < 300 && (isObject || (request.client && request.client !== 'dynamic'))) return body;
       // After a 401, reload the credentials, so that a credential plugin can log in again.
@@ -60,21 +60,21 @@ export class RestClient implements Client {
 
   async watch(request: KubectlRequest): Promise<Watch> {
     const session = this.#session;
-    const sent = await this.#prepared(request);
-    const log = await this.#log();
+    const sent = await this.#prepare(request);
+    const log = await this.#loadRequestLog();
     log?.logRequestBody(session, request, sent);
     const done = log?.logRequest(session, sent);
     try {
-      const transport = await this.#connected();
+      const transport = await this.#ensureConnected();
       if ('status' in transport) throw new TransportError(String(transport.body).trim());
       await this.#renewCredentials();
-      const watch = await this.#stoppable(transport, this.#authorized(sent));
+      const watch = await this.#startWatch(transport, this.#withCredentials(sent));
       done?.({ status: 200, headers: watch.headers ?? { 'content-type': accept.json }, body: undefined });
       const { timeout } = session.config;
       if (timeout && timeout > 0) this.#sim.after(timeout, () => watch.stop());
       return watch;
     } catch (error) {
-      throw (await this.#unexpected()).unanswered(session, sent, error as Error);
+      throw (await this.#loadUnexpectedResponses()).unanswered(session, sent, error as Error);
     }
   }
 
@@ -82,7 +82,7 @@ export class RestClient implements Client {
     return cacheOf(this.#session).discovered.has(cacheKey(server));
   }
 
-  async #stoppable(transport: Transport, request: ApiRequest): Promise<Watch> {
+  async #startWatch(transport: Transport, request: ApiRequest): Promise<Watch> {
     const session = this.#session;
     const watch = await transport.watch(request);
     let isStopped = false;
@@ -99,15 +99,15 @@ export class RestClient implements Client {
     };
   }
 
-  #unexpected() {
+  #loadUnexpectedResponses() {
     return this.#sim.load(() => import('./unexpected-responses.ts'));
   }
 
-  async #log() {
+  async #loadRequestLog() {
     return this.#session.flags.int('v') < 6 ? undefined : this.#sim.load(() => import('./request-log.ts'));
   }
 
-  async #prepared(request: KubectlRequest): Promise<ApiRequest> {
+  async #prepare(request: KubectlRequest): Promise<ApiRequest> {
     const session = this.#session;
     if (session.interrupted) throw new ExitError(INTERRUPTED);
     const { server, timeout, uncompressed, repeatedHeaders } = session.config;
@@ -120,7 +120,7 @@ export class RestClient implements Client {
     if (headers.upgrade) delete headers.accept;
     if (!headers['content-type']) delete headers['content-type'];
     const isTyped = headers.accept === accept.protobuf && headers['content-type'] === accept.json;
-    const bodyBytes = isTyped && (await this.#protobuf()).encodeObject(request.body as KubeObject);
+    const bodyBytes = isTyped && (await this.#loadProtobuf()).encodeObject(request.body as KubeObject);
     if (bodyBytes) headers['content-type'] = PROTOBUF;
     return {
       ...plain,
@@ -132,13 +132,14 @@ export class RestClient implements Client {
     };
   }
 
-  #protobuf() {
+  #loadProtobuf() {
     return this.#sim.load(() => import('../../api/protobuf/envelope.ts'));
   }
 
-  async #decoded(body: unknown): Promise<unknown> {
+  async #decodeBody(body: unknown): Promise<unknown> {
+    // A Kubernetes protobuf message starts with the magic bytes `k8s\0`.
     if (!(body instanceof Uint8Array) || body[0] !== 'k'.charCodeAt(0)) return body;
-    const { object } = (await this.#protobuf()).readObject(body);
+    const { object } = (await this.#loadProtobuf()).readObject(body);
     // Protobuf leaves out `items` when a list is empty, so add the field back.
     return object.kind.endsWith('List') && !('items' in object) ? { ...object, items: [] } : object;
   }
@@ -147,9 +148,9 @@ export class RestClient implements Client {
   async #attempt({ client }: KubectlRequest, sent: ApiRequest): Promise<ApiResponse | Error> {
     const session = this.#session;
     const { timeout } = session.config;
-    const done = (await this.#log())?.logRequest(session, sent);
+    const done = (await this.#loadRequestLog())?.logRequest(session, sent);
     const send = (): Promise<ApiResponse> =>
-      client === 'discovery' && sent.query?.timeout ? this.#cached(sent) : this.#send(sent);
+      client === 'discovery' && sent.query?.timeout ? this.#sendCached(sent) : this.#send(sent);
     try {
       const response = await (timeout && timeout > 0 ? within(this.#sim, timeout, send) : send());
       done?.(response);
@@ -162,7 +163,7 @@ export class RestClient implements Client {
   }
 
   /** Sends a request, and reuses the cached response if the server answers 304 Not Modified. */
-  async #cached(request: ApiRequest): Promise<ApiResponse> {
+  async #sendCached(request: ApiRequest): Promise<ApiResponse> {
     const { responses } = cacheOf(this.#session);
     const before = responses.get(request.path);
     // The content at a URL with a `hash` parameter never changes.
@@ -180,11 +181,11 @@ export class RestClient implements Client {
 
   async #send(request: ApiRequest): Promise<ApiResponse> {
     // A request that upgrades to a stream, as in `kubectl exec`, needs its own connection.
-    const transport = await (request.headers?.upgrade ? this.#dial() : this.#connected());
+    const transport = await (request.headers?.upgrade ? this.#dial() : this.#ensureConnected());
     if ('status' in transport) return transport;
     await this.#renewCredentials();
     for (let sent = request, count = 1; ; count++) {
-      const response = await transport.roundTrip(this.#authorized(sent));
+      const response = await transport.roundTrip(this.#withCredentials(sent));
       this.#dropIfClosed(sent, response);
       const next = redirected(sent, response, this.#session.config.server);
       if (!next) return response;
@@ -197,7 +198,7 @@ export class RestClient implements Client {
     const session = this.#session;
     const { server, certificate } = { ...session.config, ...this.#credentials };
     const isHttp2 = server.startsWith('https:') && allowsHttp2(session.environment.env);
-    if (isHttp2 && isLastRequest(certificate, this.#authorized(request), status))
+    if (isHttp2 && isLastRequest(certificate, this.#withCredentials(request), status))
       session.transport = undefined;
   }
 
@@ -207,11 +208,11 @@ export class RestClient implements Client {
       this.#credentials = await this.#session.config.credentials?.();
   }
 
-  #authorized(request: ApiRequest): ApiRequest {
+  #withCredentials(request: ApiRequest): ApiRequest {
     return { ...request, headers: { ...request.headers, ...this.#credentials?.headers } };
   }
 
-  async #connected(): Promise<Transport | ApiResponse> {
+  async #ensureConnected(): Promise<Transport | ApiResponse> {
     const session = this.#session;
     const transport = session.transport ?? (await this.#dial());
     if (!('status' in transport)) session.transport = transport;

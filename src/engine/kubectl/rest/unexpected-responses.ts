@@ -14,7 +14,7 @@ import { PrintedError } from '../errors/printed-error.ts';
 import type { KubectlRequest, Session } from '../session.ts';
 import { parseServer } from './server-url.ts';
 
-/** Nothing listens at the server's address. */
+/** Builds the error for when nothing listens at the server's address. */
 export const refused = (server: string, message?: string): CommandError =>
   new PrintedError(
     `The connection to the server ${server.replace(/^[a-z]+:\/\//, '')} was refused - did you specify the right host or port?`,
@@ -25,7 +25,7 @@ const RETRIES_MAX = 10;
 /** How much of a response that isn't a Status goes into an error. */
 const TEXT_CHARS_MAX = 2_048;
 
-const texts: Readonly<Record<number, readonly [reason: string, message: string]>> = {
+const genericErrors: Readonly<Record<number, readonly [reason: string, message: string]>> = {
   400: ['BadRequest', 'the server rejected our request for an unknown reason'],
   401: ['Unauthorized', 'the server has asked for the client to provide credentials'],
   404: ['NotFound', 'the server could not find the requested resource'],
@@ -41,14 +41,14 @@ const texts: Readonly<Record<number, readonly [reason: string, message: string]>
   ],
 };
 
-/** How long to wait before the request is sent again, or undefined if that's no use. */
+/** Returns how long to wait before retrying the request, or undefined if it shouldn't be retried. */
 export function retryAfter(
   { method }: ApiRequest,
   outcome: ApiResponse | Error,
   attempt: number,
 ): Micros | undefined {
   if (attempt >= RETRIES_MAX) return undefined;
-  // A write may have arrived, so only reads are repeated.
+  // After a lost connection, only retry reads, because a write may have reached the server.
   if (outcome instanceof Error) {
     const isCutOff = outcome instanceof TransportError && /EOF$|connection reset/.test(outcome.message);
     return method === 'GET' && isCutOff ? seconds(1) : undefined;
@@ -58,7 +58,10 @@ export function retryAfter(
   return (status === 429 || status >= 500) && wait >= 0 ? seconds(wait) : undefined;
 }
 
-/** Go's `url.Error` for a request without a response. Other errors stay as they are. */
+/**
+ * Converts a TransportError to the error that kubectl prints, like Go's `url.Error`. Returns other errors
+ * unchanged.
+ */
 export function unanswered({ config }: Session, request: ApiRequest, error: Error): Error {
   if (!(error instanceof TransportError)) return error;
   const { origin } = parseServer(config.server);
@@ -68,7 +71,7 @@ export function unanswered({ config }: Session, request: ApiRequest, error: Erro
   return new PrintedError(`Unable to connect to the server: ${error.message}`, message);
 }
 
-/** Why a response isn't the object that was asked for. */
+/** Builds the error for a response that failed, or that isn't a Kubernetes object. */
 export async function errorOf(request: KubectlRequest, response: ApiResponse): Promise<Error> {
   const { status, headers, body } = response;
   const { kind, code = status, reason = '', message = '', details } = (body ?? {}) as Partial<ApiStatus>;
@@ -92,7 +95,11 @@ export async function errorOf(request: KubectlRequest, response: ApiResponse): P
 }
 
 function genericError({ method, path, client }: KubectlRequest, status: number, text: string): StatusError {
-  const known: typeof texts = { ...texts, 403: ['Forbidden', text], 415: ['UnsupportedMediaType', text] };
+  const known: typeof genericErrors = {
+    ...genericErrors,
+    403: ['Forbidden', text],
+    415: ['UnsupportedMediaType', text],
+  };
   const [reason, message] =
     known[status] ??
     (status >= 500
@@ -109,7 +116,7 @@ function genericError({ method, path, client }: KubectlRequest, status: number, 
   );
 }
 
-/** The header's values look like `299 - "use apps/v1"`. Each warning is printed once. */
+/** Prints a response's Warning headers, such as `299 - "use apps/v1"`, each only once per command. */
 export function printWarnings(session: Session, { headers }: ApiResponse): void {
   for (const [, code, quoted = ''] of String(headers.warning ?? '').matchAll(
     /(\d{3}) \S+ "((?:\\.|[^"\\])*)"/g,

@@ -1,4 +1,7 @@
-/** Turns a request into a stream: a WebSocket, or SPDY if the server doesn't want one. Source: client-go/tools/remotecommand. */
+/**
+ * Upgrades a request to a stream. Tries a WebSocket first, and falls back to SPDY. Source:
+ * client-go/tools/remotecommand.
+ */
 
 import type { ApiRequest } from '../../api/client/client.ts';
 import { BASE64_DIGITS } from '../../api/encoding/base64.ts';
@@ -9,7 +12,7 @@ import { wrapped } from '../errors/printed-error.ts';
 import type { Session } from '../session.ts';
 import { logStream } from './logged-streams.ts';
 
-/** The protocol of a WebSocket, and those that kubectl offers over SPDY. */
+/** The subprotocol that kubectl requests over a WebSocket, and the list that it offers over SPDY. */
 type Protocols = readonly [webSocket: string, spdy: string];
 
 const channels: Protocols = [
@@ -51,7 +54,8 @@ export async function upgrade<T>(
     }
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;
-    // For exec and attach, such an error comes through a WebSocket that's already open.
+    // For exec and attach, an InternalError arrives after the WebSocket has opened, so there's no fallback to
+    // SPDY.
     if (error.status.reason === 'InternalError' && isCommand) throw new CommandError(error.message);
   }
   return wrapped(

@@ -6,7 +6,7 @@ import { ask } from './pacing.ts';
 export const answersYes = async (session: Session): Promise<boolean> =>
   /^ *y *(\r?\n|$)/i.test(await readLine(session));
 
-/** From a pipe, or from the person at the terminal. */
+/** Reads the answer from piped stdin, or else from the user at the terminal. */
 async function readLine(session: Session): Promise<string> {
   const { stdin, terminal } = session.environment;
   if (stdin !== undefined || !terminal?.types) return stdin ?? '';

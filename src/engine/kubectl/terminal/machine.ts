@@ -1,4 +1,7 @@
-/** What kubectl finds on the machine it runs on. By default, that's the machine in front of the book's cluster. */
+/**
+ * The simulated machine that kubectl runs on: the servers that it can reach, the CAs that it trusts, and its
+ * cache.
+ */
 
 import type { ApiResponse } from '../../api/client/client.ts';
 
@@ -7,13 +10,13 @@ export interface Machine {
   readonly servers: Readonly<Record<string, ServerCertificate | 'http'>>;
   /** The common names of the authorities that the operating system trusts. */
   readonly roots: readonly string[];
-  /** `~/.kube/cache`. */
+  /** The contents of `~/.kube/cache`. */
   readonly cache: DiskCache;
 }
 
 export interface ServerCertificate {
   readonly issuer: string;
-  /** DNS names and IP addresses. */
+  /** The DNS names and IP addresses that the certificate is valid for. */
   readonly names: readonly string[];
   readonly notAfter?: string;
 }

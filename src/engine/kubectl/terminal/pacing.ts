@@ -8,7 +8,7 @@ import type { Terminal } from './terminal.ts';
 
 const PACE_MICROS = seconds(1);
 
-/** What runs: one kubectl, or a shell with some of them. */
+/** A running command: one kubectl, or a shell line that may run several. */
 export interface Paced {
   readonly environment: KubectlEnvironment;
   readonly stdout: string;
@@ -17,10 +17,13 @@ export interface Paced {
   interrupt(): void;
 }
 
-/** How much of a command's output its terminal has got. */
+/** How many characters of each command's output have been sent to its terminal. */
 const shown = new WeakMap<Paced, { readonly stdout: number; readonly stderr: number }>();
 
-/** Shows the terminal what is new, and returns its answer. `reads` asks it for a line. */
+/**
+ * Sends new output to the terminal, and returns its answer, such as `interrupt`. `reads` requests a line of
+ * input.
+ */
 export async function ask(session: Paced, reads = false): ReturnType<Terminal['pace']> {
   const { sim, terminal } = session.environment;
   if (!terminal) return 'go on';
@@ -37,7 +40,10 @@ export async function ask(session: Paced, reads = false): ReturnType<Terminal['p
   return sim.load(() => terminal.pace(progress));
 }
 
-/** @param startedAt when the command was typed. Returns what ends the pacing: called when the command is over. */
+/**
+ * Starts polling the terminal, and interrupts the command on Ctrl-C, or once `interruptAfter` has passed
+ * since `startedAt`. Returns a function that stops the polling.
+ */
 export function pace(session: Paced, startedAt: Micros): () => void {
   const { sim, interruptAfter } = session.environment;
   const end = interruptAfter === undefined ? undefined : startedAt + parseDuration(interruptAfter);

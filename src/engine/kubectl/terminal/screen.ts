@@ -1,9 +1,12 @@
-/** A terminal shows stdout and stderr in the order in which they were written. */
+/** Interleaves stdout and stderr in the order in which they were written, as a terminal does. */
 
 import type { Session } from '../session.ts';
 import type { CommandResult } from './terminal.ts';
 
-/** @param turns the lengths of both after each write to stderr */
+/**
+ * Adds the interleaved output to a result as `screen`, unless it's just stdout followed by stderr. `turns`
+ * has the lengths of stdout and stderr after each write to stderr.
+ */
 export function withScreen(result: CommandResult, turns: Session['turns']): CommandResult {
   const { stdout, stderr } = result;
   let screen = '';

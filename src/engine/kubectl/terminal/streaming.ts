@@ -1,4 +1,4 @@
-/** Output that comes piece by piece, from a log or a program in a container. */
+/** Shows streamed output, such as a followed log or the output of `kubectl exec`. */
 import type { OutputStream } from '../../api/client/pod-streams.ts';
 import { logStreamEvent } from '../../api/client/stream-log.ts';
 import { CommandError } from '../errors/errors.ts';
@@ -16,8 +16,8 @@ function onInterrupt(session: Session, action: () => void): void {
 }
 
 /**
- * Shows each piece until the other side ends the stream or someone presses Ctrl-C. Without anyone who could, the stream
- * ends after ten minutes, and a CommandError says so.
+ * Passes each chunk to `show`, until the stream ends or the user presses Ctrl-C. If there's no terminal and
+ * no `interruptAfter`, throws a CommandError after ten simulated minutes.
  */
 export async function showStream(
   session: Session,
@@ -29,13 +29,13 @@ export async function showStream(
     logStreamEvent(stream, sim, { kind: 'interrupted' });
     stream.close();
   };
-  let late = false;
+  let timedOut = false;
   let isOver = false;
   const cancel =
     terminal || interruptAfter !== undefined
       ? undefined
       : sim.after(PATIENCE_MICROS, () => {
-          late = true;
+          timedOut = true;
           hangUp();
         });
   onInterrupt(session, () => isOver || hangUp());
@@ -53,7 +53,7 @@ export async function showStream(
     isOver = true;
     cancel?.();
   }
-  if (late)
+  if (timedOut)
     throw new CommandError(
       "the container's program was still running after 10 minutes. To choose when to stop, pass { interruptAfter: '10s' }.",
     );

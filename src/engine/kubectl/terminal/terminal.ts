@@ -1,4 +1,7 @@
-/** A command's surroundings: stdin, files, and a terminal that shows output and can send Ctrl-C. */
+/**
+ * The types for a command's input and output: stdin, files, and a terminal that shows output and can send
+ * Ctrl-C.
+ */
 import type { Duration, Micros } from '../../sim/time.ts';
 
 /** What a kubectl command gets besides its arguments: files, input, and when to stop. */
@@ -8,8 +11,8 @@ export interface CommandOptions {
   /** The text of each file that `-f NAME` and `--kubeconfig NAME` can read, by name, such as `~/.kube/config`. */
   readonly files?: Readonly<Record<string, string>>;
   /**
-   * Environment variables: `KUBECONFIG`, and the ones that programs in a Pod get (`KUBERNETES_SERVICE_HOST` and
-   * `KUBERNETES_SERVICE_PORT`).
+   * Environment variables, such as `KUBECONFIG`, or the ones that programs in a Pod get
+   * (`KUBERNETES_SERVICE_HOST` and `KUBERNETES_SERVICE_PORT`).
    */
   readonly env?: Readonly<Record<string, string>>;
   /** How long to wait before pressing Ctrl-C, on the cluster's clock. You need it for commands such as `get -w`. */
@@ -48,7 +51,10 @@ export interface CommandProgress {
   readonly stderr: string;
   /** The file that `kubectl edit`, or `vi` on a node, opens in the editor. */
   readonly opens?: { readonly name: string; readonly text: string };
-  /** A program in a container waits for a line. The answer ends with a line break, or is `\x04` for Ctrl-D. */
+  /**
+   * Whether the command is waiting for a line of input. The answer ends with a line break, or is `\x04` for
+   * Ctrl-D.
+   */
   readonly reads?: boolean;
 }
 

@@ -36,12 +36,13 @@ export async function containerConfig(
   writePodFiles(context, pod, podIP);
 
   const linked = pod.spec.enableServiceLinks === false ? [] : [...services.values()].filter(isLinkedTo(pod));
-  const ofServices = serviceEnvironment(linked);
+  const serviceVariables = serviceEnvironment(linked);
   const resolver =
     (container.env ?? container.envFrom) &&
     (await context.sim.load(() => import('./container-environment.ts')));
-  const own = (await resolver?.ownEnvironment(context, pod, container, { podIP, hostIP }, ofServices)) ?? [];
-  const envs = environmentOf(own, [...apiEnvironment, ...ofServices]);
+  const declared =
+    (await resolver?.ownEnvironment(context, pod, container, { podIP, hostIP }, serviceVariables)) ?? [];
+  const envs = mergeEnvironment(declared, [...apiEnvironment, ...serviceVariables]);
   const variables = new Map(envs.map(({ key, value }) => [key, value]));
   const { targetContainerName } = container as DeepReadonly<EphemeralContainer>;
   const { terminationMessagePath = '/dev/termination-log' } = container;
@@ -107,12 +108,17 @@ const isLinkedTo =
     objectKey(service) !== 'default/kubernetes' &&
     (service.spec?.clusterIP ?? 'None') !== 'None';
 
-/** The container's own variables override generated ones like `WEB_SERVICE_HOST`. */
-function environmentOf(
-  own: ContainerConfig['envs'],
-  ofServices: ContainerConfig['envs'],
+/**
+ * Merges a container's own variables with generated ones like `WEB_SERVICE_HOST`. Its own take precedence.
+ */
+function mergeEnvironment(
+  declared: ContainerConfig['envs'],
+  serviceVariables: ContainerConfig['envs'],
 ): ContainerConfig['envs'] {
-  return [...own, ...ofServices.filter(({ key }) => !own.some((variable) => variable.key === key))];
+  return [
+    ...declared,
+    ...serviceVariables.filter(({ key }) => !declared.some((variable) => variable.key === key)),
+  ];
 }
 
 const maskedPaths = [

@@ -1,6 +1,7 @@
 /**
- * A container's own variables. Their values can come from ConfigMaps, Secrets and files. If one is missing or lacks the
- * key, the container isn't created. Source: pkg/kubelet/kubelet_pods.go (`makeEnvironmentVariables`), 1.36.4.
+ * Resolves the environment variables in a container's spec. If a required ConfigMap, Secret, file or key is
+ * missing, the container isn't created. Source: pkg/kubelet/kubelet_pods.go (`makeEnvironmentVariables`),
+ * 1.36.4.
  */
 
 import type { FileKeySelector, Node } from '../../api/generated/core-v1.ts';
@@ -28,23 +29,23 @@ export async function ownEnvironment(
   pod: ReadonlyPod,
   container: ReadonlyContainer,
   addresses: Addresses,
-  ofServices: ContainerConfig['envs'],
+  serviceVariables: ContainerConfig['envs'],
 ): Promise<ContainerConfig['envs']> {
   const { client, nodeName } = context;
   const { namespace = '' } = pod.metadata;
   const { env = [], envFrom = [] } = container;
   const values = new Map<string, string>();
-  /** A value can name the variables before it, and those of Services. */
+  /** Returns the variables that `$(NAME)` can refer to: the Service variables, and those defined so far. */
   const known = (): Map<string, string> =>
     new Map([
-      ...[...apiEnvironment, ...ofServices].map(({ key, value }) => [key, value] as const),
+      ...[...apiEnvironment, ...serviceVariables].map(({ key, value }) => [key, value] as const),
       ...values,
     ]);
   async function read(kind: Kind, source: Source): Promise<Record<string, string>> {
     try {
       return (await dataOf({ client }, kind, namespace, source)).data;
     } catch (error) {
-      throw error instanceof StatusError ? refused(error.message) : error;
+      throw error instanceof StatusError ? configError(error.message) : error;
     }
   }
   for (const { prefix = '', configMapRef, secretRef } of envFrom) {
@@ -68,10 +69,10 @@ export async function ownEnvironment(
       if (inFile) values.set(name, inFile);
     } else if (!source) values.set(name, expanded(value, known()));
     if (!source) continue;
-    const found = ownValue(await read(kind, source), source.key);
-    if (found !== undefined) values.set(name, found);
+    const keyValue = ownValue(await read(kind, source), source.key);
+    if (keyValue !== undefined) values.set(name, keyValue);
     else if (!source.optional)
-      throw refused(`couldn't find key ${source.key} in ${kind} ${namespace}/${source.name}`);
+      throw configError(`couldn't find key ${source.key} in ${kind} ${namespace}/${source.name}`);
   }
   return [...values].map(([key, value]) => ({ key, value }));
 }
@@ -85,9 +86,10 @@ function fileValue(
   const hostPath = `${volumePath(pod, volumeName)}/${path}`;
   const file = nodeAt(disk, hostPath);
   const value = file?.kind === 'file' ? valueIn(file.text, key) : undefined;
-  if (value === undefined) throw refused("couldn't parse env file");
-  if (!value && !optional) throw refused(`environment variable key "${key}" not found in file "${hostPath}"`);
+  if (value === undefined) throw configError("couldn't parse env file");
+  if (!value && !optional)
+    throw configError(`environment variable key "${key}" not found in file "${hostPath}"`);
   return value;
 }
 
-const refused = (message: string): StartError => new StartError('CreateContainerConfigError', message);
+const configError = (message: string): StartError => new StartError('CreateContainerConfigError', message);

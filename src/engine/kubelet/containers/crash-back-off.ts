@@ -13,13 +13,13 @@ import { StartError } from './start-error.ts';
 const BACKOFF_MICROS = seconds(10);
 const BACKOFF_MICROS_MAX = seconds(300);
 /** If a container runs for this long, its back-off is reset. */
-const FORGIVEN_MICROS = seconds(600);
+const RESET_AFTER_MICROS = seconds(600);
 
 /** For each container: the delay after its next crash (`span`), and the time of its last restart. */
 export type CrashBackOff = Map<string, { readonly span: Micros; readonly restarted: Micros }>;
 
 // region: back-off
-/** The delay before each restart is 0, 10, 20, 40, … seconds, up to 300. */
+/** Throws if it's too early to restart a container. The delays are 0, 10, 20, 40, … seconds, up to 300. */
 export function waitAfterCrash(
   { sim, events }: WorkerContext,
   pod: ReadonlyPod,
@@ -33,19 +33,19 @@ export function waitAfterCrash(
   // If this key changes, the back-off starts over.
   const key = JSON.stringify([name, image, resources]);
   const last = backOff.get(key);
-  const span = last && ended - last.restarted <= FORGIVEN_MICROS ? last.span : micros(0);
+  const span = last && ended - last.restarted <= RESET_AFTER_MICROS ? last.span : micros(0);
   if (sim.now >= ended + span) {
     const next = Math.min(span * 2 || BACKOFF_MICROS, BACKOFF_MICROS_MAX);
     backOff.set(key, { span: micros(next), restarted: sim.now });
     return;
   }
-  const which = `${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})`;
+  const podRef = `${pod.metadata.name}_${pod.metadata.namespace}(${pod.metadata.uid})`;
   sim.step = STEP.runc;
-  const message = `Back-off restarting failed container ${name} in pod ${which}`;
+  const message = `Back-off restarting failed container ${name} in pod ${podRef}`;
   events.record(pod, 'Warning', 'BackOff', message, name);
   throw new StartError(
     'CrashLoopBackOff',
-    `back-off ${formatDuration(span)} restarting failed container=${name} pod=${which}`,
+    `back-off ${formatDuration(span)} restarting failed container=${name} pod=${podRef}`,
     ended + span,
   );
 }

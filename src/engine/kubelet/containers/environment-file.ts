@@ -1,6 +1,12 @@
-/** The files that `fileKeyRef` reads. Source: pkg/kubelet/util/env/env_util.go, 1.36.4. */
+/**
+ * Parses the env files that a variable's `fileKeyRef` reads. Source: pkg/kubelet/util/env/env_util.go,
+ * 1.36.4.
+ */
 
-/** One entry: a blank line, a comment, `NAME='value'`, or a name that's empty because a space follows its `=`. */
+/**
+ * Matches one entry: a blank line, a comment, `NAME='value'`, or `NAME= text`, whose space makes the value
+ * empty.
+ */
 const entry = /[ \t]*(?:#.*|([^=\s](?:[^=\n]*[^=\s])?)=(?:'([^']*)'[ \t]*(?:#.*)?|[ \t].*))?(?:\n|$)/gy;
 
 /** The variable's first value, or '' if it has none. Undefined if a line before it is malformed. */

@@ -1,5 +1,5 @@
 /**
- * What a Pod can tell its containers about itself: by a variable, or in a file of a downward API volume.
+ * The downward API, which gives a container its Pod's fields as environment variables or files.
  * Source: pkg/fieldpath/fieldpath.go, pkg/kubelet/kubelet_pods.go (`podFieldSelectorRuntimeValue`),
  * pkg/api/v1/resource/helpers.go (`ExtractContainerResourceValue`), 1.36.4.
  */
@@ -10,13 +10,13 @@ import { ownValue } from '../../api/own-value.ts';
 import { quantityMillis, quantityValue } from '../../api/quantities.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 
-/** What only the node knows. */
+/** The IP addresses of a Pod and its node, which may not be in the Pod's status yet. */
 export interface Addresses {
   readonly podIP: string;
   readonly hostIP: string;
 }
 
-/** The value of `metadata.name`, `metadata.labels['app']`, `status.podIP` and their like. */
+/** Resolves a `fieldRef` path, such as `metadata.name`, `metadata.labels['app']` or `status.podIP`. */
 export function fieldValue(pod: ReadonlyPod, path: string, { podIP, hostIP }: Addresses): string {
   const { metadata, spec } = pod;
   const [, map = '', key = ''] = /^metadata\.(labels|annotations)\['(.*)'\]$/.exec(path) ?? [];
@@ -25,8 +25,8 @@ export function fieldValue(pod: ReadonlyPod, path: string, { podIP, hostIP }: Ad
     'metadata.name': metadata.name,
     'metadata.namespace': metadata.namespace,
     'metadata.uid': metadata.uid,
-    'metadata.labels': lines(metadata.labels),
-    'metadata.annotations': lines(metadata.annotations),
+    'metadata.labels': formatMap(metadata.labels),
+    'metadata.annotations': formatMap(metadata.annotations),
     'spec.nodeName': spec.nodeName,
     'spec.serviceAccountName': spec.serviceAccountName,
     'status.hostIP': hostIP,
@@ -37,14 +37,17 @@ export function fieldValue(pod: ReadonlyPod, path: string, { podIP, hostIP }: Ad
   return values[path] ?? '';
 }
 
-/** `key="value"`, in the order of the keys. */
-const lines = (map: Readonly<Record<string, string>> = {}): string =>
+/** Formats labels or annotations as `key="value"` lines, sorted by key. */
+const formatMap = (map: Readonly<Record<string, string>> = {}): string =>
   Object.keys(map)
     .sort()
     .map((key) => `${key}=${JSON.stringify(map[key])}`)
     .join('\n');
 
-/** A request or limit, in units of the divisor. A limit that's missing is what the node has. */
+/**
+ * Resolves a `resourceFieldRef`, in units of its divisor. A missing limit defaults to the node's allocatable
+ * amount.
+ */
 export function resourceValue(
   container: ReadonlyContainer | undefined,
   { resource, divisor = '1' }: DeepReadonly<ResourceFieldSelector>,

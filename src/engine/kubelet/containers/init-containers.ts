@@ -35,10 +35,10 @@ export function initialization(
     .filter((container) => isSidecar(container) && !runs(container));
   const [current, next] = initContainers.slice(index);
   if (!current) return { state: 'done', start };
-  const isThrough = isSidecar(current)
+  const isCurrentDone = isSidecar(current)
     ? runs(current) && hasStarted(current)
     : newestOf(runtime, current)?.exitCode === 0;
-  if (isThrough) return next ? { state: 'going', start: [...start, next] } : { state: 'done', start };
+  if (isCurrentDone) return next ? { state: 'going', start: [...start, next] } : { state: 'done', start };
   if (runs(current)) return { state: 'going', start };
   return isDue(pod, current, runtime)
     ? { state: 'going', start: [...start, current] }

@@ -1,6 +1,6 @@
 /**
- * postStart and preStop: a command in the container, a request to it, or a sleep. Loads for the first container that has
- * one.
+ * Runs postStart and preStop hooks: a command in the container, an HTTP request to it, or a sleep. This file
+ * loads on demand.
  * Source: pkg/kubelet/lifecycle/handlers.go and kuberuntime_container.go, 1.36.4.
  */
 
@@ -25,14 +25,14 @@ export interface Hook {
   readonly handler: DeepReadonly<Handler>;
 }
 
-/** Runs a hook to its end. Returns why it failed, in the kubelet's words, or undefined. */
+/** Runs a hook to completion. Returns the kubelet's error message, or undefined on success. */
 export async function runHook(context: WorkerContext, hook: Hook): Promise<string | undefined> {
   const { pod, container, containerId, handler } = hook;
   if (handler.sleep) await context.sim.sleep(seconds(handler.sleep.seconds));
   const { name, namespace, uid } = pod.metadata;
   const failed = `for Container "${container.name}" in Pod "${name}_${namespace}(${uid})" failed - error:`;
   if (handler.httpGet) {
-    const why = await request(context, hook, handler.httpGet);
+    const why = await runHttpHook(context, hook, handler.httpGet);
     return why && `HTTP lifecycle hook (${handler.httpGet.path ?? ''}) ${failed} ${why}`;
   }
   const cmd = handler.exec?.command;
@@ -51,8 +51,11 @@ export async function runHook(context: WorkerContext, hook: Hook): Promise<strin
   }
 }
 
-/** Any answer is fine. Returns why there was none. */
-async function request(
+/**
+ * Sends an `httpGet` hook's request. Returns an error message if there's no response. Any status counts as
+ * success.
+ */
+async function runHttpHook(
   context: WorkerContext,
   { pod, container }: Hook,
   { port, path = '/' }: DeepReadonly<HTTPGetAction>,

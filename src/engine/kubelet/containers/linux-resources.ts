@@ -10,9 +10,13 @@ import { killsSingleProcess } from '../node/configuration.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
 /** The cgroup v2 settings that let the kernel kill a single process when memory runs out. Swap is off. */
-const withoutGroup = { 'memory.swap.max': '0' };
+const withoutOomGroup = { 'memory.swap.max': '0' };
 /** The default cgroup v2 settings. If a container runs out of memory, the kernel kills all of its processes. */
-const unified = { 'memory.oom.group': '1', ...withoutGroup };
+const unified = { 'memory.oom.group': '1', ...withoutOomGroup };
+
+const CPU_SHARES_MIN = 2;
+const CPU_SHARES_MAX = 262_144;
+const CPU_QUOTA_MICROS_MIN = 1_000;
 
 export function cgroupOf(pod: ReadonlyPod): string {
   const { qosClass = 'BestEffort' } = pod.status;
@@ -50,12 +54,12 @@ export function resourcesOf(
   const memory = quantityValue(limits['memory'] ?? 0);
   return {
     cpuPeriod: '100000',
-    cpuShares: String(clamp(Math.floor((cpuRequest * 1_024) / 1_000), 2, 262_144)),
-    ...(cpuLimit > 0 && { cpuQuota: String(Math.max(1_000, cpuLimit * 100)) }),
+    cpuShares: String(clamp(Math.floor((cpuRequest * 1_024) / 1_000), CPU_SHARES_MIN, CPU_SHARES_MAX)),
+    ...(cpuLimit > 0 && { cpuQuota: String(Math.max(CPU_QUOTA_MICROS_MIN, cpuLimit * 100)) }),
     ...(memory > 0 && { memoryLimitInBytes: String(memory) }),
     ...(container && {
       oomScoreAdj: String(oomScoreAdj(pod, container, kubelet?.node)),
-      unified: kubelet && killsSingleProcess(kubelet) ? withoutGroup : unified,
+      unified: kubelet && killsSingleProcess(kubelet) ? withoutOomGroup : unified,
     }),
   };
 }
@@ -85,6 +89,7 @@ function oomScoreAdj(
   const share = rest / (spec.containers.length + (spec.initContainers?.length ?? 0));
   const counted = Math.max(requested(container), least) + share;
   const capacity = quantityValue(node?.status.capacity?.memory ?? '1P');
+  // The bounds keep a Burstable Pod between a Guaranteed one that uses all memory (3) and BestEffort (1,000).
   return clamp(1_000 - Math.floor((1_000 * counted) / capacity), 3, 999);
 }
 

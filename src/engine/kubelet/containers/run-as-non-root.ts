@@ -9,13 +9,13 @@ import type { Image } from '../../api/types/cri-v1.ts';
 import type { ReadonlyContainer, ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { StartError } from './start-error.ts';
 
-/** Throws a StartError if the container may not run. */
+/** Throws a StartError if the container violates `runAsNonRoot`. */
 export function refuseRoot(...container: Parameters<typeof rootObjection>): void {
   const objection = rootObjection(...container);
   if (objection) throw new StartError('CreateContainerConfigError', objection);
 }
 
-/** Why the container may not run, or undefined. */
+/** Returns the error message if the container violates `runAsNonRoot`, or else undefined. */
 export function rootObjection(
   pod: ReadonlyPod,
   container: ReadonlyContainer,

@@ -11,14 +11,14 @@ export function securityContextOf(
   pod: ReadonlyPod,
   container: ReadonlyContainer,
 ): Partial<LinuxContainerSecurityContext> {
-  const { fsGroup, supplementalGroups = [], ...ofPod } = pod.spec.securityContext ?? {};
-  const { capabilities, readOnlyRootFilesystem, allowPrivilegeEscalation, ...own } =
+  const { fsGroup, supplementalGroups = [], ...podContext } = pod.spec.securityContext ?? {};
+  const { capabilities, readOnlyRootFilesystem, allowPrivilegeEscalation, ...containerContext } =
     container.securityContext ?? {};
-  const runAsUser = own.runAsUser ?? ofPod.runAsUser;
-  const runAsGroup = own.runAsGroup ?? ofPod.runAsGroup;
-  const seccompProfile = own.seccompProfile ?? ofPod.seccompProfile;
-  const appArmor = own.appArmorProfile ?? ofPod.appArmorProfile;
-  const selinuxOptions = own.seLinuxOptions ?? ofPod.seLinuxOptions;
+  const runAsUser = containerContext.runAsUser ?? podContext.runAsUser;
+  const runAsGroup = containerContext.runAsGroup ?? podContext.runAsGroup;
+  const seccompProfile = containerContext.seccompProfile ?? podContext.seccompProfile;
+  const appArmor = containerContext.appArmorProfile ?? podContext.appArmorProfile;
+  const selinuxOptions = containerContext.seLinuxOptions ?? podContext.seLinuxOptions;
   const groups = [...(fsGroup === undefined ? [] : [fsGroup]), ...supplementalGroups].map(String);
   return {
     ...(capabilities && {
@@ -47,7 +47,7 @@ export function securityContextOf(
       },
     }),
     ...(selinuxOptions && { selinuxOptions }),
-    ...(own.privileged && { privileged: true }),
-    ...(own.procMount === 'Unmasked' && { maskedPaths: [], readonlyPaths: [] }),
+    ...(containerContext.privileged && { privileged: true }),
+    ...(containerContext.procMount === 'Unmasked' && { maskedPaths: [], readonlyPaths: [] }),
   };
 }

@@ -1,6 +1,7 @@
 /**
- * Adds the termination message to an exited container's status. The message is the end of /dev/termination-log. With
- * the policy FallbackToLogsOnError, a failed container gets the end of its log instead.
+ * Adds the termination message to an exited container's status. The message is the end of
+ * /dev/termination-log. With the policy FallbackToLogsOnError, a failed container that wrote none gets the
+ * end of its log instead.
  * Source: pkg/kubelet/kuberuntime/kuberuntime_container.go (`getTerminationMessage`) and
  * pkg/kubelet/status/status_manager.go (`normalizeStatus`), 1.36.4.
  */
@@ -13,7 +14,7 @@ import { type Directory, nodeAt } from '../../linux/files.ts';
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 
 const FILE_BYTES_MAX = 4_096;
-/** Each of a Pod's containers gets an equal share of this. */
+/** The limit on all of a Pod's termination messages together. Each container gets an equal share. */
 const POD_BYTES_MAX = 12_288;
 const LOG_BYTES_MAX = 2_048;
 const LOG_LINES_MAX = 80;
@@ -33,11 +34,11 @@ export function withTerminationMessage(
   const mount = mounts.find(({ containerPath }) => containerPath === field('Path'));
   const written = read(mount?.hostPath);
   const fromLog = !written && exitCode !== 0 && field('Policy') === 'FallbackToLogsOnError';
-  const own = fromLog
+  const ofContainer = fromLog
     ? lastBytes(lastLines(read(logPath)), LOG_BYTES_MAX)
     : lastBytes(written, FILE_BYTES_MAX);
   const ofRuntime = bytesOf(status.message ?? '');
-  const bytes = [ofRuntime, own].filter(Boolean).join(': ');
+  const bytes = [ofRuntime, ofContainer].filter(Boolean).join(': ');
   // Unlike the other limits, the Pod's limit keeps the start of the message.
   return bytes ? { ...status, message: textOf(bytes.slice(0, shareOf(pod))) } : status;
 }
@@ -48,6 +49,9 @@ function shareOf(pod: ReadonlyPod | undefined): number {
   return Math.floor(POD_BYTES_MAX / (containers.length + initContainers.length + ephemeralContainers.length));
 }
 
+/**
+ * Returns the last lines of a CRI log without their `TIME STREAM F` prefixes, and joins partial (`P`) lines.
+ */
 const lastLines = (log: string): string =>
   (log.match(/[^\n]*\n/g) ?? [])
     .slice(-LOG_LINES_MAX)
@@ -62,8 +66,11 @@ const bytesOf = (text: string): string =>
 
 const lastBytes = (text: string, count: number): string => bytesOf(text.slice(-count - 1)).slice(-count);
 
-/** A limit can cut a character in two. As in Go's JSON, each byte that's left of it becomes U+FFFD. */
+/**
+ * Decodes UTF-8 bytes. If truncation has split a character, each leftover byte becomes U+FFFD, as in Go's
+ * JSON.
+ */
 const textOf = (bytes: string): string =>
-  bytes.replace(/[\xc0-\xdf].|[\xe0-\xef].{2}|[\xf0-\xf4].{3}|[\x80-\xff]/g, (found) =>
-    found.length > 1 ? fromUtf8(found) : '\ufffd',
+  bytes.replace(/[\xc0-\xdf].|[\xe0-\xef].{2}|[\xf0-\xf4].{3}|[\x80-\xff]/g, (sequence) =>
+    sequence.length > 1 ? fromUtf8(sequence) : '\ufffd',
   );

@@ -6,7 +6,7 @@ import { StartError } from '../containers/start-error.ts';
 const BACKOFF_MICROS = seconds(10);
 const BACKOFF_MICROS_MAX = seconds(300);
 
-/** How long the next try has to wait after a failed one, and that one's error. */
+/** The back-off after a failed pull: when it ends, how long it is, and the pull's error. */
 export interface PullBackOff {
   readonly until: Micros;
   readonly span: Micros;
@@ -21,8 +21,11 @@ export function invalidName(image: string, record: RecordEvent): StartError {
   return new StartError('InvalidImageName', message);
 }
 
-/** Source: github.com/distribution/reference, `ParseNormalizedNamed`. What stands before the first slash may be a registry. */
+/**
+ * Explains why an image name is invalid. Source: github.com/distribution/reference, `ParseNormalizedNamed`.
+ */
 function referenceError(image: string): string {
+  // The part before the first slash may be a registry, where capital letters are allowed.
   const [, registry = '', rest = image] = /^([^/]*)\/(.*)$/s.exec(image) ?? [];
   const isRegistry = /[.:A-Z]/.test(registry) || registry === 'localhost';
   const [repository = ''] = (isRegistry ? rest : registry ? image : `library/${image}`).split(':');
@@ -44,19 +47,19 @@ export function backingOff(image: string, { error }: PullBackOff, record: Record
 }
 
 /**
- * Records a failed pull, and returns the error to throw. `wait` receives a function that calculates the next
- * back-off.
+ * Records a failed pull, and returns the error to throw. `updateBackOff` receives a function that calculates
+ * the next back-off.
  */
 export function pullFailed(
   image: string,
   error: unknown,
   record: RecordEvent,
-  wait: (next: (now: Micros, last: PullBackOff | undefined) => PullBackOff) => void,
+  updateBackOff: (next: (now: Micros, last: PullBackOff | undefined) => PullBackOff) => void,
 ): unknown {
   if (!(error instanceof CriError)) return error;
-  // The kubelet's CRI client leaves out the code Unknown.
+  // The kubelet's CRI client leaves the gRPC status code out of the message if it's `Unknown`.
   const why = error.code === 'Unknown' ? error.message : String(error);
-  wait((now, last) => {
+  updateBackOff((now, last) => {
     const span = last ? micros(Math.min(last.span * 2, BACKOFF_MICROS_MAX)) : BACKOFF_MICROS;
     return { until: micros(now + span), span, error: why };
   });

@@ -1,6 +1,7 @@
 /**
- * A Pod's `imagePullSecrets`. An image that was pulled with credentials is only used by Pods that have them, too. Others
- * have to ask the registry. Source: pkg/credentialprovider, pkg/kubelet/images/pullmanager, 1.36.4.
+ * Handles a Pod's `imagePullSecrets`. A Pod may only reuse a private image on the node if it has credentials
+ * that the image was pulled with. Otherwise, it has to pull the image again.
+ * Source: pkg/credentialprovider, pkg/kubelet/images/pullmanager, 1.36.4.
  */
 import { fromBase64 } from '../../api/encoding/base64-text.ts';
 import type { Secret } from '../../api/generated/core-v1.ts';
@@ -25,7 +26,7 @@ export interface Keyring {
 
 export async function keyringOf(context: WorkerContext, pod: ReadonlyPod, image: string): Promise<Keyring> {
   const { cri, images } = context;
-  const credentials = (await secretsOf(context, pod)).secrets.flatMap((secret) =>
+  const credentials = (await fetchPullSecrets(context, pod)).secrets.flatMap((secret) =>
     credentialsIn(secret, image),
   );
   return {
@@ -56,7 +57,7 @@ export async function keyringOf(context: WorkerContext, pod: ReadonlyPod, image:
   };
 }
 
-async function secretsOf({ client }: WorkerContext, pod: ReadonlyPod) {
+async function fetchPullSecrets({ client }: WorkerContext, pod: ReadonlyPod) {
   const secrets: Secret[] = [];
   const missing: string[] = [];
   for (const { name } of pod.spec.imagePullSecrets ?? []) {
@@ -71,9 +72,9 @@ async function secretsOf({ client }: WorkerContext, pod: ReadonlyPod) {
   return { secrets, missing };
 }
 
-/** Each sync warns about Secrets that are missing, whether or not it pulls anything. */
+/** Records a warning Event if any pull Secret is missing. Every sync calls this, even if it pulls nothing. */
 export async function checkPullSecrets(context: WorkerContext, pod: ReadonlyPod): Promise<void> {
-  const { missing } = await secretsOf(context, pod);
+  const { missing } = await fetchPullSecrets(context, pod);
   if (missing.length === 0) return;
   const message = `Unable to retrieve some image pull secrets (${missing.join(', ')}); attempting to pull the image may not succeed.`;
   context.events.record(pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
@@ -87,7 +88,7 @@ function credentialsIn({ metadata, type, data = {} }: Secret, image: string): Cr
   try {
     const servers: DockerConfig = read('dockerconfigjson').auths ?? read('dockercfg');
     return Object.entries(servers)
-      .filter(([server]) => serves(server, fullImageName(image)))
+      .filter(([server]) => matchesImage(server, fullImageName(image)))
       .map(([, entry]) => {
         const pair = entry.auth ? fromBase64(entry.auth) : `${entry.username ?? ''}:${entry.password ?? ''}`;
         const [username = '', ...rest] = pair.split(':');
@@ -99,8 +100,11 @@ function credentialsIn({ metadata, type, data = {} }: Secret, image: string): Cr
   }
 }
 
-/** A server may have `*` for a part of its name, and the beginning of a path. */
-function serves(server: string, image: string): boolean {
+/**
+ * Whether a server entry in a Docker config applies to an image. The entry can have wildcards and a path
+ * prefix, as in `*.example.com/team`.
+ */
+function matchesImage(server: string, image: string): boolean {
   const [host = '', ...path] = server
     .replace(/^https?:\/\//, '')
     .replace(/\/v[12](\/|$)/, '/')

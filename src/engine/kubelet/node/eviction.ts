@@ -1,5 +1,5 @@
 /**
- * Ends pods when the node runs out of memory, or when one uses more of its disk than it may.
+ * Evicts Pods when the node is low on memory, or when a Pod exceeds its ephemeral storage limit.
  * Source: pkg/kubelet/eviction, 1.36.4, with the default `evictionHard`.
  */
 import { canonicalQuantity } from '../../api/canonical-quantities.ts';
@@ -14,7 +14,7 @@ import type { Worker, WorkerContext } from '../worker-context.ts';
 import { exceededStorage, hasTinyStorageLimit } from './storage-limits.ts';
 
 const THRESHOLD = '100Mi';
-/** The node keeps its condition for this long after the shortage (`evictionPressureTransitionPeriod`). */
+/** How long the MemoryPressure condition stays after memory recovers (`evictionPressureTransitionPeriod`). */
 const TRANSITION_MICROS = seconds(300);
 
 type Stats = readonly DeepReadonly<ContainerStats>[];
@@ -30,7 +30,8 @@ export function evictionManager(context: WorkerContext): () => Promise<void> {
       ({ pod, terminating }) => !terminating && !isCritical(pod),
     );
     for (const worker of candidates) {
-      // Even an idle nginx writes a few kilobytes. This call starts a program that the simulator has put off.
+      // Even an idle nginx writes a few kilobytes, but the simulator starts a container's program lazily.
+      // Reopening the log forces it to start, so that its files count toward the limit.
       if (hasTinyStorageLimit(worker.pod))
         for (const { attributes } of statsOf(worker, stats))
           if (!cri.refusal) await cri.poll('ReopenContainerLog', { containerId: attributes.id });
@@ -43,8 +44,8 @@ export function evictionManager(context: WorkerContext): () => Promise<void> {
     context.hasMemoryPressure = sim.now < pressureUntil;
     if (!isShort) return;
     events.record(node, 'Warning', 'EvictionThresholdMet', 'Attempting to reclaim memory');
-    const [victim] = ranked(candidates, stats);
-    if (victim) evict(context, victim, lowOnMemory(victim, stats, available), true);
+    const [victim] = rankForEviction(candidates, stats);
+    if (victim) evict(context, victim, describeMemoryEviction(victim, stats, available), true);
   };
 }
 
@@ -63,7 +64,7 @@ const statsOf = ({ uid }: Worker, stats: Stats): Stats =>
 /**
  * Sorts Pods for eviction. Those that use more than they requested come first, by priority and then by their excess.
  */
-const ranked = (workers: readonly Worker[], stats: Stats): Worker[] =>
+const rankForEviction = (workers: readonly Worker[], stats: Stats): Worker[] =>
   workers
     .map((worker) => ({
       worker,
@@ -77,7 +78,7 @@ const ranked = (workers: readonly Worker[], stats: Stats): Worker[] =>
     )
     .map(({ worker }) => worker);
 
-function lowOnMemory(worker: Worker, stats: Stats, available: number): string {
+function describeMemoryEviction(worker: Worker, stats: Stats, available: number): string {
   const shown = (bytes: number): string => canonicalQuantity(`${Math.floor(bytes / 1_024)}Ki`);
   const offenders = containersOf(worker.pod).map(({ name, resources }) => {
     const used = usage(statsOf(worker, stats).filter(({ attributes }) => attributes.metadata.name === name));

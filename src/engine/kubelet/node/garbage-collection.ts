@@ -14,11 +14,14 @@ import { containersNamed } from '../status/status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
 /** How many containers of each name are kept: the newest, and one for `kubectl logs --previous`. */
-const KEPT = 2;
-/** The delay before an orphan's cgroup is destroyed. By then, its first container has received the stop signal. */
+const CONTAINERS_TO_KEEP = 2;
+/**
+ * The delay before an orphaned Pod's cgroup is destroyed. By then, its first container has received the stop
+ * signal.
+ */
 const DESTROY_MICROS = millis(7);
 
-/** If the runtime refuses, the next round tries again. */
+/** Runs `work`, and ignores errors from the container runtime. The next periodic run tries again. */
 export async function attempt(work: () => Promise<unknown>): Promise<void> {
   try {
     await work();
@@ -44,7 +47,7 @@ export function removeFromDisk({ disk }: WorkerContext, path: string): void {
   makeDirectories(disk, parentOf(path)).entries.delete(baseName(path));
 }
 
-/** The pod is gone from the API server, and no worker is busy with it. */
+/** Whether a Pod has been deleted from the API server, and its worker has finished cleaning up. */
 const isGone = ({ workers, volumes }: WorkerContext, uid: string): boolean =>
   !workers.has(uid) && !volumes.mounted.has(uid);
 
@@ -63,8 +66,8 @@ function podOf(labels: Readonly<Record<string, string>>): Pod {
 }
 
 /**
- * Stops what's running for pods that were deleted while no kubelet was there to see it. A kubelet that has just started
- * also removes their cgroups, so they get no time to shut down.
+ * Stops the containers of Pods that were deleted while the kubelet was down. A kubelet that has just started
+ * also passes `destroyCgroup`, which leaves them no time to shut down.
  */
 export async function stopOrphans(context: WorkerContext, destroyCgroup?: DestroyCgroup): Promise<void> {
   const { sim, cri, pleg, events } = context;
@@ -94,14 +97,15 @@ export async function collectGarbage(context: WorkerContext): Promise<void> {
   if (cri.refusal) return events.record(context.node, 'Warning', 'ContainerGCFailed', String(cri.refusal));
   await stopOrphans(context);
   for (const [uid, runtime] of [...pleg.cache]) {
-    const all = isGone(context, uid);
+    const isDeleted = isGone(context, uid);
     const old = runtime.containers.filter(
       (container) =>
-        all || containersNamed(runtime, container.metadata.name).slice(0, -KEPT).includes(container),
+        isDeleted ||
+        containersNamed(runtime, container.metadata.name).slice(0, -CONTAINERS_TO_KEEP).includes(container),
     );
     await removeContainers(context, old);
     sim.step = STEP.runPodSandbox;
-    for (const { id: podSandboxId } of all ? runtime.sandboxes : runtime.sandboxes.slice(0, -1))
+    for (const { id: podSandboxId } of isDeleted ? runtime.sandboxes : runtime.sandboxes.slice(0, -1))
       await attempt(async () => {
         const filter = { labelSelector: { 'io.kubernetes.pod.uid': uid } };
         const { containers } = await cri.poll('ListContainers', { filter });

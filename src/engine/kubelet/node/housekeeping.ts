@@ -27,7 +27,7 @@ export function keepHouse(context: WorkerContext): void {
   };
   every('5s', 'runtime status', () => checkNetwork(context));
   every('10s', 'heartbeat', heartbeat(context));
-  // The offset keeps the eviction checks out of step with PLEG.
+  // A random offset keeps the eviction checks from coinciding with PLEG's polls of the runtime.
   const offset = millis(sim.random(`${context.name} evictions`).below(1_000));
   every('10s', 'eviction manager', evictionManager(context), offset);
   every('60s', 'garbage collector', () => collectGarbage(context), '50s');
@@ -50,11 +50,11 @@ type AgreedStatuses = WeakMap<object, object>;
 function correctStatuses({ workers, statuses, podInformer }: WorkerContext, agreed: AgreedStatuses): void {
   for (const { pod, uid } of workers.values()) {
     const stored = podInformer.store.get(objectKey(pod))?.status;
-    const own = statuses.get(pod);
-    if (!stored || isTerminal(stored.phase) || agreed.get(stored) === own) continue;
-    const patch = createStatusPatch(stored, merged(stored, own));
+    const local = statuses.get(pod);
+    if (!stored || isTerminal(stored.phase) || agreed.get(stored) === local) continue;
+    const patch = createStatusPatch(stored, merged(stored, local));
     // The order of the conditions doesn't matter.
     if (Object.keys(patch).some((key) => !key.startsWith('$'))) statuses.retry(uid);
-    else agreed.set(stored, own);
+    else agreed.set(stored, local);
   }
 }

@@ -1,4 +1,4 @@
-/** The renewal of a node's Lease. Loads with the first one, 10 s after the kubelet's start. */
+/** Renews a node's Lease. This file loads for the first renewal, 10 seconds after the kubelet starts. */
 import type { KubeObject } from '../../api/object.ts';
 import { StatusError, succeeds } from '../../api/status.ts';
 import { rfc3339Micro } from '../../sim/time.ts';

@@ -42,7 +42,10 @@ function rotationPolicy(disk: Directory): { maxSize: number; maxFiles: number } 
   return { maxSize: quantityValue(size ?? '10Mi'), maxFiles: Number(files ?? 5) };
 }
 
-/** Also removes the oldest files, to leave room for the current log and the next one. */
+/**
+ * Replaces rotated logs with empty `.gz` files. Removes the oldest, to leave room for the current log and the
+ * next.
+ */
 function compressOldLogs({ sim, disk }: WorkerContext, path: string, maxFiles: number): void {
   const { entries } = makeDirectories(disk, parentOf(path));
   const rotated = [...entries.keys()].filter((name) => name.startsWith(`${baseName(path)}.`)).sort();

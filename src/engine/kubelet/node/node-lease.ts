@@ -9,7 +9,7 @@ import type { WorkerContext } from '../worker-context.ts';
 import { leaseRenewer } from './lease-renewal.ts';
 import { conditionsOf, reportNode } from './node-status.ts';
 
-/** If it has been this long since the last renewal, the control plane may have given up on the node. */
+/** After this long without a renewal, the control plane may have marked the node's conditions as Unknown. */
 const CUT_OFF_MICROS = seconds(40);
 
 const TRACED_IN_FULL_MICROS = seconds(60);
@@ -18,7 +18,7 @@ const TRACED_IN_FULL_MICROS = seconds(60);
 export function heartbeat(context: WorkerContext): () => Promise<void> {
   const { sim } = context;
   const renewLease = leaseRenewer(context);
-  context.options.trace.omits ??= routineSteps(sim);
+  context.options.trace.omits ??= createRenewalFilter(sim);
   let renewedAt = sim.now;
   let reported = conditionsOf(context)
     .map(({ type }) => context.node.status.conditions?.find((each) => each.type === type)?.message)
@@ -36,10 +36,10 @@ export function heartbeat(context: WorkerContext): () => Promise<void> {
 }
 
 /**
- * After the first minute, the trace only has a renewal's request, its write and its response. Its way through the API
- * server is the same every time. Entries of the audit log stay.
+ * Returns a filter that shortens Lease renewals in the trace, because they're all alike. After the first
+ * minute, it keeps only the request, the write, the response and any audit log entries.
  */
-function routineSteps(sim: Simulation): Trace['omits'] {
+function createRenewalFilter(sim: Simulation): Trace['omits'] {
   const renewals = new Set<unknown>();
   return (actor, kind, data) => {
     const { request, path, event } = data as { request?: unknown; path?: string; event?: unknown };

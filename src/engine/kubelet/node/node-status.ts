@@ -58,28 +58,30 @@ export function announce({ events, node, nodeName }: WorkerContext, { reason }: 
   events.record(node, 'Normal', event, `Node ${nodeName} status is now: ${event}`);
 }
 
-/** Writes the conditions. Returns whether that worked: the Node may have been deleted. */
+/**
+ * Writes the node's conditions to the API server. Returns false if that fails, as it does for a deleted Node.
+ */
 export async function reportNode(context: WorkerContext): Promise<boolean> {
   const { sim, client, nodeName } = context;
   const path = `/api/v1/nodes/${nodeName}`;
   try {
     const { conditions: stored = [] } = (await client.get<Node>(path)).status;
     const time = rfc3339(sim.now);
-    const own = conditionsOf(context);
-    const turned = own.filter(
+    const current = conditionsOf(context);
+    const changed = current.filter(
       ({ type, status }) => stored.find((old) => old.type === type)?.status !== status,
     );
     context.node = await client.patch<Node>(`${path}/status`, 'application/strategic-merge-patch+json', {
       status: {
-        '$setElementOrder/conditions': own.map(({ type }) => ({ type })),
-        conditions: own.map((condition) => ({
+        '$setElementOrder/conditions': current.map(({ type }) => ({ type })),
+        conditions: current.map((condition) => ({
           ...condition,
           lastHeartbeatTime: time,
-          ...(turned.includes(condition) && { lastTransitionTime: time }),
+          ...(changed.includes(condition) && { lastTransitionTime: time }),
         })),
       },
     });
-    for (const condition of turned) announce(context, condition);
+    for (const condition of changed) announce(context, condition);
     return true;
   } catch (error) {
     if (!(error instanceof StatusError)) throw error;

@@ -15,8 +15,9 @@ import { leaseRenewer } from './lease-renewal.ts';
 import { announce, checkNetwork, conditionsOf, reportNode } from './node-status.ts';
 
 /**
- * With the option `kubeSystem`, `read` reads a starting kubelet's files, and waits until they allow it to start. Its
- * result starts the static Pods, and only returns if the kubelet knows where the API server is.
+ * A startup hook that the cluster option `kubeSystem` installs. `read` waits until the kubelet's files allow
+ * it to start, and returns a function that starts the static Pods. That function only resolves if the kubelet
+ * knows the API server's address.
  */
 export const kubeletFiles: PerSimulation<{
   read?: (kubelet: Kubelet, hasRebooted: boolean) => Promise<() => Promise<void>>;
@@ -70,7 +71,7 @@ async function boot(kubelet: Kubelet, hasRebooted: boolean, destroyCgroup: Destr
   }
   do await pause('700ms');
   while (!(await pleg.relist()));
-  // Its informers can't list anything while etcd is away.
+  // Wait until the API server can serve lists, because the informers can't start while etcd is down.
   while (!(await succeeds(client.list('/api/v1/services')))) await pause('2s');
   await kubelet.start();
   await pause('2s');

@@ -1,4 +1,6 @@
-/** Whether a pod uses more of the node's disk than it may. Source: eviction_manager.go (`localStorageEviction`), 1.36.4. */
+/**
+ * Checks a Pod's disk usage against its limits. Source: eviction_manager.go (`localStorageEviction`), 1.36.4.
+ */
 
 import type { DeepReadonly } from '../../api/object.ts';
 import { wholePodTotals } from '../../api/pod-totals.ts';
@@ -10,6 +12,7 @@ import { volumePath } from '../pods/pod-paths.ts';
 
 const STORAGE = 'ephemeral-storage';
 
+/** Whether a container's storage limit is under 64 KiB, which even an idle program might exceed. */
 export const hasTinyStorageLimit = ({ spec }: ReadonlyPod): boolean =>
   spec.containers.some(({ resources }) => quantityValue(resources?.limits?.[STORAGE] ?? '1Mi') < 65_536);
 
@@ -39,9 +42,9 @@ export function exceededStorage(
   if ([...used.values(), ...inVolumes].reduce((sum, bytes) => sum + bytes, 0) > quantityValue(limit))
     return `Pod ephemeral local storage usage exceeds the total limit of containers ${limit}. `;
   for (const { name, resources } of spec.containers) {
-    const own = resources?.limits?.[STORAGE] ?? '0';
-    if (quantityValue(own) > 0 && (used.get(name) ?? 0) > quantityValue(own))
-      return `Container ${name} exceeded its local ephemeral storage limit "${own}". `;
+    const containerLimit = resources?.limits?.[STORAGE] ?? '0';
+    if (quantityValue(containerLimit) > 0 && (used.get(name) ?? 0) > quantityValue(containerLimit))
+      return `Container ${name} exceeded its local ephemeral storage limit "${containerLimit}". `;
   }
   return undefined;
 }

@@ -18,7 +18,7 @@ import { observed } from '../status/status.ts';
 import type { WorkerContext } from '../worker-context.ts';
 import { unsafeSysctl } from './sysctls.ts';
 
-interface Objection {
+interface Rejection {
   readonly reason: string;
   readonly message: string;
 }
@@ -30,7 +30,7 @@ export const isCritical = ({ spec }: ReadonlyPod): boolean => (spec.priority ?? 
 
 /** Sets a Pod's phase to Failed if the Pod isn't allowed to run on this node. */
 export async function admitPod(context: WorkerContext, pod: ReadonlyPod): Promise<void> {
-  const refusal = await objection(context, pod);
+  const refusal = await findRejection(context, pod);
   if (!refusal) return;
   context.events.record(pod, 'Warning', refusal.reason, refusal.message);
   context.statuses.set(pod, {
@@ -47,7 +47,7 @@ export async function admitPod(context: WorkerContext, pod: ReadonlyPod): Promis
  * Returns why the Pod can't run on this node, or undefined if it can. The cached Node may be stale, so it's
  * fetched again in two cases: the check fails, or the Pod bypassed the scheduler.
  */
-async function objection(context: WorkerContext, pod: ReadonlyPod): Promise<Objection | undefined> {
+async function findRejection(context: WorkerContext, pod: ReadonlyPod): Promise<Rejection | undefined> {
   // A static Pod can't wait for the API server: it may be the API server.
   if (context.staticPods?.mirrors(pod)) return check(context, pod);
   const wasScheduled = pod.status.conditions !== undefined;
@@ -60,7 +60,7 @@ async function objection(context: WorkerContext, pod: ReadonlyPod): Promise<Obje
   return check(context, pod);
 }
 
-function check(context: WorkerContext, pod: ReadonlyPod): Objection | undefined {
+function check(context: WorkerContext, pod: ReadonlyPod): Rejection | undefined {
   const { node } = context;
   const { nodeSelector = {}, affinity, tolerations = [] } = pod.spec;
   const isUntolerated = (taint: DeepReadonly<Taint>): boolean =>
@@ -82,7 +82,7 @@ function check(context: WorkerContext, pod: ReadonlyPod): Objection | undefined 
     };
   const tooBig = shortage(context, pod);
   if (tooBig) return tooBig;
-  const failed = (reason: string, why: string): Objection => ({
+  const failed = (reason: string, why: string): Rejection => ({
     reason,
     message: `Predicate ${reason} failed: node(s) ${why}`,
   });
@@ -93,7 +93,7 @@ function check(context: WorkerContext, pod: ReadonlyPod): Objection | undefined 
       !matchesNodeSelector(required, { name: context.nodeName, labels: node.metadata.labels ?? {} }))
   )
     return failed('NodeAffinity', "didn't match Pod's node affinity/selector");
-  const usedPorts = () => neighbors(context, pod).flatMap(hostPorts);
+  const usedPorts = () => otherActivePods(context, pod).flatMap(hostPorts);
   if (hostPorts(pod).some((port) => usedPorts().some((other) => collide(port, other))))
     return failed('NodePorts', "didn't have free ports for the requested pod ports");
   if (node.spec.taints?.some((taint) => taint.effect === 'NoExecute' && isUntolerated(taint)))
@@ -121,19 +121,19 @@ const collide = (a: HostPort, b: HostPort): boolean =>
   a.port === b.port && (a.hostIP === b.hostIP || [a.hostIP, b.hostIP].includes('0.0.0.0'));
 
 /** The other Pods that were admitted and haven't ended. */
-const neighbors = ({ workers, statuses }: WorkerContext, { metadata }: ReadonlyPod): ReadonlyPod[] =>
+const otherActivePods = ({ workers, statuses }: WorkerContext, { metadata }: ReadonlyPod): ReadonlyPod[] =>
   [...workers.values()].flatMap((worker) => {
     const { startTime, phase } = statuses.get(worker.pod);
     return worker.uid !== metadata.uid && startTime && !isTerminal(phase) ? [worker.allocation.pod] : [];
   });
 
 /** Reports the first resource that the node doesn't have enough of for the Pod. */
-export function shortage(context: WorkerContext, pod: ReadonlyPod): Objection | undefined {
+export function shortage(context: WorkerContext, pod: ReadonlyPod): Rejection | undefined {
   const requestsOf = ({ spec }: ReadonlyPod): Record<string, string> => ({
     pods: '1',
     ...wholePodTotals(spec, 'requests'),
   });
-  const others = neighbors(context, pod).map(requestsOf);
+  const others = otherActivePods(context, pod).map(requestsOf);
   for (const [resource, quantity] of Object.entries(requestsOf(pod))) {
     // Skip resources that the node doesn't list. They may be cluster-wide, such as a software license.
     // Huge pages (large memory pages) aren't skipped: if they aren't listed, the capacity is 0.

@@ -18,7 +18,10 @@ import type { WorkerContext } from '../worker-context.ts';
 /** Even a forced deletion leaves this much time between the stop signal and SIGKILL. */
 const GRACE_SECONDS_MIN = 2;
 
-/** Stops the containers side by side, then the sandbox. Rejects with a CriError whose message lists what failed. */
+/**
+ * Stops the containers in parallel, then the sandbox. Rejects with a CriError whose message lists what
+ * failed.
+ */
 export async function killPod(
   context: WorkerContext,
   pod: ReadonlyPod,
@@ -29,11 +32,11 @@ export async function killPod(
   sim.step = STEP.syncPod;
   const stopping = new Map<string, Process>();
   const failures = new Set<string>();
-  const note = (action: string, target: string | undefined, error: unknown): void => {
+  const recordFailure = (action: string, target: string | undefined, error: unknown): void => {
     if (!(error instanceof CriError)) throw error;
     failures.add(`failed to "${action}" for "${target}" with ${action}Error: ${goQuote(String(error))}`);
   };
-  // If there are several preStop hooks, it's a race which of them starts first.
+  // In a real kubelet, preStop hooks race to start first. Simulate that by randomly reversing the order.
   const hooks = containersOf(pod).filter(({ lifecycle }) => lifecycle?.preStop);
   const isReversed = hooks.length > 1 && context.random.below(2) === 0;
   for (const { id, state, metadata } of isReversed ? containers.toReversed() : containers) {
@@ -50,7 +53,7 @@ export async function killPod(
           after,
         });
       } catch (error) {
-        note('KillContainer', name, error);
+        recordFailure('KillContainer', name, error);
       }
     });
     stopping.set(name, process);
@@ -58,8 +61,8 @@ export async function killPod(
   for (const process of stopping.values()) await sim.join(process);
   sim.step = STEP.runPodSandbox;
   for (const { id } of sandboxes)
-    await unlessGone(cri.call('StopPodSandbox', { podSandboxId: id })).catch((error) =>
-      note('KillPodSandbox', pod.metadata.uid, error),
+    await ignoreNotFound(cri.call('StopPodSandbox', { podSandboxId: id })).catch((error) =>
+      recordFailure('KillPodSandbox', pod.metadata.uid, error),
     );
   const all = [...failures].join(', ');
   if (all) throw new CriError('Unknown', failures.size > 1 ? `[${all}]` : all);
@@ -69,7 +72,7 @@ interface ContainerToKill {
   readonly id: string;
   readonly name: string;
   readonly message: string;
-  /** By default, the pod's. */
+  /** The grace period. Defaults to the Pod's `terminationGracePeriodSeconds`. */
   readonly graceSeconds?: number | undefined;
   /** The processes that have to end before a sidecar gets its stop signal. */
   readonly after?: readonly Process[];
@@ -85,31 +88,31 @@ export async function killContainer(
   events.record(pod, 'Normal', 'Killing', message, name);
   sim.step = STEP.runc;
   // region: kill-container
-  let left = graceSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30;
-  const spend = async (work: () => Promise<void>): Promise<void> => {
+  let secondsLeft = graceSeconds ?? pod.spec.terminationGracePeriodSeconds ?? 30;
+  const spendGracePeriod = async (work: () => Promise<void>): Promise<void> => {
     const began = sim.now;
-    if (left > 0) await within(sim, seconds(left), work);
-    left -= Math.floor((sim.now - began) / seconds(1));
+    if (secondsLeft > 0) await within(sim, seconds(secondsLeft), work);
+    secondsLeft -= Math.floor((sim.now - began) / seconds(1));
   };
   const container = containersOf(pod).find((candidate) => candidate.name === name);
   const handler = container?.lifecycle?.preStop;
   if (handler)
-    await spend(async () => {
+    await spendGracePeriod(async () => {
       if (await runHook(context, { pod, container, containerId, handler }))
         events.record(pod, 'Warning', 'FailedPreStopHook', 'PreStopHook failed', name);
     });
   if (after.length > 0)
-    await spend(async () => {
+    await spendGracePeriod(async () => {
       for (const process of after) await sim.join(process);
     });
-  await unlessGone(
-    cri.call('StopContainer', { containerId, timeout: String(Math.max(GRACE_SECONDS_MIN, left)) }),
+  await ignoreNotFound(
+    cri.call('StopContainer', { containerId, timeout: String(Math.max(GRACE_SECONDS_MIN, secondsLeft)) }),
   );
   // endregion
 }
 
 /** Ignores NotFound, because a container or sandbox that has already been removed counts as stopped. */
-async function unlessGone(call: Promise<unknown>): Promise<void> {
+async function ignoreNotFound(call: Promise<unknown>): Promise<void> {
   try {
     await call;
   } catch (error) {

@@ -11,7 +11,9 @@ export interface ManagedPod extends Worker {
   readonly allocation: Allocation;
   readonly probes: Probes;
   readonly failures: StartFailures;
-  /** The restart count of each container's next start. It outlasts the containers. */
+  /**
+   * The restart count for each container's next start, by name. It survives the removal of old containers.
+   */
   readonly nextAttempts: Map<string, number>;
   /** Cancels the sync that's due at `activeDeadlineSeconds`. */
   cancelDeadline: Cancel | undefined;

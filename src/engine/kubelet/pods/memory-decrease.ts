@@ -1,5 +1,6 @@
 /**
- * A memory limit can't be lowered below what's in use. Source: kuberuntime_manager.go (`validateMemoryResizeAction`), 1.36.4.
+ * Checks that a resize doesn't lower a memory limit below current usage.
+ * Source: kuberuntime_manager.go (`validateMemoryResizeAction`), 1.36.4.
  */
 
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
@@ -8,8 +9,8 @@ import { containersOf } from '../containers/restart-rules.ts';
 import type { WorkerContext } from '../worker-context.ts';
 
 /**
- * Why the resize has to wait, or undefined.
- * @param restarting the containers that get their new limits by a restart
+ * Returns an error message if a lowered limit is too small for the memory in use, or else undefined.
+ * @param restarting the containers that restart to get their new limits, which aren't checked
  */
 export async function memoryInUse(
   { cri }: WorkerContext,
@@ -17,7 +18,9 @@ export async function memoryInUse(
   after: ReadonlyPod,
   restarting: readonly string[],
 ): Promise<string | undefined> {
-  /** The new limit of a container, or else of the whole pod, if it's lower than the old one. */
+  /**
+   * Returns a container's new limit (or the Pod's, without `name`) if it was lowered, and Infinity otherwise.
+   */
   const lowered = (name?: string): number => {
     const [old = 0, wanted = 0] = [before, after].map((pod) => {
       const container = containersOf(pod).find((each) => each.name === name);
@@ -38,7 +41,7 @@ export async function memoryInUse(
         ? `container "${name}" memory limit (${lowered(name)})`
         : [],
     ),
-    // A real kubelet also names the whole pod's usage for each container.
+    // Like a real kubelet, report the whole Pod's usage even in a container's error.
   ].map((limit) => `attempting to set ${limit} below current usage (${total})`);
   if (errors.length === 0) return undefined;
   return `cannot decrease memory limits: ${errors.length > 1 ? `[${errors.join(', ')}]` : errors[0]}`;

@@ -26,7 +26,7 @@ export interface PodActions {
   readonly start: readonly ReadonlyContainer[];
 }
 
-const END: PodActions = { kill: 'pod', start: [] };
+const STOP_POD: PodActions = { kill: 'pod', start: [] };
 
 /** Decides which containers to start and which to kill. Those in `resized` must restart to be resized. */
 export function podActions(
@@ -40,7 +40,7 @@ export function podActions(
   const init = initialization(pod, runtime, (container) =>
     probes.passes(container, `containerd://${newestOf(runtime, container)?.id}`, 'startup'),
   );
-  if (init.state === 'failed') return END;
+  if (init.state === 'failed') return STOP_POD;
   const kill = longRunning(pod).flatMap(
     (container) => reasonToKill(pod, container, runtime, probes, resized) ?? [],
   );
@@ -48,7 +48,7 @@ export function podActions(
   const due = containers.filter((container) => killOf(container)?.restart ?? isDue(pod, container, runtime));
   const isKept = (container: ReadonlyContainer) =>
     !killOf(container) && newestOf(runtime, container)?.state === 'CONTAINER_RUNNING';
-  if (init.state === 'done' && due.length === 0 && !containers.some(isKept)) return END;
+  if (init.state === 'done' && due.length === 0 && !containers.some(isKept)) return STOP_POD;
   return {
     kill,
     start: [
@@ -64,13 +64,16 @@ export function podActions(
   };
 }
 
-/** In a new sandbox, the Pod starts over with its first init container. */
+/**
+ * Returns the actions for a Pod without a ready sandbox. In a new one, it starts over with its first init
+ * container.
+ */
 function withNewSandbox(pod: ReadonlyPod, runtime: RuntimeStatus): PodActions {
   const { restartPolicy, containers, initContainers: [first] = [] } = pod.spec;
   const left = containers.filter(
     (container) => policyOf(pod, container) !== 'OnFailure' || newestOf(runtime, container)?.exitCode !== 0,
   );
-  if (left.length === 0 || (restartPolicy === 'Never' && runtime.containers.length > 0)) return END;
+  if (left.length === 0 || (restartPolicy === 'Never' && runtime.containers.length > 0)) return STOP_POD;
   return { kill: runtime.sandboxes.length > 0 ? 'pod' : [], start: first ? [first] : left };
 }
 

@@ -27,7 +27,10 @@ export function writePodFiles(context: WorkerContext, pod: ReadonlyPod, podIP: s
   else folder.entries.set('etc-hosts', file(text));
 }
 
-/** A copy of the node's file. The simulator only puts that file on the disk once something could change it. */
+/**
+ * Returns the hosts file for a `hostNetwork` Pod: a copy of the node's /etc/hosts. The simulator creates that
+ * file lazily, so it may not exist yet.
+ */
 function nodeHosts({ disk, nodeName, hostIP }: WorkerContext): string {
   const hosts = nodeAt(disk, '/etc/hosts');
   const text = hosts?.kind === 'file' ? hosts.text : initialHosts(nodeName, hostIP);

@@ -8,5 +8,7 @@ export function volumePath(pod: ReadonlyPod, name: string): string {
   const volume = pod.spec.volumes?.find((candidate) => candidate.name === name);
   if (volume?.hostPath) return volume.hostPath.path;
   const plugin = Object.keys(volume ?? {}).find((key) => key !== 'name') ?? 'emptyDir';
+  // The plugin's folder is `empty-dir` for `emptyDir` and `downward-api` for `downwardAPI`, but `configmap`
+  // has no hyphen.
   return `${podDirectory(pod)}/volumes/kubernetes.io~${plugin.replace(/[AD]/, '-$&').toLowerCase()}/${name}`;
 }

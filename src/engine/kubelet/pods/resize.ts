@@ -19,7 +19,7 @@ import { shortage } from './admission.ts';
 
 type Resources = NonNullable<Container['resources']>;
 /** Maps a container's name to its requests and limits. */
-type Shares = Readonly<Record<string, DeepReadonly<Resources>>>;
+type ResourcesByContainer = Readonly<Record<string, DeepReadonly<Resources>>>;
 
 /**
  * The cgroup settings that each resource controls. The CPU limit sets `cpuQuota`, and the CPU request sets
@@ -30,20 +30,20 @@ const settings = { memory: ['memoryLimitInBytes'], cpu: ['cpuQuota', 'cpuShares'
 export class Allocation {
   readonly #context: WorkerContext;
   readonly #worker: Worker;
-  #granted: Shares;
-  #applied: Shares;
+  #granted: ResourcesByContainer;
+  #applied: ResourcesByContainer;
   #pending: PodCondition | undefined;
   #inProgress: PodCondition | undefined;
 
   constructor(context: WorkerContext, worker: Worker) {
     this.#context = context;
     this.#worker = worker;
-    this.#granted = sharesOf(worker.pod, worker.pod.status);
+    this.#granted = resourcesByContainer(worker.pod, worker.pod.status);
     this.#applied = this.#granted;
   }
 
   get pod(): ReadonlyPod {
-    return withShares(this.#worker.pod, this.#granted);
+    return withResources(this.#worker.pod, this.#granted);
   }
 
   get conditions(): PodCondition[] {
@@ -59,7 +59,7 @@ export class Allocation {
   update(): void {
     const { pod } = this.#worker;
     this.#completeIfApplied();
-    const asked = sharesOf(pod);
+    const asked = resourcesByContainer(pod);
     const waiting = this.#pending;
     this.#pending = undefined;
     if (deepEqual(asked, this.#granted)) return;
@@ -102,7 +102,7 @@ export class Allocation {
     if (!(await this.#hasMemory(starting))) return false;
     const podSandboxId = readySandbox(runtime)?.id;
     const wanted = resourcesOf(pod, undefined);
-    let resources = resourcesOf(withShares(pod, this.#applied), undefined);
+    let resources = resourcesOf(withResources(pod, this.#applied), undefined);
     for (const resource of ['memory', 'cpu'] as const) {
       const updateSandbox = async (direction: 1 | -1): Promise<void> => {
         for (const key of settings[resource]) {
@@ -145,7 +145,7 @@ export class Allocation {
     }
     const { requests } = totals(pod);
     if (requests) status.allocatedResources = requests;
-    status.resources = totals(withShares(pod, this.#applied));
+    status.resources = totals(withResources(pod, this.#applied));
     // Like a real kubelet, copy the memory request from the previous status. The cgroup doesn't store it.
     const memory = previous.phase === 'Running' && previous.resources?.requests?.['memory'];
     if (memory) status.resources.requests = { ...status.resources.requests, memory };
@@ -171,7 +171,7 @@ export class Allocation {
     const { pod } = this;
     const restarting = starting.map(({ name }) => name);
     const { memoryInUse } = await this.#context.sim.load(() => import('./memory-decrease.ts'));
-    const message = await memoryInUse(this.#context, withShares(pod, this.#applied), pod, restarting);
+    const message = await memoryInUse(this.#context, withResources(pod, this.#applied), pod, restarting);
     if (!message || !this.#inProgress) return true;
     if (this.#inProgress.message !== message) this.#record(pod, 'ResizeError', 'error', message);
     this.#inProgress = { ...this.#inProgress, reason: 'Error', message };
@@ -187,7 +187,7 @@ export class Allocation {
 
   #record(pod: ReadonlyPod, reason: string, what: string, error?: string): void {
     const [initContainers, containers] = [pod.spec.initContainers, pod.spec.containers].map((list) =>
-      list?.map(({ name, resources = {} }) => ({ name, resources: inOrder(resources) })),
+      list?.map(({ name, resources = {} }) => ({ name, resources: sortResources(resources) })),
     );
     const { generation } = pod.metadata;
     const summary = JSON.stringify({ initContainers, containers, generation, error });
@@ -196,7 +196,7 @@ export class Allocation {
 }
 
 /** Each container's resources from the status, or from the spec if the status doesn't have them. */
-const sharesOf = (pod: ReadonlyPod, status: DeepReadonly<PodStatus> = {}): Shares =>
+const resourcesByContainer = (pod: ReadonlyPod, status: DeepReadonly<PodStatus> = {}): ResourcesByContainer =>
   Object.fromEntries(
     containersOf(pod).map(({ name, resources = {} }) => [
       name,
@@ -204,11 +204,11 @@ const sharesOf = (pod: ReadonlyPod, status: DeepReadonly<PodStatus> = {}): Share
     ]),
   );
 
-function withShares(pod: ReadonlyPod, shares: Shares): ReadonlyPod {
+function withResources(pod: ReadonlyPod, byContainer: ResourcesByContainer): ReadonlyPod {
   const { initContainers, containers } = pod.spec;
   const change = (container: ReadonlyContainer) => ({
     ...container,
-    resources: shares[container.name] ?? {},
+    resources: byContainer[container.name] ?? {},
   });
   return {
     ...pod,
@@ -221,10 +221,10 @@ function withShares(pod: ReadonlyPod, shares: Shares): ReadonlyPod {
 }
 
 const totals = ({ spec }: ReadonlyPod): Resources =>
-  inOrder({ limits: wholePodTotals(spec, 'limits'), requests: wholePodTotals(spec, 'requests') });
+  sortResources({ limits: wholePodTotals(spec, 'limits'), requests: wholePodTotals(spec, 'requests') });
 
 /** Sorts `limits` and `requests` by resource name, and drops either one if it's empty, as Go's JSON does. */
-function inOrder(resources: DeepReadonly<Resources>): Resources {
+function sortResources(resources: DeepReadonly<Resources>): Resources {
   const result: Resources = {};
   for (const kind of ['limits', 'requests'] as const) {
     const entries = Object.entries(resources[kind] ?? {}).sort(([a], [b]) => (a < b ? -1 : 1));

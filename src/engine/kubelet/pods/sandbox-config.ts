@@ -96,7 +96,7 @@ function dnsOf(
   { metadata, spec }: ReadonlyPod,
   servers: readonly string[] = [CLUSTER_DNS],
 ): PodSandboxConfig['dnsConfig'] {
-  const { dnsPolicy, hostNetwork, dnsConfig: own = {} } = spec;
+  const { dnsPolicy, hostNetwork, dnsConfig: custom = {} } = spec;
   const usesCluster =
     dnsPolicy === 'ClusterFirstWithHostNet' || (dnsPolicy === 'ClusterFirst' && !hostNetwork);
   const searches = [`${metadata.namespace}.svc.${CLUSTER_DOMAIN}`, `svc.${CLUSTER_DOMAIN}`, CLUSTER_DOMAIN];
@@ -106,11 +106,11 @@ function dnsOf(
       : { servers: dnsPolicy === 'None' ? [] : [NODE_DNS], searches: [], options: [] };
   const options = [
     ...base.options,
-    ...(own.options ?? []).map(({ name = '', value }) => (value ? `${name}:${value}` : name)),
+    ...(custom.options ?? []).map(({ name = '', value }) => (value ? `${name}:${value}` : name)),
   ];
   return {
-    servers: [...new Set([...base.servers, ...(own.nameservers ?? [])])],
-    searches: [...new Set([...base.searches, ...(own.searches ?? [])])],
+    servers: [...new Set([...base.servers, ...(custom.nameservers ?? [])])],
+    searches: [...new Set([...base.searches, ...(custom.searches ?? [])])],
     options: [...new Map(options.map((option) => [option.split(':')[0], option])).values()],
   };
 }
@@ -135,16 +135,16 @@ export function namespaceOptions(context: WorkerContext, pod: ReadonlyPod): Name
  * in the Pod's folder records the range, so removing the folder frees the range.
  */
 function firstHostId({ disk }: WorkerContext, pod: ReadonlyPod): number {
-  const noted = (folder: FileNode): number => {
+  const readHostId = (folder: FileNode): number => {
     const note = folder.kind === 'directory' ? folder.entries.get('userns') : undefined;
     return Number(note?.kind === 'file' && /\d+/.exec(note.text)?.[0]);
   };
-  const own = makeDirectories(disk, podDirectory(pod));
-  if (noted(own)) return noted(own);
-  const taken = [...makeDirectories(disk, parentOf(podDirectory(pod))).entries.values()].map(noted);
+  const podFolder = makeDirectories(disk, podDirectory(pod));
+  if (readHostId(podFolder)) return readHostId(podFolder);
+  const taken = [...makeDirectories(disk, parentOf(podDirectory(pod))).entries.values()].map(readHostId);
   let hostId = IDS_PER_POD;
   while (taken.includes(hostId)) hostId += IDS_PER_POD;
   const mappings = [{ hostId, containerId: 0, length: IDS_PER_POD }];
-  own.entries.set('userns', file(JSON.stringify({ uidMappings: mappings, gidMappings: mappings })));
+  podFolder.entries.set('userns', file(JSON.stringify({ uidMappings: mappings, gidMappings: mappings })));
   return hostId;
 }

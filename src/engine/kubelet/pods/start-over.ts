@@ -1,4 +1,7 @@
-/** What SyncPod stops and removes before a Pod starts over. Source: kuberuntime_manager.go (`SyncPod`), 1.36.4. */
+/**
+ * Stops and removes a Pod's containers, so that the Pod can start over. Source: kuberuntime_manager.go
+ * (`SyncPod`), 1.36.4.
+ */
 
 import type { ReadonlyPod } from '../../plugin-api/scheduling/readonly-pod.ts';
 import { containersOf } from '../containers/restart-rules.ts';
@@ -21,7 +24,7 @@ export async function killSandbox(
     kubelet.events.record(pod, 'Normal', 'SandboxChanged', message);
   }
   await killPod(kubelet, pod);
-  // PLEG has to see a sidecar end before it's removed.
+  // Poll the runtime now, so that the kubelet sees each sidecar's exit before the container is removed.
   if (initContainers.some(isSidecar)) await kubelet.pleg.relist(pod.metadata.uid);
   if (isReplaced)
     for (const { name } of initContainers) await removeContainers(kubelet, containersNamed(runtime, name));

@@ -1,6 +1,7 @@
 /**
- * The end of a pod on its node: containers, sandbox, volumes, and the last status.
- * Source: pkg/kubelet/kubelet.go (`SyncTerminatingPod`, `SyncTerminatedPod`), status_manager.go (`TerminatePod`), 1.36.4.
+ * Terminates a Pod: stops its containers and sandbox, unmounts its volumes, and reports its final status.
+ * Source: pkg/kubelet/kubelet.go (`SyncTerminatingPod`, `SyncTerminatedPod`), status_manager.go
+ * (`TerminatePod`), 1.36.4.
  */
 
 import type { PodStatus } from '../../api/generated/core-v1.ts';
@@ -30,10 +31,10 @@ export async function terminatePod(context: WorkerContext, worker: ManagedPod): 
   const { phase = 'Pending' } = statuses.get(worker.pod);
   emit('sync.started', { pod, updateType: isRemoved ? 'kill' : 'terminating', phase });
   if (phase === 'Running' && !volumes.mounted.has(uid)) remount(context, worker.pod);
-  // A sync works on the pod as it was at its start.
-  const seen = worker.allocation.pod;
-  reportStatus(context, worker, seen);
-  // An init container that exits with 0 at its stop signal doesn't change this.
+  // Take a snapshot, because a sync ignores changes to the Pod that arrive while it runs.
+  const podSnapshot = worker.allocation.pod;
+  reportStatus(context, worker, podSnapshot);
+  // Read this before stopping, so that an init container that exits with 0 on its stop signal doesn't count.
   const wasInitialized = isTrue(statuses.get(worker.pod), 'Initialized');
   const { metadata, spec } = worker.pod;
   const isEvicted = worker.ending?.reason === 'Evicted';
@@ -42,7 +43,7 @@ export async function terminatePod(context: WorkerContext, worker: ManagedPod): 
   await stop(context, worker.pod, graceSeconds, isEvicted);
   worker.probes.stop();
   sim.step = STEP.statusPatch;
-  reportStatus(context, worker, seen, true);
+  reportStatus(context, worker, podSnapshot, true);
   const { generation } = worker.pod.metadata;
   sim.step = STEP.syncPod;
   emit('sync.finished', { pod });
@@ -55,9 +56,9 @@ export async function terminatePod(context: WorkerContext, worker: ManagedPod): 
   sim.step = STEP.statusPatch;
   worker.finished = true;
   const final = finalStatus(statuses.get(worker.pod), wasInitialized);
-  if (generation && generation !== seen.metadata.generation)
+  if (generation && generation !== podSnapshot.metadata.generation)
     for (const part of [final, ...(final.conditions ?? [])])
-      if (part.observedGeneration === seen.metadata.generation) part.observedGeneration = generation;
+      if (part.observedGeneration === podSnapshot.metadata.generation) part.observedGeneration = generation;
   if (workers.has(uid)) statuses.set(worker.pod, final, true);
   else statuses.forget(uid);
   // A pod that has ended by itself keeps its containers, and with them their logs.
@@ -66,8 +67,8 @@ export async function terminatePod(context: WorkerContext, worker: ManagedPod): 
 }
 
 /**
- * A kubelet that was started again sets up the volumes of running containers once more. But it only watches the ConfigMaps
- * of pods that stay, so the volume with the token may fail. That doesn't hold up the pod's end.
+ * Sets up a terminating Pod's volumes again after a kubelet restart, in the background. The token volume may
+ * fail, because the kubelet doesn't watch a terminating Pod's ConfigMaps. That doesn't delay the termination.
  */
 function remount(context: WorkerContext, pod: ReadonlyPod): void {
   const { sim, name, volumes } = context;
@@ -111,7 +112,8 @@ async function stop(
 }
 
 /**
- * The Pod's last status. A container that wasn't seen to exit is reported as terminated, unless its turn never came.
+ * Returns the Pod's final status. A container that wasn't seen to exit is reported as terminated, unless it
+ * was still waiting for an init container.
  */
 function finalStatus(status: DeepReadonly<PodStatus>, wasInitialized: boolean): PodStatus {
   const final = deepCopy<PodStatus>(status);

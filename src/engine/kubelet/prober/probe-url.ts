@@ -12,11 +12,14 @@ export interface ProbeUrl {
 
 const REFERENCE = /^(?:(\w+):(?=\/))?(?:\/\/([^/?#:]+)(?::(\d+))?)?([^?#]*)(.*)$/s;
 
-/** The kubelet parses `httpGet.path` as a URL, and then replaces that URL's scheme and host. */
-export function probeUrl(scheme: string, host: string, port: number, written: string): ProbeUrl {
-  const [, , , , path = '', rest = ''] = REFERENCE.exec(written) ?? [];
+/**
+ * Builds a probe's URL. Like the kubelet, it parses `httpGet.path` as a URL, and replaces its scheme and
+ * host.
+ */
+export function probeUrl(scheme: string, host: string, port: number, httpGetPath: string): ProbeUrl {
+  const [, , , , path = '', rest = ''] = REFERENCE.exec(httpGetPath) ?? [];
   const isMalformed = /%(?![\da-f]{2})/i.test(path);
-  const target = isMalformed ? escaped(written, /[%?#]/) : escaped(path) + rest;
+  const target = isMalformed ? escaped(httpGetPath, /[%?#]/) : escaped(path) + rest;
   const authority = `${host}:${port}`;
   return { scheme: scheme.toLowerCase(), host, port, authority, path: target.replace(/^(?=[^/?#])/, '/') };
 }
@@ -28,7 +31,7 @@ const escaped = (path: string, also?: RegExp): string =>
       : each,
   );
 
-/** Where a response's `Location` leads. */
+/** Resolves a redirect's `Location` header against the URL that was requested. */
 export function redirectedUrl(from: ProbeUrl, location: string): ProbeUrl {
   const [, scheme = from.scheme, host, port, path = '', rest = ''] = REFERENCE.exec(location) ?? [];
   const authority = port ? `${host}:${port}` : `${host}`;
@@ -46,5 +49,5 @@ export function redirectedUrl(from: ProbeUrl, location: string): ProbeUrl {
 
 export const formatUrl = ({ scheme, authority, path }: ProbeUrl): string => `${scheme}://${authority}${path}`;
 
-/** The fragment isn't sent. */
+/** Returns the path and query to send, without the `#fragment`. */
 export const requestPath = ({ path }: ProbeUrl): string => path.replace(/#.*/s, '').replace(/^\/?/, '/');

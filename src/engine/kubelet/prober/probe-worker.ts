@@ -31,13 +31,13 @@ const CANCELED: ProbeResult = {
 
 export interface Probed {
   pod(): ReadonlyPod;
-  /** The results that count, by container id and kind. */
+  /** Whether each probe passes, after applying its thresholds. The keys are `CONTAINER_ID KIND`. */
   readonly results: Map<string, boolean | undefined>;
   /** Whether a probe isn't needed anymore. */
   over(container: ReadonlyContainer, kind: ProbeKind): boolean;
-  /** Once the pod begins to end, the kubelet's calls to the runtime for its probes fail. */
+  /** Whether the Pod has begun to terminate, which cancels its exec probes. */
   isCanceled(): boolean;
-  /** A result that counts has changed. */
+  /** Called when an entry in `results` changes. */
   changed(container: string, kind: ProbeKind, passes: boolean): void;
   /** Cancels the Pod's next regular sync. */
   cancelSync?: Cancel;
@@ -54,7 +54,7 @@ export class ProbeWorker {
   #inARow = 0;
   #onHold = false;
   #wake: (() => void) | undefined;
-  /** Asked to probe at once while it was busy. */
+  /** Whether an immediate probe was requested while the worker was busy. */
   #triggered = false;
 
   constructor(
@@ -73,7 +73,10 @@ export class ProbeWorker {
     context.sim.spawn(name, () => this.#run());
   }
 
-  /** A sync has found that the container isn't ready. Probes right away, and counts the period from there. */
+  /**
+   * Called when a sync finds that the container isn't ready. Schedules another sync. Unless `skipsProbe` is
+   * true, also probes right away, and restarts the period from there.
+   */
   notReady(skipsProbe: boolean): void {
     this.#syncLater();
     if (skipsProbe) return;
@@ -82,8 +85,9 @@ export class ProbeWorker {
   }
 
   /**
-   * A real kubelet syncs every Pod 60 to 90 seconds after its last sync. This one only does so while a
-   * container waits for its readiness probe. Source: pkg/kubelet/pod_workers.go (`completeWork`).
+   * Schedules the Pod's periodic sync. A real kubelet syncs every Pod 60 to 90 seconds after its last sync,
+   * but ours only does while a container waits for its readiness probe. Source: pkg/kubelet/pod_workers.go
+   * (`completeWork`).
    */
   #syncLater(): void {
     const { sim, name, statuses, updates } = this.#context;
@@ -125,7 +129,7 @@ export class ProbeWorker {
     }
   }
 
-  /** Returns whether to go on. */
+  /** Runs the probe once if it's due. Returns false if the worker should stop. */
   async #check(): Promise<boolean> {
     const { statuses } = this.#context;
     const pod = this.#probed.pod();
@@ -151,6 +155,7 @@ export class ProbeWorker {
   #isDue(container: DeepReadonly<ContainerStatus>): boolean {
     const age = Math.floor((this.#context.sim.now - startOf(container)) / 1_000_000);
     if (age < (this.#probe.initialDelaySeconds ?? 0)) return false;
+    // A startup probe only runs until the container has started, and the other probes only run afterward.
     return (this.kind === 'startup') !== (container.started === true);
   }
 
@@ -166,8 +171,8 @@ export class ProbeWorker {
       .sandboxes.findLast(({ network }) => pod.spec.hostNetwork || network.ip === podIP)?.id;
     const target: ProbeTarget = { container: this.container, containerId, podSandboxId, podIP };
     const isCanceled = (): boolean => this.#probe.exec !== undefined && this.#probed.isCanceled();
-    const found = isCanceled() ? CANCELED : await runProbe(this.#context, this.#probe, target);
-    const { result, output, warns } = isCanceled() ? CANCELED : found;
+    const probeResult = isCanceled() ? CANCELED : await runProbe(this.#context, this.#probe, target);
+    const { result, output, warns } = isCanceled() ? CANCELED : probeResult;
     const about = { pod: objectKey(pod), container: this.container.name, probe: this.kind };
     if (result !== 'success' || this.#last !== result) emit('probe.finished', { ...about, result, output });
     if (warns) {
@@ -175,8 +180,8 @@ export class ProbeWorker {
       events.record(pod, 'Warning', 'ProbeWarning', message, this.container.name);
     }
     if (result !== 'success') {
-      const words = result === 'failure' ? 'failed' : 'errored and resulted in unknown state';
-      const message = `${titles[this.kind]} probe ${words}: ${output}`;
+      const outcome = result === 'failure' ? 'failed' : 'errored and resulted in unknown state';
+      const message = `${titles[this.kind]} probe ${outcome}: ${output}`;
       events.record(pod, 'Warning', 'Unhealthy', message, this.container.name);
       if (result === 'unknown') return true;
     }
