@@ -1,5 +1,5 @@
 /**
- * Types and validation for the contest's two saved rankings: the latest practice and the latest finale. The
+ * Types for the contest's two saved rankings: the latest practice and the latest finale. The
  * instructor's browser runs the plugins, and the server stores their bills.
  */
 import { type Bill, sumOfBills, totalOf } from './bill.ts';
@@ -21,11 +21,11 @@ export interface EntryResult {
   readonly bills?: readonly Bill[];
   readonly error?: string;
   /** Whether the plugin contains most of one of the book's published solutions. */
-  readonly isBooksSolution?: true;
+  readonly isBooksSolution?: true | undefined;
   /**
    * Whether a rerun of day 1 gave a different result, so that the bills depend on chance or on earlier days.
    */
-  readonly isUnrepeatable?: true;
+  readonly isUnrepeatable?: true | undefined;
   /**
    * The plugin's rank. It's only saved for a finale, whose ranks mustn't change when someone leaves the
    * class.
@@ -67,44 +67,4 @@ export function withPlaces(ranking: SavedRanking): SavedRanking {
     result.bills ? { ...result, place: placeOf(result.bills, all) } : result,
   ]);
   return { ...ranking, results: Object.fromEntries(placed) };
-}
-
-/** Parses a request body as a ranking. Returns undefined if it's invalid. */
-export function parseRanking({
-  round,
-  results,
-}: Readonly<Record<string, unknown>>): SavedRanking | undefined {
-  const { isFinale, isBooksCluster, digests, bills: rawBills } = Object(round);
-  const bills = parseBills(rawBills);
-  if (!bills || typeof digests !== 'string' || typeof results !== 'object' || !results) return undefined;
-  const entries = Object.entries(results).map(([id, result]) => [id, parseResult(Object(result))] as const);
-  if (entries.some(([id, result]) => !result || !/^\d{1,15}$/.test(id))) return undefined;
-  return {
-    round: { isFinale: isFinale === true, isBooksCluster: isBooksCluster === true, digests, bills },
-    results: Object.fromEntries(entries) as SavedRanking['results'],
-  };
-}
-
-function parseResult({
-  bills: rawBills,
-  error,
-  isBooksSolution,
-  isUnrepeatable,
-}: Readonly<Record<string, unknown>>): EntryResult | undefined {
-  const bills = parseBills(rawBills);
-  if (bills)
-    return {
-      bills,
-      ...(isBooksSolution === true && { isBooksSolution }),
-      ...(isUnrepeatable === true && { isUnrepeatable }),
-    };
-  return typeof error === 'string' ? { error: error.slice(0, ERROR_CHARS_MAX) } : undefined;
-}
-
-function parseBills(rawBills: unknown): Bill[] | undefined {
-  if (!Array.isArray(rawBills) || rawBills.length !== CLUSTER_COUNT) return undefined;
-  const bills = rawBills.map(Object).map(({ nodes, pods, zones }): Bill => ({ nodes, pods, zones }));
-  return bills.flatMap(Object.values).every((amount) => Number.isFinite(amount) && amount >= 0)
-    ? bills
-    : undefined;
 }

@@ -32,7 +32,6 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Middleware } from '../../cli/site/site-server.ts';
 import type { ClassContents } from '../protocol/contents.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
-import { parseRanking } from '../protocol/saved-ranking.ts';
 import { checkTextSize, SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../protocol/shared-code.ts';
 import type { ClassStore } from './class-store.ts';
 import { Course, type MysterySource } from './course.ts';
@@ -45,10 +44,23 @@ import {
   type ParsedBody,
   readJsonBody,
   tokenOf,
+  withBody,
 } from './http-helpers.ts';
 import { LiveRoom } from './live-room.ts';
-import { NAME_LETTERS_MAX, sanitizeName } from './participant-name.ts';
 import { RateLimiter } from './rate-limiter.ts';
+import {
+  activitySchema,
+  choiceSchema,
+  emptySchema,
+  finaleSchema,
+  handoutSchema,
+  joinSchema,
+  momentSchema,
+  rankingSchema,
+  solvedSchema,
+  submissionSchema,
+  voteSchema,
+} from './request-schemas.ts';
 import { type RowCatalog, RowLookup } from './row-lookup.ts';
 import { describeStoreError, retryWhileLocked } from './store-errors.ts';
 
@@ -227,19 +239,16 @@ export class ClassRequests implements Middleware {
           store.code.handout(id),
           'Your instructor has replaced these files, or taken them back.',
         );
-      case 'POST join': {
-        if ('status' in body) return body;
-        const name = sanitizeName(body.value['name']);
-        if (name === undefined)
-          return errorResponse(400, `A name can have up to ${NAME_LETTERS_MAX} characters.`);
-        const joinCount = this.#joinsByAddress.get(address) ?? 0;
-        if (store.size >= PARTICIPANTS_MAX || joinCount >= PARTICIPANTS_PER_ADDRESS_MAX)
-          return errorResponse(503, 'The class is full.');
-        const joined = store.join(name, now());
-        this.#joinsByAddress.set(address, joinCount + 1);
-        this.#room.markOnline(joined.number);
-        return { status: 201, body: { ...joined, name } };
-      }
+      case 'POST join':
+        return withBody(body, joinSchema, ({ name }) => {
+          const joinCount = this.#joinsByAddress.get(address) ?? 0;
+          if (store.size >= PARTICIPANTS_MAX || joinCount >= PARTICIPANTS_PER_ADDRESS_MAX)
+            return errorResponse(503, 'The class is full.');
+          const joined = store.join(name, now());
+          this.#joinsByAddress.set(address, joinCount + 1);
+          this.#room.markOnline(joined.number);
+          return { status: 201, body: { ...joined, name } };
+        });
     }
     const memberHandler = this.#membersRoutes(body)[route];
     if (memberHandler) {
@@ -261,32 +270,30 @@ export class ClassRequests implements Middleware {
     const { store, now = Date.now } = this.#options;
     const [course, room] = [this.#course, this.#room];
     return {
-      'PUT solved': (number) => {
-        if ('status' in body) return body;
-        const { cells, usedSolutions = [] } = body.value;
-        if (!Array.isArray(cells) || !Array.isArray(usedSolutions))
-          return errorResponse(400, 'Send { "cells": [ … ] }, the files of the exercises.');
-        const solved = course.filterKnownTasks(cells).filter((cell) => !isContestGoal(cell));
-        store.saveResults(number, solved, now(), course.filterKnownTasks(usedSolutions));
-        const missing = course.missingMysteries([...cells, ...usedSolutions]);
-        return missing.length > 0 ? { status: 202, body: { missing } } : { status: 204 };
-      },
-      'POST submissions': (number) => {
-        if ('status' in body) return body;
-        const card = this.#parseCard(body.value, 'submissions');
-        if ('status' in card) return card;
-        if (store.code.submit(number, card.cell, card.text, now(), course.parseVerdict(body.value)))
-          return { status: 204 };
-        return errorResponse(
-          409,
-          `You’ve sent ${SUBMISSIONS_MAX} programs, which is the limit. You can still send new versions of those.`,
-        );
-      },
+      'PUT solved': (number) =>
+        withBody(body, solvedSchema, ({ cells, usedSolutions }) => {
+          const solved = course.filterKnownTasks(cells).filter((cell) => !isContestGoal(cell));
+          store.saveResults(number, solved, now(), course.filterKnownTasks(usedSolutions));
+          const missing = course.missingMysteries([...cells, ...usedSolutions]);
+          return missing.length > 0 ? { status: 202, body: { missing } } : { status: 204 };
+        }),
+      'POST submissions': (number) =>
+        withBody(body, submissionSchema, ({ cell, text, task, verdict }) => {
+          const rejection = this.#checkCard('submissions', cell, text);
+          if (rejection) return rejection;
+          if (store.code.submit(number, cell, text, now(), { task: course.resolveTask(cell, task), verdict }))
+            return { status: 204 };
+          return errorResponse(
+            409,
+            `You’ve sent ${SUBMISSIONS_MAX} programs, which is the limit. You can still send new versions of those.`,
+          );
+        }),
       // This is a POST to bypass the service worker, which only handles GET, and could otherwise hold the
       // connection open after the page has closed.
-      'POST stream': (number) => ('status' in body ? body : room.openStream(number)),
-      'PUT vote': (number) => ('status' in body ? body : room.vote(number, body.value, now())),
-      'PUT activity': (number) => ('status' in body ? body : room.recordActivity(number, body.value)),
+      'POST stream': (number) => withBody(body, emptySchema, () => room.openStream(number)),
+      'PUT vote': (number) => withBody(body, voteSchema, (vote) => room.vote(number, vote, now())),
+      'PUT activity': (number) =>
+        withBody(body, activitySchema, (report) => room.recordActivity(number, report)),
       'DELETE me': (number) => {
         store.leave(number);
         room.forget(number);
@@ -303,16 +310,14 @@ export class ClassRequests implements Middleware {
     const { store, lanAddress, now = Date.now } = this.#options;
     const [course, room] = [this.#course, this.#room];
     return {
-      'PUT moment': () => ('status' in body ? body : room.move(body.value)),
+      'PUT moment': () => withBody(body, momentSchema, (moment) => room.move(moment)),
       'GET room': () => ({ status: 200, body: room.overview() }),
       'GET plan': () => ({ status: 200, body: course.plan(store.choice) }),
-      'PUT choice': () => {
-        if ('status' in body) return body;
-        const choice = course.parseChoice(body.value);
-        if (!choice) return errorResponse(400, 'Send { "hiddenSteps": [ … ], "hiddenMysteries": [ … ] }.');
-        store.saveChoice(choice);
-        return { status: 204 };
-      },
+      'PUT choice': () =>
+        withBody(body, choiceSchema, (choice) => {
+          store.saveChoice(course.normalizeChoice(choice));
+          return { status: 204 };
+        }),
       'GET participants': () => {
         const host = lanAddress?.();
         const headers = host ? { 'one-pod-address': `http://${host}:${request.socket.localPort}` } : {};
@@ -329,22 +334,17 @@ export class ClassRequests implements Middleware {
         type: 'text/csv; charset=utf-8',
       }),
       'GET ranking': () => ({ status: 200, body: store.ranking.read() }),
-      'PUT ranking': () => {
-        if ('status' in body) return body;
-        const ranking = parseRanking(body.value);
-        if (!ranking)
-          return errorResponse(400, 'Send { "round": …, "results": … }, with a bill for each cluster.');
-        store.ranking.write(ranking);
-        room.broadcast();
-        return { status: 204 };
-      },
-      'POST finale': () => {
-        if ('status' in body) return body;
-        const round = parseRanking({ round: body.value['round'], results: {} })?.round;
-        if (!round?.isFinale) return errorResponse(400, 'Send { "round": … }, with a bill for each cluster.');
-        store.ranking.startFinale(round, selectContestEntries(store.code.submissions()));
-        return { status: 200, body: store.ranking.read().finale };
-      },
+      'PUT ranking': () =>
+        withBody(body, rankingSchema, (ranking) => {
+          store.ranking.write(ranking);
+          room.broadcast();
+          return { status: 204 };
+        }),
+      'POST finale': () =>
+        withBody(body, finaleSchema, ({ round }) => {
+          store.ranking.startFinale(round, selectContestEntries(store.code.submissions()));
+          return { status: 200, body: store.ranking.read().finale };
+        }),
       'GET backup': () => ({ status: 200, body: store.backup(), type: 'application/vnd.sqlite3' }),
       'DELETE participants': () => {
         store.deleteAll();
@@ -358,13 +358,13 @@ export class ClassRequests implements Middleware {
           store.code.submission(id),
           'This code has been deleted, or replaced by a newer version.',
         ),
-      'POST handouts': () => {
-        if ('status' in body) return body;
-        const card = this.#parseCard(body.value, 'handouts');
-        if ('status' in card) return card;
-        store.code.saveHandout(card.cell, card.text, now());
-        return { status: 204 };
-      },
+      'POST handouts': () =>
+        withBody(body, handoutSchema, ({ cell, text }) => {
+          const rejection = this.#checkCard('handouts', cell, text);
+          if (rejection) return rejection;
+          store.code.saveHandout(cell, text, now());
+          return { status: 204 };
+        }),
       'DELETE handouts/ID': () => {
         store.code.deleteHandout(id);
         return { status: 204 };
@@ -372,15 +372,10 @@ export class ClassRequests implements Middleware {
     };
   }
 
-  #parseCard(
-    fields: Readonly<Record<string, unknown>>,
-    kind: keyof typeof TEXT_BYTES_MAX,
-  ): { cell: string; text: string } | ClassResponse {
-    const [card, text] = [this.#course.card(fields['cell']), fields['text']];
-    if (!card || typeof text !== 'string')
-      return errorResponse(400, 'Send { "cell": …, "text": … } for one of the book’s programs.');
-    if (text.trim() === '') return errorResponse(400, 'The program is empty.');
+  /** Returns an error response if the book has no such card, or if its text is too long. */
+  #checkCard(kind: keyof typeof TEXT_BYTES_MAX, cell: string, text: string): ClassResponse | undefined {
+    if (!this.#course.card(cell)) return errorResponse(400, 'The book has no such program.');
     const tooLong = checkTextSize(kind, text);
-    return tooLong ? errorResponse(413, tooLong) : { cell: card.cell, text };
+    return tooLong ? errorResponse(413, tooLong) : undefined;
   }
 }

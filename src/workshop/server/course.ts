@@ -2,7 +2,6 @@
  * Combines the book's contents with the instructor's mysteries, to build responses and to validate requests.
  */
 
-import type { TaskVerdict } from '../../explain/exercise/task-verdict.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
 import type { ClassContents, ClassPlan } from '../protocol/contents.ts';
 import type { ContentChoice, Lesson } from '../protocol/lesson.ts';
@@ -12,8 +11,6 @@ import { type InstructorMystery, isMysteryId, type MysteryFolder } from './myste
 
 export type MysterySource = Pick<MysteryFolder, 'all' | 'problems'> &
   Partial<Pick<MysteryFolder, 'brokenIds'>>;
-
-const VERDICT_CHARS_MAX = 300;
 
 export class Course {
   readonly #book: ClassContents;
@@ -49,50 +46,38 @@ export class Course {
     return indexTasks(this.#book, this.#folder.all);
   }
 
-  card(cell: unknown): ClassCard | undefined {
+  card(cell: string): ClassCard | undefined {
     return this.#book.cards.find((card) => card.cell === cell);
   }
 
-  /**
-   * Reads the task and verdict from a submission's body. The task defaults to the card's, and the verdict is
-   * cut to one short line.
-   */
-  parseVerdict({ cell, task, verdict }: Readonly<Record<string, unknown>>): TaskVerdict {
-    const line = typeof verdict === 'string' ? verdict.replace(/[\s\p{Cc}]+/gu, ' ').trim() : '';
-    return {
-      task: this.filterKnownTasks([task])[0] ?? this.card(cell)?.task ?? '',
-      verdict: [...line].slice(0, VERDICT_CHARS_MAX).join(''),
-    };
+  /** Returns the key of the task that a submission is for. An unknown task falls back to the card's default. */
+  resolveTask(cell: string, task: string): string {
+    return this.filterKnownTasks([task])[0] ?? this.card(cell)?.task ?? '';
   }
 
   /**
    * Filters `cells` to the keys of known tasks. Mysteries with invalid files count too, so that the
    * instructor's typo doesn't lose anyone's result.
    */
-  filterKnownTasks(cells: readonly unknown[]): string[] {
+  filterKnownTasks(cells: readonly string[]): string[] {
     const broken = (this.#folder.brokenIds ?? []).map(progressKey);
     return [...new Set([...this.tasks().keys(), ...broken])].filter((cell) => cells.includes(cell));
   }
 
   /** The IDs of the mysteries among these cells that the class has no file for. */
-  missingMysteries(cells: readonly unknown[]): string[] {
+  missingMysteries(cells: readonly string[]): string[] {
     const known = this.filterKnownTasks(cells);
     const ids = [...new Set(cells)].flatMap((cell) =>
-      typeof cell === 'string' && !known.includes(cell) ? (/^mysteries\/(.*)$/.exec(cell)?.[1] ?? []) : [],
+      known.includes(cell) ? [] : (/^mysteries\/(.*)$/.exec(cell)?.[1] ?? []),
     );
     return ids.filter(isMysteryId);
   }
 
   /**
-   * Parses a request body as a choice of hidden content, or returns undefined. Accepts unknown mystery IDs,
-   * so that a mystery stays hidden while its file is invalid or missing.
+   * Sorts a choice of hidden content, and drops unknown steps. Keeps unknown mystery IDs, so that a mystery
+   * stays hidden while its file is invalid or missing.
    */
-  parseChoice({
-    hiddenSteps,
-    hiddenMysteries,
-  }: Readonly<Record<string, unknown>>): ContentChoice | undefined {
-    if (!Array.isArray(hiddenSteps) || !Array.isArray(hiddenMysteries)) return undefined;
-    if (!hiddenMysteries.every((id) => typeof id === 'string')) return undefined;
+  normalizeChoice({ hiddenSteps, hiddenMysteries }: ContentChoice): ContentChoice {
     return {
       hiddenSteps: this.#book.steps.map(({ number }) => number).filter((step) => hiddenSteps.includes(step)),
       hiddenMysteries: [...new Set(hiddenMysteries)].sort(),

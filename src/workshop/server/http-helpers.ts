@@ -1,6 +1,7 @@
 /** HTTP helpers for the class server, which read a request's JSON and token, and build responses. */
 import { createHash, timingSafeEqual } from 'node:crypto';
 import type { IncomingMessage, ServerResponse } from 'node:http';
+import type * as z from 'zod';
 
 export interface ClassResponse {
   readonly status: number;
@@ -15,10 +16,10 @@ export const errorResponse = (status: number, error: string): ClassResponse => (
 export const okOrNotFound = (body: object | undefined, notFoundMessage: string): ClassResponse =>
   body ? { status: 200, body } : errorResponse(404, notFoundMessage);
 
-export type ParsedBody = { readonly value: Readonly<Record<string, unknown>> } | ClassResponse;
+export type ParsedBody = { readonly value: unknown } | ClassResponse;
 
 /**
- * Reads the request's body as a JSON object, or returns an error response. Requires the JSON content type,
+ * Reads the request's body as JSON, or returns an error response. Requires the JSON content type,
  * which other sites can't send without a CORS preflight.
  */
 export async function readJsonBody(request: IncomingMessage, bytesMax: number): Promise<ParsedBody> {
@@ -28,20 +29,31 @@ export async function readJsonBody(request: IncomingMessage, bytesMax: number): 
   if (Number(request.headers['content-length'] ?? 0) > bytesMax) return tooLong;
   const parts: Buffer[] = [];
   let bytes = 0;
-  // Leaving the loop early must not destroy the request, or the error response couldn't be sent.
-  for await (const part of request.iterator({ destroyOnReturn: false })) {
-    bytes += (part as Buffer).length;
-    if (bytes > bytesMax) return tooLong;
-    parts.push(part as Buffer);
-  }
   try {
-    const value: unknown = JSON.parse(Buffer.concat(parts).toString('utf8'));
-    if (typeof value === 'object' && value !== null && !Array.isArray(value))
-      return { value: value as Record<string, unknown> };
-  } catch {
-    // Invalid JSON falls through to the error below.
+    // Leaving the loop early must not destroy the request, or the error response couldn't be sent.
+    for await (const part of request.iterator({ destroyOnReturn: false })) {
+      bytes += (part as Buffer).length;
+      if (bytes > bytesMax) return tooLong;
+      parts.push(part as Buffer);
+    }
+    return { value: JSON.parse(Buffer.concat(parts).toString('utf8')) };
+  } catch (error) {
+    return errorResponse(400, error instanceof SyntaxError ? 'This isn’t JSON.' : 'The request was cut off.');
   }
-  return errorResponse(400, 'This isn’t a JSON object.');
+}
+
+/** Calls `handle` with the body if it matches the schema. Otherwise, responds with the first problem. */
+export function withBody<Value>(
+  body: ParsedBody,
+  schema: z.ZodType<Value>,
+  handle: (value: Value) => ClassResponse,
+): ClassResponse {
+  if ('status' in body) return body;
+  const parsed = schema.safeParse(body.value);
+  if (parsed.success) return handle(parsed.data);
+  const { code, path, message } = parsed.error.issues[0] as z.core.$ZodIssue;
+  // A refinement's message is written for participants, who wouldn't know the field's name.
+  return errorResponse(400, code === 'custom' ? message : `${path.join('.') || 'body'}: ${message}`);
 }
 
 export const tokenOf = ({ headers }: IncomingMessage): string =>

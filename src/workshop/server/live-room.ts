@@ -10,6 +10,7 @@ import type { ParticipantActivity, Room, RoomMoment, Seat } from '../protocol/ro
 import type { ClassStore } from './class-store.ts';
 import { type ClassResponse, errorResponse } from './http-helpers.ts';
 import { computePlaces } from './places.ts';
+import type { ActivityRequest, VoteRequest } from './request-schemas.ts';
 import type { RowLookup } from './row-lookup.ts';
 import { SeatStreams } from './streams.ts';
 
@@ -24,8 +25,6 @@ interface Presence {
   /** The activity on each task, by task ID. Earlier tasks are kept, because the instructor may go back. */
   readonly activities: Map<string, ParticipantActivity>;
 }
-
-type RequestFields = Readonly<Record<string, unknown>>;
 
 export class LiveRoom {
   readonly #store: ClassStore;
@@ -49,9 +48,8 @@ export class LiveRoom {
     return this.#moment;
   }
 
-  move(fields: RequestFields): ClassResponse {
-    const moment = this.#rows.parseMoment(fields);
-    if (!moment) return errorResponse(400, 'The class has no such row. Send { "kind": …, "id": … }.');
+  move(moment: RoomMoment): ClassResponse {
+    if (!this.#rows.has(moment)) return errorResponse(400, 'The class has no such row.');
     this.#moment = moment;
     this.broadcast();
     return { status: 204 };
@@ -82,19 +80,15 @@ export class LiveRoom {
     };
   }
 
-  vote(participant: number, { question: id, choice }: RequestFields, now: number): ClassResponse {
+  vote(participant: number, { question: id, choice }: VoteRequest, now: number): ClassResponse {
     this.markOnline(participant);
     const moment = this.#moment;
     const question = this.#rows.questionOf(moment);
     if (!question || question.id !== id || !('isOpen' in moment && moment.isOpen))
       return errorResponse(409, 'This vote is closed.');
-    const chosen = typeof choice === 'number' ? question.choices[choice] : undefined;
-    if (!chosen) return errorResponse(400, 'Send { "question": …, "choice": … }. The first choice is 0.');
-    this.#store.votes.cast(
-      { participant, question: question.key, choice: Number(choice) },
-      chosen.isRight,
-      now,
-    );
+    const chosen = question.choices[choice];
+    if (!chosen) return errorResponse(400, 'The question has no such choice. The first choice is 0.');
+    this.#store.votes.cast({ participant, question: question.key, choice }, chosen.isRight, now);
     this.#streams.sendUpdates(this.#createSeatLookup(), participant);
     return { status: 204 };
   }
@@ -103,9 +97,7 @@ export class LiveRoom {
    * Records a participant's activity on the current task. A stale report about another task only marks them
    * online.
    */
-  recordActivity(number: number, { task, activity }: RequestFields): ClassResponse {
-    if (activity !== undefined && activity !== 'trying' && activity !== 'error')
-      return errorResponse(400, 'An activity is "trying" or "error".');
+  recordActivity(number: number, { task, activity }: ActivityRequest): ClassResponse {
     const { activities } = this.markOnline(number);
     const current = this.#task;
     if (activity && current && task === current) activities.set(current, activity);

@@ -12,16 +12,11 @@ const spelling =
  */
 const invisible = /[\p{Cc}\p{Cf}\p{Cs}\p{Co}\p{Noncharacter_Code_Point}\p{Zl}\p{Zp}]/u;
 
-/**
- * Removes the characters that hide or reverse text from a name. The result can be empty. Returns undefined if
- * the name isn't a string, or is too long.
- */
-export function sanitizeName(name: unknown = ''): string | undefined {
-  if (typeof name !== 'string') return undefined;
-  const sanitized = name
+/** Removes the characters that hide or reverse text from a name. The result can be empty. */
+export function sanitizeName(name: string): string {
+  return name
     .normalize('NFC')
     .replace(new RegExp(`(${spelling.source})|${invisible.source}`, 'gu'), '$1')
     .replace(/\s+/gu, ' ')
     .trim();
-  return [...sanitized].length <= NAME_LETTERS_MAX ? sanitized : undefined;
 }

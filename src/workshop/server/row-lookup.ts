@@ -16,16 +16,9 @@ export class RowLookup {
     this.#folder = folder;
   }
 
-  /**
-   * Parses a request body as a `RoomMoment`, or returns undefined if there's no such row. Drops any other
-   * fields, because anyone can fetch the result.
-   */
-  parseMoment({ kind, id, isOpen }: Readonly<Record<string, unknown>>): RoomMoment | undefined {
-    if (kind === 'pause' || kind === 'story' || kind === 'finale' || kind === 'end') return { kind };
-    if (typeof id !== 'string') return undefined;
-    if (kind === 'step' || kind === 'task') return this.linkOf({ kind, id }) && { kind, id };
-    if (kind !== 'question' || typeof isOpen !== 'boolean') return undefined;
-    return this.questionOf({ kind, id, isOpen }) && { kind, id, isOpen };
+  /** Whether the class has the step, task or question that a moment names. */
+  has(moment: RoomMoment): boolean {
+    return !('id' in moment) || (this.linkOf(moment) ?? this.questionOf(moment)) !== undefined;
   }
 
   questionOf(moment: RoomMoment): CatalogQuestion | undefined {
