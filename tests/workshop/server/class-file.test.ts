@@ -36,8 +36,8 @@ async function classWithAda(lockWaitMs = 60_000) {
   const database = open(file);
   const store = new ClassStore(database);
   const { token } = store.join('Ada', 1);
-  const beside = new ClassRequests({ store, key: 'key', ...withExercises(cells), lockWaitMs });
-  const options = { port: 0, host: 'localhost', base: '/', isolation: false, strictPort: true, beside };
+  const middleware = new ClassRequests({ store, key: 'key', ...withExercises(cells), lockWaitMs });
+  const options = { port: 0, host: 'localhost', base: '/', isolation: false, strictPort: true, middleware };
   const { url, close } = await serve({ folder: join(folder, 'book'), ...options });
   const printed = vi.spyOn(console, 'error').mockImplementation(() => {});
   onTestFinished(close);
