@@ -9,6 +9,7 @@ import type { EndpointSlice } from '../api/generated/discovery-v1.ts';
 import { deepEqual, deepFreeze, objectKey } from '../api/object.ts';
 import { succeeds } from '../api/status.ts';
 import type { Simulation } from '../sim/simulation.ts';
+import { STEP } from '../sim/step.ts';
 import { type Micros, millis, seconds } from '../sim/time.ts';
 import { type Emit, type Trace, UNTRACED } from '../trace/trace.ts';
 import { BoundedFrequencyRunner } from './bounded-frequency-runner.ts';
@@ -98,7 +99,7 @@ export class KubeProxy {
     const rules = this.#rulesOf([...this.#services.store.values()]);
     await this.#sim.sleep(RESTORE_MICROS);
     this.rules = rules;
-    this.#emit('proxy.synced', 18, { node: this.#node.name, rules, requestedAt, startedAt });
+    this.#emit('proxy.synced', STEP.cniAdd, { node: this.#node.name, rules, requestedAt, startedAt });
   }
   // endregion
 

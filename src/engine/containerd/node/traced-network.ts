@@ -1,6 +1,7 @@
 /** Records the pings and connections of a node's shell, with the interface that each one leaves through. */
 import { ConnectionError, type NetworkNamespace } from '../../linux/network.ts';
 import { hasCarrier } from '../../linux/network-stack.ts';
+import { STEP } from '../../sim/step.ts';
 import type { Node } from '../tasks/task.ts';
 import type { ContainerdEvents } from '../trace-events.ts';
 import { stackOf } from './routing.ts';
@@ -10,7 +11,7 @@ export function tracedNetwork(node: Node, network: NetworkNamespace): NetworkNam
     const link = stackOf(node).routeTo(packet.to)?.link;
     const egress = link && { link: { name: link.name, isUp: hasCarrier(link) } };
     const lost = packet.outcome === 'lost' && { interfaces: [...stackOf(node).links.keys()] };
-    node.emit('packet.sent', 18, { ...packet, ...egress, ...lost }, { aside: true });
+    node.emit('packet.sent', STEP.cniAdd, { ...packet, ...egress, ...lost }, { aside: true });
   };
   return {
     ...network,

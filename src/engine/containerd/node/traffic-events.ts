@@ -1,5 +1,6 @@
 /** Records what a Pod's programs do on the network: the names they look up, their connections, and their ports. */
 import { ConnectionError, type Listener, type Ports, type ServiceRoute } from '../../linux/network.ts';
+import { STEP } from '../../sim/step.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { Emit } from '../../trace/trace.ts';
 import { type Node, nodeNameOf, podKey, type Sandbox } from '../tasks/task.ts';
@@ -41,7 +42,7 @@ export class TrafficEvents {
   lookedUp(name: string, tried: readonly string[], addresses: readonly string[]): void {
     if (!this.#pod || this.#answers.get(name) === addresses.join()) return;
     this.#answers.set(name, addresses.join());
-    this.#emitDns('dns.answered', 18, { client: this.#pod, name, tried, addresses }, ASIDE);
+    this.#emitDns('dns.answered', STEP.cniAdd, { client: this.#pod, name, tried, addresses }, ASIDE);
   }
 
   /** Opens a connection with `connect`, and records how that ended. */
@@ -63,7 +64,7 @@ export class TrafficEvents {
       sentAt: this.#node.sim.now,
     };
     const record = (outcome: Traffic['outcome']): void => {
-      this.#emit('traffic.sent', 18, { ...sent, outcome }, ASIDE);
+      this.#emit('traffic.sent', STEP.cniAdd, { ...sent, outcome }, ASIDE);
     };
     try {
       const listener = await connect();
@@ -86,7 +87,7 @@ export class TrafficEvents {
       entries: () => listeners.entries(),
       set: (port, listener) => {
         const since = now();
-        const opened = () => this.#emit('port.opened', 21, { pod, port, since }, ASIDE);
+        const opened = () => this.#emit('port.opened', STEP.runc, { pod, port, since }, ASIDE);
         if (listener.isTraced) opened();
         else pendingOpenEvents.set(listener, opened);
         listeners.set(port, listener);
@@ -94,7 +95,8 @@ export class TrafficEvents {
       delete: (port) => {
         const listener = listeners.get(port);
         listeners.delete(port);
-        if (listener && !pendingOpenEvents.has(listener)) this.#emit('port.closed', 21, { pod, port }, ASIDE);
+        if (listener && !pendingOpenEvents.has(listener))
+          this.#emit('port.closed', STEP.runc, { pod, port }, ASIDE);
       },
     };
   }

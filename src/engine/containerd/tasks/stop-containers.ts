@@ -116,5 +116,5 @@ function traceSignal({ emit }: Node, task: Task, signal: number): void {
     processes: members,
     ...(main?.trap && { trap: main.trap }),
   };
-  emit('container.signaled', 21, { ...identityOf(task), ...details }, { aside: true });
+  emit('container.signaled', STEP.runc, { ...identityOf(task), ...details }, { aside: true });
 }

@@ -145,20 +145,20 @@ export class Members implements Replicas {
     const emit = this.#trace.emitter(actor);
     const call = this.#client.nextId;
     const serializable = request.type === 'range' && request.serializable && { serializable: true };
-    emit('etcd.requested', 10, { call, type: request.type, ...pathOf(request), ...serializable });
+    emit('etcd.requested', STEP.etcd, { call, type: request.type, ...pathOf(request), ...serializable });
     const origin = { cause: this.tracer.aside.cause, step: sim.step, request };
     if (request.type !== 'range') this.#writes.set(call, origin);
     let route: string | undefined = '';
     const routed = (member: string | undefined): void => {
       if (member !== route)
-        emit('etcd.routed', 10, { call, ...(member && { member }) }, { cause: origin.cause });
+        emit('etcd.routed', STEP.etcd, { call, ...(member && { member }) }, { cause: origin.cause });
       route = member;
     };
     const outcome = await sim.block<ApplyResult>('etcd', (wake) =>
       this.#client.call(request, { ...options, routed }, wake),
     );
     const error = 'error' in outcome && { error: outcome.error.message };
-    emit('etcd.answered', 10, { call, ...error }, { cause: origin.cause });
+    emit('etcd.answered', STEP.etcd, { call, ...error }, { cause: origin.cause });
     if ('error' in outcome) throw outcome.error;
     return outcome.response as ResponseTo<R>;
   }

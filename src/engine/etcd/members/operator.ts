@@ -1,5 +1,6 @@
 /** Implements `cluster.etcd`, `cluster.stop` and `cluster.start`. Call it from a simulated process. */
 import type { Simulation } from '../../sim/simulation.ts';
+import { STEP } from '../../sim/step.ts';
 import { type Micros, millis, seconds } from '../../sim/time.ts';
 import type { Trace } from '../../trace/trace.ts';
 import { type Etcd, EtcdError } from '../etcd.ts';
@@ -37,7 +38,7 @@ export class Operator implements Omit<EtcdControls, keyof EtcdFaults> {
     const { network, members } = this.members.cluster;
     const slow = [...members.values()].filter(({ disk }) => disk.latency > FSYNC);
     const emit = this.#trace.emitter('operator');
-    emit('etcd.fault', 10, {
+    emit('etcd.fault', STEP.etcd, {
       fault: method,
       members: args.flat().filter((name): name is string => members.has(name as string)),
       cuts: [...network.cuts],

@@ -1,5 +1,6 @@
 import type { Entry } from '../../raft/messages.ts';
 import type { Simulation } from '../../sim/simulation.ts';
+import { STEP } from '../../sim/step.ts';
 import type { Micros } from '../../sim/time.ts';
 import type { EventData } from '../../trace/events.ts';
 import type { EmitOptions, Trace } from '../../trace/trace.ts';
@@ -59,7 +60,7 @@ export class Tracer implements Clock {
     if (!state) return;
     this.states.set(name, state);
     const emit = this.#trace.emitter(name);
-    emit('raft.state', 10, state, this.aside);
+    emit('raft.state', STEP.etcd, state, this.aside);
   }
 
   sent(message: PeerMessage, span: Micros | undefined): void {
@@ -74,7 +75,7 @@ export class Tracer implements Clock {
       ...(('rejectHint' in message || ('reject' in message && message.reject)) && { reject: true }),
       ...(span !== undefined && { arrivesAt: this.now + span }),
     };
-    emit('raft.sent', 10, data, this.aside);
+    emit('raft.sent', STEP.etcd, data, this.aside);
   }
 }
 

@@ -37,7 +37,7 @@ export function successorOf(stopped: Kubelet, hasRebooted: boolean, destroyCgrou
   const kubelet = new Kubelet(stopped.options);
   kubelet.node = stopped.node;
   kubelet.images.pulledWith = stopped.images.pulledWith;
-  kubelet.emit('kubelet.started', 16, { node: kubelet.nodeName });
+  kubelet.emit('kubelet.started', STEP.syncPod, { node: kubelet.nodeName });
   kubelet.sim.spawn(`${kubelet.name} start`, () => boot(kubelet, hasRebooted, destroyCgroup));
   return kubelet;
 }

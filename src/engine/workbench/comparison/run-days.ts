@@ -17,6 +17,7 @@ import { podInfoOf } from '../../plugin-api/scheduling/node-info.ts';
 import { host } from '../../sim/host.ts';
 import { simulateRandom } from '../../sim/simulated-random.ts';
 import { Simulation } from '../../sim/simulation.ts';
+import { STEP } from '../../sim/step.ts';
 import { micros, parseDuration } from '../../sim/time.ts';
 import type { TraceEvent } from '../../trace/events.ts';
 import { Trace } from '../../trace/trace.ts';
@@ -119,7 +120,7 @@ export async function runDays(
   const trace = new Trace(new Simulation());
   const emit = trace.emitter('kube-scheduler');
   host.traceCreated?.(trace);
-  emit('comparison.started', 14, start);
+  emit('comparison.started', STEP.score, start);
 
   const outcomeOf = ({
     events: _,
@@ -141,7 +142,7 @@ export async function runDays(
     const day = deepFreeze({ order: plan.order, without, with: outcomeOf(scheduled) });
     days.push(day);
     const isTraced = days.length * nodes.length * plan.order.length <= TRACED_PAIRS_MAX;
-    emit('comparison.day', 14, {
+    emit('comparison.day', STEP.score, {
       ...day,
       ...(isTraced && { attempts: serializeAttempts(scheduled.events) }),
     });
@@ -157,7 +158,7 @@ export async function runDays(
     ...(host.dateReadAt !== undefined && { dateReadAt: micros(host.dateReadAt) }),
   };
   if (end.repeats === false) host.note('Day 1 ended differently when it ran again.');
-  emit('comparison.ended', 14, end);
+  emit('comparison.ended', STEP.score, end);
   const comparison: Comparison = { ...start, days, ...end };
   return {
     ...comparison,

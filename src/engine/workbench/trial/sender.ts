@@ -15,6 +15,7 @@ import {
   resourcePath,
   resourceTypes,
 } from '../../kubectl/resource/resources.ts';
+import { STEP } from '../../sim/step.ts';
 import type { EventData } from '../../trace/events.ts';
 import type { Emit, Trace } from '../../trace/trace.ts';
 import { SETUP_USER } from './access.ts';
@@ -91,7 +92,7 @@ export class Sender {
     const text = `${isWarning ? `Warning: ${file}, line ${line}` : 'Note'}: ${message}`;
     const isNew = !this.output.includes(text);
     if (isNew || pasted)
-      this.emit('manifest.noted', 9, {
+      this.emit('manifest.noted', STEP.validatingAdmission, {
         file,
         line,
         message,
@@ -183,7 +184,7 @@ export class Sender {
     // Policies and bindings are exempt from policies, so they don't need the setup user's connection.
     const transport =
       isSetup && !/AdmissionPolicy/.test(object.kind) ? await this.#dialSetup() : this.transport;
-    const sent = this.emit('manifest.sent', 4, { object, purpose: isSetup ? who : 'trial' });
+    const sent = this.emit('manifest.sent', STEP.post, { object, purpose: isSetup ? who : 'trial' });
     const { status, body } = await transport.roundTrip(isSetup ? request : impersonating(request, who));
     if (status < 400) return { operation, sent, body: body as KubeObject };
     return { operation, sent, refusal: { code: status, message: String(body), ...Object(body) } };
@@ -324,7 +325,7 @@ export class Sender {
     const { object } = manifest;
     const { operation, sent, refusal } = answer;
     if (workload === undefined) this.print(manifest, answer);
-    return this.emit('manifest.tried', 9, {
+    return this.emit('manifest.tried', STEP.validatingAdmission, {
       object,
       namespace: this.typeOf(object)?.namespaced === false ? '' : object.metadata.namespace || 'default',
       operation,

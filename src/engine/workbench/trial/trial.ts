@@ -1,5 +1,6 @@
 /** Tries admission rules on a file of objects. This is the code behind `cluster.applyPolicies` and `cluster.sendEach`. */
 import type { Transport } from '../../api/client/client.ts';
+import { STEP } from '../../sim/step.ts';
 import { FileError, readFile } from '../../workstation/program-files.ts';
 import { openAccess } from './access.ts';
 import { Assumptions } from './assumptions.ts';
@@ -60,7 +61,12 @@ export async function tryFile(
     return [...sender.output, ...watch.notes].join('\n');
   } catch (error) {
     if (error instanceof FileError)
-      sender.emit('trial.failed', 9, { file, line: error.line, message: error.message, wasRead });
+      sender.emit('trial.failed', STEP.validatingAdmission, {
+        file,
+        line: error.line,
+        message: error.message,
+        wasRead,
+      });
     throw error;
   } finally {
     outages.set(before);
@@ -100,7 +106,12 @@ async function run(
     }
   const rules = rulesOf(sender.parts);
   watch.reads = rules.map((rule) => new RuleReads(rule));
-  sender.emit('trial.started', 9, { file, wanted, request, rules: rules.map(summaryOf) });
+  sender.emit('trial.started', STEP.validatingAdmission, {
+    file,
+    wanted,
+    request,
+    rules: rules.map(summaryOf),
+  });
   await assumptions.labelNamespace(objects);
   const stopWatching = watchClock(sender.parts.sim, watch.reads);
   try {
@@ -108,5 +119,6 @@ async function run(
   } finally {
     stopWatching();
   }
-  for (const { summary } of watch.reads) if (summary) sender.emit('trial.read', 9, summary);
+  for (const { summary } of watch.reads)
+    if (summary) sender.emit('trial.read', STEP.validatingAdmission, summary);
 }
