@@ -11,13 +11,15 @@ rows:
   - task: workbench/mutate
     minutes: 13
     notes: Before you go on, show one answer, and let its authors explain it.
+  - { show: answer/workbench/mutate, minutes: 1 }
   - { ask: idle-but-full, minutes: 3, optional: true }
   - { show: score, minutes: 5 }
   - task: contest
     minutes: 22
     notes: Give a hint every four minutes. Don't start with prices, because the starter “Prefer cheap nodes” has a high bill.
+  - { show: finale, minutes: 5 }
+  - { show: answer/contest, minutes: 2 }
   - { show: sync-pod, minutes: 4, optional: true }
   - { show: runc, minutes: 4 }
   - { ask: same-address, minutes: 3, optional: true }
-  - { show: finale, minutes: 8 }
   - { show: end, minutes: 3 }

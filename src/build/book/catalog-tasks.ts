@@ -5,11 +5,17 @@
 import { existsSync } from 'node:fs';
 import { basename } from 'node:path';
 import { challenges } from '../../../content/cells/small/challenges/texts.ts';
+import { bookCluster } from '../../browser/pages/small/book-cluster.ts';
+import { tabsIn } from '../../browser/pages/small/cluster-text.ts';
 import { challengeKey, LOOP_EXERCISE, YOUR_CLUSTER } from '../../explain/course.ts';
 import { progressKey } from '../../explain/mystery-keys.ts';
 import { type Workbench, workbenchKey, workbenchOf, workbenchPath } from '../../explain/workbenches.ts';
 import { buildVariant } from '../../extras/mysteries/core/variant.ts';
+import { fileIn } from '../../runtime/card-text.ts';
 import { type CatalogTask, CONTEST_TASK_ID } from '../../workshop/agenda/catalog.ts';
+import { CONTEST_CELL } from '../../workshop/protocol/contest-entries.ts';
+import { buildAnswerFile } from './answer-file.ts';
+import { readCard, readCardText } from './card-files.ts';
 import { contentIndex } from './content-index.ts';
 import { readExerciseAnswer } from './exercise-answer.ts';
 import { parseHints } from './hints.ts';
@@ -83,9 +89,9 @@ const contestTask = (): CatalogTask => ({
   title: workbenchTaskTitles.score,
   text: 'Write the Score plugin with the lowest bill on three clusters.',
   path: 'workbench/score/#contest',
-  cell: 'workbench/score.ts',
+  cell: CONTEST_CELL,
   hints: contestHints(),
-  answer: [{ file: 'plugin.ts', code: contestAnswer }],
+  answer: [buildAnswerFile('plugin.ts', contestAnswer, fileIn(readCardText(CONTEST_CELL), 'plugin.ts'))],
 });
 
 function exerciseTasks(): CatalogTask[] {
@@ -103,7 +109,7 @@ function exerciseTasks(): CatalogTask[] {
       path: `${path}#${basename(id)}`,
       cell: file,
       hints: hintsOf(`content/cells/${id}/hints.md`),
-      answer: [{ file: `${basename(id)}.${language}`, code }],
+      answer: [buildAnswerFile(`${basename(id)}.${language}`, code, readCard(file).original)],
       ...(following?.path === path && {
         next: `Solve the exercise “${following.exercise}” on the same page.`,
       }),
@@ -132,7 +138,7 @@ function clusterTasks(): CatalogTask[] {
         text: `${symptom} ${task}`,
         commands,
         hints,
-        answer: [{ file: solutionFile, code: challengeSolution(id) }],
+        answer: [buildAnswerFile(solutionFile, challengeSolution(id), tabsIn(bookCluster)[solutionFile])],
         ...(following && { next: `Solve the challenge “${following.title}”.` }),
       };
     },

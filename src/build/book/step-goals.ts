@@ -5,6 +5,8 @@ import { type Settings, withSettings } from '../../browser/pictures/close-ups/se
 import { goalKey } from '../../explain/progress-keys.ts';
 import { workbenchAfter, workbenchKey } from '../../explain/workbenches.ts';
 import { isRule, isYaml, programOfText } from '../../runtime/card-text.ts';
+import type { AnswerFile } from '../../workshop/agenda/catalog.ts';
+import { buildAnswerFile, OMISSION } from './answer-file.ts';
 import { readCardText } from './card-files.ts';
 import { type Solution, solutions, workbenchSolutions } from './goal-solutions.ts';
 
@@ -17,7 +19,7 @@ export interface StepGoal {
   /** A hint about where to start. */
   readonly idea: string | undefined;
   /** The parts of the card's files that the answer changes. */
-  readonly changes: readonly { readonly file: string; readonly code: string }[];
+  readonly changes: readonly AnswerFile[];
 }
 
 /** Returns a step's goals, followed by its workbench's. `step` is a name, such as `score`. */
@@ -48,10 +50,10 @@ async function goalsIn(
         : withSettings(original, solution, settings);
     const changes = Object.entries(programOfText(solved, basename(program)).files)
       .filter(([file, code]) => code !== before[file])
-      .map(([file, code]) => ({
-        file,
-        code: isYaml(file) || isRule(file) ? code : changedParagraphs(before[file] ?? '', code),
-      }));
+      .map(([file, code]) => {
+        const shown = isYaml(file) || isRule(file) ? code : changedParagraphs(before[file] ?? '', code);
+        return buildAnswerFile(file, shown, before[file]);
+      });
     return { key: goalKey(step, number ?? index + 1), program, text, idea, changes };
   });
 }
@@ -72,5 +74,5 @@ export async function lessonAnswersOf(step: string): Promise<(Settings | null)[]
 function changedParagraphs(original: string, changed: string): string {
   const [before = [], after = []] = [original, changed].map((text) => text.split(/\n\n(?=\S)/));
   if (after.length < before.length) return changed;
-  return after.filter((paragraph) => !before.includes(paragraph)).join('\n\n// …\n\n');
+  return after.filter((paragraph) => !before.includes(paragraph)).join(`\n\n${OMISSION}\n\n`);
 }

@@ -16,6 +16,7 @@ export type RowSubject =
   | { readonly kind: 'step'; readonly step: CatalogStep }
   | { readonly kind: 'question'; readonly question: CatalogQuestion }
   | { readonly kind: 'task'; readonly task: CatalogTask }
+  | { readonly kind: 'task-answer'; readonly task: CatalogTask }
   | { readonly kind: 'say'; readonly sentence: string };
 
 export type AgendaRow = RowSubject & {

@@ -103,6 +103,8 @@ export interface CatalogTask {
 export interface AnswerFile {
   readonly file: string;
   readonly code: string;
+  /** The indexes of the lines in `code` that differ from the task's starting code. */
+  readonly changedLines?: readonly number[];
 }
 
 /** The task ID of the contest, in which the participants' Score plugins are ranked. */

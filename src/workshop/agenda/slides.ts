@@ -1,5 +1,6 @@
 /** Expands an agenda's rows into slides, in presentation order. */
 import type { Agenda, AgendaRow } from './agenda.ts';
+import { paginateAnswer } from './answer-pages.ts';
 import { type CatalogQuestion, type CatalogStep, type CatalogTask, CONTEST_TASK_ID } from './catalog.ts';
 
 /** What a slide shows. `scene`, `stop` and `whatIf` count from 0. */
@@ -13,9 +14,12 @@ export type SlideContent =
   | { readonly kind: 'guess' | 'outcome'; readonly step: CatalogStep; readonly whatIf: number }
   | { readonly kind: 'question' | 'votes' | 'answer'; readonly question: CatalogQuestion }
   | { readonly kind: 'task'; readonly task: CatalogTask }
+  | { readonly kind: 'task-answer'; readonly task: CatalogTask; readonly page: number }
   /** Asks everyone to send their plugin for the finale. */
   | { readonly kind: 'last-call' }
   | { readonly kind: 'ranking'; readonly isFinale: boolean }
+  /** Reveals one of the top places, which the finale's `ranking` slide hides. */
+  | { readonly kind: 'podium'; readonly place: number }
   | { readonly kind: 'say'; readonly sentence: string };
 
 /** A slide's position: the index of its agenda row, and its index within that row (`part`). */
@@ -25,6 +29,9 @@ export interface SlidePosition {
 }
 
 export type Slide = SlideContent & SlidePosition;
+
+/** The places that the finale reveals one at a time, in that order. */
+export const PODIUM_PLACES = [3, 2, 1] as const;
 
 export const buildSlides = ({ rows }: Agenda): Slide[] =>
   rows.flatMap((each, row) => contentsOf(each).map((content, part) => ({ ...content, row, part })));
@@ -52,8 +59,18 @@ function contentsOf(row: AgendaRow): SlideContent[] {
       const task: SlideContent = { kind: 'task', task: row.task };
       return row.task.id === CONTEST_TASK_ID ? [task, { kind: 'ranking', isFinale: false }] : [task];
     }
+    case 'task-answer':
+      return paginateAnswer(row.task.answer).map((_, page) => ({
+        kind: 'task-answer',
+        task: row.task,
+        page,
+      }));
     case 'finale':
-      return [{ kind: 'last-call' }, { kind: 'ranking', isFinale: true }];
+      return [
+        { kind: 'last-call' },
+        { kind: 'ranking', isFinale: true },
+        ...PODIUM_PLACES.map((place): SlideContent => ({ kind: 'podium', place })),
+      ];
     case 'say':
       return [{ kind: 'say', sentence: row.sentence }];
   }

@@ -79,6 +79,17 @@ export const listSubjects = ({ scenes, steps, questions, tasks }: Catalog): Subj
       notes: '',
     }),
   ),
+  ...tasks
+    .filter(({ answer }) => answer.length > 0)
+    .map(
+      (task): SubjectEntry => ({
+        verb: 'show',
+        id: `answer/${task.id}`,
+        subject: { kind: 'task-answer', task },
+        title: `The answer: ${task.title}`,
+        notes: 'Go through the lines that changed, and ask who solved the task in another way.',
+      }),
+    ),
 ];
 
 /** Returns the last sentence of a quiz question, which is the question without its introduction. */

@@ -1,19 +1,34 @@
 /** Draws the contest's leaderboard for the projector: up to ten plugins, and the default scheduler. */
 import type { VNode } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
 import { formatDollars } from '../participant/bill-text.ts';
 import { contestClusters } from '../participant/contest.ts';
 import { totalOf } from '../protocol/bill.ts';
 import { BillBar, BillLegend, fullBarAmount } from './bill-bar.tsx';
-import type { Board } from './board.ts';
+import { type Board, type BoardRow, receiveBoard } from './board.ts';
 import './board.css';
 
-export function BoardView({ board }: { readonly board: Board | undefined }): VNode {
-  const defaultRow = board?.rows.find(({ place }) => !place);
+interface Props {
+  readonly board: Board | undefined;
+  /** How many of the top places to keep secret. */
+  readonly hiddenPlaces?: number;
+  readonly headline?: string;
+}
+
+/** Draws the leaderboard that the presenter broadcasts. */
+export function ReceivedBoard(): VNode {
+  const [board, setBoard] = useState<Board>();
+  useEffect(() => receiveBoard(setBoard), []);
+  return <BoardView board={board} />;
+}
+
+export function BoardView({ board, hiddenPlaces = 0, headline = 'The lowest bill wins' }: Props): VNode {
+  const defaultRow = board?.rows.find(({ isDefault }) => isDefault);
   if (!board || !defaultRow)
     return (
       <div data-part="board">
         <h1>The lowest bill wins</h1>
-        <p>The ranking appears here while it runs in the class view.</p>
+        <p>The ranking appears here as the plugins run.</p>
       </div>
     );
   const { isFinale, rows, rest, toBeat } = board;
@@ -24,7 +39,7 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
   return (
     <div data-part="board">
       <h1>
-        The lowest bill wins <small>{isFinale ? 'The finale, on 30 other days' : 'Practice'}</small>
+        {headline} <small>{isFinale ? 'The finale, on 30 other days' : 'Practice'}</small>
       </h1>
       <table aria-label="Ranking">
         <thead>
@@ -40,22 +55,13 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ name, place, bill, bills, mark }, at) => (
-            <tr key={at} class={place ? undefined : 'default'}>
-              <td>{place}</td>
-              <th scope="row">{name}</th>
-              <td>
-                {mark && <small class="helped">{mark}</small>}
-                <BillBar bill={bill} full={full} />
-              </td>
-              {bills.map((share, cluster) => (
-                <td key={cluster} class="share">
-                  {formatDollars(totalOf(share))}
-                </td>
-              ))}
-              <td>{formatDollars(totalOf(bill))}</td>
-            </tr>
-          ))}
+          {rows.map((row, at) =>
+            row.place && row.place <= hiddenPlaces ? (
+              <HiddenRow key={at} />
+            ) : (
+              <BillRow key={at} row={row} full={full} />
+            ),
+          )}
         </tbody>
       </table>
       <footer>
@@ -63,5 +69,35 @@ export function BoardView({ board }: { readonly board: Board | undefined }): VNo
         <p role="status">{rest}</p>
       </footer>
     </div>
+  );
+}
+
+const HiddenRow = (): VNode => (
+  <tr>
+    <td />
+    <th scope="row" aria-label="Not revealed yet">
+      ?
+    </th>
+    <td colSpan={contestClusters.length + 2} />
+  </tr>
+);
+
+function BillRow({ row, full }: { readonly row: BoardRow; readonly full: number }): VNode {
+  const { name, place, isDefault, badge, bill, bills } = row;
+  return (
+    <tr class={isDefault ? 'default' : undefined}>
+      <td>{place}</td>
+      <th scope="row">{name}</th>
+      <td>
+        {badge && <small class="helped">{badge}</small>}
+        <BillBar bill={bill} full={full} />
+      </td>
+      {bills.map((share, cluster) => (
+        <td key={cluster} class="share">
+          {formatDollars(totalOf(share))}
+        </td>
+      ))}
+      <td>{formatDollars(totalOf(bill))}</td>
+    </tr>
   );
 }

@@ -1,17 +1,15 @@
-/** The instructor's Read and Project links for a participant's submission. */
-import { createContext, type VNode } from 'preact';
+/** The instructor's Read and Project links for a participant's submission, and for the ranking. */
+import { createContext, type RenderableProps, type VNode } from 'preact';
 import { useContext } from 'preact/hooks';
 import type { ClassCard, Submission } from '../protocol/shared-code.ts';
+import type { SlideOverlay } from '../slides/slide-props.ts';
 import type { Instructor } from './instructor.ts';
 
 /** The `target` of all Project links. They reuse one window, which can stay on the projector. */
-export const PROJECTOR_WINDOW = 'one-pod-projector';
+const PROJECTOR_WINDOW = 'one-pod-projector';
 
-/**
- * Provides a function that shows a page of the book over the slides. Undefined unless the slides' window is
- * open.
- */
-export const SlideOverlayContext = createContext<((path: string) => void) | undefined>(undefined);
+/** Provides a function that shows an overlay on the slides. Undefined unless the slides' window is open. */
+export const SlideOverlayContext = createContext<((overlay: SlideOverlay) => void) | undefined>(undefined);
 
 export interface InstructorCardProps {
   readonly instructor: Instructor;
@@ -24,19 +22,10 @@ export function CodeLinks({
   submission,
 }: InstructorCardProps & { readonly submission: Submission }): VNode {
   const { id, name } = submission;
-  const showOverSlides = useContext(SlideOverlayContext);
   const link = (label: string, path: string): VNode => (
-    <a
-      href={`../${path}`}
-      target={PROJECTOR_WINDOW}
-      aria-label={`${label}: ${name}`}
-      onClick={(event) => {
-        if (showOverSlides) event.preventDefault();
-        showOverSlides?.(path);
-      }}
-    >
+    <ProjectLink href={`../${path}`} overlay={{ kind: 'code', path }} aria-label={`${label}: ${name}`}>
       {label}
-    </a>
+    </ProjectLink>
   );
   const unnamed = `${card.path}#submission/${id}`;
   return (
@@ -50,5 +39,31 @@ export function CodeLinks({
       </button>{' '}
       {link('Project', `${unnamed}/named`)} {link('Project unnamed', unnamed)}
     </span>
+  );
+}
+
+interface ProjectLinkProps {
+  readonly href: string;
+  readonly overlay: SlideOverlay;
+  readonly 'aria-label'?: string;
+}
+
+/** A link that shows `overlay` in the slides' window. Without that window, it opens `href` in another. */
+export function ProjectLink({
+  overlay,
+  href,
+  children,
+  ...attributes
+}: RenderableProps<ProjectLinkProps>): VNode {
+  const showOverSlides = useContext(SlideOverlayContext);
+  const project = (event: Event): void => {
+    if (!showOverSlides) return;
+    event.preventDefault();
+    showOverSlides(overlay);
+  };
+  return (
+    <a {...attributes} href={href} target={PROJECTOR_WINDOW} onClick={project}>
+      {children}
+    </a>
   );
 }

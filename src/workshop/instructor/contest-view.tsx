@@ -8,7 +8,7 @@ import type { ContestRound } from '../protocol/saved-ranking.ts';
 import type { Submission } from '../protocol/shared-code.ts';
 import { BillBar, BillLegend, fullBarAmount } from './bill-bar.tsx';
 import { BOARD_HASH, DEFAULT_SCHEDULER, formatBadge } from './board.ts';
-import { CodeLinks, type InstructorCardProps, PROJECTOR_WINDOW } from './code-links.tsx';
+import { CodeLinks, type InstructorCardProps, ProjectLink } from './code-links.tsx';
 import type { Ranking, RankingRow } from './ranking.ts';
 
 type ContestProps = InstructorCardProps & { readonly submissions: readonly Submission[] };
@@ -36,9 +36,9 @@ export function ContestView({ instructor, card, submissions }: ContestProps): VN
         <button type="button" aria-disabled={Boolean(running)} onClick={() => ranking.run(submissions, true)}>
           {ranking.hasFinale ? 'Run the finale again' : 'Run the finale'}
         </button>
-        <a href={BOARD_HASH} target={PROJECTOR_WINDOW}>
+        <ProjectLink href={BOARD_HASH} overlay={{ kind: 'ranking' }}>
           Project the ranking
-        </a>
+        </ProjectLink>
         <span role="status">
           {ranking.error.value ||
             `Ran ${finished.length} of ${rows.length - 1}${describeRound(ranking.round)}.`}

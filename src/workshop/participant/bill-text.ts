@@ -13,6 +13,12 @@ export const BILL_RULES =
 /** Formats an amount in dollars, to match the node prices in the workbench's picture. */
 export const formatDollars = (amount: number): string => `$${amount.toFixed(2)}`;
 
+const ordinalSuffixes: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
+
+/** Formats a place in the ranking: 3 becomes "3rd". */
+export const formatOrdinal = (place: number): string =>
+  place + (ordinalSuffixes[new Intl.PluralRules('en', { type: 'ordinal' }).select(place)] ?? 'th');
+
 /** Describes a bill's parts, such as "$14.00 for nodes in use and $4.50 for apps in one zone". */
 export const describeBill = (bill: Bill): string =>
   new Intl.ListFormat('en').format(

@@ -5,12 +5,8 @@ import type { VNode } from 'preact';
 import { useState } from 'preact/hooks';
 import { bookUrl } from '../client/class-api.ts';
 import type { Seat } from '../protocol/room.ts';
-import { formatDollars } from './bill-text.ts';
+import { formatDollars, formatOrdinal } from './bill-text.ts';
 import { SheetTitle } from './room-sheet.tsx';
-
-const ordinalSuffixes: Readonly<Record<string, string>> = { one: 'st', two: 'nd', few: 'rd' };
-const formatOrdinal = (place: number): string =>
-  place + (ordinalSuffixes[new Intl.PluralRules('en', { type: 'ordinal' }).select(place)] ?? 'th');
 
 export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Seat }): VNode {
   const [status, setStatus] = useState('');

@@ -2,8 +2,8 @@
 
 import { render } from 'preact';
 import { whileOpening } from '../../browser/base/dom/opening.ts';
-import { BOARD_HASH, type Board, broadcastBoard, buildBoard, receiveBoard } from '../instructor/board.ts';
-import { BoardView } from '../instructor/board-view.tsx';
+import { BOARD_HASH, broadcastBoard, buildBoard } from '../instructor/board.ts';
+import { ReceivedBoard } from '../instructor/board-view.tsx';
 import { connectInstructor } from '../instructor/connect-instructor.ts';
 import { CATALOG_LOAD_ERROR, fetchCatalog } from './fetch-catalog.ts';
 import { showPresenter } from './presenter.tsx';
@@ -29,9 +29,7 @@ export class ClassElement extends HTMLElement {
 
   #showBoard(): void {
     addEventListener('hashchange', () => location.reload());
-    const show = (board?: Board): void => render(<BoardView board={board} />, this);
     this.replaceChildren();
-    show();
-    receiveBoard(show);
+    render(<ReceivedBoard />, this);
   }
 }

@@ -76,6 +76,7 @@ const overlayNames: Readonly<Record<SlideOverlay['kind'], string>> = {
   code: 'the code',
   answer: 'the book’s answer',
   join: 'how to join',
+  ranking: 'the ranking',
 };
 
 function Actions({ show }: { readonly show: Slideshow }): VNode {

@@ -10,6 +10,7 @@ import { site } from '../../explain/site.ts';
 import { ClassView } from '../instructor/class-view.tsx';
 import { SlideOverlayContext } from '../instructor/code-links.tsx';
 import { SubmissionDialog } from '../instructor/submission-dialog.tsx';
+import type { SlideOverlay } from '../slides/slide-props.ts';
 import { AgendaColumn } from './agenda-column.tsx';
 import type { AgendaEditorProps } from './agenda-editor.tsx';
 import { ClockView } from './clock-view.tsx';
@@ -100,7 +101,7 @@ function acceptDrops(open: (file: File) => void): void {
 function Presenter({ teaching, view, editableAgendas }: PresenterProps): VNode {
   const { show, shared } = teaching;
   const instructor = teaching.instructor.value;
-  const showOverSlides = (path: string): void => show.setOverlay({ kind: 'code', path });
+  const showOverSlides = (overlay: SlideOverlay): void => show.setOverlay(overlay);
   const LoadedEditor = view.value === 'edit' && Editor.value;
   return (
     <SlideOverlayContext.Provider value={shared.hasProjector.value ? showOverSlides : undefined}>

@@ -66,7 +66,9 @@ function ClassPanel({
   const { row, slide } = show;
   const isContest = row.kind === 'finale' || (row.kind === 'task' && row.task.id === CONTEST_TASK_ID);
   if (isContest && slide.kind !== 'task')
-    return <ContestPanel {...props} isFinale={row.kind === 'finale'} isRanking={slide.kind === 'ranking'} />;
+    return (
+      <ContestPanel {...props} isFinale={row.kind === 'finale'} isRanking={slide.kind !== 'last-call'} />
+    );
   if (row.kind === 'question') return <Votes {...props} question={row.question} />;
   if (row.kind === 'task') return <Progress {...props} task={row.task} />;
   return (

@@ -1,10 +1,11 @@
 /** A presentation: the agenda, its slides, and what the instructor can do with them. It needs no class server. */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Agenda, AgendaRow } from '../agenda/agenda.ts';
-import type { BookAgenda, Catalog } from '../agenda/catalog.ts';
+import { paginateAnswer } from '../agenda/answer-pages.ts';
+import { type BookAgenda, type Catalog, type CatalogTask, CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { parseAgenda } from '../agenda/parse.ts';
+import { taskOf } from '../agenda/slide-task.ts';
 import { buildSlides, type Slide, type SlidePosition } from '../agenda/slides.ts';
-import { paginateAnswer } from '../slides/answer-pages.ts';
 import type { SlideOverlay } from '../slides/slide-props.ts';
 import type { SharedState } from './shared-state.ts';
 import {
@@ -70,6 +71,16 @@ export class Slideshow {
     return this.state.hintsShown[this.slide.row] ?? 0;
   }
 
+  /** The task whose answer can cover this slide. The contest's answer waits until the finale has a winner. */
+  get #answerableTask(): CatalogTask | undefined {
+    const task = taskOf(this.slide, this.catalog.value);
+    const isFinaleAhead = this.#slides.value
+      .slice(this.#index.value + 1)
+      .some(({ kind }) => kind === 'podium');
+    if (task?.id === CONTEST_TASK_ID && isFinaleAhead) return undefined;
+    return task?.answer.length ? task : undefined;
+  }
+
   neighbor(by: -1 | 0 | 1): Slide | undefined {
     return this.#slides.value[this.#index.value + by];
   }
@@ -78,10 +89,10 @@ export class Slideshow {
    * Returns the overlay for the answer's next or previous page, if the answer is shown and has such a page.
    */
   answerPage(by: -1 | 1): SlideOverlay | undefined {
-    const [{ overlay }, { row }] = [this.state, this];
-    if (overlay?.kind !== 'answer' || row.kind !== 'task') return undefined;
+    const [{ overlay }, task] = [this.state, this.#answerableTask];
+    if (overlay?.kind !== 'answer' || !task) return undefined;
     const page = (overlay.page ?? 0) + by;
-    return paginateAnswer(row.task.answer)[page] && { ...overlay, page };
+    return paginateAnswer(task.answer)[page] && { ...overlay, page };
   }
 
   /**
@@ -129,8 +140,8 @@ export class Slideshow {
 
   overlayOf(kind: SlideOverlay['kind']): SlideOverlay | undefined {
     const { row } = this;
-    if (kind === 'join') return { kind };
-    if (kind === 'answer') return row.kind === 'task' && row.task.answer.length > 0 ? { kind } : undefined;
+    if (kind === 'join' || kind === 'ranking') return { kind };
+    if (kind === 'answer') return this.#answerableTask && { kind };
     if (row.kind === 'step') return { kind, path: `${row.step.path}#projector/steps/${row.step.id}.ts` };
     if (row.kind !== 'task' || !row.task.cell) return undefined;
     return { kind, path: `${row.task.path.split('#')[0]}#projector/${row.task.cell}` };

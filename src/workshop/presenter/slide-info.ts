@@ -4,6 +4,7 @@
 
 import type { Agenda } from '../agenda/agenda.ts';
 import type { Slide } from '../agenda/slides.ts';
+import { formatOrdinal } from '../participant/bill-text.ts';
 import type { RoomMoment } from '../protocol/room.ts';
 
 export function momentOf({ rows }: Agenda, slide: Slide): RoomMoment {
@@ -43,6 +44,10 @@ export function describeNextSlide({ rows }: Agenda, slide: Slide): string {
       return 'Show the votes';
     case 'answer':
       return 'Show the answer';
+    case 'task-answer':
+      return 'The answer’s next page';
+    case 'podium':
+      return `Reveal ${formatOrdinal(slide.place)} place`;
     case 'ranking':
       return slide.isFinale ? 'Show the final ranking' : 'Compare the bills';
     default:

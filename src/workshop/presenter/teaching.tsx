@@ -8,7 +8,6 @@ import type { Catalog } from '../agenda/catalog.ts';
 import type { Slide } from '../agenda/slides.ts';
 import { bookUrl } from '../client/class-api.ts';
 import { buildBoard } from '../instructor/board.ts';
-import { BoardView } from '../instructor/board-view.tsx';
 import type { Instructor } from '../instructor/instructor.ts';
 import type { ClassMystery } from '../protocol/contents.ts';
 import { selectContestEntries } from '../protocol/contest-entries.ts';
@@ -98,9 +97,10 @@ export class TeachingSession {
   /** Selects the practice or the finale ranking to match the slide, unless a ranking is running. */
   #showRound(): void {
     const [{ slide }, ranking] = [this.show, this.connectedInstructor?.ranking];
-    if (!ranking || ranking.running.value) return;
+    if (!ranking || ranking.running.value || this.show.state.overlay?.kind === 'ranking') return;
     if (slide.kind === 'ranking') ranking.shown.value = slide.isFinale ? 'finale' : 'practice';
-    else if (slide.kind === 'end' && ranking.hasFinale) ranking.shown.value = 'finale';
+    else if (slide.kind === 'podium' || (slide.kind === 'end' && ranking.hasFinale))
+      ranking.shown.value = 'finale';
   }
 }
 
@@ -120,7 +120,7 @@ function buildRoomCounts(instructor: Instructor, hasFinale: boolean): RoomCounts
     done: people.filter(({ activity }) => activity === 'done').length,
     votes,
     plugins: selectContestEntries(submissions).length,
-    board: <BoardView board={buildBoard(rows, round)} />,
+    board: buildBoard(rows, round),
     winners: best.flatMap(({ submission }) => submission?.name ?? []),
   };
 }

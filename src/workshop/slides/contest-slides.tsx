@@ -3,7 +3,11 @@
  * aloud.
  */
 import type { VNode } from 'preact';
-import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
+import { taskOf } from '../agenda/slide-task.ts';
+import { PODIUM_PLACES } from '../agenda/slides.ts';
+import { describePlace } from '../instructor/board.ts';
+import { BoardView, ReceivedBoard } from '../instructor/board-view.tsx';
+import { formatOrdinal } from '../participant/bill-text.ts';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
 import { SlideProgress, TaskDirections } from './task-slide.tsx';
@@ -36,14 +40,15 @@ export function RankingSlide(props: SlideProps & { readonly isFinale: boolean })
   if (room)
     return (
       <SlideFrame of={props} look="ranking">
-        {room.board}
+        <BoardView board={room.board} hiddenPlaces={isFinale ? PODIUM_PLACES.length : 0} />
       </SlideFrame>
     );
   return (
     <SlideFrame of={props} look="task">
       <p class="slide-topic">The lowest bill wins</p>
       <p class="slide-lead">
-        Compare the totals on your Score workbench. {isFinale ? 'Who has won?' : 'Who pays the least so far?'}
+        Compare the totals on your Score workbench.{' '}
+        {isFinale ? 'Who is in the top three?' : 'Who pays the least so far?'}
       </p>
       <p>Call out your total for the three clusters. If yours is lower, raise your hand.</p>
       <ContestDirections {...props} />
@@ -51,7 +56,33 @@ export function RankingSlide(props: SlideProps & { readonly isFinale: boolean })
   );
 }
 
+export function PodiumSlide(props: SlideProps & { readonly place: number }): VNode {
+  const { room, place } = props;
+  if (!room)
+    return (
+      <SlideFrame of={props} look="say">
+        <p class="slide-topic">The lowest bill wins</p>
+        <p class="slide-lead">Who came {formatOrdinal(place)}?</p>
+        <p>Tell us your total, and the idea behind your plugin.</p>
+      </SlideFrame>
+    );
+  const { board } = room;
+  // Don't announce a place while a plugin that's still running could take it.
+  if (!board?.isFinale || !board.isComplete) return <RankingSlide {...props} isFinale />;
+  return (
+    <SlideFrame of={props} look="ranking">
+      <BoardView board={board} hiddenPlaces={place - 1} headline={describePlace(board, place)} />
+    </SlideFrame>
+  );
+}
+
+export const RankingOverlay = (props: SlideProps): VNode => (
+  <SlideFrame of={props} look="ranking">
+    <ReceivedBoard />
+  </SlideFrame>
+);
+
 function ContestDirections(props: SlideProps): VNode {
-  const task = props.catalog.tasks.find(({ id }) => id === CONTEST_TASK_ID);
+  const task = taskOf(props.slide, props.catalog);
   return <p>{task && <TaskDirections {...props} task={task} />}</p>;
 }

@@ -3,9 +3,9 @@
  * errors.
  */
 
-import type { VNode } from 'preact';
 import type { Catalog } from '../agenda/catalog.ts';
 import type { Slide } from '../agenda/slides.ts';
+import type { Board } from '../instructor/board.ts';
 
 export interface SlideProps {
   readonly catalog: Catalog;
@@ -29,6 +29,8 @@ export interface SlideProps {
 /** Content that covers the slide until the instructor presses Next, Back or Escape. */
 export type SlideOverlay =
   | { readonly kind: 'join' }
+  /** The contest's ranking, as the presenter's Results tab shows it. */
+  | { readonly kind: 'ranking' }
   /** The book's answer to a task. Next goes through its pages (counted from 0) before closing it. */
   | { readonly kind: 'answer'; readonly page?: number }
   /** A page of the book in its projector view, such as `3-handoff/score/#projector/steps/score.ts` or `…#submission/12`. */
@@ -44,8 +46,8 @@ export interface RoomCounts {
   readonly votes: readonly number[];
   /** How many have sent a plugin for the contest. */
   readonly plugins: number;
-  /** The contest's rendered leaderboard. */
-  readonly board: VNode;
+  /** The contest's leaderboard. Undefined until a ranking has begun. */
+  readonly board: Board | undefined;
   /** The names of the finale's winners (several in a tie). Empty until the finale has run. */
   readonly winners: readonly string[];
 }

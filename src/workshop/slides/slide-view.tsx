@@ -1,10 +1,11 @@
 /** Draws the current slide or its overlay, scaled to fill the parent element. */
 import type { VNode } from 'preact';
 import { useEffect } from 'preact/hooks';
+import { taskOf } from '../agenda/slide-task.ts';
 import { AnswerSlide } from './answer-slide.tsx';
 import { loadAllPictures } from './built-pictures.ts';
 import { CodeFrame } from './code-frame.tsx';
-import { LastCallSlide, RankingSlide } from './contest-slides.tsx';
+import { LastCallSlide, PodiumSlide, RankingOverlay, RankingSlide } from './contest-slides.tsx';
 import { EndSlide } from './end-slide.tsx';
 import { JoinSlide } from './join-slide.tsx';
 import { QuestionSlide } from './question-slide.tsx';
@@ -29,8 +30,9 @@ function renderOverlay(props: SlideProps): VNode | undefined {
   const { overlay, slide } = props;
   if (overlay?.kind === 'join') return <JoinSlide {...props} />;
   if (overlay?.kind === 'code') return <CodeFrame key={overlay.path} {...props} path={overlay.path} />;
-  if (!overlay || slide.kind !== 'task') return undefined;
-  return <AnswerSlide {...props} task={slide.task} page={overlay.page ?? 0} />;
+  if (overlay?.kind === 'ranking') return <RankingOverlay {...props} />;
+  const task = taskOf(slide, props.catalog);
+  return overlay && task && <AnswerSlide {...props} task={task} page={overlay.page ?? 0} />;
 }
 
 function renderSlide(props: SlideProps): VNode {
@@ -50,10 +52,14 @@ function renderSlide(props: SlideProps): VNode {
       return <QuestionSlide {...props} question={slide.question} />;
     case 'task':
       return <TaskSlide {...props} task={slide.task} />;
+    case 'task-answer':
+      return <AnswerSlide {...props} task={slide.task} page={slide.page} />;
     case 'last-call':
       return <LastCallSlide {...props} />;
     case 'ranking':
       return <RankingSlide {...props} isFinale={slide.isFinale} />;
+    case 'podium':
+      return <PodiumSlide {...props} place={slide.place} />;
     case 'end':
       return <EndSlide {...props} />;
     case 'say':

@@ -9,5 +9,5 @@ test('the solutions page has code for every goal', { tags: ['slow'] }, async () 
     for (const { key, changes } of await goalsOf(step)) expect(changes[0]?.code, key).toMatch(/\S/);
   const goals = await goalsOf('score');
   expect(goals.map(({ key }) => key)).toEqual(['goals/score/1', 'goals/score/3', 'goals/score/2']);
-  expect(goals[2]?.changes).toEqual([{ file: 'plugin.ts', code: scoreAnswers[0] }]);
+  expect(goals[2]?.changes).toMatchObject([{ file: 'plugin.ts', code: scoreAnswers[0] }]);
 });

@@ -18,7 +18,13 @@ beforeEach(() => {
 });
 afterEach(() => void vi.unstubAllGlobals());
 
-const boardWith = (rest: number): Board => ({ isFinale: false, rows: [], rest: `${rest}` });
+const boardWith = (rest: number): Board => ({
+  isFinale: false,
+  isComplete: true,
+  rows: [],
+  placed: [],
+  rest: `${rest}`,
+});
 
 /** Returns what it has shown so far. */
 function openProjector(): (Board | undefined)[] {

@@ -228,7 +228,7 @@ test('the book’s solution is marked, and so is a plugin whose first day doesn�
     { solutions: ['2, 2, 2'] },
   );
   await start();
-  expect(board()?.rows.filter(({ mark }) => mark)).toMatchObject([
+  expect(board()?.rows.filter(({ badge }) => badge)).toMatchObject([
     { name: 'remembers', place: 1, mark: 'day 1 doesn’t repeat' },
     { name: 'copied', mark: 'the book’s solution' },
   ]);

@@ -43,6 +43,9 @@ test('Next goes through every slide and says where it leads, and Back undoes eac
     ['Compare the bills', 'task contest'],
     ['The finale', 'finale'],
     ['Show the final ranking', 'pause'],
+    ['Reveal 3rd place', 'pause'],
+    ['Reveal 2nd place', 'pause'],
+    ['Reveal 1st place', 'pause'],
     ['Take it home', 'end'],
   ]);
   for (const _ of seen) show.move(-1);

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { paginateAnswer } from '../../../src/workshop/slides/answer-pages.ts';
+import { paginateAnswer } from '../../../src/workshop/agenda/answer-pages.ts';
 
 const lines = (count: number, text = 'line'): string => Array.from({ length: count }, () => text).join('\n');
 
@@ -10,5 +10,15 @@ test.each([
   ['lines that wrap count twice', lines(10, 'x'.repeat(81)), [lines(9, 'x'.repeat(81)), 'x'.repeat(81)]],
   ['a line that fills more than a page gets its own', 'x'.repeat(2_000), ['x'.repeat(2_000)]],
 ])('%s', (_, code, pages) => {
-  expect(paginateAnswer([{ file: 'plugin.ts', code }]).map((page) => page.code)).toEqual(pages);
+  const actual = paginateAnswer([{ file: 'plugin.ts', code }]);
+  expect(actual.map((page) => page.lines.map(({ text }) => text).join('\n'))).toEqual(pages);
+});
+
+test('a changed line keeps its mark on a later page', () => {
+  const code = `${lines(12)}\n\nnew\n${lines(12)}`;
+  const pages = paginateAnswer([{ file: 'plugin.ts', code, changedLines: [13] }]);
+  expect(pages.map((page) => page.lines.filter(({ isChanged }) => isChanged))).toEqual([
+    [],
+    [{ text: 'new', isChanged: true }],
+  ]);
 });
