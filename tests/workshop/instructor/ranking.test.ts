@@ -229,8 +229,8 @@ test('the book’s solution is marked, and so is a plugin whose first day doesn�
   );
   await start();
   expect(board()?.rows.filter(({ badge }) => badge)).toMatchObject([
-    { name: 'remembers', place: 1, mark: 'day 1 doesn’t repeat' },
-    { name: 'copied', mark: 'the book’s solution' },
+    { name: 'remembers', place: 1, badge: 'day 1 doesn’t repeat' },
+    { name: 'copied', badge: 'the book’s solution' },
   ]);
   expect(save.mock.lastCall?.[0].results).toMatchObject({
     1: { isBooksSolution: true },
