@@ -5,9 +5,9 @@ import { agendaKey } from '../../src/browser/state/saved-work/agendas.ts';
 import { Draft } from '../../src/browser/state/saved-work/draft.ts';
 import { bookCatalog } from '../../src/build/book/catalog.ts';
 import { EditableAgenda } from '../../src/workshop/presenter/editable-agenda.ts';
-import { loadShowState, saveShowState } from '../../src/workshop/presenter/saved-state.ts';
+import { loadEditedAgendas, loadShowState, saveShowState } from '../../src/workshop/presenter/saved-state.ts';
+import { elapsedMs, secondsLeft } from '../../src/workshop/presenter/schedule.ts';
 import { Slideshow } from '../../src/workshop/presenter/show.ts';
-import { createInitialState, elapsedMs, secondsLeft } from '../../src/workshop/presenter/show-state.ts';
 import { allSaved, openBrowser, openFile, openTab } from '../browser/state/saved-work/fake-browser.ts';
 import { textOf } from './recordings.ts';
 
@@ -34,8 +34,9 @@ const editedAgenda = {
 
 /** Opens the presentation with today's catalog, and the text of its agenda from the saved work. */
 async function openShow(): Promise<Slideshow> {
-  const state = signal(loadShowState() ?? createInitialState('hands-on'));
-  const show = new Slideshow(signal(await bookCatalog()), {
+  const catalog = await bookCatalog();
+  const state = signal(loadShowState(catalog));
+  const show = new Slideshow(signal(catalog), {
     get value() {
       return state.value;
     },
@@ -60,7 +61,7 @@ test('the edited agenda’s text opens from the work file and from one-pod.show'
   await draft.open(await openTab());
   expect(draft.text.value).toBe(agendaText);
   Object.assign(localStorage, recorded.localStorage);
-  expect(loadShowState()?.edited).toEqual({ 'hands-on': agendaText });
+  expect(loadEditedAgendas()).toEqual({ 'hands-on': agendaText });
 });
 
 test('the work file gives a new browser every row of the edited agenda', { tags: ['slow'] }, async () => {
@@ -79,5 +80,5 @@ test('the presenter resumes at the task, with its hints and its clock', { tags: 
   const oneMinuteLater = TASK_STARTED_AT + 60_000;
   expect(elapsedMs(show.state, oneMinuteLater)).toBe(198_793);
   // The task has 12 minutes, and the instructor added 2.
-  expect(secondsLeft(show.state, show.agenda, oneMinuteLater)).toBe(13 * 60);
+  expect(secondsLeft(show.state, show.row, oneMinuteLater)).toBe(13 * 60);
 });

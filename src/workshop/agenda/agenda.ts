@@ -20,6 +20,8 @@ export type RowSubject =
   | { readonly kind: 'say'; readonly sentence: string };
 
 export type AgendaRow = RowSubject & {
+  /** Identifies the row within its agenda, such as `step score`. It's derived from the row's content. */
+  readonly key: string;
   readonly title: string;
   /** The planned start time, in minutes since the workshop began. */
   readonly start: number;
@@ -29,7 +31,10 @@ export type AgendaRow = RowSubject & {
   readonly isOptional: boolean;
 };
 
-export const totalMinutes = ({ rows }: Agenda): number => rows.reduce((sum, { minutes }) => sum + minutes, 0);
+export function totalMinutes({ rows }: Agenda): number {
+  const { start = 0, minutes = 0 } = rows.at(-1) ?? {};
+  return start + minutes;
+}
 
 /** Formats a number of minutes as hours and minutes: 65 becomes `1:05`. */
 export const formatClock = (minutes: number): string =>

@@ -5,6 +5,7 @@ import { type RejectedFile, readYamlFile } from '../../explain/yaml-file/read-fi
 import type { Agenda, AgendaRow, RowSubject } from './agenda.ts';
 import type { Catalog } from './catalog.ts';
 import { agendaFormat, type RawAgendaRow } from './format.ts';
+import { withRowKeys } from './row-keys.ts';
 import { END, JOIN, listSubjects, type SubjectEntry, VERBS, type Verb } from './subjects.ts';
 
 type ResolvedRow = Pick<SubjectEntry, 'subject' | 'title' | 'notes'>;
@@ -28,7 +29,7 @@ export function parseAgenda(
   if (mistakes.length > 0) return { problems: file.problemsOf(mistakes) };
   if (rows[0]?.kind !== 'join') rows.unshift(buildRow(JOIN, { minutes: 0 }));
   if (rows.at(-1)?.kind !== 'end') rows.push(buildRow(END, { minutes: 0 }));
-  return { agenda: { title, about, rows: withStartTimes(rows) } };
+  return { agenda: { title, about, rows: withRowKeys(withStartTimes(rows)) } };
 }
 
 const verbsOf = (row: RawAgendaRow): (Verb | 'say')[] =>
@@ -72,6 +73,7 @@ const buildRow = ({ subject, title, notes }: ResolvedRow, row: RawAgendaRow): Ag
   ...subject,
   title: row.title ?? title,
   notes: row.notes?.trim() ?? notes,
+  key: '',
   start: 0,
   minutes: row.minutes,
   isOptional: row.optional ?? false,

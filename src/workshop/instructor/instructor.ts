@@ -8,10 +8,10 @@ import type { ClassPlan } from '../protocol/contents.ts';
 import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
-import type { Room, RoomMoment } from '../protocol/room.ts';
+import type { Room } from '../protocol/room.ts';
 import { NO_RANKINGS, type SavedRankings } from '../protocol/saved-ranking.ts';
 import type { Submission, WithText } from '../protocol/shared-code.ts';
-import { MomentSender } from './moment-sender.ts';
+import { MomentSender, type MomentUpdate } from './moment-sender.ts';
 import type { Ranking, RankingRow } from './ranking.ts';
 import { describeResults, filterStillInClass, formatParticipantName } from './results.ts';
 import type { OpenedSubmission } from './submission-dialog.tsx';
@@ -47,9 +47,10 @@ export class Instructor {
   readonly openedSubmission: Signal<OpenedSubmission | undefined> = signal(undefined);
   readonly ranking: Ranking;
   readonly #key: string;
-  readonly #moments = new MomentSender((moment) => this.#request('PUT', 'moment', moment));
+  readonly #moments = new MomentSender((body) => this.#request('PUT', 'moment', body));
   /** The server's `Room`, as a JSON string, so that an unchanged response doesn't cause a render. */
   readonly #room = signal('null');
+  readonly #isIgnored = signal(false);
   #lastStateJson = '';
   #lastRankings = '';
   #isClosed = false;
@@ -79,8 +80,13 @@ export class Instructor {
     return room && this.#moments.isSameRow(room.moment) ? room : undefined;
   }
 
-  moveTo(moment: RoomMoment): void {
-    this.#moments.send(moment);
+  /** Whether the room follows another browser's slides, or none. */
+  get isIgnored(): boolean {
+    return this.#isIgnored.value;
+  }
+
+  moveTo(update: MomentUpdate): void {
+    this.#moments.send(update);
   }
 
   /** Ranks the participants' plugins. If the finale has already begun, only runs its remaining plugins. */
@@ -106,6 +112,7 @@ export class Instructor {
     const saving = this.#saving;
     await saving;
     if (this.#isClosed) return;
+    const sent = this.#moments.settled;
     const paths = ['participants', 'plan', 'submissions', 'ranking', 'room'];
     const answers = await Promise.all(paths.map((path) => this.#request('GET', path)));
     const [response] = answers;
@@ -117,7 +124,10 @@ export class Instructor {
     // Ignore the responses if `choose` was called in the meantime, because they have the old choice.
     if (allSucceeded && saving === this.#saving) this.#applyResponses(texts as string[]);
     if (response) this.address.value = response.headers.get(ADDRESS_HEADER) ?? '';
-    if (allSucceeded) this.#moments.retry();
+    // A response only says which browser the room follows if no move was on its way at the same time.
+    if (allSucceeded && sent && sent === this.#moments.settled)
+      this.#isIgnored.value = (JSON.parse(texts.at(-1) as string) as Room).browserId !== sent.browserId;
+    if (allSucceeded) void this.#moments.retry();
     const hasError = !allSucceeded || response?.headers.has(ERROR_HEADER);
     this.error.value = !response
       ? `${describeServerError(response)} ${HOW_TO_RESTART}`

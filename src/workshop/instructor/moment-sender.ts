@@ -3,41 +3,57 @@
  * can't arrive out of order when the instructor clicks quickly.
  */
 import { signal } from '@preact/signals';
-import type { RoomMoment } from '../protocol/room.ts';
+import type { MomentSource, RoomMoment } from '../protocol/room.ts';
+
+export interface MomentUpdate extends Omit<MomentSource, 'isMove'> {
+  readonly moment: RoomMoment;
+}
+
+type Put = (body: RoomMoment & { readonly source: MomentSource }) => Promise<Response | undefined>;
 
 export class MomentSender {
-  readonly #put: (moment: RoomMoment) => Promise<Response | undefined>;
-  readonly #latest = signal<RoomMoment | undefined>(undefined);
-  #confirmed: RoomMoment | undefined;
+  readonly #put: Put;
+  readonly #latest = signal<MomentUpdate | undefined>(undefined);
+  /** The last update that the server accepted, or declined because the room follows another browser. */
+  #answered: MomentUpdate | undefined;
+  /** The `movedAt` of the last move that needs no sending, because it was sent, or made before connecting. */
+  #handledMove: number | undefined;
   #isSending = false;
 
-  constructor(put: (moment: RoomMoment) => Promise<Response | undefined>) {
+  constructor(put: Put) {
     this.#put = put;
   }
 
-  send(moment: RoomMoment): void {
-    // Don't send an initial `pause`. Otherwise, opening the presenter in a second browser would reset the
-    // class.
-    if (!this.#latest.peek() && moment.kind === 'pause') this.#confirmed = moment;
-    this.#latest.value = moment;
-    this.retry();
+  /** The newest update, if the server has answered it. */
+  get settled(): MomentUpdate | undefined {
+    return this.#answered === this.#latest.peek() ? this.#answered : undefined;
   }
 
-  /** Sends the newest moment, unless the server has confirmed it. */
-  retry(): void {
-    const moment = this.#latest.peek();
-    if (this.#isSending || !moment || moment === this.#confirmed) return;
+  send(update: MomentUpdate): void {
+    this.#handledMove ??= update.movedAt;
+    this.#latest.value = update;
+    void this.retry();
+  }
+
+  /** Sends the newest update, unless the server has answered it. */
+  async retry(): Promise<void> {
+    const update = this.#latest.peek();
+    if (this.#isSending || !update || this.settled) return;
+    const { moment, browserId, movedAt } = update;
+    const source = { browserId, movedAt, isMove: movedAt !== this.#handledMove };
     this.#isSending = true;
-    void this.#put(moment).then((response) => {
-      this.#isSending = false;
-      if (response?.ok) this.#confirmed = moment;
-      if (moment !== this.#latest.peek()) this.retry();
-    });
+    const response = await this.#put({ ...moment, source });
+    // If the server lacks the row, such as a deleted mystery, at least take the room off the previous one.
+    const fallback = response?.status === 400 ? await this.#put({ kind: 'pause', source }) : undefined;
+    this.#isSending = false;
+    if (response?.ok || fallback?.ok) this.#handledMove = movedAt;
+    if (response?.ok || response?.status === 409) this.#answered = update;
+    if (update !== this.#latest.peek()) await this.retry();
   }
 
   /** Whether `moment` is for the same agenda row as the last one passed to `send`. */
   isSameRow(moment: RoomMoment): boolean {
     const rowOf = (each?: RoomMoment): string => `${each?.kind} ${each && 'id' in each ? each.id : ''}`;
-    return rowOf(moment) === rowOf(this.#latest.value);
+    return rowOf(moment) === rowOf(this.#latest.value?.moment);
   }
 }

@@ -39,7 +39,7 @@ export function reportActivity(token: string, seat: ReadonlySignal<Seat | undefi
     const { moment, link } = (!document.hidden && seat.peek()) || {};
     const task = moment?.kind === 'task' ? moment.id : moment?.kind === 'finale' && CONTEST_TASK_ID;
     const activity = task && link && activityOn(link);
-    const body = activity ? { task, activity } : {};
+    const body = activity ? { task, activity } : document.hidden ? { isHidden: true } : {};
     const now = { report: JSON.stringify(body), at: performance.now() };
     if (now.report === last.report && now.at - last.at < HEARTBEAT_MS) return;
     last = now;

@@ -3,8 +3,11 @@ import type { VNode } from 'preact';
 import { useLayoutEffect, useRef } from 'preact/hooks';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { formatCount } from '../../browser/base/words/format-count.ts';
-import { formatClock, totalMinutes } from '../agenda/agenda.ts';
+import { type AgendaRow, formatClock, totalMinutes } from '../agenda/agenda.ts';
+import { DELETED_ROW_KEY } from './position.ts';
 import type { Slideshow } from './show.ts';
+import { progressOf, type ShowState } from './show-state.ts';
+import { startAgenda } from './start-agenda.tsx';
 
 export function AgendaColumn({ show, onEdit }: { readonly show: Slideshow; onEdit(): void }): VNode {
   const { agenda, slide, file, state } = show;
@@ -17,16 +20,16 @@ export function AgendaColumn({ show, onEdit }: { readonly show: Slideshow; onEdi
   return (
     <nav class="agenda-column" aria-label="Rows of the agenda">
       <ol role="list" ref={list}>
-        {agenda.rows.map(({ title, start, isOptional }, row) => (
+        {agenda.rows.map((each, row) => (
           <li key={row}>
             <button
               type="button"
               aria-current={row === slide.row ? 'step' : undefined}
               onClick={() => show.goTo({ row, part: 0 })}
             >
-              <time>{formatClock(start)}</time>{' '}
+              <time>{formatClock(each.start)}</time>{' '}
               <span>
-                <TextWithCode of={title} /> {isOptional && <small>optional</small>}
+                <TextWithCode of={each.title} /> <small>{describeStatus(each, state)}</small>
               </span>
             </button>
           </li>
@@ -41,11 +44,17 @@ export function AgendaColumn({ show, onEdit }: { readonly show: Slideshow; onEdi
           Print the handout
         </a>
         {state.clock && (
-          <button type="button" class="link-button" onClick={() => show.start(file.id)}>
+          <button type="button" class="link-button" onClick={() => startAgenda(show, file.id)}>
             Start over
           </button>
         )}
       </p>
     </nav>
   );
+}
+
+function describeStatus({ key, isOptional }: AgendaRow, state: ShowState): string {
+  if (key === DELETED_ROW_KEY) return 'deleted, and shown until you move on';
+  if (progressOf(state, key).isSkipped) return 'skipped';
+  return isOptional ? 'optional' : '';
 }

@@ -1,21 +1,22 @@
-/**
- * Shows the elapsed time in the presenter, and whether the workshop is on schedule. It never advances the
- * slides.
- */
+/** Shows the elapsed time in the presenter, and when the class will end. It never advances the slides. */
 import type { VNode } from 'preact';
 import { formatClock } from '../agenda/agenda.ts';
-import { elapsedMs, minutesLate } from './show-state.ts';
+import { elapsedMs, forecastEnd, MINUTE_MS } from './schedule.ts';
 import type { TeachingSession } from './teaching.tsx';
+
+const timeOfDay = new Intl.DateTimeFormat(undefined, { timeStyle: 'short' });
 
 export function ClockView({ teaching: { show, now } }: { readonly teaching: TeachingSession }): VNode {
   const { state, agenda } = show;
   const isRunning = state.clock?.since !== undefined;
-  const late = minutesLate(state, agenda, now.value);
+  const { endsAt, minutesLate: late } = forecastEnd(state, agenda, now.value);
   const verdict = late === 0 ? 'on time' : `${Math.abs(late)} min ${late > 0 ? 'late' : 'early'}`;
   return (
     <p class="presenter-clock" data-late={late > 0 || undefined}>
-      <b>{formatClock(elapsedMs(state, now.value) / 60_000)}</b>{' '}
-      <span>{isRunning ? verdict : state.clock && 'paused'}</span>{' '}
+      <b>{formatClock(elapsedMs(state, now.value) / MINUTE_MS)}</b>{' '}
+      <span>
+        {state.clock && `${isRunning ? verdict : 'paused'}, `}ends at {timeOfDay.format(endsAt)}
+      </span>{' '}
       <button type="button" class="link-button" onClick={() => show.toggleClock()}>
         {isRunning ? 'Pause' : 'Start'}
         <span class="visually-hidden"> the clock</span>

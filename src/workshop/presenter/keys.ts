@@ -29,6 +29,7 @@ export function listenToKeys(
     a: () => show.toggleOverlay('answer'),
     h: () => show.revealHint(),
     m: () => show.addMinutes(),
+    l: () => show.addMinutes(-1),
     p: () => show.toggleClock(),
     ...extraActions,
   };

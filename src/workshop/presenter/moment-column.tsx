@@ -96,6 +96,9 @@ function Actions({ show }: { readonly show: Slideshow }): VNode {
           <Action shortcut="m" onClick={() => show.addMinutes()}>
             Add {EXTRA_MINUTES} minutes
           </Action>
+          <Action shortcut="l" onClick={() => show.addMinutes(-1)}>
+            Cut {EXTRA_MINUTES} minutes
+          </Action>
           <a href={`../${row.task.path}`} target="_blank" rel="noopener">
             Open the task’s page
           </a>

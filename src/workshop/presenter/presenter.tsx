@@ -19,6 +19,7 @@ import { listenToKeys } from './keys.ts';
 import { MomentColumn } from './moment-column.tsx';
 import { RoomColumn } from './room-column.tsx';
 import type { Slideshow } from './show.ts';
+import { startAgenda } from './start-agenda.tsx';
 import type { TeachingSession } from './teaching.tsx';
 
 const RESULTS_HASH = '#results';
@@ -64,16 +65,16 @@ export async function showPresenter(host: HTMLElement, teaching: TeachingSession
  * `#results` opens the Results tab.
  */
 function syncWithHash(show: Slideshow, view: Signal<View>): void {
-  const read = (): void => {
+  const read = async (): Promise<void> => {
     if (location.hash === RESULTS_HASH) view.value = 'results';
     const [, verb, id] = /^#(present|edit)\/(.+)$/.exec(location.hash) ?? [];
     if (!id) return;
     const isKnown = show.catalog.peek().agendas.some((each) => each.id === id);
-    if (isKnown && (verb === 'present' || id !== show.file.id)) show.start(id);
-    view.value = verb as View;
+    const shouldStart = isKnown && (verb === 'present' || id !== show.file.id);
     clearHash();
+    if (!shouldStart || (await startAgenda(show, id))) view.value = verb as View;
   };
-  read();
+  void read();
   addEventListener('hashchange', read);
   view.subscribe((shown) => {
     // Don't overwrite an existing fragment. If storage is unavailable, it holds the instructor's key.
@@ -142,6 +143,12 @@ function Header({ teaching, view }: Omit<PresenterProps, 'editableAgendas'>): VN
     const { href, target } = event.currentTarget as HTMLAnchorElement;
     if (open(href, target, 'popup,width=1280,height=720')) event.preventDefault();
   };
+  const pickAgenda = async (menu: HTMLSelectElement): Promise<void> => {
+    // Release the focus, or the next arrow key would pick another agenda instead of changing the slide.
+    menu.blur();
+    await startAgenda(show, menu.value);
+    menu.value = show.file.id;
+  };
   return (
     <header>
       <a class="book" href="../workshop/" target="_blank" rel="noopener">
@@ -150,7 +157,7 @@ function Header({ teaching, view }: Omit<PresenterProps, 'editableAgendas'>): VN
       <select
         aria-label="Agenda"
         value={show.file.id}
-        onChange={({ currentTarget }) => show.start(currentTarget.value)}
+        onChange={({ currentTarget }) => pickAgenda(currentTarget)}
       >
         {show.catalog.value.agendas.map(({ id, title }) => (
           <option key={id} value={id}>

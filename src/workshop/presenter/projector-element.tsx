@@ -6,6 +6,7 @@ import { connectInstructor } from '../instructor/connect-instructor.ts';
 import { SlideView } from '../slides/slide-view.tsx';
 import { CATALOG_LOAD_ERROR, fetchCatalog } from './fetch-catalog.ts';
 import { listenToKeys } from './keys.ts';
+import { startAgenda } from './start-agenda.tsx';
 import { TeachingSession } from './teaching.tsx';
 
 export class ProjectorElement extends HTMLElement {
@@ -20,7 +21,7 @@ export class ProjectorElement extends HTMLElement {
     const { show, shared } = teaching;
     const startNamedAgenda = (): void => {
       const id = location.hash.slice(1);
-      if (catalog.agendas.some((each) => each.id === id) && id !== show.file.id) show.start(id);
+      if (catalog.agendas.some((each) => each.id === id) && id !== show.file.id) void startAgenda(show, id);
       clearHash();
     };
     startNamedAgenda();

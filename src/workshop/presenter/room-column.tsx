@@ -10,6 +10,8 @@ import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ParticipantActivity } from '../protocol/room.ts';
 import { ContestPanel } from './contest-panel.tsx';
 import { groupParticipants, type RoomPerson } from './room-groups.ts';
+import { RoomNotices } from './room-notices.tsx';
+import { SkipOffer } from './skip-offer.tsx';
 import type { TeachingSession } from './teaching.tsx';
 
 interface ClassProps {
@@ -27,6 +29,8 @@ export function RoomColumn({ teaching }: { readonly teaching: TeachingSession })
           <TextWithCode of={`${error} The slides keep working.`} />
         </p>
       )}
+      <RoomNotices teaching={teaching} />
+      <SkipOffer teaching={teaching} />
       {instructor && state ? (
         <ClassPanel teaching={teaching} instructor={instructor} state={state} />
       ) : (

@@ -1,16 +1,26 @@
 /** Saves a presentation's state in localStorage, so that a reload returns to the same slide. */
 import { browserStorage } from '../../browser/base/dom/browser-storage.ts';
 import { SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
+import type { Catalog } from '../agenda/catalog.ts';
+import { migrateShowState, type ShowStateV1 } from './migrate-state.ts';
 import { createInitialState, type ShowState } from './show-state.ts';
 
-export function loadShowState(): ShowState | undefined {
+function readSavedState(): ShowState | ShowStateV1 | null {
   try {
-    const saved: Partial<ShowState> | null = JSON.parse(browserStorage()?.getItem(SHOW_ITEM) ?? 'null');
-    return saved?.version === 1 ? { ...createInitialState(''), ...saved } : undefined;
+    return JSON.parse(browserStorage()?.getItem(SHOW_ITEM) ?? 'null');
   } catch {
-    return undefined; // The item isn't JSON.
+    return null; // The item isn't JSON.
   }
 }
+
+/** Returns the saved state, or else the state at the default agenda's first slide. */
+export function loadShowState(catalog: Catalog): ShowState {
+  const saved = readSavedState();
+  if (saved?.version === 1) return migrateShowState(saved, catalog);
+  return { ...createInitialState(catalog.agendas[0]?.id ?? ''), ...(saved?.version === 2 && saved) };
+}
+
+export const loadEditedAgendas = (): ShowState['edited'] => readSavedState()?.edited ?? {};
 
 export function saveShowState(state: ShowState): void {
   try {

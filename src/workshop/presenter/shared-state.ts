@@ -3,8 +3,9 @@
  */
 import { type ReadonlySignal, signal } from '@preact/signals';
 import { SHOW_ITEM } from '../../browser/state/saved-work/agendas.ts';
+import type { Catalog } from '../agenda/catalog.ts';
 import { loadShowState, saveShowState } from './saved-state.ts';
-import { createInitialState, type ShowState } from './show-state.ts';
+import type { ShowState } from './show-state.ts';
 
 const PING_INTERVAL_MS = 3_000;
 
@@ -17,10 +18,12 @@ export class SharedState {
   #hasAnswered = false;
   readonly hasProjector: ReadonlySignal<boolean> = this.#hasProjector;
 
-  constructor(defaultAgenda: string) {
-    this.#state = signal(loadShowState() ?? createInitialState(defaultAgenda));
+  constructor(catalog: Catalog) {
+    this.#state = signal(loadShowState(catalog));
+    // Save at once, so that this browser's other windows get the same `browserId`.
+    saveShowState(this.#state.peek());
     this.#channel.addEventListener('message', ({ data }: MessageEvent<Message>) => {
-      if ('state' in data) this.#setAndSave(data.state);
+      if ('state' in data) this.#receive(data.state);
       else if (data.projector !== 'asked')
         this.#hasProjector.value = this.#hasAnswered = data.projector === 'open';
     });
@@ -53,6 +56,12 @@ export class SharedState {
     this.#hasAnswered = false;
     this.#send({ projector: 'asked' });
     setTimeout(() => this.watchProjector(), PING_INTERVAL_MS);
+  }
+
+  #receive(state: ShowState): void {
+    const { version, movedAt } = this.#state.peek();
+    // Ignore a window of an older release, and a message that crossed with a newer move in this window.
+    if (state.version === version && state.movedAt >= movedAt) this.#setAndSave(state);
   }
 
   #setAndSave(state: ShowState): void {

@@ -1,23 +1,30 @@
 /**
- * A presentation's state (agenda, slide and clock), and functions that update it. The presenter's and the
- * projector's windows share this state, and either can change it.
+ * A presentation's state: its agenda, its slide and its clock. The presenter's and the projector's windows
+ * share this state, and only change it through `Slideshow`.
  */
-import type { Agenda } from '../agenda/agenda.ts';
-import type { Slide, SlidePosition } from '../agenda/slides.ts';
 import type { SlideOverlay } from '../slides/slide-props.ts';
 
-const MINUTE_MS = 60_000;
-
-type ByRow = Readonly<Record<number, number>>;
-
-export interface ShowState extends SlidePosition {
-  readonly version: 1;
+export interface ShowState {
+  readonly version: 2;
+  /** A random ID by which the class server tells this browser from the instructor's other browsers. */
+  readonly browserId: string;
   /** The ID of one of the book's agendas. */
   readonly agenda: string;
   /** The last valid YAML of each agenda that the instructor has edited, by ID. */
   readonly edited: Readonly<Record<string, string>>;
+  /** The current row's key. It's empty until the instructor begins, which stands for the first row. */
+  readonly row: string;
+  /** The current slide's key within its row. An empty key stands for the row's first slide. */
+  readonly slide: string;
+  /** The timestamp of the instructor's last move to a slide. Every move increases it. */
+  readonly movedAt: number;
+  readonly deletedRow?: DeletedRow | undefined;
   readonly overlay?: SlideOverlay | undefined;
+  /** Whether the projector shows a black screen. */
+  readonly isBlank?: boolean;
   readonly joinLine: string;
+  /** The network address that the instructor picked for the join slide. */
+  readonly joinAddress: string;
   /**
    * The workshop's clock. Undefined until it's started or the row changes, so the presenter can be opened
    * early.
@@ -25,10 +32,17 @@ export interface ShowState extends SlidePosition {
   readonly clock?: Clock | undefined;
   /** The clock's elapsed time when the current row was entered. */
   readonly enteredMs: number;
-  /** The time spent in each row, not counting the current visit. */
-  readonly spentMs: ByRow;
-  readonly extraMinutes: ByRow;
-  readonly hintsShown: ByRow;
+  /** What has happened in each row, by the row's key. */
+  readonly progress: Readonly<Record<string, Partial<RowProgress>>>;
+}
+
+/** The current row, if an edit has deleted it. The room stays on that row until the instructor moves on. */
+export interface DeletedRow {
+  /** The last YAML that had the row, and the row's key there. */
+  readonly text: string;
+  readonly key: string;
+  /** Where the row belongs among the edited agenda's rows. */
+  readonly index: number;
 }
 
 interface Clock {
@@ -37,81 +51,42 @@ interface Clock {
   readonly since?: number;
 }
 
-/** Returns the state at an agenda's first slide. Preserves `edited` and `joinLine` from an earlier state. */
-export const createInitialState = (
-  agenda: string,
-  { edited = {}, joinLine = '' }: Partial<ShowState> = {},
-): ShowState => ({
-  version: 1,
-  agenda,
-  edited,
-  joinLine,
-  row: 0,
-  part: 0,
-  enteredMs: 0,
-  spentMs: {},
-  extraMinutes: {},
-  hintsShown: {},
-});
-
-/** Returns the index of the slide at a position, or of the previous slide if an edit has removed that one. */
-export const findSlideIndex = (slides: readonly Slide[], { row, part }: SlidePosition): number =>
-  Math.max(
-    0,
-    slides.findLastIndex((slide) => slide.row < row || (slide.row === row && slide.part <= part)),
-  );
-
-export const elapsedMs = ({ clock }: ShowState, now: number): number =>
-  clock ? clock.elapsedMs + Math.max(0, now - (clock.since ?? now)) : 0;
-
-/**
- * Returns the state after moving to a slide. The first change of row starts the clock at that row's planned
- * time.
- */
-export function moveToSlide(
-  state: ShowState,
-  { row, part }: SlidePosition,
-  agenda: Agenda,
-  now: number,
-): ShowState {
-  const moved = { ...state, row, part, overlay: undefined };
-  if (row === state.row) return moved;
-  const clock = state.clock ?? { elapsedMs: (agenda.rows[row]?.start ?? 0) * MINUTE_MS, since: now };
-  const spentMs = { ...state.spentMs, [state.row]: spentInRow(state, now) };
-  return { ...moved, clock, spentMs, enteredMs: elapsedMs({ ...state, clock }, now) };
+export interface RowProgress {
+  /** The time spent in the row, not counting the current visit. */
+  readonly spentMs: number;
+  /** The time that the instructor has added to the plan. It's negative if they've shortened the row. */
+  readonly extraMs: number;
+  readonly hintsShown: number;
+  /** Whether Next and Back pass over the row. */
+  readonly isSkipped: boolean;
 }
 
-/** Returns the milliseconds spent in the current row, including earlier visits. */
-const spentInRow = (state: ShowState, now: number): number =>
-  // Clamp to 0, because `now` can be up to a second earlier than the move to this row.
-  (state.spentMs[state.row] ?? 0) + Math.max(0, elapsedMs(state, now) - state.enteredMs);
+/** Returns the state at an agenda's first slide. Preserves the edits and settings of an earlier state. */
+export function createInitialState(agenda: string, earlier: Partial<ShowState> = {}): ShowState {
+  return {
+    version: 2,
+    browserId: earlier.browserId ?? Math.random().toString(36).slice(2),
+    agenda,
+    edited: earlier.edited ?? {},
+    row: '',
+    slide: '',
+    movedAt: earlier.movedAt ?? 0,
+    joinLine: earlier.joinLine ?? '',
+    joinAddress: earlier.joinAddress ?? '',
+    enteredMs: 0,
+    progress: {},
+  };
+}
 
-/** Starts the clock if it's stopped, and pauses it otherwise. */
-export const withClockToggled = (state: ShowState, now: number): ShowState => ({
+export const progressOf = ({ progress }: ShowState, row: string): RowProgress => ({
+  spentMs: 0,
+  extraMs: 0,
+  hintsShown: 0,
+  isSkipped: false,
+  ...progress[row],
+});
+
+export const withProgress = (state: ShowState, row: string, change: Partial<RowProgress>): ShowState => ({
   ...state,
-  clock: { elapsedMs: elapsedMs(state, now), ...(state.clock?.since === undefined && { since: now }) },
+  progress: { ...state.progress, [row]: { ...state.progress[row], ...change } },
 });
-
-/** Adds to the current row's hints or minutes. */
-export const addToCurrentRow = (
-  state: ShowState,
-  what: 'hintsShown' | 'extraMinutes',
-  amount: number,
-): ShowState => ({
-  ...state,
-  [what]: { ...state[what], [state.row]: (state[what][state.row] ?? 0) + amount },
-});
-
-export function secondsLeft(state: ShowState, { rows }: Agenda, now: number): number {
-  const minutes = (rows[state.row]?.minutes ?? 0) + (state.extraMinutes[state.row] ?? 0);
-  return Math.max(0, Math.ceil((minutes * MINUTE_MS - spentInRow(state, now)) / 1000));
-}
-
-/**
- * Returns how many whole minutes the clock is past the row's planned end. Negative before its planned start.
- */
-export function minutesLate(state: ShowState, { rows }: Agenda, now: number): number {
-  const { start = 0, minutes = 0 } = rows[state.row] ?? {};
-  const elapsed = elapsedMs(state, now) / MINUTE_MS;
-  return Math.trunc(elapsed < start ? elapsed - start : Math.max(0, elapsed - start - minutes)) || 0;
-}

@@ -1,4 +1,7 @@
-/** A presentation: the agenda, its slides, and what the instructor can do with them. It needs no class server. */
+/**
+ * A presentation: the agenda, its slides, and what the instructor can do with them. Every change of slide goes
+ * through this class, which needs no class server.
+ */
 import { computed, type ReadonlySignal } from '@preact/signals';
 import type { Agenda, AgendaRow } from '../agenda/agenda.ts';
 import { paginateAnswer } from '../agenda/answer-pages.ts';
@@ -7,15 +10,11 @@ import { parseAgenda } from '../agenda/parse.ts';
 import { taskOf } from '../agenda/slide-task.ts';
 import { buildSlides, type Slide, type SlidePosition } from '../agenda/slides.ts';
 import type { SlideOverlay } from '../slides/slide-props.ts';
+import { withMysteriesNamedIn } from './own-mysteries.ts';
+import { DELETED_ROW_KEY, findSlideIndex, followEdit, slideKeysOfRow, withDeletedRow } from './position.ts';
+import { enterRow, withClockToggled, withMinutesAdded } from './schedule.ts';
 import type { SharedState } from './shared-state.ts';
-import {
-  addToCurrentRow,
-  createInitialState,
-  findSlideIndex,
-  moveToSlide,
-  type ShowState,
-  withClockToggled,
-} from './show-state.ts';
+import { createInitialState, progressOf, type ShowState, withProgress } from './show-state.ts';
 
 export const EXTRA_MINUTES = 2;
 
@@ -29,17 +28,14 @@ export class Slideshow {
     return agendas.find(({ id }) => id === this.state.agenda) ?? (agendas[0] as BookAgenda);
   });
   readonly #text = computed(() => this.state.edited[this.file.id] ?? this.file.text);
-  /**
-   * The parsed agenda. Falls back to the built-in version if the edited one is no longer valid, such as when
-   * it names a deleted mystery.
-   */
+  readonly #parsed = computed(() => this.#parse(this.#text.value));
   readonly #agenda = computed(() => {
-    const edited = parseAgenda(this.#text.value, this.catalog.value);
-    const parsed = 'agenda' in edited ? edited : parseAgenda(this.file.text, this.catalog.value);
-    return (parsed as { agenda: Agenda }).agenda;
+    const { deletedRow } = this.state;
+    const agenda = this.#parsed.value;
+    return deletedRow ? withDeletedRow(agenda, this.#parse(deletedRow.text), deletedRow) : agenda;
   });
   readonly #slides = computed(() => buildSlides(this.agenda));
-  readonly #index = computed(() => findSlideIndex(this.#slides.value, this.state));
+  readonly #index = computed(() => findSlideIndex(this.agenda, this.state));
 
   constructor(catalog: ReadonlySignal<Catalog>, store: Store) {
     this.catalog = catalog;
@@ -60,7 +56,7 @@ export class Slideshow {
   }
 
   get slide(): Slide {
-    return this.neighbor(0) as Slide;
+    return this.#slides.value[this.#index.value] as Slide;
   }
 
   get row(): AgendaRow {
@@ -68,7 +64,7 @@ export class Slideshow {
   }
 
   get hintsShown(): number {
-    return this.state.hintsShown[this.slide.row] ?? 0;
+    return progressOf(this.state, this.row.key).hintsShown;
   }
 
   /** The task whose answer can cover this slide. The contest's answer waits until the finale has a winner. */
@@ -81,8 +77,11 @@ export class Slideshow {
     return task?.answer.length ? task : undefined;
   }
 
-  neighbor(by: -1 | 0 | 1): Slide | undefined {
-    return this.#slides.value[this.#index.value + by];
+  /** Returns the slide that Next (1) or Back (-1) leads to, passing over skipped rows. */
+  neighbor(by: -1 | 1): Slide | undefined {
+    const [slides, index] = [this.#slides.value, this.#index.value];
+    const candidates = by === 1 ? slides.slice(index + 1) : slides.slice(0, index).reverse();
+    return candidates.find(({ row }) => !progressOf(this.state, this.agenda.rows[row]?.key ?? '').isSkipped);
   }
 
   /**
@@ -100,6 +99,7 @@ export class Slideshow {
    * slide. Returns the new slide, if it changed.
    */
   move(by: -1 | 1): Slide | undefined {
+    if (this.state.isBlank) return void this.toggleBlank();
     const slide = this.state.overlay ? undefined : this.neighbor(by);
     if (slide) this.goTo(slide);
     else this.setOverlay(this.answerPage(by));
@@ -107,7 +107,17 @@ export class Slideshow {
   }
 
   goTo(position: SlidePosition): void {
-    this.#store.change((state) => moveToSlide(state, position, this.agenda, Date.now()));
+    const row = this.agenda.rows[position.row];
+    if (!row) return;
+    const slide = slideKeysOfRow(this.agenda, row.key)[position.part] ?? '';
+    this.#changeInRow((state) => ({
+      ...(row.key === state.row ? state : enterRow(state, row, Date.now())),
+      slide,
+      movedAt: Math.max(Date.now(), state.movedAt + 1),
+      deletedRow: row.key === DELETED_ROW_KEY ? state.deletedRow : undefined,
+      overlay: undefined,
+      isBlank: false,
+    }));
   }
 
   /** Goes to the first slide of one of the book's agendas, and resets the clock. */
@@ -120,16 +130,17 @@ export class Slideshow {
     const { [id]: before = original, ...others } = this.state.edited;
     const edited = text === original ? others : { ...others, [id]: text };
     if (text === before) return;
-    const { title, kind } = this.row;
-    this.#store.change((state) => ({ ...state, edited }));
-    // Stay on the same row, even if the edit added or removed rows above it.
-    const isSame = (each: AgendaRow): boolean => each.title === title && each.kind === kind;
-    const row = this.agenda.rows.findIndex(isSame);
-    if (row >= 0 && !isSame(this.row)) this.#store.change((state) => ({ ...state, row }));
+    const edit = id === this.file.id && { before: this.agenda, textBefore: before, after: this.#parse(text) };
+    // Change the text and the position together, or the room would briefly get another row.
+    this.#store.change((state) => ({ ...(edit ? followEdit(state, edit) : state), edited }));
   }
 
   setOverlay(overlay: SlideOverlay | undefined): void {
-    this.#store.change((state) => ({ ...state, overlay }));
+    this.#store.change((state) => ({ ...state, overlay, isBlank: false }));
+  }
+
+  toggleBlank(): void {
+    this.#store.change((state) => ({ ...state, isBlank: !state.isBlank }));
   }
 
   /** Shows or hides an overlay, if the row has one of that kind. */
@@ -151,18 +162,44 @@ export class Slideshow {
   revealHint(by: -1 | 1 = 1): void {
     const [{ row }, count] = [this, this.hintsShown + by];
     if (row.kind === 'task' && count >= 0 && count <= row.task.hints.length)
-      this.#store.change((state) => addToCurrentRow(state, 'hintsShown', by));
+      this.#changeInRow((state) => withProgress(state, row.key, { hintsShown: count }));
   }
 
-  addMinutes(): void {
-    this.#store.change((state) => addToCurrentRow(state, 'extraMinutes', EXTRA_MINUTES));
+  /** Gives the current task more time, or with -1, less. */
+  addMinutes(sign: -1 | 1 = 1): void {
+    const { row } = this;
+    if (row.kind === 'task')
+      this.#changeInRow((state) => withMinutesAdded(state, row, sign * EXTRA_MINUTES, Date.now()));
+  }
+
+  setSkipped(rows: readonly AgendaRow[], isSkipped: boolean): void {
+    this.#changeInRow((state) =>
+      rows.reduce((next, { key }) => withProgress(next, key, { isSkipped }), state),
+    );
   }
 
   toggleClock(): void {
-    this.#store.change((state) => withClockToggled(state, Date.now()));
+    this.#changeInRow((state) => withClockToggled(state, Date.now()));
   }
 
   setJoinLine(joinLine: string): void {
     this.#store.change((state) => ({ ...state, joinLine }));
+  }
+
+  setJoinAddress(joinAddress: string): void {
+    this.#store.change((state) => ({ ...state, joinAddress }));
+  }
+
+  /** Updates the state after filling in the current row's key, which is empty until the instructor begins. */
+  #changeInRow(update: (state: ShowState) => ShowState): void {
+    this.#store.change((state) => update({ ...state, row: this.row.key }));
+  }
+
+  /** Parses a text that was valid when it was saved. Falls back to the built-in agenda if it no longer is. */
+  #parse(text: string): Agenda {
+    const catalog = this.catalog.value;
+    const saved = parseAgenda(text, withMysteriesNamedIn(text, catalog));
+    const parsed = 'agenda' in saved ? saved : parseAgenda(this.file.text, catalog);
+    return (parsed as { agenda: Agenda }).agenda;
   }
 }

@@ -3,18 +3,17 @@
  * instance, so either window can advance the class, and the projector also works alone.
  */
 import { computed, effect, type ReadonlySignal, signal } from '@preact/signals';
-import { progressKey } from '../../explain/mystery-keys.ts';
 import type { Catalog } from '../agenda/catalog.ts';
 import type { Slide } from '../agenda/slides.ts';
 import { bookUrl } from '../client/class-api.ts';
 import { buildBoard } from '../instructor/board.ts';
 import type { Instructor } from '../instructor/instructor.ts';
-import type { ClassMystery } from '../protocol/contents.ts';
 import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { RoomCounts, SlideProps } from '../slides/slide-props.ts';
+import { withMysteries } from './own-mysteries.ts';
+import { secondsLeft } from './schedule.ts';
 import { SharedState } from './shared-state.ts';
 import { Slideshow } from './show.ts';
-import { secondsLeft } from './show-state.ts';
 import { describeNextSlide, momentOf } from './slide-info.ts';
 
 export class TeachingSession {
@@ -30,16 +29,28 @@ export class TeachingSession {
 
   constructor(catalog: Catalog, instructor: ReadonlySignal<Instructor | undefined>) {
     this.instructor = instructor;
-    this.shared = new SharedState(catalog.agendas[0]?.id ?? '');
+    this.shared = new SharedState(catalog);
     // Compare the instructor's mysteries as JSON, so that the agenda is only parsed again when they change.
-    const mysteriesJson = computed(() => JSON.stringify(instructor.value?.state.value?.plan.own ?? []));
+    const mysteriesJson = signal('[]');
+    effect(() => {
+      const mysteries = instructor.value?.state.value?.plan.own;
+      // Keep the last list while the server restarts.
+      if (mysteries) mysteriesJson.value = JSON.stringify(mysteries);
+    });
     this.show = new Slideshow(
-      computed(() => withInstructorMysteries(catalog, JSON.parse(mysteriesJson.value))),
+      computed(() => withMysteries(catalog, JSON.parse(mysteriesJson.value))),
       this.shared,
     );
     setInterval(() => (this.now.value = Date.now()), 1000);
-    const moment = computed(() => JSON.stringify(momentOf(this.show.agenda, this.show.slide)));
-    effect(() => instructor.value?.moveTo(JSON.parse(moment.value)));
+    const updateJson = computed(() => {
+      const { agenda, slide, state } = this.show;
+      return JSON.stringify({
+        moment: momentOf(agenda, slide),
+        browserId: state.browserId,
+        movedAt: state.movedAt,
+      });
+    });
+    effect(() => instructor.value?.moveTo(JSON.parse(updateJson.value)));
     effect(() => this.#showRound());
   }
 
@@ -61,6 +72,7 @@ export class TeachingSession {
   /** The label of the Next button. Undefined on the last slide. */
   get nextLabel(): string | undefined {
     const { show } = this;
+    if (show.state.isBlank) return 'Show the slide again';
     if (show.state.overlay) return show.answerPage(1) ? 'The answer’s next page' : 'Back to the slide';
     const slide = show.neighbor(1);
     return slide && (this.#describeRankingAction(slide) ?? describeNextSlide(show.agenda, slide));
@@ -76,7 +88,7 @@ export class TeachingSession {
       overlay: state.overlay,
       joinLine: state.joinLine,
       // Only a task's slide shows the time, so the others aren't drawn again every second.
-      secondsLeft: slide.kind === 'task' ? secondsLeft(state, agenda, this.now.value) : 0,
+      secondsLeft: slide.kind === 'task' ? secondsLeft(state, row, this.now.value) : 0,
       hintsShown,
       room:
         this.connectedInstructor &&
@@ -124,19 +136,3 @@ function buildRoomCounts(instructor: Instructor, hasFinale: boolean): RoomCounts
     winners: best.flatMap(({ submission }) => submission?.name ?? []),
   };
 }
-
-const withInstructorMysteries = (catalog: Catalog, mysteries: readonly ClassMystery[]): Catalog => ({
-  ...catalog,
-  tasks: [
-    ...catalog.tasks,
-    ...mysteries.map(({ id, title }) => ({
-      id: `mysteries/${id}`,
-      key: progressKey(id),
-      title,
-      text: 'Find out what’s wrong with this cluster, and repair it.',
-      path: `mysteries/play/#${id}/1`,
-      hints: [],
-      answer: [],
-    })),
-  ],
-});

@@ -9,12 +9,23 @@ export type RoomMoment =
   /** `isOpen` is whether votes are accepted, which ends when the answer is shown. */
   | { readonly kind: 'question'; readonly id: string; readonly isOpen: boolean };
 
+/** Which of the instructor's browsers sent a `RoomMoment`, and why. */
+export interface MomentSource {
+  readonly browserId: string;
+  /** When the instructor last changed the slide in that browser, by its own clock. */
+  readonly movedAt: number;
+  /** Whether they've just changed the slide. Otherwise, they've only opened the page or edited the agenda. */
+  readonly isMove: boolean;
+}
+
 /** How someone is doing on the current task. A vote counts as done, and so does sending a plugin to the contest. */
 export type ParticipantActivity = 'not-started' | 'trying' | 'error' | 'done' | 'offline';
 
 /** The live overview of the class, which only the instructor can fetch. */
 export interface Room {
   readonly moment: RoomMoment;
+  /** The ID of the browser that the room follows. */
+  readonly browserId?: string | undefined;
   /** The number and current activity of each participant. */
   readonly people: readonly { readonly number: number; readonly activity: ParticipantActivity }[];
   /** How many votes each choice of the current question has. Empty in any other row. */

@@ -14,7 +14,7 @@
  *     PUT    vote    { question, choice }      a participant   409 unless that question is open
  *     PUT    activity { task, activity }       a participant   `trying` or `error`; {} only says that they're online
  *     DELETE me                                a participant   leaves, and deletes their name, results, votes and code
- *     PUT    moment  RoomMoment                the instructor  moves the room
+ *     PUT    moment  RoomMoment                the instructor  moves the room; 409 if it doesn't follow the body's `source`
  *     GET    room                              the instructor  Room
  *     GET    submissions                       the instructor  Submission[]; submissions/ID is one, with its text
  *     POST   handouts { cell, text }           the instructor
@@ -32,6 +32,7 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Middleware } from '../../cli/site/site-server.ts';
 import type { ClassContents } from '../protocol/contents.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
+import type { ContentChoice } from '../protocol/lesson.ts';
 import { checkTextSize, SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../protocol/shared-code.ts';
 import type { ClassStore } from './class-store.ts';
 import { Course, type MysterySource } from './course.ts';
@@ -55,12 +56,13 @@ import {
   finaleSchema,
   handoutSchema,
   joinSchema,
-  momentSchema,
+  moveSchema,
   rankingSchema,
   solvedSchema,
   submissionSchema,
   voteSchema,
 } from './request-schemas.ts';
+import { RoomPosition } from './room-position.ts';
 import { type RowCatalog, RowLookup } from './row-lookup.ts';
 import { describeStoreError, retryWhileLocked } from './store-errors.ts';
 
@@ -116,8 +118,11 @@ export class ClassRequests implements Middleware {
   constructor(options: ClassOptions) {
     this.#options = options;
     this.#course = new Course(options.contents, options.mysteries);
-    this.#room = new LiveRoom(options.store, new RowLookup(options.catalog, options.mysteries), () =>
-      this.#elapsed(),
+    this.#room = new LiveRoom(
+      options.store,
+      new RoomPosition(options.store, options.now ?? Date.now),
+      new RowLookup(options.catalog, options.mysteries),
+      () => this.#elapsed(),
     );
   }
 
@@ -220,7 +225,7 @@ export class ClassRequests implements Middleware {
     const id = Number(path.split('/')[1]);
     const route = `${request.method} ${path.replace(/\/\d{1,15}$/, '/ID')}`;
     if (request.method === 'GET' && path.startsWith('mysteries/')) {
-      const text = course.mysteryText(path.slice('mysteries/'.length), store.choice);
+      const text = course.mysteryText(path.slice('mysteries/'.length), this.#effectiveChoice());
       if (text === undefined) return errorResponse(404, 'The class has no such mystery.');
       return { status: 200, body: text, type: 'text/plain; charset=utf-8' };
     }
@@ -229,7 +234,7 @@ export class ClassRequests implements Middleware {
         // Renew the class cookie. Pages poll this route, so the cookie doesn't expire while one is open.
         return {
           status: 200,
-          body: course.lesson(store.choice, store.code.handouts()),
+          body: course.lesson(this.#effectiveChoice(), store.code.handouts()),
           headers: this.pageHeaders,
         };
       case 'GET moment':
@@ -264,6 +269,14 @@ export class ClassRequests implements Middleware {
       401,
       'This page is for the instructor. Open the address with the key, which the server’s terminal shows.',
     );
+  }
+
+  /** Returns what's hidden from the class. A hidden mystery is shown while it's the room's task. */
+  #effectiveChoice(): ContentChoice {
+    const { choice } = this.#options.store;
+    const { moment } = this.#room;
+    const isTask = (id: string): boolean => moment.kind === 'task' && moment.id === `mysteries/${id}`;
+    return { ...choice, hiddenMysteries: choice.hiddenMysteries.filter((id) => !isTask(id)) };
   }
 
   #membersRoutes(body: ParsedBody): Record<string, (number: number) => ClassResponse> {
@@ -310,7 +323,7 @@ export class ClassRequests implements Middleware {
     const { store, lanAddress, now = Date.now } = this.#options;
     const [course, room] = [this.#course, this.#room];
     return {
-      'PUT moment': () => withBody(body, momentSchema, (moment) => room.move(moment)),
+      'PUT moment': () => withBody(body, moveSchema, ({ source, ...moment }) => room.move(moment, source)),
       'GET room': () => ({ status: 200, body: room.overview() }),
       'GET plan': () => ({ status: 200, body: course.plan(store.choice) }),
       'PUT choice': () =>

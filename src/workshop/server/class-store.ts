@@ -7,10 +7,18 @@ import { readFileSync } from 'node:fs';
 import type { DatabaseSync } from 'node:sqlite';
 import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
+import type { MomentSource, RoomMoment } from '../protocol/room.ts';
 import { CodeStore } from './code-store.ts';
 import { RankingStore } from './ranking-store.ts';
 import { migrate } from './schema.ts';
 import { VoteStore } from './vote-store.ts';
+
+export interface SavedPosition {
+  readonly moment: RoomMoment;
+  readonly source: MomentSource | undefined;
+  /** When the room moved there, by the server's clock. */
+  readonly at: number;
+}
 
 export class ClassStore {
   readonly code: CodeStore;
@@ -87,6 +95,15 @@ export class ClassStore {
     this.#database.prepare("REPLACE INTO settings VALUES ('choice', ?)").run(JSON.stringify(choice));
   }
 
+  get position(): SavedPosition | undefined {
+    const row = this.#database.prepare("SELECT value FROM settings WHERE name = 'position'").get();
+    return row && (JSON.parse(String(row['value'])) as SavedPosition);
+  }
+
+  savePosition(position: SavedPosition): void {
+    this.#database.prepare("REPLACE INTO settings VALUES ('position', ?)").run(JSON.stringify(position));
+  }
+
   leave(number: number): void {
     this.#database.prepare('DELETE FROM participants WHERE number = ?').run(number);
   }
@@ -116,7 +133,7 @@ export class ClassStore {
    */
   deleteAll(): void {
     this.#database.exec(
-      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale'); VACUUM",
+      "DELETE FROM participants; DELETE FROM handouts; DELETE FROM settings WHERE name IN ('round', 'finale', 'position'); VACUUM",
     );
   }
 

@@ -1,17 +1,18 @@
 /**
- * The in-memory state of a class: the current agenda row, who's online, and their activities. Only the votes
- * are saved. After a restart, the instructor's page resends the row, and the participants' pages their
- * activities.
+ * The live state of a class: the current agenda row, the votes, who's online, and their activities. Presence
+ * and activities are only in memory, because the participants' pages resend them after a restart.
  */
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
 import type { Participant } from '../protocol/participant.ts';
-import type { ParticipantActivity, Room, RoomMoment, Seat } from '../protocol/room.ts';
+import type { MomentSource, ParticipantActivity, Room, RoomMoment, Seat } from '../protocol/room.ts';
 import type { ClassStore } from './class-store.ts';
 import { type ClassResponse, errorResponse } from './http-helpers.ts';
 import { computePlaces } from './places.ts';
 import type { ActivityRequest, VoteRequest } from './request-schemas.ts';
+import type { RoomPosition } from './room-position.ts';
 import type { RowLookup } from './row-lookup.ts';
+import { saveIfPossible } from './store-errors.ts';
 import { SeatStreams } from './streams.ts';
 
 /**
@@ -19,40 +20,53 @@ import { SeatStreams } from './streams.ts';
  * phone.
  */
 const OFFLINE_MS = 30_000;
+/** The same limit for a hidden tab, whose timers a browser may only run once a minute. */
+const HIDDEN_OFFLINE_MS = 90_000;
 
 interface Presence {
-  lastSeenAt: number;
+  /** When the participant counts as offline, unless one of their tabs reports before then. */
+  offlineAt: number;
   /** The activity on each task, by task ID. Earlier tasks are kept, because the instructor may go back. */
   readonly activities: Map<string, ParticipantActivity>;
 }
 
 export class LiveRoom {
   readonly #store: ClassStore;
+  readonly #position: RoomPosition;
   readonly #rows: RowLookup;
   readonly #elapsed: () => number;
   readonly #startedAt: number;
   readonly #streams = new SeatStreams();
   /** Each participant's presence, by their number. */
   readonly #presences = new Map<number, Presence>();
-  #moment: RoomMoment = { kind: 'pause' };
 
   /** @param elapsed a monotonic clock, in milliseconds */
-  constructor(store: ClassStore, rows: RowLookup, elapsed: () => number) {
+  constructor(store: ClassStore, position: RoomPosition, rows: RowLookup, elapsed: () => number) {
     this.#store = store;
+    this.#position = position;
     this.#rows = rows;
     this.#elapsed = elapsed;
     this.#startedAt = elapsed();
   }
 
   get moment(): RoomMoment {
-    return this.#moment;
+    return this.#position.moment;
   }
 
-  move(moment: RoomMoment): ClassResponse {
+  move(moment: RoomMoment, source: MomentSource | undefined): ClassResponse {
+    if (!this.#position.accepts(moment, source))
+      return errorResponse(409, 'The room follows another window.');
     if (!this.#rows.has(moment)) return errorResponse(400, 'The class has no such row.');
-    this.#moment = moment;
+    // Mark an answer as seen when the room leaves it, which includes people who joined while it was shown.
+    this.#markAnswerSeen();
+    this.#position.set(moment, source);
     this.broadcast();
     return { status: 204 };
+  }
+
+  #markAnswerSeen(): void {
+    const { question } = this.#rows.buildSharedSeat(this.moment);
+    if (question?.answer) saveIfPossible(() => this.#store.votes.markAnswerSeen(question.key));
   }
 
   broadcast(): void {
@@ -63,9 +77,9 @@ export class LiveRoom {
    * Records that a participant is online. An open stream doesn't prove that, as it stays open if the network
    * drops.
    */
-  markOnline(number: number): Presence {
-    const presence = this.#presences.get(number) ?? { lastSeenAt: 0, activities: new Map() };
-    presence.lastSeenAt = this.#elapsed();
+  markOnline(number: number, forMs = OFFLINE_MS): Presence {
+    const presence = this.#presences.get(number) ?? { offlineAt: 0, activities: new Map() };
+    presence.offlineAt = Math.max(presence.offlineAt, this.#elapsed() + forMs);
     this.#presences.set(number, presence);
     return presence;
   }
@@ -82,7 +96,7 @@ export class LiveRoom {
 
   vote(participant: number, { question: id, choice }: VoteRequest, now: number): ClassResponse {
     this.markOnline(participant);
-    const moment = this.#moment;
+    const moment = this.moment;
     const question = this.#rows.questionOf(moment);
     if (!question || question.id !== id || !('isOpen' in moment && moment.isOpen))
       return errorResponse(409, 'This vote is closed.');
@@ -97,8 +111,8 @@ export class LiveRoom {
    * Records a participant's activity on the current task. A stale report about another task only marks them
    * online.
    */
-  recordActivity(number: number, { task, activity }: ActivityRequest): ClassResponse {
-    const { activities } = this.markOnline(number);
+  recordActivity(number: number, { task, activity, isHidden }: ActivityRequest): ClassResponse {
+    const { activities } = this.markOnline(number, isHidden ? HIDDEN_OFFLINE_MS : OFFLINE_MS);
     const current = this.#task;
     if (activity && current && task === current) activities.set(current, activity);
     return { status: 204 };
@@ -119,19 +133,20 @@ export class LiveRoom {
   }
 
   overview(): Room {
-    const question = this.#rows.questionOf(this.#moment);
+    const question = this.#rows.questionOf(this.moment);
     const votes = question ? this.#store.votes.votesOn(question.key) : new Map<number, number>();
     const participants = this.#store.participants();
     const done = new Set(question ? votes.keys() : this.#finishers(participants));
     const now = this.#elapsed();
     const activityOf = (number: number): ParticipantActivity => {
-      const { lastSeenAt = this.#startedAt, activities } = this.#presences.get(number) ?? {};
+      const { offlineAt = this.#startedAt + OFFLINE_MS, activities } = this.#presences.get(number) ?? {};
       if (done.has(number)) return 'done';
-      if (now - lastSeenAt >= OFFLINE_MS) return 'offline';
+      if (now >= offlineAt) return 'offline';
       return activities?.get(this.#task ?? '') ?? 'not-started';
     };
     return {
-      moment: this.#moment,
+      moment: this.moment,
+      browserId: this.#position.browserId,
       people: participants.map(({ number }) => ({ number, activity: activityOf(number) })),
       votes: question?.choices.map((_, at) => [...votes.values()].filter((each) => each === at).length) ?? [],
     };
@@ -139,14 +154,14 @@ export class LiveRoom {
 
   /** The ID of the task that the room is working on. */
   get #task(): string | undefined {
-    const moment = this.#moment;
+    const moment = this.moment;
     if (moment.kind === 'finale') return CONTEST_TASK_ID;
     return moment.kind === 'task' ? moment.id : undefined;
   }
 
   /** Returns the numbers of the participants who have finished the current task. */
   #finishers(participants: readonly Participant[]): number[] {
-    const key = this.#rows.linkOf(this.#moment)?.key;
+    const key = this.#rows.linkOf(this.moment)?.key;
     if (this.#task === CONTEST_TASK_ID || isContestGoal(key))
       return selectContestEntries(this.#store.code.submissions()).map(({ participant }) => participant);
     return participants
@@ -159,7 +174,7 @@ export class LiveRoom {
    */
   #createSeatLookup(): (number: number) => Seat {
     const { votes, ranking, code } = this.#store;
-    const row = this.#rows.buildSharedSeat(this.#moment);
+    const row = this.#rows.buildSharedSeat(this.moment);
     const choices = row.question && votes.votesOn(row.question.key);
     const places =
       row.moment.kind === 'end'

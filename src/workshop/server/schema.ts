@@ -47,6 +47,11 @@ const migrations: readonly string[] = [
     participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
     question TEXT NOT NULL, choice INTEGER NOT NULL, PRIMARY KEY (participant, question)
   ) STRICT, WITHOUT ROWID;`,
+  // Who was in the class while the instructor showed a question's answer.
+  `CREATE TABLE seen_answers (
+    participant INTEGER NOT NULL REFERENCES participants ON DELETE CASCADE,
+    question TEXT NOT NULL, PRIMARY KEY (participant, question)
+  ) STRICT, WITHOUT ROWID;`,
 ];
 
 export function migrate(database: DatabaseSync): void {

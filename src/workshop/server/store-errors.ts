@@ -24,6 +24,15 @@ export const isLocked = (error: unknown): boolean => codeOf(error) === SQLITE_BU
 /** Returns a message for an SQLite error about the database file, or undefined for any other error. */
 export const describeStoreError = (error: unknown): string | undefined => errorMessages[codeOf(error)];
 
+/** Makes a write that the class can go on without, so that a full disk doesn't stop the slides. */
+export function saveIfPossible(write: () => void): void {
+  try {
+    write();
+  } catch (error) {
+    if (describeStoreError(error) === undefined) throw error;
+  }
+}
+
 /**
  * Calls `operation`, and retries for up to `waitMs` while the database is locked. SQLite's own busy timeout
  * would block the process, which couldn't serve pages in the meantime.

@@ -18,19 +18,32 @@ export class VoteStore {
 
   /**
    * Saves a vote, and counts it like an answer on the question's page. A right vote goes into `solved`. A
-   * wrong one goes into `used_solutions`, unless the question is already solved.
+   * wrong one goes into `used_solutions`, unless the question is already solved, and so does any vote by
+   * someone who has seen the answer.
    */
   cast({ participant, question, choice }: Vote, isRight: boolean, now: number): void {
     const run = (statement: string, ...values: (number | string)[]): unknown =>
       this.#database.prepare(statement).run(participant, question, ...values);
     inTransaction(this.#database, () => {
       run('REPLACE INTO votes (participant, question, choice) VALUES (?, ?, ?)', choice);
-      if (isRight) run('INSERT OR IGNORE INTO solved (participant, cell, at) VALUES (?, ?, ?)', now);
-      else
+      if (!isRight || this.#hasSeenAnswer(participant, question))
         run(
           'INSERT OR IGNORE INTO used_solutions (participant, cell) SELECT ?, ? EXCEPT SELECT participant, cell FROM solved',
         );
+      if (isRight) run('INSERT OR IGNORE INTO solved (participant, cell, at) VALUES (?, ?, ?)', now);
     });
+  }
+
+  /** Records that everyone who's in the class now has seen a question's answer. */
+  markAnswerSeen(question: string): void {
+    this.#database
+      .prepare('INSERT OR IGNORE INTO seen_answers SELECT number, ? FROM participants')
+      .run(question);
+  }
+
+  #hasSeenAnswer(participant: number, question: string): boolean {
+    const query = this.#database.prepare('SELECT 1 FROM seen_answers WHERE participant = ? AND question = ?');
+    return query.get(participant, question) !== undefined;
   }
 
   /** Returns the votes on a question, as a map from participant number to choice index. */

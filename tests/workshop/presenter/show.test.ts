@@ -1,18 +1,16 @@
 import { signal } from '@preact/signals';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import { elapsedMs, forecastEnd, secondsLeft } from '../../../src/workshop/presenter/schedule.ts';
 import { Slideshow } from '../../../src/workshop/presenter/show.ts';
-import {
-  createInitialState,
-  elapsedMs,
-  minutesLate,
-  secondsLeft,
-} from '../../../src/workshop/presenter/show-state.ts';
+import { createInitialState } from '../../../src/workshop/presenter/show-state.ts';
 import { describeNextSlide, momentOf } from '../../../src/workshop/presenter/slide-info.ts';
 import { SMALL_AGENDA, smallCatalog } from '../agenda/small-catalog.ts';
 
 let show: Slideshow;
 const wait = (minutes: number): void => void vi.setSystemTime(Date.now() + minutes * 60_000);
-const minutesLeft = (): number => secondsLeft(show.state, show.agenda, Date.now()) / 60;
+const minutesLeft = (): number => secondsLeft(show.state, show.row, Date.now()) / 60;
+const forecast = () => forecastEnd(show.state, show.agenda, Date.now());
+const edit = (text: string): void => show.setAgendaText(show.file, text);
 
 beforeEach(() => {
   vi.useFakeTimers({ toFake: ['Date'] });
@@ -59,7 +57,7 @@ test('Next closes an overlay before it moves', () => {
   show.toggleOverlay('code');
   expect(show.state.overlay).toEqual({ kind: 'code', path: '3-handoff/score/#projector/steps/score.ts' });
   expect(show.move(1)).toBeUndefined();
-  expect(show.state).toMatchObject({ row: 1, part: 0, overlay: undefined });
+  expect(show.state).toMatchObject({ row: 'step score', slide: 'stop 0', overlay: undefined });
 });
 
 test('Next turns the pages of a long answer, and then closes it', () => {
@@ -68,7 +66,7 @@ test('Next turns the pages of a long answer, and then closes it', () => {
   show.move(1);
   expect(show.state.overlay).toEqual({ kind: 'answer', page: 1 });
   show.move(1);
-  expect(show.state).toMatchObject({ row: 3, part: 0, overlay: undefined });
+  expect(show.state).toMatchObject({ row: 'task workbench/mutate', slide: 'task', overlay: undefined });
 });
 
 test('the clock starts on time with the first Next, can be paused, and moves no slide', () => {
@@ -78,17 +76,17 @@ test('the clock starts on time with the first Next, can be paused, and moves no 
   wait(8);
   show.toggleClock();
   wait(60);
-  expect(minutesLate(show.state, show.agenda, Date.now())).toBe(3);
+  expect(forecast().minutesLate).toBe(3);
   expect(show.slide).toMatchObject({ row: 1, part: 0 });
   show.goTo({ row: 4, part: 0 });
-  expect(minutesLate(show.state, show.agenda, Date.now())).toBe(-10);
+  expect(forecast().minutesLate).toBe(-10);
 });
 
 test('a task keeps its time and its hints when you leave it and come back', () => {
   show.move(1);
   wait(1);
   show.goTo({ row: 3, part: 0 });
-  expect(secondsLeft(show.state, show.agenda, Date.now() - 900)).toBe(600);
+  expect(secondsLeft(show.state, show.row, Date.now() - 900)).toBe(600);
   wait(4);
   show.addMinutes();
   for (let press = 0; press < 3; press++) show.revealHint();
@@ -107,12 +105,59 @@ test('an edit that removes an earlier row keeps the slide', () => {
   expect(show.slide).toMatchObject({ kind: 'votes', row: 1 });
 });
 
-test('an edit that removes the current row goes to the last slide, and survives starting over', () => {
+test('an edit that removes the current row shows that row until Next, and survives starting over', () => {
   show.goTo({ row: 5, part: 1 });
   show.setAgendaText(show.file, SMALL_AGENDA.split('\n').slice(0, 5).join('\n'));
+  expect(show.slide.kind).toBe('ranking');
+  while (show.row.kind === 'finale') show.move(1);
   expect(show.slide.kind).toBe('end');
   show.start('short');
   expect(show.agenda.rows).toHaveLength(3);
   show.setAgendaText(show.file, SMALL_AGENDA);
   expect(show.state.edited).toEqual({});
+});
+
+test('a row that’s cut and pasted elsewhere keeps its place and its hints', () => {
+  const [line = ''] = /.*workbench.*\n/.exec(SMALL_AGENDA) ?? [];
+  show.goTo({ row: 3, part: 0 });
+  show.revealHint();
+  edit(SMALL_AGENDA.replace(line, ''));
+  edit(SMALL_AGENDA.replace(line, '') + line);
+  expect([show.slide.row, show.row.key, show.hintsShown]).toEqual([5, 'task workbench/mutate', 1]);
+});
+
+test('the second of two equal rows stays current when the first is deleted, and when it’s reworded', () => {
+  const coffee = '  - { say: Coffee, minutes: 5 }\n';
+  edit(SMALL_AGENDA.replace('  - { ask', `${coffee}$&`) + coffee);
+  show.goTo({ row: 7, part: 0 });
+  edit(SMALL_AGENDA + coffee);
+  expect(show.slide).toMatchObject({ row: 6, sentence: 'Coffee' });
+  edit(SMALL_AGENDA + coffee.replace('Coffee', 'Tea'));
+  expect(show.slide).toMatchObject({ row: 6, sentence: 'Tea' });
+});
+
+test('entering a long row late delays the end, and cutting its minutes makes up for that', () => {
+  show.goTo({ row: 2, part: 0 });
+  wait(3 + 6);
+  show.goTo({ row: 3, part: 0 });
+  expect(forecast()).toMatchObject({ minutesLate: 6, endsAt: Date.now() + 25 * 60_000 });
+  show.addMinutes(-1);
+  expect([minutesLeft(), forecast().minutesLate]).toEqual([8, 4]);
+  wait(30);
+  show.addMinutes(-1);
+  show.addMinutes();
+  expect(minutesLeft()).toBe(2);
+});
+
+test('a late class is offered only as many optional rows as it needs, which Next and Back then skip', () => {
+  edit(SMALL_AGENDA.replace(/created|contest/g, '$&, optional: true'));
+  show.goTo({ row: 1, part: 3 });
+  expect(forecast().rowsToSkip).toEqual([]);
+  wait(5 + 3);
+  expect(forecast().rowsToSkip).toMatchObject([{ key: 'question created' }]);
+  show.setSkipped(forecast().rowsToSkip, true);
+  expect(forecast()).toMatchObject({ minutesLate: 0, rowsToSkip: [] });
+  expect([show.move(1)?.row, show.move(-1)?.row]).toEqual([3, 1]);
+  show.goTo({ row: 2, part: 0 });
+  expect(show.move(1)?.kind).toBe('votes');
 });

@@ -25,6 +25,7 @@ async function showOf(id: string) {
     kind: 'step',
     step,
     title: '',
+    key: '',
     start: 0,
     minutes: 1,
     notes: '',

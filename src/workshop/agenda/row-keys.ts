@@ -1,0 +1,88 @@
+/**
+ * Identifies an agenda's rows and slides by their content, so that the presenter keeps its place when the
+ * agenda changes. Instructors don't write IDs for their rows.
+ */
+import { shortHash } from '../../browser/base/dom/short-hash.ts';
+import { commonSubsequence } from '../../engine/trace/common-subsequence.ts';
+import type { AgendaRow } from './agenda.ts';
+import type { Slide } from './slides.ts';
+
+/** Names the part of the book that a row covers. Returns undefined if the instructor wrote its content. */
+function bookSubjectOf(row: AgendaRow): string | undefined {
+  switch (row.kind) {
+    case 'join':
+    case 'story':
+    case 'finale':
+    case 'end':
+      return row.kind;
+    case 'step':
+      return `step ${row.step.id}`;
+    case 'question':
+      return `question ${row.question.id}`;
+    case 'task':
+      return `task ${row.task.id}`;
+    default:
+      return undefined;
+  }
+}
+
+const subjectOf = (row: AgendaRow): string => bookSubjectOf(row) ?? `${row.kind} ${shortHash(row.title)}`;
+
+/** Makes names unique by numbering their repeats: `a`, `b`, `a #2`. */
+function numberRepeats(names: readonly string[]): string[] {
+  const counts = new Map<string, number>();
+  return names.map((name) => {
+    const count = (counts.get(name) ?? 0) + 1;
+    counts.set(name, count);
+    return count === 1 ? name : `${name} #${count}`;
+  });
+}
+
+export function withRowKeys(rows: readonly AgendaRow[]): AgendaRow[] {
+  const keys = numberRepeats(rows.map(subjectOf));
+  return rows.map((row, index) => ({ ...row, key: keys[index] as string }));
+}
+
+/** Returns the keys of one row's slides, such as `stop 2` or `votes`. Leaving out a stop changes no other key. */
+export const listSlideKeys = (slides: readonly Slide[]): string[] => numberRepeats(slides.map(slideNameOf));
+
+function slideNameOf(slide: Slide): string {
+  if ('stop' in slide) return `${slide.kind} ${slide.stop}`;
+  if ('whatIf' in slide) return `${slide.kind} ${slide.whatIf}`;
+  return 'scene' in slide ? `${slide.kind} ${slide.scene}` : slide.kind;
+}
+
+const fingerprintOf = ({ key, start, ...content }: AgendaRow): string => JSON.stringify(content);
+
+/**
+ * Follows the rows through an edit, as a diff would. Maps each old key to the edited row, unless that row was
+ * deleted. Keys alone can't do this: deleting the first of two coffee breaks renumbers the second.
+ */
+export function matchRows(before: readonly AgendaRow[], after: readonly AgendaRow[]): Map<string, AgendaRow> {
+  const matches = new Map<string, AgendaRow>();
+  const unmatched = new Set(after);
+  const match = (old: AgendaRow | undefined, edited: AgendaRow | undefined): void => {
+    if (old && edited && !matches.has(old.key) && unmatched.delete(edited)) matches.set(old.key, edited);
+  };
+
+  // First match the unchanged rows in order, and then the rows that have moved or have other settings.
+  for (const [from, to] of commonSubsequence(before.map(fingerprintOf), after.map(fingerprintOf)))
+    match(before[from], after[to]);
+  for (const identify of [fingerprintOf, subjectOf]) {
+    const candidates = [...unmatched].map((row) => ({ row, identity: identify(row) }));
+    for (const old of before) {
+      const oldIdentity = identify(old);
+      for (const { row, identity } of candidates) if (identity === oldIdentity) match(old, row);
+    }
+  }
+
+  // If one of the instructor's own rows is left over, a new one in its place is the same row, reworded.
+  let nextIndex = 0;
+  for (const old of before) {
+    const candidate = after[nextIndex];
+    if (candidate && !bookSubjectOf(old) && !bookSubjectOf(candidate)) match(old, candidate);
+    const edited = matches.get(old.key);
+    if (edited) nextIndex = after.indexOf(edited) + 1;
+  }
+  return matches;
+}

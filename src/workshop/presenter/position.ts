@@ -1,0 +1,72 @@
+/** Finds a presentation's current slide by its keys, and keeps it current when the agenda is edited. */
+import type { Agenda, AgendaRow } from '../agenda/agenda.ts';
+import { listSlideKeys, matchRows } from '../agenda/row-keys.ts';
+import { buildSlides, type Slide } from '../agenda/slides.ts';
+import type { DeletedRow, ShowState } from './show-state.ts';
+
+/** The key that a deleted row has while it's still shown. Its former key may now belong to a similar row. */
+export const DELETED_ROW_KEY = 'deleted';
+
+const slidesOfRow = (agenda: Agenda, key: string): Slide[] =>
+  buildSlides(agenda).filter(({ row }) => agenda.rows[row]?.key === key);
+
+export const slideKeysOfRow = (agenda: Agenda, key: string): string[] =>
+  listSlideKeys(slidesOfRow(agenda, key));
+
+/**
+ * Returns the index of the current slide. An unknown key falls back to the start of the row or the agenda,
+ * which can't give away an answer.
+ */
+export function findSlideIndex(agenda: Agenda, state: ShowState): number {
+  const first = buildSlides(agenda).findIndex(({ row }) => agenda.rows[row]?.key === state.row);
+  return Math.max(0, first) + Math.max(0, slideKeysOfRow(agenda, state.row).indexOf(state.slide));
+}
+
+/** Puts a deleted row back among an agenda's rows. `former` is the agenda that still had it. */
+export function withDeletedRow(agenda: Agenda, former: Agenda, { key, index }: DeletedRow): Agenda {
+  const row = former.rows.find((each) => each.key === key);
+  const next = agenda.rows[index];
+  if (!row || !next) return agenda;
+  return {
+    ...agenda,
+    rows: agenda.rows.toSpliced(index, 0, { ...row, key: DELETED_ROW_KEY, start: next.start }),
+  };
+}
+
+interface AgendaEdit {
+  readonly before: Agenda;
+  readonly textBefore: string;
+  readonly after: Agenda;
+}
+
+/** Returns the state with the edited agenda's keys, so that the slide, hints and times stay with their rows. */
+export function followEdit(state: ShowState, { before, textBefore, after }: AgendaEdit): ShowState {
+  const current = before.rows.find(({ key }) => key === state.row);
+  if (!current) return state;
+  const matches = matchRows(before.rows, after.rows);
+  const edited = matches.get(current.key);
+  const row = edited?.key ?? DELETED_ROW_KEY;
+  const progress = Object.fromEntries(
+    Object.entries(state.progress).flatMap(([oldKey, value]) => {
+      const key = oldKey === current.key ? row : matches.get(oldKey)?.key;
+      return key ? [[key, value]] : [];
+    }),
+  );
+
+  if (!edited) {
+    const next = before.rows.slice(before.rows.indexOf(current)).find(({ key }) => matches.has(key));
+    const index = after.rows.findIndex((each) => next && each === matches.get(next.key));
+    const source = state.deletedRow ?? { text: textBefore, key: current.key };
+    return { ...state, row, progress, deletedRow: { ...source, index } };
+  }
+
+  // If the edit has removed the current slide, go back to one that the room has already seen.
+  const oldSlides = slideKeysOfRow(before, current.key);
+  const newSlides = slideKeysOfRow(after, row);
+  const seen = isNewVote(current, edited) ? [] : oldSlides.slice(0, oldSlides.indexOf(state.slide) + 1);
+  const slide = seen.findLast((key) => newSlides.includes(key)) ?? '';
+  return { ...state, row, slide, progress, deletedRow: undefined };
+}
+
+const isNewVote = (before: AgendaRow, after: AgendaRow): boolean =>
+  before.kind === 'question' && after.kind === 'question' && before.question.key !== after.question.key;

@@ -1,0 +1,51 @@
+/**
+ * Owns the room's position: its current agenda row, and the browser that it follows. An instructor may have
+ * the presenter open in several browsers, each on a different slide.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { MomentSource, RoomMoment } from '../protocol/room.ts';
+import type { ClassStore, SavedPosition } from './class-store.ts';
+import { saveIfPossible } from './store-errors.ts';
+
+/** How long after the last move a restarted server resumes the position. After that, it's another class. */
+const RESUME_MS_MAX = 2 * 60 * 60_000;
+
+export class RoomPosition {
+  readonly #store: ClassStore;
+  readonly #now: () => number;
+  #current: SavedPosition | undefined;
+
+  constructor(store: ClassStore, now: () => number) {
+    this.#store = store;
+    this.#now = now;
+    const saved = store.position;
+    if (saved && now() - saved.at < RESUME_MS_MAX) this.#current = saved;
+  }
+
+  get moment(): RoomMoment {
+    return this.#current?.moment ?? { kind: 'pause' };
+  }
+
+  /** The ID of the browser that the room follows. */
+  get browserId(): string | undefined {
+    return this.#current?.source?.browserId;
+  }
+
+  /** Whether the room should follow a request. One without a source, as from a script, always moves it. */
+  accepts(moment: RoomMoment, source: MomentSource | undefined): boolean {
+    if (!source) return true;
+    const followed = this.#current?.source;
+    // The presenter and the projector both send each move, so one window's request can arrive late.
+    if (source.browserId === followed?.browserId) return source.movedAt >= followed.movedAt;
+    if (source.isMove) return true;
+    // A page that has only been opened gets a room that follows no browser, unless participants would notice.
+    return !this.#current && (moment.kind === 'pause' || this.#store.size === 0);
+  }
+
+  set(moment: RoomMoment, source: MomentSource | undefined): void {
+    const isSaved = source?.browserId === this.browserId && isDeepStrictEqual(moment, this.#current?.moment);
+    const position = { moment, source, at: this.#now() };
+    this.#current = position;
+    if (!isSaved) saveIfPossible(() => this.#store.savePosition(position));
+  }
+}
