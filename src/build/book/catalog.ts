@@ -12,9 +12,8 @@ import { loadChapterQuestions } from './chapter-questions.ts';
 import { chapterSlugs } from './chapters.ts';
 import { runQuestion } from './question-run.ts';
 import { readText } from './read-text.ts';
-import { sceneNotes, slidePartsOf, storyScenes } from './slide-parts.ts';
+import { slidePartsOf, storyScenes } from './slide-parts.ts';
 import { bookSteps } from './steps.ts';
-import { talkingPoints } from './talking-points.ts';
 import { cacheUntilFilesChange } from './until-files-change.ts';
 
 /** The names of the files in content/workshop/agendas. The first is the default. */
@@ -25,7 +24,6 @@ const fileOf = (id: string): string => `content/workshop/agendas/${id}.yaml`;
 export const bookCatalog = cacheUntilFilesChange(
   async (): Promise<Catalog> => ({
     scenes: await storyScenes(),
-    sceneNotes: await sceneNotes(),
     steps: await catalogSteps(),
     questions: await catalogQuestions(),
     tasks: await buildCatalogTasks(),
@@ -47,7 +45,6 @@ function readAgendaFile(id: string): BookAgenda {
 }
 
 function catalogSteps(): Promise<CatalogStep[]> {
-  const notes = talkingPoints();
   return Promise.all(
     bookSteps().map(async ({ name, number, question, path }) => ({
       id: name,
@@ -55,7 +52,6 @@ function catalogSteps(): Promise<CatalogStep[]> {
       title: question,
       path,
       ...(await slidePartsOf(name)),
-      notes: notes.get(number) ?? '',
     })),
   );
 }

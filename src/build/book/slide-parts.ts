@@ -2,43 +2,95 @@
  * Collects the content of the workshop's slides from the book's runs and MDX: scenes, stops and what-if
  * questions.
  */
+
+import { type ComponentChildren, Fragment } from 'preact';
 import { type MdastNode, mdxToMdast } from 'satteri';
+import { parse } from 'yaml';
 import { plainPod } from '../../browser/pages/story/examples.ts';
 import { stopsOf } from '../../browser/pictures/close-ups/scene.ts';
-import type { Tone } from '../../browser/pictures/shapes/tone.ts';
-import type { CatalogStep, CatalogWhatIf } from '../../workshop/agenda/catalog.ts';
-import type { BuiltPictures, BuiltStep, SceneText } from '../../workshop/slides/built-pictures.ts';
+import { unescapeHtml } from '../../browser/widgets/search/ranking.ts';
+import type { CatalogScene, CatalogStep, CatalogWhatIf } from '../../workshop/agenda/catalog.ts';
+import type { BuiltPictures, BuiltStep } from '../../workshop/slides/built-pictures.ts';
 import { attribute, childrenOf, componentNameOf, textOf } from './mdx.ts';
 import { readText } from './read-text.ts';
+import { renderHtml } from './render-html.ts';
+import { slugOf } from './slug.ts';
 import { bookSteps } from './steps.ts';
 import { closeUpOf, prerenderCloseUp, prerenderWhatIfs } from './still-close-up.ts';
 import { exampleStory } from './story-examples.ts';
 
+const SCENE_SENTENCES = 'content/workshop/scene-sentences.yaml';
+
 export async function slidePartsOf(stepName: string): Promise<Pick<CatalogStep, 'stops' | 'whatIfs'>> {
   const [closeUp, { scene }] = await Promise.all([closeUpOf(stepName), prerenderCloseUp(stepName)]);
+  const text = readText(`content/steps/${stepName}.mdx`);
+  const stops = stopsOf(closeUp, scene).filter(({ isMissed }) => !isMissed);
+  const paragraphs = paragraphsByStop(text, stops[0]?.name);
   return {
-    stops: stopsOf(closeUp, scene).flatMap(({ name, isMissed }) => (isMissed ? [] : name)),
-    whatIfs: questionsIn(readText(`content/steps/${stepName}.mdx`)),
+    stops: stops.map(({ name, caption }) => ({
+      id: slugOf(name),
+      name,
+      notes: paragraphs.get(name)?.join('\n\n') ?? captionText(caption),
+    })),
+    whatIfs: questionsIn(text),
   };
 }
 
-/** Returns the title of each scene in the default story. */
-export const storyScenes = async (): Promise<string[]> => (await sceneTexts()).map(({ title }) => title);
+const captionText = (children: ComponentChildren): string =>
+  unescapeHtml(
+    renderHtml(Fragment, { children })
+      .replace(/<\/?code\b[^>]*>/g, '`')
+      .replace(/<[^>]*>/g, ''),
+  );
 
-/** Returns the first paragraph of each scene in the default story, for the presenter's notes. */
-export const sceneNotes = async (): Promise<string[]> =>
-  (await sceneTexts()).map(({ paragraphs }) => (paragraphs[0] ?? '').replaceAll('**', ''));
+/**
+ * Groups a step's paragraphs by the stop that they describe. A stop's text runs from its `<Cue>` to the next
+ * cue, heading or what-if. The step's introduction belongs to `firstStop`.
+ */
+export function paragraphsByStop(text: string, firstStop: string | undefined): Map<string, string[]> {
+  const paragraphs = new Map<string, string[]>();
+  const nodes = childrenOf(mdxToMdast(text));
+  let stop = firstStop;
+  for (const [index, node] of nodes.entries()) {
+    if (componentNameOf(node) === 'Cue') stop = attribute(node, 'stop');
+    else if (node.type === 'heading' || isWhatIf(node)) stop = undefined;
+    else if (stop && !leadsToWhatIf(nodes.slice(index + 1)))
+      for (const paragraph of toParagraphs(node))
+        paragraphs.set(stop, [...(paragraphs.get(stop) ?? []), paragraph]);
+  }
+  return paragraphs;
+}
 
-async function sceneTexts(): Promise<SceneText[]> {
+/** Whether a what-if comes before any more prose. If so, the text above these nodes is about the what-if. */
+function leadsToWhatIf(following: readonly MdastNode[]): boolean {
+  const next = following.find((node) => isProse(node) || node.type === 'heading' || isWhatIf(node));
+  return next !== undefined && isWhatIf(next);
+}
+
+/** Whether a node is a paragraph. MDX parses a paragraph that's a single `<Claim>` as that component. */
+const isProse = (node: MdastNode): boolean => node.type === 'paragraph' || componentNameOf(node) === 'Claim';
+
+/** Converts prose, lists and code to paragraphs of notes. Pictures and asides have none. */
+function toParagraphs(node: MdastNode): string[] {
+  if (node.type === 'list') return childrenOf(node).map((item) => toSlideText(item));
+  if (node.type === 'code') return [toSlideText(node).replace(/\n\s*\n/g, '\n')];
+  return isProse(node) ? [toSlideText(node)] : [];
+}
+
+/** Returns the scenes of the default story. */
+export async function storyScenes(): Promise<CatalogScene[]> {
+  const sentences: Record<string, string> = parse(readText(SCENE_SENTENCES));
   const sceneNodes = childrenOf(mdxToMdast(readText('content/story/story.mdx')));
   return (await exampleStory(plainPod.id)).scenes.map(({ id }) => {
     const node = sceneNodes.find((each) => attribute(each, 'id') === id);
     if (!node) throw new Error(`content/story/story.mdx has no <Scene id="${id}">`);
+    const sentence = sentences[id];
+    if (!sentence) throw new Error(`${SCENE_SENTENCES} has no sentence for the scene ${id}`);
     return {
       id,
       title: attribute(node, 'title') ?? '',
-      tone: attribute(node, 'tone') as Tone,
-      paragraphs: childrenOf(node).map((paragraph) => toSlideText(paragraph, '**')),
+      sentence,
+      notes: childrenOf(node).flatMap(toParagraphs).join('\n\n'),
     };
   });
 }
@@ -51,7 +103,7 @@ export async function buildSlidePictures(): Promise<BuiltPictures> {
     ]);
     return [step.name, { program, scene, whatIfs: whatIfs.slice(0, questionsIn(step.text).length) }];
   });
-  return { steps: Object.fromEntries(await Promise.all(steps)), scenes: await sceneTexts() };
+  return { steps: Object.fromEntries(await Promise.all(steps)) };
 }
 
 const isWhatIf = (node: MdastNode): boolean => componentNameOf(node) === 'WhatIf';
@@ -75,7 +127,8 @@ export function questionsIn(text: string): CatalogWhatIf[] {
         attribute(node, 'question') ?? (heading.startsWith('What if') ? heading : buttonQuestion);
       const before = nodes.slice(0, nodes.indexOf(node)).findLast((each) => componentNameOf(each) !== 'Cue');
       const setup = before?.type === 'paragraph' ? toSlideText(before) : '';
-      return { question, button, answer: answerIn(node), ...(setup.endsWith('?') && { setup }) };
+      const id = attribute(node, 'id') ?? slugOf(button);
+      return { id, question, button, answer: answerIn(node), ...(setup.endsWith('?') && { setup }) };
     });
   });
 }
@@ -89,15 +142,12 @@ const answerIn = (whatIf: MdastNode): string =>
     .replace(/\s+/g, ' ')
     .trim();
 
-/** Returns a node's text, with backticks around code and the `bold` marker around bold text. */
-function toSlideText(node: MdastNode, bold = ''): string {
+/** Returns a node's text, with backticks around code. */
+function toSlideText(node: MdastNode): string {
   if (node.type === 'inlineCode' || node.type === 'code') return `\`${textOf(node)}\``;
   if (node.type === 'text')
     return textOf(node)
       .replaceAll("'", '’')
       .replace(/"(.*?)"/g, '“$1”');
-  const words = childrenOf(node)
-    .map((child) => toSlideText(child, bold))
-    .join('');
-  return node.type === 'strong' || componentNameOf(node) === 'strong' ? bold + words + bold : words;
+  return childrenOf(node).map(toSlideText).join('');
 }

@@ -12,9 +12,12 @@ import { bundledModules } from '../bundles/build-engine.ts';
  * Packages that the bundlers don't report. Pagefind writes its own files, Monaco contains copies of dompurify
  * and marked, and the API's descriptions come from @kubernetes/client-node.
  */
-const unreportedPackages = ['pagefind', 'dompurify', 'marked', '@kubernetes/client-node'].map(
-  (name) => `node_modules/${name}/`,
-);
+const unreportedPackages = [
+  'pagefind',
+  'dompurify',
+  'monaco-editor/node_modules/marked',
+  '@kubernetes/client-node',
+].map((name) => `node_modules/${name}/`);
 
 /**
  * Notices for works that aren't bundled as npm packages. The project's LICENSE has the text of the Apache

@@ -37,6 +37,8 @@ export interface ParsedFile<Value> {
   readonly value: Value;
   readonly text: string;
   readonly document: Document;
+  /** Returns the line on which a field starts, counted from 1. */
+  lineOf(path: Path): number;
   /** Adds line and column numbers to problems that the caller finds in the file. */
   problemsOf(problems: readonly (OffsetProblem | FieldMistake)[]): YamlProblem[];
 }
@@ -60,6 +62,7 @@ export function readYamlFile<Value>(
       problems.map((each) => ('path' in each ? [offsetOf(document, each.path), each.message] : each)),
       lineCounter,
     );
+  const lineOf = (path: Path): number => lineCounter.linePos(offsetOf(document, path)).line;
 
   prepare?.(document);
   const written: unknown = document.toJS({ maxAliasCount: -1 });
@@ -69,7 +72,7 @@ export function readYamlFile<Value>(
     return { problems: problemsOf([{ path: ['format'], message }]) };
   }
   const result = format.schema.safeParse(written, { reportInput: true });
-  if (result.success) return { value: result.data, text, document, problemsOf };
+  if (result.success) return { value: result.data, text, document, lineOf, problemsOf };
   const mistakes = describeIssues(format, result.error.issues);
   const cause = findLikelyCause(format, text, text.length);
   // Still report the schema's errors, because the likely cause may be wrong: block scalars can contain tabs

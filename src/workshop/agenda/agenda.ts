@@ -1,23 +1,30 @@
 /** Types for a parsed workshop agenda, in which each ID has been resolved to a step, question or task. */
-import type { CatalogQuestion, CatalogStep, CatalogTask } from './catalog.ts';
+import type { CatalogQuestion, CatalogScene, CatalogStep, CatalogTask } from './catalog.ts';
 
 export interface Agenda {
   readonly title: string;
   /** A description that helps an instructor choose between agendas. */
   readonly about: string;
-  /** The agenda's items. The first is always of the kind `join`, and the last of the kind `end`. */
+  /** The agenda's items. Only Markdown slides can come before `join`, and the last item is always `end`. */
   readonly rows: readonly AgendaRow[];
 }
 
 /** What an agenda row covers. The scheduling contest has the kind `task`. */
 export type RowSubject =
   | { readonly kind: 'join' | 'finale' | 'end' }
-  | { readonly kind: 'story'; readonly scenes: readonly string[] }
-  | { readonly kind: 'step'; readonly step: CatalogStep }
+  | { readonly kind: 'story'; readonly scenes: readonly CatalogScene[] }
+  /** `stops` and `whatIfs` are the indexes of those that the row shows. */
+  | {
+      readonly kind: 'step';
+      readonly step: CatalogStep;
+      readonly stops: readonly number[];
+      readonly whatIfs: readonly number[];
+    }
   | { readonly kind: 'question'; readonly question: CatalogQuestion }
   | { readonly kind: 'task'; readonly task: CatalogTask }
   | { readonly kind: 'task-answer'; readonly task: CatalogTask }
-  | { readonly kind: 'say'; readonly sentence: string };
+  | { readonly kind: 'say'; readonly sentence: string }
+  | { readonly kind: 'markdown'; readonly markdown: string };
 
 export type AgendaRow = RowSubject & {
   /** Identifies the row within its agenda, such as `step score`. It's derived from the row's content. */
@@ -28,6 +35,8 @@ export type AgendaRow = RowSubject & {
   readonly minutes: number;
   /** Speaker notes, which only the instructor sees. */
   readonly notes: string;
+  /** Markdown for the printed handout. */
+  readonly handout?: string | undefined;
   readonly isOptional: boolean;
 };
 

@@ -4,10 +4,8 @@
  */
 
 export interface Catalog {
-  /** The titles of the scenes in the title page's story. */
-  readonly scenes: readonly string[];
-  /** The first paragraph of each scene, for the presenter's notes. */
-  readonly sceneNotes?: readonly string[];
+  /** The scenes of the title page's story, in playback order. */
+  readonly scenes: readonly CatalogScene[];
   readonly steps: readonly CatalogStep[];
   readonly questions: readonly CatalogQuestion[];
   readonly tasks: readonly CatalogTask[];
@@ -25,6 +23,15 @@ export interface BookAgenda {
   readonly text: string;
 }
 
+export interface CatalogScene {
+  readonly id: string;
+  readonly title: string;
+  /** The one sentence on the scene's slide. */
+  readonly sentence: string;
+  /** The scene's whole text, for the instructor. */
+  readonly notes: string;
+}
+
 export interface CatalogStep {
   /** The step's ID, such as `score`. */
   readonly id: string;
@@ -33,14 +40,20 @@ export interface CatalogStep {
   readonly title: string;
   /** The path of the step's page, such as `3-handoff/score/`. */
   readonly path: string;
-  /** The labels of the stops (the points where the animation pauses) in the step's picture. */
-  readonly stops: readonly string[];
+  readonly stops: readonly CatalogStop[];
   readonly whatIfs: readonly CatalogWhatIf[];
-  /** Talking points for the instructor. */
+}
+
+/** A point where the animation in a step's picture pauses. */
+export interface CatalogStop {
+  readonly id: string;
+  readonly name: string;
+  /** The step's paragraphs about this stop, or else the stop's caption. */
   readonly notes: string;
 }
 
 export interface CatalogWhatIf {
+  readonly id: string;
   /** The question that the experiment answers, such as "What if a plugin prefers node-3?" */
   readonly question: string;
   /** The paragraph in which the step describes the experiment, and asks for a guess. */
@@ -57,7 +70,8 @@ export interface CatalogQuestion {
   /** The key under which a reader's answer is saved, such as `questions/2-gate/created`. */
   readonly key: string;
   readonly title: string;
-  readonly path: string;
+  /** The path of the question's page. Undefined for a question that an agenda defines. */
+  readonly path?: string;
   readonly commands: readonly PrintedCommand[];
   readonly choices: readonly CatalogChoice[];
   /** The commands that prove the right choice. */

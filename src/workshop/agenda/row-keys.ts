@@ -49,7 +49,7 @@ export const listSlideKeys = (slides: readonly Slide[]): string[] => numberRepea
 function slideNameOf(slide: Slide): string {
   if ('stop' in slide) return `${slide.kind} ${slide.stop}`;
   if ('whatIf' in slide) return `${slide.kind} ${slide.whatIf}`;
-  return 'scene' in slide ? `${slide.kind} ${slide.scene}` : slide.kind;
+  return 'scene' in slide ? `${slide.kind} ${slide.scene.id}` : slide.kind;
 }
 
 const fingerprintOf = ({ key, start, ...content }: AgendaRow): string => JSON.stringify(content);

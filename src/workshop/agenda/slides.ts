@@ -1,13 +1,26 @@
 /** Expands an agenda's rows into slides, in presentation order. */
 import type { Agenda, AgendaRow } from './agenda.ts';
 import { paginateAnswer } from './answer-pages.ts';
-import { type CatalogQuestion, type CatalogStep, type CatalogTask, CONTEST_TASK_ID } from './catalog.ts';
+import {
+  type CatalogQuestion,
+  type CatalogScene,
+  type CatalogStep,
+  type CatalogTask,
+  CONTEST_TASK_ID,
+} from './catalog.ts';
+import { isPoll } from './questions.ts';
 
-/** What a slide shows. `scene`, `stop` and `whatIf` count from 0. */
+/** What a slide shows. `stop` and `whatIf` count from 0. */
 export type SlideContent =
   | { readonly kind: 'join' | 'end' }
-  | { readonly kind: 'scene'; readonly scene: number }
-  | { readonly kind: 'stop'; readonly step: CatalogStep; readonly stop: number }
+  | { readonly kind: 'scene'; readonly scene: CatalogScene }
+  /** `stops` has all the stops that the row shows. */
+  | {
+      readonly kind: 'stop';
+      readonly step: CatalogStep;
+      readonly stop: number;
+      readonly stops: readonly number[];
+    }
   /**
    * The two slides of a "What if …?" experiment: `guess` asks the question, and `outcome` shows the result.
    */
@@ -20,7 +33,8 @@ export type SlideContent =
   | { readonly kind: 'ranking'; readonly isFinale: boolean }
   /** Reveals one of the top places, which the finale's `ranking` slide hides. */
   | { readonly kind: 'podium'; readonly place: number }
-  | { readonly kind: 'say'; readonly sentence: string };
+  | { readonly kind: 'say'; readonly sentence: string }
+  | { readonly kind: 'markdown'; readonly markdown: string };
 
 /** A slide's position: the index of its agenda row, and its index within that row (`part`). */
 export interface SlidePosition {
@@ -42,19 +56,21 @@ function contentsOf(row: AgendaRow): SlideContent[] {
     case 'end':
       return [{ kind: row.kind }];
     case 'story':
-      return row.scenes.map((_, scene) => ({ kind: 'scene', scene }));
+      return row.scenes.map((scene) => ({ kind: 'scene', scene }));
     case 'step': {
-      const { step } = row;
+      const { step, stops, whatIfs } = row;
       return [
-        ...step.stops.map((_, stop): SlideContent => ({ kind: 'stop', step, stop })),
-        ...step.whatIfs.flatMap((_, whatIf): SlideContent[] => [
+        ...stops.map((stop): SlideContent => ({ kind: 'stop', step, stop, stops })),
+        ...whatIfs.flatMap((whatIf): SlideContent[] => [
           { kind: 'guess', step, whatIf },
           { kind: 'outcome', step, whatIf },
         ]),
       ];
     }
     case 'question':
-      return (['question', 'votes', 'answer'] as const).map((kind) => ({ kind, question: row.question }));
+      return (['question', 'votes', 'answer'] as const)
+        .filter((kind) => kind !== 'answer' || !isPoll(row.question))
+        .map((kind) => ({ kind, question: row.question }));
     case 'task': {
       const task: SlideContent = { kind: 'task', task: row.task };
       return row.task.id === CONTEST_TASK_ID ? [task, { kind: 'ranking', isFinale: false }] : [task];
@@ -73,5 +89,7 @@ function contentsOf(row: AgendaRow): SlideContent[] {
       ];
     case 'say':
       return [{ kind: 'say', sentence: row.sentence }];
+    case 'markdown':
+      return [{ kind: 'markdown', markdown: row.markdown }];
   }
 }

@@ -11,9 +11,10 @@ export interface SubjectEntry {
   readonly verb: Verb;
   readonly id: string;
   readonly subject: RowSubject;
-  /** The default title. A row can override both the title and the notes. */
+  /** The default title, which a row can override. */
   readonly title: string;
-  readonly notes: string;
+  /** The notes for a row that has none. Most slides also have notes of their own. */
+  readonly notes?: string;
 }
 
 export const JOIN: SubjectEntry = {
@@ -42,21 +43,15 @@ const FINALE: SubjectEntry = {
     'Wait until everyone has sent their newest plugin. The finale has other days and other node names than the practice.\n\nAfterward, ask on which cluster the winner gained the most. Project the winning code, and let its authors explain it.',
 };
 
-const STORY_NOTES =
-  'Each Next plays one scene, from Enter to a running nginx. Before each one, ask what has to happen next, and which component does it.';
-const QUESTION_NOTES =
-  'Read the question and the output aloud, and let people vote. Show the votes before the answer. If the room is split, have neighbors convince each other, and vote again.';
-
 export const listSubjects = ({ scenes, steps, questions, tasks }: Catalog): SubjectEntry[] => [
   JOIN,
-  { verb: 'show', id: 'story', subject: { kind: 'story', scenes }, title: 'The story', notes: STORY_NOTES },
+  { verb: 'show', id: 'story', subject: { kind: 'story', scenes }, title: 'The story' },
   ...steps.map(
     (step): SubjectEntry => ({
       verb: 'show',
       id: step.id,
-      subject: { kind: 'step', step },
+      subject: { kind: 'step', step, stops: [...step.stops.keys()], whatIfs: [...step.whatIfs.keys()] },
       title: step.title,
-      notes: step.notes,
     }),
   ),
   FINALE,
@@ -67,7 +62,6 @@ export const listSubjects = ({ scenes, steps, questions, tasks }: Catalog): Subj
       id: question.id,
       subject: { kind: 'question', question },
       title: lastSentenceOf(question.title),
-      notes: QUESTION_NOTES,
     }),
   ),
   ...tasks.map(
@@ -76,7 +70,6 @@ export const listSubjects = ({ scenes, steps, questions, tasks }: Catalog): Subj
       id: task.id,
       subject: { kind: 'task', task },
       title: task.title,
-      notes: '',
     }),
   ),
   ...tasks
@@ -92,5 +85,18 @@ export const listSubjects = ({ scenes, steps, questions, tasks }: Catalog): Subj
     ),
 ];
 
+/** The fields of a row that choose some of its slides, as in `stops: [taint, winner]`. */
+export const PART_FIELDS = ['scenes', 'stops', 'whatIfs'] as const;
+
+export type PartField = (typeof PART_FIELDS)[number];
+
+/** Returns the IDs that each of those fields accepts. A field that doesn't apply to the subject is left out. */
+export function listPartIds(subject: RowSubject): Partial<Record<PartField, string[]>> {
+  const idsOf = (parts: readonly { readonly id: string }[]): string[] => parts.map(({ id }) => id);
+  if (subject.kind === 'story') return { scenes: idsOf(subject.scenes) };
+  if (subject.kind !== 'step') return {};
+  return { stops: idsOf(subject.step.stops), whatIfs: idsOf(subject.step.whatIfs) };
+}
+
 /** Returns the last sentence of a quiz question, which is the question without its introduction. */
-const lastSentenceOf = (text: string): string => text.split('. ').at(-1) ?? text;
+export const lastSentenceOf = (text: string): string => text.split('. ').at(-1) ?? text;

@@ -5,6 +5,7 @@
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import type { PrintedCommand } from '../agenda/catalog.ts';
+import { letterOf } from '../agenda/questions.ts';
 import type { Attendance } from '../client/attendance.ts';
 import type { AskedQuestion } from '../protocol/room.ts';
 import { SheetTitle } from './room-sheet.tsx';
@@ -14,8 +15,6 @@ interface Props {
   readonly question: AskedQuestion;
   readonly attendance: Attendance;
 }
-
-const letterOf = (index: number): string => String.fromCharCode(65 + index);
 
 export function Vote({ id, question, attendance }: Props): VNode {
   const { title, commands, choices, answer } = question;
@@ -30,7 +29,7 @@ export function Vote({ id, question, attendance }: Props): VNode {
         ? `Your vote hasn’t arrived yet. ${ballot.error} This page keeps trying.`
         : 'Sending…';
     if (vote === undefined) return 'Pick an answer. The projector only shows how many picked each one.';
-    return `Your vote for ${letterOf(vote)} has arrived. You can change it until the answer is shown.`;
+    return `Your vote for ${letterOf(vote)} has arrived. You can change it until the vote closes.`;
   };
   return (
     <>
@@ -60,12 +59,14 @@ export function Vote({ id, question, attendance }: Props): VNode {
       </p>
       {answer && (
         <>
-          {[...new Set([answer.right, vote ?? answer.right])].map((index) => (
-            <p key={index}>
-              <b>{index === answer.right ? `Why ${letterOf(index)}?` : `Why not ${letterOf(index)}?`}</b>{' '}
-              <TextWithCode of={answer.reasons[index] ?? ''} />
-            </p>
-          ))}
+          {[...new Set([answer.right, vote ?? answer.right])]
+            .filter((index) => answer.reasons[index])
+            .map((index) => (
+              <p key={index}>
+                <b>{index === answer.right ? `Why ${letterOf(index)}?` : `Why not ${letterOf(index)}?`}</b>{' '}
+                <TextWithCode of={answer.reasons[index] ?? ''} />
+              </p>
+            ))}
           <Transcript commands={answer.proof} />
         </>
       )}

@@ -1,7 +1,8 @@
 /** The presenter's middle column: the slide's preview, the overlay buttons, the notes, and Back and Next. */
 import type { ComponentChildren, VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
-import type { CatalogQuestion, CatalogTask } from '../agenda/catalog.ts';
+import type { CatalogTask } from '../agenda/catalog.ts';
+import { Paragraphs } from '../slides/slide-frame.tsx';
 import type { SlideOverlay } from '../slides/slide-props.ts';
 import { SlideView } from '../slides/slide-view.tsx';
 import { EXTRA_MINUTES, type Slideshow } from './show.ts';
@@ -17,28 +18,19 @@ interface Props {
 export function MomentColumn({ teaching }: Props): VNode {
   const { show, nextLabel } = teaching;
   const { row } = show;
-  const note = noteOf(show.slide, show.catalog.value);
   return (
     <section class="moment-column" aria-label="This moment">
       <h1 class="visually-hidden" aria-live="polite">
         <TextWithCode of={row.title} />
       </h1>
       <Preview teaching={teaching} />
-      <section class="notes" tabIndex={0} aria-label="Notes" key={show.slide.row}>
+      <section class="notes" tabIndex={0} aria-label="Notes" key={`${show.slide.row}/${show.slide.part}`}>
         <Actions show={show} />
         {show.state.overlay?.kind === 'code' && <p>To run or edit this code, use the projector’s window.</p>}
-        {row.kind === 'join' && <Preparation teaching={teaching} />}
-        {row.kind === 'question' && <RightChoice question={row.question} />}
-        {note && (
-          <p>
-            <TextWithCode of={note} />
-          </p>
-        )}
-        {row.notes.split(/\n\s*\n/).map((paragraph, index) => (
-          <p key={index}>
-            <TextWithCode of={paragraph} />
-          </p>
-        ))}
+        {show.slide.row === 0 && <Preparation teaching={teaching} />}
+        {row.kind === 'join' && <JoinLineField show={show} />}
+        <Paragraphs text={row.notes} />
+        <Paragraphs text={noteOf(show.slide) ?? ''} />
         {row.kind === 'task' && <Hints show={show} task={row.task} />}
       </section>
       <p class="back-and-next">
@@ -126,38 +118,26 @@ function Action({
   );
 }
 
-const Preparation = ({ teaching: { show, shared } }: Props): VNode => (
-  <>
-    <p>
-      {shared.hasProjector.value
-        ? 'Drag the projector’s window to the other screen, and press F there for full screen.'
-        : 'Press “Open the projector”, and drag its window to the other screen.'}{' '}
-      Page Down and Page Up work in both windows, and so does a clicker. If your screens are mirrored, you
-      only need the projector’s window.
-    </p>
-    <label class="join-line">
-      A line for this slide, such as the Wi-Fi’s name
-      <input
-        type="text"
-        maxLength={JOIN_LINE_CHARS_MAX}
-        value={show.state.joinLine}
-        onInput={({ currentTarget }) => show.setJoinLine(currentTarget.value)}
-      />
-    </label>
-  </>
+const Preparation = ({ teaching: { shared } }: Props): VNode => (
+  <p>
+    {shared.hasProjector.value
+      ? 'Drag the projector’s window to the other screen, and press F there for full screen.'
+      : 'Press “Open the projector”, and drag its window to the other screen.'}{' '}
+    Page Down and Page Up work in both windows, and so does a clicker. If your screens are mirrored, you only
+    need the projector’s window.
+  </p>
 );
 
-const RightChoice = ({ question: { choices } }: { readonly question: CatalogQuestion }): VNode => (
-  <p>
-    {choices.map(
-      ({ isRight, because }, index) =>
-        isRight && (
-          <span key={index}>
-            <b>The answer is {String.fromCharCode(65 + index)}.</b> <TextWithCode of={because} />
-          </span>
-        ),
-    )}
-  </p>
+const JoinLineField = ({ show }: { readonly show: Slideshow }): VNode => (
+  <label class="join-line">
+    A line for this slide, such as the Wi-Fi’s name
+    <input
+      type="text"
+      maxLength={JOIN_LINE_CHARS_MAX}
+      value={show.state.joinLine}
+      onInput={({ currentTarget }) => show.setJoinLine(currentTarget.value)}
+    />
+  </label>
 );
 
 function Hints({

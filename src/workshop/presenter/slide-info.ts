@@ -33,9 +33,9 @@ export function describeNextSlide({ rows }: Agenda, slide: Slide): string {
   if (slide.part === 0) return row?.title ?? '';
   switch (slide.kind) {
     case 'scene':
-      return (row?.kind === 'story' && row.scenes[slide.scene]) || '';
+      return slide.scene.title;
     case 'stop':
-      return slide.step.stops[slide.stop] ?? '';
+      return slide.step.stops[slide.stop]?.name ?? '';
     case 'guess':
       return slide.step.whatIfs[slide.whatIf]?.question ?? '';
     case 'outcome':

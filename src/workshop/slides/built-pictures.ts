@@ -3,7 +3,6 @@ import { useEffect, useState } from 'preact/hooks';
 import type { CloseUp } from '../../browser/pictures/close-ups/close-up.ts';
 import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
 import type { Scene } from '../../browser/pictures/close-ups/scene.ts';
-import type { Tone } from '../../browser/pictures/shapes/tone.ts';
 import type { BuiltWhatIf } from '../../browser/widgets/close-up/step-runs.ts';
 import type { Story } from '../../explain/story/story.ts';
 import type { Catalog } from '../agenda/catalog.ts';
@@ -12,8 +11,6 @@ import { bookFolder } from './address.ts';
 /** The contents of `class/pictures.json`. */
 export interface BuiltPictures {
   readonly steps: Readonly<Record<string, BuiltStep>>;
-  /** The text of each scene in the default story (`stories/pod.json`), in playback order. */
-  readonly scenes: readonly SceneText[];
 }
 
 export interface BuiltStep {
@@ -21,14 +18,6 @@ export interface BuiltStep {
   readonly program: string;
   readonly scene: Scene;
   readonly whatIfs: readonly BuiltWhatIf[];
-}
-
-export interface SceneText {
-  readonly id: string;
-  readonly title: string;
-  readonly tone: Tone;
-  /** The scene's text, with minimal Markdown: backticks for code and `**` for bold. */
-  readonly paragraphs: readonly string[];
 }
 
 const fetchCache = new Map<string, Promise<unknown>>();
@@ -42,7 +31,7 @@ function fetchJson<Content>(path: string): Promise<Content> {
   return loading as Promise<Content>;
 }
 
-export const loadPictures = (): Promise<BuiltPictures> => fetchJson('class/pictures.json');
+const loadPictures = (): Promise<BuiltPictures> => fetchJson('class/pictures.json');
 
 export const loadStory = (): Promise<Story> => fetchJson('stories/pod.json');
 

@@ -1,14 +1,13 @@
 /**
- * The three slides of a quiz question: question, votes and answer. Without a class server, people raise their
- * hands.
+ * The slides of a question: the question, its votes, and its answer, unless it's a poll. Without a class
+ * server, people raise their hands.
  */
 import type { VNode } from 'preact';
 import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import type { CatalogQuestion, PrintedCommand } from '../agenda/catalog.ts';
+import { letterOf } from '../agenda/questions.ts';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
-
-const letterOf = (index: number): string => String.fromCharCode(65 + index);
 
 export function QuestionSlide(props: SlideProps & { readonly question: CatalogQuestion }): VNode {
   const { question, room, slide } = props;
@@ -18,7 +17,7 @@ export function QuestionSlide(props: SlideProps & { readonly question: CatalogQu
   return (
     <SlideFrame of={props} look="question" status={!isAnswered && <Status {...props} />}>
       <Title text={question.title} />
-      {!isAnswered && <Transcript commands={question.commands} />}
+      {!isAnswered && question.commands.length > 0 && <Transcript commands={question.commands} />}
       <ol class="slide-choices">
         {question.choices.map(({ says, isRight }, index) => (
           <li key={says} data-right={isAnswered ? String(isRight) : undefined}>

@@ -4,7 +4,6 @@
  */
 import type { VNode } from 'preact';
 import { useMemo, useRef, useState } from 'preact/hooks';
-import { TextWithCode } from '../../browser/base/code/text-with-code.tsx';
 import { plainPod } from '../../browser/pages/story/examples.ts';
 import { describeInterventionResult } from '../../browser/pages/story/words/interventions.ts';
 import { createClock } from '../../browser/pictures/clock/clock.ts';
@@ -12,7 +11,8 @@ import { buildScript } from '../../browser/pictures/world/story/frame.ts';
 import type { Handle } from '../../browser/pictures/world/story/handles.ts';
 import { StoryWorld, type StoryWorldProps } from '../../browser/pictures/world/story/story-world.tsx';
 import type { Story } from '../../explain/story/story.ts';
-import { loadPictures, loadStory, useLoadOnMount } from './built-pictures.ts';
+import type { CatalogScene } from '../agenda/catalog.ts';
+import { loadStory, useLoadOnMount } from './built-pictures.ts';
 import { Scaled } from './scaled.tsx';
 import { Paragraphs, SlideFrame, Title } from './slide-frame.tsx';
 import type { SlideProps } from './slide-props.ts';
@@ -21,19 +21,17 @@ import { blurAfterClick, useMovingPointer } from './use-pointer.ts';
 /**
  * A rerun of the story with the instructor's change. `message` is set while it's running, or if it failed.
  */
-type Rerun = { readonly scene: number; readonly story?: Story; readonly message?: string };
+type Rerun = { readonly scene: string; readonly story?: Story; readonly message?: string };
 
-export function SceneSlide(props: SlideProps & { readonly scene: number }): VNode {
-  const { catalog, scene, isPreview } = props;
-  const { value: [defaultStory, built] = [], error } = useLoadOnMount(() =>
-    Promise.all([loadStory(), loadPictures()]),
-  );
+export function SceneSlide(props: SlideProps & { readonly scene: CatalogScene }): VNode {
+  const { isPreview } = props;
+  const { id: scene, title, sentence } = props.scene;
+  const { value: defaultStory, error } = useLoadOnMount(loadStory);
   const [lastRerun, setRerun] = useState<Rerun>();
   if (lastRerun && lastRerun.scene !== scene) setRerun(undefined);
   const rerun = lastRerun?.scene === scene ? lastRerun : undefined;
   const story = rerun?.story ?? defaultStory;
   const script = useMemo(() => story && buildScript(story), [story]);
-  const text = built?.scenes[scene];
   const box = useRef<HTMLDivElement>(null);
   const isPointing = useMovingPointer(!isPreview);
 
@@ -50,33 +48,15 @@ export function SceneSlide(props: SlideProps & { readonly scene: number }): VNod
       data-pointing={isPointing || undefined}
       onClickCapture={blurAfterClick}
     >
-      {script && text && (
-        <SceneWorld script={script} scene={text.id} onTouch={isPreview ? undefined : handleTouch} />
-      )}
+      {script && <SceneWorld script={script} scene={scene} onTouch={isPreview ? undefined : handleTouch} />}
       {error && <p class="slide-caption">{error}</p>}
     </div>
   );
-  const result = rerun?.message ?? (rerun?.story && describeSceneResult(rerun.story, text?.id));
+  const result = rerun?.message ?? (rerun?.story && describeSceneResult(rerun.story, scene));
   return (
     <SlideFrame of={props} look="scene" picture={picture}>
-      <Title text={catalog.scenes[scene] ?? ''} />
-      {result ? (
-        <Paragraphs class="slide-result" text={result} />
-      ) : (
-        text?.paragraphs.map((paragraph) => (
-          <p key={paragraph} data-tone={text.tone}>
-            {paragraph.split('**').map((part, index) =>
-              index % 2 ? (
-                <b key={part}>
-                  <TextWithCode of={part} />
-                </b>
-              ) : (
-                <TextWithCode key={part} of={part} />
-              ),
-            )}
-          </p>
-        ))
-      )}
+      <Title text={title} />
+      {result ? <Paragraphs class="slide-result" text={result} /> : <Paragraphs text={sentence} />}
     </SlideFrame>
   );
 }
@@ -87,7 +67,7 @@ async function runStory(element: Element, interventions: Handle['leadsTo']): Pro
   return output && 'story' in output ? output.story : undefined;
 }
 
-function describeSceneResult(story: Story, id: string | undefined): string | undefined {
+function describeSceneResult(story: Story, id: string): string | undefined {
   const scene = story.scenes.find((each) => each.id === id);
   return scene && Object.values(describeInterventionResult(story, scene)).join(' ').trim();
 }

@@ -8,6 +8,7 @@ import { CodeFrame } from './code-frame.tsx';
 import { LastCallSlide, PodiumSlide, RankingOverlay, RankingSlide } from './contest-slides.tsx';
 import { EndSlide } from './end-slide.tsx';
 import { JoinSlide } from './join-slide.tsx';
+import { loadHighlighter, MarkdownSlide } from './markdown-slide.tsx';
 import { QuestionSlide } from './question-slide.tsx';
 import { SceneSlide } from './scene-slide.tsx';
 import { Paragraphs, SlideFrame } from './slide-frame.tsx';
@@ -21,6 +22,7 @@ import './picture-slides.css';
 export function SlideView(props: SlideProps): VNode {
   const { catalog, isPreview } = props;
   useEffect(() => {
+    void loadHighlighter();
     if (!isPreview) void loadAllPictures(catalog);
   }, [catalog, isPreview]);
   return <div class="slide-box">{renderOverlay(props) ?? renderSlide(props)}</div>;
@@ -62,6 +64,8 @@ function renderSlide(props: SlideProps): VNode {
       return <PodiumSlide {...props} place={slide.place} />;
     case 'end':
       return <EndSlide {...props} />;
+    case 'markdown':
+      return <MarkdownSlide {...props} markdown={slide.markdown} />;
     case 'say':
       return (
         <SlideFrame of={props} look="say">

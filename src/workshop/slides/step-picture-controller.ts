@@ -49,7 +49,7 @@ export class StepPictureController {
     this.#state.value = this.#createState(this.#whatIfOf(slide));
     const shouldAnimate = isNext && !isChanged && slide.kind !== 'guess';
     this.playback.show(
-      slide.kind === 'stop' ? slide.step.stops[slide.stop] : undefined,
+      slide.kind === 'stop' ? slide.step.stops[slide.stop]?.name : undefined,
       shouldAnimate ? 'move' : 'cut',
     );
   }

@@ -32,7 +32,9 @@ export function StepSlide(props: Props): VNode {
     [],
   );
   const show = useMemo(() => built && new StepPictureController(built, store), [built]);
-  useLayoutEffect(() => show?.show(slide), [show, slide.row, slide.part]);
+  // An edit of the agenda can put another stop or what-if at the same position.
+  const stopOrWhatIf = slide.kind === 'stop' ? slide.stop : slide.whatIf;
+  useLayoutEffect(() => show?.show(slide), [show, slide.row, slide.kind, stopOrWhatIf]);
   useEffect(() => () => store.end(), []);
   const isPointing = useMovingPointer(!isPreview);
   // Warm up the sandbox when the pointer moves. Ignore errors, because the first run reports them.
@@ -48,13 +50,13 @@ export function StepSlide(props: Props): VNode {
       <SlideFrame of={props} look="stop" picture={picture}>
         <Title text={title} />
         <ol class="slide-stops">
-          {slide.step.stops.map((name, index) => (
+          {slide.stops.map((index) => (
             <li
-              key={name}
+              key={index}
               aria-current={index === slide.stop && 'step'}
               data-passed={index <= slide.stop || undefined}
             >
-              {name}
+              {slide.step.stops[index]?.name}
             </li>
           ))}
         </ol>

@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { AGENDA_IDS, bookCatalog, loadBookAgenda } from '../../../src/build/book/catalog.ts';
 import { totalMinutes } from '../../../src/workshop/agenda/agenda.ts';
-import { listSubjects } from '../../../src/workshop/agenda/subjects.ts';
+import { listPartIds, listSubjects } from '../../../src/workshop/agenda/subjects.ts';
 
 test('the book’s agendas are valid, and have their totals', async () => {
   const totals = await Promise.all(
@@ -21,7 +21,12 @@ test('the book’s agendas are valid, and have their totals', async () => {
 });
 
 const namedIds = async (): Promise<string[]> =>
-  listSubjects(await bookCatalog()).map(({ verb, id }) => `${verb}: ${id}`);
+  listSubjects(await bookCatalog()).flatMap(({ verb, id, subject }) => [
+    `${verb}: ${id}`,
+    ...Object.entries(listPartIds(subject)).flatMap(([field, parts]) =>
+      parts.map((part) => `${verb}: ${id}, ${field}: ${part}`),
+    ),
+  ]);
 
 test('no two things have the same ID', async () => {
   const ids = await namedIds();
@@ -33,23 +38,19 @@ test('an instructor’s agenda can still name every released ID', async () => {
   expect((await namedIds()).sort(), 'add a line for a new ID, but never change one').toEqual(released.sort());
 });
 
-test('each scene and each what-if has its own note', async () => {
-  const { scenes, sceneNotes, steps } = await bookCatalog();
-  expect(new Set(sceneNotes).size).toBe(scenes.length);
+test('each scene, stop and what-if has its own note', async () => {
+  const { scenes, steps } = await bookCatalog();
+  for (const parts of [scenes, ...steps.map(({ stops }) => stops)])
+    expect(new Set(parts.flatMap(({ notes }) => notes || [])).size).toBe(parts.length);
   expect(steps.flatMap(({ whatIfs }) => whatIfs).filter(({ answer }) => !answer)).toEqual([]);
   expect(steps.find(({ id }) => id === 'created')?.whatIfs[0]?.answer).toMatch(
     /^Yes\. kubectl still says `created`\..* ready: `.*kubectl wait.*`$/,
   );
 });
 
-test('the notes leave out what only the page of talking points shows', async () => {
-  const { steps } = await bookCatalog();
-  expect(steps.filter(({ notes }) => /Press |workbench|this program|on the left/.test(notes))).toEqual([]);
-});
-
-test('each step has stops and notes, and each task says what to do', async () => {
+test('each step has stops, and each task says what to do', async () => {
   const { steps, tasks } = await bookCatalog();
-  expect(steps.filter(({ stops, notes }) => stops.length === 0 || notes === '')).toEqual([]);
+  expect(steps.filter(({ stops }) => stops.length === 0)).toEqual([]);
   expect(tasks.filter(({ text }) => text === '')).toEqual([]);
   expect(tasks.find(({ id }) => id === 'workbench/mutate')).toMatchObject({
     key: 'goals/mutating-admission/2',

@@ -1,20 +1,15 @@
 import { expect, test } from 'vitest';
-import { parseAgenda } from '../../../src/workshop/agenda/parse.ts';
-import { SMALL_AGENDA, smallCatalog } from './small-catalog.ts';
+import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
+import { parseValid, problemsOf, withRows } from './agenda-text.ts';
+import { SMALL_AGENDA } from './small-catalog.ts';
 
-const withRows = (...rows: string[]): string =>
-  `format: 1\ntitle: Mine\nrows:\n${rows.map((row) => `  - ${row}\n`).join('')}`;
+const rowsOf = (input: string | Uint8Array) => parseValid(input).agenda.rows;
 
-function rowsOf(input: string | Uint8Array) {
-  const parsed = parseAgenda(input, smallCatalog);
-  if ('problems' in parsed) throw new Error(parsed.problems[0]?.message);
-  return parsed.agenda.rows;
-}
+/** Returns the slides of these rows, without those for joining and for the end. */
+const slidesOf = (...rows: string[]) => buildSlides(parseValid(withRows(...rows)).agenda).slice(1, -1);
 
-function problemsOf(input: string | Uint8Array): string[] {
-  const parsed = parseAgenda(input, smallCatalog);
-  return 'problems' in parsed ? parsed.problems.map(({ line, message }) => `${line}: ${message}`) : [];
-}
+const questionsOf = (...rows: string[]) =>
+  rowsOf(withRows(...rows)).flatMap((row) => (row.kind === 'question' ? row.question : []));
 
 test('rows get their starts, titles and notes, between joining and the end', () => {
   const rows = rowsOf(
@@ -34,7 +29,7 @@ test('rows get their starts, titles and notes, between joining and the end', () 
     ['end', 25, 'Take it home'],
   ]);
   expect(rows.slice(1, 3)).toMatchObject([
-    { notes: 'A score is only a vote.', isOptional: false },
+    { notes: '', isOptional: false },
     { notes: 'Mine.', isOptional: true },
   ]);
 });
@@ -43,7 +38,31 @@ test.each([
   ['{ show: scroe, minutes: 5 }', '“show” doesn’t know “scroe”. Did you mean “score”?'],
   ['{ task: mutate, minutes: 5 }', '“task” doesn’t know “mutate”. Did you mean “workbench/mutate”?'],
   ['{ show: created, minutes: 5 }', '“show” doesn’t know “created”. Did you mean “ask: created”?'],
-  ['{ ask: why-not, minutes: 5 }', '“ask” doesn’t know “why-not”. The closest ID is “created”.'],
+  [
+    '{ ask: why-not, minutes: 5 }',
+    '“ask” doesn’t know “why-not”. To ask your own question, add its “choices”.',
+  ],
+  [
+    '{ show: scheduler, minutes: 5 }',
+    '“show” doesn’t know “scheduler”. The IDs are listed below the editor.',
+  ],
+  [
+    '{ show: score, stops: [end], minutes: 5 }',
+    '“stops” doesn’t know “end”. The IDs here are nodes, winner.',
+  ],
+  ['{ show: score, stops: [], whatIfs: [], minutes: 5 }', '“stops” and “whatIfs” can’t both be empty.'],
+  ['{ say: Hi, stops: [nodes], minutes: 5 }', '“stops” only works in a row that shows a step.'],
+  ['{ ask: Why?, choices: [a], minutes: 5 }', '“choices” should have 2 to 6 items.'],
+  ['{ ask: Why?, choices: [a, b, c, d, e, f, g], minutes: 5 }', '“choices” should have 2 to 6 items.'],
+  ['{ ask: Why?, choices: [a, a], minutes: 5 }', 'Item 2 of “choices” repeats an earlier choice.'],
+  [
+    '{ ask: Why?, choices: [x, y], answer: 1, minutes: 5 }',
+    '“answer” should be a letter from A to B, or the text of a choice.',
+  ],
+  [
+    '{ ask: Why?, choices: [x, y], explanation: So., minutes: 5 }',
+    '“explanation” needs an “answer”. For a poll, leave out both.',
+  ],
   [
     '{ show: "https://example.com/3-handoff/score/", minutes: 5 }',
     'A row takes one of the book’s IDs, and never an address. Did you mean “score”?',
@@ -52,14 +71,97 @@ test.each([
   ['{ show: score, minutes: 5 min }', '“minutes” should be a whole number, such as 10.'],
   ['{ show: score }', '“minutes” is missing.'],
   ['score', 'Item 2 of “rows” should look like “{ show: score, minutes: 5 }”.'],
-  ['{ minutes: 5 }', 'This row needs one of the fields “show”, “ask”, “task” and “say”.'],
+  ['{ minutes: 5 }', 'This row needs one of the fields “show”, “ask”, “task”, “say” and “slide”.'],
   [
     '{ show: score, ask: created, minutes: 5 }',
     'This row has both “show” and “ask”. Start a new row with a dash.',
   ],
-  ['{ show: join, minutes: 5 }', 'Only the first row can be “join”. To show that slide again, press J.'],
+  [
+    '{ show: join, minutes: 5 }',
+    'Only rows with “slide” can come before “join”. To show how to join again, press J.',
+  ],
 ])('%s gets its line and a suggestion', (row, message) => {
   expect(problemsOf(withRows('{ say: Hello, minutes: 1 }', row))).toEqual([`5: ${message}`]);
+});
+
+test('a step can be written as “step 14”, and minutes can be in quotes', () => {
+  expect(rowsOf(withRows('{ show: step 14, minutes: "5" }'))).toEqual(
+    rowsOf(withRows('{ show: score, minutes: 5 }')),
+  );
+});
+
+test('a Markdown slide can come before joining, and takes its title from its heading', () => {
+  const rows = rowsOf(
+    withRows('slide: |\n  Welcome to\n  # **Our** `Pods`\nminutes: 1', '{ show: join, minutes: 2 }'),
+  );
+  expect(rows.map(({ title }) => title)).toEqual(['Our `Pods`', 'Join', 'Take it home']);
+});
+
+test('a row shows only the scenes, stops and what-ifs that it lists', () => {
+  expect(
+    slidesOf(
+      '{ show: story, scenes: [report], minutes: 1 }',
+      '{ show: score, stops: [Winner], whatIfs: [], minutes: 1 }',
+      '{ show: score, stops: [], minutes: 1 }',
+    ),
+  ).toMatchObject([
+    { scene: { id: 'report' } },
+    { stop: 1, stops: [1] },
+    { kind: 'guess' },
+    { kind: 'outcome' },
+  ]);
+});
+
+test('a quiz ends with its answer, and a poll with its votes', () => {
+  const slides = slidesOf(
+    '{ ask: Quiz?, choices: [x, y], answer: B, minutes: 1 }',
+    '{ ask: Poll?, choices: [x, y], minutes: 1 }',
+  );
+  expect(slides.map(({ kind }) => kind)).toEqual(['question', 'votes', 'answer', 'question', 'votes']);
+});
+
+test.each(['b', '1.30'])(
+  'choices keep their spelling, and the answer %s selects the second one',
+  (answer) => {
+    const [question] = questionsOf(
+      `{ ask: Which?, choices: [True, 1.30], answer: ${answer}, explanation: So., minutes: 1 }`,
+    );
+    expect(question?.choices).toEqual([
+      { says: 'True', because: '', isRight: false },
+      { says: '1.30', because: 'So.', isRight: true },
+    ]);
+  },
+);
+
+test('a question gets a new ID if its choices change or it’s asked again, but not if its answer changes', () => {
+  const poll = '{ ask: Which?, choices: [x, y], minutes: 1 }';
+  const ids = questionsOf(poll, poll, poll.replace('x, y', 'y, x')).map(({ id }) => id);
+  expect(new Set(ids).size).toBe(3);
+  expect(questionsOf(poll.replace('minutes: 1', 'answer: A, notes: Wait., minutes: 2'))[0]?.id).toBe(ids[0]);
+});
+
+test('rowAtLine finds the row that a line belongs to', () => {
+  const { rowAtLine } = parseValid(withRows('say: One\nminutes: 1', '{ say: Two, minutes: 1 }'));
+  expect([1, 4, 5, 6, 7].map(rowAtLine)).toEqual([0, 1, 1, 2, 2]);
+});
+
+test('a text that a # cuts short keeps its value, and gets a warning', () => {
+  const { agenda, warnings } = parseValid(
+    withRows(
+      'say: What is the #1 cause?\nminutes: 1 # or two',
+      'ask: created # easy\nminutes: 1',
+      'say: "#1" # quoted\nminutes: 1',
+    ),
+  );
+  expect(agenda.rows[1]?.title).toBe('What is the');
+  expect(warnings).toMatchObject([{ line: 4, message: expect.stringContaining('“#1 cause?” as a comment') }]);
+});
+
+test('an image gets a warning, unless it’s inside code', () => {
+  const { warnings } = parseValid(
+    withRows('{ slide: "- ![a](b.png)", minutes: 1 }', '{ slide: "`![a](b.png)`", minutes: 1 }'),
+  );
+  expect(warnings).toMatchObject([{ line: 4, message: expect.stringContaining('can’t show images') }]);
 });
 
 test('an agenda has up to 200 rows and 100 kB', () => {

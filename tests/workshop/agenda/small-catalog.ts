@@ -23,16 +23,28 @@ rows:
 `;
 
 export const smallCatalog: Catalog = {
-  scenes: ['Enter', 'nginx runs'],
+  scenes: [
+    { id: 'send', title: 'Enter', sentence: 'It’s sent.', notes: 'kubectl sends it.' },
+    { id: 'report', title: 'nginx runs', sentence: 'It runs.', notes: 'The kubelet reports it.' },
+  ],
   steps: [
     {
       id: 'score',
       number: 14,
       title: 'Why node-1?',
       path: '3-handoff/score/',
-      stops: ['Nodes', 'Winner'],
-      whatIfs: [{ question: 'What if node-1 is busy?', button: 'Fill node-1' }],
-      notes: 'A score is only a vote.',
+      stops: [
+        { id: 'nodes', name: 'Nodes', notes: 'Three are left.' },
+        { id: 'winner', name: 'Winner', notes: 'node-1 wins.' },
+      ],
+      whatIfs: [
+        {
+          id: 'fill-node-1',
+          question: 'What if node-1 is busy?',
+          button: 'Fill node-1',
+          answer: 'node-2 wins.',
+        },
+      ],
     },
   ],
   questions: [

@@ -1,30 +1,28 @@
 import { expect, test } from 'vitest';
-import type { CatalogStep } from '../../../src/workshop/agenda/catalog.ts';
+import { buildSlides } from '../../../src/workshop/agenda/slides.ts';
 import { noteOf } from '../../../src/workshop/presenter/slide-note.ts';
+import { parseValid, withRows } from '../agenda/agenda-text.ts';
 
-const step: CatalogStep = {
-  id: 'filter',
-  number: 13,
-  title: 'Which nodes fit?',
-  path: '3-handoff/filter/',
-  stops: ['Nodes'],
-  whatIfs: [
-    { question: 'What if you wait?', button: 'Wait' },
-    { question: 'What if you cordon node-1?', button: 'Cordon node-1', answer: 'Two nodes are left.' },
-  ],
-  notes: '',
-};
+const notesOf = (row: string) =>
+  buildSlides(parseValid(withRows(row)).agenda)
+    .slice(1, -1)
+    .map(noteOf);
 
-test('both slides of a what-if have its answer', () => {
-  for (const kind of ['guess', 'outcome'] as const)
-    expect(noteOf({ kind, step, whatIf: 1 }, {})).toBe('The answer: Two nodes are left.');
+test('each stop has its own notes, and both slides of a what-if have its answer', () => {
+  expect(notesOf('{ show: score, minutes: 1 }')).toEqual([
+    'Three are left.',
+    'node-1 wins.',
+    expect.stringContaining('The answer: node-2 wins.'),
+    'node-2 wins.',
+  ]);
 });
 
-test('a scene has its own note', () => {
-  expect(noteOf({ kind: 'scene', scene: 1 }, { sceneNotes: ['Sent.', 'Checked.'] })).toBe('Checked.');
+test('each scene has its own notes', () => {
+  expect(notesOf('{ show: story, minutes: 1 }')).toEqual(['kubectl sends it.', 'The kubelet reports it.']);
 });
 
-test('a stop has no note, and neither has a what-if without an answer', () => {
-  expect(noteOf({ kind: 'stop', step, stop: 0 }, {})).toBeUndefined();
-  expect(noteOf({ kind: 'guess', step, whatIf: 0 }, {})).toBeUndefined();
+test('the three slides of a quiz have different notes, which all name the answer', () => {
+  const notes = notesOf('{ ask: Which?, choices: [x, y], answer: y, minutes: 1 }');
+  expect(new Set(notes).size).toBe(3);
+  for (const note of notes) expect(note).toContain('The answer is B.');
 });

@@ -33,7 +33,14 @@ const task = { text: 'Do it.', path: 'step/', hints: ['A hidden hint.'], answer:
 
 export const catalog: RowCatalog = {
   steps: [
-    { id: 'kubectl', number: 1, title: 'kubectl', path: 'step/', stops: [], whatIfs: [], notes: 'A note.' },
+    {
+      id: 'kubectl',
+      number: 1,
+      title: 'kubectl',
+      path: 'step/',
+      stops: [{ id: 'typed', name: 'Typed', notes: 'A note.' }],
+      whatIfs: [],
+    },
   ],
   questions: [
     {

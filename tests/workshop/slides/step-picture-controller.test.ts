@@ -20,10 +20,12 @@ async function showOf(id: string) {
     closeUp: await closeUpOf(id),
     whatIfs: await prerenderWhatIfs(text),
   };
-  const step = { id, number: text.number, title: '', path: '', notes: '', ...(await slidePartsOf(id)) };
+  const step = { id, number: text.number, title: '', path: '', ...(await slidePartsOf(id)) };
   const row: AgendaRow = {
     kind: 'step',
     step,
+    stops: [...step.stops.keys()],
+    whatIfs: [...step.whatIfs.keys()],
     title: '',
     key: '',
     start: 0,

@@ -1,4 +1,4 @@
-/** The data for the workshop's slides: each step's prerendered scenes, and the story's text. */
+/** The data for the workshop's slides: each step's prerendered scenes. */
 import type { APIRoute } from 'astro';
 import { buildSlidePictures } from '../../book/slide-parts.ts';
 

@@ -1,0 +1,40 @@
+/** Helpers for the questions that a class votes on, which come from the book or from the agenda itself. */
+import type { CatalogQuestion } from './catalog.ts';
+
+/** The start of the ID of each question that an agenda defines. */
+export const CUSTOM_ID_PREFIX = 'custom/';
+
+export const CHOICES_MIN = 2;
+export const CHOICES_MAX = 6;
+/** The length limit of a question, of each choice, and of the explanation. */
+export const QUESTION_CHARS_MAX = 500;
+
+/** A question that an agenda defines. Without an answer, it's a poll. */
+export interface CustomQuestion {
+  readonly title: string;
+  readonly choices: readonly string[];
+  /** `right` is the index of the right choice. */
+  readonly answer?: { readonly right: number; readonly explanation: string } | undefined;
+}
+
+/** Converts a custom question to the type of the book's questions, so that the same code handles both. */
+export const toCatalogQuestion = (
+  id: string,
+  { title, choices, answer }: CustomQuestion,
+): CatalogQuestion => ({
+  id,
+  key: id,
+  title,
+  commands: [],
+  choices: choices.map((says, index) =>
+    index === answer?.right
+      ? { says, because: answer.explanation, isRight: true }
+      : { says, because: '', isRight: false },
+  ),
+  proof: [],
+});
+
+export const isPoll = ({ choices }: CatalogQuestion): boolean => !choices.some(({ isRight }) => isRight);
+
+/** Returns a choice's label: A for the index 0, B for 1, and so on. */
+export const letterOf = (index: number): string => String.fromCharCode(65 + index);

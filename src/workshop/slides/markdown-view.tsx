@@ -1,0 +1,93 @@
+/**
+ * Draws an agenda's Markdown, on a slide or on the handout. Agendas get shared, so the text is untrusted: it's
+ * never parsed as HTML, and none of its URLs becomes an attribute.
+ */
+import type { MarkedToken, Token, Tokens } from 'marked';
+import { type ComponentChildren, h, type VNode } from 'preact';
+import { IMAGE_MESSAGE, parseMarkdown } from '../agenda/markdown.ts';
+
+/** Markup that's nested deeper than this is shown as it was typed. */
+const DEPTH_MAX = 20;
+
+interface Options {
+  /** The level of the heading that `#` makes. */
+  readonly topHeading: number;
+  /** Draws the contents of a code block. The default is plain text. */
+  drawCode?(code: string, language: string): ComponentChildren;
+}
+
+export function MarkdownView({ markdown, ...options }: Options & { readonly markdown: string }): VNode {
+  return <>{parseMarkdown(markdown).map((token) => drawToken(token, options, 0))}</>;
+}
+
+type DrawChildren = (tokens: readonly Token[]) => ComponentChildren;
+
+function drawToken(token: MarkedToken, options: Options, depth: number): ComponentChildren {
+  if (depth > DEPTH_MAX) return token.raw;
+  const draw: DrawChildren = (tokens) =>
+    tokens.map((child) => drawToken(child as MarkedToken, options, depth + 1));
+  switch (token.type) {
+    case 'heading':
+      return h(`h${Math.min(6, options.topHeading + token.depth - 1)}`, {}, draw(token.tokens));
+    case 'paragraph':
+      return <p>{draw(token.tokens)}</p>;
+    case 'blockquote':
+    case 'strong':
+    case 'em':
+    case 'del':
+      return h(token.type, {}, draw(token.tokens));
+    case 'br':
+    case 'hr':
+      return h(token.type, {});
+    case 'list':
+      return token.ordered ? (
+        <ol start={Number(token.start)}>{draw(token.items)}</ol>
+      ) : (
+        <ul>{draw(token.items)}</ul>
+      );
+    case 'list_item':
+      return <li>{draw(token.tokens)}</li>;
+    case 'checkbox':
+      return token.checked ? '☑ ' : '☐ ';
+    case 'table':
+      return drawTable(token, draw);
+    case 'code':
+      return (
+        <pre translate={false}>
+          <code>{options.drawCode?.(token.text, token.lang ?? '') ?? token.text}</code>
+        </pre>
+      );
+    case 'codespan':
+      return <code translate={false}>{token.text}</code>;
+    case 'link':
+      // An audience can't click a link, so show its address.
+      return [
+        draw(token.tokens),
+        token.raw.startsWith('[') && token.text !== token.href && ` (${token.href})`,
+      ];
+    case 'image':
+      return <mark>{IMAGE_MESSAGE}</mark>;
+    case 'text':
+      return token.tokens ? draw(token.tokens) : token.text.replace(/(?<=\p{L})'(?=\p{L})/gu, '’');
+    case 'escape':
+    case 'html':
+      return token.text;
+    case 'def':
+    case 'space':
+      return undefined;
+  }
+}
+
+function drawTable({ header, rows }: Tokens.Table, draw: DrawChildren): VNode {
+  const drawRow = (cells: readonly Tokens.TableCell[]): VNode => (
+    <tr>
+      {cells.map((cell) => h(cell.header ? 'th' : 'td', { 'data-align': cell.align }, draw(cell.tokens)))}
+    </tr>
+  );
+  return (
+    <table>
+      <thead>{drawRow(header)}</thead>
+      <tbody>{rows.map(drawRow)}</tbody>
+    </table>
+  );
+}
