@@ -37,7 +37,7 @@ test.for<[string, (string | undefined)?, string?]>([
     configWith('score: { enabled: [{ name: Yours, weight: 7 }] }'),
   ],
 ])('the command only has a weight that the file lacks (%#)', async ([plugin, flags, config]) => {
-  expect(await adviceFor('score', plugin, config)).toEqual(flags ? { flags, words: expect.any(String) } : {});
+  expect(await adviceFor('score', plugin, config)).toEqual(flags ? { flags, message: expect.any(String) } : {});
 });
 
 test.for([
@@ -48,7 +48,7 @@ test.for([
 ] as const)('the page knows that the extender will refuse a plugin (%#)', async ([plugin, words]) => {
   expect(await adviceFor('score', plugin)).toEqual({
     isRefused: true,
-    words: expect.stringContaining(words),
+    message: expect.stringContaining(words),
   });
 });
 

@@ -80,7 +80,7 @@ test.each([
 
     for (const line of writes) await kubectl(line);
     expect(state.label.value).toMatchObject({
-      words: 'Showing the cluster after your commands.',
+      text: 'Showing the cluster after your commands.',
       isElsewhere: true,
     });
     expect(state.metGoals.value[0]).toBe(false);

@@ -32,7 +32,7 @@ async function waitingCard() {
 test('while a container boots, the card says so and offers the sandbox; the same boot serves the next choice', async () => {
   const { place, start, notice } = await waitingCard();
   expect(notice()).toMatchObject({
-    words: expect.stringContaining('Starting a WebContainer.'),
+    message: expect.stringContaining('Starting a WebContainer.'),
     actions: [{ label: 'Use the sandbox' }],
   });
   notice()?.actions?.[0]?.press();

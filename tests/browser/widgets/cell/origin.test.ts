@@ -30,7 +30,7 @@ async function openPage(source: CellSource = { key: 'a.ts', original: textBy('bo
   const work = {
     tab: `tab ${stored.length}`,
     history: async () => stored,
-    keep: async (revision: Revision) => (stored = mergeHistories(stored, [revision])),
+    saveRevision: async (revision: Revision) => (stored = mergeHistories(stored, [revision])),
     lastRun: async () => lastRun,
     listen() {},
   };

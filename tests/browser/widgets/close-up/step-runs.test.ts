@@ -65,10 +65,10 @@ test('every run has a name, and a copy’s Reset can be undone', async () => {
   const { runs, name, settingsOf } = openStep();
   for (const part of ['#opening', 'card', '#ending'] as const) {
     scrollTo(runs, part);
-    expect(name()).toEqual({ words: 'Your nginx', of: 'book' });
+    expect(name()).toEqual({ text: 'Your nginx', of: 'book' });
   }
   scrollTo(runs, whatIfPart(0));
-  expect(name()).toEqual({ words: 'What if you cordon?', of: 'what-if' });
+  expect(name()).toEqual({ text: 'What if you cordon?', of: 'what-if' });
   await runs.set({ disk: 'ssd' });
   expect(name().text).toBe('What if you cordon? Showing your settings.');
   for (const [label, disk] of [
