@@ -2,14 +2,14 @@
 import { renderUnicodeCompact } from 'uqr';
 import type { ServerAddresses } from './lan-addresses.ts';
 
-export function formatGreeting(port: number, { only, own, others }: ServerAddresses): string {
+export function formatGreeting(port: number, { only, others }: ServerAddresses): string {
   const lines = [
     'The book is running. Press Ctrl+C to stop it.',
     only
-      ? `It listens on ${only} only, port ${port}.`
+      ? `It listens on ${only}${others.length > 0 ? ' and localhost' : ''} only, port ${port}.`
       : `It listens on every address of this computer, port ${port}. To choose one, use --host.`,
     '',
-    `  on this machine   http://${own}:${port}/`,
+    `  on this machine   http://localhost:${port}/`,
   ];
   const urls = others.map((address) => `http://${address}:${port}/`);
   const [first] = urls;

@@ -22,20 +22,16 @@ export function lanAddresses(interfaces = networkInterfaces()): string[] {
 
 /** The addresses at which a server can be reached. IPv6 addresses are in brackets, as in a URL. */
 export interface ServerAddresses {
-  /** The one address that the server listens on, or undefined if it listens on all. */
+  /** The one address that the server listens on besides localhost, or undefined if it listens on all. */
   readonly only: string | undefined;
-  /** The host for a browser on this computer. */
-  readonly own: string;
   /** The addresses for other computers on the network. */
   readonly others: readonly string[];
 }
 
 /** Returns where a server can be reached, given the address that its socket is bound to. */
 export function serverAddressesOf(address: string): ServerAddresses {
-  if (address === '::' || address === '0.0.0.0')
-    return { only: undefined, own: 'localhost', others: lanAddresses() };
+  if (address === '::' || address === '0.0.0.0') return { only: undefined, others: lanAddresses() };
   const only = address.includes(':') ? `[${address}]` : address;
-  const isLocalhost = address === '127.0.0.1' || address === '::1';
-  const isLoopback = isLocalhost || address.startsWith('127.');
-  return { only, own: isLocalhost ? 'localhost' : only, others: isLoopback ? [] : [only] };
+  const isLoopback = address === '::1' || address.startsWith('127.');
+  return { only, others: isLoopback ? [] : [only] };
 }

@@ -6,20 +6,16 @@ import { createServer, type IncomingMessage, type Server, type ServerResponse } 
 import type { AddressInfo } from 'node:net';
 import { resolve } from 'node:path';
 import { type BookFiles, filesIn } from './book-files.ts';
+import { type ListenOptions, listen } from './listen.ts';
 import { SiteFiles } from './site-files.ts';
 
-export interface SiteServerOptions {
+export interface SiteServerOptions extends ListenOptions {
   /** The built book, as a folder's path or as a set of files. */
   folder: string | BookFiles;
-  port: number;
-  /** The name or address to listen at; undefined is every address of the machine. */
-  host: string | undefined;
   /** The base path in URLs, such as `/one-pod/`. */
   base: string;
   /** Whether to send the cross-origin isolation headers. They only go to HTTPS and localhost origins. */
   isolation: boolean;
-  /** Whether to fail if the port is in use, instead of trying the next one. */
-  strictPort: boolean;
   /** Extra headers to send with each HTML page. */
   pageHeaders?: Readonly<Record<string, string>>;
   middleware?: Middleware;
@@ -45,7 +41,6 @@ export interface RunningServer {
   close(): Promise<void>;
 }
 
-const PORTS_TRIED_MAX = 50;
 /** The timeout for receiving a request, so that a slow client can't hold a connection forever. */
 const REQUEST_MS_MAX = 20_000;
 
@@ -58,7 +53,7 @@ export async function serve(options: SiteServerOptions): Promise<RunningServer> 
     isolation: options.isolation,
     pageHeaders: { ...options.pageHeaders, ...middleware?.pageHeaders },
   });
-  const server = createServer({ requestTimeout: REQUEST_MS_MAX }, (request, response) => {
+  const onRequest = (request: IncomingMessage, response: ServerResponse): void => {
     const path = (request.url ?? '/').split('?', 1)[0] ?? '/';
     const handleRequest = async (): Promise<void> => {
       const isHandled =
@@ -70,35 +65,21 @@ export async function serve(options: SiteServerOptions): Promise<RunningServer> 
       if (!response.headersSent) response.writeHead(500);
       response.end();
     });
-  });
-  await listen(server, options);
-  const { address, port } = server.address() as AddressInfo;
+  };
+  const servers = await listen(() => createServer({ requestTimeout: REQUEST_MS_MAX }, onRequest), options);
+  const { address, port } = servers[0].address() as AddressInfo;
   return {
     url: `http://${host.includes(':') ? `[${host}]` : host}:${port}${base}`,
     address,
     port,
-    close: () =>
-      new Promise((closed) => {
-        server.close(() => closed());
-        server.closeAllConnections();
-      }),
+    async close() {
+      await Promise.all(servers.map(closeServer));
+    },
   };
 }
 
-async function listen(server: Server, { port, host, strictPort }: SiteServerOptions): Promise<void> {
-  for (let tried = 0; ; tried++) {
-    try {
-      await new Promise<void>((listening, failed) => {
-        server.once('error', failed);
-        server.listen(port === 0 ? 0 : port + tried, host, () => {
-          server.off('error', failed);
-          listening();
-        });
-      });
-      return;
-    } catch (error) {
-      const isInUse = error instanceof Error && 'code' in error && error.code === 'EADDRINUSE';
-      if (!isInUse || strictPort || tried === PORTS_TRIED_MAX) throw error;
-    }
-  }
-}
+const closeServer = (server: Server): Promise<void> =>
+  new Promise((closed) => {
+    server.close(() => closed());
+    server.closeAllConnections();
+  });

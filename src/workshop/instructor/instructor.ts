@@ -1,5 +1,5 @@
 /** The instructor's client for the class server. Polls every second, and exposes the responses as signals. */
-import { type Signal, signal } from '@preact/signals';
+import { computed, type ReadonlySignal, type Signal, signal } from '@preact/signals';
 import { download } from '../../browser/base/dom/download.ts';
 import { YOUR_CLUSTER } from '../../explain/course.ts';
 import { programOfText } from '../../runtime/card-text.ts';
@@ -17,7 +17,7 @@ import { describeResults, filterStillInClass, formatParticipantName } from './re
 import type { OpenedSubmission } from './submission-dialog.tsx';
 
 const ERROR_HEADER = 'one-pod-trouble';
-const ADDRESS_HEADER = 'one-pod-address';
+const ADDRESSES_HEADER = 'one-pod-addresses';
 const POLL_MS = 1_000;
 const HOW_TO_RESTART =
   'Start it again in the same folder, and open the new address with `#key=` that it prints. Votes and results are kept.';
@@ -37,8 +37,12 @@ export class Instructor {
    * The latest choice of steps and mysteries to hide, until the server has confirmed it or failed to save it.
    */
   readonly unsavedChoice: Signal<ContentChoice | undefined> = signal(undefined);
-  /** The URL at which participants can join. */
-  readonly address: Signal<string> = signal('');
+  /** The instructor's pick among `addresses`. It's ignored while the server doesn't have that address. */
+  readonly preferredAddress: Signal<string> = signal('');
+  /** The URL at which participants can join, or `''`. */
+  readonly address: ReadonlySignal<string> = computed(
+    () => this.addresses.find((each) => each === this.preferredAddress.value) ?? this.addresses[0] ?? '',
+  );
   readonly status: Signal<string> = signal('');
   /** Why the server can't be reached or can't save, or `''`. */
   readonly error: Signal<string> = signal('');
@@ -51,6 +55,7 @@ export class Instructor {
   /** The server's `Room`, as a JSON string, so that an unchanged response doesn't cause a render. */
   readonly #room = signal('null');
   readonly #isIgnored = signal(false);
+  readonly #addressesHeader = signal('');
   #lastStateJson = '';
   #lastRankings = '';
   #isClosed = false;
@@ -78,6 +83,11 @@ export class Instructor {
   get room(): Room | undefined {
     const room = JSON.parse(this.#room.value) as Room | null;
     return room && this.#moments.isSameRow(room.moment) ? room : undefined;
+  }
+
+  /** The server's URL on each of its networks. */
+  get addresses(): string[] {
+    return this.#addressesHeader.value.split(' ').filter(Boolean);
   }
 
   /** Whether the room follows another browser's slides, or none. */
@@ -123,7 +133,7 @@ export class Instructor {
     const allSucceeded = texts.every(Boolean);
     // Ignore the responses if `choose` was called in the meantime, because they have the old choice.
     if (allSucceeded && saving === this.#saving) this.#applyResponses(texts as string[]);
-    if (response) this.address.value = response.headers.get(ADDRESS_HEADER) ?? '';
+    if (response) this.#addressesHeader.value = response.headers.get(ADDRESSES_HEADER) ?? '';
     // A response only says which browser the room follows if no move was on its way at the same time.
     if (allSucceeded && sent && sent === this.#moments.settled)
       this.#isIgnored.value = (JSON.parse(texts.at(-1) as string) as Room).browserId !== sent.browserId;
@@ -211,7 +221,7 @@ export class Instructor {
   #stop(status: number): void {
     this.status.value = this.error.value = status === 401 ? KEY_EXPIRED : '';
     this.state.value = undefined;
-    this.address.value = '';
+    this.#addressesHeader.value = '';
   }
 
   #request(method: string, path: string, body?: object): Promise<Response | undefined> {

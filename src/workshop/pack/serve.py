@@ -14,6 +14,7 @@ import socket
 import subprocess
 import sys
 import threading
+import threading
 import urllib.parse
 
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "book")
@@ -171,12 +172,25 @@ class Server(http.server.ThreadingHTTPServer):
             super().handle_error(request, client_address)
 
 
+def bind(host, port):
+    """Creates a server on `host`. If localhost doesn't reach that address, also serves localhost in a thread."""
+    Server.address_family = socket.AF_INET6 if ":" in host else socket.AF_INET
+    server = Server((host, port), Book)
+    address, port = server.server_address[:2]
+    if address not in ("::", "0.0.0.0", "::1", "127.0.0.1"):
+        try:
+            threading.Thread(target=bind("127.0.0.1", port).serve_forever, daemon=True).start()
+        except OSError:
+            server.server_close()
+            raise
+    return server
+
+
 def listen(host, port):
     """Creates a server on `port`, or on the next free port."""
-    Server.address_family = socket.AF_INET6 if ":" in host else socket.AF_INET
     for tried in range(PORTS_TRIED_MAX + 1):
         try:
-            return Server((host, port + tried if port else 0), Book)
+            return bind(host, port + tried if port else 0)
         except OSError as error:
             if isinstance(error, socket.gaierror) or error.errno in (errno.EADDRNOTAVAIL, errno.EAFNOSUPPORT):
                 sys.exit("--host %s isn’t an address of this computer." % host)
@@ -185,13 +199,11 @@ def listen(host, port):
 
 
 def reach_of(address):
-    """Returns (bound address or None for all, host for local use, hosts for others). Mirrors lan-addresses.ts."""
+    """Returns (bound address or None for all, hosts for others). Mirrors lan-addresses.ts."""
     if address in ("::", "0.0.0.0"):
-        return None, "localhost", lan_addresses()
+        return None, lan_addresses()
     only = "[%s]" % address if ":" in address else address
-    if address in ("127.0.0.1", "::1"):
-        return only, "localhost", []
-    return only, only, [] if address.startswith("127.") else [only]
+    return only, [] if address == "::1" or address.startswith("127.") else [only]
 
 
 def lan_addresses():
@@ -312,13 +324,13 @@ def drawn(rows):
     )
 
 
-def greeting(port, only, own, addresses):
+def greeting(port, only, addresses):
     lines = ["The book is running. Press Ctrl+C to stop it."]
     if only:
-        lines += ["It listens on %s only, port %d." % (only, port)]
+        lines += ["It listens on %s%s only, port %d." % (only, " and localhost" if addresses else "", port)]
     else:
         lines += ["It listens on every address of this computer, port %d. To choose one, use --host." % port]
-    lines += ["", "  on this machine   http://%s:%d/" % (own, port)]
+    lines += ["", "  on this machine   http://localhost:%d/" % port]
     if only and not addresses:
         return "\n".join(lines + ["", "Other computers can’t open it. To let them, use --host 0.0.0.0."])
     if not addresses:
@@ -353,7 +365,7 @@ def unpack_parts(folder):
 def main():
     parser = argparse.ArgumentParser(description="Serves the book to a room.")
     parser.add_argument("--port", type=int, default=4321)
-    parser.add_argument("--host", default="0.0.0.0", help="listen on one address, such as 127.0.0.1")
+    parser.add_argument("--host", default="0.0.0.0", help="listen on localhost and this address only")
     parser.add_argument("--class", action="store_true", dest="offers_class", help="needs Node: node serve.mjs --class")
     options = parser.parse_args()
     if not options.host.strip():

@@ -17,7 +17,7 @@ const usage = `Serves the book to a room.
   node serve.mjs [--port 4321] [--host ADDRESS] [--class]
 
   --port    where to listen; if that port is in use, the server takes the next free one
-  --host    listen on one address, such as 127.0.0.1, instead of on all of them
+  --host    listen on localhost and this address only; 127.0.0.1 keeps other computers out
   --class   adds the class view, and your own mysteries from the folder “mysteries” (Node 22.18 or later)`;
 
 async function start(args: string[]): Promise<void> {

@@ -32,12 +32,11 @@ export async function runWorkshop(workshop: Workshop): Promise<void> {
       for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.once(signal, resolve);
     });
     const { port, address } = server;
-    const reach = serverAddressesOf(address);
-    console.log(formatGreeting(port, reach));
+    console.log(formatGreeting(port, serverAddressesOf(address)));
     if (workshop.port !== 0 && port !== workshop.port)
       console.log(`\n${otherPortWarning(workshop.port, port)}`);
     if (opened) {
-      console.log(classGreeting(opened, `http://${reach.own}:${port}/`));
+      console.log(classGreeting(opened, `http://localhost:${port}/`));
       await opened.begin(server);
     } else if (!workshop.class && existsSync(join(workshop.folder, 'mysteries'))) {
       console.log('\nTo hand out the files in the folder “mysteries”, add --class.');
@@ -58,6 +57,8 @@ async function listen({ book, zip, port, host }: Workshop, opened?: OpenedClass)
       base: '/',
       isolation: true,
       strictPort: false,
+      // The browser saves the instructor's agendas by origin, so the presenter always opens on localhost.
+      claimsLocalhost: true,
       ...(opened && { middleware: opened.requests }),
     });
   } catch (error) {

@@ -43,7 +43,8 @@ export function Farewell({ seat: { place, publicAddress } }: { readonly seat: Se
         <a href={bookUrl('one-pod.zip')} download="one-pod.zip">
           download the book
         </a>
-        . Then open your file under “Your work”.
+        . Then open your file under “Your work”. If Chrome blocks the download because this address doesn’t
+        use HTTPS, press Keep.
       </p>
     </>
   );

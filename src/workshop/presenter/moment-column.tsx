@@ -5,6 +5,7 @@ import type { CatalogTask } from '../agenda/catalog.ts';
 import { Paragraphs } from '../slides/slide-frame.tsx';
 import type { SlideOverlay } from '../slides/slide-props.ts';
 import { SlideView } from '../slides/slide-view.tsx';
+import { EditCode } from './edit-code.tsx';
 import { EXTRA_MINUTES, type Slideshow } from './show.ts';
 import { noteOf } from './slide-note.ts';
 import type { TeachingSession } from './teaching.tsx';
@@ -26,7 +27,7 @@ export function MomentColumn({ teaching }: Props): VNode {
       <Preview teaching={teaching} />
       <section class="notes" tabIndex={0} aria-label="Notes" key={`${show.slide.row}/${show.slide.part}`}>
         <Actions show={show} />
-        {show.state.overlay?.kind === 'code' && <p>To run or edit this code, use the projector’s window.</p>}
+        {show.state.overlay?.kind === 'code' && <EditCode teaching={teaching} />}
         {show.slide.row === 0 && <Preparation teaching={teaching} />}
         {row.kind === 'join' && <JoinLineField show={show} />}
         <Paragraphs text={row.notes} />
@@ -59,7 +60,7 @@ export function MomentColumn({ teaching }: Props): VNode {
 }
 
 const Preview = ({ teaching }: Props): VNode => (
-  <div class="preview" inert>
+  <div class="preview" data-blank={teaching.show.state.isBlank || undefined} inert>
     <SlideView {...teaching.slideProps(true)} />
   </div>
 );

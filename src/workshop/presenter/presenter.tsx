@@ -18,6 +18,7 @@ import { EditableAgenda } from './editable-agenda.ts';
 import { listenToKeys } from './keys.ts';
 import { MomentColumn } from './moment-column.tsx';
 import { RoomColumn } from './room-column.tsx';
+import { keepScreenAwake } from './screen.ts';
 import type { Slideshow } from './show.ts';
 import { startAgenda } from './start-agenda.tsx';
 import type { TeachingSession } from './teaching.tsx';
@@ -54,6 +55,7 @@ export async function showPresenter(host: HTMLElement, teaching: TeachingSession
     view.value = 'edit';
     void editableAgendas.get(show.file.id)?.openFile(file);
   });
+  keepScreenAwake();
   shared.watchProjector();
   listenToKeys(teaching, {}, () => view.value === 'present');
   host.replaceChildren();
@@ -176,7 +178,7 @@ function Header({ teaching, view }: Omit<PresenterProps, 'editableAgendas'>): VN
       </nav>
       <ClockView teaching={teaching} />
       {shared.hasProjector.value ? (
-        <p class="projector-is-open">Projector is open</p>
+        <p class="projector-is-open">Projector is {show.state.isBlank ? 'blank' : 'open'}</p>
       ) : (
         <a
           class="main-button"

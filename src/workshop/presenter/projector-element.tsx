@@ -6,6 +6,7 @@ import { connectInstructor } from '../instructor/connect-instructor.ts';
 import { SlideView } from '../slides/slide-view.tsx';
 import { CATALOG_LOAD_ERROR, fetchCatalog } from './fetch-catalog.ts';
 import { listenToKeys } from './keys.ts';
+import { enterFullScreen, keepScreenAwake, toggleFullScreen } from './screen.ts';
 import { startAgenda } from './start-agenda.tsx';
 import { TeachingSession } from './teaching.tsx';
 
@@ -27,12 +28,8 @@ export class ProjectorElement extends HTMLElement {
     startNamedAgenda();
     addEventListener('hashchange', startNamedAgenda);
     shared.announceProjector();
-    listenToKeys(teaching, {
-      ArrowDown: () => teaching.next(),
-      ArrowUp: () => void show.move(-1),
-      f: toggleFullScreen,
-      t: toggleTheme,
-    });
+    keepScreenAwake();
+    listenToKeys(teaching, { F5: enterFullScreen, f: toggleFullScreen, t: toggleTheme });
     this.replaceChildren();
     render(<Projector teaching={teaching} />, this);
   }
@@ -41,6 +38,7 @@ export class ProjectorElement extends HTMLElement {
 const Projector = ({ teaching }: { readonly teaching: TeachingSession }): VNode => (
   <>
     <SlideView {...teaching.slideProps(false)} />
+    {teaching.show.state.isBlank && <div class="projector-blank" />}
     <p class="projector-buttons">
       <button type="button" class="plain-button" onClick={() => teaching.show.move(-1)}>
         Back
@@ -54,14 +52,6 @@ const Projector = ({ teaching }: { readonly teaching: TeachingSession }): VNode 
     </p>
   </>
 );
-
-function toggleFullScreen(): void {
-  // The browser may reject the request, and iPhones don't have `requestFullscreen`.
-  const toggled = document.fullscreenElement
-    ? document.exitFullscreen()
-    : document.documentElement.requestFullscreen?.();
-  toggled?.catch(() => undefined);
-}
 
 /**
  * Switches this window's theme. A bright room needs the light theme, even if the laptop uses the dark one.

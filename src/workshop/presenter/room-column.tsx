@@ -9,6 +9,7 @@ import type { ClassState, Instructor } from '../instructor/instructor.ts';
 import { selectContestEntries } from '../protocol/contest-entries.ts';
 import type { ParticipantActivity } from '../protocol/room.ts';
 import { ContestPanel } from './contest-panel.tsx';
+import { JoinAddress } from './join-address.tsx';
 import { groupParticipants, type RoomPerson } from './room-groups.ts';
 import { RoomNotices } from './room-notices.tsx';
 import { SkipOffer } from './skip-offer.tsx';
@@ -63,11 +64,8 @@ const NoClass = (): VNode =>
     </>
   );
 
-function ClassPanel({
-  teaching: { show },
-  ...props
-}: ClassProps & { readonly teaching: TeachingSession }): VNode {
-  const { row, slide } = show;
+function ClassPanel({ teaching, ...props }: ClassProps & { readonly teaching: TeachingSession }): VNode {
+  const { row, slide } = teaching.show;
   const isContest = row.kind === 'finale' || (row.kind === 'task' && row.task.id === CONTEST_TASK_ID);
   if (isContest && slide.kind !== 'task')
     return (
@@ -83,12 +81,16 @@ function ClassPanel({
           Results.
         </p>
       )}
-      <Attendance {...props} />
+      <Attendance {...props} teaching={teaching} />
     </>
   );
 }
 
-function Attendance({ instructor, state }: ClassProps): VNode {
+function Attendance({
+  instructor,
+  state,
+  teaching,
+}: ClassProps & { readonly teaching: TeachingSession }): VNode {
   const { participants } = state;
   const { others } = groupParticipants(instructor.room?.people ?? [], participants, []);
   const peopleWho = (isOffline: boolean): RoomPerson[] =>
@@ -101,11 +103,7 @@ function Attendance({ instructor, state }: ClassProps): VNode {
           ? 'No one has joined yet'
           : `${participants.length} ${participants.length === 1 ? 'has' : 'have'} joined`}
       </h2>
-      {instructor.address.value && (
-        <p>
-          People join at <b>{instructor.address}</b>
-        </p>
-      )}
+      <JoinAddress teaching={teaching} />
       <Names instructor={instructor} state={state} people={peopleWho(false)} />
       {offline.length > 0 && (
         <Group instructor={instructor} state={state} activity="offline" people={offline} />

@@ -153,7 +153,10 @@ export class Slideshow {
     const { row } = this;
     if (kind === 'join' || kind === 'ranking') return { kind };
     if (kind === 'answer') return this.#answerableTask && { kind };
-    if (row.kind === 'step') return { kind, path: `${row.step.path}#projector/steps/${row.step.id}.ts` };
+    if (row.kind === 'step') {
+      const whatIf = 'whatIf' in this.slide ? `/${this.slide.kind}/${this.slide.whatIf}` : '';
+      return { kind, path: `${row.step.path}#projector/steps/${row.step.id}.ts${whatIf}` };
+    }
     if (row.kind !== 'task' || !row.task.cell) return undefined;
     return { kind, path: `${row.task.path.split('#')[0]}#projector/${row.task.cell}` };
   }

@@ -51,6 +51,9 @@ export class TeachingSession {
       });
     });
     effect(() => instructor.value?.moveTo(JSON.parse(updateJson.value)));
+    effect(() => {
+      if (instructor.value) instructor.value.preferredAddress.value = this.show.state.joinAddress;
+    });
     effect(() => this.#showRound());
   }
 

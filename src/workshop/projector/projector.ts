@@ -8,9 +8,10 @@ import type { Cell } from '../../browser/widgets/cell/cell.ts';
 import { type CellElement, cellsIn } from '../../browser/widgets/cell/cell-element.tsx';
 import { fileNameOf, shownTabs } from '../../browser/widgets/cell/source.ts';
 import { redirectToCell } from '../../browser/widgets/permalink/redirect-to-cell.ts';
-import { forwardKeyToSlides, isInSlide, openLinkInNewTab, showBooksProgram } from './in-slide.ts';
+import { forwardClickerKey, forwardKeyToSlides, isInSlide, openLinkInNewTab } from './in-slide.ts';
 import styles from './projector.css?inline';
 import { scrollToRule } from './scroll-to-rule.ts';
+import { showSlideProgram, WHAT_IF_SUFFIX } from './slide-program.ts';
 
 const prefix = '#projector';
 const root = document.documentElement;
@@ -21,7 +22,8 @@ const root = document.documentElement;
  * view.
  */
 export function openProjectorFromHash(hash: string): (() => void) | undefined {
-  const isNamed = ({ cell }: CellElement): boolean => hash === `${prefix}/${cell.source.key}`;
+  const isNamed = ({ cell }: CellElement): boolean =>
+    hash.replace(WHAT_IF_SUFFIX, '') === `${prefix}/${cell.source.key}`;
   const cells = cellsIn(document).filter(
     (cell) => isNamed(cell) || !cell.closest('[data-unlisted]:not([open])'),
   );
@@ -30,7 +32,7 @@ export function openProjectorFromHash(hash: string): (() => void) | undefined {
   const first = Math.max(0, named);
   if (!isInSlide()) return openProjector(cells, first);
   const card = cells.slice(first, first + 1);
-  for (const { cell } of card) void showBooksProgram(cell);
+  for (const { cell } of card) void showSlideProgram(cell, hash);
   return openProjector(card, 0, { address: hash });
 }
 
@@ -164,7 +166,11 @@ export function openProjector(
     { signal: disconnect.signal },
   );
 
-  if (isInSlide()) addEventListener('click', openLinkInNewTab, { capture: true, signal: disconnect.signal });
+  if (isInSlide()) {
+    const options = { capture: true, signal: disconnect.signal };
+    addEventListener('click', openLinkInNewTab, options);
+    addEventListener('keydown', forwardClickerKey, options);
+  }
 
   root.dataset['projector'] = '';
   show(first);

@@ -13,6 +13,8 @@ import { loadInstructorKey } from '../client/instructor-key.ts';
 import { buildContestProgram, CONTEST_CELL, contestCluster } from '../participant/contest.ts';
 import { addMissingYamlFiles } from '../participant/sent-files.ts';
 import type { Submission, WithText } from '../protocol/shared-code.ts';
+import { isInSlide } from './in-slide.ts';
+import { mirrorCard } from './mirror-card.ts';
 import { openProjector } from './projector.ts';
 
 /**
@@ -42,6 +44,7 @@ export async function projectSubmission(hash: string): Promise<(() => void) | st
   cell.tabs.pick(
     [tab, ...Object.keys(sent)].find((name) => name && name in sent && sent[name] !== book[name]) ?? tab,
   );
+  if (isInSlide()) mirrorCard(cell);
   cell.showStatusText('Not run yet', 'done');
   // Dim the picture until this code has run, because it still shows an earlier program's run.
   const picture = document.querySelector('one-pod-close-up');

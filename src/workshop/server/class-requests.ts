@@ -32,7 +32,6 @@ import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { Middleware } from '../../cli/site/site-server.ts';
 import type { ClassContents } from '../protocol/contents.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
-import type { ContentChoice } from '../protocol/lesson.ts';
 import { checkTextSize, SUBMISSIONS_MAX, TEXT_BYTES_MAX } from '../protocol/shared-code.ts';
 import type { ClassStore } from './class-store.ts';
 import { Course, type MysterySource } from './course.ts';
@@ -91,8 +90,8 @@ export interface ClassOptions {
   readonly mysteries: MysterySource;
   /** The book's steps, questions and tasks that `PUT moment` accepts. The default is none. */
   readonly catalog?: RowCatalog | undefined;
-  /** Returns this computer's address on the local network, if it has one. */
-  readonly lanAddress?: () => string | undefined;
+  /** Returns this computer's addresses on its networks, the likeliest first. */
+  readonly lanAddresses?: () => readonly string[];
   /** Returns the current time, in milliseconds since 1970. */
   readonly now?: () => number;
   /** A monotonic clock in milliseconds, for rate limiting and for detecting who's offline. */
@@ -225,7 +224,7 @@ export class ClassRequests implements Middleware {
     const id = Number(path.split('/')[1]);
     const route = `${request.method} ${path.replace(/\/\d{1,15}$/, '/ID')}`;
     if (request.method === 'GET' && path.startsWith('mysteries/')) {
-      const text = course.mysteryText(path.slice('mysteries/'.length), this.#effectiveChoice());
+      const text = course.mysteryText(path.slice('mysteries/'.length), this.#room.choice);
       if (text === undefined) return errorResponse(404, 'The class has no such mystery.');
       return { status: 200, body: text, type: 'text/plain; charset=utf-8' };
     }
@@ -234,7 +233,7 @@ export class ClassRequests implements Middleware {
         // Renew the class cookie. Pages poll this route, so the cookie doesn't expire while one is open.
         return {
           status: 200,
-          body: course.lesson(this.#effectiveChoice(), store.code.handouts()),
+          body: course.lesson(this.#room.choice, store.code.handouts()),
           headers: this.pageHeaders,
         };
       case 'GET moment':
@@ -269,14 +268,6 @@ export class ClassRequests implements Middleware {
       401,
       'This page is for the instructor. Open the address with the key, which the server’s terminal shows.',
     );
-  }
-
-  /** Returns what's hidden from the class. A hidden mystery is shown while it's the room's task. */
-  #effectiveChoice(): ContentChoice {
-    const { choice } = this.#options.store;
-    const { moment } = this.#room;
-    const isTask = (id: string): boolean => moment.kind === 'task' && moment.id === `mysteries/${id}`;
-    return { ...choice, hiddenMysteries: choice.hiddenMysteries.filter((id) => !isTask(id)) };
   }
 
   #membersRoutes(body: ParsedBody): Record<string, (number: number) => ClassResponse> {
@@ -320,7 +311,7 @@ export class ClassRequests implements Middleware {
     id: number,
     body: ParsedBody,
   ): Record<string, () => ClassResponse> {
-    const { store, lanAddress, now = Date.now } = this.#options;
+    const { store, lanAddresses, now = Date.now } = this.#options;
     const [course, room] = [this.#course, this.#room];
     return {
       'PUT moment': () => withBody(body, moveSchema, ({ source, ...moment }) => room.move(moment, source)),
@@ -332,8 +323,8 @@ export class ClassRequests implements Middleware {
           return { status: 204 };
         }),
       'GET participants': () => {
-        const host = lanAddress?.();
-        const headers = host ? { 'one-pod-address': `http://${host}:${request.socket.localPort}` } : {};
+        const urls = lanAddresses?.().map((host) => `http://${host}:${request.socket.localPort}`) ?? [];
+        const headers = urls[0] ? { 'one-pod-address': urls[0], 'one-pod-addresses': urls.join(' ') } : {};
         return { status: 200, body: store.participants(), headers };
       },
       'GET participants.csv': () => ({

@@ -4,6 +4,7 @@
  */
 import { CONTEST_TASK_ID } from '../agenda/catalog.ts';
 import { isContestGoal, selectContestEntries } from '../protocol/contest-entries.ts';
+import type { ContentChoice } from '../protocol/lesson.ts';
 import type { Participant } from '../protocol/participant.ts';
 import type { MomentSource, ParticipantActivity, Room, RoomMoment, Seat } from '../protocol/room.ts';
 import type { ClassStore } from './class-store.ts';
@@ -53,20 +54,28 @@ export class LiveRoom {
     return this.#position.moment;
   }
 
+  /** What's hidden from the class. That never includes a mystery that's the current task. */
+  get choice(): ContentChoice {
+    const { hiddenSteps, hiddenMysteries } = this.#store.choice;
+    return { hiddenSteps, hiddenMysteries: hiddenMysteries.filter((id) => `mysteries/${id}` !== this.#task) };
+  }
+
   move(moment: RoomMoment, source: MomentSource | undefined): ClassResponse {
     if (!this.#position.accepts(moment, source))
       return errorResponse(409, 'The room follows another window.');
     if (!this.#rows.has(moment)) return errorResponse(400, 'The class has no such row.');
-    // Mark an answer as seen when the room leaves it, which includes people who joined while it was shown.
-    this.#markAnswerSeen();
+    saveIfPossible(() => this.#saveWhatWasShown());
     this.#position.set(moment, source);
     this.broadcast();
     return { status: 204 };
   }
 
-  #markAnswerSeen(): void {
+  /** Runs when the room leaves a row, so that it also covers the people who joined during that row. */
+  #saveWhatWasShown(): void {
     const { question } = this.#rows.buildSharedSeat(this.moment);
-    if (question?.answer) saveIfPossible(() => this.#store.votes.markAnswerSeen(question.key));
+    if (question?.answer) this.#store.votes.markAnswerSeen(question.key);
+    // Hiding a mystery again would close it for those who are still working. A rehearsal leaves it hidden.
+    if (this.#task?.startsWith('mysteries/') && this.#store.size > 0) this.#store.saveChoice(this.choice);
   }
 
   broadcast(): void {

@@ -60,15 +60,15 @@ export async function openClassInFolder(folder: string, book: BookFiles): Promis
     // Load the mysteries now, because a participant's page may send results as soon as the server listens.
     await mysteries.refresh();
     let listensOn = '127.0.0.1';
-    const lanAddress = (): string | undefined => serverAddressesOf(listensOn).others[0];
+    const lanAddresses = (): readonly string[] => serverAddressesOf(listensOn).others;
     return {
-      requests: new ClassRequests({ store, key, contents, catalog, mysteries, lanAddress }),
+      requests: new ClassRequests({ store, key, contents, catalog, mysteries, lanAddresses }),
       key,
       file,
       mysteries,
       async begin({ address, port }) {
         listensOn = address;
-        lock.announce(serverAddressesOf(address).own, port);
+        lock.announce(port);
         await mysteries.watch(console.log);
       },
       close() {

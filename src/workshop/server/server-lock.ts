@@ -30,10 +30,10 @@ export class ServerLock {
     return String(this.#database.prepare('SELECT url FROM server').get()?.['url']);
   }
 
-  announce(host: string, port: number): void {
+  announce(port: number): void {
     try {
       this.#database.exec('CREATE TABLE IF NOT EXISTS server (url TEXT); DELETE FROM server');
-      this.#database.prepare('INSERT INTO server VALUES (?)').run(`http://${host}:${port}/`);
+      this.#database.prepare('INSERT INTO server VALUES (?)').run(`http://localhost:${port}/`);
       this.#database.exec('COMMIT; BEGIN IMMEDIATE');
     } catch {
       // Ignore the error. Even with a full disk, the server must start so that the instructor can export the

@@ -31,7 +31,7 @@ export function CodeFrame(props: SlideProps & { readonly path: string }): VNode 
     return (
       <SlideFrame of={props} look="say">
         <p class="slide-lead">The projector shows the code.</p>
-        <p>Edit and run it in that window. Your changes there aren’t saved.</p>
+        <p>You can edit and run it in either window. Your changes aren’t saved.</p>
       </SlideFrame>
     );
   const { href } = addIndexHtml(new URL(props.path, bookFolder));

@@ -148,6 +148,24 @@ test('a taken port leads to the next free one', async () => {
   await first.close();
 });
 
+// macOS only has the loopback address 127.0.0.1.
+test.skipIf(process.platform === 'darwin')(
+  'a server that claims localhost answers there, and avoids a port that’s taken there',
+  async () => {
+    const other = await serve({ ...options, host: '127.0.0.1', base: '/other' });
+    const server = await serve({
+      ...options,
+      host: '127.0.0.2',
+      port: other.port,
+      strictPort: false,
+      claimsLocalhost: true,
+    });
+    expect(server.port).not.toBe(other.port);
+    expect(await get(server.port, '/2-gate/')).toMatchObject({ status: 200, body: 'the gate' });
+    await Promise.all([other.close(), server.close()]);
+  },
+);
+
 test('what public hosts read gives the same headers', () => {
   for (const file of ['public/_headers', 'public/.htaccess', 'docs/deploy.md']) {
     const text = readFileSync(resolve(import.meta.dirname, '../../..', file), 'utf8').replaceAll('"', '');
@@ -161,7 +179,7 @@ describe('what the terminal shows', () => {
   const address = (ip: string, family: 'IPv4' | 'IPv6' = 'IPv4') =>
     ({ address: ip, family, internal: ip.startsWith('127.') }) as never;
 
-  const everywhere = (others: string[]) => ({ only: undefined, own: 'localhost', others });
+  const everywhere = (others: string[]) => ({ only: undefined, others });
 
   test('the addresses of the network, those of virtual ones last', () => {
     expect(
@@ -185,7 +203,7 @@ describe('what the terminal shows', () => {
     expect(formatGreeting(4321, serverAddressesOf('127.0.0.1'))).toMatch(
       /on 127.0.0.1 only.*localhost:4321.*can’t open it/s,
     );
-    expect(formatGreeting(4321, serverAddressesOf('192.168.1.17'))).not.toContain('localhost');
+    expect(formatGreeting(4321, serverAddressesOf('192.168.1.17'))).toContain('http://localhost:4321/');
     expect(formatGreeting(4321, serverAddressesOf('fd00::7'))).toContain(
       'in this network   http://[fd00::7]:4321/',
     );
@@ -209,7 +227,7 @@ describe('what the terminal shows', () => {
 
   test.skipIf(!python)('so does the QR code of the server in Python', () => {
     const program = `import json, serve
-said = serve.greeting(5000, None, "localhost", ["192.168.1.17", "10.0.0.2"])
+said = serve.greeting(5000, None, ["192.168.1.17", "10.0.0.2"])
 print(json.dumps([said, serve.drawn(serve.qr_code("http://192.168.1.17:5000/"))]))`;
     const { stdout } = spawnSync(python ?? '', ['-B', '-c', program], { cwd: folder, encoding: 'utf8' });
     const [said, code] = JSON.parse(stdout) as [string, string];
@@ -237,7 +255,7 @@ print(json.dumps([serve.greeting(4321, *serve.reach_of(host)) for host in ${JSON
       const program = [
         'import json, serve, sys',
         `codes = [serve.qr_code(text) for text in ${JSON.stringify(texts)}]`,
-        `print(json.dumps([serve.greeting(4321, None, "localhost", ${JSON.stringify(addresses)}), codes]))`,
+        `print(json.dumps([serve.greeting(4321, None, ${JSON.stringify(addresses)}), codes]))`,
       ].join('\n');
       const { stdout, stderr } = spawnSync(python ?? '', ['-B', '-c', program], {
         cwd: folder,

@@ -69,6 +69,18 @@ test('Next turns the pages of a long answer, and then closes it', () => {
   expect(show.state).toMatchObject({ row: 'task workbench/mutate', slide: 'task', overlay: undefined });
 });
 
+test('the code of a what-if’s slide names that what-if', () => {
+  show.goTo({ row: 1, part: 3 });
+  expect(show.overlayOf('code')).toMatchObject({
+    path: '3-handoff/score/#projector/steps/score.ts/outcome/0',
+  });
+});
+
+test('Next ends a blank screen before it moves', () => {
+  show.toggleBlank();
+  expect([show.move(1), show.state.isBlank]).toEqual([undefined, false]);
+});
+
 test('the clock starts on time with the first Next, can be paused, and moves no slide', () => {
   wait(30);
   show.move(1);

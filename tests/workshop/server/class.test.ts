@@ -37,7 +37,7 @@ async function start(elapsed = () => 1_000 * requests++): Promise<void> {
       ...exercises,
       now: () => now,
       elapsed,
-      lanAddress: () => '192.0.2.7',
+      lanAddresses: () => ['192.0.2.7', '192.0.2.8'],
     }),
   });
 }
@@ -115,6 +115,7 @@ describe('a class', () => {
   test('the class view is told where people can join', async () => {
     const { headers } = await call('GET', 'participants', undefined, KEY);
     expect(headers['one-pod-address']).toBe(`http://192.0.2.7:${server.port}`);
+    expect(headers['one-pod-addresses']).toContain(` http://192.0.2.8:${server.port}`);
   });
 
   test('thirty who solve at the same time are all seen', async () => {

@@ -73,6 +73,28 @@ describe('the row', () => {
     expect((await next())?.link).toMatchObject({ path: 'mysteries/play/#shop/1', key: 'mysteries/shop' });
   });
 
+  test('opens a hidden mystery, which stays open afterward unless the class was empty', async () => {
+    const folder = newFolder({ 'mysteries/shop.yaml': exampleIn('docs/mysteries.md') });
+    const { enter, move, statusOf, key } = await startRoom(folder);
+    const statusesDuringAndAfter = async (): Promise<number[]> => {
+      await move({ kind: 'task', id: 'mysteries/shop' });
+      const during = await statusOf('GET', 'mysteries/shop', '');
+      await move(robot);
+      return [during, await statusOf('GET', 'mysteries/shop', '')];
+    };
+    await statusOf('PUT', 'choice', key, { hiddenSteps: [], hiddenMysteries: ['shop'] });
+    expect(await statusesDuringAndAfter()).toEqual([200, 404]);
+    await enter('Ada');
+    expect(await statusesDuringAndAfter()).toEqual([200, 200]);
+  });
+
+  test('ignores a late request from the same browser’s other window', async () => {
+    const { move, room } = await startRoom();
+    await move({ ...open, source: { browserId: 'a', movedAt: 2, isMove: true } });
+    expect(await move({ ...closed, source: { browserId: 'a', movedAt: 1, isMove: true } })).toBe(409);
+    expect((await room()).moment).toEqual(open);
+  });
+
   test('stays if the catalog lacks the new one', async () => {
     const { move, room } = await startRoom();
     await move(robot);
@@ -178,6 +200,18 @@ describe('a vote', () => {
     expect({ isSolved: solved.length > 0, wasFirstWrong: usedSolutions.length > 0 }).toEqual(expected);
   });
 
+  test('after Back from the answer counts as helped, but only for those who saw the answer', async () => {
+    const { enter, move, vote, get } = await startRoom();
+    const [early, late] = [await enter('Ada'), await enter('Sam')];
+    await move(open);
+    await vote(early, RIGHT);
+    await move(closed);
+    await move(open);
+    for (const token of [early, late, await enter('Kim')]) await vote(token, RIGHT);
+    const participants: Participant[] = await get('participants');
+    expect(participants.map(({ usedSolutions }) => usedSolutions)).toEqual([[], [QUESTION], []]);
+  });
+
   test('outlasts kill -9, and the key doesn’t', { tags: ['slow'] }, async () => {
     const folder = newFolder(smallBook);
     const before = await startRoom(folder);
@@ -249,6 +283,16 @@ describe('an activity', () => {
     expect(await activities()).toEqual(['offline', 'offline', 'done', 'offline']);
     await ask('PUT', 'activity', sam, {});
     expect(await activities()).toEqual(['offline', 'error', 'done', 'offline']);
+  });
+
+  test('of a hidden tab stays online between reports that are a minute apart', async () => {
+    const wait = stopClock();
+    const { enter, ask, activities } = await startRoom();
+    await ask('PUT', 'activity', await enter('Ada'), { isHidden: true });
+    wait(65);
+    expect(await activities()).toEqual(['not-started']);
+    wait(25);
+    expect(await activities()).toEqual(['offline']);
   });
 
   test('in the contest and its finale is done once a plugin is sent', async () => {

@@ -96,8 +96,8 @@ function YourWork({ places }: { readonly places: CellPlaces }): VNode {
           <a href="../one-pod.zip" download="one-pod.zip">
             download the book
           </a>
-          . Unzip it, run <code>node serve.mjs</code> with Node.js 22.18 or later, and open your file under
-          “Your work”.
+          . If Chrome blocks the download because this address doesn’t use HTTPS, press Keep. Unzip the book,
+          run <code>node serve.mjs</code> with Node.js 22.18 or later, and open your file under “Your work”.
         </p>
       )}
       {contents && <WorkList contents={contents} places={places} onRestore={restore} />}

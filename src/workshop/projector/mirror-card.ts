@@ -1,0 +1,53 @@
+/** Mirrors a slide's code between the presenter and the projector, so that it can be edited in either. */
+import { batch, computed } from '@preact/signals';
+import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
+import type { Cell } from '../../browser/widgets/cell/cell.ts';
+import { scrollToChange } from './scroll-to-change.ts';
+
+interface CardSnapshot {
+  readonly text: string;
+  readonly tab: string | undefined;
+  readonly isUnfolded: boolean;
+  readonly waitsForRun: boolean;
+}
+
+/** The message with which a frame that has just opened asks for the other frame's edits. */
+const HELLO = 'hello';
+
+/** Syncs a card with the frames that have the same URL. The card must already show its temporary text. */
+export function mirrorCard(cell: Cell): void {
+  const channel = new BroadcastChannel(`one-pod.slide-code ${location.href}`);
+  const snapshotJson = computed(() =>
+    JSON.stringify({
+      text: cell.text.value,
+      tab: cell.tabs.open.value,
+      isUnfolded: cell.tabs.isUnfolded.value,
+      waitsForRun: cell.origin.value.waitsForRun,
+    } satisfies CardSnapshot),
+  );
+  let sharedJson = snapshotJson.peek();
+  snapshotJson.subscribe((json) => {
+    if (json !== sharedJson) channel.postMessage(json);
+    sharedJson = json;
+  });
+  channel.addEventListener('message', ({ data }: MessageEvent<string>) => {
+    if (data === HELLO) return channel.postMessage(sharedJson);
+    const textBefore = cell.text.peek();
+    batch(() => {
+      applySnapshot(cell, JSON.parse(data));
+      // Don't echo the snapshot, which could overwrite the other frame's next keystroke.
+      sharedJson = snapshotJson.peek();
+    });
+    scrollToChange(cell, textBefore);
+  });
+  channel.postMessage(HELLO);
+}
+
+function applySnapshot(cell: Cell, { text, tab, isUnfolded, waitsForRun }: CardSnapshot): void {
+  if (text !== cell.text.peek() || waitsForRun !== cell.origin.peek().waitsForRun) {
+    cell.draft.show(text, { ...SUBMITTED, waitsForRun });
+    cell.runs.rerunAfterPause();
+  }
+  cell.tabs.pick(tab);
+  cell.tabs.unfold(isUnfolded);
+}

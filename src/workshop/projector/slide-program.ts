@@ -1,0 +1,36 @@
+/** Puts the program that a slide is about into its card: the book's original, or a what-if's version. */
+import { loadCloseUp } from '../../browser/pictures/close-ups/load-close-up.ts';
+import { withSettings } from '../../browser/pictures/close-ups/settings.ts';
+import { SUBMITTED } from '../../browser/state/saved-work/origin.ts';
+import type { Cell } from '../../browser/widgets/cell/cell.ts';
+import type { WhatIf } from '../../browser/widgets/close-up/step-runs.ts';
+import { mirrorCard } from './mirror-card.ts';
+import { scrollToChange } from './scroll-to-change.ts';
+
+/** Matches the end of a URL fragment that names a what-if's slide, as in `#projector/steps/score.ts/guess/0`. */
+export const WHAT_IF_SUFFIX = /\/(guess|outcome)\/(\d+)$/;
+
+/** Shows the slide's program instead of the instructor's draft. Edits to it aren't saved. */
+export async function showSlideProgram(cell: Cell, hash: string): Promise<void> {
+  const { original } = cell.source;
+  const [, slideKind, whatIf] = WHAT_IF_SUFFIX.exec(hash) ?? [];
+  const text = whatIf ? await applyWhatIf(original, Number(whatIf)) : original;
+  // While the room is still guessing, running the program would give away the answer.
+  const waitsForRun = slideKind === 'guess';
+  const show = (): void => cell.draft.show(text, { ...SUBMITTED, waitsForRun });
+  const isAlreadyShown = cell.text.peek() === text && !cell.store.latest.peek();
+  if (isAlreadyShown) show();
+  else cell.swapText(show);
+  cell.tabs.pickChanged(original, text);
+  scrollToChange(cell, original);
+  mirrorCard(cell);
+  if (waitsForRun) cell.showStatusText('Not run yet', 'done');
+  else if (!isAlreadyShown) await cell.run({ trigger: 'typing' });
+}
+
+async function applyWhatIf(program: string, index: number): Promise<string> {
+  const picture = document.querySelector<HTMLElement>('one-pod-close-up');
+  const whatIfs: readonly WhatIf[] = JSON.parse(picture?.dataset['whatIfs'] ?? '[]');
+  const closeUp = await loadCloseUp(picture?.querySelector('figure')?.dataset['closeUp'] ?? '');
+  return withSettings(program, whatIfs[index]?.set ?? {}, closeUp?.settings ?? {});
+}
