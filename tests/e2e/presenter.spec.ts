@@ -140,6 +140,15 @@ test('Back and Next don’t restart the finale, and a reload or a crash loses no
   await whenReady(projector);
   await expect(slide()).toContainText(/finale.*Ada/s);
 
+  await test.step('Start over asks first, and a clicker can blank the projector', async () => {
+    await presenter.getByRole('button', { name: 'Start over' }).click();
+    await presenter.getByRole('button', { name: 'Keep my place' }).click();
+    await projector.keyboard.press('.');
+    await expect(presenter.getByText('Projector is blank')).toBeVisible();
+    await projector.keyboard.press('b');
+    await expect(next()).toContainText('Take it home');
+  });
+
   await room.crash();
   await expect(presenter.getByRole('alert')).toContainText('Start it again in the same folder');
   await projector.keyboard.press('PageDown');
